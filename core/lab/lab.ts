@@ -33,6 +33,7 @@ import { ReaderPool } from './readers/reader-pool.ts';
 import type { Delivery, Isolation } from './readers/topic-reader.ts';
 import type { ScenarioWorld } from './scenarios/scenario-world.ts';
 import { Scenarios } from './scenarios/scenarios.ts';
+import { StateStore } from './state-store.ts';
 import type { PlacedRecord } from './story/story-world.ts';
 import { ZombieStory } from './story/zombie-story.ts';
 import { LaneViews } from './views/lane-views.ts';
@@ -62,6 +63,8 @@ export class Lab implements ScenarioWorld {
   /** The time of the broker and of everything in the lab; can be advanced. */
   readonly clock: LabClock;
   readonly directory: string;
+  /** Lab state that survives a restart. */
+  readonly state: StateStore;
   readonly broker: Broker;
   readonly brokers: BrokerLauncher;
   readonly bus: EventBus;
@@ -126,6 +129,7 @@ export class Lab implements ScenarioWorld {
     this.platform = platform;
     this.clock = clock;
     this.directory = directory;
+    this.state = new StateStore(disk, directory);
     this.broker = broker;
     this.brokers = options.brokers;
     this.bus = bus;
