@@ -76,7 +76,7 @@ function newLines(lab: Lab, printed: Map<string, number>): readonly string[] {
       printed.set(process.id, process.output.length);
       return process.output
         .slice(from)
-        .map(({ atMs, text }) => ({ atMs, line: `${process.id} ${process.osPid}  ${text}` }));
+        .map(({ atMs, text }) => ({ atMs, line: `${process.label} ${process.osPid}  ${text}` }));
     })
     .sort((a, b) => a.atMs - b.atMs)
     .map(({ line }) => line);

@@ -92,6 +92,8 @@ export const labContract = {
   'producers.freeze': command<ProcessRef, ProcessView>(),
   'producers.thaw': command<ProcessRef, ProcessView>(),
   'producers.kill': command<ProcessRef, ProcessView>(),
+  /** Runs a dead producer again in a new OS process, with the same process ID and settings. */
+  'producers.restart': command<ProcessRef, ProcessView>(),
   'producers.begin': command<ProcessRef, ProcessView>(),
   'producers.send': command<ProcessRef & { readonly count: number }, ProcessView>(),
   'producers.commit': command<ProcessRef, ProcessView>(),
@@ -186,6 +188,8 @@ export const labContract = {
   'census.read': query<MaybePartitionRef, Snapshot<CensusView>>(),
   'census.cancel': command<null, null>(),
   'transactions.list': query<null, Snapshot<readonly TransactionView[]>>(),
+  /** Times out one open transaction now. The clock and other transactions are unaffected. */
+  'transactions.skipToTimeout': command<{ readonly transactionalId: string }, null>(),
   /** Records of `__transaction_state` about one id, oldest first. */
   'transactions.records': query<
     { readonly transactionalId: string },

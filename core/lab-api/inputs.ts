@@ -110,6 +110,7 @@ export const INPUTS: { readonly [N in CallName]: GenericSchema<unknown, InputOf<
   'producers.freeze': processRef,
   'producers.thaw': processRef,
   'producers.kill': processRef,
+  'producers.restart': processRef,
   'producers.begin': processRef,
   'producers.send': object({ ...processRef.entries, count: whole(1, 10_000) }),
   'producers.commit': processRef,
@@ -167,6 +168,7 @@ export const INPUTS: { readonly [N in CallName]: GenericSchema<unknown, InputOf<
   'census.read': object(maybePartition),
   'census.cancel': nothing,
   'transactions.list': nothing,
+  'transactions.skipToTimeout': object({ transactionalId }),
   'transactions.records': object({ transactionalId }),
   'config.examine': object({
     text: pipe(string(), maxLength(65_536)),

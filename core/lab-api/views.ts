@@ -7,6 +7,7 @@ import type { ByteSayKey } from './byte-says.ts';
 import type { ByteStop } from './byte-views.ts';
 import type { Said } from './said.ts';
 import type { StoredWords } from './stored-says.ts';
+import type { Workspace } from './workspace.ts';
 
 /** A state description and the number of the newest event it includes. */
 export type Snapshot<T> = { readonly seq: number; readonly value: T };
@@ -72,6 +73,12 @@ export type ProducerSettings = {
   readonly tellsOfBatches?: boolean | undefined;
 };
 
+/**
+ * The recorded reason for a transaction marker: the producer's EndTxn (`commit`, `abort`), InitProducerId from a new instance
+ * (`fence`), the transaction timeout (`timeout`), or an administrative action such as WriteTxnMarkers (`admin`).
+ */
+export type MarkerCause = 'commit' | 'abort' | 'fence' | 'timeout' | 'admin';
+
 /** Where something stands in the producer id's life, by the process or by the broker. */
 export type ProducerStanding = {
   readonly producerId: number;
@@ -81,6 +88,7 @@ export type ProducerStanding = {
   /** The last marker of this producer id, if any. */
   readonly lastMarker: {
     readonly type: 'COMMIT' | 'ABORT';
+    readonly cause: MarkerCause | null;
     readonly offset: number;
     readonly topic: string;
     readonly partition: number;
@@ -88,8 +96,9 @@ export type ProducerStanding = {
 };
 
 export type ProcessView = {
-  /** `A`, `B`, …, then `A2` …: unique in the lab. */
+  /** Unique for the lifetime of the lab. Display it with `toProcessLabel`. */
   readonly id: string;
+  readonly workspace: Workspace;
   readonly name: string;
   readonly osPid: number | null;
   readonly state: ProcessState;
@@ -100,6 +109,8 @@ export type ProcessView = {
   readonly settings: ProducerSettings;
   readonly believes: ProducerStanding | null;
   readonly brokerKnows: ProducerStanding | null;
+  /** The transaction that this process started, while the coordinator holds it open. It outlives a killed process. */
+  readonly openTransaction: Pick<TransactionView, 'startedAtMs' | 'timeoutMs'> | null;
   readonly freezesBy: 'signal' | 'pipe';
   readonly output: readonly OutputLine[];
   /** Commands that make sense now. */
@@ -107,6 +118,7 @@ export type ProcessView = {
     | 'freeze'
     | 'thaw'
     | 'kill'
+    | 'restart'
     | 'begin'
     | 'send'
     | 'commit'
@@ -143,7 +155,12 @@ export type BatchView = {
   readonly codec: string;
   readonly isTransactional: boolean;
   readonly leaderEpoch: number;
-  readonly marker: { readonly type: 'COMMIT' | 'ABORT'; readonly coordinatorEpoch: number } | null;
+  readonly marker: {
+    readonly type: 'COMMIT' | 'ABORT';
+    readonly coordinatorEpoch: number;
+    /** Null if unknown: log files do not store the cause, so it is only available for markers written since the lab started. */
+    readonly cause: MarkerCause | null;
+  } | null;
   readonly verdict: Verdict;
   /** Offset of the marker that decided it. */
   readonly markerOffset: number | null;

@@ -2,6 +2,7 @@
  * The lab: one broker, the processes and readers around it, and what is remembered of them. Windows reach it through the calls of
  * the contract (see serve-window.ts), the command line and the tests also directly.
  */
+
 import type { Platform } from '#core/base/platform.ts';
 import { Scope } from '#core/base/scope.ts';
 import { Broker } from '#core/broker/broker.ts';
@@ -37,6 +38,7 @@ import { StateStore } from './state-store.ts';
 import type { PlacedRecord } from './story/story-world.ts';
 import { ZombieStory } from './story/zombie-story.ts';
 import { LaneViews } from './views/lane-views.ts';
+import { Workspaces } from './workspaces.ts';
 
 export interface LabOptions {
   readonly platform: Platform;
@@ -75,6 +77,7 @@ export class Lab implements ScenarioWorld {
   readonly history: ProducerHistory;
   readonly ladders: EpochLadders;
   readonly stage: ProcessStage;
+  readonly workspaces: Workspaces;
   readonly readers: ReaderPool;
   readonly lanes: LaneViews;
   /** What was opened from elsewhere. */
@@ -110,7 +113,16 @@ export class Lab implements ScenarioWorld {
       config: {},
       ...(transactionVersion === undefined ? {} : { transactionVersion }),
     }).finally(endHearing);
-    return new Lab(options, { clock, bus, journal, broker });
+    const lab = new Lab(options, { clock, bus, journal, broker });
+    // The coordinator may have resumed writing markers while the broker was starting.
+    for (const event of journal.since(0)) lab.history.markerCauses.record(event);
+    try {
+      await lab.workspaces.clearTemporary();
+    } catch (error) {
+      await lab.stop();
+      throw error;
+    }
+    return lab;
   }
 
   private constructor(
@@ -152,7 +164,9 @@ export class Lab implements ScenarioWorld {
       launcher,
       bootstrap: () => this.bootstrap,
       frameOf: (clientId, line) => this.#frameOf(clientId, line),
+      admit: (workspace, settings) => this.workspaces.admit(workspace, settings),
     });
+    this.workspaces = new Workspaces({ clock, broker, stage: this.stage, state: this.state });
     this.readers = new ReaderPool({ platform, bus, bootstrap: () => this.bootstrap });
     this.lanes = new LaneViews({
       clock: platform.clock,
@@ -241,6 +255,21 @@ export class Lab implements ScenarioWorld {
 
   transaction(transactionalId: string): TransactionDescription | undefined {
     return this.broker.transactions.describe(transactionalId).transaction;
+  }
+
+  /**
+   * Times out the open transaction of one transactional ID now; does nothing if it has already ended. Markers follow asynchronously.
+   *
+   * @throws {LabError} NOT_ABORTED if the coordinator cannot write its decision.
+   */
+  skipToTimeout(transactionalId: string): void {
+    const error = this.broker.transactions.abortNow(transactionalId, 'timeout');
+    if (error === 'NONE') return;
+    throw labError(
+      'NOT_ABORTED',
+      `The coordinator could not abort the transaction of ${transactionalId} (${error}).`,
+      'Check that the data folder is writable and has free space, then try again.',
+    );
   }
 
   createTopic(topic: string, partitions: number): Promise<void> {

@@ -175,7 +175,7 @@ export const EVENTS = {
     readonly producerEpoch: number;
     readonly from: string;
     readonly to: string;
-    /** Why: 'initProducerId', 'addPartitions', 'endTxn', 'timeout', 'fence', 'markersWritten', 'expired', 'loaded'. */
+    /** Why: 'initProducerId', 'addPartitions', 'endTxn', 'timeout', 'fence', 'admin', 'markersWritten', 'expired', 'loaded'. */
     readonly cause: string;
     readonly timeoutMs: number;
     readonly startedAtMs: number;
@@ -282,6 +282,7 @@ export const EVENTS = {
     readonly exitCode: number | null;
     readonly signal: string | null;
   }>('A lab process was frozen, thawed, fenced, killed, or ended.'),
+  'process.removed': event<{ readonly process: string }>('A dead process was removed from the lab.'),
   'process.output': event<{ readonly process: string; readonly text: string }>(
     'A lab process printed a line.',
     'high',

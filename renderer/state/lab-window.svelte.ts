@@ -1,8 +1,10 @@
 /** Everything the window knows, in one object that every screen finds in its context. */
+
 import { getContext, setContext } from 'svelte';
 import type { ClaimId, FactRef, ScenarioVariant } from '#core/lab-api/scenario-views.ts';
 import type { StoryView, TransactionVersion } from '#core/lab-api/views.ts';
 import type { Connector } from '../transport/connect.ts';
+import type { ProcessAction } from '../ui/process-action.ts';
 import { Announcer } from './announcer.svelte.ts';
 import type { Area } from './areas.ts';
 import { Census } from './census.svelte.ts';
@@ -22,7 +24,7 @@ import { ScenarioDesk } from './scenarios.svelte.ts';
 import { type Selected, Selection } from './selection.svelte.ts';
 import { Settings } from './settings.svelte.ts';
 import { type Moment, STORY_STEPS, Story } from './story.svelte.ts';
-import { type ProcessCommand, Theatre } from './theatre.svelte.ts';
+import { Theatre } from './theatre.svelte.ts';
 import { Ticker } from './ticker.svelte.ts';
 import { Timeline } from './timeline.svelte.ts';
 import { Toasts } from './toasts.svelte.ts';
@@ -195,13 +197,8 @@ export class LabWindow {
   }
 
   /** A command of a process card. */
-  async processAction(process: string, command: ProcessCommand | 'send' | 'startAgain'): Promise<void> {
-    const view = this.theatre.find(process);
-    await this.attempt(async () => {
-      if (command === 'send') await this.theatre.send(process, view?.settings.recordsPerTransaction ?? 1);
-      else if (command !== 'startAgain') await this.theatre.command(process, command);
-      else if (view !== null) await this.theatre.startAgain(view);
-    });
+  async processAction(process: string, action: ProcessAction): Promise<void> {
+    await this.attempt(() => this.theatre.command(process, action));
   }
 
   /** The natural next face of the selection: bytes of a batch, the row of a transaction. */

@@ -1,22 +1,12 @@
 /** The stage: producer processes and the lanes of the topics they write to, of the story or of the free lab. */
+
 import type { LaneView, ProcessView } from '#core/lab-api/views.ts';
+import type { ProcessAction } from '../ui/process-action.ts';
 import type { LabSession } from './lab-session.svelte.ts';
 import { LiveView } from './live-view.svelte.ts';
 
 /** Records read for each lane: more than fit on any window. */
 const LANE_RECORDS = 200;
-
-/** Commands about one process that need nothing but its name. */
-export type ProcessCommand =
-  | 'freeze'
-  | 'thaw'
-  | 'kill'
-  | 'begin'
-  | 'commit'
-  | 'abort'
-  | 'close'
-  | 'twin'
-  | 'dismiss';
 
 export class Theatre {
   readonly processes: LiveView<readonly ProcessView[]>;
@@ -58,20 +48,13 @@ export class Theatre {
     this.hiddenTopics = isShown ? others : [...others, topic];
   }
 
-  /** @throws {LabError} (as rejection) when the process cannot do it. */
-  async command(process: string, command: ProcessCommand): Promise<void> {
-    await this.#session.call(`producers.${command}`, { process });
+  /** Performs an action of a process card. @throws {LabError} If the process cannot perform it in its current state. */
+  async command(process: string, action: ProcessAction): Promise<void> {
+    const { recordsPerTransaction: count = 1, transactionalId = null } = this.find(process)?.settings ?? {};
+    if (action === 'send') await this.#session.call('producers.send', { process, count });
+    else if (action !== 'skipToTimeout') await this.#session.call(`producers.${action}`, { process });
+    else if (transactionalId !== null)
+      await this.#session.call('transactions.skipToTimeout', { transactionalId });
     await this.processes.reload();
-  }
-
-  /** Lets a producer send so many records. */
-  async send(process: string, count: number): Promise<void> {
-    await this.#session.call('producers.send', { process, count });
-  }
-
-  /** Starts a process with the same settings as one that has ended, which leaves the stage. */
-  async startAgain(process: ProcessView): Promise<void> {
-    await this.#session.call('producers.start', process.settings);
-    await this.command(process.id, 'dismiss');
   }
 }

@@ -32,7 +32,7 @@ export const en = {
   // ---- frame ----
   'app.wordmark': 'fencepost',
   'areas.label': 'Areas',
-  'area.theatre': 'Theatre',
+  'area.theatre': 'Lab',
   'area.logs': 'Logs',
   'area.transactions': 'Transactions',
   'bar.rules': 'Kafka {version} rules',
@@ -89,7 +89,7 @@ export const en = {
   'story.pause': 'Pause',
   'story.back': 'Back',
   'story.again': 'Start over',
-  'story.freeLab': 'Free lab',
+  'story.freeLab': 'Sandbox',
   'story.say0': 'Fence a zombie producer in 15 seconds',
   'story.why0':
     'Two real processes share one transactional.id. You freeze the first with its transaction open, start the second, then let the first one wake up.',
@@ -132,7 +132,7 @@ export const en = {
     'It was refused with 47. The partition answers Produce with its own code; 90 is what the coordinator says.',
 
   // ---- free lab ----
-  'lab.title': 'Theatre',
+  'lab.title': 'Sandbox',
   'lab.summary':
     '{producers, plural, one {# producer} other {# producers}}, {topics, plural, one {# topic} other {# topics}}, live',
   'lab.story': 'Story',
@@ -416,6 +416,7 @@ export const en = {
   'state.cause.endTxn': 'The producer ended the transaction: EndTxn.',
   'state.cause.timeout': 'The transaction was open longer than its timeout.',
   'state.cause.fence': 'A twin called initTransactions while the transaction was open.',
+  'state.cause.admin': 'The lab aborted the transaction while removing demo or scenario data.',
   'state.cause.markersWritten': 'Every partition has its marker.',
   'state.cause.expired': 'The transactional id was not used for a week.',
   'state.cause.loaded': 'Read from __transaction_state when the coordinator started.',

@@ -40,7 +40,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   // ---- frame ----
   'app.wordmark': 'fencepost',
   'areas.label': '영역',
-  'area.theatre': '극장',
+  'area.theatre': '실습',
   'area.logs': '로그',
   'area.transactions': '트랜잭션',
   'bar.rules': 'Kafka {version} 규칙',
@@ -96,7 +96,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'story.pause': '멈추기',
   'story.back': '이전',
   'story.again': '처음부터 다시 하기',
-  'story.freeLab': '자유 실험',
+  'story.freeLab': '자유 실습',
   'story.say0': '15초 만에 보는 좀비 프로듀서 차단',
   'story.why0':
     '실제 프로세스 두 개가 transactional.id 하나를 함께 씁니다. 첫 번째를 트랜잭션이 열린 채로 얼리고, 두 번째를 시작한 다음, 첫 번째를 다시 깨워 보세요.',
@@ -139,7 +139,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
     '47로 거절되었습니다. 파티션은 Produce에 자기 코드로 답하고, 90은 코디네이터가 하는 답입니다.',
 
   // ---- free lab ----
-  'lab.title': '극장',
+  'lab.title': '자유 실습',
   'lab.summary': '프로듀서 {producers, number}개, 토픽 {topics, number}개, 실시간',
   'lab.story': '이야기',
   'lab.addProducer': '프로듀서 추가하기',
@@ -421,6 +421,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'state.cause.endTxn': '프로듀서가 트랜잭션을 끝냈습니다: EndTxn.',
   'state.cause.timeout': '트랜잭션이 시한보다 오래 열려 있었습니다.',
   'state.cause.fence': '트랜잭션이 열린 동안 쌍둥이가 initTransactions를 호출했습니다.',
+  'state.cause.admin': '데모나 시나리오 데이터를 정리하면서 트랜잭션을 중단했습니다.',
   'state.cause.markersWritten': '모든 파티션에 마커가 쓰였습니다.',
   'state.cause.expired': 'transactional.id를 일주일 동안 쓰지 않았습니다.',
   'state.cause.loaded': '코디네이터가 시작할 때 __transaction_state에서 읽었습니다.',

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The commands of a process card. In a header: Freeze or Thaw, and Kill. Else two rows with all of them. */
+  /** The buttons of a process card. */
   import Pause from '@lucide/svelte/icons/pause';
   import Play from '@lucide/svelte/icons/play';
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
@@ -9,108 +9,70 @@
   import type { ProcessView } from '#core/lab-api/views.ts';
   import { useText } from '../text/use-text.svelte.ts';
   import Button from './Button.svelte';
-  import IconButton from './IconButton.svelte';
+  import type { Icon } from './icon.ts';
   import type { ProcessAction } from './process-action.ts';
 
   interface Props {
     readonly process: ProcessView;
     readonly busyAction: ProcessAction | null;
     readonly onAction: (action: ProcessAction) => void;
-    readonly isHeader?: boolean;
+    /** Shows only Pause or Resume, Kill and Restart. */
+    readonly isLifecycleOnly: boolean;
   }
 
-  const { process, busyAction, onAction, isHeader = false }: Props = $props();
+  const { process, busyAction, onAction, isLifecycleOnly }: Props = $props();
   const text = useText();
   const can = $derived(new Set<ProcessAction>(process.can));
   const isDead = $derived(process.state === 'dead');
-  const freezeOrThaw = $derived(process.state === 'frozen' ? 'thaw' : 'freeze');
+  const pauseHint = $derived(process.freezesBy === 'pipe' ? text.t('process.freezesByPipe') : undefined);
   const hasTransactions = $derived(process.settings.transactionalId !== null);
-  const WRITING: readonly ProcessAction[] = ['begin', 'send', 'commit', 'abort'];
+  const WRITING: ProcessView['can'] = ['begin', 'send', 'commit', 'abort'];
   const writing = $derived(hasTransactions ? WRITING : WRITING.filter((action) => action === 'send'));
 </script>
 
-{#snippet freezing()}
-  {#if can.has(freezeOrThaw)}
-    <Button
-      size="small"
-      icon={freezeOrThaw === 'thaw' ? Play : Pause}
-      isBusy={busyAction === freezeOrThaw}
-      title={process.freezesBy === 'pipe' ? text.t('process.freezesByPipe') : undefined}
-      onclick={() => onAction(freezeOrThaw)}
-    >
-      {text.t(`process.${freezeOrThaw}`)}
-    </Button>
-  {/if}
+{#snippet button(action: Exclude<ProcessAction, 'skipToTimeout'>, icon: Icon)}
+  <Button
+    size="small"
+    {icon}
+    isBusy={busyAction === action}
+    title={action === 'freeze' ? pauseHint : undefined}
+    onclick={() => onAction(action)}
+  >
+    {text.t(`process.${action}`)}
+  </Button>
 {/snippet}
 
-{#snippet killing()}
-  {#if can.has('kill')}
-    <IconButton
-      size="small"
-      icon={Skull}
-      label={text.t('process.kill')}
-      disabled={busyAction === 'kill'}
-      onclick={() => onAction('kill')}
-    />
-  {/if}
-{/snippet}
-
-{#if isHeader}
-  <div class="header">{@render freezing()}{@render killing()}</div>
-{:else}
-  <div class="rows">
-    {#if !isDead}
-      <div class="row writing">
-        {#each writing as action (action)}
-          <Button
-            size="small"
-            disabled={!can.has(action)}
-            isBusy={busyAction === action}
-            onclick={() => onAction(action)}
-          >
-            {text.t(`process.${action}`)}
-          </Button>
-        {/each}
-      </div>
-    {/if}
-    <div class="row">
-      {@render freezing()}
-      {#if can.has('twin')}
-        <Button size="small" icon={Users} isBusy={busyAction === 'twin'} onclick={() => onAction('twin')}>
-          {text.t('process.twin')}
-        </Button>
-      {/if}
-      {#if isDead}
+<div class="rows">
+  {#if !isLifecycleOnly}
+    <div class="row writing">
+      {#each writing as action (action)}
         <Button
           size="small"
-          icon={RotateCcw}
-          isBusy={busyAction === 'startAgain'}
-          onclick={() => onAction('startAgain')}
+          disabled={!can.has(action)}
+          isBusy={busyAction === action}
+          onclick={() => onAction(action)}
         >
-          {text.t('process.startAgain')}
+          {text.t(`process.${action}`)}
         </Button>
-      {/if}
-      <span class="space"></span>
-      {@render killing()}
-      {#if isDead}
-        <IconButton
-          size="small"
-          icon={X}
-          label={text.t('process.dismiss')}
-          onclick={() => onAction('dismiss')}
-        />
-      {/if}
+      {/each}
     </div>
+  {/if}
+  <!-- Pause and Resume share one element, as do Kill and Restart, so that keyboard focus survives the state change. -->
+  <div class="row">
+    {#if !isDead}
+      {@render button(can.has('thaw') ? 'thaw' : 'freeze', can.has('thaw') ? Play : Pause)}
+    {/if}
+    {@render button(isDead ? 'restart' : 'kill', isDead ? RotateCcw : Skull)}
+    {#if !isLifecycleOnly && can.has('twin')}
+      {@render button('twin', Users)}
+    {/if}
+    {#if !isLifecycleOnly && isDead}
+      {@render button('dismiss', X)}
+    {/if}
   </div>
-{/if}
+</div>
 
 <style>
-  .header {
-    display: flex;
-    flex: none;
-    gap: 4px;
-    align-items: center;
-  }
   .rows {
     display: flex;
     flex: none;
@@ -121,6 +83,7 @@
   }
   .row {
     display: flex;
+    flex-wrap: wrap;
     gap: 5px;
     align-items: center;
     min-height: 24px;
@@ -132,25 +95,9 @@
     gap: 4px;
     justify-content: start;
   }
-  .space {
-    flex: 1;
-  }
   @container (max-width: 238px) {
     .writing :global(.button) {
       padding: 0 5px;
-    }
-  }
-  @container (max-width: 330px) {
-    .header :global(.button .word) {
-      position: absolute;
-      width: 1px;
-      height: 1px;
-      overflow: hidden;
-      clip-path: inset(50%);
-    }
-    .header :global(.button) {
-      width: 24px;
-      padding: 0;
     }
   }
 </style>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A producer process: its state, what it believes beside what the broker knows, its output, its commands. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ProcessView } from '#core/lab-api/views.ts';
   import { formatSeconds } from '../drawings/units.ts';
   import { useText } from '../text/use-text.svelte.ts';
@@ -10,13 +10,15 @@
   import ProcessOutput from './ProcessOutput.svelte';
   import ProcessTruth from './ProcessTruth.svelte';
   import type { ProcessAction } from './process-action.ts';
+  /** A producer process: its identity, client and coordinator state, output and controls. */
+  import TimeoutCountdown from './TimeoutCountdown.svelte';
 
   interface Props {
     readonly process: ProcessView;
     readonly nowMs: number;
     /** When the run started: output times count from there. */
     readonly startedAtMs: number;
-    /** `story`: Freeze and Kill in the header. `lab`: every command in rows below. */
+    /** `story` shows only the lifecycle buttons; `lab` shows every command. */
     readonly layout?: 'story' | 'lab';
     /** Output lines shown. */
     readonly lineCount?: number;
@@ -50,6 +52,12 @@
   }: Props = $props();
 
   const text = useText();
+  const label = $derived(toProcessLabel(process.id));
+  const { transactionalId } = $derived(process.settings);
+  /** A running producer in auto mode ends its transactions too quickly for a countdown to be readable. */
+  const isAutoCommitting = $derived(
+    process.state === 'running' && process.settings.transactionsPerSecond > 0,
+  );
   const isStarted = $derived(process.state !== 'notStarted');
   const word = $derived(text.t(`glyph.${process.state}`));
   const seconds = $derived(formatSeconds(nowMs - process.sinceMs));
@@ -60,18 +68,18 @@
     const { exit, osPid } = process;
     if (exit?.signal) return text.t('process.exitSignal', { signal: exit.signal });
     if (exit) return text.t('process.exitCode', { code: exit.code ?? text.t('process.nothing') });
-    return osPid === null ? '' : text.t('process.pid', { pid: osPid });
+    return osPid === null ? '' : text.t('process.osProcess', { osPid });
   });
 </script>
 
 {#snippet who()}
-  <span class="badge" aria-hidden="true">{process.id}</span>
+  <span class="badge" aria-hidden="true">{label}</span>
   <span class="who"><b title={process.name}>{process.name}</b><span>{identity}</span></span>
 {/snippet}
 
 <section
   class={['card', process.state, { compact: isCompact, selected: isSelected, lab: layout === 'lab' }]}
-  aria-label={text.t('process.name', { id: process.id, state: word })}
+  aria-label={text.t('process.name', { id: label, state: word })}
 >
   <header>
     {#if onSelect && isStarted}
@@ -82,15 +90,21 @@
       <span class="identity">{@render who()}</span>
     {/if}
     <Chip glyph={process.state} label={chipLabel} />
-    {#if layout === 'story' && isStarted}
-      <span class="space"></span>
-      <ProcessActions {process} {busyAction} {onAction} isHeader />
-    {/if}
   </header>
   {#if isStarted}
+    <p class="ids">
+      <b title={text.t('process.pidHint')}>
+        {text.t('process.pid', { pid: process.believes?.producerId ?? text.t('process.nothing') })}
+      </b>
+      <span title={transactionalId}>
+        {transactionalId === null
+          ? text.t('process.noTransactionalId')
+          : `transactional.id=${transactionalId}`}
+      </span>
+    </p>
     <ProcessTruth {process} isTall={layout === 'lab'} />
     <ProcessOutput
-      label={text.t('process.output', { id: process.id })}
+      label={text.t('process.output', { id: label })}
       lines={process.output}
       {startedAtMs}
       {lineCount}
@@ -101,8 +115,15 @@
       {isCompact}
       {onOpenFrame}
     />
-    {#if layout === 'lab'}
-      <ProcessActions {process} {busyAction} {onAction} />
+    <ProcessActions {process} {busyAction} {onAction} isLifecycleOnly={layout !== 'lab'} />
+    {#if process.openTransaction !== null && !isAutoCommitting}
+      <div class="timeout">
+        <TimeoutCountdown
+          transaction={process.openTransaction}
+          {nowMs}
+          onSkip={() => onAction('skipToTimeout')}
+        />
+      </div>
     {/if}
   {:else}
     <div class="waiting">
@@ -139,6 +160,7 @@
     flex: none;
     gap: 8px;
     align-items: center;
+    justify-content: space-between;
     height: 38px;
     padding: 0 8px 0 10px;
   }
@@ -187,11 +209,22 @@
     font: var(--fs-micro) / 1.15 var(--font-mono);
     white-space: nowrap;
   }
-  .space {
-    flex: 1;
+  .ids {
+    flex: none;
+    padding: 2px 10px 4px;
+    overflow: hidden;
+    color: var(--text-2);
+    font: var(--fs-micro) / 1.2 var(--font-mono);
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
-  .lab header {
-    justify-content: space-between;
+  .ids b {
+    color: var(--text-1);
+    font-weight: var(--fw-strong);
+  }
+  .timeout {
+    flex: none;
+    padding: 0 10px 7px;
   }
   .notStarted {
     border-style: dashed;

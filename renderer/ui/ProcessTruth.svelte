@@ -1,5 +1,6 @@
 <script lang="ts">
   /** What a process believes beside what the broker knows. Where they differ the belief stands on the colour of refusals. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ProcessView } from '#core/lab-api/views.ts';
   import { useText } from '../text/use-text.svelte.ts';
   import { isMistaken, standingWords } from './standing-words.ts';
@@ -30,7 +31,9 @@
 {/snippet}
 
 <div class={['truth', { tall: isTall }]}>
-  {@render half(text.t('process.believes', { id: process.id }), process.believes, { wrong: isWrong })}
+  {@render half(text.t('process.believes', { id: toProcessLabel(process.id) }), process.believes, {
+    wrong: isWrong,
+  })}
   {@render half(text.t('process.brokerKnows'), process.brokerKnows, { wrong: false })}
 </div>
 

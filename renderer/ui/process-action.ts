@@ -1,4 +1,4 @@
 import type { ProcessView } from '#core/lab-api/views.ts';
 
-/** A command of a process card: the lab's, and of an ended process taking it off the stage or starting another like it. */
-export type ProcessAction = ProcessView['can'][number] | 'dismiss' | 'startAgain';
+/** An action on a process card: a process command, removing a dead process, or timing out its open transaction. */
+export type ProcessAction = ProcessView['can'][number] | 'dismiss' | 'skipToTimeout';

@@ -58,7 +58,7 @@ function batchView(scene: Scene, batch: RunBatch): BatchView {
     codec: 'none',
     isTransactional: isOwn,
     leaderEpoch: 0,
-    marker: batch.marker === null ? null : { type: batch.marker, coordinatorEpoch: 0 },
+    marker: batch.marker === null ? null : { type: batch.marker, coordinatorEpoch: 0, cause: null },
     verdict: verdictOf(scene, batch),
     markerOffset: markerOf(scene, batch)?.baseOffset ?? null,
     transactionFirstOffset: isOwn ? (first?.baseOffset ?? null) : null,

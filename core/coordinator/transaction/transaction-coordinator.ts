@@ -257,6 +257,29 @@ export class TransactionCoordinator {
     }
   }
 
+  /**
+   * Aborts one open transaction now, with the same epoch bump and markers as `abortOverdue`. Does nothing if none is open.
+   * Kafka has no equivalent; it lets the lab skip a timeout without moving the clock that other transactions and retention use.
+   */
+  abortNow(transactionalId: string, cause: 'timeout' | 'admin'): ErrorName {
+    return this.#turns.fence(
+      this.partitionFor(transactionalId),
+      transactionalId,
+      cause,
+      ({ metadata, completion }) => metadata.state === 'Ongoing' && completion === undefined,
+    );
+  }
+
+  /** Expires one transactional ID now. Returns CONCURRENT_TRANSACTIONS while its transaction is open or completing. */
+  expireNow(transactionalId: string): ErrorName {
+    const outcome = this.#turns.runtime.read(this.partitionFor(transactionalId), (shard) => shard);
+    if (outcome.error !== 'NONE') return outcome.error;
+    const entry = outcome.answer.get(transactionalId);
+    if (entry === undefined) return 'NONE';
+    if (!isExpired(entry, { nowMs: Infinity, expirationMs: 0 })) return 'CONCURRENT_TRANSACTIONS';
+    return this.#turns.forget(outcome.answer, [transactionalId]);
+  }
+
   #run(
     transactionalId: string,
     cause: 'addPartitions' | 'endTxn',

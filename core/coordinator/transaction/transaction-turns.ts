@@ -36,6 +36,7 @@ export type TransactionCause =
   | 'endTxn'
   | 'timeout'
   | 'fence'
+  | 'admin'
   | 'markersWritten'
   | 'expired'
   | 'loaded';
@@ -117,7 +118,7 @@ export class TransactionTurns {
   fence(
     partition: number,
     transactionalId: string,
-    cause: 'fence' | 'timeout',
+    cause: 'fence' | 'timeout' | 'admin',
     mayStill: (entry: TransactionEntry) => boolean = () => true,
   ): ErrorName {
     const transactionVersion = this.#init.transactionVersion();

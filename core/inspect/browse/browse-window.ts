@@ -204,7 +204,7 @@ function viewOf({ head }: SegmentScanner, segment: number, marker: Marker | unde
     codec: CODECS[head.codec] ?? `codec ${head.codec}`,
     isTransactional: head.isTransactional,
     leaderEpoch: head.leaderEpoch,
-    marker: marker === undefined ? null : { ...marker },
+    marker: marker === undefined ? null : { ...marker, cause: null },
     verdict: verdictOf(marker, head.count),
     markerOffset: null,
     transactionFirstOffset: null,

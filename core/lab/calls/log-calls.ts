@@ -23,6 +23,7 @@ export function logCalls(lab: Lab): CallsOf<'log' | 'topics'> {
   const { bus, history } = lab;
   return {
     'topics.create': async ({ topic, partitions }) => {
+      lab.workspaces.checkAccess('sandbox', { topic, transactionalId: null });
       await lab.createTopic(topic, partitions);
       return null;
     },

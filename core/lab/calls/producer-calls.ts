@@ -1,9 +1,10 @@
 import { labError } from '#core/lab-api/lab-error.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views.ts';
+import type { Workspace } from '#core/lab-api/workspace.ts';
 import type { Lab } from '../lab.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
 import type { ProducerCommand } from '../producers/producer-messages.ts';
-import { brokerStanding } from '../views/transaction-views.ts';
+import { toProcessView } from '../views/transaction-views.ts';
 import { type CallsOf, snapshot } from './calls-of.ts';
 
 /** Partitions of a topic that is made because a producer was to write to it. */
@@ -14,12 +15,14 @@ type Act = ProcessView['can'][number];
 export function producerCalls(lab: Lab): CallsOf<'producers'> {
   const { stage, bus } = lab;
   const view = (process: LabProcess): ProcessView =>
-    process.view(brokerStanding(process, lab.history, (id) => lab.transaction(id)));
-  const start = async (settings: ProducerSettings): Promise<ProcessView> => {
+    toProcessView(process, lab.history, (id) => lab.transaction(id));
+  const start = async (settings: ProducerSettings, workspace: Workspace): Promise<ProcessView> => {
+    // Checked first, so that a rejected producer does not leave a new topic behind.
+    lab.workspaces.checkAccess(workspace, settings);
     if (lab.broker.topics.get(settings.topic) === undefined) {
       await lab.createTopic(settings.topic, DEFAULT_PARTITIONS);
     }
-    const { process } = await stage.start(settings);
+    const { process } = await stage.start(settings, { workspace });
     return view(process);
   };
   const clientCall =
@@ -31,8 +34,12 @@ export function producerCalls(lab: Lab): CallsOf<'producers'> {
     };
   return {
     'producers.list': () => snapshot(bus, stage.all().map(view)),
-    'producers.start': start,
-    'producers.twin': ({ process }) => start(stage.get(process).settings),
+    'producers.start': (settings) => start(settings, 'sandbox'),
+    'producers.twin': ({ process }) => {
+      const { settings, workspace } = stage.get(process);
+      return start(settings, workspace);
+    },
+    'producers.restart': async ({ process: id }) => view((await stage.restart(stage.get(id))).process),
     'producers.freeze': async ({ process: id }) => {
       const process = able(stage.get(id), 'freeze');
       await process.freeze();
@@ -86,7 +93,7 @@ function cannot(process: LabProcess, act: string): Error {
   const standing = transaction === undefined ? process.state : `${process.state}, ${transaction}`;
   return labError(
     'NOT_NOW',
-    `${process.id} cannot ${act}: it is ${standing}.`,
-    process.state === 'frozen' ? `Thaw ${process.id} first.` : null,
+    `${process.label} cannot ${act}: it is ${standing}.`,
+    process.state === 'frozen' ? `Resume ${process.label} first.` : null,
   );
 }

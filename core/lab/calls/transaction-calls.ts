@@ -18,6 +18,10 @@ export function transactionCalls(lab: Lab): CallsOf<'transactions'> {
         views.sort((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1)),
       );
     },
+    'transactions.skipToTimeout': ({ transactionalId }) => {
+      lab.skipToTimeout(transactionalId);
+      return null;
+    },
     'transactions.records': async ({ transactionalId }) => {
       const partition = lab.broker.transactions.partitionFor(transactionalId);
       const log = lab.broker.topics.log({ topic: STATE_TOPIC, partition });

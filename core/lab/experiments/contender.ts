@@ -43,17 +43,20 @@ export class Contender {
     const old = topics.get(topic);
     if (old !== undefined) topics.delete(old);
     topics.create({ name: topic, partitions: options.partitions, overrides: {} });
-    const { process, ready } = await world.stage.start({
-      name: `${options.experiment}-${options.id}`,
-      topic,
-      transactionalId: null,
-      recordsPerTransaction: 1,
-      transactionsPerSecond: 0,
-      transactionTimeoutMs: 60_000,
-      config: options.config,
-      profile: options.profile,
-      release: options.release,
-    });
+    const { process, ready } = await world.stage.start(
+      {
+        name: `${options.experiment}-${options.id}`,
+        topic,
+        transactionalId: null,
+        recordsPerTransaction: 1,
+        transactionsPerSecond: 0,
+        transactionTimeoutMs: 60_000,
+        config: options.config,
+        profile: options.profile,
+        release: options.release,
+      },
+      { workspace: 'experiment' },
+    );
     const contender = new Contender(world, options, topic, process);
     try {
       await ready;

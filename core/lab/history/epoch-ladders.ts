@@ -48,6 +48,10 @@ export class EpochLadders {
 
   #lay({ atMs, data }: LabEvent<'txn.stateChanged'>): void {
     const { transactionalId, producerId, producerEpoch: epoch } = data;
+    if (data.to === 'Dead') {
+      this.#ladders.delete(transactionalId);
+      return;
+    }
     if (epoch < 0) return;
     const ladder = this.#ladders.get(transactionalId) ?? [];
     this.#ladders.set(transactionalId, ladder);

@@ -2,12 +2,14 @@
  * Who is behind a producer id and epoch, and what became of it: joins what processes say they believe with what was seen on the
  * wire and in the logs. Answers "which process wrote this batch" and "how did its last transaction end".
  */
+
 import type { Cancel } from '#core/base/clock.ts';
 import { comparePartitions, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import type { ProducerStanding } from '#core/lab-api/views.ts';
 import type { AnyEvent, EventBus, LabEvent } from '#core/observe/event-bus.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 import { ANY_API } from '../producers/output-tone.ts';
+import { MarkerCauses } from './marker-causes.ts';
 
 /** Producer ids that are remembered; the oldest are forgotten. */
 const PRODUCERS_MAX = 20_000;
@@ -27,6 +29,7 @@ interface KnownProducer {
 }
 
 export class ProducerHistory {
+  readonly markerCauses = new MarkerCauses();
   readonly #producers = new Map<number, KnownProducer>();
   /** Newest exchange by client id, API and error code (of the answer or of one of its partitions). */
   readonly #lastFrames = new Map<string, number>();
@@ -75,6 +78,7 @@ export class ProducerHistory {
   }
 
   #take(event: AnyEvent): void {
+    this.markerCauses.record(event);
     switch (event.type) {
       case 'process.belief': {
         const { process, producerId, producerEpoch } = event.data;
@@ -137,7 +141,13 @@ export class ProducerHistory {
     if (process === undefined) return;
     const { transaction } = producer;
     const known = endings.get(process);
-    const marker: EndMarker = { type, topic, partition, offset };
+    const marker: EndMarker = {
+      type,
+      cause: this.markerCauses.find(append, offset),
+      topic,
+      partition,
+      offset,
+    };
     // Of the markers that end one transaction, the first partition's stands for all.
     if (known?.transaction !== transaction || comparePartitions(marker, known.marker) < 0) {
       endings.set(process, { transaction, marker });

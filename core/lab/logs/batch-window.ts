@@ -134,7 +134,7 @@ async function viewsOf(
     const hasRecords = stretch.unit !== 'batches' && !one.batch.isControl;
     const asked = { ...stretch, recordsMax };
     const records = hasRecords ? await recordViews(one.batch, asked, { topic, breathe }) : { records: [] };
-    views.push({ ...viewOf(one, history), ...records });
+    views.push({ ...viewOf(one, log, history), ...records });
     size += Math.min(recordsMax, sizeOf(one.batch, stretch));
     const pause = breathe();
     if (pause !== undefined) await pause;
@@ -257,6 +257,7 @@ function decideRest(log: PartitionLog, walked: ReadonlyMap<number, Walked>): voi
 
 function viewOf(
   { batch, place, marker, ...decided }: Shown,
+  log: PartitionLog,
   history: ProducerHistory,
 ): Omit<BatchView, 'records' | 'slice'> {
   const { producerId, producerEpoch } = batch;
@@ -272,7 +273,10 @@ function viewOf(
     codec: CODECS[batch.codec] ?? `codec ${batch.codec}`,
     isTransactional: batch.isTransactional,
     leaderEpoch: batch.partitionLeaderEpoch,
-    marker: marker === undefined ? null : { ...marker },
+    marker:
+      marker === undefined
+        ? null
+        : { ...marker, cause: history.markerCauses.find(log.topicPartition, batch.baseOffset) },
     verdict: decided.verdict,
     markerOffset: decided.markerOffset,
     transactionFirstOffset: decided.transactionFirstOffset,

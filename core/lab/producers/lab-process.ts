@@ -1,10 +1,13 @@
 /**
- * One producer process as the lab knows it: its state, its output, what it believes, and the commands it still has to answer.
+ * The lab's handle on one producer process: its lifecycle state, output, reported producer state and pending commands.
  *
- *   starting → running ⇄ frozen      any → fenced (a fatal error; the process lives on)      any → dead
+ *   starting → running ⇄ frozen      any → fenced (a fatal error; the process lives on)      any → dead → starting (restart)
  */
+
 import { type Clock, sleep } from '#core/base/clock.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { OutputLine, ProcessState, ProcessView, ProducerSettings } from '#core/lab-api/views.ts';
+import type { Workspace } from '#core/lab-api/workspace.ts';
 import type { EventBus } from '#core/observe/event-bus.ts';
 import type { Json } from '#core/observe/events.ts';
 import { publishNotice } from './batch-notices.ts';
@@ -31,7 +34,9 @@ export interface Belief {
 
 export interface LabProcessOptions {
   readonly id: string;
+  readonly workspace: Workspace;
   readonly clientId: string;
+  readonly bootstrap: string;
   readonly settings: ProducerSettings;
   readonly clock: Clock;
   readonly bus: EventBus;
@@ -44,8 +49,13 @@ type Command = Without<ProducerCommand, 'id'>;
 
 export class LabProcess implements ProcessListener {
   readonly id: string;
+  /** The display name, such as `A`. */
+  readonly label: string;
+  readonly workspace: Workspace;
   readonly clientId: string;
+  /** Time of the first launch. */
   readonly startedAtMs: number;
+  readonly #bootstrap: string;
   readonly #clock: Clock;
   readonly #bus: EventBus;
   readonly #frameOf: LabProcessOptions['frameOf'];
@@ -63,22 +73,23 @@ export class LabProcess implements ProcessListener {
   #belief: Belief | undefined;
   #exit: ProcessExit | null = null;
   #endedAtMs: number | null = null;
-  readonly #ended: Promise<void>;
+  #isKillRequested = false;
+  #ended: Promise<void> = Promise.resolve();
   #resolveEnded: () => void = () => undefined;
   #onAwake: () => void = () => undefined;
   #onFrozen: () => void = () => undefined;
 
   constructor(options: LabProcessOptions) {
     this.id = options.id;
-    this.#commands = new PendingCommands(options.id);
+    this.label = toProcessLabel(options.id);
+    this.workspace = options.workspace;
+    this.#bootstrap = options.bootstrap;
+    this.#commands = new PendingCommands(this.label);
     this.clientId = options.clientId;
     this.#settings = options.settings;
     this.#clock = options.clock;
     this.#bus = options.bus;
     this.#frameOf = options.frameOf;
-    this.#ended = new Promise((resolve) => {
-      this.#resolveEnded = resolve;
-    });
     this.startedAtMs = this.#clock.nowMs();
     this.#sinceMs = this.startedAtMs;
   }
@@ -99,14 +110,24 @@ export class LabProcess implements ProcessListener {
   get osPid(): number | null {
     return this.#launched?.osPid ?? null;
   }
+  /** How the OS process ended; null while it is alive. */
+  get exit(): ProcessExit | null {
+    return this.#exit;
+  }
   get output(): readonly OutputLine[] {
     return this.#output;
   }
 
-  /** Starts the process; the promise inside resolves when its producer is ready. Rejects when it cannot be started. */
-  async launch(launcher: ProcessLauncher, bootstrap: string): Promise<{ readonly ready: Promise<unknown> }> {
+  /** Spawns the OS process, initially or after it has died. `ready` resolves when the producer is initialised. */
+  async launch(launcher: ProcessLauncher): Promise<{ readonly ready: Promise<unknown> }> {
     this.#freezesBy = launcher.freezesBy;
-    this.#launched = await launcher.launch(this);
+    this.#prepareLaunch();
+    try {
+      this.#launched = await launcher.launch(this);
+    } catch (error) {
+      this.onExit({ code: null, signal: null });
+      throw error;
+    }
     this.#bus.publish('process.started', {
       process: this.id,
       osPid: this.#launched.osPid,
@@ -114,13 +135,29 @@ export class LabProcess implements ProcessListener {
       transactionalId: this.settings.transactionalId,
     });
     const { clientId, settings } = this;
-    const ready = this.command({ kind: 'start', bootstrap, clientId, settings }).then(() => {
+    const ready = this.command({ kind: 'start', bootstrap: this.#bootstrap, clientId, settings }).then(() => {
       if (this.#state === 'starting') this.#enter('running');
       this.#stateBeforeFreeze = 'running';
     });
-    // Whoever does not wait for it reads the failure on the card.
+    // Callers need not await `ready`: a failure also appears in the process output.
     ready.catch(() => undefined);
+    if (this.#isKillRequested) this.#launched.kill();
     return { ready };
+  }
+
+  /** Discards the state of the previous OS process, if there was one. */
+  #prepareLaunch(): void {
+    this.#state = 'starting';
+    this.#sinceMs = this.#clock.nowMs();
+    this.#launched = undefined;
+    this.#belief = undefined;
+    this.#exit = null;
+    this.#endedAtMs = null;
+    this.#linesArrived = 0;
+    this.#isKillRequested = false;
+    this.#ended = new Promise((resolve) => {
+      this.#resolveEnded = resolve;
+    });
   }
 
   /** Sends a command; resolves when the process has done it. A frozen process does it when thawed. */
@@ -134,7 +171,7 @@ export class LabProcess implements ProcessListener {
   }
 
   #ask(command: Command): Promise<Answer> {
-    if (this.#launched === undefined || this.#state === 'dead') return Promise.reject(goneError(this.id));
+    if (this.#launched === undefined || this.#state === 'dead') return Promise.reject(goneError(this.label));
     return this.#commands.send((id) => this.#launched?.send({ ...command, id } as Json));
   }
 
@@ -147,7 +184,7 @@ export class LabProcess implements ProcessListener {
     const letter = await this.#live().freeze();
     if (this.#freezesBy === 'pipe') await this.#waitFor(stopped);
     const open = this.#belief?.state === 'IN_TRANSACTION' ? 'transaction open' : 'no transaction open';
-    this.#print(`${this.#freezesBy === 'signal' ? 'SIGSTOP' : 'freeze'}: stopped, ${open}`);
+    this.#print(`${this.#freezesBy === 'signal' ? 'SIGSTOP' : 'pause'}: stopped, ${open}`);
     if (this.#state !== 'dead') this.#enter('frozen');
     return letter;
   }
@@ -169,9 +206,11 @@ export class LabProcess implements ProcessListener {
     await Promise.race([said, this.#ended, sleep(this.#clock, SAY_WAIT_MS)]);
   }
 
-  /** Resolves when the process is gone. */
+  /** Kills the process, even if it is still being spawned, and resolves when it has exited. Does nothing if it is dead. */
   kill(): Promise<void> {
-    this.#live().kill();
+    if (this.#state === 'dead' || this.#isKillRequested) return this.#ended;
+    this.#isKillRequested = true;
+    this.#launched?.kill();
     this.#print('SIGKILL: killed');
     return this.#ended;
   }
@@ -233,10 +272,11 @@ export class LabProcess implements ProcessListener {
     this.#resolveEnded();
   }
 
-  view(brokerKnows: ProcessView['brokerKnows']): ProcessView {
+  view(brokerState: Pick<ProcessView, 'brokerKnows' | 'openTransaction'>): ProcessView {
     const belief = this.#belief;
     return {
       id: this.id,
+      workspace: this.workspace,
       name: this.settings.name,
       osPid: this.osPid,
       state: this.#state,
@@ -254,7 +294,7 @@ export class LabProcess implements ProcessListener {
               transaction: belief.state,
               lastMarker: null,
             },
-      brokerKnows,
+      ...brokerState,
       freezesBy: this.#freezesBy,
       output: this.#output.slice(-SHOWN_LINES_MAX),
       can: this.can(),
@@ -268,7 +308,7 @@ export class LabProcess implements ProcessListener {
   }
 
   #live(): LaunchedProcess {
-    if (this.#launched === undefined || this.#state === 'dead') throw goneError(this.id);
+    if (this.#launched === undefined || this.#state === 'dead') throw goneError(this.label);
     return this.#launched;
   }
 

@@ -2,7 +2,7 @@ import type { OutputLine } from '#core/lab-api/views.ts';
 
 /** How a line of a producer's output is set: its words are our own producer's, see ProducerWorker. */
 export function toneOf(text: string): OutputLine['tone'] {
-  if (/^(SIG[A-Z]+|freeze|thaw): /.test(text)) return 'signal';
+  if (/^(SIG[A-Z]+|pause|resume): /.test(text)) return 'signal';
   if (/^txn \d+ committed/.test(text)) return 'good';
   if (/Exception|^[A-Za-z]+: -?\d+ [A-Z_]+$/.test(text)) return 'refused';
   return 'normal';

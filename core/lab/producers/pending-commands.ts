@@ -20,7 +20,7 @@ export class PendingCommands {
   readonly #waiting = new Map<number, Waiting>();
   #nextId = 1;
 
-  /** `process`: its id, for errors. */
+  /** @param process The process label, used in error messages. */
   constructor(process: string) {
     this.#process = process;
   }

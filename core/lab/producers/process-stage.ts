@@ -1,35 +1,51 @@
-/**
- * All producer processes of a lab: `A`, `B`, … in order of their start. An id is used once in a lab's life, so that events and
- * batches of a process that is gone are not taken for another's: the next `A` is `A2`. Only who removed a process, with all that
- * shows of it, can name another like it. Client ids are never used twice.
- */
 import type { Clock } from '#core/base/clock.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { createProcessId, toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { ProducerSettings } from '#core/lab-api/views.ts';
+import type { Workspace } from '#core/lab-api/workspace.ts';
 import type { EventBus } from '#core/observe/event-bus.ts';
+import { findFreeName } from '../free-name.ts';
 import { LabProcess, type LabProcessOptions } from './lab-process.ts';
 import type { ProcessLauncher } from './launcher.ts';
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
-/** A process costs some 50 MB; a laptop on a stage stays usable. */
+/** Each process uses about 50 MB of memory. */
 const LIVE_MAX = 24;
 
+/** Dependencies of {@link ProcessStage}. */
 export interface ProcessStageOptions {
   readonly clock: Clock;
   readonly bus: EventBus;
   readonly launcher: ProcessLauncher;
   readonly bootstrap: () => string;
   readonly frameOf: LabProcessOptions['frameOf'];
+  /** Called before a process is launched. Throws to prevent the launch. */
+  readonly admit: (workspace: Workspace, settings: ProducerSettings) => void;
 }
 
+interface StartOptions {
+  readonly workspace: Workspace;
+  /** `bootstrap.servers` of a broker other than the lab's. */
+  readonly elsewhere?: string | undefined;
+}
+
+interface StartedProcess {
+  readonly process: LabProcess;
+  /** Resolves when the producer is initialised; rejects if initialisation fails or the process exits first. */
+  readonly ready: Promise<unknown>;
+}
+
+/** The registry of the lab's producer processes. Process IDs and client IDs are never reused. */
 export class ProcessStage {
   readonly #options: ProcessStageOptions;
   readonly #processes = new Map<string, LabProcess>();
-  /** Every process that was ever started, by client id: frames and batches outlive the cards. */
+  /** Includes removed processes, because their requests and batches remain visible. */
   readonly #idByClientId = new Map<string, string>();
-  readonly #usedIds = new Set<string>();
-  /** Of the used ids, those of removed processes. */
-  readonly #freedIds = new Set<string>();
+  /** Each workspace's current run and the number of labels it has used. */
+  readonly #runs = new Map<Workspace, { readonly number: number; labelCount: number }>([
+    ['sandbox', { number: 0, labelCount: 0 }],
+  ]);
+  #lastRunNumber = 0;
 
   constructor(options: ProcessStageOptions) {
     this.#options = options;
@@ -39,6 +55,7 @@ export class ProcessStage {
     return this.#options.launcher.freezesBy;
   }
 
+  /** Returns the processes of all workspaces in start order, including dead ones that have not been removed. */
   all(): readonly LabProcess[] {
     return [...this.#processes.values()];
   }
@@ -47,84 +64,114 @@ export class ProcessStage {
   get(id: string): LabProcess {
     const process = this.#processes.get(id);
     if (process === undefined) {
-      throw labError('NO_SUCH_PROCESS', `There is no process ${id}.`, 'Choose one that is on the stage.');
+      throw labError('NO_SUCH_PROCESS', `There is no process ${toProcessLabel(id)}.`, 'Choose another.');
     }
     return process;
   }
 
-  /** The process that uses a client id; null for a stranger. */
+  /** Returns the ID of the process that uses a client ID, or null for any other client. */
   processOf(clientId: string | null): string | null {
     return clientId === null ? null : (this.#idByClientId.get(clientId) ?? null);
   }
 
   /**
-   * Starts a process, named `letter` (of a removed process, or one that was never used) or the next free one. `ready` resolves when
-   * its producer is ready to be used. `elsewhere`: of another broker than the lab's, its bootstrap.servers.
+   * Starts a process with the workspace's next label.
+   *
+   * @throws {LabError} TOO_MANY_PROCESSES, PROCESS_NOT_STARTED, or the error thrown by `admit`.
    */
-  async start(
-    settings: ProducerSettings,
-    { letter, elsewhere }: { readonly letter?: string; readonly elsewhere?: string | undefined } = {},
-  ): Promise<{ readonly process: LabProcess; readonly ready: Promise<unknown> }> {
+  async start(settings: ProducerSettings, { workspace, elsewhere }: StartOptions): Promise<StartedProcess> {
+    const { clock, bus, frameOf, admit } = this.#options;
+    this.#checkCapacity();
+    if (elsewhere === undefined) admit(workspace, settings);
+    const id = this.#nextId(workspace);
+    const clientId = this.#freeClientId(`${settings.name}-${toProcessLabel(id)}`);
+    const bootstrap = elsewhere ?? this.#options.bootstrap();
+    const process = new LabProcess({ id, workspace, clientId, bootstrap, settings, clock, bus, frameOf });
+    this.#processes.set(id, process);
+    this.#idByClientId.set(clientId, id);
+    try {
+      return await this.#launch(process);
+    } catch (error) {
+      this.#processes.delete(id);
+      throw error;
+    }
+  }
+
+  /**
+   * Runs a dead producer again in a new OS process. It keeps its ID, label, settings and earlier output.
+   *
+   * @throws {LabError} PROCESS_RUNS, TOO_MANY_PROCESSES, PROCESS_NOT_STARTED, or the error thrown by `admit`.
+   */
+  async restart(process: LabProcess): Promise<StartedProcess> {
+    checkDead(process);
+    this.#checkCapacity();
+    this.#options.admit(process.workspace, process.settings);
+    return await this.#launch(process);
+  }
+
+  /** Removes a dead process. @throws {LabError} NO_SUCH_PROCESS, PROCESS_RUNS */
+  dismiss(id: string): void {
+    checkDead(this.get(id));
+    this.#unregister(id);
+  }
+
+  /** Removes a process, killing it if necessary. Resolves when it has exited. */
+  async remove(process: LabProcess): Promise<void> {
+    await process.kill();
+    this.#unregister(process.id);
+  }
+
+  /** Removes all processes of a workspace. Its labels restart at A. */
+  async clear(workspace: Workspace): Promise<void> {
+    this.#runs.delete(workspace);
+    const owned = this.all().filter((process) => process.workspace === workspace);
+    await Promise.all(owned.map((process) => this.remove(process)));
+  }
+
+  #unregister(id: string): void {
+    if (this.#processes.delete(id)) this.#options.bus.publish('process.removed', { process: id });
+  }
+
+  async #launch(process: LabProcess): Promise<StartedProcess> {
+    try {
+      return { process, ...(await process.launch(this.#options.launcher)) };
+    } catch (error) {
+      throw couldNotStart(process.label, error);
+    }
+  }
+
+  #checkCapacity(): void {
     const live = this.all().filter((process) => process.state !== 'dead').length;
     if (live >= LIVE_MAX) {
       throw labError('TOO_MANY_PROCESSES', `${live} producers run already.`, 'Close or kill one first.');
     }
-    const { clock, bus, launcher, frameOf, bootstrap } = this.#options;
-    const id = this.#freeId(letter);
-    const clientId = this.#freeClientId(`${settings.name}-${id}`);
-    const process = new LabProcess({ id, clientId, settings, clock, bus, frameOf });
-    this.#usedIds.add(id);
-    this.#processes.set(id, process);
-    this.#idByClientId.set(clientId, id);
-    try {
-      return { process, ...(await process.launch(launcher, elsewhere ?? bootstrap())) };
-    } catch (error) {
-      this.#processes.delete(id);
-      this.#usedIds.delete(id);
-      throw couldNotStart(id, error);
-    }
   }
 
-  /** Takes an ended process off the stage. */
-  dismiss(id: string): void {
-    if (this.get(id).state !== 'dead') {
-      throw labError('PROCESS_RUNS', `Process ${id} still runs.`, 'Close or kill it first.');
-    }
-    this.#processes.delete(id);
-  }
-
-  /** Takes a process off the stage, killing it if it still runs; resolves when it is gone. Another may then be named like it. */
-  async remove(process: LabProcess): Promise<void> {
-    if (process.state !== 'dead') await process.kill();
-    this.#processes.delete(process.id);
-    this.#freedIds.add(process.id);
-  }
-
-  #freeId(letter: string | undefined): string {
-    for (let round = 1; ; round++) {
-      const suffix = round === 1 ? '' : String(round);
-      for (const candidate of letter ?? LETTERS) {
-        const id = candidate + suffix;
-        const isFreed = letter !== undefined && this.#freedIds.delete(id);
-        if (isFreed || !this.#usedIds.has(id)) return id;
-      }
-    }
+  /** Labels run from A to Z, then from A2 to Z2, and so on. */
+  #nextId(workspace: Workspace): string {
+    const run = this.#runs.get(workspace) ?? { number: ++this.#lastRunNumber, labelCount: 0 };
+    this.#runs.set(workspace, run);
+    const index = run.labelCount++;
+    const round = Math.floor(index / LETTERS.length) + 1;
+    return createProcessId(`${LETTERS[index % LETTERS.length]}${round === 1 ? '' : round}`, run.number);
   }
 
   #freeClientId(wanted: string): string {
-    for (let round = 1; ; round++) {
-      const candidate = round === 1 ? wanted : `${wanted}-${round}`;
-      if (!this.#idByClientId.has(candidate)) return candidate;
-    }
+    return findFreeName(wanted, (clientId) => this.#idByClientId.has(clientId));
   }
 }
 
-function couldNotStart(id: string, error: unknown): Error {
+function checkDead({ state, label }: LabProcess): void {
+  if (state !== 'dead')
+    throw labError('PROCESS_RUNS', `Process ${label} still runs.`, 'Close or kill it first.');
+}
+
+function couldNotStart(label: string, error: unknown): Error {
   const code = (error as { readonly code?: unknown }).code;
   const why = typeof code === 'string' ? code : String(error);
   return labError(
     'PROCESS_NOT_STARTED',
-    `Producer ${id} could not start (${why}).`,
-    `Close some programs, then start ${id} again.`,
+    `Producer ${label} could not start (${why}).`,
+    `Close some programs, then start ${label} again.`,
   );
 }

@@ -20,6 +20,7 @@ export function sensibleCommands(standing: Standing): ProcessView['can'] {
     case 'frozen':
       return ['thaw', 'kill', ...twin];
     case 'dead':
+      return ['restart', ...twin];
     case 'notStarted':
       return twin;
     default:

@@ -151,7 +151,7 @@ export class ScenarioStage {
       tellsOfBatches: true,
       ...settings,
     };
-    const started = await lab.stage.start(whole, { elsewhere });
+    const started = await lab.stage.start(whole, { workspace: 'scenario', elsewhere });
     if (book.isStopped) {
       started.ready.catch(() => undefined);
       await lab.stage.remove(started.process);

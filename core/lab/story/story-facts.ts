@@ -69,7 +69,7 @@ export function failureOf(
   const gone = [a, b].find((process) => process?.state === 'dead');
   if (gone === undefined) return { step, reason: error.message, ended: null };
   const { id: process, osPid } = gone;
-  const { code = null, signal = null } = gone.view(null).exit ?? {};
+  const { code = null, signal = null } = gone.exit ?? {};
   const how = signal === null ? `exit code ${code}` : signal;
   const reason = `Process ${process} (pid ${osPid}) ended with ${how}.`;
   return { step, reason, ended: { process, osPid, code, signal } };

@@ -99,8 +99,8 @@ export class ZombieStory {
 
   /** Ends the processes of this run, and what they left open. */
   async #end(): Promise<void> {
-    const { a, b, transactionalId } = this.#run;
-    await Promise.all([a, b].map((process) => process && this.#world.stage.remove(process)));
+    const { transactionalId } = this.#run;
+    await this.#world.stage.clear('demo');
     try {
       await this.#world.endTransaction(transactionalId);
     } catch (error) {

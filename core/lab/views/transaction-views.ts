@@ -1,6 +1,6 @@
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { TransactionDescription } from '#core/coordinator/transaction/list-transactions.ts';
-import type { EpochRung, ProcessView, ProducerStanding, TransactionView } from '#core/lab-api/views.ts';
+import type { EpochRung, ProcessView, TransactionView } from '#core/lab-api/views.ts';
 import type { EpochLadders } from '../history/epoch-ladders.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
@@ -52,31 +52,20 @@ function ladder(
   }));
 }
 
-/** What the broker knows about the producer of a process; null while it knows nothing. */
-export function brokerStanding(
+/** Returns the view of a process, combining the state it reported with the coordinator's state for its transactional ID. */
+export function toProcessView(
   process: LabProcess,
   history: ProducerHistory,
   lookUp: (transactionalId: string) => TransactionDescription | undefined,
-): ProcessView['brokerKnows'] {
+): ProcessView {
   const { transactionalId } = process.settings;
-  if (transactionalId === null) return idempotentStanding(process);
-  const transaction = lookUp(transactionalId);
-  if (transaction === undefined) return null;
-  return {
-    producerId: transaction.producerId,
-    epoch: transaction.producerEpoch,
-    transaction: transaction.state,
-    lastMarker: history.lastMarkerOf(process.belief?.producerId ?? transaction.producerId, process.id),
-  };
-}
-
-/** No coordinator knows a producer without a transactional id: its id was handed out, and that is all. */
-function idempotentStanding({ belief }: LabProcess): ProducerStanding | null {
-  if (belief === undefined || belief.producerId < 0) return null;
-  return {
-    producerId: belief.producerId,
-    epoch: belief.producerEpoch,
-    transaction: '',
-    lastMarker: null,
-  };
+  const transaction = transactionalId === null ? undefined : lookUp(transactionalId);
+  if (transaction === undefined) return process.view({ brokerKnows: null, openTransaction: null });
+  const { producerId, producerEpoch: epoch, state, startedAtMs, timeoutMs } = transaction;
+  const lastMarker = history.lastMarkerOf(process.belief?.producerId ?? producerId, process.id);
+  const isOwnTransaction = state === 'Ongoing' && history.processOf(producerId, epoch) === process.id;
+  return process.view({
+    brokerKnows: { producerId, epoch, transaction: state, lastMarker },
+    openTransaction: isOwnTransaction ? { startedAtMs, timeoutMs } : null,
+  });
 }

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** Epochs of a producer id as rungs, lowest at the bottom, with the cause of each and who stands on it. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { EpochRung } from '#core/lab-api/views.ts';
   import { useText } from '../../text/use-text.svelte.ts';
   import { ladderRows, rungHeight, type Standing } from './ladder-layout.ts';
@@ -21,11 +22,13 @@
   const rowHeight = $derived(height === undefined ? 26 : rungHeight(rows.length, height));
 
   function causeOf(rung: EpochRung): string {
-    return text.t(`ladder.${rung.cause}`, { process: rung.process ?? text.t('ladder.someone') });
+    return text.t(`ladder.${rung.cause}`, {
+      process: toProcessLabel(rung.process) ?? text.t('ladder.someone'),
+    });
   }
 
   function nameOf(rung: EpochRung): string {
-    const standing = rung.standing.join(', ') || 'none';
+    const standing = rung.standing.map(toProcessLabel).join(', ') || 'none';
     return text.t('ladder.rungName', { epoch: rung.epoch, cause: causeOf(rung), standing });
   }
 
@@ -34,7 +37,7 @@
 
 {#snippet people(standing: readonly Standing[])}
   {#each standing as one (one.process)}
-    <span class={['person', { stale: one.isStale }]}>{one.process}</span>
+    <span class={['person', { stale: one.isStale }]}>{toProcessLabel(one.process)}</span>
   {/each}
 {/snippet}
 

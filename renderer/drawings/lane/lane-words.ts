@@ -1,4 +1,5 @@
 /** Who wrote a batch, and how cells are named for those who do not see them. */
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { BatchView, RefusedView } from '#core/lab-api/views.ts';
 import type { Translate } from '../../text/use-text.svelte.ts';
 import type { LaneColumn } from './lane-columns.ts';
@@ -8,7 +9,7 @@ export function writerOf(
   batch: { readonly process: string | null; readonly producerId: number },
   t: Translate,
 ): string {
-  return batch.process ?? t('lane.writer', { pid: batch.producerId });
+  return toProcessLabel(batch.process) ?? t('lane.writer', { pid: batch.producerId });
 }
 
 /** The label over a transaction, longest first. */

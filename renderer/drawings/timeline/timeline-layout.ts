@@ -4,6 +4,7 @@
  * Three pictures: the names on the left, the axis on top, and the body, which is cut at its edges. Positions of the body count from
  * its own left edge.
  */
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { TimelineItem } from '#core/lab-api/views.ts';
 import type { Translate } from '../../text/use-text.svelte.ts';
 import type { Mark } from '../marks/mark.ts';
@@ -100,7 +101,7 @@ function eventsInView(
 export function rowLabel(row: TimelineRow, t: Translate): string {
   switch (row.kind) {
     case 'process':
-      return `${row.process.id} ${row.process.osPid ?? t('process.nothing')}`;
+      return `${toProcessLabel(row.process.id)} ${row.process.osPid ?? t('process.nothing')}`;
     case 'frames':
       return t('timeline.frames');
     case 'states':

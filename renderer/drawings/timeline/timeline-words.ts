@@ -1,4 +1,5 @@
 /** Events of the timeline in words: the text twin of the drawing. */
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { TimelineItem } from '#core/lab-api/views.ts';
 import type { Translate } from '../../text/use-text.svelte.ts';
 import { errorLabel } from '../error-name.ts';
@@ -18,7 +19,7 @@ export function filterLabel(filter: TimelineFilter, t: Translate): string {
     case 'connection':
       return t('timeline.connection', { connection: filter.connection });
     case 'process':
-      return t('timeline.process', { process: filter.process });
+      return t('timeline.process', { process: toProcessLabel(filter.process) });
   }
 }
 
@@ -43,9 +44,9 @@ export function kindOf(item: TimelineItem, t: Translate): string {
 export function placeOf(item: TimelineItem): string {
   switch (item.kind) {
     case 'process':
-      return item.process;
+      return toProcessLabel(item.process);
     case 'frame':
-      return item.frame.process ?? item.frame.clientId ?? '';
+      return toProcessLabel(item.frame.process) ?? item.frame.clientId ?? '';
     case 'state':
       return item.transactionalId;
     case 'append':
@@ -56,14 +57,17 @@ export function placeOf(item: TimelineItem): string {
 export function sayItem(item: TimelineItem, t: Translate): string {
   switch (item.kind) {
     case 'process':
-      return t('timeline.saysProcess', { process: item.process, state: t(`glyph.${item.state}`) });
+      return t('timeline.saysProcess', {
+        process: toProcessLabel(item.process),
+        state: t(`glyph.${item.state}`),
+      });
     case 'frame': {
       const { frame } = item;
       const code = frame.errorCode;
       return t('timeline.saysFrame', {
         api: frame.api,
         version: frame.version,
-        client: frame.process ?? frame.clientId ?? frame.connection,
+        client: toProcessLabel(frame.process) ?? frame.clientId ?? frame.connection,
         code: code === 0 ? 'none' : errorLabel(code),
         took: frame.tookMs.toFixed(1),
       });

@@ -1,6 +1,7 @@
 <script lang="ts">
-  /** One exchange on the wire: who asked what, and what was answered, down to the bytes. */
   import { untrack } from 'svelte';
+  /** One exchange on the wire: who asked what, and what was answered, down to the bytes. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ByteField, FrameView } from '#core/lab-api/views.ts';
   import { errorLabel, errorTone } from '../../drawings/error-name.ts';
   import ByteRuler from '../../drawings/ruler/ByteRuler.svelte';
@@ -46,7 +47,14 @@
       { key: 'client', label: text.t('inspector.client'), value: frame.clientId, isMono: true },
       ...(frame.process === null
         ? []
-        : [{ key: 'from', label: text.t('inspector.from'), value: frame.process, isMono: true }]),
+        : [
+            {
+              key: 'from',
+              label: text.t('inspector.from'),
+              value: toProcessLabel(frame.process),
+              isMono: true,
+            },
+          ]),
       timeRow(frame.atMs, labWindow.runStartMs, text),
       {
         key: 'took',

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The newest exchanges, one a line; each opens its frame. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { FrameView } from '#core/lab-api/views.ts';
   import { errorLabel, errorTone } from '../../drawings/error-name.ts';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
@@ -16,7 +17,7 @@
   {#each frames as frame (frame.frame)}
     <li>
       <button type="button" onclick={() => selection.select({ kind: 'frame', frame })}>
-        <span class="faint">{frame.process ?? '–'}</span>
+        <span class="faint">{toProcessLabel(frame.process) ?? '–'}</span>
         <span class="api">{frame.api}</span>
         <span class="faint">v{frame.version}</span>
         <span class={['code', errorTone(frame.errorCode)]}>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { formatMoment } from '../../drawings/units.ts';
   /** A producer process: what it believes beside what the broker knows, its settings, all of its output. */
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
@@ -27,9 +28,12 @@
 </script>
 
 {#if process === null}
-  <GoneFace title={text.t('inspector.process', { process: id })} />
+  <GoneFace title={text.t('inspector.process', { process: toProcessLabel(id) })} />
 {:else}
-  <InspectorHead glyph={process.state} title={text.t('inspector.process', { process: process.id })} />
+  <InspectorHead
+    glyph={process.state}
+    title={text.t('inspector.process', { process: toProcessLabel(process.id) })}
+  />
   <InspectorSection>
     <div><Chip glyph={process.state} /></div>
     {#if isZombie}

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** One epoch: what raised it, and who still believes in it. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
   import type { Selected } from '../../state/selection.svelte.ts';
   import { useText } from '../../text/use-text.svelte.ts';
@@ -35,7 +36,11 @@
     title={text.t('inspector.rung', { epoch: rung.epoch })}
   />
   <InspectorSection>
-    <p>{text.t(`inspector.rung.${rung.cause}`, { process: rung.process ?? text.t('ladder.someone') })}</p>
+    <p>
+      {text.t(`inspector.rung.${rung.cause}`, {
+        process: toProcessLabel(rung.process) ?? text.t('ladder.someone'),
+      })}
+    </p>
     {#if isZombie}
       <p class="zombie">{text.t('inspector.differ')}</p>
     {/if}
@@ -55,7 +60,7 @@
         {
           key: 'standing',
           label: text.t('inspector.rung.standing'),
-          value: rung.standing.join(', ') || text.t('word.none'),
+          value: rung.standing.map(toProcessLabel).join(', ') || text.t('word.none'),
           isMono: true,
         },
       ]}

@@ -1,7 +1,8 @@
 <script lang="ts">
-  /** A fact of the X-ray: its sentence, when, what led to it and what it led to, and its bytes. */
   import Binary from '@lucide/svelte/icons/binary';
   import { untrack } from 'svelte';
+  /** A fact of the X-ray: its sentence, when, what led to it and what it led to, and its bytes. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ByteField, ByteView } from '#core/lab-api/views.ts';
   import type { XrayBytes, XrayNode } from '#core/lab-api/xray-views.ts';
   import ByteRuler from '../../drawings/ruler/ByteRuler.svelte';
@@ -98,7 +99,14 @@
           : []),
         ...(node.process === null
           ? []
-          : [{ key: 'process', label: text.t('xrayView.process'), value: node.process, isMono: true }]),
+          : [
+              {
+                key: 'process',
+                label: text.t('xrayView.process'),
+                value: toProcessLabel(node.process),
+                isMono: true,
+              },
+            ]),
         ...(node.place === null
           ? []
           : [

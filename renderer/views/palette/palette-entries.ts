@@ -2,6 +2,7 @@
  * What the palette offers for a query. `>` shows commands only; `@orders-0:17` leads to an offset. Ranking: an exact name, then
  * names that begin with the query, then names that contain it.
  */
+
 import Binary from '@lucide/svelte/icons/binary';
 import Fence from '@lucide/svelte/icons/fence';
 import FolderOpen from '@lucide/svelte/icons/folder-open';
@@ -14,6 +15,7 @@ import Plus from '@lucide/svelte/icons/plus';
 import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
 import SunMoon from '@lucide/svelte/icons/sun-moon';
 import User from '@lucide/svelte/icons/user';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { claimText } from '#core/lab-api/scenario-text/languages.ts';
 import { CLAIM_IDS } from '#core/lab-api/scenario-views.ts';
 import { AREAS } from '../../state/areas.ts';
@@ -97,7 +99,7 @@ function areas(labWindow: LabWindow, text: Text): readonly PaletteEntry[] {
 function producers(labWindow: LabWindow, text: Text): readonly PaletteEntry[] {
   return labWindow.theatre.processes.value.map((process) => ({
     id: `process ${process.id}`,
-    title: `${process.id}  ${process.name}`,
+    title: `${toProcessLabel(process.id)}  ${process.name}`,
     hint: process.osPid === null ? text.t(`glyph.${process.state}`) : `pid ${process.osPid}`,
     icon: User,
     run: () => labWindow.selection.select({ kind: 'process', process: process.id }),

@@ -30,6 +30,8 @@ export function notStarted(letter: string, view: StoryView): ProcessView {
     },
     believes: null,
     brokerKnows: null,
+    openTransaction: null,
+    workspace: 'demo',
     freezesBy: 'signal',
     output: [],
     can: [],

@@ -40,7 +40,8 @@ async function kill(stage: ScenarioStage, topic: string, transactionalId: string
   const process = await stage.producer({ name: 'service', topic, transactionalId });
   await transaction(process, orders(0, 'o-1', 'o-2'), 'open');
   await process.kill();
-  const { exit, freezesBy } = process.view(null);
+  const { exit } = process;
+  const { freezesBy } = stage.lab.stage;
   stage.check({
     claim: 'C39',
     id: 'killed',

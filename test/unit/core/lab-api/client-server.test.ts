@@ -171,6 +171,8 @@ function processView(id: string): Awaited<ReturnType<LabHandlers['producers.send
     },
     believes: null,
     brokerKnows: null,
+    openTransaction: null,
+    workspace: 'sandbox',
     freezesBy: 'signal',
     output: [],
     can: [],

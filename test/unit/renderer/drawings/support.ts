@@ -79,7 +79,7 @@ export function marker(
     producerEpoch: 2,
     isTransactional: true,
     transactionFirstOffset: options.firstOffset,
-    marker: { type, coordinatorEpoch: 0 },
+    marker: { type, coordinatorEpoch: 0, cause: null },
     verdict: type === 'COMMIT' ? 'marker-commit' : 'marker-abort',
     process: 'A',
   });

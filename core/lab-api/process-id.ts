@@ -1,0 +1,17 @@
+/**
+ * Process IDs and labels. A label (`A`, `B`, …) is what the user sees; it is unique only within one run of a workspace. An ID is
+ * unique for the lifetime of the lab, so events and batches are never attributed to another process with the same label.
+ */
+const SEPARATOR = '@';
+
+/** Returns the ID of the process with `label` in run number `run`. In run 0, the initial sandbox, the ID equals the label. */
+export function createProcessId(label: string, run: number): string {
+  return run === 0 ? label : `${label}${SEPARATOR}${run}`;
+}
+
+/** Returns the label to display for a process ID. Null, which stands for an external or unknown client, is passed through. */
+export function toProcessLabel(id: string): string;
+export function toProcessLabel(id: string | null): string | null;
+export function toProcessLabel(id: string | null): string | null {
+  return id?.split(SEPARATOR)[0] ?? null;
+}

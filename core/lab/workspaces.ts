@@ -1,0 +1,187 @@
+import * as v from 'valibot';
+import { type Clock, sleep } from '#core/base/clock.ts';
+import type { Broker } from '#core/broker/broker.ts';
+import type { TopicInit } from '#core/broker/topic-catalog.ts';
+import { namesCollide } from '#core/broker/topic-names.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import type { ProducerSettings } from '#core/lab-api/views.ts';
+import type { Workspace } from '#core/lab-api/workspace.ts';
+import { findFreeName } from './free-name.ts';
+import type { ProcessStage } from './producers/process-stage.ts';
+import type { StateStore } from './state-store.ts';
+
+const TEMPORARY_WORKSPACES = ['demo', 'scenario', 'experiment'] as const;
+const STATE_KEY = 'workspaces';
+const MARKER_POLL_MS = 5;
+const MARKER_POLLS_MAX = 1_000;
+
+const CLAIM = v.object({
+  workspace: v.picklist(TEMPORARY_WORKSPACES),
+  kind: v.picklist(['topicId', 'transactionalId', 'groupId']),
+  id: v.string(),
+});
+
+type Claim = v.InferOutput<typeof CLAIM>;
+type TemporaryWorkspace = Claim['workspace'];
+type ProducerResources = Pick<ProducerSettings, 'topic' | 'transactionalId'>;
+
+interface WorkspacesOptions {
+  readonly clock: Clock;
+  readonly broker: Broker;
+  readonly stage: ProcessStage;
+  readonly state: StateStore;
+}
+
+/**
+ * Tracks which workspace owns each topic, transactional ID and group, and deletes the data of temporary workspaces.
+ *
+ * Only the claims of temporary workspaces are stored. Everything else belongs to the sandbox, so a lost claim can leave data behind
+ * but never delete the user's. Topics are claimed by topic ID: a topic recreated under the same name does not inherit the claim.
+ */
+export class Workspaces {
+  readonly #options: WorkspacesOptions;
+  #claims: readonly Claim[];
+
+  constructor(options: WorkspacesOptions) {
+    this.#options = options;
+    this.#claims = options.state.read(STATE_KEY, v.array(CLAIM)) ?? [];
+  }
+
+  /** Creates an empty topic and returns its name, which has a numeric suffix if the requested name is taken. */
+  createTopic(workspace: TemporaryWorkspace, init: TopicInit): string {
+    const { topics } = this.#options.broker;
+    const existing = [...topics.all()].map((topic) => topic.name.toLowerCase());
+    const name = findFreeName(
+      init.name,
+      (candidate) =>
+        topics.whenRemoved(candidate) !== undefined ||
+        existing.some((other) => namesCollide(other, candidate.toLowerCase())),
+    );
+    this.#claim({ workspace, kind: 'topicId', id: topics.create({ ...init, name }).id });
+    return name;
+  }
+
+  /** Reserves and returns an unused transactional ID: `wanted`, with a numeric suffix if that is taken. */
+  reserveTransactionalId(workspace: TemporaryWorkspace, wanted: string): string {
+    const id = findFreeName(wanted, (candidate) => this.findTransactionalIdOwner(candidate) !== undefined);
+    this.#claim({ workspace, kind: 'transactionalId', id });
+    return id;
+  }
+
+  /** Reserves and returns an unused group ID: `wanted`, with a numeric suffix if that is taken. */
+  reserveGroupId(workspace: TemporaryWorkspace, wanted: string): string {
+    const id = findFreeName(
+      wanted,
+      (candidate) => this.#hasGroup(candidate) || this.#findClaim('groupId', candidate) !== undefined,
+    );
+    this.#claim({ workspace, kind: 'groupId', id });
+    return id;
+  }
+
+  /** Returns the workspace that owns a topic; `sandbox` if the topic does not exist. */
+  findOwner(topic: string): Workspace {
+    return this.#findClaim('topicId', this.#options.broker.topics.get(topic)?.id)?.workspace ?? 'sandbox';
+  }
+
+  /** Returns the workspace that owns a transactional ID, or undefined if the ID is unused. */
+  findTransactionalIdOwner(id: string): Workspace | undefined {
+    const claim = this.#findClaim('transactionalId', id);
+    if (claim !== undefined) return claim.workspace;
+    const isUsed =
+      this.#hasTransactionalId(id) ||
+      this.#options.stage
+        .all()
+        .some(({ workspace, settings }) => workspace === 'sandbox' && settings.transactionalId === id);
+    return isUsed ? 'sandbox' : undefined;
+  }
+
+  /** @throws {LabError} OTHER_WORKSPACE if the topic or transactional ID is claimed by a different workspace. */
+  checkAccess(workspace: Workspace, { topic, transactionalId }: ProducerResources): void {
+    const isForeign = (owner: Workspace = 'sandbox'): boolean => owner !== 'sandbox' && owner !== workspace;
+    if (isForeign(this.findOwner(topic))) {
+      throw labError(
+        'OTHER_WORKSPACE',
+        `Topic ${topic} belongs to the demo, a scenario or an experiment, and will be deleted with it.`,
+        'Enter a different name.',
+      );
+    }
+    if (transactionalId !== null && isForeign(this.findTransactionalIdOwner(transactionalId))) {
+      throw labError(
+        'OTHER_WORKSPACE',
+        `The transactional.id ${transactionalId} belongs to the demo or a scenario, whose producer it would fence.`,
+        'Enter a different name.',
+      );
+    }
+  }
+
+  /** Checks a producer with `checkAccess` and claims its transactional ID if that is unused. */
+  admit(workspace: Workspace, resources: ProducerResources): void {
+    this.checkAccess(workspace, resources);
+    const id = resources.transactionalId;
+    if (workspace !== 'sandbox' && id !== null && this.findTransactionalIdOwner(id) === undefined) {
+      this.#claim({ workspace, kind: 'transactionalId', id });
+    }
+  }
+
+  /**
+   * Removes a workspace's processes, aborts its open transactions, and deletes its topics, transactional IDs and groups.
+   * A resource that cannot be deleted yet, such as a group with members, stays claimed until the next call.
+   */
+  async clear(workspace: TemporaryWorkspace): Promise<void> {
+    const { broker, stage } = this.#options;
+    await stage.clear(workspace);
+    const claims = this.#claims.filter((claim) => claim.workspace === workspace);
+    if (claims.length === 0) return;
+    const listIds = (kind: Claim['kind']): string[] =>
+      claims.filter((claim) => claim.kind === kind).map(({ id }) => id);
+    const topics = listIds('topicId').flatMap((id) => broker.topics.byId(id) ?? []);
+    broker.topics.deleteAll(topics);
+    await Promise.all([
+      ...topics.map(({ name }) => broker.topics.whenRemoved(name)),
+      ...listIds('transactionalId').map((id) => this.#deleteTransactionalId(id)),
+    ]);
+    for (const id of listIds('groupId')) broker.groups.delete(id);
+    this.#store(this.#claims.filter((claim) => !claims.includes(claim) || this.#exists(claim)));
+  }
+
+  /** Clears every workspace except the sandbox. */
+  async clearTemporary(): Promise<void> {
+    for (const workspace of TEMPORARY_WORKSPACES) await this.clear(workspace);
+  }
+
+  async #deleteTransactionalId(id: string): Promise<void> {
+    const { broker, clock } = this.#options;
+    // The coordinator writes markers asynchronously, and an ID cannot expire before they are written.
+    for (let poll = 0; poll < MARKER_POLLS_MAX; poll++) {
+      broker.transactions.abortNow(id, 'admin');
+      if (broker.transactions.expireNow(id) !== 'CONCURRENT_TRANSACTIONS') return;
+      await sleep(clock, MARKER_POLL_MS);
+    }
+  }
+
+  #exists({ kind, id }: Claim): boolean {
+    if (kind === 'topicId') return this.#options.broker.topics.byId(id) !== undefined;
+    return kind === 'groupId' ? this.#hasGroup(id) : this.#hasTransactionalId(id);
+  }
+
+  #hasGroup(id: string): boolean {
+    return this.#options.broker.groups.list().groups.some(({ groupId }) => groupId === id);
+  }
+
+  #hasTransactionalId(id: string): boolean {
+    return this.#options.broker.transactions.describe(id).transaction !== undefined;
+  }
+
+  #findClaim(kind: Claim['kind'], id: string | undefined): Claim | undefined {
+    return this.#claims.find((claim) => claim.kind === kind && claim.id === id);
+  }
+
+  #claim(claim: Claim): void {
+    this.#store([...this.#claims, claim]);
+  }
+
+  #store(claims: readonly Claim[]): void {
+    this.#options.state.write(STATE_KEY, claims);
+    this.#claims = claims;
+  }
+}
