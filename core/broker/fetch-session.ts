@@ -105,9 +105,9 @@ export class FetchSessions {
     };
   }
 
-  /** Makes a session; 0 when there is no place for one, or nothing to remember. */
+  /** Creates a session, as Kafka does even for a request without partitions. Returns 0 if the cache is full. */
   #begin(request: SessionRequest, fetched: readonly FetchedPartition[]): number {
-    if (request.partitions.length === 0 || !this.#makePlace()) return INVALID_SESSION_ID;
+    if (!this.#makePlace()) return INVALID_SESSION_ID;
     const session: Session = {
       id: this.#freshId(),
       usesTopicIds: request.usesTopicIds,

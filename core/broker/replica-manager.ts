@@ -4,6 +4,7 @@
  *
  * One node, replication factor 1: an append is as replicated as it will ever be when it returns, for every value of acks.
  */
+import { isDiskError } from '#core/base/disk-error.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { AppendOptions, AppendResult, FetchIsolation } from '#core/log/log-types.ts';
@@ -180,11 +181,4 @@ function divergence(log: PartitionLog, asked: PartitionFetch): FetchedPartition 
     records: NO_RECORDS,
     divergingEpoch: { epoch: leaderEpoch, endOffset },
   };
-}
-
-/** Errors of the platform carry a code: ENOSPC, EIO, EACCES … */
-function isDiskError(error: unknown): boolean {
-  return (
-    error instanceof Error && 'code' in error && typeof error.code === 'string' && error.code.startsWith('E')
-  );
 }

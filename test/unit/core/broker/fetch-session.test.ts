@@ -59,6 +59,13 @@ describe('fetch sessions', () => {
     expect([answer.sessionId, numbers(answer), sessions.size]).toEqual([0, [0, 1], 0]);
   });
 
+  test('creates a session for a full fetch without partitions', () => {
+    const { open, begin } = world();
+    const sessionId = begin();
+    expect(sessionId).not.toBe(0);
+    expect(open({ sessionId, sessionEpoch: 1, partitions: [asked(0)] }).partitions).toHaveLength(1);
+  });
+
   test('an incremental fetch reads every partition of the session and answers only what is new', () => {
     const { open, begin } = world();
     const sessionId = begin(asked(0), asked(1));

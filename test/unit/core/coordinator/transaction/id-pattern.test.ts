@@ -65,3 +65,7 @@ describe('a pattern', () => {
     expect(verdict(pattern, id)).toBe(expected);
   });
 });
+
+test('matches a pattern that takes a backtracking engine exponential time', () => {
+  expect(verdict('(a+)+b', 'a'.repeat(249))).toBe('none');
+});
