@@ -12,7 +12,7 @@ export interface Clock {
   nowMs(): number;
   /** Milliseconds since an arbitrary start, fractional, never going back. */
   monotonicMs(): number;
-  /** Runs `task` once, `delayMs` (0 or more) from now, in a turn of its own. */
+  /** Runs `task` once, in a later tick, when at least `delayMs` (0 or more) of monotonic time has elapsed. */
   schedule(delayMs: number, task: () => void): Cancel;
 }
 

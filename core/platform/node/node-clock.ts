@@ -18,18 +18,17 @@ export class NodeClock implements Clock {
       const immediate = setImmediate(task);
       return () => clearImmediate(immediate);
     }
-    if (delayMs > TIMEOUT_MS_MAX) return this.#scheduleFar(delayMs, task);
-    const timeout = setTimeout(task, Math.ceil(delayMs));
+    // Node counts timeouts in whole milliseconds, so one can fire up to 1 ms early by the monotonic clock. Rearming until the
+    // deadline corrects that, and also covers delays that are too long for a single timeout.
+    const deadlineMs = this.monotonicMs() + delayMs;
+    const arm = (waitMs: number): NodeJS.Timeout =>
+      setTimeout(onTimeout, Math.min(Math.ceil(waitMs), TIMEOUT_MS_MAX));
+    const onTimeout = (): void => {
+      const remainingMs = deadlineMs - this.monotonicMs();
+      if (remainingMs > 0) timeout = arm(remainingMs);
+      else task();
+    };
+    let timeout = arm(delayMs);
     return () => clearTimeout(timeout);
-  }
-
-  /** Hops over the distance that one timeout cannot cover. */
-  #scheduleFar(delayMs: number, task: () => void): Cancel {
-    let cancel: Cancel;
-    const timeout = setTimeout(() => {
-      cancel = this.schedule(delayMs - TIMEOUT_MS_MAX, task);
-    }, TIMEOUT_MS_MAX);
-    cancel = () => clearTimeout(timeout);
-    return () => cancel();
   }
 }

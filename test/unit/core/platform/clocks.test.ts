@@ -58,6 +58,24 @@ describe("the machine's time", () => {
     expect(seen).toEqual(['now', 'later']);
   });
 
+  it('does not run a task before its delay has elapsed, even if setTimeout fires early', () => {
+    vi.useFakeTimers();
+    try {
+      const clock = new NodeClock();
+      const now = vi.spyOn(clock, 'monotonicMs').mockReturnValue(0.9);
+      const task = vi.fn();
+      clock.schedule(500, task);
+      now.mockReturnValue(500);
+      vi.advanceTimersByTime(500);
+      expect(task).not.toHaveBeenCalled();
+      now.mockReturnValue(501);
+      vi.advanceTimersByTime(1);
+      expect(task).toHaveBeenCalledOnce();
+    } finally {
+      vi.useRealTimers();
+    }
+  });
+
   it('waits beyond the 24.8 days that one timeout can hold', () => {
     vi.useFakeTimers();
     try {
