@@ -60,6 +60,7 @@ export class BufferMemory {
   reserve(bytes: number, timeoutMs: number): Promise<void> {
     if (this.tryReserve(bytes)) return Promise.resolve();
     return new Promise((resolve, reject) => {
+      const sinceMs = this.#clock.monotonicMs();
       const cancelTimer = this.#clock.schedule(timeoutMs, () => {
         this.#waiters = this.#waiters.filter((other) => other !== waiter);
         const waitedMs = this.#clock.monotonicMs() - waiter.sinceMs;
@@ -68,7 +69,7 @@ export class BufferMemory {
         reject(this.#exhausted(bytes, timeoutMs));
         this.#serve();
       });
-      const waiter: Waiter = { bytes, sinceMs: this.#clock.monotonicMs(), resolve, reject, cancelTimer };
+      const waiter: Waiter = { bytes, sinceMs, resolve, reject, cancelTimer };
       this.#waiters.push(waiter);
       this.#notice('waiting', bytes);
     });

@@ -131,34 +131,41 @@ export class SendQueue {
     }
   }
 
-  async #placeWaiting(topic: string, waiting: PendingSend[]): Promise<void> {
-    for (let i = 0; i < waiting.length; i++) {
-      const send = waiting[i] as PendingSend;
+  /**
+   * Appends a topic's blocked records in order. There is no `await` between one append and the next unless that record blocks too:
+   * the sender would run in between and could split records that the application sent in the same tick.
+   */
+  async #placeWaiting(name: string, waiting: PendingSend[]): Promise<void> {
+    const { memory } = this.#parts;
+    for (const send of waiting) {
       if (send.record === undefined || this.#placeNow(send)) continue;
-      await this.#placeOne(send);
+      try {
+        const { topic, remainingMs } = await this.#waitOnMetadata(send.record);
+        const neededBytes = send.record && this.#append(send, topic, 0);
+        if (neededBytes === undefined) continue;
+        await memory.reserve(neededBytes, remainingMs);
+        this.#appendReserved(send, topic, neededBytes);
+      } catch (error) {
+        if (!send.isSettled && send.thrown === undefined) this.#fail(send, error);
+      }
     }
-    this.#waiting.delete(topic);
+    this.#waiting.delete(name);
   }
 
-  async #placeOne(send: PendingSend): Promise<void> {
-    const deadlineMs = this.#clock.monotonicMs() + this.#options.maxBlockMs;
-    try {
-      const topic = await this.#awaitTopic(send.record as ProducerRecord, deadlineMs);
-      if (send.record === undefined) return;
-      let reservedBytes = 0;
-      for (;;) {
-        const neededBytes = this.#append(send, topic, reservedBytes);
-        if (neededBytes === undefined) return;
-        await this.#parts.memory.reserve(neededBytes, Math.max(0, deadlineMs - this.#clock.monotonicMs()));
-        reservedBytes = neededBytes;
-        if (send.record === undefined) {
-          this.#parts.memory.release(reservedBytes);
-          return;
-        }
-      }
-    } catch (error) {
-      if (!send.isSettled && send.thrown === undefined) this.#fail(send, error);
-    }
+  /** Returns the record's topic and the rest of max.block.ms. As in Java, cached metadata uses none of that time. */
+  async #waitOnMetadata(record: ProducerRecord): Promise<{ topic: TopicInfo; remainingMs: number }> {
+    const { maxBlockMs } = this.#options;
+    const cached = this.#knownTopic(record);
+    if (cached !== undefined) return { topic: cached, remainingMs: maxBlockMs };
+    const deadlineMs = this.#clock.monotonicMs() + maxBlockMs;
+    const topic = await this.#awaitTopic(record, deadlineMs);
+    return { topic, remainingMs: Math.max(0, deadlineMs - this.#clock.monotonicMs()) };
+  }
+
+  /** Appends a record into reserved memory, or releases the memory if the record was abandoned while it waited. */
+  #appendReserved(send: PendingSend, topic: TopicInfo, reservedBytes: number): void {
+    if (send.record === undefined) this.#parts.memory.release(reservedBytes);
+    else this.#append(send, topic, reservedBytes);
   }
 
   /** Undefined when the record is in a batch; otherwise how much memory has to be reserved for it. */

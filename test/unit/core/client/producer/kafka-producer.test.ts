@@ -44,6 +44,14 @@ describe('a record', () => {
     expect(record?.headers).toEqual([{ key: 'a?b', value: Buffer.from('a?b') }]);
   });
 
+  test('shares a batch with the records of the same tick after waiting for metadata', async () => {
+    const world = new ClientWorld({ topics: { connected: 1, t: 1 } });
+    const producer = world.producer({ 'linger.ms': '0' });
+    await world.settle(producer.send({ topic: 'connected', value: '' }));
+    await world.settle(Promise.all(['a', 'b', 'c'].map((value) => producer.send({ topic: 't', value }))));
+    expect(world.broker.logs.get('t-0')?.map(({ recordCount }) => recordCount)).toEqual([3]);
+  });
+
   test('waits for its topic, and those behind it keep their order', async () => {
     const world = new ClientWorld({ topics: { t: 1 } });
     const producer = world.producer();
