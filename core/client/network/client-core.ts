@@ -37,12 +37,13 @@ export interface ClientCore {
   readonly backoff: Backoff;
 }
 
-/** @throws {ConfigException} when bootstrap.servers is empty or names no address. */
+/** @throws {ConfigException} If bootstrap.servers has no valid address, or security.protocol is not PLAINTEXT. */
 export function createClientCore(
   platform: ClientPlatform,
   config: ConfigValues<typeof CLIENT_CONFIG>,
   options: ClientCoreOptions,
 ): ClientCore {
+  requirePlaintext(config['security.protocol']);
   const bootstrap = bootstrapNodes(config['bootstrap.servers']);
   const { release = LATEST_RELEASE } = options;
   const backoff =
@@ -71,6 +72,16 @@ export function createClientCore(
     wantedTopics: () => options.wantedTopics(),
   });
   return { client, metadata, backoff };
+}
+
+/** Rejects TLS and SASL. Ignoring the setting would send in plain text what the user expects to be protected. */
+function requirePlaintext(protocol: string): void {
+  if (protocol.toUpperCase() === 'PLAINTEXT') return;
+  throw ConfigException.invalidValue(
+    'security.protocol',
+    protocol,
+    'The Fencepost client supports only PLAINTEXT. Remove the setting and connect to a PLAINTEXT listener.',
+  );
 }
 
 /** The bootstrap addresses as nodes, with ids from −1 down. */
