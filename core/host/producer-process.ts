@@ -70,7 +70,7 @@ function awake(by: string): void {
 function waitOnPipe(): void {
   pulse();
   readSync(FREEZE_FD, Buffer.alloc(1));
-  awake('thaw');
+  awake('resume');
 }
 
 process.on('message', (message: ProducerCommand | { readonly kind: 'freeze' }) => {

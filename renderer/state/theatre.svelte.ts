@@ -48,13 +48,17 @@ export class Theatre {
     this.hiddenTopics = isShown ? others : [...others, topic];
   }
 
+  /** Times out the open transaction of a transactional ID now. */
+  async skipToTimeout(transactionalId: string): Promise<void> {
+    await this.#session.call('transactions.skipToTimeout', { transactionalId });
+  }
+
   /** Performs an action of a process card. @throws {LabError} If the process cannot perform it in its current state. */
   async command(process: string, action: ProcessAction): Promise<void> {
     const { recordsPerTransaction: count = 1, transactionalId = null } = this.find(process)?.settings ?? {};
     if (action === 'send') await this.#session.call('producers.send', { process, count });
     else if (action !== 'skipToTimeout') await this.#session.call(`producers.${action}`, { process });
-    else if (transactionalId !== null)
-      await this.#session.call('transactions.skipToTimeout', { transactionalId });
+    else if (transactionalId !== null) await this.skipToTimeout(transactionalId);
     await this.processes.reload();
   }
 }

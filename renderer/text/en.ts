@@ -6,6 +6,7 @@ import { evidenceEn } from './evidence-en.ts';
 import { experimentsEn } from './experiments-en.ts';
 import { openedEn } from './opened-en.ts';
 import { partsEn } from './parts-en.ts';
+import { sandboxEn } from './sandbox-en.ts';
 import { scenariosEn } from './scenarios-en.ts';
 import { storedEn } from './stored-en.ts';
 import { xrayEn } from './xray-en.ts';
@@ -21,6 +22,7 @@ export const en = {
   ...evidenceChecksEn,
   ...xrayEn,
   ...xrayViewEn,
+  ...sandboxEn,
   ...scenariosEn,
   ...storedEn,
   ...doctorEn,
@@ -131,7 +133,7 @@ export const en = {
   'story.ask.wrong':
     'It was refused with 47. The partition answers Produce with its own code; 90 is what the coordinator says.',
 
-  // ---- free lab ----
+  // ---- sandbox ----
   'lab.title': 'Sandbox',
   'lab.summary':
     '{producers, plural, one {# producer} other {# producers}}, {topics, plural, one {# topic} other {# topics}}, live',
@@ -209,9 +211,9 @@ export const en = {
   'logs.noMatch': 'No record matches',
   'logs.clearFilter': 'Clear the filter',
   'logs.empty': 'This partition has no records',
-  'logs.empty.body': 'Let a producer write to it in Theatre.',
+  'logs.empty.body': 'Send records to it from a producer in the sandbox.',
   'logs.noPartition': 'No partition yet',
-  'logs.noPartition.body': 'Start the story, or add a producer in Theatre.',
+  'logs.noPartition.body': 'Run the demo, or add a producer in the sandbox.',
   'logs.lsoLine': 'read_committed stops below this line',
   'logs.order': 'Turn the order',
   'logs.coordinatorEpoch': 'coordinator epoch {epoch}',
@@ -220,7 +222,7 @@ export const en = {
   'logs.col.verdict': 'verdict',
   'logs.col.key': 'key',
   'logs.col.value': 'value',
-  'logs.col.pid': 'pid',
+  'logs.col.pid': 'PID',
   'logs.col.epoch': 'epoch',
   'logs.col.seq': 'seq',
   'logs.col.txn': 'transactional.id',
@@ -245,12 +247,12 @@ export const en = {
   'transactions.empty': 'No transaction yet',
   'transactions.empty.body': 'One appears when a producer with a transactional.id calls initTransactions.',
   'transactions.openFor': '{age} / {timeout} s',
-  'transactions.outside': 'outside',
+  'transactions.outside': 'none in the lab',
   'transactions.tombstone': 'tombstone',
   'transactions.version': 'v{version}, protocol {protocol}',
   'transactions.col.id': 'transactional.id',
   'transactions.col.state': 'state',
-  'transactions.col.pid': 'pid',
+  'transactions.col.pid': 'PID',
   'transactions.col.epoch': 'epoch',
   'transactions.col.openFor': 'open for',
   'transactions.col.partitions': 'partitions',
@@ -265,9 +267,9 @@ export const en = {
   'transactions.note.committed': 'committed',
   'transactions.note.aborted': 'aborted',
   'transactions.note.abortedByTimeout': 'aborted by timeout',
-  'transactions.note.abortedByFence': 'aborted by a twin',
+  'transactions.note.abortedByFence': 'aborted by a new instance',
   'transactions.note.prepare': 'waiting for its markers',
-  'transactions.note.frozen': 'its producer is frozen',
+  'transactions.note.frozen': 'a producer with this ID is paused',
   'transactions.ageOf': '{age} s',
 
   // ---- inspector ----
@@ -309,7 +311,7 @@ export const en = {
   'inspector.aKnowsWhat': 'nothing of this',
   'inspector.aHolds': 'A holds',
   'inspector.brokerHolds': 'Broker holds',
-  'inspector.pidEpoch': 'pid {pid}, epoch {epoch}',
+  'inspector.pidEpoch': 'PID {pid}, epoch {epoch}',
   'inspector.stateTail': '__transaction_state-{partition}',
   'inspector.lastFrames': 'Last frames',
   'inspector.partitionsShort': '{count, plural, one {# part.} other {# parts}}',
@@ -343,7 +345,7 @@ export const en = {
   'inspector.noSignal': 'none; its own loop pauses',
   'inspector.requestBytes': 'Request, {size} B',
   'inspector.responseBytes': 'Response, {size} B',
-  'inspector.thaw': 'Thaw producer {process}',
+  'inspector.thaw': 'Resume producer {process}',
   'inspector.tookMs': '{ms} ms',
   'inspector.openBytes': 'Open the bytes',
   'inspector.openTransaction': 'Open the transaction',
@@ -370,55 +372,52 @@ export const en = {
   'inspector.47and90.body':
     'Both mean: your epoch is old. A partition says 47 on Produce; the coordinator says 90 on EndTxn, AddPartitionsToTxn and InitProducerId.',
   'inspector.process': 'Producer {process}',
-  'inspector.osProcess': 'process',
+  'inspector.osProcess': 'OS process',
   'inspector.started': 'started',
   'inspector.ended': 'ended',
-  'inspector.freezesBy': 'freezes by',
+  'inspector.freezesBy': 'pause method',
   'inspector.freezesBySignal': 'SIGSTOP: the operating system stops it',
-  'inspector.freezesByPipe': 'a pause of its own loop; this system has no SIGSTOP',
-  'inspector.believes': 'It believes',
-  'inspector.brokerKnows': 'The broker knows',
+  'inspector.freezesByPipe': 'blocks its event loop (this system has no SIGSTOP)',
+  'inspector.believes': 'Last reported by the producer',
+  'inspector.brokerKnows': 'Stored by the coordinator',
   'inspector.clientState': 'client state',
   'inspector.coordinatorState': 'coordinator state',
-  'inspector.differ':
-    'They differ: this process is a zombie and does not know it. Its next write will be refused.',
   'inspector.settings': 'Settings',
   'inspector.output': 'Output',
   'inspector.client': 'client',
   'inspector.took': 'took',
   'inspector.answer': 'answer',
   'inspector.transaction.openFor': '{age} of {timeout} s',
-  'inspector.transaction.countdown': 'In {seconds} s the coordinator raises the epoch to {epoch} and aborts.',
-  'inspector.transaction.overdue': 'The timeout is over. The coordinator aborts at its next look.',
-  'inspector.transaction.pidEpoch': 'pid, epoch',
+  'inspector.transaction.countdown':
+    'Unless the transaction ends first, the coordinator raises the epoch and aborts it at its first periodic check after the timeout.',
+  'inspector.transaction.pidEpoch': 'PID, epoch',
   'inspector.transaction.updatedAt': 'last change',
   'inspector.transaction.rules':
     '{version, select, 2 {version 2, KIP-890} other {version {version}, before KIP-890}}',
   'inspector.transaction.protocol': 'client protocol',
   'inspector.rung': 'Epoch {epoch}',
-  'inspector.rung.standing': 'stands here',
+  'inspector.rung.standing': 'last epoch of',
   'inspector.rung.initTransactions':
     '{process} called initTransactions; InitProducerId handed out this epoch.',
   'inspector.rung.endTxnCommit':
     '{process} committed. EndTxn v5 raises the epoch with every transaction, so that a late write of the old one cannot slip in.',
   'inspector.rung.endTxnAbort': '{process} aborted. EndTxn v5 raises the epoch with every transaction.',
   'inspector.rung.fence':
-    'A second producer called initTransactions while the transaction was open. The coordinator took this epoch for itself to write the ABORT markers; no process ever held it.',
-  'inspector.rung.timeout':
-    'The transaction was open longer than its timeout. The coordinator took this epoch to abort it.',
+    'A new instance called initTransactions while the transaction was open. The coordinator raised the epoch to write the ABORT markers; no producer received this epoch.',
+  'inspector.rung.timeout': 'The coordinator raised the epoch to abort the transaction on timeout.',
   'inspector.rung.producerIdRotated':
     'The epochs of the old producer id were used up. A new producer id starts at 0.',
   'inspector.rung.unknown': 'The lab did not see what raised it.',
 
   // ---- why the coordinator moved ----
   'state.cause.initProducerId': 'A producer called initTransactions: InitProducerId.',
-  'state.cause.addPartitions': 'The transaction reached its first partitions.',
+  'state.cause.addPartitions': 'Partitions were added to the transaction.',
   'state.cause.endTxn': 'The producer ended the transaction: EndTxn.',
-  'state.cause.timeout': 'The transaction was open longer than its timeout.',
-  'state.cause.fence': 'A twin called initTransactions while the transaction was open.',
+  'state.cause.timeout': 'The transaction timed out, or you skipped to its timeout.',
+  'state.cause.fence': 'A new instance called initTransactions while the transaction was open.',
   'state.cause.admin': 'The lab aborted the transaction while removing demo or scenario data.',
   'state.cause.markersWritten': 'Every partition has its marker.',
-  'state.cause.expired': 'The transactional id was not used for a week.',
+  'state.cause.expired': 'The transactional.id expired, or was removed with its demo or scenario.',
   'state.cause.loaded': 'Read from __transaction_state when the coordinator started.',
 
   // ---- the broker's checks (RefusalView) ----
@@ -457,7 +456,7 @@ export const en = {
   'keys.filter': 'filter of the list',
   'keys.areas': 'areas',
   'keys.story': 'next and previous step of the story',
-  'keys.process': 'freeze, thaw, kill the selected process',
+  'keys.process': 'pause, resume, kill the selected process',
   'keys.newProducer': 'new producer',
   'keys.bytes': 'bytes of the selection',
   'keys.ruler': 'byte ruler: a level deeper, a level up',

@@ -75,10 +75,10 @@ export const evidenceEn = {
   'evidence.row.lso': 'LSO, {partition}',
   'evidence.row.start': 'log start, {partition}',
   'evidence.row.segments': 'segments, {partition}',
-  'evidence.row.verdict': '{partition} @{offsets}, pid {pid} epoch {epoch}',
-  'evidence.row.epoch': 'epoch of pid {pid}, {partition}',
+  'evidence.row.verdict': '{partition} @{offsets}, PID {pid} epoch {epoch}',
+  'evidence.row.epoch': 'epoch of PID {pid}, {partition}',
   'evidence.row.altered': 'other bytes at the same offset, {partition}',
-  'evidence.transactionState': '{state}, pid {pid}, epoch {epoch}',
+  'evidence.transactionState': '{state}, PID {pid}, epoch {epoch}',
   'evidence.totals':
     '{added, plural, one {# record or marker} other {# records and markers}} added, {verdicts, plural, one {# verdict} other {# verdicts}} changed, {epochs, plural, one {# epoch} other {# epochs}} raised, {segments, plural, one {# segment} other {# segments}} removed',
   'evidence.opened': 'Opened, read only',

@@ -75,10 +75,10 @@ export const evidenceKo: { readonly [K in keyof typeof evidenceEn]: string } = {
   'evidence.row.lso': 'LSO, {partition}',
   'evidence.row.start': '로그 시작, {partition}',
   'evidence.row.segments': '세그먼트, {partition}',
-  'evidence.row.verdict': '{partition} @{offsets}, pid {pid} 에포크 {epoch}',
-  'evidence.row.epoch': 'pid {pid}의 에포크, {partition}',
+  'evidence.row.verdict': '{partition} @{offsets}, PID {pid} 에포크 {epoch}',
+  'evidence.row.epoch': 'PID {pid}의 에포크, {partition}',
   'evidence.row.altered': '같은 오프셋의 다른 바이트, {partition}',
-  'evidence.transactionState': '{state}, pid {pid}, 에포크 {epoch}',
+  'evidence.transactionState': '{state}, PID {pid}, 에포크 {epoch}',
   'evidence.totals':
     '레코드와 마커 {added, number}개 추가, 판정 {verdicts, number}개 변경, 에포크 {epochs, number}개 상승, 세그먼트 {segments, number}개 제거',
   'evidence.opened': '읽기 전용으로 연 것',

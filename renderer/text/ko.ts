@@ -11,6 +11,7 @@ import { labPacksKo } from './lab-packs-ko.ts';
 import { laterKafkaErrorsKo } from './later-kafka-errors-ko.ts';
 import { openedKo } from './opened-ko.ts';
 import { partsKo } from './parts-ko.ts';
+import { sandboxKo } from './sandbox-ko.ts';
 import { scenariosKo } from './scenarios-ko.ts';
 import { storedKo } from './stored-ko.ts';
 import { xrayKo } from './xray-ko.ts';
@@ -23,6 +24,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...evidenceChecksKo,
   ...xrayKo,
   ...xrayViewKo,
+  ...sandboxKo,
   ...scenariosKo,
   ...storedKo,
   ...doctorKo,
@@ -138,7 +140,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'story.ask.wrong':
     '47로 거절되었습니다. 파티션은 Produce에 자기 코드로 답하고, 90은 코디네이터가 하는 답입니다.',
 
-  // ---- free lab ----
+  // ---- sandbox ----
   'lab.title': '자유 실습',
   'lab.summary': '프로듀서 {producers, number}개, 토픽 {topics, number}개, 실시간',
   'lab.story': '이야기',
@@ -214,9 +216,9 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'logs.noMatch': '맞는 레코드가 없습니다',
   'logs.clearFilter': '필터 지우기',
   'logs.empty': '이 파티션에는 레코드가 없습니다',
-  'logs.empty.body': '극장에서 프로듀서가 이 파티션에 쓰게 하세요.',
+  'logs.empty.body': '자유 실습에서 프로듀서로 레코드를 보내 보세요.',
   'logs.noPartition': '아직 파티션이 없습니다',
-  'logs.noPartition.body': '극장에서 이야기를 시작하거나 프로듀서를 추가하세요.',
+  'logs.noPartition.body': '데모를 실행하거나 자유 실습에서 프로듀서를 추가하세요.',
   'logs.lsoLine': 'read_committed는 이 선 아래까지만 읽습니다',
   'logs.order': '순서 뒤집기',
   'logs.coordinatorEpoch': '코디네이터 에포크 {epoch}',
@@ -225,7 +227,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'logs.col.verdict': '판정',
   'logs.col.key': '키',
   'logs.col.value': '값',
-  'logs.col.pid': 'pid',
+  'logs.col.pid': 'PID',
   'logs.col.epoch': '에포크',
   'logs.col.seq': 'seq',
   'logs.col.txn': 'transactional.id',
@@ -249,12 +251,12 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'transactions.empty': '아직 트랜잭션이 없습니다',
   'transactions.empty.body': 'transactional.id가 있는 프로듀서가 initTransactions를 호출하면 나타납니다.',
   'transactions.openFor': '{age} / {timeout} s',
-  'transactions.outside': '외부',
+  'transactions.outside': '실습 프로세스 없음',
   'transactions.tombstone': '툼스톤',
   'transactions.version': 'v{version}, 프로토콜 {protocol}',
   'transactions.col.id': 'transactional.id',
   'transactions.col.state': '상태',
-  'transactions.col.pid': 'pid',
+  'transactions.col.pid': 'PID',
   'transactions.col.epoch': '에포크',
   'transactions.col.openFor': '경과',
   'transactions.col.partitions': '파티션',
@@ -269,9 +271,9 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'transactions.note.committed': '커밋됨',
   'transactions.note.aborted': '중단됨',
   'transactions.note.abortedByTimeout': '시한 만료로 중단',
-  'transactions.note.abortedByFence': '쌍둥이 때문에 중단',
+  'transactions.note.abortedByFence': '같은 ID의 새 프로듀서가 중단',
   'transactions.note.prepare': '마커를 기다리는 중',
-  'transactions.note.frozen': '프로듀서가 정지됨',
+  'transactions.note.frozen': '이 ID의 프로듀서가 일시 정지됨',
   'transactions.ageOf': '{age}초',
 
   // ---- inspector ----
@@ -313,7 +315,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'inspector.aKnowsWhat': '이 일을 모릅니다',
   'inspector.aHolds': 'A가 쥔 것',
   'inspector.brokerHolds': '브로커의 값',
-  'inspector.pidEpoch': 'pid {pid}, epoch {epoch}',
+  'inspector.pidEpoch': 'PID {pid}, epoch {epoch}',
   'inspector.stateTail': '__transaction_state-{partition}',
   'inspector.lastFrames': '최근 프레임',
   'inspector.partitionsShort': '{count, number}개 파티션',
@@ -347,7 +349,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'inspector.noSignal': '없음. 스스로 멈춥니다',
   'inspector.requestBytes': '요청, {size} B',
   'inspector.responseBytes': '응답, {size} B',
-  'inspector.thaw': '{process:을/를} 녹이기',
+  'inspector.thaw': '프로듀서 {process} 재개',
   'inspector.tookMs': '{ms} ms',
   'inspector.openBytes': '바이트 열기',
   'inspector.openTransaction': '트랜잭션 열기',
@@ -375,17 +377,16 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'inspector.47and90.body':
     '둘 다 에포크가 낡았다는 뜻입니다. 파티션은 Produce에 47로 답하고, 코디네이터는 EndTxn, AddPartitionsToTxn, InitProducerId에 90으로 답합니다.',
   'inspector.process': '프로듀서 {process}',
-  'inspector.osProcess': '프로세스',
+  'inspector.osProcess': 'OS 프로세스',
   'inspector.started': '시작',
   'inspector.ended': '종료',
-  'inspector.freezesBy': '정지 방법',
+  'inspector.freezesBy': '일시 정지 방식',
   'inspector.freezesBySignal': 'SIGSTOP: 운영 체제가 멈춥니다',
-  'inspector.freezesByPipe': '스스로 멈춥니다. 이 시스템에는 SIGSTOP이 없습니다',
-  'inspector.believes': '프로세스의 믿음',
-  'inspector.brokerKnows': '브로커의 기록',
+  'inspector.freezesByPipe': '이벤트 루프 블로킹(이 시스템에는 SIGSTOP이 없음)',
+  'inspector.believes': '프로듀서가 마지막으로 보고한 상태',
+  'inspector.brokerKnows': '코디네이터에 저장된 상태',
   'inspector.clientState': '클라이언트 상태',
   'inspector.coordinatorState': '코디네이터 상태',
-  'inspector.differ': '서로 다릅니다. 이 프로세스는 좀비인데 그것을 모릅니다. 다음 쓰기는 거절됩니다.',
   'inspector.settings': '설정',
   'inspector.output': '출력',
   'inspector.client': '클라이언트',
@@ -393,37 +394,35 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'inspector.answer': '응답',
   'inspector.transaction.openFor': '{timeout}초 중 {age}초',
   'inspector.transaction.countdown':
-    '{seconds}초 뒤 코디네이터가 에포크를 {epoch:으로/로} 올리고 중단합니다.',
-  'inspector.transaction.overdue': '시한이 지났습니다. 코디네이터가 다음에 살필 때 중단합니다.',
-  'inspector.transaction.pidEpoch': 'pid, 에포크',
+    '그 전에 트랜잭션이 끝나지 않으면, 타임아웃 후 첫 주기 검사에서 코디네이터가 에포크를 올리고 트랜잭션을 중단합니다.',
+  'inspector.transaction.pidEpoch': 'PID, 에포크',
   'inspector.transaction.updatedAt': '마지막 변경',
   'inspector.transaction.rules':
     '{version, select, 2 {버전 2, KIP-890} other {버전 {version}, KIP-890 이전}}',
   'inspector.transaction.protocol': '클라이언트 프로토콜',
   'inspector.rung': '에포크 {epoch}',
-  'inspector.rung.standing': '여기 선 프로세스',
+  'inspector.rung.standing': '마지막으로 사용한 프로듀서',
   'inspector.rung.initTransactions':
     '{process:이/가} initTransactions를 호출했고 InitProducerId가 이 에포크를 주었습니다.',
   'inspector.rung.endTxnCommit':
     '{process:이/가} 커밋했습니다. EndTxn v5는 트랜잭션마다 에포크를 올려 지난 트랜잭션의 늦은 쓰기가 끼어들지 못하게 합니다.',
   'inspector.rung.endTxnAbort': '{process:이/가} 중단했습니다. EndTxn v5는 트랜잭션마다 에포크를 올립니다.',
   'inspector.rung.fence':
-    '트랜잭션이 열린 동안 두 번째 프로듀서가 initTransactions를 호출했습니다. 코디네이터가 ABORT 마커를 쓰려고 이 에포크를 가졌으며 어떤 프로세스도 쥔 적이 없습니다.',
-  'inspector.rung.timeout':
-    '트랜잭션이 시한보다 오래 열려 있었습니다. 코디네이터가 중단하려고 이 에포크를 가졌습니다.',
+    '트랜잭션이 열려 있을 때 같은 ID의 새 프로듀서가 initTransactions를 호출했습니다. 코디네이터가 ABORT 마커를 쓰려고 올린 에포크이며, 어느 프로듀서에도 발급되지 않았습니다.',
+  'inspector.rung.timeout': '코디네이터가 타임아웃된 트랜잭션을 중단하려고 에포크를 올렸습니다.',
   'inspector.rung.producerIdRotated':
     '이전 프로듀서 ID의 에포크를 다 썼습니다. 새 프로듀서 ID는 0에서 시작합니다.',
   'inspector.rung.unknown': '무엇이 올렸는지 랩이 보지 못했습니다.',
 
   // ---- why the coordinator moved ----
   'state.cause.initProducerId': '프로듀서가 initTransactions를 호출했습니다: InitProducerId.',
-  'state.cause.addPartitions': '트랜잭션이 첫 파티션에 닿았습니다.',
+  'state.cause.addPartitions': '트랜잭션에 파티션이 추가되었습니다.',
   'state.cause.endTxn': '프로듀서가 트랜잭션을 끝냈습니다: EndTxn.',
-  'state.cause.timeout': '트랜잭션이 시한보다 오래 열려 있었습니다.',
-  'state.cause.fence': '트랜잭션이 열린 동안 쌍둥이가 initTransactions를 호출했습니다.',
+  'state.cause.timeout': '트랜잭션이 타임아웃되었거나 타임아웃으로 건너뛰었습니다.',
+  'state.cause.fence': '트랜잭션이 열려 있을 때 같은 ID의 새 프로듀서가 initTransactions를 호출했습니다.',
   'state.cause.admin': '데모나 시나리오 데이터를 정리하면서 트랜잭션을 중단했습니다.',
   'state.cause.markersWritten': '모든 파티션에 마커가 쓰였습니다.',
-  'state.cause.expired': 'transactional.id를 일주일 동안 쓰지 않았습니다.',
+  'state.cause.expired': 'transactional.id가 만료되었거나 데모 또는 시나리오와 함께 삭제되었습니다.',
   'state.cause.loaded': '코디네이터가 시작할 때 __transaction_state에서 읽었습니다.',
 
   // ---- the broker's checks (RefusalView) ----
@@ -462,7 +461,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'keys.filter': '목록의 필터',
   'keys.areas': '영역',
   'keys.story': '이야기의 다음 단계와 이전 단계',
-  'keys.process': '선택한 프로세스 얼리기, 녹이기, 강제 종료하기',
+  'keys.process': '선택한 프로세스 일시 정지, 재개, 강제 종료',
   'keys.newProducer': '새 프로듀서',
   'keys.bytes': '선택한 것의 바이트',
   'keys.ruler': '바이트 자: 한 단계 안으로, 한 단계 밖으로',

@@ -94,7 +94,7 @@ export const labFailuresKo: {
   'lab.hint.thawFirst': '먼저 {process:을/를} 재개하세요.',
   'lab.hint.closeOrKillOne': '먼저 하나를 닫거나 종료하세요.',
   'lab.hint.closeOrKillIt': '먼저 닫거나 종료하세요.',
-  'lab.hint.twin': '쌍둥이를 시작하거나 무대에서 치우세요.',
+  'lab.hint.twin': '재시작하거나 제거하세요.',
   'lab.hint.closePrograms': '다른 프로그램을 닫고 {process}를 다시 시작하세요.',
   'lab.hint.checkDisk': '데이터 폴더의 쓰기 권한과 여유 공간을 확인한 뒤 다시 시도하세요.',
   'lab.hint.differentName': '다른 이름을 입력하세요.',

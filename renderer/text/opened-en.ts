@@ -127,8 +127,8 @@ export const openedEn = {
   'census.pinned': 'What pins the LSO',
   'census.pins':
     'The LSO stays at {lso}: {who} has an open transaction since offset {first}. {held, plural, one {# offset waits} other {# offsets wait}} behind it.',
-  'census.pinnedId': '{id} (pid {pid}, epoch {epoch})',
-  'census.pinnedPid': 'pid {pid}, epoch {epoch},',
+  'census.pinnedId': '{id} (PID {pid}, epoch {epoch})',
+  'census.pinnedPid': 'PID {pid}, epoch {epoch},',
   'census.notPinned': 'Nothing. The LSO is at the end of the log, {lso}.',
   'census.notPinnedButBehind': 'No open transaction. The high watermark {hw} holds the LSO back.',
   'census.holes': 'Offsets nobody receives',

@@ -128,8 +128,8 @@ export const openedKo: { readonly [K in keyof typeof openedEn]: string } = {
   'census.pinned': 'LSO를 붙잡는 것',
   'census.pins':
     'LSO가 {lso}에 머뭅니다. {who}의 트랜잭션이 오프셋 {first}부터 열려 있고, 그 뒤의 오프셋 {held, number}개가 기다립니다.',
-  'census.pinnedId': '{id} (pid {pid}, 에포크 {epoch})',
-  'census.pinnedPid': 'pid {pid}, 에포크 {epoch}',
+  'census.pinnedId': '{id} (PID {pid}, 에포크 {epoch})',
+  'census.pinnedPid': 'PID {pid}, 에포크 {epoch}',
   'census.notPinned': '없습니다. LSO는 로그 끝인 {lso}에 있습니다.',
   'census.notPinnedButBehind': '열린 트랜잭션이 없습니다. 하이 워터마크 {hw:이/가} LSO를 붙잡습니다.',
   'census.holes': '아무도 받지 않는 오프셋',

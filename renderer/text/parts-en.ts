@@ -52,7 +52,7 @@ export const partsEn = {
   'process.abortedAt': 'aborted @{offset}',
   'process.transactionOpen': 'transaction open',
   'process.noTransaction': 'no transaction',
-  'process.freezesByPipe': 'Stopped by a pipe: this system has no signals',
+  'process.freezesByPipe': 'Blocks the event loop of the process, because this system has no SIGSTOP',
   'process.freeze': 'Pause',
   'process.thaw': 'Resume',
   'process.kill': 'Kill',
@@ -91,7 +91,7 @@ export const partsEn = {
     '{partition}, offset {offset}, {verdict}, {writer} epoch {epoch}, coordinator epoch {coordinatorEpoch}',
   'lane.refusedName':
     '{partition}, refused with {code}, never in the log, {count, plural, one {# record} other {# records}}, {writer} epoch {epoch}{isFenced, select, yes {, current epoch {current}} other {}}',
-  'lane.writer': 'pid {pid}',
+  'lane.writer': 'PID {pid}',
 
   'ladder.initTransactions': '{process} initTransactions',
   'ladder.endTxnCommit': '{process} EndTxn commit',
@@ -102,7 +102,7 @@ export const partsEn = {
   'ladder.unknown': 'cause not known',
   'ladder.rungName': 'epoch {epoch}, {cause}{standing, select, none {} other {, standing here: {standing}}}',
   'ladder.folded': '… {count, plural, one {# rung} other {# rungs}}',
-  'ladder.earlierProducerId': 'pid {producerId}, {count, plural, one {# rung} other {# rungs}}',
+  'ladder.earlierProducerId': 'PID {producerId}, {count, plural, one {# rung} other {# rungs}}',
   'ladder.name': 'Epoch ladder',
   'ladder.someone': 'a client',
 
@@ -136,7 +136,7 @@ export const partsEn = {
   'timeline.everything': 'everything',
   'timeline.filters': 'Events shown',
   'timeline.frames': 'frames',
-  'timeline.pid': 'pid {producerId}',
+  'timeline.pid': 'PID {producerId}',
   'timeline.more': '+ {count}',
   'timeline.fewer': 'fewer rows',
   'timeline.fit': 'Fit to run',
@@ -149,7 +149,7 @@ export const partsEn = {
   'timeline.eventList': 'Event list',
   'timeline.drawingTab': 'Drawing',
   'timeline.view': 'How the timeline is shown',
-  'timeline.frozen': 'frozen {seconds} s',
+  'timeline.frozen': 'paused {seconds} s',
   'timeline.seconds': '{n} s',
   'timeline.merged': '{count, number} events',
   'timeline.empty': 'Nothing has happened yet.',
@@ -163,10 +163,10 @@ export const partsEn = {
   'timeline.kindAppend': 'append',
   'timeline.saysFrame':
     '{api} v{version} from {client}{code, select, none {} other { answered {code}}}, {took} ms',
-  'timeline.saysState': '{state}, pid {producerId}, epoch {epoch}',
+  'timeline.saysState': '{state}, PID {producerId}, epoch {epoch}',
   'timeline.saysProcess': '{process} {state}',
   'timeline.saysAppend':
-    '{mark}{hasOffsets, select, yes { at {offsets}} other {}}{hasProducer, select, yes {, pid {producerId}, epoch {epoch}} other {}}',
+    '{mark}{hasOffsets, select, yes { at {offsets}} other {}}{hasProducer, select, yes {, PID {producerId}, epoch {epoch}} other {}}',
   'timeline.transactional': 'transactional records',
   'timeline.connection': 'connection {connection}',
   'timeline.process': 'producer {process}',

@@ -2,9 +2,9 @@ import type { XraySayKey } from '#core/lab-api/xray-says.ts';
 
 /** What the X-ray says of a fact, in English. */
 export const xrayEn = {
-  'xray.process.started': 'Process {process} starts, pid {osPid}.',
+  'xray.process.started': 'Producer {process} starts as OS process {osPid}.',
   'xray.process.said': '{process} prints: {text}',
-  'xray.process.frozen': '{process} is frozen.',
+  'xray.process.frozen': '{process} is paused.',
   'xray.process.thawed': '{process} runs.',
   'xray.process.fenced': '{process} is fenced.',
   'xray.process.ended': '{process} has ended.',

@@ -2,9 +2,9 @@ import type { XraySayKey } from '#core/lab-api/xray-says.ts';
 
 /** What the X-ray says of a fact, in Korean. */
 export const xrayKo: { readonly [K in XraySayKey]: string } = {
-  'xray.process.started': '프로세스 {process:이/가} 시작합니다. pid {osPid}.',
+  'xray.process.started': '프로듀서 {process:이/가} 시작됩니다(OS 프로세스 {osPid}).',
   'xray.process.said': '{process}의 출력: {text}',
-  'xray.process.frozen': '{process:이/가} 얼었습니다.',
+  'xray.process.frozen': '{process:이/가} 일시 정지되었습니다.',
   'xray.process.thawed': '{process:이/가} 실행 중입니다.',
   'xray.process.fenced': '{process:이/가} 차단(fencing)되었습니다.',
   'xray.process.ended': '{process:이/가} 끝났습니다.',

@@ -4,7 +4,7 @@ export const xrayViewEn = {
   'xrayView.open': 'X-ray',
   'xrayView.back': 'Back to where it was opened',
   'xrayView.again': 'Read again',
-  'xrayView.of': '{id, select, none {} other {{id}, }}pid {pid}, epoch {epoch}',
+  'xrayView.of': '{id, select, none {} other {{id}, }}PID {pid}, epoch {epoch}',
   'xrayView.ofPlain': '{partition}, offset {offset}',
   'xrayView.facts': 'Facts, from cause to effect',
   'xrayView.column.process': 'Process',

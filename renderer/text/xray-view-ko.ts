@@ -6,7 +6,7 @@ export const xrayViewKo: { readonly [K in keyof typeof xrayViewEn]: string } = {
   'xrayView.open': '엑스레이',
   'xrayView.back': '열었던 곳으로 돌아가기',
   'xrayView.again': '다시 읽기',
-  'xrayView.of': '{id, select, none {} other {{id}, }}pid {pid}, 에포크 {epoch}',
+  'xrayView.of': '{id, select, none {} other {{id}, }}PID {pid}, 에포크 {epoch}',
   'xrayView.ofPlain': '{partition}, 오프셋 {offset}',
   'xrayView.facts': '원인에서 결과로 이어지는 사실',
   'xrayView.column.process': '프로세스',

@@ -27,7 +27,7 @@ test('the story leaves a pack that opens again; compared with the lab it shows w
   });
 
   await test.step('what happens afterwards', async () => {
-    await theatre.area('Theatre').click();
+    await theatre.area('Lab').click();
     await theatre.step('Freeze A').click();
     await theatre.step('Start twin B').click();
     await expect(theatre.step('Let B write and commit')).toBeEnabled();

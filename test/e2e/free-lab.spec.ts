@@ -27,8 +27,8 @@ test.describe('the free lab', () => {
     const lane = theatre.lane('orders-0');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ }).first()).toBeVisible();
 
-    await first.press('Freeze');
-    await first.expectState('frozen');
+    await first.press('Pause');
+    await first.expectState('paused');
     const twin = await theatre.twinOf(first);
     await expect(lane.getByRole('gridcell', { name: /offset \d+, aborted/ }).first()).toBeVisible();
     await twin.press('Begin');
@@ -36,7 +36,7 @@ test.describe('the free lab', () => {
     await twin.press('Commit');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, committed/ }).first()).toBeVisible();
 
-    await first.press('Thaw');
+    await first.press('Resume');
     await first.expectState('running');
     await first.press('Commit');
     await first.expectState('fenced');
@@ -64,7 +64,7 @@ test.describe('the free lab', () => {
     const lane = theatre.lane('orders-0');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ }).first()).toBeVisible();
 
-    await card.button('Start again').click();
+    await card.button('Restart').click();
     await expect(lane.getByRole('gridcell', { name: /ABORT marker/ }).first()).toBeVisible();
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ })).toHaveCount(0);
   });

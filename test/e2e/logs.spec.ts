@@ -71,7 +71,7 @@ test('a lane of the Theatre leads to its record table and to the bytes of a reco
   await record.click();
   await page.keyboard.press('l');
   await expect(page.getByRole('grid', { name: 'Records of orders-1' })).toContainText('o-14');
-  await theatre.area('Theatre').click();
+  await theatre.area('Lab').click();
   await record.dblclick();
   await expect(page.getByRole('listbox', { name: /^Fields of / })).toContainText('baseOffset');
 });

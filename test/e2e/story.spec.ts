@@ -11,7 +11,7 @@ test.describe('the zombie story', () => {
     page.on('pageerror', (error) => errors.push(error.message));
     const theatre = new TheatrePage(page);
     await theatre.open(lab.url);
-    for (const name of ['Play the story', 'Free lab']) {
+    for (const name of ['Play the story', 'Sandbox']) {
       await expect(page.getByRole('button', { name })).toHaveCount(1);
     }
     await theatre.playByButtons(async (step) => {

@@ -147,7 +147,7 @@ test('the free lab', async ({ page, lab }) => {
   await second.press('Send');
   await first.press('Begin');
   await first.press('Send');
-  await second.press('Freeze');
+  await second.press('Pause');
   await theatre.twinOf(second);
   for (const look of LOOKS) {
     await chooseLook(page, look);

@@ -95,7 +95,7 @@ export const HINT_SENTENCES = {
   'lab.hint.thawFirst': 'Resume {process} first.',
   'lab.hint.closeOrKillOne': 'Close or kill one first.',
   'lab.hint.closeOrKillIt': 'Close or kill it first.',
-  'lab.hint.twin': 'Start its twin, or take it off the stage.',
+  'lab.hint.twin': 'Restart it or remove it.',
   'lab.hint.closePrograms': 'Close some programs, then start {process} again.',
   'lab.hint.checkDisk': 'Check that the data folder is writable and has free space, then try again.',
   'lab.hint.differentName': 'Enter a different name.',

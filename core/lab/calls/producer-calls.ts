@@ -10,6 +10,13 @@ import { type CallsOf, snapshot } from './calls-of.ts';
 /** Partitions of a topic that is made because a producer was to write to it. */
 const DEFAULT_PARTITIONS = 2;
 
+/** Commands and states whose name in messages differs from their identifier. */
+const DISPLAY_NAMES: { readonly [identifier: string]: string } = {
+  freeze: 'pause',
+  thaw: 'resume',
+  frozen: 'paused',
+};
+
 type Act = ProcessView['can'][number];
 
 export function producerCalls(lab: Lab): CallsOf<'producers'> {
@@ -90,10 +97,11 @@ function able(process: LabProcess, act: Act): LabProcess {
 
 function cannot(process: LabProcess, act: string): Error {
   const transaction = process.belief?.state;
-  const standing = transaction === undefined ? process.state : `${process.state}, ${transaction}`;
+  const state = DISPLAY_NAMES[process.state] ?? process.state;
+  const standing = transaction === undefined ? state : `${state}, ${transaction}`;
   return labError(
     'NOT_NOW',
-    `${process.label} cannot ${act}: it is ${standing}.`,
+    `${process.label} cannot ${DISPLAY_NAMES[act] ?? act}: it is ${standing}.`,
     process.state === 'frozen' ? `Resume ${process.label} first.` : null,
   );
 }

@@ -24,6 +24,8 @@ const API_OF_CAUSE: { readonly [cause in EpochRung['cause']]?: string } = {
 
 export class EpochLadders {
   readonly #ladders = new Map<string, Rung[]>();
+  /** Epochs whose request has been seen. One from an external client must not be attributed to a later request. */
+  readonly #attributed = new WeakSet<Rung>();
   readonly #processOf: (clientId: string | null) => string | null;
   readonly #unsubscribe: Cancel;
 
@@ -58,7 +60,9 @@ export class EpochLadders {
     const top = ladder.at(-1);
     if (top?.producerId === producerId && top.epoch >= epoch) return;
     const hasRotated = top !== undefined && top.producerId !== producerId;
-    const cause = hasRotated ? 'producerIdRotated' : causeOf(data);
+    // EndTxn raises the epoch only under TV2, which cannot be detected without the previous epoch.
+    const isUnknown = top === undefined && data.cause === 'endTxn';
+    const cause = hasRotated ? 'producerIdRotated' : isUnknown ? 'unknown' : causeOf(data);
     ladder.push({ producerId, epoch, atMs, cause, process: null });
     if (ladder.length > RUNGS_MAX) ladder.shift();
   }
@@ -69,7 +73,9 @@ export class EpochLadders {
     const ladder = this.#ladders.get(transactionalId) ?? [];
     const process = this.#processOf(clientId);
     for (const rung of ladder.slice(-2)) {
-      if (rung.process === null && API_OF_CAUSE[rung.cause] === api) rung.process = process;
+      if (this.#attributed.has(rung) || API_OF_CAUSE[rung.cause] !== api) continue;
+      this.#attributed.add(rung);
+      rung.process = process;
     }
   }
 }

@@ -3,11 +3,7 @@ import type { CommandFailure } from './producer-messages.ts';
 
 /** A command to a process that is no more. */
 export function goneError(process: string): LabError {
-  return labError(
-    'PROCESS_ENDED',
-    `Process ${process} has ended.`,
-    'Start its twin, or take it off the stage.',
-  );
+  return labError('PROCESS_ENDED', `Process ${process} has ended.`, 'Restart it or remove it.');
 }
 
 /** A command that the process could not do, in Kafka's words. */

@@ -179,7 +179,7 @@ export class ProducerWorker {
     if (transactionalId !== null) {
       await this.#producer.initTransactions();
       const { producerId, epoch } = this.#producer.producerIdAndEpoch;
-      this.#around.print(`initTransactions: pid ${producerId}, epoch ${epoch}`);
+      this.#around.print(`initTransactions: PID ${producerId}, epoch ${epoch}`);
     }
     this.#setRate(settings.transactionsPerSecond);
   }
@@ -257,7 +257,7 @@ export class ProducerWorker {
   /** The producer, as long as it is usable. */
   #open(): Producer {
     if (this.#producer === undefined) {
-      throw new IllegalStateError('This producer is closed. Its twin, a new process, can take over.');
+      throw new IllegalStateError('This producer is closed. Start a new instance to continue.');
     }
     return this.#producer;
   }

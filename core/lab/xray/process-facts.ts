@@ -1,4 +1,5 @@
 /** What happened to the processes of a story, as the lab saw it. */
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { XrayNode } from '#core/lab-api/xray-views.ts';
 import type { AnyEvent, LabEvent } from '#core/observe/event-bus.ts';
 import { chapterAt, isWithin, type StoryBounds } from './story-bounds.ts';
@@ -49,11 +50,16 @@ function processNode(
   const data = event.data as { readonly process?: unknown };
   if (typeof data.process !== 'string' || !processes.has(data.process)) return undefined;
   const { process } = data;
+  const label = toProcessLabel(process);
   switch (event.type) {
     case 'process.started':
-      return { process, tone: 'normal', say: say('process.started', { process, osPid: event.data.osPid }) };
+      return {
+        process,
+        tone: 'normal',
+        say: say('process.started', { process: label, osPid: event.data.osPid }),
+      };
     case 'process.output':
-      return { process, tone: 'normal', say: say('process.said', { process, text: event.data.text }) };
+      return { process, tone: 'normal', say: say('process.said', { process: label, text: event.data.text }) };
     case 'process.stateChanged':
       return stateNode(event.data, process);
     default:
@@ -62,17 +68,18 @@ function processNode(
 }
 
 function stateNode({ state, signal }: LabEvent<'process.stateChanged'>['data'], process: string) {
+  const label = toProcessLabel(process);
   switch (state) {
     case 'frozen':
-      return { process, tone: 'signal', say: say('process.frozen', { process }) } as const;
+      return { process, tone: 'signal', say: say('process.frozen', { process: label }) } as const;
     case 'running':
-      return { process, tone: 'normal', say: say('process.thawed', { process }) } as const;
+      return { process, tone: 'normal', say: say('process.thawed', { process: label }) } as const;
     case 'fenced':
-      return { process, tone: 'refused', say: say('process.fenced', { process }) } as const;
+      return { process, tone: 'refused', say: say('process.fenced', { process: label }) } as const;
     case 'dead':
       return signal === null
-        ? ({ process, tone: 'normal', say: say('process.ended', { process }) } as const)
-        : ({ process, tone: 'refused', say: say('process.killed', { process, signal }) } as const);
+        ? ({ process, tone: 'normal', say: say('process.ended', { process: label }) } as const)
+        : ({ process, tone: 'refused', say: say('process.killed', { process: label, signal }) } as const);
     default:
       return undefined;
   }

@@ -1,9 +1,10 @@
 <script lang="ts">
-  /** A batch or a marker: its verdict and why, where it lies, its transaction, its records. */
   import Binary from '@lucide/svelte/icons/binary';
   import Merge from '@lucide/svelte/icons/merge';
   import Play from '@lucide/svelte/icons/play';
   import Scan from '@lucide/svelte/icons/scan-line';
+  /** A batch or a marker: its verdict and why, where it lies, its transaction, its records. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { formatDateTime, formatMoment, formatOffsets } from '../../drawings/units.ts';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
   import { shownName } from '../../state/log-source.ts';
@@ -15,6 +16,7 @@
   import CommandBlock from '../../ui/CommandBlock.svelte';
   import KeyValueList from '../../ui/KeyValueList.svelte';
   import { abortTransaction } from './apache-command.ts';
+  import { markerCauseRow } from './fact-rows.ts';
   import GoneFace from './GoneFace.svelte';
   import InspectorHead from './InspectorHead.svelte';
   import InspectorSection from './InspectorSection.svelte';
@@ -100,12 +102,12 @@
       </Button>
       {#if writer?.can.includes('thaw')}
         <Button size="small" icon={Play} onclick={() => void labWindow.processAction(writer.id, 'thaw')}>
-          {text.t('inspector.thaw', { process: writer.id })}
+          {text.t('inspector.thaw', { process: toProcessLabel(writer.id) })}
         </Button>
       {/if}
     </div>
   </InspectorSection>
-  {#if isOpen && transaction}
+  {#if isOpen && transaction?.state === 'Ongoing'}
     <InspectorSection><OpenCountdown {transaction} /></InspectorSection>
   {/if}
   <InspectorSection title={text.t(batch.marker ? 'inspector.marker' : 'inspector.batch')}>
@@ -114,6 +116,7 @@
         ...(batch.marker
           ? [
               { key: 'type', label: text.t('inspector.markerType'), value: batch.marker.type, isMono: true },
+              markerCauseRow(batch.marker.cause, text),
               {
                 key: 'coordinator',
                 label: text.t('inspector.coordinatorEpoch'),

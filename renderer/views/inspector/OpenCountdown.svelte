@@ -1,10 +1,11 @@
 <script lang="ts">
-  /** How long an open transaction may still stay open, and what the coordinator does then. */
   import type { TransactionView } from '#core/lab-api/views.ts';
   import { wholeSeconds } from '../../drawings/units.ts';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
   import { useText } from '../../text/use-text.svelte.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  /** How long an open transaction may still stay open, and what the coordinator does then. */
+  import TimeoutCountdown from '../../ui/TimeoutCountdown.svelte';
   import AgeMeter from '../transactions/AgeMeter.svelte';
 
   interface Props {
@@ -12,10 +13,10 @@
   }
 
   const { transaction }: Props = $props();
-  const { ticker } = useLabWindow();
+  const labWindow = useLabWindow();
+  const { ticker, theatre } = labWindow;
   const text = useText();
   const ageMs = $derived(Math.max(0, ticker.nowMs - transaction.startedAtMs));
-  const leftMs = $derived(transaction.timeoutMs - ageMs);
 </script>
 
 <div class="line">
@@ -28,14 +29,12 @@
   </span>
 </div>
 <AgeMeter share={ageMs / transaction.timeoutMs} />
-<p>
-  {leftMs > 0
-    ? text.t('inspector.transaction.countdown', {
-        seconds: wholeSeconds(leftMs),
-        epoch: transaction.producerEpoch + 1,
-      })
-    : text.t('inspector.transaction.overdue')}
-</p>
+<TimeoutCountdown
+  {transaction}
+  nowMs={ticker.nowMs}
+  onSkip={() => void labWindow.attempt(() => theatre.skipToTimeout(transaction.transactionalId))}
+/>
+<p>{text.t('inspector.transaction.countdown')}</p>
 
 <style>
   .line {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { formatMoment } from '../../drawings/units.ts';
-  /** A producer process: what it believes beside what the broker knows, its settings, all of its output. */
+  /** A producer process: its status, client and coordinator state, settings and output. */
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
   import { useText } from '../../text/use-text.svelte.ts';
   import Chip from '../../ui/Chip.svelte';
@@ -9,6 +9,7 @@
   import GoneFace from './GoneFace.svelte';
   import InspectorHead from './InspectorHead.svelte';
   import InspectorSection from './InspectorSection.svelte';
+  import ProcessStatus from './ProcessStatus.svelte';
   import { endOf, settingRows, standingRows } from './process-rows.ts';
 
   interface Props {
@@ -20,11 +21,7 @@
   const { theatre, story } = labWindow;
   const text = useText();
   const process = $derived(story.moment?.processes.find((one) => one.id === id) ?? theatre.find(id));
-  const isZombie = $derived(
-    process?.believes != null &&
-      process.brokerKnows !== null &&
-      process.believes.epoch < process.brokerKnows.epoch,
-  );
+  const transactions = $derived(story.moment?.transactions ?? labWindow.transactions.list.value);
 </script>
 
 {#if process === null}
@@ -36,14 +33,16 @@
   />
   <InspectorSection>
     <div><Chip glyph={process.state} /></div>
-    {#if isZombie}
-      <p>{text.t('inspector.differ')}</p>
-    {/if}
+    <ProcessStatus {process} {transactions} />
     <KeyValueList
       rows={[
-        { key: 'name', label: text.t('producer.name'), value: process.name },
         {
-          key: 'pid',
+          key: 'name',
+          label: text.t('producer.name'),
+          value: `${process.name} (${text.t(`workspace.${process.workspace}`)})`,
+        },
+        {
+          key: 'osProcess',
           label: text.t('inspector.osProcess'),
           value: process.osPid === null ? null : String(process.osPid),
           isMono: true,
@@ -78,9 +77,11 @@
   <InspectorSection title={text.t('inspector.believes')}>
     <KeyValueList rows={standingRows(process.believes, text.t('inspector.clientState'), text)} />
   </InspectorSection>
-  <InspectorSection title={text.t('inspector.brokerKnows')}>
-    <KeyValueList rows={standingRows(process.brokerKnows, text.t('inspector.coordinatorState'), text)} />
-  </InspectorSection>
+  {#if process.settings.transactionalId !== null}
+    <InspectorSection title={text.t('inspector.brokerKnows')}>
+      <KeyValueList rows={standingRows(process.brokerKnows, text.t('inspector.coordinatorState'), text)} />
+    </InspectorSection>
+  {/if}
   <InspectorSection title={text.t('inspector.settings')}>
     <KeyValueList rows={settingRows(process.settings)} />
   </InspectorSection>
@@ -102,11 +103,6 @@
 {/if}
 
 <style>
-  p {
-    color: var(--v-refused);
-    font-size: var(--fs-read);
-    line-height: var(--lh-read);
-  }
   ol {
     padding: 8px 10px;
     border-radius: var(--r-2);

@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** One epoch: what raised it, and who still believes in it. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
   import type { Selected } from '../../state/selection.svelte.ts';
@@ -9,6 +8,8 @@
   import GoneFace from './GoneFace.svelte';
   import InspectorHead from './InspectorHead.svelte';
   import InspectorSection from './InspectorSection.svelte';
+  /** One epoch: its cause and the processes that last used it. */
+  import ProcessStatus from './ProcessStatus.svelte';
 
   interface Props {
     readonly selected: Extract<Selected, { kind: 'rung' }>;
@@ -24,8 +25,7 @@
       (one) => one.epoch === selected.epoch && one.producerId === selected.producerId,
     ) ?? null,
   );
-  const isTop = $derived(transaction?.producerEpoch === selected.epoch);
-  const isZombie = $derived(rung !== null && !isTop && rung.standing.length > 0);
+  const holders = $derived(rung?.standing.flatMap((id) => labWindow.theatre.find(id) ?? []) ?? []);
 </script>
 
 {#if rung === null}
@@ -41,9 +41,9 @@
         process: toProcessLabel(rung.process) ?? text.t('ladder.someone'),
       })}
     </p>
-    {#if isZombie}
-      <p class="zombie">{text.t('inspector.differ')}</p>
-    {/if}
+    {#each holders as process (process.id)}
+      <ProcessStatus {process} transactions={transactions.list.value} />
+    {/each}
   </InspectorSection>
   <InspectorSection>
     <KeyValueList
@@ -72,8 +72,5 @@
   p {
     font-size: var(--fs-read);
     line-height: var(--lh-read);
-  }
-  .zombie {
-    color: var(--v-refused);
   }
 </style>

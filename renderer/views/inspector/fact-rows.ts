@@ -1,4 +1,5 @@
 /** Lines that several faces have: who a producer was, and when something happened. */
+import type { MarkerCause } from '#core/lab-api/views.ts';
 import { formatMoment } from '../../drawings/units.ts';
 import type { Text } from '../../text/use-text.svelte.ts';
 import type { KeyValueRow } from '../../ui/key-value-row.ts';
@@ -13,4 +14,13 @@ export function producerRow(producerId: number, epoch: number, text: Text): KeyV
 export function timeRow(atMs: number, runStartMs: number, text: Text): KeyValueRow {
   const value = formatMoment(atMs, runStartMs);
   return { key: 'time', label: text.t('inspector.time'), value, isMono: true };
+}
+
+/** Returns the row that shows why a transaction marker was written. */
+export function markerCauseRow(cause: MarkerCause | null, text: Text): KeyValueRow {
+  return {
+    key: 'cause',
+    label: text.t('markerCause.label'),
+    value: text.t(`markerCause.${cause ?? 'unknown'}`),
+  };
 }

@@ -1,13 +1,15 @@
 /** A process as lines of names and values. */
+
 import type { ProcessView, ProducerSettings, ProducerStanding } from '#core/lab-api/views.ts';
 import type { Text } from '../../text/use-text.svelte.ts';
 import type { KeyValueRow } from '../../ui/key-value-row.ts';
+import { markerCauseRow } from './fact-rows.ts';
 
 /** How a process ended: its exit code or the signal. */
 export function endOf(process: ProcessView, text: Text): string {
   if (process.exit === null) return '';
   if (process.exit.signal !== null) return text.t('process.exitSignal', { signal: process.exit.signal });
-  return text.t('process.exitCode', { code: process.exit.code ?? 0 });
+  return text.t('process.exitCode', { code: process.exit.code ?? text.t('process.nothing') });
 }
 
 /** Producer id, epoch and transaction, by the process or by the broker. */
@@ -37,6 +39,7 @@ export function standingRows(
             value: `${marker.type} ${marker.topic}-${marker.partition} @${marker.offset}`,
             isMono: true,
           },
+          markerCauseRow(marker.cause, text),
         ]),
   ];
 }

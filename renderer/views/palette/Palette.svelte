@@ -12,9 +12,12 @@
   let query = $state('');
   const groups = $derived(panels.isPaletteOpen ? paletteGroups(labWindow, query, text) : []);
 
+  $effect(() => {
+    if (!panels.isPaletteOpen) query = '';
+  });
+
   function run(action: () => void): void {
     panels.isPaletteOpen = false;
-    query = '';
     action();
   }
 </script>

@@ -100,7 +100,7 @@ function producers(labWindow: LabWindow, text: Text): readonly PaletteEntry[] {
   return labWindow.theatre.processes.value.map((process) => ({
     id: `process ${process.id}`,
     title: `${toProcessLabel(process.id)}  ${process.name}`,
-    hint: process.osPid === null ? text.t(`glyph.${process.state}`) : `pid ${process.osPid}`,
+    hint: `${text.t(`workspace.${process.workspace}`)}, ${text.t(`glyph.${process.state}`)}`,
     icon: User,
     run: () => labWindow.selection.select({ kind: 'process', process: process.id }),
   }));
@@ -110,7 +110,7 @@ function transactionalIds(labWindow: LabWindow): readonly PaletteEntry[] {
   return labWindow.transactions.list.value.map(({ transactionalId, producerId, state }) => ({
     id: `transaction ${transactionalId}`,
     title: transactionalId,
-    hint: `pid ${producerId}, ${state}`,
+    hint: `PID ${producerId}, ${state}`,
     icon: Merge,
     run: () => void labWindow.openTransaction(transactionalId),
   }));

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** Every transactional id, the open ones first, the longest open one on top. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { TransactionView } from '#core/lab-api/views.ts';
   import { wholeSeconds } from '../../drawings/units.ts';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
@@ -42,10 +43,9 @@
   }
 
   function producersOf(one: TransactionView): string {
-    const known = one.processes.map((id) => {
-      const osPid = theatre.find(id)?.osPid ?? null;
-      return osPid === null ? id : `${id} ${osPid}`;
-    });
+    const known = one.processes
+      .flatMap((id) => theatre.find(id) ?? [])
+      .map(({ id, workspace }) => `${toProcessLabel(id)} (${text.t(`workspace.${workspace}`)})`);
     return known.length === 0 ? text.t('transactions.outside') : known.join(', ');
   }
 

@@ -60,7 +60,7 @@ export class TheatrePage {
 
   async open(url: string): Promise<void> {
     await this.page.goto(url);
-    await expect(this.area('Theatre')).toBeVisible();
+    await expect(this.area('Lab')).toBeVisible();
   }
 
   area(name: string): Locator {
@@ -97,7 +97,7 @@ export class TheatrePage {
   }
 
   async openFreeLab(): Promise<void> {
-    await this.button('Free lab').click();
+    await this.button('Sandbox').click();
     await expect(this.button('Add producer')).toBeVisible();
   }
 
@@ -129,7 +129,7 @@ export class TheatrePage {
   async twinOf(card: ProcessCard): Promise<ProcessCard> {
     const cards = this.page.getByRole('region', { name: /^Producer [A-Z]+,/ });
     const before = await cards.count();
-    await card.button('Twin').click();
+    await card.button('Second instance').click();
     await expect(cards).toHaveCount(before + 1);
     return this.#newestCard(cards);
   }

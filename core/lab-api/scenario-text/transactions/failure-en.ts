@@ -5,17 +5,17 @@ export const failureTextsEn: ScenarioTexts = {
   'zombie-is-fenced': {
     title: 'The zombie is fenced',
     intro:
-      'A producer process is frozen in the middle of its transaction, a twin takes over its id, and the frozen one is thawed.',
+      'A producer process is paused in the middle of its transaction, a second instance takes over its id, and the first is resumed.',
     steps: {
-      freeze: 'The process sends two records and is frozen. Its operating system pid is {osPid}.',
-      twin: 'A twin starts with the same id, aborts what is open, writes the same orders and commits.',
-      thaw: 'The frozen process is thawed, sends another record, and aborts.',
+      freeze: 'The process sends two records and is paused. It is OS process {osPid}.',
+      twin: 'A second instance starts with the same id, aborts what is open, writes the same orders and commits.',
+      thaw: 'The paused process is resumed, sends another record, and aborts.',
       read: 'Both kinds of readers read the partition.',
       before27: 'A request of a client before 2.7 is sent in the name of the zombie.',
     },
     checks: {
       stopped: 'State of the process in the operating system',
-      waited: "First answer to the twin's InitProducerId",
+      waited: "First answer to the second instance's InitProducerId",
       aborted: 'Marker of the open transaction; expected: one epoch higher',
       produce: "Answer to the zombie's Produce",
       endTxn: "Answer to the zombie's EndTxn",
@@ -25,7 +25,7 @@ export const failureTextsEn: ScenarioTexts = {
       all: 'read_uncommitted delivers',
       endTxnBefore27: 'Answer to EndTxn v1',
       initBefore27: 'Answer to InitProducerId v3',
-      twinGoesOn: "The twin's next transaction",
+      twinGoesOn: "The second instance's next transaction",
     },
     question: {
       ask: 'The zombie awakes with its transaction, as it thinks, still open. Whose records will read_committed deliver?',
@@ -36,9 +36,12 @@ export const failureTextsEn: ScenarioTexts = {
         },
         zombie: {
           label: "The zombie's: it was first",
-          why: 'Its epoch is outdated: the twin has raised it, and what it left open was aborted.',
+          why: 'Its epoch is outdated: the second instance has raised it, and what it left open was aborted.',
         },
-        twin: { label: "The twin's", why: 'It has the newest epoch of the id; all others are refused.' },
+        twin: {
+          label: "The second instance's",
+          why: 'It has the newest epoch of the id; all others are refused.',
+        },
       },
     },
   },
@@ -129,7 +132,7 @@ export const failureTextsEn: ScenarioTexts = {
     intro:
       'A broker runs as a process of its own. It is killed while one transaction is open and another is decided, but not carried out; then it is started again.',
     steps: {
-      life: "A transaction is committed, and its records are read from the broker's files. The broker's pid is {osPid}.",
+      life: "A transaction is committed, and its records are read from the broker's files. The broker is OS process {osPid}.",
       halfWay:
         'One transaction is left open. Another is committed while the partition takes no marker: its max.message.bytes is too small.',
       kill: 'The broker is killed with kill -9. Its files are read.',

@@ -4,17 +4,18 @@ import type { ScenarioTexts } from '../scenario-text.ts';
 export const failureTextsKo: ScenarioTexts = {
   'zombie-is-fenced': {
     title: '좀비를 막습니다',
-    intro: '트랜잭션 도중에 프로듀서 프로세스를 얼리고, 쌍둥이가 그 ID를 이어받은 다음, 얼린 것을 깨웁니다.',
+    intro:
+      '트랜잭션 도중에 프로듀서 프로세스를 일시 정지하고, 새 프로듀서가 그 ID를 이어받은 다음, 첫 프로세스를 재개합니다.',
     steps: {
-      freeze: '프로세스가 레코드 두 개를 보내고 얼려집니다. 운영 체제의 pid는 {osPid}입니다.',
-      twin: '쌍둥이가 같은 ID로 시작해 열린 것을 중단하고, 같은 주문을 쓰고 커밋합니다.',
-      thaw: '얼린 프로세스를 깨웁니다. 레코드를 하나 더 보내고 중단하려 합니다.',
+      freeze: '프로세스가 레코드 두 개를 보내고 일시 정지됩니다. OS 프로세스 번호는 {osPid}입니다.',
+      twin: '새 프로듀서가 같은 ID로 시작해 열린 것을 중단하고, 같은 주문을 쓰고 커밋합니다.',
+      thaw: '일시 정지한 프로세스를 재개합니다. 레코드를 하나 더 보내고 중단하려 합니다.',
       read: '두 가지 컨슈머가 파티션을 읽습니다.',
       before27: '2.7 전 클라이언트의 요청을 좀비의 이름으로 보냅니다.',
     },
     checks: {
       stopped: '운영 체제에서 본 프로세스의 상태',
-      waited: '쌍둥이의 InitProducerId에 대한 첫 응답',
+      waited: '새 프로듀서의 InitProducerId에 대한 첫 응답',
       aborted: '열린 트랜잭션의 마커. 예상: 에포크가 하나 높음',
       produce: '좀비의 Produce에 대한 응답',
       endTxn: '좀비의 EndTxn에 대한 응답',
@@ -24,7 +25,7 @@ export const failureTextsKo: ScenarioTexts = {
       all: 'read_uncommitted가 전달한 것',
       endTxnBefore27: 'EndTxn v1에 대한 응답',
       initBefore27: 'InitProducerId v3에 대한 응답',
-      twinGoesOn: '쌍둥이의 다음 트랜잭션',
+      twinGoesOn: '새 프로듀서의 다음 트랜잭션',
     },
     question: {
       ask: '좀비가 깨어나고, 자기 트랜잭션이 아직 열려 있다고 생각합니다. read_committed는 누구의 레코드를 전달할까요?',
@@ -35,9 +36,12 @@ export const failureTextsKo: ScenarioTexts = {
         },
         zombie: {
           label: '먼저 쓴 좀비의 것',
-          why: '좀비의 에포크는 낡았습니다. 쌍둥이가 에포크를 올렸고, 열려 있던 것은 중단되었습니다.',
+          why: '좀비의 에포크는 낡았습니다. 새 프로듀서가 에포크를 올렸고, 열려 있던 것은 중단되었습니다.',
         },
-        twin: { label: '쌍둥이의 것', why: '이 ID의 최신 에포크를 가졌습니다. 나머지는 모두 거절됩니다.' },
+        twin: {
+          label: '새 프로듀서의 것',
+          why: '이 ID의 최신 에포크를 가졌습니다. 나머지는 모두 거절됩니다.',
+        },
       },
     },
   },
@@ -127,7 +131,7 @@ export const failureTextsKo: ScenarioTexts = {
     intro:
       '브로커가 독립된 프로세스로 실행됩니다. 트랜잭션 하나는 열려 있고 하나는 결정되었지만 아직 실행되지 않았을 때 브로커를 죽이고 다시 시작합니다.',
     steps: {
-      life: '트랜잭션을 하나 커밋하고, 그 레코드를 브로커의 파일에서 읽습니다. 브로커의 pid는 {osPid}입니다.',
+      life: '트랜잭션을 하나 커밋하고, 그 레코드를 브로커의 파일에서 읽습니다. 브로커의 OS 프로세스 번호는 {osPid}입니다.',
       halfWay:
         '트랜잭션 하나는 열어 둡니다. 다른 하나는 파티션이 마커를 받지 못할 때 커밋합니다. max.message.bytes가 너무 작습니다.',
       kill: '브로커를 kill -9로 죽이고 파일을 읽습니다.',

@@ -121,7 +121,7 @@ describe('names of cells', () => {
       lane([transactional(0, { verdict: 'open', process: null, keys: [null] })], { lastStableOffset: 0 }),
       OPTIONS,
     );
-    expect(cells[0]?.name).toBe('orders-0, offset 0, open, no key, pid 1000 epoch 1');
+    expect(cells[0]?.name).toBe('orders-0, offset 0, open, no key, PID 1000 epoch 1');
   });
 
   it('add a cell for the newest refused write', () => {

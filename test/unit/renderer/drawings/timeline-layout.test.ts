@@ -297,13 +297,13 @@ describe('the text twin', () => {
   it.each([
     [frame(1, { errorCode: 47 }), 'Produce v12 from A answered 47 INVALID_PRODUCER_EPOCH, 1.3 ms'],
     [frame(1), 'Produce v12 from A, 1.3 ms'],
-    [state(1, 'PrepareAbort', 2), 'PrepareAbort, pid 1000, epoch 2'],
+    [state(1, 'PrepareAbort', 2), 'PrepareAbort, PID 1000, epoch 2'],
     [process(1, 'A', 'frozen'), 'A frozen'],
     [
       append(1, 'transactional', { baseOffset: 5, lastOffset: 6, producerEpoch: 1 }),
-      'transactional records at 5..6, pid 1000, epoch 1',
+      'transactional records at 5..6, PID 1000, epoch 1',
     ],
-    [append(1, 'refused', { baseOffset: -1, producerEpoch: 1 }), 'refused, pid 1000, epoch 1'],
+    [append(1, 'refused', { baseOffset: -1, producerEpoch: 1 }), 'refused, PID 1000, epoch 1'],
     [append(1, 'plain', { baseOffset: 3, lastOffset: 3, producerId: -1 }), 'plain at 3'],
   ])('says %#', (item, sentence) => {
     expect(sayItem(item, t)).toBe(sentence);

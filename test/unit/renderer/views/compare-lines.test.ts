@@ -65,12 +65,12 @@ it('what differs comes first, what is equal after it, and nothing is said twice'
     textOf(() => 'en'),
   );
   expect(lines.map(({ what, a, b }) => [what, a, b])).toEqual([
-    ['orders-0 @5..6, pid 0 epoch 1', 'open', 'aborted'],
-    ['epoch of pid 0, orders-0', '1', '2'],
+    ['orders-0 @5..6, PID 0 epoch 1', 'open', 'aborted'],
+    ['epoch of PID 0, orders-0', '1', '2'],
     ['log end, orders-0', '7', '8'],
     ['LSO, orders-0', '5', '8'],
     ['segments, orders-0', '0', '0, 1, 2, 3 +2'],
-    ['tx', '–', 'CompleteAbort, pid 0, epoch 2'],
+    ['tx', '–', 'CompleteAbort, PID 0, epoch 2'],
     ['records, orders-0', '5 records, 1 marker', '5 records, 1 marker'],
     ['log start, orders-0', '0', '0'],
   ]);

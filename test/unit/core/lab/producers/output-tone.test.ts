@@ -19,7 +19,7 @@ describe('a line of output', () => {
     ['Produce: 47 INVALID_PRODUCER_EPOCH', { api: 'Produce', errorCode: 47 }],
     ['51 CONCURRENT_TRANSACTIONS, retry', { api: '', errorCode: 51 }],
     ['acked orders-0 @8..9', { api: 'Produce', errorCode: 0 }],
-    ['initTransactions: pid 1000, epoch 3', { api: 'InitProducerId', errorCode: 0 }],
+    ['initTransactions: PID 1000, epoch 3', { api: 'InitProducerId', errorCode: 0 }],
     ['txn 1 committed', { api: 'EndTxn', errorCode: 0 }],
     ['txn 2 begin (local, no frame)', undefined],
   ])('%j speaks of %j', (text, spoken) => {
