@@ -5,21 +5,24 @@
  * of range, a header or body that does not parse. The one exception is ApiVersions at an unknown version, which is answered at
  * version 0 so that the client can choose again. (source: RequestContext, KafkaApis)
  */
+
 import type { Clock } from '#core/base/clock.ts';
 import type { EventBus } from '#core/observe/event-bus.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import { frameOf } from '#core/protocol/frame.ts';
 import type { RequestHeader } from '#core/protocol/headers.ts';
 import { readHeaderTags, readRequestHeader, writeResponseHeader } from '#core/protocol/headers.ts';
+import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
 import { ByteReader, DecodeError } from '#core/protocol/reader.ts';
-import type { ApiDefinition } from '#core/protocol/schema/api.ts';
+import type { ApiDefinition, RequestOf } from '#core/protocol/schema/api.ts';
 import { isFlexible, requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
 import { ByteWriter } from '#core/protocol/writer.ts';
 import type { Connection, Outcome } from './connection.ts';
 import { exchangeEvent } from './exchange-event.ts';
 import type { RequestContext, ServedApi, WithoutResponse } from './handler.ts';
 import type { Exchange, Interceptor, Verdict } from './interceptor.ts';
+import { ProduceTrace } from './produce-trace.ts';
 import type { Services } from './services.ts';
 
 type Message = { readonly [field: string]: unknown };
@@ -101,7 +104,10 @@ export class Dispatcher {
     }
     if (isFlexible(served.api, apiVersion)) readHeaderTags(reader);
     const body = requestCodec(served.api, apiVersion).read(reader);
-    return { header, served, body, context: contextOf(header, connection, this.#services) };
+    const context = contextOf(header, connection, this.#services);
+    if (served.api !== Produce || !this.#bus.isObserved) return { header, served, body, context };
+    const produceTrace = new ProduceTrace(body as RequestOf<typeof Produce>);
+    return { header, served, body, context: { ...context, produceTrace } };
   }
 
   /** ApiVersions at a version nobody here knows: version 0 says which ones there are. */
@@ -117,17 +123,25 @@ export class Dispatcher {
   #outcome(request: Request, result: Result, exchange: Watched | undefined): Outcome {
     const response = typeof result === 'string' ? null : result;
     const chunks = response === null ? null : this.#encode(request, response);
-    if (exchange !== undefined) this.#announce(exchange, response, chunks);
+    if (exchange !== undefined) this.#announce(request, exchange, response, chunks);
     if (typeof result === 'string') return outcomeWithout(result);
     return chunks === null ? CLOSE : { kind: 'send', chunks: frameOf(chunks) };
   }
 
-  #announce(exchange: Watched, response: Message | null, responseFrame: readonly Buffer[] | null): void {
+  #announce(
+    { context }: Request,
+    exchange: Watched,
+    response: Message | null,
+    responseFrame: readonly Buffer[] | null,
+  ): void {
     const tookMs = this.#clock.monotonicMs() - exchange.startedMs;
     const answered = { ...exchange, response, responseFrame, tookMs };
     this.#interceptor.announce(answered);
     if (this.#bus.isObserved) {
       this.#bus.publish('frame.exchanged', exchangeEvent(answered, this.#services.topics));
+    }
+    for (const rejection of context.produceTrace?.findRejections(answered, this.#services.topics) ?? []) {
+      this.#bus.publish('produce.rejected', rejection);
     }
   }
 

@@ -1,5 +1,7 @@
 /** What a handler is: a function from a decoded request to a response, and what it is given besides. */
+
 import type { ApiDefinition, RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { ProduceTrace } from './produce-trace.ts';
 import type { Services } from './services.ts';
 
 /** What surrounds a request. */
@@ -11,6 +13,8 @@ export interface RequestContext {
   /** As group descriptions show it: `/127.0.0.1`. */
   readonly clientHost: string;
   readonly services: Services;
+  /** Present for a Produce request while the event bus has subscribers. */
+  readonly produceTrace?: ProduceTrace;
   /** Calls `listener` once when the connection ends before the answer; gives back a way to stop listening. */
   onDisconnect(listener: () => void): () => void;
 }

@@ -5,11 +5,13 @@
  * on the way. Either way the partition hands out a guard beforehand, and the append must bring the same one: a marker that
  * lands in between takes it away. (source: ReplicaManager.handleProduceAppend, AddPartitionsToTxnManager)
  */
+
 import type { Clock } from '#core/base/clock.ts';
 import { sleep } from '#core/base/clock.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { TransactionCoordinator } from '#core/coordinator/transaction/transaction-coordinator.ts';
+import type { CheckRecorder, ProduceCheck } from '#core/observe/produce-checks.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { BrokerSettings } from './broker-settings.ts';
 import type { TopicCatalog } from './topic-catalog.ts';
@@ -28,7 +30,12 @@ export interface VerificationQuestion {
   readonly supports: VerificationSupport;
   /** Whether an implicit add waits a little for a transaction that is just ending, as it does in Produce. */
   readonly retries: boolean;
-  readonly partitions: readonly (TopicPartition & { readonly baseSequence: number })[];
+  readonly partitions: readonly PartitionToVerify[];
+}
+
+interface PartitionToVerify extends TopicPartition {
+  readonly baseSequence: number;
+  readonly checks?: CheckRecorder | undefined;
 }
 
 /** What the coordinator says of one partition. `guard` goes into the append; undefined when none is needed. */
@@ -89,10 +96,13 @@ export class TransactionVerification {
   #ask(question: VerificationQuestion): ReadonlyMap<string, Verdict> {
     const { producerId, producerEpoch, partitions } = question;
     const verdicts = new Map<string, Verdict>();
-    const asked: TopicPartition[] = [];
-    for (const { topic, partition, baseSequence } of partitions) {
+    const asked: PartitionToVerify[] = [];
+    for (const { topic, partition, baseSequence, checks } of partitions) {
       const log = this.#topics.log({ topic, partition });
-      if (log?.knowsNewerEpoch(producerId, producerEpoch) === true) {
+      const currentEpoch = log?.findProducerEpoch(producerId);
+      const isFenced = currentEpoch !== undefined && producerEpoch < currentEpoch;
+      checks?.record('epochBeforeVerification', !isFenced, { producerEpoch, currentEpoch });
+      if (isFenced) {
         const fenced = { error: 'INVALID_PRODUCER_EPOCH', guard: undefined } as const;
         verdicts.set(partitionName({ topic, partition }), fenced);
         continue;
@@ -105,15 +115,37 @@ export class TransactionVerification {
       });
       // Without a guard the transaction is open here already, at this epoch: nothing to ask.
       if (guard === undefined) continue;
-      asked.push({ topic, partition });
+      asked.push({ topic, partition, baseSequence, checks });
       verdicts.set(partitionName({ topic, partition }), { error: 'NONE', guard });
     }
     if (asked.length === 0) return verdicts;
-    for (const [index, error] of this.#errorsOf(question, asked).entries()) {
-      const key = partitionName(asked[index] as TopicPartition);
+    const errors = this.#errorsOf(
+      question,
+      asked.map(({ topic, partition }) => ({ topic, partition })),
+    );
+    const check = question.supports === 'implicitAdd' ? 'coordinatorAdd' : 'coordinatorVerify';
+    for (const [index, error] of errors.entries()) {
+      const target = asked[index] as PartitionToVerify;
+      target.checks?.record(check, error === 'NONE', this.#describeInputs(question, error));
+      const key = partitionName(target);
       verdicts.set(key, { error: clientError(error, question.supports), guard: verdicts.get(key)?.guard });
     }
     return verdicts;
+  }
+
+  /** Returns the inputs of the coordinator's check. A rejection leaves its state unchanged, so it can be read afterwards. */
+  #describeInputs(question: VerificationQuestion, error: ErrorName): ProduceCheck['inputs'] {
+    const { transactionalId, producerId, producerEpoch } = question;
+    if (error === 'NONE') return { producerId, producerEpoch };
+    const current = this.#transactions.describe(transactionalId).transaction;
+    return {
+      producerId,
+      currentProducerId: current?.producerId,
+      producerEpoch,
+      currentEpoch: current?.producerEpoch,
+      state: current?.state,
+      coordinatorResult: error,
+    };
   }
 
   #errorsOf(question: VerificationQuestion, partitions: readonly TopicPartition[]): readonly ErrorName[] {

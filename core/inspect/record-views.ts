@@ -1,9 +1,9 @@
+import { tablePreview } from '#core/base/preview.ts';
 import type { BatchView, RecordSlice, RecordView } from '#core/lab-api/views.ts';
 import { openRecordsAsync, recordSequence, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
 import { type LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
-import { tablePreview } from './preview.ts';
 import { storedRecords } from './stored/stored-record.ts';
 import { storedWords } from './stored/stored-words.ts';
 

@@ -27,7 +27,8 @@ import type {
   PartitionView,
   ProcessView,
   ProducerSettings,
-  RefusalView,
+  RejectedWriteDetails,
+  RejectedWriteView,
   Snapshot,
   StoryView,
   TimelineItem,
@@ -61,7 +62,6 @@ export const labContract = {
   'story.reset': command<{ readonly transactionVersion: TransactionVersion }, StoryView>(),
   /** Does the next step and answers when it is done. */
   'story.advance': command<null, StoryView>(),
-  'story.refusal': query<null, RefusalView | null>(),
 
   'scenarios.list': query<null, Snapshot<ScenariosView>>(),
   /** Starts one run; `variant` null is the scenario's first. It goes on by itself, but for its question. */
@@ -126,6 +126,10 @@ export const labContract = {
     },
     Snapshot<readonly BatchView[]>
   >(),
+  /** A rejected write with its recorded checks; null if it is no longer retained. */
+  'log.rejectedWrite': query<{ readonly id: number }, RejectedWriteDetails | null>(),
+  /** The latest rejected write of each partition that has no lane because it is internal or does not exist. */
+  'log.rejectedWithoutLane': query<null, readonly RejectedWriteView[]>(),
   /** The bytes of the batch at `baseOffset`, annotated. */
   'log.batchBytes': query<PartitionRef & { readonly baseOffset: number }, ByteView>(),
   /** Key, value and headers of a record, of each at most `bytesMax` bytes. */

@@ -94,7 +94,6 @@ export const INPUTS: { readonly [N in CallName]: GenericSchema<unknown, InputOf<
   'story.describe': nothing,
   'story.reset': transactionVersion,
   'story.advance': nothing,
-  'story.refusal': nothing,
   'scenarios.list': nothing,
   'scenarios.run': object({ scenario: scenarioId, variant: nullable(scenarioVariant) }),
   'scenarios.runAll': nothing,
@@ -132,6 +131,8 @@ export const INPUTS: { readonly [N in CallName]: GenericSchema<unknown, InputOf<
     unit: optional(picklist(['records', 'batches'])),
   }),
   'log.record': object({ ...partition, ...recordPlace }),
+  'log.rejectedWrite': object({ id: whole(0, OFFSET_MAX) }),
+  'log.rejectedWithoutLane': nothing,
   'log.batchBytes': object({ ...partition, baseOffset: whole(0, OFFSET_MAX) }),
   'log.fileBytes': object({
     ...partition,

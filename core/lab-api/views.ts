@@ -3,6 +3,7 @@
  * Times are milliseconds since the Unix epoch; the window subtracts `LabView.startedAtMs`.
  */
 
+import type { EventOf } from '#core/observe/events.ts';
 import type { ByteSayKey } from './byte-says.ts';
 import type { ByteStop } from './byte-views.ts';
 import type { Said } from './said.ts';
@@ -188,17 +189,25 @@ export type RecordSlice = {
   readonly index: number;
 };
 
-/** A write that never reached the log, shown to the right of the log end. */
-export type RefusedView = {
+/** A batch that the broker rejected, drawn to the right of the log end. */
+export type RejectedWriteView = Pick<
+  EventOf<'produce.rejected'>,
+  'topic' | 'partition' | 'clientId' | 'producerId' | 'producerEpoch' | 'errorCode' | 'keys' | 'recordCount'
+> & {
+  /** Sequence number of its `produce.rejected` event. */
+  readonly id: number;
+  /** Position among the partition's rejected writes, from 1. */
+  readonly ordinal: number;
   readonly atMs: number;
-  readonly producerId: number;
-  readonly producerEpoch: number;
-  readonly currentEpoch: number;
-  readonly errorCode: number;
+  /** The newer epoch that fenced the producer. Null if the rejection had another cause. */
+  readonly currentEpoch: number | null;
+  /** Whether fault injection returned the error instead of the broker. */
+  readonly isInjected: boolean;
   readonly process: string | null;
-  readonly keys: readonly (string | null)[];
-  readonly recordCount: number;
 };
+
+/** A rejected write with its request and the checks that the broker ran. */
+export type RejectedWriteDetails = RejectedWriteView & EventOf<'produce.rejected'>;
 
 export type ReaderView = {
   readonly isolation: 'read_committed' | 'read_uncommitted';
@@ -251,7 +260,7 @@ export type LaneView = PartitionView & {
   /** Offset of the first batch below; earlier ones are summed up as "from n". */
   readonly fromOffset: number;
   readonly batches: readonly BatchView[];
-  readonly refused: readonly RefusedView[];
+  readonly refused: readonly RejectedWriteView[];
   readonly readers: readonly ReaderView[];
 };
 
@@ -432,30 +441,6 @@ export type StoryView = {
       readonly signal: string | null;
     } | null;
   } | null;
-};
-
-/** Why a write was refused: the broker's checks, in order. */
-export type RefusalView = {
-  readonly request: {
-    readonly api: string;
-    readonly version: number;
-    readonly partition: string;
-    readonly recordCount: number;
-    readonly producerId: number;
-    readonly producerEpoch: number;
-    readonly firstSequence: number;
-    readonly lastSequence: number;
-    readonly process: string | null;
-    readonly osPid: number | null;
-  };
-  readonly checks: readonly {
-    /** Message key of the window. */
-    readonly key: string;
-    readonly outcome: 'passed' | 'asked' | 'refused';
-    readonly evidence: string;
-  }[];
-  readonly frames: readonly { readonly frame: number; readonly label: string; readonly errorCode: number }[];
-  readonly command: string;
 };
 
 /** What a person is told when something cannot be done. */

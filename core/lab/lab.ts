@@ -24,7 +24,7 @@ import { EpochLadders } from './history/epoch-ladders.ts';
 import { ProducerHistory } from './history/producer-history.ts';
 import { createTopic, fenceProducers, type LabClientOptions, writePlain } from './lab-clients.ts';
 import { LabClock } from './lab-clock.ts';
-import { RefusedWrites } from './logs/refused-writes.ts';
+import { RejectedWrites } from './logs/rejected-writes.ts';
 import { OpenedThings } from './opened/opened-things.ts';
 import type { ProcessLauncher } from './producers/launcher.ts';
 import { apiOf } from './producers/output-tone.ts';
@@ -73,7 +73,7 @@ export class Lab implements ScenarioWorld {
   readonly journal: Journal;
   readonly frames: FrameStore;
   readonly evidence: EvidenceDesk | undefined;
-  readonly refused: RefusedWrites;
+  readonly rejectedWrites: RejectedWrites;
   readonly history: ProducerHistory;
   readonly ladders: EpochLadders;
   readonly stage: ProcessStage;
@@ -152,12 +152,7 @@ export class Lab implements ScenarioWorld {
     this.evidence = options.desk === undefined ? undefined : new EvidenceDesk(this, options.desk);
     this.history = new ProducerHistory(bus, processOf, (id) => broker.transactions.transactionalIdOf(id));
     this.ladders = new EpochLadders(bus, processOf);
-    this.refused = new RefusedWrites({
-      topicName: (topicId) => broker.topics.nameOf(topicId),
-      transaction: (transactionalId) => this.transaction(transactionalId),
-      log: (topic, partition) => broker.topics.log({ topic, partition }),
-      processOf,
-    });
+    this.rejectedWrites = new RejectedWrites(bus, processOf);
     this.stage = new ProcessStage({
       clock,
       bus,
@@ -171,24 +166,21 @@ export class Lab implements ScenarioWorld {
     this.lanes = new LaneViews({
       clock: platform.clock,
       history: this.history,
-      refused: this.refused,
+      rejectedWrites: this.rejectedWrites,
       readers: this.readers,
       sizeOf: (path) => disk.stat(path)?.size,
     });
-    broker.interceptor.observe((exchange) => {
-      this.frames.keep(exchange);
-      this.refused.observe(exchange);
-    });
+    broker.interceptor.observe((exchange) => this.frames.keep(exchange));
     const scans = options.scans ?? new InlineScanWorker(platform);
     this.opened = new OpenedThings({ disk, clock, bus, scans });
     this.story = new ZombieStory(this);
     this.scenarios = new Scenarios(this);
     this.experiments = new Experiments(this, options.machine);
-    for (const listener of [this.journal, this.history, this.ladders]) this.scope.add(() => listener.close());
+    for (const listener of [this.journal, this.history, this.rejectedWrites, this.ladders])
+      this.scope.add(() => listener.close());
     this.scope.add(
       bus.subscribe((event) => {
         if (event.type !== 'topic.deleted') return;
-        this.refused.forget(event.data.topic);
         this.readers.forget(event.data.topic);
       }),
     );

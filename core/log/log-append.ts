@@ -39,35 +39,47 @@ export function appendBatch(
     origin: options.origin,
     nowMs: environment.clock.nowMs(),
     place: state.topicPartition,
+    checks: options.checks,
   };
   const batch = checkStructure(records, rules);
   if (!(batch instanceof RecordBatch)) return refuse(state, undefined, batch);
   if (options.origin === 'replication') return commit(state, { batch, logAppendTimeMs: -1 }, options);
-  const finish = (checked: ValidBatch | Refusal): AppendResult =>
-    'error' in checked ? refuse(state, batch, checked) : commit(state, checked, options);
+  const finish = (checked: ValidBatch | Refusal): AppendResult => {
+    const isValid = !('error' in checked);
+    options.checks?.record('records', isValid, {
+      recordCount: batch.recordCount,
+      error: isValid ? undefined : checked.message,
+    });
+    return isValid ? commit(state, checked, options) : refuse(state, batch, checked);
+  };
   const checked = validateBatch(batch, rules);
   return checked instanceof Promise ? checked.then(finish) : finish(checked);
 }
 
 function commit(state: LogState, valid: ValidBatch, options: AppendOptions): AppendResult {
   const { batch } = valid;
-  if (state.isClosed) {
-    return refuse(state, batch, { error: 'NOT_LEADER_OR_FOLLOWER', message: 'the log is closed' });
-  }
+  const failAppend = (failure: Refusal): AppendResult => {
+    options.checks?.record('append', false, { error: failure.message });
+    return refuse(state, batch, failure);
+  };
+  if (state.isClosed) return failAppend({ error: 'NOT_LEADER_OR_FOLLOWER', message: 'the log is closed' });
   if (options.origin !== 'replication') assignOffsets(state, batch, options.leaderEpoch);
   else if (batch.baseOffset < state.logEndOffset) {
     return refuse(state, batch, { error: 'INVALID_RECORD', message: 'its offsets lie below the log end' });
   }
-  if (batch.size > state.config['segment.bytes']) {
+  const segmentBytes = state.config['segment.bytes'];
+  const fits = batch.size <= segmentBytes;
+  options.checks?.record('segmentSize', fits, { sizeInBytes: batch.size, 'segment.bytes': segmentBytes });
+  if (!fits) {
     return refuse(state, batch, {
       error: 'RECORD_LIST_TOO_LARGE',
-      message: `Message batch size is ${batch.size} bytes, which exceeds the maximum configured segment size of ${state.config['segment.bytes']}`,
+      message: `Message batch size is ${batch.size} bytes, which exceeds the maximum configured segment size of ${segmentBytes}`,
     });
   }
   try {
     return commitChecked(state, valid, options);
   } catch (error) {
-    return refuse(state, batch, storageRefusal(error));
+    return failAppend(storageRefusal(error));
   }
 }
 
@@ -128,6 +140,7 @@ function checkProducer(
       !verification.isGuardedBy(producerId, options.verificationGuard),
     verification: verification.pending(producerId),
     transactionVersion: options.transactionVersion ?? 0,
+    checks: options.checks,
   };
   const verdict = marker === undefined ? checkDataBatch(batch, check) : checkMarker(batch, marker, check);
   if (verdict.kind === 'accepted' && batch.isTransactional) verification.settle(batch);

@@ -1,4 +1,5 @@
 /** What goes into a partition's log and what comes out of it: arguments and answers of PartitionLog. */
+import type { CheckRecorder } from '#core/observe/produce-checks.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { SegmentFileKind } from './file-names.ts';
 
@@ -16,6 +17,8 @@ export interface AppendOptions {
   readonly verificationGuard?: object | undefined;
   /** Of the transaction that a marker ends; 2 or more demands a strictly greater epoch. 0 when absent. */
   readonly transactionVersion?: number;
+  /** Receives the checks as they run. */
+  readonly checks?: CheckRecorder | undefined;
 }
 
 /** Why one record of a batch was refused. */

@@ -29,19 +29,36 @@ export interface ValidBatch {
 }
 
 const CORRUPT = 'CORRUPT_MESSAGE';
+const BAD_CHECKSUM: Refusal = {
+  error: CORRUPT,
+  message: 'Record is corrupt: its checksum does not fit its contents',
+};
 
 /** The one batch in `records`, whose structure, size and checksum are right; a refusal otherwise. */
-export function checkStructure(records: Buffer, { config, origin }: ValidationRules): RecordBatch | Refusal {
+export function checkStructure(
+  records: Buffer,
+  { config, origin, checks }: ValidationRules,
+): RecordBatch | Refusal {
   const batch = soleBatch(records);
   if (!(batch instanceof RecordBatch)) return batch;
-  if (origin === 'client' && batch.baseOffset !== 0) {
-    return invalid(`The baseOffset of the record batch should be 0, but it is ${batch.baseOffset}`);
+  const { baseOffset, size: sizeInBytes } = batch;
+  if (origin === 'client') {
+    checks?.record('baseOffset', baseOffset === 0, { baseOffset });
+    if (baseOffset !== 0)
+      return invalid(`The baseOffset of the record batch should be 0, but it is ${baseOffset}`);
   }
-  if (origin !== 'replication' && batch.size > config['max.message.bytes']) return tooLarge(batch, config);
-  if (batch.size < BATCH_HEADER_SIZE || !batch.isCrcValid) {
-    return { error: CORRUPT, message: 'Record is corrupt: its checksum does not fit its contents' };
+  if (origin !== 'replication') {
+    const fits = sizeInBytes <= config['max.message.bytes'];
+    checks?.record('batchSize', fits, { sizeInBytes, 'max.message.bytes': config['max.message.bytes'] });
+    if (!fits) return tooLarge(batch, config);
   }
-  return batch;
+  const hasHeader = sizeInBytes >= BATCH_HEADER_SIZE;
+  checks?.record('headerSize', hasHeader, { sizeInBytes });
+  if (!hasHeader) return BAD_CHECKSUM;
+  const { crc } = batch;
+  const computedCrc = batch.computeCrc();
+  checks?.record('crc', crc === computedCrc, { crc, computedCrc });
+  return crc === computedCrc ? batch : BAD_CHECKSUM;
 }
 
 function soleBatch(records: Buffer): RecordBatch | Refusal {

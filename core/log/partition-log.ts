@@ -167,15 +167,14 @@ export class PartitionLog {
     return isOpen(this.#state.producers.entry(producerId), producerEpoch);
   }
 
-  /** True when the producer id has been here with a later epoch: INVALID_PRODUCER_EPOCH, without a question to anybody. */
-  knowsNewerEpoch(producerId: number, producerEpoch: number): boolean {
-    const entry = this.#state.producers.entry(producerId);
-    return entry !== undefined && producerEpoch < entry.producerEpoch;
+  /** Returns the producer ID's latest epoch in this partition, or undefined if the partition has no state for it. */
+  findProducerEpoch(producerId: number): number | undefined {
+    return this.#state.producers.entry(producerId)?.producerEpoch;
   }
 
   /**
    * A guard to pass to `append` once the coordinator has confirmed the transaction. Undefined when there is nothing to ask: the
-   * transaction is open at this epoch. Whoever has an older epoch is refused before (`knowsNewerEpoch`).
+   * transaction is open at this epoch. The caller rejects older epochs first (`findProducerEpoch`).
    */
   startVerification(request: VerificationRequest): object | undefined {
     const { producers, verification, environment } = this.#state;

@@ -3,6 +3,7 @@
  * verification, epoch, sequence, transaction. Nothing is changed here; the log applies the batch once it is written.
  * (source: UnifiedLog.analyzeAndValidateProducerState, ProducerAppendInfo)
  */
+import type { CheckRecorder } from '#core/observe/produce-checks.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { Marker } from '#core/protocol/records/control-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
@@ -26,6 +27,8 @@ export interface ProducerCheck {
   readonly verification: PendingVerification | undefined;
   /** Of the transaction a marker ends. */
   readonly transactionVersion: number;
+  /** Receives the checks as they run. */
+  readonly checks?: CheckRecorder | undefined;
 }
 
 const ACCEPTED: ProducerVerdict = { kind: 'accepted' };
@@ -36,20 +39,37 @@ function refused(error: ErrorName, message: string): ProducerVerdict {
 
 /** Checks a data batch that has a producer id. */
 export function checkDataBatch(batch: RecordBatch, check: ProducerCheck): ProducerVerdict {
-  const { entry, origin } = check;
+  const { entry, origin, checks } = check;
+  const { producerEpoch, baseSequence } = batch;
   if (origin === 'replication') return ACCEPTED;
   if (origin === 'client') {
     const duplicate = entry?.findDuplicate(batch);
+    checks?.record('duplicate', duplicate === undefined, { baseSequence });
     if (duplicate !== undefined) return { kind: 'duplicate', batch: duplicate };
   }
-  if (entry !== undefined && batch.producerEpoch < entry.producerEpoch) return staleEpoch(batch, entry);
-  if (batch.isTransactional && !isOpen(entry, batch.producerEpoch) && check.isUnverified) {
-    return refused('INVALID_TXN_STATE', 'Record was not part of an ongoing transaction');
+  const isFenced = entry !== undefined && producerEpoch < entry.producerEpoch;
+  checks?.record('producerEpoch', !isFenced, { producerEpoch, currentEpoch: entry?.producerEpoch });
+  if (isFenced) return staleEpoch(batch, entry);
+  if (batch.isTransactional) {
+    const isVerified = isOpen(entry, producerEpoch) || !check.isUnverified;
+    checks?.record('transactionVerified', isVerified);
+    if (!isVerified) return refused('INVALID_TXN_STATE', 'Record was not part of an ongoing transaction');
   }
-  const outOfOrder = origin === 'client' ? checkSequence(batch, check) : undefined;
-  if (outOfOrder !== undefined) return refused('OUT_OF_ORDER_SEQUENCE_NUMBER', outOfOrder);
-  if (entry !== undefined && entry.currentTxnFirstOffset !== NONE && !batch.isTransactional) {
-    return refused('INVALID_TXN_STATE', `Expected transactional write from producer ${batch.producerId}`);
+  if (origin === 'client') {
+    const error = checkSequence(batch, check);
+    checks?.record('sequence', error === undefined, {
+      baseSequence,
+      lastSequence: entry?.lastSequence,
+      error,
+    });
+    if (error !== undefined) return refused('OUT_OF_ORDER_SEQUENCE_NUMBER', error);
+  }
+  if (!batch.isTransactional) {
+    const currentTxnFirstOffset = entry?.currentTxnFirstOffset ?? NONE;
+    checks?.record('noOpenTransaction', currentTxnFirstOffset === NONE, { currentTxnFirstOffset });
+    if (currentTxnFirstOffset !== NONE) {
+      return refused('INVALID_TXN_STATE', `Expected transactional write from producer ${batch.producerId}`);
+    }
   }
   return ACCEPTED;
 }

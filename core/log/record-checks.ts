@@ -1,6 +1,8 @@
 /** What each record of a produced batch must satisfy. (source: LogValidator.validateRecord, processRecordErrors) */
+
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import type { CheckRecorder } from '#core/observe/produce-checks.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
@@ -22,6 +24,8 @@ export interface ValidationRules {
   readonly nowMs: number;
   /** The partition that the batch is for, which some refusals name. */
   readonly place: TopicPartition;
+  /** Receives the checks as they run. */
+  readonly checks?: CheckRecorder | undefined;
 }
 
 const LONG_MAX = 9223372036854775807n;

@@ -5,6 +5,8 @@
  * Payloads are flat Json, so that they cross to the window unchanged. `high` events may be dropped for a slow window,
  * `state` events never.
  */
+import type { ProduceCheck } from './produce-checks.ts';
+
 export type Json =
   | null
   | boolean
@@ -71,6 +73,31 @@ export const EVENTS = {
     /** The topic partitions it is about, at most 20. */
     readonly partitions: readonly string[];
   }>('A request was answered.', 'high'),
+
+  'produce.rejected': event<{
+    /** Number of the request, as in `frame.exchanged`. */
+    readonly frame: number;
+    readonly version: number;
+    readonly acks: number;
+    readonly clientId: string | null;
+    readonly transactionalId: string | null;
+    /** The topic ID if the request used an ID that no topic has. */
+    readonly topic: string;
+    readonly partition: number;
+    /** PID, epoch and sequence numbers are −1 if the batch has none or its header is unreadable. */
+    readonly producerId: number;
+    readonly producerEpoch: number;
+    readonly baseSequence: number;
+    readonly lastSequence: number;
+    /** Null if the batch header is unreadable. */
+    readonly recordCount: number | null;
+    /** Previews of the first record keys, as far as they are readable. */
+    readonly keys: readonly (string | null)[];
+    readonly errorCode: number;
+    /** The code in the response. Null if none was sent: acks=0, or fault injection dropped it. */
+    readonly returnedErrorCode: number | null;
+    readonly checks: readonly ProduceCheck[];
+  }>('The batch for one partition of a Produce request was rejected and not appended.', 'high'),
 
   'topic.created': event<{ readonly topic: string; readonly topicId: string; readonly partitions: number }>(
     'A topic exists.',

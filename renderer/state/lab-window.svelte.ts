@@ -186,7 +186,7 @@ export class LabWindow {
       kind: 'refusal',
       topic: lane.topic,
       partition: lane.partition,
-      atMs: refused.atMs,
+      id: refused.id,
     });
   }
 
@@ -317,6 +317,7 @@ export class LabWindow {
       this.theatre.processes.reload(),
       this.theatre.lanes.reload(),
       this.transactions.list.reload(),
+      this.theatre.rejectedWithoutLane.reload(),
       this.logs.partitions.reload(),
       this.opened.groups.reload(),
       this.evidence.packs.reload(),
@@ -324,7 +325,6 @@ export class LabWindow {
       this.scenarios.list.reload(),
       this.experiments.live.reload(),
     ]);
-    await this.story.loadRefusal();
     await this.story.keepMoment();
     await this.#beginWithGiven();
     this.opener.ready();
@@ -349,6 +349,8 @@ export class LabWindow {
     this.xray.take(batch);
     this.evidence.take(batch);
     if (areas.has('opened')) this.opened.groups.touch();
+    if (areas.has('produce') || areas.has('topic')) this.theatre.rejectedWithoutLane.touch();
+    if (areas.has('produce')) this.theatre.lanes.touch();
     if (areas.has('log') || areas.has('topic')) {
       this.theatre.lanes.touch();
       this.logs.partitions.touch();

@@ -23,7 +23,7 @@ export type Selected =
   | { readonly kind: 'pack'; readonly pack: string }
   /** A fact of the X-ray that is open. */
   | { readonly kind: 'xrayNode'; readonly node: string }
-  | { readonly kind: 'refusal'; readonly topic: string; readonly partition: number; readonly atMs: number }
+  | { readonly kind: 'refusal'; readonly topic: string; readonly partition: number; readonly id: number }
   | {
       readonly kind: 'rung';
       readonly transactionalId: string;
@@ -53,7 +53,7 @@ export function keyOf(selected: Selected): string {
     case 'pack':
       return `pack ${selected.pack}`;
     case 'refusal':
-      return `refusal ${selected.topic}-${selected.partition} ${selected.atMs}`;
+      return `refusal ${selected.id}`;
     case 'rung':
       return `rung ${selected.transactionalId} ${selected.producerId} ${selected.epoch}`;
   }

@@ -6,7 +6,6 @@ import type {
   LabFailure,
   LaneView,
   ProcessView,
-  RefusalView,
   StoryView,
   TransactionVersion,
   TransactionView,
@@ -35,7 +34,6 @@ export type Prediction = 'append' | 'appendAbort' | '47' | '90';
 
 export class Story {
   readonly live: LiveView<StoryView | null>;
-  refusal: RefusalView | null = $state.raw(null);
   failure: LabFailure | null = $state.raw(null);
   isBusy = $state(false);
   /** The stage is being set anew; no step can be asked for. */
@@ -93,11 +91,6 @@ export class Story {
     return !this.isLookingBack && (this.view?.failure ?? null) !== null;
   }
 
-  /** Reads the refusal once there is one. */
-  async loadRefusal(): Promise<void> {
-    this.refusal = this.step >= STORY_STEPS ? await this.#session.call('story.refusal', null) : null;
-  }
-
   /** Keeps how the stage looks at the step it stands at, unless that is kept already. */
   async keepMoment(): Promise<void> {
     const view = this.live.value;
@@ -138,7 +131,6 @@ export class Story {
       const view = await this.#session.call('story.advance', null);
       this.live.value = view;
       if (view.failure !== null) this.isPlaying = false;
-      await this.loadRefusal();
       await this.keepMoment();
     } catch (error) {
       this.failure = failureOf(error);
@@ -161,7 +153,6 @@ export class Story {
       this.live.value = await this.#session.call('story.reset', { transactionVersion });
       this.#moments = [];
       this.#shownStep = null;
-      this.refusal = null;
       this.prediction = null;
       await this.keepMoment();
     } catch (error) {

@@ -1,6 +1,5 @@
 /** The stage: producer processes and the lanes of the topics they write to, of the story or of the free lab. */
-
-import type { LaneView, ProcessView } from '#core/lab-api/views.ts';
+import type { LaneView, ProcessView, RejectedWriteView } from '#core/lab-api/views.ts';
 import type { ProcessAction } from '../ui/process-action.ts';
 import type { LabSession } from './lab-session.svelte.ts';
 import { LiveView } from './live-view.svelte.ts';
@@ -12,6 +11,8 @@ export class Theatre {
   readonly processes: LiveView<readonly ProcessView[]>;
   /** Lanes of every topic that is not internal. */
   readonly lanes: LiveView<readonly LaneView[]>;
+  /** Rejected writes to partitions that are internal or do not exist. */
+  readonly rejectedWithoutLane: LiveView<readonly RejectedWriteView[]>;
   mode: 'story' | 'lab' = $state('story');
   /** Topics that the person put away, in the free lab. */
   hiddenTopics: readonly string[] = $state.raw([]);
@@ -23,6 +24,9 @@ export class Theatre {
     this.processes = new LiveView<readonly ProcessView[]>(
       [],
       async () => (await session.call('producers.list', null)).value,
+    );
+    this.rejectedWithoutLane = new LiveView<readonly RejectedWriteView[]>([], () =>
+      session.call('log.rejectedWithoutLane', null),
     );
     this.lanes = new LiveView<readonly LaneView[]>(
       [],

@@ -13,7 +13,7 @@ export function selectedOf(item: TimelineItem): Selected {
       return { kind: 'state', state: item };
     case 'append': {
       const { topic, partition, baseOffset } = item;
-      if (item.mark === 'refused') return { kind: 'refusal', topic, partition, atMs: item.atMs };
+      if (item.mark === 'refused') return { kind: 'refusal', topic, partition, id: item.seq };
       return { kind: 'batch', topic, partition, baseOffset, offset: baseOffset };
     }
   }
@@ -34,12 +34,7 @@ function isItemOf(selected: Selected, item: TimelineItem): boolean {
         item.baseOffset === selected.baseOffset
       );
     case 'refusal':
-      return (
-        item.kind === 'append' &&
-        item.mark === 'refused' &&
-        item.topic === selected.topic &&
-        item.partition === selected.partition
-      );
+      return item.seq === selected.id;
     case 'process':
     case 'transaction':
     case 'rung':

@@ -24,7 +24,7 @@ test.describe('the zombie story', () => {
     await expect(lane.getByRole('gridcell', { name: /offset \d+, committed/ }).first()).toBeVisible();
     await expect(lane.getByRole('gridcell', { name: /offset \d+, aborted/ }).first()).toBeVisible();
     await expect(theatre.refusedCell('orders-0')).toBeVisible();
-    await expect(theatre.inspector).toContainText('90 EndTxn');
+    await expect(theatre.inspector).toContainText(/EndTxn.*90 PRODUCER_FENCED/);
     await expect(page.getByText('ProducerFencedException').first()).toBeVisible();
     await expect(theatre.timeline).toBeVisible();
     expect(errors).toEqual([]);

@@ -3,7 +3,7 @@ import type {
   BatchView,
   LaneView,
   ReaderView,
-  RefusedView,
+  RejectedWriteView,
   SegmentView,
   TimelineItem,
   TransactionView,
@@ -126,13 +126,19 @@ function segmentOf(batches: readonly BatchView[], end: number): SegmentView {
   };
 }
 
-function refusedOf(scene: Scene): readonly RefusedView[] {
+function refusedOf(scene: Scene): readonly RejectedWriteView[] {
   if (scene.step < 6) return [];
   return [
     {
       atMs: scene.startedAtMs + 10_522,
       producerId: PRODUCER_ID,
       producerEpoch: scene.run.epochs.open,
+      id: 1,
+      ordinal: 1,
+      topic: 'orders',
+      partition: 0,
+      clientId: 'order-service',
+      isInjected: false,
       currentEpoch: scene.run.epochs.last,
       errorCode: 47,
       process: 'A',

@@ -8,8 +8,10 @@
  *
  * Left out: quotas (throttle time is 0); leader hints, since the leader never moves.
  */
+
 import { present } from '#core/base/assert.ts';
 import type { AppendResult } from '#core/log/log-types.ts';
+import type { CheckRecorder } from '#core/observe/produce-checks.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
@@ -36,6 +38,7 @@ interface Entry {
   readonly topic: string;
   readonly partition: number;
   readonly batch: RecordBatch;
+  readonly checks: CheckRecorder | undefined;
 }
 
 /** What became of one partition: decided, or still to be appended. */
@@ -47,14 +50,15 @@ function handle(
   request: ProduceRequest,
   context: RequestContext,
 ): Answer<typeof Produce> | Promise<Answer<typeof Produce>> {
-  const whole = wholeRefusal(request);
+  const whole = checkRequest(request, context);
   const slots: Slot[][] = [];
-  for (const topic of request.topicData) {
+  for (const [t, topic] of request.topicData.entries()) {
     const row: Slot[] = [];
-    for (const { index, records } of topic.partitionData) {
+    for (const [p, { index, records }] of topic.partitionData.entries()) {
       if (whole !== undefined) row.push(refusedAppend(whole.error, whole.message));
       else {
-        const slot = check(context, { ...topicOf(topic, context), partition: index, records });
+        const checks = context.produceTrace?.checks[t]?.[p];
+        const slot = check(context, { ...topicOf(topic, context), partition: index, records, checks });
         if (slot === 'never') return 'never';
         row.push(slot);
       }
@@ -62,23 +66,27 @@ function handle(
     slots.push(row);
   }
   const results = append(request, context, slots);
-  if (results instanceof Promise) return results.then((settled) => answer(request, settled));
-  return answer(request, results);
+  if (results instanceof Promise) return results.then((settled) => answer(request, context, settled));
+  return answer(request, context, results);
 }
 
-/** What refuses the request as a whole. */
-function wholeRefusal(
+/** Returns the error that rejects every partition of the request, if any. */
+function checkRequest(
   request: ProduceRequest,
+  { produceTrace }: RequestContext,
 ): { readonly error: ErrorName; readonly message?: string } | undefined {
   for (const { partitionData } of request.topicData) {
     for (const { records } of partitionData) {
       if (records === null) continue;
       const found = isTransactional(records);
       if (found === false) continue;
-      if (found !== true) return found;
-      return request.transactionalId === null
-        ? { error: 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED' }
-        : undefined;
+      if (found !== true) {
+        produceTrace?.recordForAll('requestFraming', false, { error: found.message });
+        return found;
+      }
+      const { transactionalId } = request;
+      produceTrace?.recordForAll('transactionalId', transactionalId !== null, { transactionalId });
+      return transactionalId === null ? { error: 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED' } : undefined;
     }
   }
   return undefined;
@@ -100,20 +108,25 @@ function check(
     readonly isById: boolean;
     readonly partition: number;
     readonly records: Buffer | null;
+    readonly checks: CheckRecorder | undefined;
   },
 ): Slot | 'never' {
-  const { topic, partition, records } = asked;
-  if (topic === undefined) return refusedAppend('UNKNOWN_TOPIC_ID');
-  if (services.topics.log({ topic, partition }) === undefined) {
-    return refusedAppend('UNKNOWN_TOPIC_OR_PARTITION');
-  }
+  const { topic, partition, records, checks } = asked;
+  const exists = topic !== undefined && services.topics.log({ topic, partition }) !== undefined;
+  checks?.record('partitionExists', exists, { topic, partition });
+  if (!exists) return refusedAppend(topic === undefined ? 'UNKNOWN_TOPIC_ID' : 'UNKNOWN_TOPIC_OR_PARTITION');
   if (records === null) return 'never';
   const batch = soleBatch(records, version);
+  checks?.record(
+    'batchFormat',
+    !('error' in batch),
+    'error' in batch ? { error: batch.message } : { magic: batch.magic },
+  );
   if ('error' in batch) return refusedAppend(batch.error);
-  if (isInternalTopic(topic) && clientId !== ADMIN_CLIENT_ID) {
-    return refusedAppend('INVALID_TOPIC_EXCEPTION');
-  }
-  return { topic, partition, batch };
+  const isWritable = !isInternalTopic(topic) || clientId === ADMIN_CLIENT_ID;
+  checks?.record('topicWritable', isWritable, { topic });
+  if (!isWritable) return refusedAppend('INVALID_TOPIC_EXCEPTION');
+  return { topic, partition, batch, checks };
 }
 
 function append(
@@ -122,14 +135,15 @@ function append(
   slots: readonly (readonly Slot[])[],
 ): AppendResult[][] | Promise<AppendResult[][]> {
   const { replicas } = context.services;
-  if (!ACKS.includes(request.acks)) {
+  const entries = slots.flat().filter((slot) => 'batch' in slot);
+  const hasValidAcks = ACKS.includes(request.acks);
+  for (const { checks } of entries) checks?.record('acks', hasValidAcks, { acks: request.acks });
+  if (!hasValidAcks) {
     return slots.map((row) =>
       row.map((slot) => ('batch' in slot ? refusedAppend('INVALID_REQUIRED_ACKS') : slot)),
     );
   }
-  const transactional = slots
-    .flat()
-    .filter((slot): slot is Entry => 'batch' in slot && isInTransaction(slot));
+  const transactional = entries.filter(isInTransaction);
   if (transactional.length > 0 && request.transactionalId !== null) {
     return appendVerified(request.transactionalId, context, { slots, transactional });
   }
@@ -137,7 +151,7 @@ function append(
     slots.map((row) =>
       row.map((slot) => {
         if (!('batch' in slot)) return slot;
-        return replicas.append(slot, slot.batch.whole, { origin: 'client' });
+        return replicas.append(slot, slot.batch.whole, { origin: 'client', checks: slot.checks });
       }),
     ),
   );
@@ -150,7 +164,7 @@ function isInTransaction({ batch }: Entry): boolean {
 /** Transactional batches: the coordinator first, then the log, which checks that nothing came in between. */
 function appendVerified(
   transactionalId: string,
-  { version, services }: RequestContext,
+  { version, services, produceTrace }: RequestContext,
   options: { readonly slots: readonly (readonly Slot[])[]; readonly transactional: readonly Entry[] },
 ): AppendResult[][] | Promise<AppendResult[][]> {
   const { slots, transactional } = options;
@@ -159,9 +173,12 @@ function appendVerified(
     ({ batch }) => batch.producerId === producerId && batch.producerEpoch === producerEpoch,
   );
   if (!isOneProducer) {
+    produceTrace?.recordForAll('singleProducer', false, { producerId, producerEpoch });
     const message = 'Transactional records contained more than one producer ID';
     return slots.map((row) => row.map(() => refusedAppend('INVALID_PRODUCER_ID_MAPPING', message)));
   }
+  for (const { checks } of transactional)
+    checks?.record('singleProducer', true, { producerId, producerEpoch });
   const supports = version >= 12 ? 'implicitAdd' : version >= 11 ? 'abortableError' : 'nothing';
   const verified = services.verification.verify({
     transactionalId,
@@ -169,10 +186,11 @@ function appendVerified(
     producerEpoch,
     supports,
     retries: true,
-    partitions: transactional.map(({ topic, partition, batch }) => ({
+    partitions: transactional.map(({ topic, partition, batch, checks }) => ({
       topic,
       partition,
       baseSequence: batch.baseSequence,
+      checks,
     })),
   });
   const appendAll = (verdictOf: VerdictOf) =>
@@ -189,7 +207,11 @@ function appendOne(
   const verdict = verified.verdictOf(slot);
   const { error, message } = produceError(verdict.error, verified.supports);
   if (error !== 'NONE') return refusedAppend(error, message);
-  return replicas.append(slot, slot.batch.whole, { origin: 'client', verificationGuard: verdict.guard });
+  return replicas.append(slot, slot.batch.whole, {
+    origin: 'client',
+    verificationGuard: verdict.guard,
+    checks: slot.checks,
+  });
 }
 
 /** Waits for those appends that did not happen at once; without any, nothing is waited for. */
@@ -203,8 +225,10 @@ function settled(
 
 function answer(
   request: ProduceRequest,
+  { produceTrace }: RequestContext,
   results: readonly (readonly AppendResult[])[],
 ): Answer<typeof Produce> {
+  if (produceTrace !== undefined) produceTrace.results = results;
   if (request.acks === 0) {
     return results.some((row) => row.some(({ error }) => error !== 'NONE')) ? 'close' : 'noResponse';
   }

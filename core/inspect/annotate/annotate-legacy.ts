@@ -1,8 +1,9 @@
 /** The byte ruler of a message of the formats before Kafka 0.11. */
+
+import { preview } from '#core/base/preview.ts';
 import { codecName } from '#core/protocol/records/compression.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import type { CoordinatorRecord } from '#core/protocol/stored/coordinator-record.ts';
-import { preview } from '../preview.ts';
 import { storedRecords } from '../stored/stored-record.ts';
 import { annotateCodecBlock } from './annotate-codec.ts';
 import { annotateStored } from './annotate-stored.ts';

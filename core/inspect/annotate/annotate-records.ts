@@ -1,10 +1,11 @@
 /** The byte rulers of records, and of the one record of a control batch. */
+
+import { preview } from '#core/base/preview.ts';
 import type { ByteSay } from '#core/lab-api/byte-says.ts';
 import { CONTROL_TYPES } from '#core/protocol/records/control-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { CoordinatorRecord } from '#core/protocol/stored/coordinator-record.ts';
 import { readVarint, readVarlong } from '#core/protocol/varint.ts';
-import { preview } from '../preview.ts';
 import { storedRecords } from '../stored/stored-record.ts';
 import { annotateStored } from './annotate-stored.ts';
 import type { FieldInfo, Ruler } from './ruler.ts';

@@ -1,9 +1,9 @@
 /** Everything the inspector says about one partition, in the shape `inspect --json` prints. */
 import type { Disk } from '#core/base/disk.ts';
+import { preview } from '#core/base/preview.ts';
 import type { Verdict } from '#core/lab-api/views.ts';
 import { DecodeError } from '#core/protocol/reader.ts';
 import { type Place, walkBatches } from '../browse/batch-walk.ts';
-import { preview } from '../preview.ts';
 import type { Damage, InspectedBatch, InspectedRecord } from '../read/inspected.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
 import type { SegmentFile } from '../read/partition-folder.ts';

@@ -1,4 +1,5 @@
 import { partitionName } from '#core/base/topic-partition.ts';
+import { isInternalTopic } from '#core/broker/topic-names.ts';
 import { annotateFile } from '#core/inspect/annotate/annotate-file.ts';
 import { explainBatch } from '#core/inspect/annotate/explain-batch.ts';
 import { findRecord } from '#core/inspect/browse/one-record.ts';
@@ -42,6 +43,11 @@ export function logCalls(lab: Lab): CallsOf<'log' | 'topics'> {
         const control = new ScanControl({ clock: lab.platform.clock });
         return read({ log: lab.log(topic, partition), history, breathe: () => control.pulse(0) }, asked);
       }),
+    'log.rejectedWrite': ({ id }) => lab.rejectedWrites.find(id),
+    'log.rejectedWithoutLane': () =>
+      lab.rejectedWrites
+        .listLatest()
+        .filter((write) => isInternalTopic(write.topic) || lab.broker.topics.log(write) === undefined),
     'log.record': ({ topic, partition, offset, bytesMax }) =>
       recordOf(lab, lab.log(topic, partition), { topic, offset, bytesMax }),
     'log.batchBytes': ({ topic, partition, baseOffset }) =>

@@ -6,6 +6,5 @@ export function storyCalls({ story, bus }: Lab): CallsOf<'story'> {
     'story.describe': () => snapshotOf(bus, () => story.describe()),
     'story.reset': ({ transactionVersion }) => story.reset(transactionVersion),
     'story.advance': () => story.advance(),
-    'story.refusal': () => story.refusal(),
   };
 }

@@ -175,13 +175,13 @@ async function letASend(run: StoryRun, world: StoryWorld): Promise<void> {
   if (accepted !== undefined) {
     throw new StoryFailure(`A's write was accepted at offset ${spanOf(accepted, 0).first}.`);
   }
-  const refused = await eventually(world.clock, () => world.refused.of(topic, 0).at(-1), {
+  const refused = await eventually(world.clock, () => world.rejectedWrites.list(topic, 0).at(-1), {
     waitMs: WAIT_MS,
     otherwise: () => "A's write failed before it reached the broker.",
   });
   facts['produceCode'] = refused.errorCode;
   facts['produceError'] = errorName(refused.errorCode);
-  facts['refusedRecords'] = refused.recordCount;
+  if (refused.recordCount !== null) facts['refusedRecords'] = refused.recordCount;
   expectStory(
     refused.errorCode === 47,
     `A's write was refused with ${refused.errorCode} ${facts['produceError']}.`,

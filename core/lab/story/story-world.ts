@@ -4,7 +4,7 @@ import type { TransactionVersion } from '#core/lab-api/views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { EventBus } from '#core/observe/event-bus.ts';
 import type { Journal } from '#core/observe/journal.ts';
-import type { RefusedWrites } from '../logs/refused-writes.ts';
+import type { RejectedWrites } from '../logs/rejected-writes.ts';
 import type { ProcessStage } from '../producers/process-stage.ts';
 import type { Delivery, Isolation } from '../readers/topic-reader.ts';
 
@@ -21,7 +21,7 @@ export interface StoryWorld {
   readonly bus: EventBus;
   readonly journal: Journal;
   readonly stage: ProcessStage;
-  readonly refused: RefusedWrites;
+  readonly rejectedWrites: RejectedWrites;
   readonly bootstrap: string;
   transactionVersion: TransactionVersion;
   /** Topics that are not internal. */

@@ -6,9 +6,8 @@
  * an empty topic and a transactional id of its own, so that it can be played again.
  */
 import { labError } from '#core/lab-api/lab-error.ts';
-import type { RefusalView, StoryView, TransactionVersion } from '#core/lab-api/views.ts';
+import type { StoryView, TransactionVersion } from '#core/lab-api/views.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
-import { refusalView } from './refusal-view.ts';
 import { failureOf, StoryFailure } from './story-facts.ts';
 import { PLAIN_ORDERS, STAGE_PARTITIONS, STEPS, type StoryRun } from './story-steps.ts';
 import { holdsOnlyStory, isSetStage } from './story-topic.ts';
@@ -74,11 +73,6 @@ export class ZombieStory {
       }
     });
     return this.#view();
-  }
-
-  /** Why A's write was refused; null before it was. */
-  refusal(): RefusalView | null {
-    return refusalView(this.#run, this.#world);
   }
 
   async #exclusively(task: () => Promise<void>): Promise<void> {

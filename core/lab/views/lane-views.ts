@@ -1,18 +1,18 @@
 /** Partitions as lanes. A lane is read again only when something in it has changed: windows ask many times a second. */
 import type { Clock } from '#core/base/clock.ts';
 import { ScanControl } from '#core/inspect/scan/scan-control.ts';
-import type { BatchView, LaneView, RefusedView } from '#core/lab-api/views.ts';
+import type { BatchView, LaneView } from '#core/lab-api/views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';
 import { readWindow } from '../logs/batch-window.ts';
-import type { RefusedWrites } from '../logs/refused-writes.ts';
+import type { RejectedWrites } from '../logs/rejected-writes.ts';
 import type { ReaderPool } from '../readers/reader-pool.ts';
 import { partitionView } from './partition-view.ts';
 
 export interface LaneSources {
   readonly clock: Clock;
   readonly history: ProducerHistory;
-  readonly refused: RefusedWrites;
+  readonly rejectedWrites: RejectedWrites;
   readonly readers: ReaderPool;
   readonly sizeOf: (path: string) => number | undefined;
 }
@@ -33,7 +33,7 @@ export class LaneViews {
 
   /** The newest `recordsMax` records of a partition. */
   async read(log: PartitionLog, recordsMax: number): Promise<LaneView> {
-    const { history, refused, readers, sizeOf } = this.#sources;
+    const { history, rejectedWrites, readers, sizeOf } = this.#sources;
     const { topic, partition } = log.topicPartition;
     const fromOffset = Math.max(log.logStartOffset, log.logEndOffset - recordsMax);
     const batches = await this.#batches(log, fromOffset);
@@ -42,7 +42,7 @@ export class LaneViews {
       ...partitionView(log, history, sizeOf),
       fromOffset: first,
       batches,
-      refused: refused.of(topic, partition).map(refusedView),
+      refused: rejectedWrites.list(topic, partition),
       readers: readers.views(log, first),
     };
   }
@@ -61,9 +61,4 @@ export class LaneViews {
     this.#cache.set(log, { key, batches });
     return batches;
   }
-}
-
-function refusedView(refused: RefusedView): RefusedView {
-  const { atMs, producerId, producerEpoch, currentEpoch, errorCode, process, keys, recordCount } = refused;
-  return { atMs, producerId, producerEpoch, currentEpoch, errorCode, process, keys, recordCount };
 }

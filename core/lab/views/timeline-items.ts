@@ -1,10 +1,9 @@
 import type { FrameView, ProcessState, TimelineItem } from '#core/lab-api/views.ts';
 import type { AnyEvent, LabEvent } from '#core/observe/event-bus.ts';
-import { ERRORS, errorName } from '#core/protocol/errors.ts';
 
 type ProcessOf = (clientId: string | null) => string | null;
 
-/** What an event puts on the timeline: mostly one mark, or none; a refused Produce one on each lane besides its frame. */
+/** Returns the timeline marks of an event. */
 export function timelineItems(event: AnyEvent, processOf: ProcessOf): readonly TimelineItem[] {
   const { seq, atMs } = event;
   const id = `e${seq}`;
@@ -16,7 +15,12 @@ export function timelineItems(event: AnyEvent, processOf: ProcessOf): readonly T
       return [{ kind: 'process', id, seq, atMs, process, state: state as ProcessState }];
     }
     case 'frame.exchanged':
-      return frameItems(event, processOf);
+      return [{ kind: 'frame', id, seq, atMs: event.data.receivedAtMs, frame: frameView(event, processOf) }];
+    case 'produce.rejected': {
+      const { topic, partition, producerId, producerEpoch } = event.data;
+      const position = { topic, partition, baseOffset: -1, lastOffset: -1 };
+      return [{ kind: 'append', id, seq, atMs, ...position, producerId, producerEpoch, mark: 'refused' }];
+    }
     case 'txn.stateChanged': {
       const { transactionalId, to, producerEpoch, producerId, cause } = event.data;
       return [
@@ -48,23 +52,6 @@ function appendItem({ seq, atMs, data }: LabEvent<'log.appended'>): TimelineItem
           : 'plain';
   const place = { topic, partition, baseOffset, lastOffset };
   return { kind: 'append', id: `e${seq}`, seq, atMs, ...place, producerId, producerEpoch, mark };
-}
-
-function frameItems(event: LabEvent<'frame.exchanged'>, processOf: ProcessOf): readonly TimelineItem[] {
-  const { seq, atMs, data } = event;
-  const items: TimelineItem[] = [
-    { kind: 'frame', id: `e${seq}`, seq, atMs: data.receivedAtMs, frame: frameView(event, processOf) },
-  ];
-  if (data.api !== 'Produce') return items;
-  for (const { topic, partition, errorCode } of data.partitionErrors) {
-    if (ERRORS[errorName(errorCode)].retriable) continue;
-    const { producerId, producerEpoch } = data;
-    const place = { topic, partition, baseOffset: -1, lastOffset: -1 };
-    const mark = 'refused';
-    const id = `e${seq}-${topic}-${partition}`;
-    items.push({ kind: 'append', id, seq, atMs, ...place, producerId, producerEpoch, mark });
-  }
-  return items;
 }
 
 /** The row of the wire. A code inside the answer counts when there is none at its top. */

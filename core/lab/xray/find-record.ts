@@ -1,6 +1,7 @@
 /** Finds the record that is asked about, and what its batch says. */
+
+import { preview } from '#core/base/preview.ts';
 import type { SidePartition } from '#core/evidence/compare/snapshot-side.ts';
-import { preview } from '#core/inspect/preview.ts';
 import { SegmentScanner, SMALL_CHUNK_SIZE } from '#core/inspect/scan/segment-scanner.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import type { Verdict } from '#core/lab-api/views.ts';

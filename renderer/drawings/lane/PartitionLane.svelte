@@ -6,7 +6,7 @@
    * The picture is hidden from assistive technology; over it lies a grid with one cell an offset, the same for SVG and canvas.
    */
   import { untrack } from 'svelte';
-  import type { BatchView, LaneView, RefusedView } from '#core/lab-api/views.ts';
+  import type { BatchView, LaneView, RejectedWriteView } from '#core/lab-api/views.ts';
   import { useText } from '../../text/use-text.svelte.ts';
   import FollowButton from '../../ui/FollowButton.svelte';
   import Marks from '../marks/Marks.svelte';
@@ -30,7 +30,7 @@
     /** Same transaction as what is selected. */
     readonly isLinked?: (batch: BatchView) => boolean;
     /** Refused writes to draw; all the view has when left out. */
-    readonly refused?: readonly RefusedView[] | undefined;
+    readonly refused?: readonly RejectedWriteView[] | undefined;
     /** A batch that is about to be sent. */
     readonly incoming?: IncomingBatch | null;
     readonly onSelect?: ((target: LaneTarget) => void) | undefined;
@@ -83,7 +83,7 @@
     motion.observe({
       name,
       logEndOffset: lane.logEndOffset,
-      refusedCount: (refused ?? lane.refused).length,
+      refusedCount: (refused ?? lane.refused).at(-1)?.ordinal ?? 0,
       nowMs: performance.now(),
     });
     isBurst = motion.isBurst;

@@ -32,7 +32,7 @@ export function laneCells(frame: LaneFrame): LaneCell[] {
   const newest = frame.refused.at(-1);
   if (box !== undefined && newest !== undefined) {
     cells.push({
-      key: `r${newest.atMs}`,
+      key: `r${newest.id}`,
       x: box.x,
       y: geometry.blockY,
       width: box.width - BATCH_GAP + 1,

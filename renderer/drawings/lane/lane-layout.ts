@@ -4,7 +4,7 @@
  * The label column and the track are two pictures side by side, so that the names stay when a long lane scrolls. All places along
  * the track come from `LaneColumns`: an offset has one width.
  */
-import type { LaneView, RefusedView } from '#core/lab-api/views.ts';
+import type { LaneView, RejectedWriteView } from '#core/lab-api/views.ts';
 import type { Translate } from '../../text/use-text.svelte.ts';
 import type { Mark } from '../marks/mark.ts';
 import { fitMiddle, textWidth } from '../marks/text-width.ts';
@@ -40,18 +40,18 @@ export interface LaneLayoutOptions {
   readonly cellCount?: number | undefined;
   /** Pixels of one offset, instead of what fits; 4 at least. */
   readonly cellWidth?: number | undefined;
-  readonly refused?: readonly RefusedView[] | undefined;
+  readonly refused?: readonly RejectedWriteView[] | undefined;
   readonly incoming?: IncomingBatch | null;
 }
 
 /** Cells a lane asks for: its offsets, what was refused, and room for the flag at its end. */
 export function cellsOf(
   lane: LaneView,
-  options: { readonly refused: readonly RefusedView[]; readonly hasIncoming: boolean },
+  options: { readonly refused: readonly RejectedWriteView[]; readonly hasIncoming: boolean },
 ): number {
   const columns = new LaneColumns(lane.batches, lane, 1);
   const newest = options.refused.at(-1);
-  const beyond = newest ? Math.min(3, newest.recordCount) + REFUSED_CELLS - 2 : 1;
+  const beyond = newest ? Math.min(3, Math.max(1, newest.recordCount ?? 1)) + REFUSED_CELLS - 2 : 1;
   return columns.columns.length + Math.max(beyond, options.hasIncoming ? 3.2 : 1);
 }
 

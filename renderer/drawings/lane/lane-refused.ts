@@ -64,7 +64,7 @@ export function refusalGroups(frame: LaneFrame): MarkGroup[] {
   const marks: Mark[] = [];
   for (let index = 0; index < count; index++) {
     const isLast = index === count - 1;
-    const rest = newest.recordCount - count;
+    const rest = (newest.recordCount ?? count) - count;
     marks.push(
       ...cellMarks(frame, {
         x: box.x + index * (cellWidth - 1),
@@ -78,7 +78,7 @@ export function refusalGroups(frame: LaneFrame): MarkGroup[] {
   }
   const style = { size: 11.5, weight: 500, font: 'ui' } as const;
   const room = Math.max(box.width, frame.trackWidth - box.x);
-  const label = firstFitting(refusalLabels(newest, t), room, style) ?? `e${newest.producerEpoch}`;
+  const label = firstFitting(refusalLabels(newest, t), room, style) ?? '';
   marks.push({
     kind: 'text',
     x: box.x,
@@ -88,7 +88,7 @@ export function refusalGroups(frame: LaneFrame): MarkGroup[] {
     fill: 'v-refused',
   });
   return [
-    { key: `r${newest.atMs}`, marks, x: box.x, width: box.width },
+    { key: `r${newest.id}`, marks, x: box.x, width: box.width },
     { key: 'refusalWords', marks: wordMarks(frame), x: box.x - PICKETS_WIDTH, width: 180 },
   ];
 }
@@ -107,7 +107,7 @@ function wordMarks(frame: LaneFrame): Mark[] {
   if (!frame.hasReaders) return marks;
   const rows = [
     t('lane.neverInTheLog'),
-    ...(frame.refused.length > 1 ? [t('lane.moreRefused', { count: frame.refused.length - 1 })] : []),
+    ...(newest.ordinal > 1 ? [t('lane.moreRefused', { count: newest.ordinal - 1 })] : []),
   ];
   rows.forEach((row, index) => {
     const y = geometry.readerY[index as 0 | 1] + geometry.readerHeight / 2 + 4.5;

@@ -1,5 +1,5 @@
 /** What the layout of a lane produces, and what its parts work with. Pure data: no browser, no runes. */
-import type { BatchView, LaneView, RefusedView } from '#core/lab-api/views.ts';
+import type { BatchView, LaneView, RejectedWriteView } from '#core/lab-api/views.ts';
 import type { Translate } from '../../text/use-text.svelte.ts';
 import type { Mark } from '../marks/mark.ts';
 import type { LaneColumns } from './lane-columns.ts';
@@ -23,7 +23,7 @@ export interface LaneFrame {
   readonly cellWidth: number;
   readonly trackWidth: number;
   readonly hasReaders: boolean;
-  readonly refused: readonly RefusedView[];
+  readonly refused: readonly RejectedWriteView[];
   readonly incoming: IncomingBatch | null;
   readonly t: Translate;
 }

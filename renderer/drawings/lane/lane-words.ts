@@ -1,6 +1,6 @@
 /** Who wrote a batch, and how cells are named for those who do not see them. */
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import type { BatchView, RefusedView } from '#core/lab-api/views.ts';
+import type { BatchView, RejectedWriteView } from '#core/lab-api/views.ts';
 import type { Translate } from '../../text/use-text.svelte.ts';
 import type { LaneColumn } from './lane-columns.ts';
 
@@ -18,13 +18,20 @@ export function writerLabels(batch: BatchView, t: Translate): string[] {
   return [t('lane.writerEpoch', params), t('lane.writerEpochShort', params), `e${batch.producerEpoch}`];
 }
 
-/** The label over a refused write, longest first; the two epochs only when they are why. */
-export function refusalLabels(refused: RefusedView, t: Translate): string[] {
-  const writer = writerOf(refused, t);
+/** Returns the lab process that sent a rejected write, or else its client ID or PID. */
+function nameSender(write: RejectedWriteView, t: Translate): string {
+  if (write.process !== null) return toProcessLabel(write.process);
+  return write.clientId || (write.producerId < 0 ? t('ladder.someone') : writerOf(write, t));
+}
+
+/** Returns the labels for a rejected write, longest first. Epochs are compared only if fencing was the cause. */
+export function refusalLabels(refused: RejectedWriteView, t: Translate): string[] {
+  if (refused.isInjected) return [t('lane.injectedFault')];
+  const writer = nameSender(refused, t);
   const { producerEpoch: epoch, currentEpoch: current } = refused;
   const short = t('lane.writerEpochShort', { writer, epoch });
-  if (current <= epoch) return epoch < 0 ? [writer] : [t('lane.writerEpoch', { writer, epoch }), short];
-  return [t('lane.refusedEpoch', { writer, epoch, current }), `${short} < ${current}`, short];
+  if (current === null) return epoch < 0 ? [writer] : [t('lane.writerEpoch', { writer, epoch }), short];
+  return [t('lane.refusedEpoch', { writer, epoch, current }), `${short} < ${current}`, short, `e${epoch}`];
 }
 
 /** `orders-0, offset 5, aborted, key o-20, A epoch 1`. */
@@ -57,14 +64,16 @@ export function cellName(partition: string, column: LaneColumn, t: Translate): s
   });
 }
 
-export function refusalName(partition: string, refused: RefusedView, t: Translate): string {
+export function refusalName(partition: string, refused: RejectedWriteView, t: Translate): string {
   return t('lane.refusedName', {
     partition,
     code: refused.errorCode,
-    count: refused.recordCount,
-    writer: writerOf(refused, t),
-    epoch: refused.producerEpoch,
-    isFenced: refused.currentEpoch > refused.producerEpoch ? 'yes' : 'no',
-    current: refused.currentEpoch,
+    hasCount: refused.recordCount === null ? 'no' : 'yes',
+    count: refused.recordCount ?? '',
+    writer: nameSender(refused, t),
+    epoch: refused.producerEpoch < 0 ? 'none' : refused.producerEpoch,
+    current: refused.currentEpoch ?? 'none',
+    isInjected: refused.isInjected ? 'yes' : 'no',
+    earlier: refused.ordinal - 1,
   });
 }

@@ -9,7 +9,7 @@
   import InspectorSection from './InspectorSection.svelte';
   import PackFace from './PackFace.svelte';
   import ProcessFace from './ProcessFace.svelte';
-  import RefusalFace from './RefusalFace.svelte';
+  import RejectedWritePanel from './RejectedWritePanel.svelte';
   import RungFace from './RungFace.svelte';
   import StateFace from './StateFace.svelte';
   import StoryFace from './StoryFace.svelte';
@@ -46,7 +46,7 @@
   {:else if selected.kind === 'xrayNode'}
     <XrayFace id={selected.node} />
   {:else if selected.kind === 'refusal'}
-    <RefusalFace {selected} />
+    <RejectedWritePanel {selected} />
   {:else if selected.kind === 'rung'}
     <RungFace {selected} />
   {:else if selected.kind === 'frame'}

@@ -10,6 +10,7 @@
   import LegendList from '../../ui/LegendList.svelte';
   import Panel from '../../ui/Panel.svelte';
   import ScreenHead from '../../ui/ScreenHead.svelte';
+  import RejectedWriteList from '../inspector/RejectedWriteList.svelte';
   import LabCards from './LabCards.svelte';
   import Lanes from './Lanes.svelte';
   import TopicChooser from './TopicChooser.svelte';
@@ -62,6 +63,12 @@
   </Panel>
 {:else}
   <LabCards />
+{/if}
+
+{#if theatre.rejectedWithoutLane.value.length > 0}
+  <Panel title={text.t('rejection.withoutLane')}>
+    <RejectedWriteList writes={theatre.rejectedWithoutLane.value} />
+  </Panel>
 {/if}
 
 {#each byTopic as { topic, lanes } (topic)}

@@ -85,7 +85,7 @@ export class TheatrePage {
 
   /** The write that never reached the log, right of the log end. */
   refusedCell(partition: string): Locator {
-    return this.lane(partition).getByRole('gridcell', { name: /refused with 47, never in the log/ });
+    return this.lane(partition).getByRole('gridcell', { name: /rejected with 47, not appended/ });
   }
 
   /** The rules of the broker; in the story it starts over. */

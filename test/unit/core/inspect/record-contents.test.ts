@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { tablePreview } from '#core/base/preview.ts';
 import { findRecord } from '#core/inspect/browse/one-record.ts';
-import { tablePreview } from '#core/inspect/preview.ts';
 import { recordContents } from '#core/inspect/record-contents.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';

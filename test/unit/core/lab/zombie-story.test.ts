@@ -95,26 +95,14 @@ describe.each<TransactionVersion>([1, 2])(
       expect(first).toMatchObject({ lastStableOffset: 11, highWatermark: 11, logEndOffset: 11 });
     });
 
-    it('explains the refusal by the checks of the broker, with both frames', async () => {
-      const refusal = await client.call('story.refusal', null);
-      expect(refusal?.request).toMatchObject({
-        api: 'Produce',
-        partition: 'orders-0',
-        recordCount: 2,
-        process: 'A',
-      });
-      expect(refusal?.checks.map(({ key, outcome }) => `${key} ${outcome}`)).toEqual([
-        'checks.batchWhole passed',
-        'checks.transactionalId passed',
-        'checks.partitionEpoch refused',
-        'checks.produceCode refused',
-      ]);
-      expect(refusal?.frames.map(({ errorCode }) => errorCode)).toEqual([47, 90]);
-      for (const { frame } of refusal?.frames ?? []) {
-        const bytes = await client.call('wire.frameBytes', { frame, side: 'request' });
-        expect(bytes.fields.length).toBeGreaterThan(4);
-        expect(bytes.stop).toBeNull();
-      }
+    it('explains the rejected write with the checks that the broker recorded', async () => {
+      const { value: lanes } = await client.call('log.lanes', { topics: ['orders'], recordsMax: 1 });
+      const write = await client.call('log.rejectedWrite', { id: lanes[0]?.refused[0]?.id ?? 0 });
+      expect(write).toMatchObject({ recordCount: 2, process: 'A', returnedErrorCode: 47 });
+      expect(write?.checks.at(-1)).toMatchObject({ check: 'epochBeforeVerification', outcome: 'failed' });
+      const bytes = await client.call('wire.frameBytes', { frame: write?.frame ?? 0, side: 'request' });
+      expect(bytes.fields.length).toBeGreaterThan(4);
+      expect(bytes.stop).toBeNull();
     });
 
     it('leaves process cards: A fenced and believing the old epoch, B running', async () => {
@@ -181,7 +169,7 @@ describe.each<TransactionVersion>([1, 2])(
       expect((await client.call('producers.list', null)).value).toEqual([]);
       const [lane] = (await client.call('log.lanes', { topics: [], recordsMax: 100 })).value;
       expect(lane).toMatchObject({ topic: 'orders', logEndOffset: 2, refused: [] });
-      expect(await client.call('story.refusal', null)).toBeNull();
+      expect(running.lab.rejectedWrites.list('orders', 0)).toEqual([]);
       let view = again;
       while (view.step < view.stepCount && view.failure === null) {
         view = await client.call('story.advance', null);
@@ -189,8 +177,7 @@ describe.each<TransactionVersion>([1, 2])(
       expect(view).toMatchObject({ step: 7, failure: null, processA: 'A', processB: 'B' });
       const { osPidA: _a, osPidB: _b, producerId: _id, frozenMs: _ms, ...facts } = view.facts;
       expect(views.at(-1)?.facts).toMatchObject(facts);
-      const refusal = await client.call('story.refusal', null);
-      expect(refusal?.frames.map(({ errorCode }) => errorCode)).toEqual([47, 90]);
+      expect(running.lab.rejectedWrites.list('orders', 0)).toMatchObject([{ errorCode: 47, ordinal: 1 }]);
     });
 
     it('leaves nothing of an earlier run where the later one is shown', async () => {

@@ -127,18 +127,18 @@ describe('names of cells', () => {
   it('add a cell for the newest refused write', () => {
     const { cells } = layoutLane(storyLane({ refused: [refusal()] }), OPTIONS);
     expect(cells.at(-1)?.name).toBe(
-      'orders-0, refused with 47, never in the log, 2 records, A epoch 1, current epoch 4',
+      'orders-0, rejected with 47, not appended, 2 records, A epoch 1, current epoch 4',
     );
     expect(cells.at(-1)?.target?.kind).toBe('refused');
   });
 
-  it('compare epochs only when the current one is higher', () => {
-    const words = (currentEpoch: number): string[] =>
+  it('compare epochs only when fencing caused the rejection', () => {
+    const words = (currentEpoch: number | null): string[] =>
       layoutLane(storyLane({ refused: [{ ...refusal(), currentEpoch }] }), OPTIONS).refusals.flatMap(
         ({ marks }) => marks.flatMap((mark) => (mark.kind === 'text' ? [mark.text] : [])),
       );
     expect(words(4)).toContain('A, epoch 1 < 4');
-    expect(words(0)).toContain('A, epoch 1');
+    expect(words(null)).toContain('A, epoch 1');
   });
 });
 
@@ -304,18 +304,18 @@ describe('a refused write', () => {
       'o-24',
       'A, epoch 1 < 4',
       '47 INVALID_PRODUCER_EPOCH',
-      'never in the log',
+      'not appended',
     ]);
   });
 
   it('gives up the name of the code where there is no room', () => {
     const scene = layoutLane(storyLane({ refused: [refusal()] }), { ...OPTIONS, width: 620 });
-    expect(texts(scene.refusals.flatMap((group) => group.marks))).toContain('47 refused');
+    expect(texts(scene.refusals.flatMap((group) => group.marks))).toContain('error 47');
   });
 
   it('counts older ones', () => {
-    const scene = layoutLane(storyLane({ refused: [refusal(), refusal({ atMs: 2 })] }), OPTIONS);
-    expect(texts(scene.refusals.flatMap((group) => group.marks))).toContain('1 more refused');
+    const scene = layoutLane(storyLane({ refused: [refusal(), refusal({ ordinal: 2, atMs: 2 })] }), OPTIONS);
+    expect(texts(scene.refusals.flatMap((group) => group.marks))).toContain('1 more rejected');
   });
 });
 

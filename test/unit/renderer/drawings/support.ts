@@ -1,5 +1,5 @@
 /** Views for the drawings' tests: the zombie story's first partition, and pieces to build others from. */
-import type { BatchView, LaneView, RecordView, RefusedView } from '#core/lab-api/views.ts';
+import type { BatchView, LaneView, RecordView, RejectedWriteView } from '#core/lab-api/views.ts';
 import { formatMessage } from '../../../../renderer/text/format.ts';
 import { partsEn } from '../../../../renderer/text/parts-en.ts';
 import type { Translate } from '../../../../renderer/text/use-text.svelte.ts';
@@ -107,11 +107,17 @@ export function lane(batches: readonly BatchView[], options: Partial<LaneView> =
   };
 }
 
-export function refusal(options: Partial<RefusedView> = {}): RefusedView {
+export function refusal(options: Partial<RejectedWriteView> = {}): RejectedWriteView {
   return {
     atMs: 1,
     producerId: 1000,
     producerEpoch: 1,
+    id: 1,
+    ordinal: 1,
+    topic: 'orders',
+    partition: 0,
+    clientId: 'order-service',
+    isInjected: false,
     currentEpoch: 4,
     errorCode: 47,
     process: 'A',

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { preview, tablePreview } from '#core/inspect/preview.ts';
+import { preview, tablePreview } from '#core/base/preview.ts';
 
 describe('the preview of many MiB', () => {
   test('is told by their beginning, and no character is cut there', () => {

@@ -1,5 +1,5 @@
 /** How keys, values and header values are shown: text where it is text, else hexadecimal; cut to what fits a line. */
-import { isUtf8 } from '#core/base/utf8.ts';
+import { isUtf8 } from './utf8.ts';
 
 const TEXT_MAX = 64;
 const HEX_BYTES_MAX = 32;

@@ -1,0 +1,72 @@
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { RejectedWriteDetails, RejectedWriteView } from '#core/lab-api/views.ts';
+import type { EventBus, LabEvent } from '#core/observe/event-bus.ts';
+import { ERRORS } from '#core/protocol/errors.ts';
+
+const WRITES_PER_PARTITION_MAX = 50;
+/** Clients can name any number of partitions that do not exist. */
+const PARTITIONS_MAX = 500;
+
+/** The latest rejected writes of each partition, collected from `produce.rejected` events. */
+export class RejectedWrites {
+  /** Stops collecting. */
+  readonly close: () => void;
+  /** Ordered by the time of the partition's latest rejection. */
+  readonly #byPartition = new Map<string, readonly RejectedWriteDetails[]>();
+
+  /** @param findProcess Returns the lab process that uses a client ID, or null. */
+  constructor(bus: EventBus, findProcess: (clientId: string | null) => string | null) {
+    this.close = bus.subscribe((event) => {
+      if (event.type === 'produce.rejected') this.#add(event, findProcess(event.data.clientId));
+      if (event.type === 'topic.deleted' || event.type === 'topic.created') this.#clear(event.data.topic);
+    });
+  }
+
+  /** Returns the rejected writes of a partition, oldest first. */
+  list(topic: string, partition: number): readonly RejectedWriteView[] {
+    return (this.#byPartition.get(partitionName({ topic, partition })) ?? []).map(toSummary);
+  }
+
+  /** Returns the latest rejected write of every partition, including partitions that do not exist, oldest first. */
+  listLatest(): readonly RejectedWriteView[] {
+    return [...this.#byPartition.values()].flatMap((writes) => writes.slice(-1)).map(toSummary);
+  }
+
+  /** Returns a rejected write with its checks, or null if it is no longer retained. */
+  find(id: number): RejectedWriteDetails | null {
+    return [...this.#byPartition.values()].flat().find((write) => write.id === id) ?? null;
+  }
+
+  #add({ seq, atMs, data }: LabEvent<'produce.rejected'>, process: string | null): void {
+    const key = partitionName(data);
+    const earlier = this.#byPartition.get(key) ?? [];
+    const compared = data.checks.at(-1)?.inputs['currentEpoch'];
+    const isFenced =
+      data.errorCode === ERRORS.INVALID_PRODUCER_EPOCH.code &&
+      typeof compared === 'number' &&
+      compared > data.producerEpoch;
+    const write = {
+      ...data,
+      id: seq,
+      atMs,
+      process,
+      ordinal: (earlier.at(-1)?.ordinal ?? 0) + 1,
+      currentEpoch: isFenced ? compared : null,
+      isInjected: data.checks.some(({ check }) => check === 'faultInjection'),
+    };
+    this.#byPartition.delete(key);
+    this.#byPartition.set(key, [...earlier, write].slice(-WRITES_PER_PARTITION_MAX));
+    const [oldest] = this.#byPartition.keys();
+    if (this.#byPartition.size > PARTITIONS_MAX && oldest !== undefined) this.#byPartition.delete(oldest);
+  }
+
+  #clear(topic: string): void {
+    for (const [key, writes] of this.#byPartition) {
+      if (writes[0]?.topic === topic) this.#byPartition.delete(key);
+    }
+  }
+}
+
+function toSummary({ checks: _checks, ...summary }: RejectedWriteDetails): RejectedWriteView {
+  return summary;
+}
