@@ -84,7 +84,10 @@ export function openWindow(): BrowserWindow {
   window.webContents.once('did-finish-load', () => window.show());
   const { webContents } = window;
   webContents.setWindowOpenHandler(() => ({ action: 'deny' }));
-  webContents.on('will-navigate', (event) => event.preventDefault());
+  webContents.on('will-navigate', (event, url) => {
+    // The page may reload itself, which it does after the lab is reset.
+    if (url !== webContents.getURL()) event.preventDefault();
+  });
   webContents.on('will-attach-webview', (event) => event.preventDefault());
   return window;
 }

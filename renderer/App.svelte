@@ -18,6 +18,7 @@
   import LiveRegions from './views/frame/LiveRegions.svelte';
   import OpenDialog from './views/frame/OpenDialog.svelte';
   import PointerRing from './views/frame/PointerRing.svelte';
+  import ResetDialog from './views/frame/ResetDialog.svelte';
   import ResizeEdge from './views/frame/ResizeEdge.svelte';
   import StartScreen from './views/frame/StartScreen.svelte';
   import TimelineDock from './views/frame/TimelineDock.svelte';
@@ -53,6 +54,7 @@
 
   $effect(() => untrack(() => labWindow.start()));
   $effect(() => frame.follow());
+  $effect(() => labWindow.saveView());
   $effect(() => {
     const { sought } = inspected;
     if (sought !== null) untrack(() => void labWindow.attempt(() => inspected.fetch(sought.ref)));
@@ -144,6 +146,9 @@
     </div>
   </div>
   <Palette />
+  {#if panels.isResetOpen}
+    <ResetDialog />
+  {/if}
   {#if panels.isKeysOpen}
     <KeyList />
   {/if}

@@ -3,6 +3,7 @@
  * `LabClient.call` is typed by it. Names are `area.verb`; only what is declared here can be called.
  */
 
+import type { OwnershipView } from './workspace.ts';
 import type { Json } from '#core/observe/events.ts';
 import { type Call, command, query } from './call.ts';
 import type { ConfigExaminationView, ExamineInput, KeyPlacesView, PlaceInput } from './config-views.ts';
@@ -52,6 +53,9 @@ type RecordPlace = { readonly offset: number; readonly bytesMax: number };
 export const labContract = {
   ...evidenceContract,
   'lab.describe': query<null, LabView>(),
+  'lab.ownership': query<null, OwnershipView>(),
+  /** Deletes all of the lab's data, including the user's. The caller must have obtained confirmation. */
+  'lab.reset': command<{ readonly includeProgress: boolean }, null>(),
   'lab.setTransactionVersion': command<{ readonly transactionVersion: TransactionVersion }, LabView>(),
 
   /** Lets time pass in the lab; answers when everything that fell due has run. */

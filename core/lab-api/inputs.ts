@@ -1,6 +1,7 @@
 /** What each call accepts, checked at the border: a window of another version, or a stranger with the token, gets a sentence. */
 import {
   array,
+  boolean,
   type GenericSchema,
   literal,
   maxLength,
@@ -89,6 +90,8 @@ const recordPlace = { offset: whole(0, OFFSET_MAX), bytesMax: whole(1, CONTENT_B
 export const INPUTS: { readonly [N in CallName]: GenericSchema<unknown, InputOf<N>> } = {
   ...EVIDENCE_INPUTS,
   'lab.describe': nothing,
+  'lab.ownership': nothing,
+  'lab.reset': object({ includeProgress: boolean() }),
   'lab.setTransactionVersion': transactionVersion,
   'clock.advance': object({ byMs: whole(0, ADVANCE_MS_MAX) }),
   'story.describe': nothing,

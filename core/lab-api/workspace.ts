@@ -5,3 +5,12 @@
  * `sandbox`, the only workspace that is never cleaned up automatically.
  */
 export type Workspace = 'demo' | 'scenario' | 'experiment' | 'sandbox';
+
+/** A topic or transactional ID with the workspace that owns it. */
+export type OwnedName = { readonly name: string; readonly workspace: Workspace };
+
+/** The owners of all non-internal topics and of all transactional IDs that the coordinator stores. */
+export type OwnershipView = {
+  readonly topics: readonly OwnedName[];
+  readonly transactionalIds: readonly OwnedName[];
+};

@@ -85,7 +85,8 @@ export class Lab implements ScenarioWorld {
   readonly story: ZombieStory;
   readonly scenarios: Scenarios;
   readonly experiments: Experiments;
-  readonly startedAtMs: number;
+  /** Time of the start or of the last reset. */
+  startedAtMs: number;
   /** What whoever started the lab wants to see first. */
   given: LabView['given'] = null;
   readonly #launcher: ProcessLauncher;
@@ -221,6 +222,17 @@ export class Lab implements ScenarioWorld {
     await this.opened.closeAll();
     await this.broker.stop();
     this.scope.close();
+  }
+
+  /** Cancels all runs and deletes every process, topic, transactional ID and group, and the recorded history. */
+  async reset({ includeProgress }: { readonly includeProgress: boolean }): Promise<void> {
+    await Promise.all([this.scenarios.reset({ includeProgress }), this.experiments.reset()]);
+    await this.workspaces.clearAll();
+    for (const store of [this.journal, this.frames, this.ladders, this.rejectedWrites]) store.clear();
+    this.given = null;
+    this.startedAtMs = this.clock.nowMs();
+    await this.story.reset(this.transactionVersion);
+    this.bus.publish('lab.reset', { startedAtMs: this.startedAtMs });
   }
 
   /** Topics that are not internal, by name. */

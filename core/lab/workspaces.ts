@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import { type Clock, sleep } from '#core/base/clock.ts';
 import type { Broker } from '#core/broker/broker.ts';
-import type { TopicInit } from '#core/broker/topic-catalog.ts';
+import type { Topic, TopicInit } from '#core/broker/topic-catalog.ts';
 import { namesCollide } from '#core/broker/topic-names.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import type { ProducerSettings } from '#core/lab-api/views.ts';
-import type { Workspace } from '#core/lab-api/workspace.ts';
+import type { OwnershipView, Workspace } from '#core/lab-api/workspace.ts';
 import { findFreeName } from './free-name.ts';
 import type { ProcessStage } from './producers/process-stage.ts';
 import type { StateStore } from './state-store.ts';
@@ -95,6 +95,15 @@ export class Workspaces {
     return isUsed ? 'sandbox' : undefined;
   }
 
+  /** Returns the owner of every topic and transactional ID. */
+  describe(): OwnershipView {
+    const { topics, transactions } = this.#options.broker;
+    return {
+      topics: [...topics.all()].filter(({ isInternal }) => !isInternal).map(({ name }) => ({ name, workspace: this.findOwner(name) })),
+      transactionalIds: transactions.transactions().map(({ transactionalId: name }) => ({ name, workspace: this.findTransactionalIdOwner(name) ?? 'sandbox' })),
+    };
+  }
+
   /** @throws {LabError} OTHER_WORKSPACE if the topic or transactional ID is claimed by a different workspace. */
   checkAccess(workspace: Workspace, { topic, transactionalId }: ProducerResources): void {
     const isForeign = (owner: Workspace = 'sandbox'): boolean => owner !== 'sandbox' && owner !== workspace;
@@ -134,12 +143,8 @@ export class Workspaces {
     if (claims.length === 0) return;
     const listIds = (kind: Claim['kind']): string[] =>
       claims.filter((claim) => claim.kind === kind).map(({ id }) => id);
-    const topics = listIds('topicId').flatMap((id) => broker.topics.byId(id) ?? []);
-    broker.topics.deleteAll(topics);
-    await Promise.all([
-      ...topics.map(({ name }) => broker.topics.whenRemoved(name)),
-      ...listIds('transactionalId').map((id) => this.#deleteTransactionalId(id)),
-    ]);
+    await this.#deleteTopics(listIds('topicId').flatMap((id) => broker.topics.byId(id) ?? []));
+ await Promise.all(listIds('transactionalId').map((id) => this.#deleteTransactionalId(id)));
     for (const id of listIds('groupId')) broker.groups.delete(id);
     this.#store(this.#claims.filter((claim) => !claims.includes(claim) || this.#exists(claim)));
   }
@@ -147,6 +152,24 @@ export class Workspaces {
   /** Clears every workspace except the sandbox. */
   async clearTemporary(): Promise<void> {
     for (const workspace of TEMPORARY_WORKSPACES) await this.clear(workspace);
+  }
+
+  /**
+   * Clears every workspace, including the sandbox. Deleting the internal topics unloads both coordinators, which removes all
+   * transactional IDs and groups, even those in use by external clients. The broker recreates these topics on demand.
+   */
+  async clearAll(): Promise<void> {
+    const { broker, stage } = this.#options;
+    await Promise.all([...TEMPORARY_WORKSPACES, 'sandbox' as const].map((workspace) => stage.clear(workspace)));
+    const claims = this.#claims;
+    await this.#deleteTopics([...broker.topics.all()]);
+    this.#store(this.#claims.filter((claim) => !claims.includes(claim)));
+  }
+
+  async #deleteTopics(deleted: readonly Topic[]): Promise<void> {
+    const { topics } = this.#options.broker;
+    topics.deleteAll(deleted);
+    await Promise.all(deleted.map(({ name }) => topics.whenRemoved(name)));
   }
 
   async #deleteTransactionalId(id: string): Promise<void> {

@@ -257,6 +257,8 @@ export const EVENTS = {
     readonly producerId: number;
   }>("A group's offset was written."),
 
+  'lab.reset': event<{ readonly startedAtMs: number }>('All data and history of the lab were deleted.'),
+
   'scenario.changed': event<{
     readonly run: number;
     readonly scenario: string;

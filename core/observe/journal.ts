@@ -43,6 +43,13 @@ export class Journal {
     return [...this.#events.slice(start), ...this.#events.slice(0, this.#oldest)];
   }
 
+  /** Discards all events. The journal then counts as complete from this point. */
+  clear(): void {
+this.#events.length = 0;
+this.#oldest = 0;
+this.#forgottenSeq = 0;
+}
+
   close(): void {
     this.#unsubscribe();
   }

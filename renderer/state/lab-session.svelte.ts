@@ -9,6 +9,7 @@ import { failureOf as plainFailure } from '#core/lab-api/lab-error.ts';
 import type { LabFailure, LabView } from '#core/lab-api/views.ts';
 import type { Connector } from '../transport/connect.ts';
 import { nextFrame } from './next-frame.ts';
+import { saveView } from './saved-view.ts';
 import type { Ticker } from './ticker.svelte.ts';
 
 /** A batch of events, as the lab sends it. */
@@ -88,14 +89,21 @@ export class LabSession {
 
   /** Reads what the lab says of itself. */
   async describe(): Promise<void> {
-    this.lab = await this.call('lab.describe', null);
+    const lab = await this.call('lab.describe', null);
+    if (this.lab !== null && this.lab.startedAtMs !== lab.startedAtMs) {
+      // The lab was reset. Reloading discards every selection and cache that refers to the deleted data.
+      saveView(null);
+      location.reload();
+    }
+    this.lab = lab;
     this.#ticker.synchronise(this.lab.nowMs);
   }
 
   /** Resolves after the next frame is drawn: the lab sends no faster than the window draws. */
   async #onBatch(client: LabClient, batch: Batch): Promise<void> {
     for (const listener of this.#batchListeners) listener(batch);
-    if (batch.events.some((event) => event.type.startsWith('broker.'))) void this.describe();
+    if (batch.events.some((event) => event.type.startsWith('broker.') || event.type === 'lab.reset'))
+      void this.describe();
     if (batch.resync && client === this.#client) await this.#loadEverything(client);
     await nextFrame();
   }

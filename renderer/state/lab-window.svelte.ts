@@ -3,6 +3,7 @@
 import { getContext, setContext } from 'svelte';
 import type { ClaimId, FactRef, ScenarioVariant } from '#core/lab-api/scenario-views.ts';
 import type { StoryView, TransactionVersion } from '#core/lab-api/views.ts';
+import type { Workspace } from '#core/lab-api/workspace.ts';
 import type { Connector } from '../transport/connect.ts';
 import type { ProcessAction } from '../ui/process-action.ts';
 import { Announcer } from './announcer.svelte.ts';
@@ -20,6 +21,7 @@ import { Logs } from './logs.svelte.ts';
 import { OpenedLogs } from './opened-logs.svelte.ts';
 import { type OpenedKind, Opener } from './opener.svelte.ts';
 import { Panels } from './panels.svelte.ts';
+import { loadView, saveView } from './saved-view.ts';
 import { ScenarioDesk } from './scenarios.svelte.ts';
 import { type Selected, Selection } from './selection.svelte.ts';
 import { Settings } from './settings.svelte.ts';
@@ -87,6 +89,7 @@ export class LabWindow {
     this.keyTester = new KeyTester(this.session);
     this.experiments = new ExperimentDesk(this.session);
     this.inspected = new Inspected(this.session, this.selection, this.theatre, this.logs);
+    this.#restoreView();
     this.session.onReady(() => this.#reloadEverything());
     this.session.onBatch((batch) => this.#take(batch));
   }
@@ -100,6 +103,13 @@ export class LabWindow {
     this.#area = area;
     if (this.selection.current?.kind === 'xrayNode') this.leaveXray();
     else this.xray.close();
+  }
+
+  /** The workspace that the current area shows; null in areas that show the whole broker. */
+  get workspace(): Workspace | null {
+    if (this.area === 'theatre') return this.theatre.mode === 'lab' ? 'sandbox' : 'demo';
+    if (this.area === 'scenarios') return 'scenario';
+    return this.area === 'experiments' ? 'experiment' : null;
   }
 
   /** Connects and starts the clock; returns what stops the clock. */
@@ -306,6 +316,18 @@ export class LabWindow {
     await this.attempt(() => this.logs.openPartition(ref));
   }
 
+  /** Saves the current area and mode for the next page load. */
+  saveView(): void {
+    saveView({ area: this.area, isSandbox: this.theatre.mode === 'lab' });
+  }
+
+  #restoreView(): void {
+    const saved = loadView();
+    if (saved === null) return;
+    this.#area = saved.area;
+    if (saved.isSandbox) this.theatre.mode = 'lab';
+  }
+
   #showOpened(kind: OpenedKind): void {
     this.area = kind === 'pack' ? 'evidence' : 'logs';
     if (this.selection.current?.kind === 'batch') this.selection.clear();
@@ -314,6 +336,7 @@ export class LabWindow {
   async #reloadEverything(): Promise<number> {
     const seq = await this.timeline.reload();
     await Promise.all([
+      this.theatre.ownership.reload(),
       this.theatre.processes.reload(),
       this.theatre.lanes.reload(),
       this.transactions.list.reload(),
@@ -348,6 +371,7 @@ export class LabWindow {
     this.opened.take(batch);
     this.xray.take(batch);
     this.evidence.take(batch);
+    if (areas.has('topic') || areas.has('txn')) this.theatre.ownership.touch();
     if (areas.has('opened')) this.opened.groups.touch();
     if (areas.has('produce') || areas.has('topic')) this.theatre.rejectedWithoutLane.touch();
     if (areas.has('produce')) this.theatre.lanes.touch();

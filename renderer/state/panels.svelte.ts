@@ -4,10 +4,11 @@ export class Panels {
   isKeysOpen = $state(false);
   isAddProducerOpen = $state(false);
   isAddTopicOpen = $state(false);
+  isResetOpen = $state(false);
   isEventList = $state(false);
 
   get isAnyOpen(): boolean {
-    return this.isPaletteOpen || this.isKeysOpen || this.isAddProducerOpen || this.isAddTopicOpen;
+    return this.isPaletteOpen || this.isKeysOpen || this.isAddProducerOpen || this.isAddTopicOpen || this.isResetOpen;
   }
 
   turnPalette(): void {
@@ -17,6 +18,10 @@ export class Panels {
   turnEventList(): void {
     this.isEventList = !this.isEventList;
   }
+
+  openReset(): void {
+this.isResetOpen = true;
+}
 
   openKeys(): void {
     this.isKeysOpen = true;

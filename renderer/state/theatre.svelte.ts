@@ -1,5 +1,7 @@
-/** The stage: producer processes and the lanes of the topics they write to, of the story or of the free lab. */
+/** State of the Lab area: producer processes and partition lanes, for both the demo and the sandbox. */
+
 import type { LaneView, ProcessView, RejectedWriteView } from '#core/lab-api/views.ts';
+import type { OwnershipView } from '#core/lab-api/workspace.ts';
 import type { ProcessAction } from '../ui/process-action.ts';
 import type { LabSession } from './lab-session.svelte.ts';
 import { LiveView } from './live-view.svelte.ts';
@@ -13,8 +15,9 @@ export class Theatre {
   readonly lanes: LiveView<readonly LaneView[]>;
   /** Rejected writes to partitions that are internal or do not exist. */
   readonly rejectedWithoutLane: LiveView<readonly RejectedWriteView[]>;
+  readonly ownership: LiveView<OwnershipView>;
   mode: 'story' | 'lab' = $state('story');
-  /** Topics that the person put away, in the free lab. */
+  /** Sandbox topics that the user has hidden. */
   hiddenTopics: readonly string[] = $state.raw([]);
 
   readonly #session: LabSession;
@@ -28,23 +31,42 @@ export class Theatre {
     this.rejectedWithoutLane = new LiveView<readonly RejectedWriteView[]>([], () =>
       session.call('log.rejectedWithoutLane', null),
     );
+    this.ownership = new LiveView<OwnershipView>({ topics: [], transactionalIds: [] }, () =>
+      session.call('lab.ownership', null),
+    );
     this.lanes = new LiveView<readonly LaneView[]>(
       [],
       async () => (await session.call('log.lanes', { topics: [], recordsMax: LANE_RECORDS })).value,
     );
   }
 
-  /** Topics that somebody writes to now come first, so that what happens is seen without scrolling. */
+  readonly sandboxProcesses = $derived.by(() =>
+    this.processes.value.filter(({ workspace }) => workspace === 'sandbox'),
+  );
+
+  /** The sandbox's topics. Those with a producer card come first, so that activity is visible without scrolling. */
   readonly topics = $derived.by(() => {
-    const all = [...new Set(this.lanes.value.map((lane) => lane.topic))];
-    const written = new Set(
-      this.processes.value.filter((one) => one.state !== 'dead').map((one) => one.settings.topic),
-    );
+    const all = this.ownership.value.topics
+      .filter(({ workspace }) => workspace === 'sandbox')
+      .map(({ name }) => name)
+      .sort();
+    const written = new Set(this.sandboxProcesses.map((one) => one.settings.topic));
     return [...all.filter((topic) => written.has(topic)), ...all.filter((topic) => !written.has(topic))];
   });
 
   find(process: string): ProcessView | null {
     return this.processes.value.find((one) => one.id === process) ?? null;
+  }
+
+  /** Returns the first unused ID among `name-1`, `name-2`, …, so that a new producer fences no other by accident. */
+  suggestTransactionalId(name: string): string {
+    const used = new Set([
+      ...this.ownership.value.transactionalIds.map((id) => id.name),
+      ...this.processes.value.map(({ settings }) => settings.transactionalId),
+    ]);
+    let number = 1;
+    while (used.has(`${name}-${number}`)) number++;
+    return `${name}-${number}`;
   }
 
   showTopic(topic: string, isShown: boolean): void {

@@ -141,10 +141,10 @@ export const en = {
   'lab.addProducer': 'Add producer',
   'lab.addTopic': 'Add topic',
   'lab.topics': 'Topics',
-  'lab.noProducer': 'No producer yet',
-  'lab.noProducer.body': 'Add one, or play a story.',
-  'lab.noTopic': 'No topic yet',
-  'lab.noTopic.body': 'A producer makes the topic it writes to. You can also add one yourself.',
+  'lab.noProducer': 'No sandbox producers. Add one to write to these topics.',
+  'lab.noTopic': 'No topics yet',
+  'lab.noTopic.body':
+    'Choose Add producer, then Begin and Send, and kill or pause it mid-transaction. Or connect your own application to {bootstrap}. The demo and scenarios use their own topics.',
   'lab.following': 'following the tail',
   'lab.followingFrom':
     'following the tail; {count, plural, one {# earlier offset} other {# earlier offsets}} to the left',

@@ -147,10 +147,10 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'lab.addProducer': '프로듀서 추가하기',
   'lab.addTopic': '토픽 추가하기',
   'lab.topics': '토픽',
-  'lab.noProducer': '아직 프로듀서가 없습니다',
-  'lab.noProducer.body': '하나 추가하거나 이야기를 재생하세요.',
+  'lab.noProducer': '자유 실습 프로듀서가 없습니다. 아래 토픽에 쓰려면 프로듀서를 추가하세요.',
   'lab.noTopic': '아직 토픽이 없습니다',
-  'lab.noTopic.body': '프로듀서가 쓰는 토픽은 저절로 만들어집니다. 직접 추가할 수도 있습니다.',
+  'lab.noTopic.body':
+    '프로듀서를 추가하고 시작, 전송을 누른 뒤 트랜잭션 도중에 강제 종료하거나 일시 정지해 보세요. 직접 만든 애플리케이션을 {bootstrap}에 연결해도 됩니다. 데모와 시나리오는 별도의 토픽을 사용합니다.',
   'lab.following': '끝을 따라가는 중',
   'lab.followingFrom': '끝을 따라가는 중; 앞쪽에 오프셋 {count, number}개',
   'producer.title': '프로듀서 추가',

@@ -8,6 +8,11 @@ const KAFKA_VERSION = '4.3.1';
 export function labCalls(lab: Lab): CallsOf<'lab'> {
   return {
     'lab.describe': () => labView(lab),
+    'lab.ownership': () => lab.workspaces.describe(),
+'lab.reset': async (options) => {
+await lab.reset(options);
+return null;
+},
     'lab.setTransactionVersion': ({ transactionVersion }) => {
       lab.scenarios.demandIdle();
       lab.transactionVersion = transactionVersion;

@@ -75,6 +75,13 @@ export class Experiments {
     await this.#running?.ended;
   }
 
+  /** Cancels the running experiment and discards all results. */
+  async reset(): Promise<void> {
+await this.cancel();
+this.#results.clear();
+this.#failure = null;
+}
+
   async #measure(experiment: ExperimentName, startedAtMs: number, signal: AbortSignal): Promise<void> {
     try {
       const progress = (made: ExperimentProgress): void => this.#progress(made);

@@ -38,6 +38,11 @@ export class EpochLadders {
     this.#unsubscribe();
   }
 
+  /** Discards the epochs of all transactional IDs. */
+  clear(): void {
+this.#ladders.clear();
+}
+
   /** Lowest first. */
   of(transactionalId: string): readonly Omit<EpochRung, 'standing'>[] {
     return this.#ladders.get(transactionalId) ?? [];

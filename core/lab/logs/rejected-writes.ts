@@ -18,7 +18,8 @@ export class RejectedWrites {
   constructor(bus: EventBus, findProcess: (clientId: string | null) => string | null) {
     this.close = bus.subscribe((event) => {
       if (event.type === 'produce.rejected') this.#add(event, findProcess(event.data.clientId));
-      if (event.type === 'topic.deleted' || event.type === 'topic.created') this.#clear(event.data.topic);
+      if (event.type === 'topic.deleted' || event.type === 'topic.created')
+        this.#clearTopic(event.data.topic);
     });
   }
 
@@ -35,6 +36,11 @@ export class RejectedWrites {
   /** Returns a rejected write with its checks, or null if it is no longer retained. */
   find(id: number): RejectedWriteDetails | null {
     return [...this.#byPartition.values()].flat().find((write) => write.id === id) ?? null;
+  }
+
+  /** Discards all rejected writes. */
+  clear(): void {
+    this.#byPartition.clear();
   }
 
   #add({ seq, atMs, data }: LabEvent<'produce.rejected'>, process: string | null): void {
@@ -60,7 +66,7 @@ export class RejectedWrites {
     if (this.#byPartition.size > PARTITIONS_MAX && oldest !== undefined) this.#byPartition.delete(oldest);
   }
 
-  #clear(topic: string): void {
+  #clearTopic(topic: string): void {
     for (const [key, writes] of this.#byPartition) {
       if (writes[0]?.topic === topic) this.#byPartition.delete(key);
     }

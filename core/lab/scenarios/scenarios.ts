@@ -115,6 +115,12 @@ export class Scenarios {
     await this.#running?.ended;
   }
 
+  /** Cancels all runs and optionally deletes the course progress. */
+  async reset({ includeProgress }: { readonly includeProgress: boolean }): Promise<void> {
+    await this.cancel();
+    if (includeProgress) this.#last.clear();
+  }
+
   #next(): void {
     if (this.#running !== undefined) return;
     const request = this.#queue.shift();

@@ -100,8 +100,11 @@ function eventsInView(
 /** What the row is about. */
 export function rowLabel(row: TimelineRow, t: Translate): string {
   switch (row.kind) {
-    case 'process':
-      return `${toProcessLabel(row.process.id)} ${row.process.osPid ?? t('process.nothing')}`;
+    case 'process': {
+const { id, workspace } = row.process;
+const label = toProcessLabel(id);
+return workspace === null ? label : `${label} (${t(`workspace.${workspace}`)})`;
+}
     case 'frames':
       return t('timeline.frames');
     case 'states':

@@ -62,13 +62,13 @@ export function timelineRows(
     else if (item.kind === 'state') push(byId, item.transactionalId, item);
     else push(byPartition, `${item.topic}-${item.partition}`, item);
   }
-  const pids = new Map(processes.map(({ id, osPid }) => [id, osPid]));
+  const workspaces = new Map(processes.map(({ id, workspace }) => [id, workspace]));
   return [
     ...[...byProcess].map(
       ([id, list]): TimelineRow => ({
         kind: 'process',
         key: `process ${id}`,
-        process: { id, osPid: pids.get(id) ?? null },
+        process: { id, workspace: workspaces.get(id) ?? null },
         spans: spansOf(list),
       }),
     ),

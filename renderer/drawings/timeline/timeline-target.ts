@@ -1,3 +1,5 @@
+import type { Workspace } from '#core/lab-api/workspace.ts';
+
 /** What the timeline shows: everything, or what belongs to one thing. */
 export type TimelineFilter =
   | { readonly kind: 'everything' }
@@ -10,7 +12,8 @@ export type TimelineFilter =
 /** A process as its row names it. */
 export interface TimelineProcess {
   readonly id: string;
-  readonly osPid: number | null;
+  /** Shown beside the label, because each workspace has its own A. Null if the process has been removed. */
+  readonly workspace: Workspace | null;
 }
 
 /** A stretch of time, milliseconds since the epoch. */

@@ -6,6 +6,7 @@
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
   import { itemOf, selectedOf } from '../../state/timeline-links.ts';
   import { filtersFor } from './timeline-filters.ts';
+  import { scopeTimeline } from './timeline-scope.ts';
 
   const labWindow = useLabWindow();
   const { story, theatre, timeline, ticker, settings, frame, panels, selection } = labWindow;
@@ -13,10 +14,17 @@
   const EVERYTHING: TimelineFilter = { kind: 'everything' };
 
   const isStory = $derived(labWindow.area === 'theatre' && theatre.mode === 'story');
+  const { workspace } = $derived(labWindow);
+  const owned = $derived(
+    theatre.processes.value.filter((one) => workspace === null || one.workspace === workspace),
+  );
+  const scoped = $derived(
+    scopeTimeline(timeline.items, { ...theatre.ownership.value, processes: owned }, workspace),
+  );
   /** In the story A and B have their rows before they start. */
-  const processes = $derived(isStory ? [rowOf('A'), rowOf('B')] : theatre.processes.value);
+  const processes = $derived(isStory ? [rowOf('A'), rowOf('B')] : owned);
   const expectedIds = $derived(isStory && story.view ? [story.view.transactionalId] : []);
-  const items = $derived(isStory ? timeline.items.filter(isOfStory) : timeline.items);
+  const items = $derived(isStory ? scoped.filter(isOfStory) : scoped);
   const filters = $derived(filtersFor(labWindow));
   let chosen: TimelineFilter = $state.raw(EVERYTHING);
   /** A filter that is no longer offered lets everything through. */
@@ -26,7 +34,7 @@
 
   function rowOf(letter: 'A' | 'B'): TimelineProcess {
     const id = letter === 'A' ? story.view?.processA : story.view?.processB;
-    return theatre.find(id ?? '') ?? { id: letter, osPid: null };
+    return theatre.find(id ?? '') ?? { id: letter, workspace: 'demo' };
   }
 
   /** The story's own run; the coordinator's partition has its row of states already. */
@@ -43,7 +51,7 @@
 
 <Timeline
   {items}
-  processes={processes.map(({ id, osPid }) => ({ id, osPid }))}
+  {processes}
   {expectedIds}
   startedAtMs={labWindow.runStartMs}
   nowMs={ticker.nowMs}

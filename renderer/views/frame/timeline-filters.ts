@@ -31,8 +31,11 @@ function ofTransactions(labWindow: LabWindow): readonly TimelineFilter[] {
   const { story, transactions, theatre } = labWindow;
   const isStory = labWindow.area === 'theatre' && theatre.mode === 'story';
   if (!isStory) {
-    const [first] = transactions.list.value;
-    return first === undefined ? [] : [{ kind: 'transactionalId', transactionalId: first.transactionalId }];
+    const { workspace } = labWindow;
+    const first = labWindow.theatre.ownership.value.transactionalIds.find(
+      (id) => workspace === null || id.workspace === workspace,
+    );
+    return first === undefined ? [] : [{ kind: 'transactionalId', transactionalId: first.name }];
   }
   const transactionalId = story.view?.transactionalId ?? '';
   const transaction = transactions.find(transactionalId);

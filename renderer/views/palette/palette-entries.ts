@@ -14,6 +14,7 @@ import Play from '@lucide/svelte/icons/play';
 import Plus from '@lucide/svelte/icons/plus';
 import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
 import SunMoon from '@lucide/svelte/icons/sun-moon';
+import Trash from '@lucide/svelte/icons/trash-2';
 import User from '@lucide/svelte/icons/user';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { claimText } from '#core/lab-api/scenario-text/languages.ts';
@@ -74,6 +75,7 @@ function commands(labWindow: LabWindow, text: Text): readonly PaletteEntry[] {
       theatre.mode = 'lab';
       panels.openAddProducer();
     }),
+    entry('resetLab', text.t('reset.action'), '', Trash, () => panels.openReset()),
     entry('open', text.t('open.action'), text.t('area.logs'), FolderOpen, () => opener.ask()),
     entry('timeline', text.t('palette.foldTimeline'), '`', PanelBottom, () =>
       settings.foldTimeline(!frame.isTimelineFolded),

@@ -13,8 +13,12 @@
   const labWindow = useLabWindow();
   const { panels, theatre, session } = labWindow;
   const text = useText();
-  const number = theatre.processes.value.length + 1;
-  const form = new ProducerForm('order-service', `order-service-${number}`, theatre.topics[0] ?? 'orders');
+  const DEFAULT_NAME = 'payment-service';
+  const form = new ProducerForm(
+    DEFAULT_NAME,
+    theatre.suggestTransactionalId(DEFAULT_NAME),
+    theatre.topics[0] ?? 'payments',
+  );
   let isStarting = $state(false);
 
   async function start(): Promise<void> {

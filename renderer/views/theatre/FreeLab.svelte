@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Any number of processes of one's own, and the tail of the partitions they write to. */
+  /** The sandbox: the user's producers, and the topics created by the user or by external clients. */
   import BookOpen from '@lucide/svelte/icons/book-open';
   import Play from '@lucide/svelte/icons/play';
   import type { LaneView } from '#core/lab-api/views.ts';
@@ -11,12 +11,13 @@
   import Panel from '../../ui/Panel.svelte';
   import ScreenHead from '../../ui/ScreenHead.svelte';
   import RejectedWriteList from '../inspector/RejectedWriteList.svelte';
+  import DetachedTransactions from './DetachedTransactions.svelte';
   import LabCards from './LabCards.svelte';
   import Lanes from './Lanes.svelte';
   import TopicChooser from './TopicChooser.svelte';
 
   const labWindow = useLabWindow();
-  const { theatre, story, panels, frame } = labWindow;
+  const { theatre, session, panels, frame } = labWindow;
   const text = useText();
   const laneSize = $derived(
     frame.density === 'compact' ? 'compact' : frame.density === 'roomy' ? 'large' : 'normal',
@@ -37,9 +38,10 @@
   title={text.t('lab.title')}
   subtitle={frame.density === 'compact'
     ? undefined
-    : text.t('lab.summary', { producers: theatre.processes.value.length, topics: theatre.topics.length })}
+    : text.t('lab.summary', { producers: theatre.sandboxProcesses.length, topics: theatre.topics.length })}
 >
   <Button icon={BookOpen} onclick={() => (theatre.mode = 'story')}>{text.t('lab.story')}</Button>
+  <Button onclick={() => panels.openReset()}>{text.t('reset.action')}</Button>
   <TopicChooser />
   <Button onclick={() => (panels.isAddTopicOpen = true)}>{text.t('lab.addTopic')}</Button>
   <Button kind="primary" icon={Play} keyHint="N" data-primary onclick={() => panels.openAddProducer()}>
@@ -47,23 +49,12 @@
   </Button>
 </ScreenHead>
 
-{#if theatre.processes.value.length === 0}
-  <Panel title={text.t('palette.producers')}>
-    <EmptyState
-      title={text.t('lab.noProducer')}
-      text={text.t('lab.noProducer.body')}
-      action={{
-        label: text.t('story.play'),
-        onSelect: () => {
-          theatre.mode = 'story';
-          story.play();
-        },
-      }}
-    />
-  </Panel>
-{:else}
+{#if theatre.sandboxProcesses.length > 0}
   <LabCards />
+{:else if theatre.topics.length > 0}
+  <p class="note">{text.t('lab.noProducer')}</p>
 {/if}
+<DetachedTransactions />
 
 {#if theatre.rejectedWithoutLane.value.length > 0}
   <Panel title={text.t('rejection.withoutLane')}>
@@ -80,9 +71,25 @@
   </Panel>
 {:else}
   <Panel title={text.t('lab.topics')} isFilled>
-    <EmptyState title={text.t('lab.noTopic')} text={text.t('lab.noTopic.body')} />
+    {#if theatre.topics.length > 0}
+      <EmptyState title={text.t('sandbox.allHidden')} text={text.t('sandbox.allHidden.body')} />
+    {:else if theatre.ownership.isLoaded}
+      <EmptyState
+        title={text.t('lab.noTopic')}
+        text={text.t('lab.noTopic.body', { bootstrap: labWindow.bootstrap })}
+      />
+    {/if}
   </Panel>
 {/each}
 
+{#if session.lab !== null}
+  <p class="note">{text.t('sandbox.dataFolder', { directory: session.lab.dataDirectory })}</p>
+{/if}
+
 <style>
+  .note {
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+    overflow-wrap: anywhere;
+  }
 </style>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The strip of process cards of the free lab; it scrolls sideways when they do not fit. */
+  /** The strip of process cards of the sandbox; it scrolls sideways when they do not fit. */
   import type { ProcessView } from '#core/lab-api/views.ts';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
   import ProcessCard from '../../ui/ProcessCard.svelte';
@@ -18,7 +18,7 @@
 </script>
 
 <div class="strip">
-  {#each theatre.processes.value as process (process.id)}
+  {#each theatre.sandboxProcesses as process (process.id)}
     <ProcessCard
       {process}
       nowMs={ticker.nowMs}
@@ -39,7 +39,7 @@
   .strip {
     display: grid;
     flex: none;
-    grid-auto-columns: minmax(232px, calc((100% - 2 * var(--gutter)) / 3));
+    grid-auto-columns: minmax(296px, calc((100% - 2 * var(--gutter)) / 3));
     grid-auto-flow: column;
     gap: var(--gutter);
     overflow-x: auto;

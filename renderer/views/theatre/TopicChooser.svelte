@@ -9,7 +9,7 @@
   const text = useText();
 </script>
 
-{#if theatre.topics.length > 1}
+{#if theatre.topics.length > 1 || theatre.hiddenTopics.length > 0}
   <Popover label={text.t('lab.topics')} align="end">
     {#snippet trigger(props)}
       <Button {...props}>{text.t('lab.topics')}</Button>

@@ -20,8 +20,6 @@ import {
 import { keysText, readThrough } from './readers.ts';
 
 const TIMEOUT_MS = 200;
-/** The coordinator looks for overdue transactions this often (transaction.abort.timed.out.transaction.cleanup.interval.ms). */
-const LOOKS_EVERY_MS = 10_000;
 
 /** C34: a transaction that nobody ends is aborted by the coordinator. */
 export const transactionTimesOut: Scenario = {
@@ -53,12 +51,12 @@ async function run(stage: ScenarioStage): Promise<void> {
   await stage.step('afterwards', () => afterwards(stage, process));
 }
 
-/** The timeout itself passes; the pause until the coordinator looks is skipped. */
+/** Waits for the real timeout, then runs the coordinator's periodic check early. The shared clock is not advanced. */
 async function wait(stage: ScenarioStage, process: LabProcess, transactionalId: string): Promise<void> {
   const { topic } = process.settings;
   const data = dataOf(stage, topic, 0).at(-1);
-  await sleep(stage.lab.platform.clock, TIMEOUT_MS + 1);
-  await stage.lab.clock.advance(LOOKS_EVERY_MS);
+  await sleep(stage.lab.platform.clock, TIMEOUT_MS + 2);
+  stage.lab.broker.transactions.abortOverdue();
   const marker = await stage.eventually(
     () => markersOf(stage, topic, 0)[0],
     'The coordinator did not end the transaction.',

@@ -104,8 +104,8 @@ describe('rows', () => {
         append(6, 'plain', { topic: '__transaction_state' }),
       ],
       [
-        { id: 'A', osPid: 42 },
-        { id: 'B', osPid: null },
+        { id: 'A', workspace: 'demo' },
+        { id: 'B', workspace: null },
       ],
     );
     expect(rows.map((row) => row.key)).toEqual([
@@ -241,10 +241,10 @@ describe('the drawing', () => {
   it('writes how long a process was frozen', () => {
     const rows = timelineRows(
       [process(0, 'A', 'running'), process(1000, 'A', 'frozen'), process(7500, 'A', 'running')],
-      [{ id: 'A', osPid: 1 }],
+      [{ id: 'A', workspace: 'sandbox' }],
     );
     const marks = layoutTimeline(rows, OPTIONS).body;
-    expect(marks.some((mark) => mark.kind === 'text' && mark.text === 'frozen 6.5 s')).toBe(true);
+    expect(marks.some((mark) => mark.kind === 'text' && mark.text === 'paused 6.5 s')).toBe(true);
   });
 
   it('writes the codes of errors that do not touch', () => {
@@ -298,7 +298,7 @@ describe('the text twin', () => {
     [frame(1, { errorCode: 47 }), 'Produce v12 from A answered 47 INVALID_PRODUCER_EPOCH, 1.3 ms'],
     [frame(1), 'Produce v12 from A, 1.3 ms'],
     [state(1, 'PrepareAbort', 2), 'PrepareAbort, PID 1000, epoch 2'],
-    [process(1, 'A', 'frozen'), 'A frozen'],
+    [process(1, 'A', 'frozen'), 'A paused'],
     [
       append(1, 'transactional', { baseOffset: 5, lastOffset: 6, producerEpoch: 1 }),
       'transactional records at 5..6, PID 1000, epoch 1',

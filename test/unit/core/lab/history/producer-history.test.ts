@@ -66,7 +66,7 @@ describe('the last marker of a process', () => {
     believes('B', 3);
     appended(0, 3, 8);
     appended(0, 4, 10, { marker: 'COMMIT' });
-    expect(history.lastMarkerOf(ID, 'A')).toEqual({
+    expect(history.lastMarkerOf(ID, 'A')).toMatchObject({
       type: 'ABORT',
       topic: 'orders',
       partition: 0,

@@ -227,6 +227,7 @@ describe('the history of producers', () => {
     const [, aborted] = await readWindow(source(), { fromOffset: 0, recordsMax: 3 });
     expect(history.lastMarkerOf(aborted?.producerId ?? -1, 'A')).toEqual({
       type: 'COMMIT',
+      cause: 'commit',
       topic: 'orders',
       partition: 0,
       offset: 7,

@@ -2,9 +2,9 @@ import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
 import { TheatrePage } from './pages/theatre-page.ts';
 
-/** The process id a card shows. */
+/** Returns the OS process ID shown on a card. */
 async function pidOn(text: string | null): Promise<number> {
-  return Number(/pid (\d+)/.exec(text ?? '')?.[1]);
+  return Number(/OS process (\d+)/.exec(text ?? '')?.[1]);
 }
 
 function isAlive(pid: number): boolean {
@@ -16,15 +16,15 @@ function isAlive(pid: number): boolean {
   }
 }
 
-test.describe('the free lab', () => {
-  test('fences a producer that was frozen while its twin took over', async ({ page, lab }) => {
+test.describe('the sandbox', () => {
+  test('fences a producer that was paused while a second instance took over', async ({ page, lab }) => {
     const theatre = new TheatrePage(page);
     await theatre.open(lab.url);
     await theatre.openFreeLab();
     const first = await theatre.addProducer({ name: 'billing', transactionalId: 'billing-1' });
     await first.press('Begin');
     await first.press('Send');
-    const lane = theatre.lane('orders-0');
+    const lane = theatre.lane('payments-0');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ }).first()).toBeVisible();
 
     await first.press('Pause');
@@ -61,12 +61,54 @@ test.describe('the free lab', () => {
     await card.expectState('dead');
     await expect(card.region).toContainText('ended by SIGKILL');
     expect(isAlive(pid)).toBe(false);
-    const lane = theatre.lane('orders-0');
+    const lane = theatre.lane('payments-0');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ }).first()).toBeVisible();
 
+    await expect(card.region.getByRole('timer')).toContainText('Times out in');
     await card.button('Restart').click();
     await expect(lane.getByRole('gridcell', { name: /ABORT marker/ }).first()).toBeVisible();
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ })).toHaveCount(0);
+    await expect(card.region).toContainText('PID 0 transactional.id=billing-1');
+    await lane.getByRole('gridcell', { name: /ABORT marker/ }).click();
+    await expect(theatre.inspector).toContainText('fenced by a new instance');
+  });
+
+  test('times out the transaction of a removed producer, survives a reload and resets after confirmation', async ({
+    page,
+    lab,
+  }) => {
+    const theatre = new TheatrePage(page);
+    await theatre.open(lab.url);
+    await theatre.openFreeLab();
+    await expect(page.getByText('No topics yet')).toBeVisible();
+    const card = await theatre.addProducer();
+    for (const action of ['Begin', 'Send', 'Kill', 'Remove']) await card.press(action);
+    await page.reload();
+    await theatre.button('Skip to the timeout').click();
+    const marker = theatre.lane('payments-0').getByRole('gridcell', { name: /ABORT marker/ });
+    await marker.click();
+    await expect(theatre.inspector).toContainText('transaction timeout');
+
+    await theatre.button('Reset lab').click();
+    await expect(page.getByRole('dialog')).toContainText('payments');
+    await theatre.button('Cancel').click();
+    await expect(marker).toBeVisible();
+    await theatre.button('Reset lab').click();
+    await theatre.button('Delete and reset').click();
+    await theatre.openFreeLab();
+    await expect(page.getByText('No topics yet')).toBeVisible();
+  });
+
+  test('opens the palette with an empty query after it was dismissed', async ({ page, lab }) => {
+    await new TheatrePage(page).open(lab.url);
+    const query = page.getByRole('combobox');
+    await page.keyboard.press('ControlOrMeta+k');
+    await query.fill('reset lab');
+    await expect(page.getByRole('option', { name: 'Reset lab' })).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(query).toBeHidden();
+    await page.keyboard.press('ControlOrMeta+k');
+    await expect(query).toHaveValue('');
   });
 
   test('says what Java would refuse before a producer is started', async ({ page, lab }) => {
