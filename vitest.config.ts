@@ -1,10 +1,20 @@
 import { defineConfig } from 'vitest/config';
 
+const LONG_TESTS = 'test/**/*.long.test.ts';
+
 export default defineConfig({
   test: {
-    include: ['test/{unit,property,wire,sim,tidy}/**/*.test.ts'],
     pool: 'forks',
     maxWorkers: 2,
-    testTimeout: 20_000,
+    // Loading the broker again for every file would take a third of the run. Tests must restore any global they change.
+    isolate: false,
+    // These limits only end a test that hangs. Speed is measured in test/bench.
+    testTimeout: 120_000,
+    hookTimeout: 120_000,
+    expect: { poll: { timeout: 30_000, interval: 10 } },
+    projects: [
+      { extends: true, test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: [LONG_TESTS] } },
+      { extends: true, test: { name: 'long', include: [LONG_TESTS], benchmark: { include: [] } } },
+    ],
   },
 });

@@ -1,100 +1,94 @@
-/** Runs Vitest and Playwright with a report on disk, and turns the report into counts, failures and named skips. */
+/** Runs static checks, Vitest and Playwright, and returns their results in the shape that `formatSummary` takes. */
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { ROOT } from './install.mjs';
 
-const REPORTS = path.join(ROOT, 'test-results', 'reports');
+const REPORT = path.join(ROOT, 'test-results', 'report.json');
+const PLAYWRIGHT_FILTERS = { quick: '--grep-invert=@long', long: '--grep=@long' };
+const PLAYWRIGHT_STATUSES = { expected: 'passed', skipped: 'skipped' };
 
-function start(args, env) {
-  return new Promise((resolve) => {
-    const child = spawn(process.execPath, args, {
-      cwd: ROOT,
-      stdio: 'inherit',
-      env: { ...process.env, ...env },
-    });
-    child.on('error', () => resolve(1));
-    child.on('close', (code) => resolve(code ?? 1));
+/**
+ * Returns the JavaScript entry point of a package's command. The shims in `node_modules/.bin` are `.cmd` files on Windows,
+ * which Node cannot start without a shell.
+ */
+export function resolveTool(packageName, command = packageName) {
+  const directory = path.join(ROOT, 'node_modules', packageName);
+  const { bin } = JSON.parse(fs.readFileSync(path.join(directory, 'package.json'), 'utf8'));
+  return path.join(directory, typeof bin === 'string' ? bin : bin[command]);
+}
+
+/** Runs a Node program as one test, which passes on exit status 0. Prints the program's output only if it fails. */
+export async function runCheck(name, args) {
+  const startMs = performance.now();
+  const { code, output } = await runNode(args, 'pipe', { NO_COLOR: '1' });
+  const seconds = ((performance.now() - startMs) / 1000).toFixed(1);
+  console.log(code === 0 ? `ok     ${name} (${seconds} s)` : `FAILED ${name} (${seconds} s)\n${output}`);
+  return { name, status: code === 0 ? 'passed' : 'failed' };
+}
+
+/** Runs the Vitest projects named in `suites`. Child processes start from the bundles, so the build must be current. */
+export function runVitest(suites) {
+  const reporters = ['--reporter=dot', '--reporter=./build/lib/vitest-reporter.mjs'];
+  return runWithReport({
+    name: 'Vitest',
+    args: [resolveTool('vitest'), 'run', ...reporters, ...suites.map((suite) => `--project=${suite}`)],
+    env: { TEST_REPORT: REPORT, FENCEPOST_BUNDLES: path.join(ROOT, 'dist') },
+    toResults: (report) => report,
   });
 }
 
-function readReport(file) {
-  return fs.existsSync(file) ? JSON.parse(fs.readFileSync(file, 'utf8')) : undefined;
+/** Runs the Playwright tests in `folder` that belong to `suites`. */
+export function runPlaywright(folder, suites) {
+  const filter = suites.length === 1 ? [PLAYWRIGHT_FILTERS[suites[0]]] : [];
+  return runWithReport({
+    name: folder,
+    args: [
+      resolveTool('@playwright/test', 'playwright'),
+      'test',
+      '-c',
+      folder,
+      '--reporter=list,json',
+      ...filter,
+    ],
+    env: { PLAYWRIGHT_JSON_OUTPUT_NAME: REPORT },
+    toResults: (report) => collectPlaywrightResults(report, folder),
+  });
 }
 
-/** A runner that died without a report is one failure; one that failed although every test passed is too. */
-function settle(title, code, counted) {
-  if (counted !== undefined && (code === 0 || counted.failed > 0)) return counted;
-  const base = counted ?? { passed: 0, failed: 0, skipped: 0, failures: [], skips: [] };
-  return {
-    ...base,
-    failed: base.failed + 1,
-    failures: [...base.failures, `${title}: the runner ended with ${code}`],
-  };
+function collectPlaywrightResults({ specs = [], suites = [] }, prefix) {
+  return [
+    ...specs.flatMap(({ title, tests }) =>
+      tests.map(({ status, annotations }) => ({
+        name: `${prefix} › ${title}`,
+        status: PLAYWRIGHT_STATUSES[status] ?? 'failed',
+        reason: annotations.find(({ type }) => type === 'skip')?.description,
+      })),
+    ),
+    ...suites.flatMap((suite) => collectPlaywrightResults(suite, `${prefix} › ${suite.title}`)),
+  ];
 }
 
-export async function runVitest() {
-  const report = path.join(REPORTS, 'vitest.json');
-  fs.rmSync(report, { force: true });
-  const code = await start([
-    path.join(ROOT, 'node_modules/vitest/vitest.mjs'),
-    'run',
-    '--reporter=dot',
-    '--reporter=json',
-    `--outputFile.json=${report}`,
-  ]);
-  const result = readReport(report);
-  if (result === undefined) return settle('unit tests', code, undefined);
-  const counted = { passed: 0, failed: 0, skipped: 0, failures: [], skips: [] };
-  for (const file of result.testResults) {
-    const name = path.relative(ROOT, file.name);
-    if (file.status === 'failed' && file.assertionResults.length === 0) {
-      counted.failed++;
-      counted.failures.push(`${name}: ${file.message.split('\n')[0]}`);
-    }
-    for (const test of file.assertionResults) {
-      if (test.status === 'passed') counted.passed++;
-      else if (test.status === 'failed') {
-        counted.failed++;
-        counted.failures.push(`${name}: ${test.fullName}`);
-      } else {
-        counted.skipped++;
-        counted.skips.push(`${name}: ${test.fullName}`);
-      }
-    }
-  }
-  return settle('unit tests', code, counted);
+async function runWithReport({ name, args, env, toResults }) {
+  console.log(`\n${name}`);
+  fs.mkdirSync(path.dirname(REPORT), { recursive: true });
+  fs.writeFileSync(REPORT, '');
+  const { code } = await runNode(args, 'inherit', env);
+  const report = fs.readFileSync(REPORT, 'utf8');
+  const results = report === '' ? [] : toResults(JSON.parse(report));
+  const isConsistent = code === 0 ? results.length > 0 : results.some(({ status }) => status === 'failed');
+  if (isConsistent) return results;
+  // A crash or an unhandled rejection fails the run even if no test failed.
+  const failure = `${name} exited with status ${code} after ${results.length} tests`;
+  return [...results, { name: failure, status: 'failed' }];
 }
 
-export async function runPlaywright(folder, title) {
-  const report = path.join(REPORTS, `${path.basename(folder)}.json`);
-  fs.rmSync(report, { force: true });
-  console.log(`\n${title}`);
-  const code = await start(
-    [path.join(ROOT, 'node_modules/@playwright/test/cli.js'), 'test', '-c', folder, '--reporter=list,json'],
-    { PLAYWRIGHT_JSON_OUTPUT_NAME: report },
-  );
-  const result = readReport(report);
-  if (result === undefined) return settle(title, code, undefined);
-  const counted = { passed: 0, failed: 0, skipped: 0, failures: [], skips: [] };
-  const visit = (suite, trail) => {
-    for (const spec of suite.specs ?? []) countSpec(spec, [...trail, spec.title].join(' › '), counted);
-    for (const child of suite.suites ?? []) visit(child, [...trail, child.title]);
-  };
-  for (const suite of result.suites) visit(suite, [folder]);
-  return settle(title, code, counted);
-}
-
-function countSpec(spec, name, counted) {
-  for (const test of spec.tests) {
-    const reason = test.annotations.find(({ type }) => type === 'skip')?.description;
-    if (test.status === 'skipped') {
-      counted.skipped++;
-      counted.skips.push(reason === undefined ? name : `${name}: ${reason}`);
-    } else if (test.status === 'expected') counted.passed++;
-    else {
-      counted.failed++;
-      counted.failures.push(name);
-    }
-  }
+function runNode(args, stdio, env) {
+  return new Promise((resolve) => {
+    const child = spawn(process.execPath, args, { cwd: ROOT, stdio, env: { ...process.env, ...env } });
+    let output = '';
+    for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk) => (output += chunk));
+    child.on('error', (error) => resolve({ code: 1, output: String(error) }));
+    child.on('close', (code) => resolve({ code: code ?? 1, output }));
+  });
 }

@@ -21,8 +21,13 @@ const SOURCES = {
   cli: join('..', 'cli', 'main.ts'),
 } as const;
 
+/**
+ * Returns the program to start for a child process. When running from sources, `FENCEPOST_BUNDLES` may name a directory of
+ * current bundles, which start much faster than the TypeScript sources.
+ */
 export function childProgram(name: keyof typeof SOURCES): ChildProgram {
-  if (isBundle) return { path: join(here, `${name}.cjs`), execArgv: [] };
+  const bundles = isBundle ? here : process.env['FENCEPOST_BUNDLES'];
+  if (bundles !== undefined) return { path: join(bundles, `${name}.cjs`), execArgv: [] };
   return { path: join(here, SOURCES[name]), execArgv: ['--import', 'tsx'] };
 }
 

@@ -6,9 +6,11 @@ const executablePath = await browserExecutable();
 export default defineConfig({
   testDir: '.',
   outputDir: '../../test-results/e2e',
-  timeout: 90_000,
-  workers: 1,
-  fullyParallel: false,
+  // These limits only end a test that hangs. Speed is measured in test/bench.
+  timeout: 240_000,
+  expect: { timeout: 30_000 },
+  workers: 2,
+  fullyParallel: true,
   use: {
     viewport: { width: 1440, height: 900 },
     launchOptions: { args: ['--no-sandbox'], ...(executablePath === undefined ? {} : { executablePath }) },

@@ -16,6 +16,7 @@ import { nodePlatform } from '#core/platform/node/node-platform.ts';
 import { FrameSplitter, frameOf } from '#core/protocol/frame.ts';
 import { readResponseHeaderTags, writeRequestHeader } from '#core/protocol/headers.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
+import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
 import { CreateTopics } from '#core/protocol/messages/19-create-topics.ts';
 import { ByteReader } from '#core/protocol/reader.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
@@ -23,9 +24,7 @@ import type { ApiDefinition, RequestInit, ResponseOf } from '#core/protocol/sche
 import { requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
 import { ByteWriter } from '#core/protocol/writer.ts';
 
-const ANSWER_MS = 5000;
-/** An answer that must come; a loaded machine takes its time. */
-const PATIENCE_MS = 15_000;
+const RESPONSE_TIMEOUT_MS = 60_000;
 const FRAME_MAX = 100_000_000;
 
 /** What a connection does next: a frame, or its end. */
@@ -51,7 +50,7 @@ export class TestClient {
   }
 
   /** The next frame, or 'closed'; 'silent' when neither comes in `timeoutMs`. */
-  async next(timeoutMs = ANSWER_MS): Promise<Arrival | 'silent'> {
+  async next(timeoutMs = RESPONSE_TIMEOUT_MS): Promise<Arrival | 'silent'> {
     const arrived = this.#arrived.shift();
     if (arrived !== undefined) return arrived;
     return new Promise((resolve) => {
@@ -77,7 +76,7 @@ export class TestClient {
   }
 
   async receive<A extends ApiDefinition>(api: A, version: number): Promise<ResponseOf<A>> {
-    const frame = await this.next(PATIENCE_MS);
+    const frame = await this.next();
     if (typeof frame === 'string') throw new Error(`${api.name} v${version}: ${frame}`);
     const reader = new ByteReader(frame);
     reader.int32();
@@ -181,6 +180,13 @@ export class BrokerWorld {
 
   async connect(): Promise<TestClient> {
     return new TestClient(await this.#platform.network.connect('127.0.0.1', this.broker.port));
+  }
+
+  /** Completes a request on a new connection, by which time the broker has read the requests sent earlier. */
+  async roundTrip(): Promise<void> {
+    const client = await this.connect();
+    await client.ask(ApiVersions, 0, {});
+    client.close();
   }
 
   /** Stops the broker and removes its directory. A handler that failed unannounced fails the test. */

@@ -27,6 +27,7 @@ import { readMarker } from '#core/protocol/records/control-record.ts';
 import { createTopic, TestClient } from './broker-world.ts';
 import { MortalClock } from './mortal-clock.ts';
 import { SeededRandom } from './seeded-random.ts';
+import { advanceUntilSettled } from './simulated-time.ts';
 import type { WireSubject } from './wire-subject.ts';
 
 type Config = { readonly [key: string]: string };
@@ -46,8 +47,6 @@ const QUICK_FOLDER = fs.existsSync('/dev/shm') ? '/dev/shm' : os.tmpdir();
 const SMALL = { 'transaction.state.log.num.partitions': '3', 'offsets.topic.num.partitions': '3' };
 /** First id of those who climb to an epoch: far from those that the broker hands out here. */
 const CLIMBER = 900_000;
-/** Settling takes this long at most, simulated. */
-const PATIENCE_MS = 300_000;
 const STEP_MAX_MS = 20;
 
 /** One life of the broker, from its start to its stop or crash. */
@@ -107,7 +106,7 @@ export class ReplayWorld implements Network, WireSubject {
     const bus = new EventBus(clock);
     bus.subscribe((event) => this.events.push(event));
     const { transactionVersion, config } = this.#options;
-    const broker = await this.#untilDone(
+    const broker = await this.settle(
       Broker.start({
         platform: { clock, disk: new NodeDisk(), network, random: new SeededRandom(++this.#lives) },
         bus,
@@ -125,7 +124,7 @@ export class ReplayWorld implements Network, WireSubject {
   async stop(): Promise<void> {
     const life = this.#alive();
     this.#life = undefined;
-    await this.#untilDone(life.broker.stop());
+    await this.settle(life.broker.stop());
   }
 
   /** A clean stop and a start on the same directory. */
@@ -226,34 +225,9 @@ export class ReplayWorld implements Network, WireSubject {
     return this.clock.advance(ms);
   }
 
-  /** Waits for files as long as they take, while no time passes for broker and clients. */
-  async #untilDone<T>(promise: Promise<T>): Promise<T> {
-    let isSettled = false;
-    const note = (): void => {
-      isSettled = true;
-    };
-    promise.then(note, note);
-    while (!isSettled) {
-      await this.clock.advance(0);
-      await new Promise((resolve) => setTimeout(resolve, 1));
-    }
-    return promise;
-  }
-
   /** Lets time pass until the promise is settled. */
-  async settle<T>(promise: Promise<T>): Promise<T> {
-    let isSettled = false;
-    const note = (): void => {
-      isSettled = true;
-    };
-    promise.then(note, note);
-    await this.clock.advance(0);
-    for (let stepMs = 1, passed = 0; !isSettled && passed < PATIENCE_MS; passed += stepMs) {
-      await this.clock.advance(stepMs);
-      stepMs = Math.min(stepMs + 1, STEP_MAX_MS);
-    }
-    if (!isSettled) throw new Error(`nothing came of it in ${PATIENCE_MS} ms`);
-    return promise;
+  settle<T>(promise: Promise<T>): Promise<T> {
+    return advanceUntilSettled(this.clock, promise, STEP_MAX_MS);
   }
 
   /** Sends a record and waits for its offset. */

@@ -10,11 +10,10 @@ import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { SimNetwork } from '#core/platform/sim/sim-network.ts';
 import { SeededRandom } from './seeded-random.ts';
+import { advanceUntilSettled } from './simulated-time.ts';
 import { WorkerLauncher } from './worker-launcher.ts';
 
 const QUICK_FOLDER = fs.existsSync('/dev/shm') ? '/dev/shm' : os.tmpdir();
-/** A scenario that has not ended after so long, simulated, never will. */
-const PATIENCE_MS = 600_000;
 const STEP_MS = 5;
 
 export class SimLab {
@@ -39,9 +38,9 @@ export class SimLab {
       directory,
       port: 0,
     });
-    const lab = await settled(clock, starting);
+    const lab = await advanceUntilSettled(clock, starting, STEP_MS);
     onTestFinished(async () => {
-      await settled(clock, lab.stop());
+      await advanceUntilSettled(clock, lab.stop(), STEP_MS);
       fs.rmSync(directory, { recursive: true, force: true });
     });
     return new SimLab(lab, clock);
@@ -54,20 +53,10 @@ export class SimLab {
 
   /** Runs a scenario to its end, as fast as the machine can. */
   run(scenario: string, variant: ScenarioVariant): Promise<ScenarioRunView> {
-    return settled(this.#clock, this.lab.scenarios.start({ scenario, variant, hasPerson: false }).ended);
+    return advanceUntilSettled(
+      this.#clock,
+      this.lab.scenarios.start({ scenario, variant, hasPerson: false }).ended,
+      STEP_MS,
+    );
   }
-}
-
-/** Lets time pass until the promise is settled; files take no simulated time. */
-async function settled<T>(clock: SimClock, promise: Promise<T>): Promise<T> {
-  let isSettled = false;
-  const note = (): void => {
-    isSettled = true;
-  };
-  promise.then(note, note);
-  for (let passed = 0; !isSettled && passed < PATIENCE_MS; passed += STEP_MS) {
-    await clock.advance(STEP_MS);
-  }
-  if (!isSettled) throw new Error(`nothing came of it in ${PATIENCE_MS} simulated ms`);
-  return promise;
 }

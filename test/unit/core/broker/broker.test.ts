@@ -6,6 +6,7 @@ import { ConfigException } from '#core/config/config-exception.ts';
 import { LogDirectoryError } from '#core/log/log-directory-error.ts';
 import { EventBus } from '#core/observe/event-bus.ts';
 import { nodePlatform } from '#core/platform/node/node-platform.ts';
+import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
@@ -199,10 +200,12 @@ describe('stopping', () => {
   });
 
   test('idle connections are closed after connections.max.idle.ms', async () => {
-    world = await BrokerWorld.start({ config: { 'connections.max.idle.ms': '1' } });
+    const clock = new SimClock();
+    world = await BrokerWorld.start({ clock, config: { 'connections.max.idle.ms': '1' } });
     const client = await world.connect();
     await client.ask(ApiVersions, 0, {});
     expect(world.broker.connectionCount).toBe(1);
-    expect(await client.next(15_000)).toBe('closed');
-  }, 20_000);
+    await clock.advance(15_000);
+    expect(await client.next()).toBe('closed');
+  });
 });

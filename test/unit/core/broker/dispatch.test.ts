@@ -199,7 +199,7 @@ describe('hooks on the wire', () => {
 
   test('hold a request until it is released, while other connections go on', async () => {
     const [held, other] = [await world.connect(), await world.connect()];
-    let release = (): void => undefined;
+    let release: (() => void) | undefined;
     world.broker.interceptor.onRequest(EndTxn.key, ({ connection }) =>
       connection === 1
         ? new Promise((resolve) => {
@@ -208,9 +208,10 @@ describe('hooks on the wire', () => {
         : { kind: 'pass' },
     );
     held.send(EndTxn, 4, endTxn);
+    await expect.poll(() => release).toBeDefined();
     expect((await other.ask(EndTxn, 4, endTxn)).errorCode).toBe(16);
-    expect(await held.next(50)).toBe('silent');
-    release();
+    expect(await held.next(0)).toBe('silent');
+    release?.();
     expect((await held.receive(EndTxn, 4)).errorCode).toBe(16);
   });
 
@@ -219,9 +220,11 @@ describe('hooks on the wire', () => {
     await createTopic(reader, 't');
     const stop = world.broker.interceptor.onResponse(Produce.key, () => ({ kind: 'drop' }));
     client.send(Produce, 11, produceRequest('t', batchOf(['lost'])));
-    expect(await client.next(100)).toBe('silent');
+    await expect.poll(() => world.eventsOf('log.appended')).toHaveLength(1);
     stop();
     expect((await produceTo(reader, 't', batchOf(['next']))).baseOffset).toBe(1);
+    await world.stop();
+    expect(await client.next()).toBe('closed');
   });
 
   test('cut the connection, or delay what passes', async () => {

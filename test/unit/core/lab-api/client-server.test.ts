@@ -9,11 +9,11 @@ import { EventBus } from '#core/observe/event-bus.ts';
 import { type EventBatch, EventFeed } from '#core/observe/event-feed.ts';
 import type { Json } from '#core/observe/events.ts';
 import { Journal } from '#core/observe/journal.ts';
-import { NodeClock } from '#core/platform/node/node-clock.ts';
+import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { transportPair } from '../../../support/transport-pair.ts';
 
 function setUp(handlers: Partial<LabHandlers>) {
-  const clock = new NodeClock();
+  const clock = new SimClock();
   const bus = new EventBus(clock);
   const journal = new Journal(bus);
   const [windowEnd, labEnd] = transportPair();
@@ -24,7 +24,7 @@ function setUp(handlers: Partial<LabHandlers>) {
     describeFailure: (error) =>
       failureOf({ code: 'INTERNAL', exception: null, message: String(error), hint: null }),
   });
-  return { bus, windowEnd, stop, client: new LabClient(windowEnd) };
+  return { clock, bus, windowEnd, stop, client: new LabClient(windowEnd) };
 }
 
 describe('a call', () => {
@@ -115,7 +115,7 @@ describe('a stranger', () => {
 
 describe('events', () => {
   it('reach the window in batches, the third only after an acknowledgement', async () => {
-    const { client, bus } = setUp({});
+    const { client, bus, clock } = setUp({});
     const batches: EventBatch[] = [];
     let draw: () => void = () => undefined;
     const drawn = new Promise<void>((resolve) => {
@@ -129,23 +129,24 @@ describe('events', () => {
       },
     });
     for (let i = 0; i < 1_100; i++) bus.publish('connection.closed', { connection: i });
-    await vi.waitFor(() => expect(batches).toHaveLength(2));
-    await new Promise((resolve) => setTimeout(resolve, 100));
+    await clock.advance(1_000);
     expect(batches).toHaveLength(2);
     draw();
-    await vi.waitFor(() => expect(batches.flatMap((batch) => batch.events)).toHaveLength(1_100));
+    await clock.advance(1_000);
+    expect(batches.flatMap((batch) => batch.events)).toHaveLength(1_100);
   });
 
   it('stop when the window unsubscribes', async () => {
-    const { client, bus } = setUp({});
+    const { client, bus, clock } = setUp({});
     const onBatch = vi.fn();
     const cancel = client.subscribe({ sinceSeq: 0, onBatch });
     bus.publish('connection.closed', { connection: 1 });
-    await vi.waitFor(() => expect(onBatch).toHaveBeenCalledOnce());
+    await clock.advance(1_000);
+    expect(onBatch).toHaveBeenCalledOnce();
     cancel();
-    await new Promise((resolve) => setTimeout(resolve, 10));
+    await clock.advance(1_000);
     bus.publish('connection.closed', { connection: 2 });
-    await new Promise((resolve) => setTimeout(resolve, 80));
+    await clock.advance(1_000);
     expect(onBatch).toHaveBeenCalledOnce();
   });
 });

@@ -41,7 +41,12 @@ describe('a lab that is started again on its own data', () => {
   });
 
   it('knows the transactional id of what the earlier session wrote', () => {
-    expect(batches.map(({ verdict, transactionalId }) => [verdict, transactionalId])).toEqual([
+    // Compared per offset, because the two records may or may not share a batch.
+    const offsets = batches.flatMap(({ verdict, transactionalId, recordCount }) =>
+      Array.from({ length: recordCount }, () => [verdict, transactionalId]),
+    );
+    expect(offsets).toEqual([
+      ['aborted', 'service-1'],
       ['aborted', 'service-1'],
       ['marker-abort', 'service-1'],
     ]);

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
@@ -113,7 +113,7 @@ describe('a full disk', () => {
     expect(log.recoveryPoint).toBe(0);
     disk.fails = () => undefined;
     append(log, aBatch({ valueSize: 1800 }));
-    await vi.waitFor(() => expect(log.recoveryPoint).toBe(2));
+    await expect.poll(() => log.recoveryPoint).toBe(2);
   });
 
   test('a shutdown that cannot be completed does not claim to be clean', async () => {

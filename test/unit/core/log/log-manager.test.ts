@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { LogDirectoryError } from '#core/log/log-directory-error.ts';
 import { aBatch, append, createOrders, LogWorld, START_MS } from '../../../support/log-world.ts';
 
@@ -184,7 +184,7 @@ describe('in the background', () => {
     await world.clock.advance(5_000);
     expect(text('replication-offset-checkpoint')).toBe('0\n1\norders 0 2\n');
     // The flush of the rolled segment takes real time.
-    await vi.waitFor(() => expect(log.recoveryPoint).toBe(1));
+    await expect.poll(() => log.recoveryPoint).toBe(1);
     await world.clock.advance(55_000);
     expect(text('recovery-point-offset-checkpoint')).toBe('0\n1\norders 0 1\n');
     await manager.close();

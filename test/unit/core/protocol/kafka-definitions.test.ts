@@ -162,7 +162,8 @@ function isDefined({ name }: { readonly name: string }): boolean {
 }
 
 if (definitions.size === 0) {
-  test.skip(`Kafka's message definitions: none in ${directory}, set KAFKA_MESSAGE_DEFINITIONS`, () => {});
+  test("matches Kafka's message definitions", ({ skip }) =>
+    skip(`Kafka's message definitions are not in ${directory}; set KAFKA_MESSAGE_DEFINITIONS`));
 } else {
   describe("Kafka's definitions", () => {
     test.each(SIDES)('of $name have our key, versions and fields', ({ name, api, shape }) => {

@@ -105,7 +105,8 @@ describe('topics', () => {
   test('without records leave the client waiting, as Kafka does', async () => {
     await createTopic(client, 't');
     client.send(Produce, 11, produceRequest('t', null));
-    expect(await client.next(100)).toBe('silent');
+    await world.roundTrip();
+    expect(await client.next(0)).toBe('silent');
   });
 
   test('are answered one by one: an error of one is not an error of another', async () => {

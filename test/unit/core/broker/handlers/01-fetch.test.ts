@@ -33,8 +33,9 @@ describe('a long poll', () => {
   test('is answered as soon as there is something', async () => {
     await createTopic(client, 't');
     const producer = await world.connect();
-    client.send(Fetch, 12, fetchOf('t', { maxWaitMs: 10_000 }));
-    expect(await client.next(50)).toBe('silent');
+    client.send(Fetch, 12, fetchOf('t', { maxWaitMs: 1_000_000 }));
+    await world.roundTrip();
+    expect(await client.next(0)).toBe('silent');
     await produceTo(producer, 't', batchOf(['now']));
     const { responses } = await client.receive(Fetch, 12);
     expect(responses[0]?.partitions[0]?.highWatermark).toBe(1);
@@ -44,9 +45,10 @@ describe('a long poll', () => {
     await createTopic(client, 't');
     const producer = await world.connect();
     const size = batchOf(['x']).length;
-    client.send(Fetch, 12, fetchOf('t', { maxWaitMs: 10_000, minBytes: 2 * size }));
+    client.send(Fetch, 12, fetchOf('t', { maxWaitMs: 1_000_000, minBytes: 2 * size }));
     await produceTo(producer, 't', batchOf(['x']));
-    expect(await client.next(50)).toBe('silent');
+    await world.roundTrip();
+    expect(await client.next(0)).toBe('silent');
     await produceTo(producer, 't', batchOf(['y']));
     const { responses } = await client.receive(Fetch, 12);
     expect(responses[0]?.partitions[0]?.records?.length).toBe(2 * size);
@@ -61,14 +63,15 @@ describe('a long poll', () => {
   });
 
   test('does not wait behind an error', async () => {
-    const partition = await fetchOne(client, fetchOf('nowhere', { maxWaitMs: 10_000 }));
+    const partition = await fetchOne(client, fetchOf('nowhere', { maxWaitMs: 1_000_000 }));
     expect(partition?.errorCode).toBe(3);
   });
 
   test('of a deleted topic is answered with its absence', async () => {
     await createTopic(client, 't');
-    client.send(Fetch, 12, fetchOf('t', { maxWaitMs: 10_000 }));
-    expect(await client.next(50)).toBe('silent');
+    client.send(Fetch, 12, fetchOf('t', { maxWaitMs: 1_000_000 }));
+    await world.roundTrip();
+    expect(await client.next(0)).toBe('silent');
     const topic = world.broker.topics.get('t');
     if (topic !== undefined) world.broker.topics.delete(topic);
     const { responses } = await client.receive(Fetch, 12);
@@ -79,10 +82,11 @@ describe('a long poll', () => {
     await createTopic(client, 't');
     const gone = await world.connect();
     gone.send(Fetch, 12, fetchOf('t', { maxWaitMs: 1_000_000 }));
-    expect(await gone.next(50)).toBe('silent');
+    await world.roundTrip();
+    expect(await gone.next(0)).toBe('silent');
     gone.close();
     await produceTo(client, 't', batchOf(['x']));
-    expect(world.broker.connectionCount).toBe(1);
+    await expect.poll(() => world.broker.connectionCount).toBe(1);
   });
 });
 

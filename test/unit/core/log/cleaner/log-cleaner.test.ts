@@ -18,6 +18,7 @@ import {
   START_MS,
   topicConfig,
 } from '../../../../support/log-world.ts';
+import { runUntilIdle } from '../../../../support/simulated-time.ts';
 
 const COMPACT = { 'cleanup.policy': 'compact', 'segment.bytes': '200', 'min.cleanable.dirty.ratio': '0.01' };
 const BACKOFF_MS = 15_000;
@@ -48,14 +49,10 @@ function contents(log: PartitionLog): string[] {
   );
 }
 
-/** Lets the cleaner work until it has nothing to do: it rests by the clock, and waits for the disk. */
+/** Runs one round of the cleaner to completion. */
 async function clean(): Promise<void> {
   await world.clock.advance(BACKOFF_MS);
-  for (let quietTurns = 0; quietTurns < 5; quietTurns++) {
-    await new Promise((resolve) => setTimeout(resolve, 1));
-    if (process.getActiveResourcesInfo().includes('FSReqCallback')) quietTurns = 0;
-    await world.clock.advance(0);
-  }
+  await runUntilIdle(world.clock);
 }
 
 function fill(log: PartitionLog): void {
