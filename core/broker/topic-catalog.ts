@@ -184,6 +184,7 @@ export class TopicCatalog {
       leaderEpochs: [...stored.leaderEpochs, ...firstEpochs(count - stored.leaderEpochs.length)],
     }));
     this.#grow([...grown].flatMap(([before, topic]) => placesOf(topic, before.partitionCount)));
+    for (const { name } of counts.keys()) this.#bus.publish('topic.partitionsAdded', { topic: name });
   }
 
   /** Gives topics other settings, which have been checked. */
@@ -312,6 +313,9 @@ export class TopicCatalog {
     await this.#turns.later(places, (slice) =>
       this.#make(slice.filter(({ topic }) => this.#byId.has(topic.id))),
     );
+    for (const { id, name } of new Set(places.map(({ topic }) => topic))) {
+      if (this.#byId.has(id)) this.#bus.publish('topic.partitionsAdded', { topic: name });
+    }
   }
 
   #make(places: readonly Place[]): void {

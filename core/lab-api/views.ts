@@ -214,7 +214,10 @@ export type ReaderView = {
   readonly position: number;
   /** Offsets a real consumer of this isolation received. */
   readonly delivered: readonly number[];
-  readonly deliveredCount: number;
+  /** Records received; 'reading' until the consumer has caught up once, 'failed' while it cannot read the partition. */
+  readonly deliveredCount: number | 'reading' | 'failed';
+  /** First offset counted if the start of a large log was skipped, else null. */
+  readonly countedFrom: number | null;
   /** The last stable offset it waits at, when something is held back. */
   readonly waitsAt: number | null;
 };

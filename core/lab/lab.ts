@@ -243,10 +243,13 @@ export class Lab implements ScenarioWorld {
       .sort();
   }
 
-  /** The partitions of a topic, in order. */
+  /** Returns the partitions of a topic in order, without those that are still being created. */
   logsOf(topic: string): readonly PartitionLog[] {
     const count = this.broker.topics.get(topic)?.partitionCount ?? 0;
-    return Array.from({ length: count }, (_, partition) => this.log(topic, partition));
+    return Array.from(
+      { length: count },
+      (_, partition) => this.broker.topics.log({ topic, partition }) ?? [],
+    ).flat();
   }
 
   log(topic: string, partition: number): PartitionLog {
@@ -297,8 +300,7 @@ export class Lab implements ScenarioWorld {
   }
 
   watch(topic: string): void {
-    const logs = this.logsOf(topic);
-    if (logs.length > 0) this.readers.watch(topic, logs);
+    this.readers.watch(this.logsOf(topic));
   }
 
   delivery(topic: string, partition: number, isolation: Isolation): Delivery | undefined {

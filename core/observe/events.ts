@@ -102,6 +102,7 @@ export const EVENTS = {
   'topic.created': event<{ readonly topic: string; readonly topicId: string; readonly partitions: number }>(
     'A topic exists.',
   ),
+  'topic.partitionsAdded': event<{ readonly topic: string }>('More partitions of a topic became available.'),
   'topic.deleted': event<{ readonly topic: string }>('A topic was deleted.'),
 
   'log.appended': event<{
@@ -194,7 +195,7 @@ export const EVENTS = {
     /** The next offset the reader asks for. */
     readonly position: number;
     readonly deliveredCount: number;
-  }>("One of the lab's own readers received records, or moved past some.", 'high'),
+  }>("One of the lab's consumers advanced in a partition, or failed to read it.", 'high'),
 
   'txn.stateChanged': event<{
     readonly transactionalId: string;

@@ -1,9 +1,11 @@
 /** What a filter is applied to: the newest records of a partition, and older ones page by page. */
+
 import type { BatchView } from '#core/lab-api/views.ts';
 import { extentOf } from './batch-slices.ts';
 import { LiveView } from './live-view.svelte.ts';
 import type { OffsetRange } from './log-pages.ts';
 import type { BatchStretch } from './log-source.ts';
+import { refreshFailures } from './refresh-failures.ts';
 
 const RECORDS_FIRST = 500;
 const RECORDS_MORE = 1500;
@@ -45,6 +47,7 @@ export class FilteredLog {
     this.#readFrom = null;
     this.batches.value = [];
     this.batches.isLoaded = false;
+    refreshFailures.delete(this.batches);
   }
 
   /** Reads older records too; beyond the most that is kept, the newest ones are let go. */

@@ -16,6 +16,8 @@ export class FrameBytes {
   async read(frame: number, side: 'request' | 'response'): Promise<void> {
     const asked = `${frame} ${side}`;
     this.#asked = asked;
+    // If the call fails, the previous request's bytes must not remain under this request's title.
+    this.view = null;
     const view = await this.#session.call('wire.frameBytes', { frame, side });
     if (this.#asked === asked) this.view = view;
   }

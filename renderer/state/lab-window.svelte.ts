@@ -365,6 +365,8 @@ export class LabWindow {
   /** Every kind of event touches the views it can change; they read again at their own pace. */
   #take(batch: Batch): void {
     const areas = new Set(batch.events.map((event) => event.type.slice(0, event.type.indexOf('.'))));
+    // The types of dropped events are unknown.
+    if (batch.dropped > 0) areas.add('log').add('produce');
     this.announcer.take(batch);
     this.timeline.touch();
     this.census.take(batch);

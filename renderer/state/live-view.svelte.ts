@@ -1,3 +1,5 @@
+import { refreshFailures } from './refresh-failures.ts';
+
 /**
  * A description of one part of the lab, read again while events touch it: at most once in `intervalMs`, never two reads at a
  * time, and once more when an event came while a read was under way.
@@ -38,14 +40,15 @@ export class LiveView<T> {
     if (this.#isStale) this.touch();
   }
 
-  /** A failed read leaves what was there; the next event or connection reads again. */
+  /** Keeps the previous value if loading fails, and reports the failure. */
   async #read(): Promise<void> {
     this.#isStale = false;
     try {
       this.value = await this.#load();
       this.isLoaded = true;
-    } catch {
-      this.#isStale = false;
+      refreshFailures.delete(this);
+    } catch (error) {
+      refreshFailures.set(this, { error, retry: () => this.reload() });
     }
   }
 }

@@ -2,9 +2,11 @@
  * The batches around the place that is looked at in a log of any length. One read at a time: its answer is dropped when the place
  * was left meanwhile, and only the newest place is read next, so that what is scrolled past costs nothing.
  */
+
 import type { BatchView } from '#core/lab-api/views.ts';
 import { extentOf, piecesOf } from './batch-slices.ts';
 import type { BatchStretch } from './log-source.ts';
+import { refreshFailures } from './refresh-failures.ts';
 
 /** What the rows of the table are. */
 export type PageUnit = 'records' | 'batches';
@@ -37,7 +39,7 @@ export interface ReadStretch {
 }
 
 export interface LogPagesOptions {
-  /** Reads a stretch. What it rejects with leaves everything as it was; the next look tries again. */
+  /** Reads a stretch. A failure keeps the loaded rows and is reported in `refreshFailures`. */
   readonly read: (stretch: BatchStretch) => Promise<readonly BatchView[]>;
   /** The log as it is known now. */
   readonly range: () => OffsetRange;
@@ -84,6 +86,7 @@ export class LogPages {
   /** Another log, order or unit: nothing is known of it, and its end is looked at. Resolves as `look`. */
   restart(look: Look = NOTHING_SEEN): Promise<void> {
     this.#log++;
+    refreshFailures.delete(this);
     this.#isStale = false;
     this.#set(null);
     return this.look(look);
@@ -116,9 +119,11 @@ export class LogPages {
       let batches: readonly BatchView[];
       try {
         batches = await this.#options.read(task.stretch);
-      } catch {
-        if (log === this.#log) return;
-        continue;
+        refreshFailures.delete(this);
+      } catch (error) {
+        if (log !== this.#log) continue;
+        refreshFailures.set(this, { error, retry: () => this.refresh() });
+        return;
       }
       if (log !== this.#log) continue;
       const page = pageOf(task, batches, this.#options.range());
@@ -145,6 +150,7 @@ export class LogPages {
   #next(): Task | null {
     const { start, end } = this.#options.range();
     if (end <= start) {
+      refreshFailures.delete(this);
       if (this.#read !== null) this.#set(null);
       return null;
     }

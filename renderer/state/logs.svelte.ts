@@ -202,7 +202,7 @@ export class Logs {
     const { start, end } = this.#range;
     const waitingFrom = this.#waitingFrom;
     untrack(() => {
-      if (end <= start && waitingFrom === null) return;
+      if (end <= start && waitingFrom === null && this.batches.length === 0) return;
       if (this.scroll.isLoaded) void this.scroll.refresh();
       if (this.isFiltering) this.filtered.batches.touch();
     });

@@ -1,6 +1,8 @@
 /** Everything that happened, oldest first, read on from the newest event the window has. */
+
 import type { FrameView, TimelineItem } from '#core/lab-api/views.ts';
 import type { LabSession } from './lab-session.svelte.ts';
+import { refreshFailures } from './refresh-failures.ts';
 
 /** One answer carries at most so many items; a full one means there are more. */
 const ANSWER_ITEMS = 5000;
@@ -62,8 +64,9 @@ export class Timeline {
         this.seq = isMore ? (answer.value.at(-1)?.seq ?? answer.seq) : answer.seq;
         if (answer.value.length > 0) this.items = [...this.items, ...answer.value].slice(-ITEMS_MAX);
       }
-    } catch {
-      this.#isStale = false;
+      refreshFailures.delete(this);
+    } catch (error) {
+      refreshFailures.set(this, { error, retry: () => this.#readOn() });
     } finally {
       this.#isReading = false;
     }

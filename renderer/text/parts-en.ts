@@ -72,7 +72,17 @@ export const partsEn = {
   'timeout.skipHint':
     'Makes the coordinator time out this transaction now. The clock and other transactions are not affected.',
 
-  'lane.received': 'received',
+  'lane.received': '{from, select, start {lab consumers received} other {received from @{from}}}',
+  'lane.consumerFailed': 'fetch failed, retrying',
+  'lane.consumerName':
+    '{partition}, lab consumer {isolation}, {count, select, reading {not read yet} failed {fetch failed, retrying} other {received {count}}}{from, select, start {} other { from offset {from}}}{lso, select, none {} other {, waits at LSO {lso}}}',
+  'lane.consumersHint':
+    'These rows count the records received by the lab’s own two consumers, not by your application.',
+  'term.LSO':
+    'LSO (last stable offset): the first offset of the oldest open transaction, or the HW if none is open. read_committed reads only below it.',
+  'term.HW':
+    'HW (high watermark): the offset after the last fully replicated record. Consumers read only below it.',
+  'term.LEO': 'LEO (log end offset): the offset that the next record will get.',
   'lane.bytesOnDisk': '{size} on disk',
   'lane.from': 'from {offset}',
   'lane.waitsAt': 'waits at LSO {offset}',

@@ -73,7 +73,17 @@ export const partsKo: { readonly [K in PartKey]: string } = {
   'timeout.skipHint':
     '코디네이터가 이 트랜잭션만 지금 타임아웃으로 처리합니다. 시계와 다른 트랜잭션에는 영향이 없습니다.',
 
-  'lane.received': '받음',
+  'lane.received': '{from, select, start {실습 컨슈머 수신 건수} other {@{from}부터 수신}}',
+  'lane.consumerFailed': '읽기 실패, 재시도 중',
+  'lane.consumerName':
+    '{partition}, 실습 컨슈머 {isolation}, {from, select, start {} other {오프셋 {from}부터 }}{count, select, reading {아직 읽는 중} failed {읽기 실패, 재시도 중} other {{count}건 수신}}{lso, select, none {} other {, LSO {lso}에서 대기}}',
+  'lane.consumersHint':
+    '실습에 내장된 두 컨슈머가 받은 레코드 수입니다. 직접 연결한 애플리케이션의 컨슈머와는 무관합니다.',
+  'term.LSO':
+    'LSO(last stable offset): 진행 중인 가장 오래된 트랜잭션의 첫 오프셋이며, 진행 중인 트랜잭션이 없으면 HW와 같습니다. read_committed는 그 직전까지만 읽습니다.',
+  'term.HW':
+    'HW(하이 워터마크): 복제가 끝난 마지막 레코드의 다음 오프셋입니다. 컨슈머는 그 직전까지만 읽습니다.',
+  'term.LEO': 'LEO(로그 끝 오프셋): 다음 레코드가 기록될 오프셋입니다.',
   'lane.bytesOnDisk': '{size} 저장됨',
   'lane.from': '오프셋 {offset}부터',
   'lane.waitsAt': 'LSO {offset}에서 대기',

@@ -95,6 +95,7 @@ function readers(
       position: lastStableOffset,
       delivered: committed,
       deliveredCount: committed.length,
+      countedFrom: null,
       waitsAt: lastStableOffset < end ? lastStableOffset : null,
     },
     {
@@ -102,6 +103,7 @@ function readers(
       position: end,
       delivered: all,
       deliveredCount: all.length,
+      countedFrom: null,
       waitsAt: null,
     },
   ];

@@ -3,8 +3,8 @@ import type { AnyEvent } from '#core/observe/event-bus.ts';
 const PREFIX = 'fencepost-reader';
 
 /** Client id of the lab's own consumers: what they exchange is left out of the timeline. */
-export function readerClientId(topic: string, isolation: string): string {
-  return `${PREFIX}-${isolation}-${topic}`;
+export function readerClientId(isolation: string): string {
+  return `${PREFIX}-${isolation}`;
 }
 
 export function isReaderClient(clientId: string | null): boolean {

@@ -36,10 +36,12 @@ export class LaneViews {
     const { history, rejectedWrites, readers, sizeOf } = this.#sources;
     const { topic, partition } = log.topicPartition;
     const fromOffset = Math.max(log.logStartOffset, log.logEndOffset - recordsMax);
+    // Taken before reading yields, so that the offsets and the batches describe the same records.
+    const view = partitionView(log, history, sizeOf);
     const batches = await this.#batches(log, fromOffset);
     const first = batches[0]?.slice?.from ?? batches[0]?.baseOffset ?? fromOffset;
     return {
-      ...partitionView(log, history, sizeOf),
+      ...view,
       fromOffset: first,
       batches,
       refused: rejectedWrites.list(topic, partition),
@@ -48,17 +50,29 @@ export class LaneViews {
   }
 
   #batches(log: PartitionLog, fromOffset: number): Promise<readonly BatchView[]> {
-    const { logStartOffset, lastStableOffset, highWatermark, logEndOffset } = log;
+    const { logStartOffset, lastStableOffset, highWatermark, logEndOffset, sizeBytes } = log;
     const { history, clock } = this.#sources;
     const { revision } = history;
-    const key = [logStartOffset, lastStableOffset, highWatermark, logEndOffset, fromOffset, revision].join(
-      ' ',
-    );
+    // Compaction changes only the size.
+    const key = [
+      logStartOffset,
+      lastStableOffset,
+      highWatermark,
+      logEndOffset,
+      sizeBytes,
+      fromOffset,
+      revision,
+    ].join(' ');
     const cached = this.#cache.get(log);
     if (cached?.key === key) return cached.batches;
     const control = new ScanControl({ clock });
-    const batches = readWindow({ log, history, breathe: () => control.pulse(0) }, { fromOffset });
+    const batches = readWindow(
+      { log, history, breathe: () => control.pulse(0) },
+      { fromOffset, untilOffset: logEndOffset - 1 },
+    );
     this.#cache.set(log, { key, batches });
+    // The caller receives the error; a retry must read again.
+    batches.catch(() => this.#cache.delete(log));
     return batches;
   }
 }

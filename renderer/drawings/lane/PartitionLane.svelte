@@ -73,6 +73,17 @@
   const scene = $derived(
     layoutLane(lane, { size, width, t: text.t, hasReaders, cellCount, cellWidth, refused, incoming }),
   );
+  const consumerNames = $derived(
+    (hasReaders ? lane.readers : []).map(({ isolation, deliveredCount, countedFrom, waitsAt }) =>
+      text.t('lane.consumerName', {
+        partition: name,
+        isolation,
+        count: deliveredCount,
+        from: countedFrom ?? 'start',
+        lso: waitsAt ?? 'none',
+      }),
+    ),
+  );
   const visibleWidth = $derived(Math.max(0, width - scene.labelWidth));
   const view = $derived({ from: scrollLeft - MARGIN, to: scrollLeft + visibleWidth + MARGIN });
   const part = $derived(visiblePart(scene, view));
@@ -140,8 +151,11 @@
         leo: lane.logEndOffset,
       })}
     </span>
+    {#each consumerNames as consumerName}
+      <span class="says" role="img" aria-label={consumerName}></span>
+    {/each}
     <svg class="label" width={scene.labelWidth} height={scene.height} aria-hidden="true">
-      <title>{name}</title>
+      <title>{hasReaders ? [...consumerNames, text.t('lane.consumersHint')].join('\n') : name}</title>
       <Marks marks={scene.label} {hatchId} />
     </svg>
     <div class={['scroller', { scrolls }]} bind:this={scroller} onscroll={onScroll}>
@@ -159,6 +173,15 @@
           {onTable}
           onReveal={reveal}
         />
+        {#each scene.flags as { key, hint } (key)}
+          <span
+            class="hint"
+            title={hint.text}
+            style:left="{hint.x}px"
+            style:top="{hint.y}px"
+            style:width="{hint.width}px"
+          ></span>
+        {/each}
       </div>
     </div>
     {#if newCount > 0}
@@ -196,6 +219,11 @@
   }
   .track {
     position: relative;
+  }
+  .hint {
+    position: absolute;
+    height: 15px;
+    cursor: help;
   }
   .follow {
     position: absolute;

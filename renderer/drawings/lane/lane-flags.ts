@@ -8,7 +8,7 @@ const HEIGHT = 15;
 
 interface FlagPlan {
   readonly key: string;
-  readonly text: string;
+  readonly terms: readonly ('LSO' | 'HW' | 'LEO')[];
   readonly offset: number;
   readonly isPennant: boolean;
 }
@@ -18,15 +18,19 @@ function plans(frame: LaneFrame): FlagPlan[] {
   const { lastStableOffset: lso, highWatermark: hw, logEndOffset: leo } = frame.lane;
   const ends: FlagPlan[] =
     hw === leo
-      ? [{ key: 'leo', text: `HW = LEO ${leo}`, offset: leo, isPennant: false }]
+      ? [{ key: 'leo', terms: ['HW', 'LEO'], offset: leo, isPennant: false }]
       : [
-          { key: 'hw', text: `HW ${hw}`, offset: hw, isPennant: false },
-          { key: 'leo', text: `LEO ${leo}`, offset: leo, isPennant: false },
+          { key: 'hw', terms: ['HW'], offset: hw, isPennant: false },
+          { key: 'leo', terms: ['LEO'], offset: leo, isPennant: false },
         ];
   if (lso === leo && hw === leo) {
-    return [{ key: 'leo', text: `LSO = HW = LEO ${leo}`, offset: leo, isPennant: false }];
+    return [{ key: 'leo', terms: ['LSO', 'HW', 'LEO'], offset: leo, isPennant: false }];
   }
-  return [{ key: 'lso', text: `LSO ${lso}`, offset: lso, isPennant: true }, ...ends];
+  return [{ key: 'lso', terms: ['LSO'], offset: lso, isPennant: true }, ...ends];
+}
+
+function formatLabel({ terms, offset }: FlagPlan): string {
+  return `${terms.join(' = ')} ${offset}`;
 }
 
 export function laneFlags(frame: LaneFrame, bottom: number): LaneFlag[] {
@@ -34,13 +38,16 @@ export function laneFlags(frame: LaneFrame, bottom: number): LaneFlag[] {
   const placed = plans(frame).map((plan) => ({
     plan,
     x: frame.columns.xOf(plan.offset) - (plan.isPennant ? 3 : 1),
-    w: textWidth(plan.text, STYLE) + 12,
+    w: textWidth(formatLabel(plan), STYLE) + 12,
   }));
   return placed.map(({ plan, x, w }, index) => {
     const next = placed[index + 1];
     const room = (next ? next.x : frame.trackWidth) - x;
     const fliesLeft = w > room && x - w >= 0;
-    return { key: plan.key, x, marks: flagMarks(plan, { w, fliesLeft, y: frame.geometry.flagY, bottom }) };
+    const y = frame.geometry.flagY;
+    const text = plan.terms.map((term) => frame.t(`term.${term}`)).join('\n');
+    const hint = { x: fliesLeft ? x - w : x, y, width: w, text };
+    return { key: plan.key, x, hint, marks: flagMarks(plan, { w, fliesLeft, y, bottom }) };
   });
 }
 
@@ -75,7 +82,7 @@ function flagMarks(
       kind: 'text',
       x: fliesLeft ? 6 - w : 6,
       y: y + 11,
-      text: plan.text,
+      text: formatLabel(plan),
       fill: plan.isPennant ? 'v-on' : 'text-1',
       ...STYLE,
     },

@@ -4,7 +4,7 @@
  * The label column and the track are two pictures side by side, so that the names stay when a long lane scrolls. All places along
  * the track come from `LaneColumns`: an offset has one width.
  */
-import type { LaneView, RejectedWriteView } from '#core/lab-api/views.ts';
+import type { LaneView, ReaderView, RejectedWriteView } from '#core/lab-api/views.ts';
 import type { Translate } from '../../text/use-text.svelte.ts';
 import type { Mark } from '../marks/mark.ts';
 import { fitMiddle, textWidth } from '../marks/text-width.ts';
@@ -59,7 +59,7 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
   const { size, width, t, hasReaders = true, incoming = null } = options;
   const refused = options.refused ?? lane.refused;
   const geometry = LANE_GEOMETRY[size];
-  const left = labelWidth(width);
+  const left = labelWidth(width) + measureLongCounts(lane);
   const cells = options.cellCount ?? cellsOf(lane, { refused, hasIncoming: incoming !== null });
   const visible = Math.max(0, width - left);
   const cellWidth = Math.max(4, options.cellWidth ?? cellWidthFor({ trackWidth: visible, cells }));
@@ -99,16 +99,22 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
   };
 }
 
-/** A count in full; one of thousands in thousands when it does not fit. */
-function countText(count: number, width: number): string {
-  const full = String(count);
-  if (count < 1000 || textWidth(full, { size: 10.5, weight: 600 }) <= width) return full;
-  return `${Math.floor(count / 1000)}k`;
+/** Returns the extra label width for counts of more than three digits. Counts are never abbreviated, so they stay comparable. */
+function measureLongCounts({ readers }: LaneView): number {
+  const widths = readers.map((reader) =>
+    textWidth(formatReceived(reader).slice(3), { size: 10.5, weight: 600 }),
+  );
+  return Math.ceil(Math.max(0, ...widths));
+}
+
+function formatReceived(reader: ReaderView | undefined): string {
+  const count = reader?.deliveredCount ?? 'reading';
+  return typeof count === 'number' ? String(count) : { reading: '…', failed: '?' }[count];
 }
 
 function labelMarks(frame: LaneFrame, left: number): Mark[] {
   const { geometry, lane, t } = frame;
-  const small = left < LABEL_WIDTH ? 10 : 10.5;
+  const small = left - measureLongCounts(lane) < LABEL_WIDTH ? 10 : 10.5;
   const under =
     lane.fromOffset > lane.logStartOffset
       ? t('lane.from', { offset: lane.fromOffset })
@@ -130,7 +136,9 @@ function labelMarks(frame: LaneFrame, left: number): Mark[] {
     kind: 'text',
     x: left - LABEL_GAP,
     y: geometry.offsetY,
-    text: t('lane.received'),
+    text: lane.readers.some(({ deliveredCount }) => deliveredCount === 'failed')
+      ? t('lane.consumerFailed')
+      : t('lane.received', { from: lane.readers[0]?.countedFrom ?? 'start' }),
     size: 10.5,
     fill: 'text-3',
     anchor: 'end',
@@ -138,20 +146,17 @@ function labelMarks(frame: LaneFrame, left: number): Mark[] {
   });
   READERS.forEach((isolation, row) => {
     const y = geometry.readerY[row as 0 | 1] + geometry.readerHeight / 2 + 3.7;
-    const count = readerOf(frame, isolation)?.deliveredCount;
     marks.push({ kind: 'text', x: 0, y, text: isolation, size: small, fill: 'text-2' });
-    if (count !== undefined) {
-      marks.push({
-        kind: 'text',
-        x: left - LABEL_GAP,
-        y,
-        text: countText(count, left - LABEL_GAP - textWidth(isolation, { size: small }) - 3),
-        size: 10.5,
-        weight: 600,
-        fill: 'text-1',
-        anchor: 'end',
-      });
-    }
+    marks.push({
+      kind: 'text',
+      x: left - LABEL_GAP,
+      y,
+      text: formatReceived(readerOf(frame, isolation)),
+      size: 10.5,
+      weight: 600,
+      fill: 'text-1',
+      anchor: 'end',
+    });
   });
   return marks;
 }

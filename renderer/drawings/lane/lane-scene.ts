@@ -47,6 +47,8 @@ export interface LaneFlag {
   /** Of the pole; marks are drawn around x = 0. */
   readonly x: number;
   readonly marks: readonly Mark[];
+  /** The area of the label, in track coordinates, and the definitions shown when it is hovered. */
+  readonly hint: { readonly x: number; readonly y: number; readonly width: number; readonly text: string };
 }
 
 /** A place the pointer and the keys can reach. */

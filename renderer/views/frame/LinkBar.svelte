@@ -1,12 +1,16 @@
 <script lang="ts">
-  /** A bar over the stage while the lab or its broker does not answer; never a dialog. */
+  /** A bar above the current area while the connection is lost, the broker is stopped, or a view failed to refresh. */
+  import { failureOf } from '../../state/lab-session.svelte.ts';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
+  import { refreshFailures, retryFailedRefreshes } from '../../state/refresh-failures.ts';
   import { useText } from '../../text/use-text.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
 
   const { session } = useLabWindow();
   const text = useText();
   const isDown = $derived(session.link === 'connected' && session.lab?.broker.state === 'stopped');
+  const failed = $derived([...refreshFailures.values()][0]);
 </script>
 
 {#if session.link === 'lost' && session.lab !== null}
@@ -14,5 +18,17 @@
 {:else if isDown}
   <div role="alert">
     <ErrorBlock isBar title={text.t('broker.down', { reason: session.lab?.broker.reason ?? 'none' })} />
+  </div>
+{:else if failed !== undefined}
+  <div>
+    <ErrorBlock
+      isBar
+      title={text.t('link.refreshFailed')}
+      text={text.say(failureOf(failed.error).says.message)}
+    >
+      {#snippet actions()}
+        <Button size="small" onclick={() => void retryFailedRefreshes()}>{text.t('link.retry')}</Button>
+      {/snippet}
+    </ErrorBlock>
   </div>
 {/if}

@@ -23,7 +23,9 @@
       <li>
         <i class={{ up: isUp }}></i>
         <span class="mono">{lab.bootstrap}</span>
-        {#if lab.broker.state === 'stopped'}
+        {#if session.link === 'lost'}
+          <span>{text.t('bar.disconnected')}</span>
+        {:else if lab.broker.state === 'stopped'}
           <span>{text.t('bar.brokerStopped')}</span>
         {/if}
       </li>
@@ -97,7 +99,7 @@
     width: 7px;
     height: 7px;
     border-radius: 50%;
-    background: var(--s-dead);
+    background: var(--v-aborted);
   }
   i.up {
     background: var(--s-running);

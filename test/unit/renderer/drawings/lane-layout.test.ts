@@ -23,7 +23,15 @@ function everything(scene: LaneScene): readonly Mark[] {
 }
 
 function reader(isolation: ReaderView['isolation'], options: Partial<ReaderView>): ReaderView {
-  return { isolation, position: 0, delivered: [], deliveredCount: 0, waitsAt: null, ...options };
+  return {
+    isolation,
+    position: 0,
+    delivered: [],
+    deliveredCount: 0,
+    countedFrom: null,
+    waitsAt: null,
+    ...options,
+  };
 }
 
 describe('sizes of a lane', () => {
@@ -259,7 +267,7 @@ describe('readers', () => {
     expect(texts(scene.label)).toEqual([
       'orders-0',
       '642 B on disk',
-      'received',
+      'lab consumers received',
       'read_committed',
       '4',
       'read_uncommitted',
@@ -267,12 +275,18 @@ describe('readers', () => {
     ]);
   });
 
-  it('have room for a count of three digits beside their names', () => {
-    const many = [reader('read_uncommitted', { position: 351, delivered: [], deliveredCount: 351 })];
+  it.each([
+    [351, '351'],
+    [4969, '4969'],
+    [1234567, '1234567'],
+    ['reading', '…'],
+    ['failed', '?'],
+  ] as const)('show the count %s as %s beside their names', (deliveredCount, shown) => {
+    const many = [reader('read_uncommitted', { position: 351, delivered: [], deliveredCount })];
     for (const width of [899, 1014]) {
       const { label } = layoutLane(storyLane({ readers: many }), { ...OPTIONS, width });
-      const [name, count] = ['read_uncommitted', '351'].map((text) =>
-        label.find((mark) => mark.kind === 'text' && mark.text === text),
+      const [name, count] = ['read_uncommitted', shown].map((text) =>
+        label.findLast((mark) => mark.kind === 'text' && mark.text === text),
       );
       if (name?.kind !== 'text' || count?.kind !== 'text') throw new Error('name or count is missing');
       const nameEnd = name.x + textWidth(name.text, name);

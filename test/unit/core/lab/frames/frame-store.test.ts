@@ -45,7 +45,7 @@ describe('the frame store', () => {
 
   it("leaves out the lab's own readers", () => {
     const frames = new FrameStore();
-    frames.keep(exchange(1, 3, readerClientId('orders', 'read_committed')));
+    frames.keep(exchange(1, 3, readerClientId('read_committed')));
     expect(frames.get(1)).toBeUndefined();
   });
 });
