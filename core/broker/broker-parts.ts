@@ -1,13 +1,17 @@
 /** Puts the parts of a broker together, in the order in which they need each other. */
+
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { TopicConfig } from '#core/config/topic-config.ts';
 import type { GroupCoordinator } from '#core/coordinator/group/group-coordinator.ts';
 import type { ProducerIdAllocator } from '#core/coordinator/transaction/producer-id-blocks.ts';
 import { TransactionCoordinator } from '#core/coordinator/transaction/transaction-coordinator.ts';
+import { ClusterFile, readClusterState } from '#core/log/cluster-file.ts';
+import { type ImportedState, importClusterState } from '#core/log/kraft/import-state.ts';
+import { LoadPace } from '#core/log/load-pace.ts';
+import { unreadable } from '#core/log/log-directory.ts';
 import { LogManager } from '#core/log/log-manager.ts';
 import type { BrokerOptions } from './broker-options.ts';
 import { BrokerSettings } from './broker-settings.ts';
-import { ClusterFile } from './cluster-file.ts';
 import { FetchSessions } from './fetch-session.ts';
 import { FinalizedFeatures } from './finalized-features.ts';
 import { newGroupCoordinator } from './group-parts.ts';
@@ -24,12 +28,14 @@ import { TopicCreation } from './topic-creation.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from './topic-names.ts';
 import { topicConfig } from './topic-settings.ts';
 import { TransactionVerification } from './transaction-verification.ts';
+import { describeUnknownSettings, getIdExpirationOverride, withSafeDefaults } from './unknown-settings.ts';
 import { VERSION_PROFILES } from './version-profile.ts';
 
 export interface BrokerParts {
   readonly services: Services;
   /** What this broker answers. */
   readonly apis: readonly ServedApi[];
+  readonly warnings: readonly string[];
 }
 
 /** Opens the data directory and starts everything but the sockets. */
@@ -39,9 +45,10 @@ export async function openParts(
 ): Promise<BrokerParts> {
   const { platform, bus, directory } = options;
   const { clock, disk, random } = platform;
-  const file = ClusterFile.read(disk, directory);
+  const { state, warnings } = await loadClusterState(options);
+  const file = new ClusterFile(disk, directory, state);
   const profile = VERSION_PROFILES[options.profile ?? '4.x'];
-  const settings = new BrokerSettings(file, options.config, profile);
+  const settings = new BrokerSettings(file, withSafeDefaults(state, options.config), profile);
   const logs = await LogManager.open({
     disk,
     clock,
@@ -66,7 +73,7 @@ export async function openParts(
   const transactions = new TransactionCoordinator({
     clock,
     bus,
-    config: settings.values,
+    config: { ...settings.values, ...getIdExpirationOverride(state, options.config) },
     log,
     markers,
     producerIds: producerIdsOf(file),
@@ -83,6 +90,7 @@ export async function openParts(
   const apis = servedApis(profile);
   return {
     apis,
+    warnings: [...warnings, ...describeUnknownSettings(file.state, options.config)],
     services: {
       clock,
       bus,
@@ -110,6 +118,18 @@ export async function openParts(
       apiKeys: advertisedRanges(apis),
     },
   };
+}
+
+async function loadClusterState({ platform, bus, directory }: BrokerOptions): Promise<ImportedState> {
+  const { clock, disk } = platform;
+  try {
+    return await importClusterState(disk, directory, {
+      stored: readClusterState(disk, directory),
+      pace: new LoadPace(clock, bus),
+    });
+  } catch (error) {
+    throw unreadable(directory, error);
+  }
 }
 
 /** The settings of topics as they are on disk; each topic's is made once, not once a partition. */

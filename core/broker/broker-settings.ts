@@ -8,7 +8,7 @@ import type { BrokerConfig } from '#core/config/broker-config.ts';
 import { BROKER_ELSEWHERE } from '#core/config/broker-elsewhere.ts';
 import type { ConfigTable } from '#core/config/config-def.ts';
 import { CONFIG_TYPES, parseConfig, parseValue } from '#core/config/config-def.ts';
-import type { ClusterFile } from './cluster-file.ts';
+import type { ClusterFile } from '#core/log/cluster-file.ts';
 import type { ConfigEntry, ConfigSynonym } from './config-entry.ts';
 import { CONFIG_SOURCES, configText } from './config-entry.ts';
 import type { VersionProfile } from './version-profile.ts';

@@ -102,6 +102,11 @@ export class Broker {
     return this.#parts.services.clusterId;
   }
 
+  /** Start-up warnings about settings that could not be determined from the data directory. */
+  get warnings(): readonly string[] {
+    return this.#parts.warnings;
+  }
+
   get logs(): LogManager {
     return this.#parts.services.logs;
   }

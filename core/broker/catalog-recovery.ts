@@ -1,7 +1,15 @@
 /** At the start: what the cluster file says and what the disk holds become one list of topics. */
+
 import { present } from '#core/base/assert.ts';
+import {
+  type ClusterFile,
+  type ClusterState,
+  NO_LEADER_EPOCH,
+  type StoredTopic,
+} from '#core/log/cluster-file.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
-import type { ClusterFile, StoredTopic } from './cluster-file.ts';
+import { isInternalTopic } from './topic-names.ts';
+import { getUnlistedTopicConfigs } from './unknown-settings.ts';
 
 /** The leader epoch of a new partition. */
 export const FIRST_EPOCH = 0;
@@ -18,12 +26,13 @@ export function finishDeletions(file: ClusterFile, logs: LogManager): void {
 
 /** The topics of the file and those that only the disk knows, each partition at an epoch that neither has seen. */
 export function topicsAtNextEpoch(
-  stored: readonly StoredTopic[],
+  state: ClusterState,
   logs: LogManager,
   internalCounts: ReadonlyMap<string, number>,
 ): StoredTopic[] {
-  return storedAndFound(stored, logs, internalCounts).map((topic) => ({
+  return storedAndFound(state, logs, internalCounts).map((topic) => ({
     ...topic,
+    configs: isInternalTopic(topic.name) ? { 'cleanup.policy': 'compact', ...topic.configs } : topic.configs,
     leaderEpochs: topic.leaderEpochs.map((epoch, partition) => {
       const log = logs.get({ topic: topic.name, partition });
       return Math.max(epoch, log?.leaderEpoch ?? epoch) + 1;
@@ -32,7 +41,7 @@ export function topicsAtNextEpoch(
 }
 
 function storedAndFound(
-  stored: readonly StoredTopic[],
+  state: ClusterState,
   logs: LogManager,
   internalCounts: ReadonlyMap<string, number>,
 ): StoredTopic[] {
@@ -41,25 +50,28 @@ function storedAndFound(
     const { topic, partition } = topicPartition;
     counts.set(topic, Math.max(counts.get(topic) ?? 0, partition + 1));
   }
-  const completed = stored.map((topic) => {
+  const completed = state.topics.map((topic) => {
     const missing = (counts.get(topic.name) ?? 0) - topic.leaderEpochs.length;
     if (missing <= 0) return topic;
     return { ...topic, leaderEpochs: [...topic.leaderEpochs, ...noEpochs(missing)] };
   });
-  const names = new Set(stored.map(({ name }) => name));
+  const names = new Set(state.topics.map(({ name }) => name));
   const found = [...counts]
     .filter(([name]) => !names.has(name))
-    .map(([name, count]) => ({
-      name,
-      id: present(logs.topicIdOf(name), `topic id of ${name}`),
-      // Copies often have only those partitions of the coordinators' topics that hold something; ids are found by the count of all.
-      leaderEpochs: noEpochs(Math.max(count, internalCounts.get(name) ?? 0)),
-      configs: {},
-    }));
+    .map(
+      ([name, count]): StoredTopic => ({
+        name,
+        id: present(logs.topicIdOf(name), `topic id of ${name}`),
+        // Copies often have only those partitions of the coordinators' topics that hold something; ids are found by the count of all.
+        leaderEpochs: noEpochs(Math.max(count, internalCounts.get(name) ?? 0)),
+        configs: getUnlistedTopicConfigs(state, name),
+        hasUnknownConfigs: true,
+      }),
+    );
   return [...completed, ...found];
 }
 
 /** Partitions that were never led by this node: the log may know more. */
 function noEpochs(count: number): number[] {
-  return new Array<number>(count).fill(FIRST_EPOCH - 1);
+  return new Array<number>(count).fill(NO_LEADER_EPOCH);
 }

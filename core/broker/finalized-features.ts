@@ -4,7 +4,7 @@
  *
  * Features of things that are not here (share groups, Streams groups) are neither supported nor finalized.
  */
-import type { ClusterFile } from './cluster-file.ts';
+import type { ClusterFile } from '#core/log/cluster-file.ts';
 
 /** Levels of `transaction.version` (source: TransactionVersion). */
 export type TransactionVersion = 0 | 1 | 2;
@@ -80,7 +80,8 @@ export class FinalizedFeatures {
     return this.#profile.features.map((feature) => {
       const { name } = feature;
       const level = name === TRANSACTION_VERSION ? this.transactionVersion : (changed[name] ?? feature.level);
-      return { ...feature, level };
+      // A level imported from another Kafka version may be outside this release's range.
+      return { ...feature, level: Math.min(Math.max(level, feature.minVersion), feature.maxVersion) };
     });
   }
 

@@ -11,8 +11,8 @@ import {
   groupSynonym,
 } from '#core/config/group-config.ts';
 import type { ConsumerGroupTimes } from '#core/coordinator/group/consumer/consumer-context.ts';
+import type { ClusterFile } from '#core/log/cluster-file.ts';
 import type { BrokerSettings } from './broker-settings.ts';
-import type { ClusterFile } from './cluster-file.ts';
 import type { ConfigEntry, ConfigSynonym } from './config-entry.ts';
 import { CONFIG_SOURCES, configText } from './config-entry.ts';
 

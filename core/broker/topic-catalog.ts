@@ -10,13 +10,13 @@ import type { Clock } from '#core/base/clock.ts';
 import type { Random } from '#core/base/random.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { TopicConfig, TopicOverrides } from '#core/config/topic-config.ts';
+import type { ClusterFile, StoredTopic } from '#core/log/cluster-file.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { EventBus } from '#core/observe/event-bus.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import type { BrokerSettings } from './broker-settings.ts';
 import { FIRST_EPOCH, finishDeletions, topicsAtNextEpoch } from './catalog-recovery.ts';
-import type { ClusterFile, StoredTopic } from './cluster-file.ts';
 import { PARTITIONS_PER_TURN, PartitionTurns } from './partition-turns.ts';
 import { CONSUMER_OFFSETS, isInternalTopic, TRANSACTION_STATE } from './topic-names.ts';
 import { topicConfig } from './topic-settings.ts';
@@ -93,11 +93,12 @@ export class TopicCatalog {
       [TRANSACTION_STATE, settings['transaction.state.log.num.partitions']],
       [CONSUMER_OFFSETS, settings['offsets.topic.num.partitions']],
     ]);
-    const topics = topicsAtNextEpoch(this.#file.state.topics, this.#logs, internalCounts);
+    const topics = topicsAtNextEpoch(this.#file.state, this.#logs, internalCounts);
     // On disk before anybody hears of an epoch: it must not be used a second time.
     if (topics.length > 0) this.#file.update({ topics });
     for (const stored of topics) {
       const topic = this.#register(stored);
+      this.#logs.reconfigure(topic.name, this.config(topic));
       stored.leaderEpochs.forEach((epoch, partition) => {
         const place = { topic: topic.name, partition };
         this.#lead(place, this.#logs.get(place) ?? this.#create(topic, partition), epoch);
@@ -189,7 +190,12 @@ export class TopicCatalog {
 
   /** Gives topics other settings, which have been checked. */
   reconfigure(changes: ReadonlyMap<Topic, TopicOverrides>): void {
-    const changed = this.#replace(changes, (stored, configs) => ({ ...stored, configs }));
+    const changed = this.#replace(changes, ({ name, id, leaderEpochs }, configs) => ({
+      name,
+      id,
+      leaderEpochs,
+      configs,
+    }));
     for (const topic of changed.values()) this.#logs.reconfigure(topic.name, this.config(topic));
   }
 

@@ -66,6 +66,7 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
   } catch (error) {
     return complain(error, args);
   }
+  for (const warning of broker.warnings) say(`warning: ${printable(warning)}`);
   process.stdout.write(`ready 127.0.0.1:${broker.port}\n`);
   await signal;
   // A second signal does not wait.

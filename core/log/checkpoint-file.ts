@@ -8,9 +8,11 @@
  *
  * A malformed file is an error, not a reason to guess; a file of no bytes is legal and says nothing. (source: CheckpointFile)
  */
+
 import type { Disk } from '#core/base/disk.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import { type ParsedCheckpoint, parseOffsetCheckpoint } from '#core/protocol/stored/text-files.ts';
 
 export const RECOVERY_POINT_CHECKPOINT = 'recovery-point-offset-checkpoint';
 export const LOG_START_CHECKPOINT = 'log-start-offset-checkpoint';
@@ -25,18 +27,15 @@ export class CheckpointError extends Error {
   override readonly name = 'CheckpointError';
 }
 
-/** The lines behind the header; none when the file is missing or empty. @throws {CheckpointError} */
-export function readCheckpointLines(disk: Disk, path: string): readonly string[] {
+/** Returns the entries of a checkpoint; none if the file is missing. @throws {CheckpointError} If it is malformed. */
+export function readCheckpoint<Entry>(
+  disk: Disk,
+  path: string,
+  parse: (text: string) => ParsedCheckpoint<Entry>,
+): readonly Entry[] {
   if (!disk.exists(path)) return [];
-  const text = disk.readWhole(path).toString('utf8');
-  if (text === '') return [];
-  const lines = text.split('\n');
-  if (lines.at(-1) === '') lines.pop();
-  const [version, count, ...entries] = lines;
-  if (version !== VERSION) throw new CheckpointError(`${path}: version ${version} is not known`);
-  if (!isWhole(count ?? '') || Number(count) !== entries.length) {
-    throw new CheckpointError(`${path}: ${entries.length} entries where the file says ${count}`);
-  }
+  const { entries, problem } = parse(disk.readWhole(path).toString('utf8'));
+  if (problem !== null) throw new CheckpointError(`${path}: ${problem}`);
   return entries;
 }
 
@@ -52,23 +51,12 @@ export interface PartitionOffset {
 
 /** Offsets by partition name (`orders-0`). @throws {CheckpointError} */
 export function readOffsetCheckpoint(disk: Disk, path: string): ReadonlyMap<string, number> {
-  const offsets = new Map<string, number>();
-  for (const line of readCheckpointLines(disk, path)) {
-    const [topic, partition, offset, ...rest] = line.split(' ');
-    if (topic === undefined || !isWhole(partition ?? '') || !isWhole(offset ?? '') || rest.length > 0) {
-      throw new CheckpointError(`${path}: malformed line "${line}"`);
-    }
-    offsets.set(partitionName({ topic, partition: Number(partition) }), Number(offset));
-  }
-  return offsets;
+  const entries = readCheckpoint(disk, path, parseOffsetCheckpoint);
+  return new Map(entries.map((entry) => [partitionName(entry), Number(entry.offset)]));
 }
 
 export function offsetCheckpointText(offsets: readonly PartitionOffset[]): string {
   return checkpointText(
     offsets.map(({ partition, offset }) => `${partition.topic} ${partition.partition} ${offset}`),
   );
-}
-
-function isWhole(text: string): boolean {
-  return /^-?[0-9]+$/.test(text);
 }

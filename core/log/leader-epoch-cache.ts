@@ -5,8 +5,10 @@
  * is found again in the batches, which carry their epoch, and a start with thousands of logs does not wait for as many files.
  * (source: LeaderEpochFileCache)
  */
+
 import type { Disk } from '#core/base/disk.ts';
-import { CheckpointError, checkpointText, readCheckpointLines } from './checkpoint-file.ts';
+import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';
+import { checkpointText, readCheckpoint } from './checkpoint-file.ts';
 import { LEADER_EPOCH_FILE } from './file-names.ts';
 import type { EpochEndOffset } from './log-types.ts';
 import { syncFile } from './sync-file.ts';
@@ -32,12 +34,8 @@ export class LeaderEpochCache {
   constructor(disk: Disk, directory: string) {
     this.#disk = disk;
     this.#path = `${directory}/${LEADER_EPOCH_FILE}`;
-    for (const line of readCheckpointLines(disk, this.#path)) {
-      const [epoch, startOffset, ...rest] = line.split(' ').map(Number);
-      if (!Number.isInteger(epoch) || !Number.isInteger(startOffset) || rest.length > 0) {
-        throw new CheckpointError(`${this.#path}: malformed line "${line}"`);
-      }
-      this.#put({ epoch: Number(epoch), startOffset: Number(startOffset) });
+    for (const { epoch, startOffset } of readCheckpoint(disk, this.#path, parseEpochCheckpoint)) {
+      this.#put({ epoch, startOffset: Number(startOffset) });
       this.#hasFile = true;
     }
     this.#isStored = true;

@@ -28,6 +28,13 @@ export const LOCK_FILE = '.lock';
 export const CLEAN_SHUTDOWN_FILE = '.kafka_cleanshutdown';
 /** The broker epoch is Kafka's; a broker of its own has none, −1. */
 export const CLEAN_SHUTDOWN_TEXT = '{"version":0,"brokerEpoch":-1}';
+const SYSTEM_FILES = new Set([
+  'lost+found',
+  'desktop.ini',
+  'thumbs.db',
+  '$recycle.bin',
+  'system volume information',
+]);
 const CHECKPOINTS = [
   RECOVERY_POINT_CHECKPOINT,
   LOG_START_CHECKPOINT,
@@ -101,7 +108,9 @@ function checkIsOurs(disk: Disk, directory: string): boolean {
   const entries = disk.list(directory);
   if (entries.some((entry) => entry.name === META_PROPERTIES_FILE)) return false;
   // What desktops and file systems leave in an otherwise empty folder does not count.
-  const contents = entries.filter(({ name }) => !name.startsWith('.') && name !== 'lost+found');
+  const contents = entries.filter(
+    ({ name }) => !name.startsWith('.') && !SYSTEM_FILES.has(name.toLowerCase()),
+  );
   if (contents.length === 0) return true;
   throw new LogDirectoryError(
     'notALogDirectory',

@@ -125,7 +125,7 @@ export class LogManager {
   get nodeId(): number {
     return this.#meta.nodeId;
   }
-  get directoryId(): string {
+  get directoryId(): string | undefined {
     return this.#meta.directoryId;
   }
   /** The directory had been closed in order. */

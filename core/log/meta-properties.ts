@@ -1,32 +1,59 @@
 /**
- * `meta.properties`: which cluster and node a data directory belongs to. A Java properties file; version 1 is KRaft's.
+ * `meta.properties`: which cluster and node a data directory belongs to. A Java properties file; version 0 is ZooKeeper's, 1 is KRaft's.
  * (source: MetaProperties, MetaPropertiesEnsemble)
  */
+
 import type { Disk } from '#core/base/disk.ts';
 import type { Random } from '#core/base/random.ts';
-import { uuidFromBytes } from '#core/protocol/uuid.ts';
+import { parseProperties } from '#core/config/properties-text.ts';
+import { uuidFromBytes, ZERO_UUID } from '#core/protocol/uuid.ts';
 
 export const META_PROPERTIES_FILE = 'meta.properties';
 
 export interface MetaProperties {
   readonly clusterId: string;
   readonly nodeId: number;
-  readonly directoryId: string;
+  /** Absent before Kafka 3.7. */
+  readonly directoryId: string | undefined;
 }
 
-/** What the text says; a sentence on what is wrong with it otherwise. */
-export function parseMetaProperties(text: string): MetaProperties | string {
-  const values = parseProperties(text);
-  const version = values.get('version');
-  if (version === '0') return 'it was written by Kafka with ZooKeeper (version 0)';
-  if (version !== '1') return `version ${version ?? 'is missing'}`;
-  const clusterId = values.get('cluster.id');
-  const nodeId = Number(values.get('node.id') ?? 'NaN');
-  const directoryId = values.get('directory.id');
+/** Stands in for the IDs that a ZooKeeper-era directory may omit. */
+export const DEFAULT_META_PROPERTIES: MetaProperties = {
+  clusterId: ZERO_UUID,
+  nodeId: 1,
+  directoryId: undefined,
+};
+
+/** The parsed contents of `meta.properties`. */
+export interface ParsedMetaProperties extends MetaProperties {
+  readonly version: 0 | 1;
+}
+
+/** Parses the file's text. Returns the reason as a string if Kafka would reject it. */
+export function parseMetaProperties(text: string): ParsedMetaProperties | string {
+  const values = new Map(parseProperties(text).entries.map(({ key, value }) => [key, value.trim()]));
+  const version = Number(values.get('version') ?? 0);
+  if (version !== 0 && version !== 1) return `version ${values.get('version')} is not supported`;
+  const defaults = version === 0 ? DEFAULT_META_PROPERTIES : undefined;
+  const nodeKey = version === 0 ? 'broker.id' : 'node.id';
+  const clusterId = values.get('cluster.id') ?? defaults?.clusterId;
+  const nodeId = Number(values.get(nodeKey) ?? defaults?.nodeId);
   if (clusterId === undefined) return 'cluster.id is missing';
-  if (!Number.isInteger(nodeId) || nodeId < 0) return 'node.id is missing or not a number';
-  if (directoryId === undefined) return 'directory.id is missing';
-  return { clusterId, nodeId, directoryId };
+  if (!Number.isInteger(nodeId) || nodeId < 0) return `${nodeKey} is missing or not a number`;
+  return { version, clusterId, nodeId, directoryId: values.get('directory.id') };
+}
+
+/** Reads the file of a log directory. Returns undefined if it is missing or malformed. */
+export function readMetaProperties(disk: Disk, directory: string): ParsedMetaProperties | undefined {
+  const path = `${directory}/${META_PROPERTIES_FILE}`;
+  const meta = disk.exists(path) ? parseMetaProperties(disk.readWhole(path).toString('utf8')) : undefined;
+  return typeof meta === 'string' ? undefined : meta;
+}
+
+/** Returns the cluster ID of a log directory, or '' if it records none. */
+export function readClusterId(disk: Disk, directory: string): string {
+  const { clusterId } = readMetaProperties(disk, directory) ?? DEFAULT_META_PROPERTIES;
+  return clusterId === DEFAULT_META_PROPERTIES.clusterId ? '' : clusterId;
 }
 
 export function writeMetaProperties(disk: Disk, directory: string, properties: MetaProperties): void {
@@ -38,7 +65,7 @@ export function metaPropertiesText(properties: MetaProperties): string {
   const lines = [
     '#',
     `node.id=${properties.nodeId}`,
-    `directory.id=${properties.directoryId}`,
+    ...(properties.directoryId === undefined ? [] : [`directory.id=${properties.directoryId}`]),
     'version=1',
     `cluster.id=${properties.clusterId}`,
     '',
@@ -59,22 +86,4 @@ function newUuid(random: Random): string {
     const text = uuidFromBytes(bytes);
     if (!text.startsWith('-')) return text;
   }
-}
-
-/** The part of Java's properties format that Kafka writes here: comments, `key=value`, `\` before `:`, `=`, `#`, `!`. */
-function parseProperties(text: string): ReadonlyMap<string, string> {
-  const values = new Map<string, string>();
-  for (const line of text.split(/\r?\n/)) {
-    const trimmed = line.trim();
-    const equals = trimmed.indexOf('=');
-    if (trimmed === '' || trimmed.startsWith('#') || trimmed.startsWith('!') || equals < 0) continue;
-    values.set(
-      trimmed.slice(0, equals).trim(),
-      trimmed
-        .slice(equals + 1)
-        .trim()
-        .replaceAll(/\\([:=#!\\])/g, '$1'),
-    );
-  }
-  return values;
 }

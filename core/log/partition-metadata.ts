@@ -1,13 +1,14 @@
 /** `partition.metadata`: which topic, by id, a partition directory belongs to. (source: PartitionMetadataFile) */
+
 import type { Disk } from '#core/base/disk.ts';
+import { parsePartitionMetadata } from '#core/protocol/stored/text-files.ts';
 import { PARTITION_METADATA_FILE } from './file-names.ts';
 
 /** The topic id in Kafka's text form; undefined when the file is missing or says something else. */
 export function readTopicId(disk: Disk, directory: string): string | undefined {
   const path = `${directory}/${PARTITION_METADATA_FILE}`;
   if (!disk.exists(path)) return undefined;
-  const match = /^version: 0\ntopic_id: ([A-Za-z0-9_-]{22})\n?$/.exec(disk.readWhole(path).toString('utf8'));
-  return match?.[1];
+  return parsePartitionMetadata(disk.readWhole(path).toString('utf8'))?.topicId;
 }
 
 /** What the file contains. */

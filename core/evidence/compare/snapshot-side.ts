@@ -5,7 +5,7 @@ import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { listPartitions } from '#core/inspect/read/partition-files.ts';
 import { segmentFileName } from '#core/log/file-names.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
-import { META_PROPERTIES_FILE, parseMetaProperties } from '#core/log/meta-properties.ts';
+import { readClusterId } from '#core/log/meta-properties.ts';
 import { refuseUnreadable, refuseUnreadableDirectory } from '../source/refuse-unreadable.ts';
 import type { SurveyedFiles } from '../survey/survey-partition.ts';
 
@@ -42,8 +42,6 @@ export async function directorySide(
   },
 ): Promise<SnapshotSide> {
   refuseUnreadableDirectory(disk, directory);
-  const path = `${directory}/${META_PROPERTIES_FILE}`;
-  const meta = disk.exists(path) ? parseMetaProperties(disk.readWhole(path).toString('utf8')) : '';
   const all = await listPartitions(disk, directory, breathe);
   const partitions = all.filter(({ topic }) => topic !== '__cluster_metadata');
   for (const files of partitions) {
@@ -52,7 +50,7 @@ export async function directorySide(
   }
   return {
     label,
-    clusterId: typeof meta === 'string' ? '' : meta.clusterId,
+    clusterId: readClusterId(disk, directory),
     partitions,
     release: () => undefined,
   };

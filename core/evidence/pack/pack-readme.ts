@@ -29,7 +29,7 @@ export function packReadme(
   const example = first === undefined ? 'TOPIC-0' : `${first.topic}-${first.partition}`;
   return `# Evidence pack
 
-Written by ${facts.writtenBy} at ${createdAt}. Cluster \`${facts.clusterId}\`.
+Written by ${facts.writtenBy} at ${createdAt}. Cluster ${facts.clusterId === '' ? 'unknown' : `\`${facts.clusterId}\``}.
 
 ${POINTS[facts.point]}
 
@@ -121,11 +121,15 @@ Only partitions of the two internal topics that hold something are here.
 
 ## With a real broker
 
-KRaft keeps the list of topics in the cluster metadata, which is not part of a log directory. Work on a copy of \`logs/\`:
+Kafka serves only the topics in its cluster metadata, which this snapshot does not include. Do not point it at \`logs/\`: it would rename
+the partition directories to \`…-stray\`. Copy the partitions into a new single-node cluster instead:
 
-1. \`kafka-storage.sh format\` it with the \`cluster.id\` and \`node.id\` of \`meta.properties\`.
-2. Give the metadata the topics, with the ids in each \`partition.metadata\`. Without that, Kafka renames the folders to \`…-stray\`.
-3. Start the broker with \`log.retention.ms=-1\`, or it deletes what is older than seven days.
+1. Format an empty log directory and start Kafka with \`log.retention.ms=-1\`. By default it deletes records older than seven days.
+2. Create each topic with \`kafka-topics.sh --create\` and its original partition count (the internal topics are compacted and have 50 by
+   default). \`logs/fencepost.json\`, if present, lists each topic's settings and one leader epoch per partition.
+3. Stop Kafka. Copy the files of each partition directory in \`logs/\` into Kafka's directory of the same name, replacing everything
+   there except \`partition.metadata\`.
+4. Copy \`logs/log-start-offset-checkpoint\` into Kafka's log directory, delete \`.kafka_cleanshutdown\` there, and start Kafka.
 
 An open transaction is aborted by the broker when its timeout has passed. Groups whose members do not come back lose them.
 

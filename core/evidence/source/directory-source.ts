@@ -3,6 +3,7 @@
  * their last sound batch, and of the rest only what Kafka's recovery would trust; without the mark of a clean shutdown it rebuilds
  * everything else. Nothing is written to the directory, and nothing is locked.
  */
+
 import type { Disk } from '#core/base/disk.ts';
 import type { Packing } from '#core/base/packing.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
@@ -12,7 +13,6 @@ import {
   HIGH_WATERMARK_CHECKPOINT,
   offsetCheckpointText,
   RECOVERY_POINT_CHECKPOINT,
-  readCheckpointLines,
 } from '#core/log/checkpoint-file.ts';
 import {
   LEADER_EPOCH_FILE,
@@ -20,9 +20,17 @@ import {
   parseSegmentFileName,
   SWAP_SUFFIX,
 } from '#core/log/file-names.ts';
+import { importClusterState } from '#core/log/kraft/import-state.ts';
 import { CLEAN_SHUTDOWN_FILE, LOCK_FILE } from '#core/log/log-directory.ts';
-import { META_PROPERTIES_FILE, parseMetaProperties } from '#core/log/meta-properties.ts';
+import {
+  DEFAULT_META_PROPERTIES,
+  META_PROPERTIES_FILE,
+  metaPropertiesText,
+  readClusterId,
+  readMetaProperties,
+} from '#core/log/meta-properties.ts';
 import { decodeSnapshot } from '#core/log/producer-snapshot.ts';
+import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';
 import type { Work } from '../work.ts';
 import { decidedInLogs, type LookedThrough, undecidedChecks } from './decided-transactions.ts';
 import { type KeptPart, keeper } from './kept-part.ts';
@@ -44,6 +52,7 @@ import {
   cleanerFile,
   clusterFile,
   logStartFile,
+  tryReadClusterState,
 } from './side-files.ts';
 import { topicIdChecks, topicIdFiles } from './topic-ids.ts';
 
@@ -109,7 +118,7 @@ async function readNow(source: DirectorySource): Promise<LogSnapshot> {
     ...leftOut,
   ];
   const files = [
-    ...identityFiles(source, isClean),
+    ...(await clusterFiles(source)),
     ...(isClean ? cleanBeside(source, surveyed) : crashedBeside(source, surveyed)),
     ...surveyed.flatMap((one) => [
       ...(isClean ? cleanFiles(disk, one) : crashedFiles(disk, one)),
@@ -118,7 +127,7 @@ async function readNow(source: DirectorySource): Promise<LogSnapshot> {
   ];
   return {
     point: isClean ? 'closed' : 'crashed',
-    clusterId: clusterIdOf(disk, directory),
+    clusterId: readClusterId(disk, directory),
     partitions: surveyed.map(partitionOf),
     files,
     checks,
@@ -187,20 +196,25 @@ function checkpointed({ files, survey, logEndOffset }: KeptPart): CheckpointedPa
   };
 }
 
-function clusterIdOf(disk: Disk, directory: string): string {
-  const path = `${directory}/${META_PROPERTIES_FILE}`;
-  if (!disk.exists(path)) return '';
-  const meta = parseMetaProperties(disk.readWhole(path).toString('utf8'));
-  return typeof meta === 'string' ? '' : meta.clusterId;
-}
-
-function identityFiles({ disk, directory }: DirectorySource, isClean: boolean): readonly SnapshotFile[] {
-  const names = isClean ? [META_PROPERTIES_FILE, CLEAN_SHUTDOWN_FILE] : [META_PROPERTIES_FILE];
-  return names.flatMap((name) => wholeFile(disk, `${directory}/${name}`, name));
+/** Returns the files that describe the directory as a whole: its IDs, its settings and the clean shutdown marker. */
+async function clusterFiles(source: DirectorySource): Promise<readonly SnapshotFile[]> {
+  const { disk, directory, nowMs, work } = source;
+  const copy = (name: string) => wholeFile(disk, `${directory}/${name}`, name);
+  const meta = readMetaProperties(disk, directory);
+  const stored = tryReadClusterState(disk, directory);
+  const { state } = await importClusterState(disk, directory, { stored, pace: { pulse: work.breathe } });
+  return [
+    // An export is always a KRaft directory, like the topic IDs that it adds.
+    ...(meta?.version === 1
+      ? copy(META_PROPERTIES_FILE)
+      : [madeFile(META_PROPERTIES_FILE, metaPropertiesText(meta ?? DEFAULT_META_PROPERTIES), nowMs)]),
+    ...copy(CLEAN_SHUTDOWN_FILE),
+    ...clusterFile(state, source),
+  ];
 }
 
 function cleanBeside(source: DirectorySource, surveyed: readonly KeptPart[]): readonly SnapshotFile[] {
-  const { disk, directory, selects, nowMs } = source;
+  const { disk, directory, nowMs } = source;
   const partitions = surveyed.map(({ files }) => files);
   return [
     ...checkpointFiles(surveyed.map(checkpointed), nowMs).filter(
@@ -208,7 +222,6 @@ function cleanBeside(source: DirectorySource, surveyed: readonly KeptPart[]): re
       ({ path }) => path !== HIGH_WATERMARK_CHECKPOINT || disk.exists(`${directory}/${path}`),
     ),
     ...cleanerFile(disk, directory, { partitions, nowMs }),
-    ...clusterFile(disk, directory, { selects, nowMs }),
   ];
 }
 
@@ -268,11 +281,8 @@ function crashedFiles(disk: Disk, { files, keptBytes, trusted }: KeptPart): read
 
 /** One that is malformed ends a start, whatever was before it; without one, recovery makes another. */
 function hasLeaderEpochs(disk: Disk, path: string): boolean {
-  try {
-    return readCheckpointLines(disk, path).every((line) => /^[0-9]{1,10} [0-9]{1,19}$/.test(line));
-  } catch {
-    return false;
-  }
+  const { entries, problem } = parseEpochCheckpoint(disk.readWhole(path).toString('utf8'));
+  return problem === null && entries.every(({ epoch, startOffset }) => epoch >= 0 && startOffset >= 0n);
 }
 
 /** What of a directory that was not closed in order stays out beside its logs. */

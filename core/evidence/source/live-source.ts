@@ -28,7 +28,7 @@ import {
   type SelectPartition,
   type SnapshotFile,
 } from './log-snapshot.ts';
-import { checkpointFiles, cleanerFile, clusterFile } from './side-files.ts';
+import { checkpointFiles, cleanerFile, clusterFile, tryReadClusterState } from './side-files.ts';
 
 export interface LiveSource {
   readonly disk: Disk;
@@ -66,7 +66,7 @@ export async function cutRunningLogs(source: LiveSource): Promise<LogSnapshot> {
       .map((log) => log.cut())
       .filter((cut) => !isInternalTopic(cut.topicPartition.topic) || cut.logEndOffset > 0);
     const beside = [
-      ...clusterFile(disk, logs.directory, { selects, nowMs }),
+      ...clusterFile(tryReadClusterState(disk, logs.directory), { selects, nowMs }),
       ...cleanerFile(disk, logs.directory, {
         partitions: cuts.map(({ topicPartition }) => topicPartition),
         nowMs,

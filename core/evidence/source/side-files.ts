@@ -1,4 +1,5 @@
 /** The files of a log directory that stand beside the partitions, cut down to what goes into a pack. */
+
 import type { Disk } from '#core/base/disk.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
@@ -10,10 +11,14 @@ import {
   RECOVERY_POINT_CHECKPOINT,
   readOffsetCheckpoint,
 } from '#core/log/checkpoint-file.ts';
+import {
+  CLUSTER_FILE,
+  type ClusterState,
+  formatClusterState,
+  readClusterState,
+} from '#core/log/cluster-file.ts';
+import { LogDirectoryError } from '#core/log/log-directory-error.ts';
 import { madeFile, type SelectPartition, type SnapshotFile } from './log-snapshot.ts';
-
-/** This lab's own file about topics and producer ids; Kafka ignores it. */
-const CLUSTER_FILE = 'fencepost.json';
 
 /** What the checkpoints say of one partition. */
 export interface CheckpointedPartition {
@@ -77,23 +82,27 @@ export function cleanerFile(
   return [madeFile(CLEANER_CHECKPOINT, offsetCheckpointText(lines), options.nowMs)];
 }
 
-/** `fencepost.json` without the topics that stay out, so that this lab's broker goes on with settings and producer ids. */
+/** Returns the stored cluster state, or undefined if it is missing or malformed: the logs are still worth exporting. */
+export function tryReadClusterState(disk: Disk, directory: string): ClusterState | undefined {
+  try {
+    return readClusterState(disk, directory);
+  } catch (error) {
+    if (error instanceof LogDirectoryError) return undefined;
+    throw error;
+  }
+}
+
+/** Returns `fencepost.json` for the selected topics, so that a broker serves the export with the known settings and producer IDs. */
 export function clusterFile(
-  disk: Disk,
-  directory: string,
+  state: ClusterState | undefined,
   options: { readonly selects: SelectPartition; readonly nowMs: number },
 ): readonly SnapshotFile[] {
-  const path = `${directory}/${CLUSTER_FILE}`;
-  if (!disk.exists(path)) return [];
-  try {
-    const state = JSON.parse(disk.readWhole(path).toString('utf8')) as {
-      readonly topics?: readonly { readonly name: string; readonly leaderEpochs: readonly number[] }[];
-    };
-    const topics = (state.topics ?? []).filter(({ name, leaderEpochs }) =>
-      leaderEpochs.some((_, partition) => options.selects({ topic: name, partition })),
-    );
-    return [madeFile(CLUSTER_FILE, `${JSON.stringify({ ...state, topics }, null, 1)}\n`, options.nowMs)];
-  } catch {
-    return [];
-  }
+  // Every directory with readable metadata has a transaction version.
+  if (state?.transactionVersion === undefined) return [];
+  const topics = state.topics.filter(({ name, leaderEpochs }) =>
+    leaderEpochs.some((_, partition) => options.selects({ topic: name, partition })),
+  );
+  return [
+    madeFile(CLUSTER_FILE, formatClusterState({ ...state, topics, hasUnknownDefaults: true }), options.nowMs),
+  ];
 }

@@ -1,16 +1,17 @@
 /** The byte rulers of the text files of a log directory: a line is a field. */
+import { splitFields } from '#core/protocol/stored/text-files.ts';
 import type { Ruler } from './ruler.ts';
 
 type Line = (text: string, index: number, at: number, size: number) => void;
 
 function eachLine(ruler: Ruler, line: Line): void {
   const { buffer } = ruler.reader;
-  for (let at = 0, i = 0; at < buffer.length; i++) {
-    const newline = buffer.indexOf(0x0a, at);
-    const end = newline < 0 ? buffer.length : newline;
-    const size = (newline < 0 ? end : end + 1) - at;
-    line(buffer.toString('utf8', at, end), i, at, size);
-    at += size;
+  let i = 0;
+  // Latin-1 has one character per byte, so match indexes are byte positions.
+  for (const { 0: whole, 1: content = '', index: at } of buffer
+    .toString('latin1')
+    .matchAll(/([^\r\n]*)\r?\n?/g)) {
+    if (whole !== '') line(buffer.toString('utf8', at, at + content.length), i++, at, whole.length);
   }
 }
 
@@ -20,7 +21,7 @@ export function annotateLeaderEpochs(ruler: Ruler): void {
     if (i === 0) ruler.put(at, size, { name: 'version', type: 'text', value: text, say: 'epochs.version' });
     else if (i === 1) ruler.put(at, size, { name: 'count', type: 'text', value: text, say: 'epochs.count' });
     else {
-      const [epoch = '', startOffset = ''] = text.split(' ');
+      const [epoch = '', startOffset = ''] = splitFields(text);
       ruler.put(at, size, {
         name: startOffset === '' ? `[${i - 2}]` : `epoch ${epoch}`,
         type: 'text',
@@ -40,7 +41,7 @@ export function annotateOffsetCheckpoint(ruler: Ruler): void {
     else if (i === 1)
       ruler.put(at, size, { name: 'count', type: 'text', value: text, say: 'checkpoint.count' });
     else {
-      const [topic = '', partition = '', offset = ''] = text.split(' ');
+      const [topic = '', partition = '', offset = ''] = splitFields(text);
       ruler.put(at, size, {
         name: offset === '' ? `[${i - 2}]` : `${topic}-${partition}`,
         type: 'text',
@@ -56,7 +57,7 @@ export function annotateOffsetCheckpoint(ruler: Ruler): void {
 /** The topic's id. */
 export function annotatePartitionMetadata(ruler: Ruler): void {
   eachLine(ruler, (text, i, at, size) => {
-    const [name = '', value = ''] = text.split(': ');
+    const [name = '', value = ''] = text.split(/:\s+/);
     ruler.put(at, size, {
       name,
       type: 'text',

@@ -2,11 +2,13 @@
  * Where a partition ends and what is open there, without reading it whole: from the last index entry that can be believed to the end
  * of the log, and from the newest snapshot that can be believed over the batches behind it.
  */
+
 import type { Disk } from '#core/base/disk.ts';
 import type { DamageView, OpenedPartitionView } from '#core/lab-api/opened-views.ts';
 import type { PartitionView } from '#core/lab-api/views.ts';
 import { DecodeError } from '#core/protocol/reader.ts';
 import { readMarker } from '#core/protocol/records/control-record.ts';
+import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';
 import { readSnapshot } from '../census/beside-the-log.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
 import { openLog, smallText } from '../read/unreadable.ts';
@@ -231,6 +233,5 @@ function follow({ scanner }: WalkedBatch, open: Map<number, OpenTransaction>): v
 /** The newest epoch of the partition's checkpoint; −1 without one. */
 function newestEpoch(disk: Disk, files: PartitionFiles): number {
   const path = `${files.directory}/leader-epoch-checkpoint`;
-  const lines = (smallText(disk, path, TEXT_SIZE_MAX) ?? '').trimEnd().split('\n').slice(2);
-  return Number(/^([0-9]{1,10}) /.exec(lines.at(-1) ?? '')?.[1] ?? -1);
+  return parseEpochCheckpoint(smallText(disk, path, TEXT_SIZE_MAX) ?? '').entries.at(-1)?.epoch ?? -1;
 }

@@ -1,5 +1,6 @@
 import type { Disk } from '#core/base/disk.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import { parseOffsetCheckpoint } from '#core/protocol/stored/text-files.ts';
 import { smallText } from './unreadable.ts';
 
 const SIZE_MAX = 1 << 26;
@@ -9,11 +10,8 @@ const SIZE_MAX = 1 << 26;
  * nothing, nor does a line that is malformed.
  */
 export function readOffsetCheckpoint(disk: Disk, path: string): ReadonlyMap<string, number> {
-  const offsets = new Map<string, number>();
-  for (const line of (smallText(disk, path, SIZE_MAX) ?? '').split('\n').slice(2)) {
-    const [, topic, partition, offset] = /^(\S+) ([0-9]{1,10}) ([0-9]{1,19})$/.exec(line) ?? [];
-    if (topic === undefined) continue;
-    offsets.set(partitionName({ topic, partition: Number(partition) }), Number(offset));
-  }
-  return offsets;
+  const { entries } = parseOffsetCheckpoint(smallText(disk, path, SIZE_MAX) ?? '');
+  return new Map(
+    entries.filter(({ offset }) => offset >= 0n).map((entry) => [partitionName(entry), Number(entry.offset)]),
+  );
 }

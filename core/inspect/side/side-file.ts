@@ -1,6 +1,8 @@
 /** The files beside a `.log`, one at a time: which kind a file is, what it holds, and what is wrong with it. */
+
 import type { Disk, DiskEntry, DiskFile } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
+import { parseEpochCheckpoint, parseOffsetCheckpoint } from '#core/protocol/stored/text-files.ts';
 import { DumpFailure } from '../dump/dump-options.ts';
 import { nameFault, segmentFileName } from '../read/file-names.ts';
 import { noFileReason, refusalOf, refusalToOpen } from '../read/unreadable.ts';
@@ -11,7 +13,7 @@ import {
   transactionIndexEntries,
 } from './binary-files.ts';
 import type { SideEntries } from './entry.ts';
-import { checkpointEntries, epochLine, metadataEntries, offsetLine } from './text-files.ts';
+import { checkpointEntries, metadataEntries } from './text-files.ts';
 
 const OFFSET_CHECKPOINTS = [
   'recovery-point-offset-checkpoint',
@@ -94,9 +96,9 @@ function entriesOf(disk: Disk, { path, kind, baseOffset }: SideFile, file: DiskF
     case 'snapshot':
       return snapshotEntries(file);
     case 'leader-epoch-checkpoint':
-      return checkpointEntries(textOf(file), epochLine);
+      return checkpointEntries(parseEpochCheckpoint(textOf(file)));
     case 'offset-checkpoint':
-      return checkpointEntries(textOf(file), offsetLine);
+      return checkpointEntries(parseOffsetCheckpoint(textOf(file)));
     case 'partition.metadata':
       return metadataEntries(textOf(file));
   }

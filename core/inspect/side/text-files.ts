@@ -1,57 +1,28 @@
-/**
- * The text files of a log directory: checkpoints (a version line, a line with the number of lines that follow, then those) and
- * `partition.metadata`. Reading goes on behind a malformed line. (source: CheckpointFile, PartitionMetadataFile)
- */
-import type { SideEntries, SideEntry } from './entry.ts';
-import { exact } from './entry.ts';
+/** Presents the text files of a log directory as entries. */
+import { type ParsedCheckpoint, parsePartitionMetadata } from '#core/protocol/stored/text-files.ts';
+import { exact, type SideEntries } from './entry.ts';
 
-const VERSION = '0';
-const SHOWN_MAX = 80;
-
-/** One line as an entry; undefined when it is malformed. */
-type LineReader = (line: string) => SideEntry | undefined;
-
-/** `topic partition offset`. */
-export const offsetLine: LineReader = (line) => {
-  const [, topic, partition, offset] = /^(\S+) ([0-9]{1,10}) (-?[0-9]{1,19})$/.exec(line) ?? [];
-  if (topic === undefined || partition === undefined || offset === undefined) return undefined;
-  return { topic, partition: Number(partition), offset: exact(BigInt(offset)) };
-};
-
-/** `epoch startOffset`. */
-export const epochLine: LineReader = (line) => {
-  const [, epoch, startOffset] = /^(-?[0-9]{1,10}) (-?[0-9]{1,19})$/.exec(line) ?? [];
-  if (epoch === undefined || startOffset === undefined) return undefined;
-  return { epoch: Number(epoch), startOffset: exact(BigInt(startOffset)) };
-};
-
-function quoted(text: string): string {
-  return `"${text.length > SHOWN_MAX ? `${text.slice(0, SHOWN_MAX)}…` : text}"`;
-}
-
-/** A checkpoint; one of no bytes is legal and says nothing. */
-export function* checkpointEntries(text: string, read: LineReader): SideEntries {
-  if (text === '') return null;
-  const lines = text.split('\n');
-  if (lines.at(-1) === '') lines.pop();
-  const [version = '', count = '', ...entries] = lines;
-  let damage = version === VERSION ? null : `version ${quoted(version)}, ${VERSION} is the only known`;
-  for (const [i, line] of entries.entries()) {
-    const entry = read(line);
-    if (entry === undefined) damage ??= `line ${i + 3} is malformed: ${quoted(line)}`;
-    else yield entry;
+/** Yields the well-formed entries of a checkpoint, including those after a malformed line. */
+export function* checkpointEntries({
+  entries,
+  problem,
+}: ParsedCheckpoint<{ readonly [field: string]: string | number | bigint }>): SideEntries {
+  for (const entry of entries) {
+    yield Object.fromEntries(
+      Object.entries(entry).map(([field, value]) => [
+        field,
+        typeof value === 'bigint' ? exact(value) : value,
+      ]),
+    );
   }
-  if (!/^[0-9]+$/.test(count)) return damage ?? `line 2 is not the number of entries: ${quoted(count)}`;
-  if (Number(count) !== entries.length) damage ??= `${entries.length} entries where the file says ${count}`;
-  return damage;
+  return problem;
 }
 
-/** `partition.metadata`: the topic's id. */
+/** Yields the version and topic ID of a `partition.metadata` file. */
 export function* metadataEntries(text: string): SideEntries {
-  const [, version, topicId] = /^version: ([0-9]+)\ntopic_id: ([A-Za-z0-9_-]{22})\n?$/.exec(text) ?? [];
-  if (version === undefined || topicId === undefined) {
+  const metadata = parsePartitionMetadata(text);
+  if (metadata === undefined)
     return 'it does not say "version: 0" and "topic_id: …" with an id of 22 characters';
-  }
-  yield { version: Number(version), topicId };
-  return version === VERSION ? null : `version ${version}, ${VERSION} is the only known`;
+  yield metadata;
+  return null;
 }

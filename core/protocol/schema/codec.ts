@@ -71,11 +71,20 @@ export function decodeStored<D extends StoredDefinition>(
 ): { readonly version: number; readonly value: StoredOf<D> } {
   const reader = new ByteReader(bytes);
   const version = reader.int16();
+  return { version, value: readStored(definition, version, reader) };
+}
+
+/**
+ * Reads the body of a stored record whose version the caller has already read.
+ * @throws {DecodeError} If the body is malformed or the version is unsupported.
+ */
+export function readStored<D extends StoredDefinition>(
+  definition: D,
+  version: number,
+  reader: ByteReader,
+): StoredOf<D> {
   if (version < definition.versions[0] || version > definition.versions[1]) {
     reader.fail(`${definition.name} version ${version} is not known`);
   }
-  const value = cached(definition.shape, version, isFlexible(definition, version)).read(
-    reader,
-  ) as StoredOf<D>;
-  return { version, value };
+  return cached(definition.shape, version, isFlexible(definition, version)).read(reader) as StoredOf<D>;
 }

@@ -242,6 +242,7 @@ describe('meta.properties', () => {
   test('of Kafka’s is understood', () => {
     const text = readFileSync(`${fixture('log-dirs/txn-basic')}/data/meta.properties`, 'utf8');
     expect(parseMetaProperties(text)).toEqual({
+      version: 1,
       clusterId: 'AAAAAAAAAAAAAAAAAAAAAQ',
       nodeId: 1,
       directoryId: 'cRhPmS_w69jmlthdNN1nlg',
@@ -249,7 +250,7 @@ describe('meta.properties', () => {
   });
 
   test.each([
-    '',
+    'broker.id=x',
     'version=2\n',
     'version=1\nnode.id=1\ndirectory.id=a\n',
     'version=1\ncluster.id=a\nnode.id=x\ndirectory.id=b\n',

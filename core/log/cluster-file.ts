@@ -1,15 +1,16 @@
 /**
- * What Kafka keeps in its metadata log and this broker in one small file, `fencepost.json` of the data directory: topics with
- * ids, partition counts and settings, finalized features, settings of the broker and of groups changed while
- * running, the next producer id block.
- *
- * Each change replaces the file before it is answered: a crash leaves either the old or the new contents.
+ * `fencepost.json`, this broker's counterpart of Kafka's metadata log: topics, finalized features, dynamic configuration and the
+ * next producer ID block. Every change replaces the file atomically before it is acknowledged.
  */
 import type { Disk } from '#core/base/disk.ts';
-import { LogDirectoryError } from '#core/log/log-directory-error.ts';
+import { LogDirectoryError } from './log-directory-error.ts';
 
-const FILE_NAME = 'fencepost.json';
+/** Name of the file in the data directory. Kafka ignores it. */
+export const CLUSTER_FILE = 'fencepost.json';
 const FILE_VERSION = 1;
+
+/** The stored leader epoch of a partition that this broker has never led. */
+export const NO_LEADER_EPOCH = -1;
 
 export interface StoredTopic {
   readonly name: string;
@@ -18,6 +19,8 @@ export interface StoredTopic {
   readonly leaderEpochs: readonly number[];
   /** Settings that differ from the defaults, as text. */
   readonly configs: { readonly [key: string]: string };
+  /** Set if the topic was found on disk without its configuration. Cleared when it is reconfigured. */
+  readonly hasUnknownConfigs?: true;
 }
 
 /** Settings of one group, as text. */
@@ -44,9 +47,14 @@ export interface ClusterState {
   readonly brokerDefaultConfigs: { readonly [key: string]: string };
   /** Groups that have settings of their own. */
   readonly groupConfigs: readonly StoredGroup[];
+  /** True if the logs come from another broker, whose static configuration (`server.properties`) is not recorded. */
+  readonly hasUnknownDefaults: boolean;
+  /** End offset of Kafka's metadata log when it was last imported. */
+  readonly importedMetadataOffset: number | undefined;
 }
 
-const EMPTY: ClusterState = {
+/** The state of a new data directory. */
+export const EMPTY_CLUSTER_STATE: ClusterState = {
   transactionVersion: undefined,
   featureLevels: {},
   featuresEpoch: 1,
@@ -56,25 +64,28 @@ const EMPTY: ClusterState = {
   brokerConfigs: {},
   brokerDefaultConfigs: {},
   groupConfigs: [],
+  hasUnknownDefaults: false,
+  importedMetadataOffset: undefined,
 };
 
+/**
+ * Returns the state stored in a data directory, or undefined if it has no cluster file.
+ * @throws {LogDirectoryError} If the file is malformed.
+ */
+export function readClusterState(disk: Disk, directory: string): ClusterState | undefined {
+  const path = `${directory}/${CLUSTER_FILE}`;
+  return disk.exists(path) ? parse(path, disk.readWhole(path)) : undefined;
+}
+
+/** The current cluster state and its file. Nothing is written before the first update. */
 export class ClusterFile {
   readonly #disk: Disk;
   readonly #path: string;
   #state: ClusterState;
 
-  /**
-   * Reads the file of a data directory; a directory without one has an empty state.
-   * @throws {LogDirectoryError} when the file is there and makes no sense.
-   */
-  static read(disk: Disk, directory: string): ClusterFile {
-    const path = `${directory}/${FILE_NAME}`;
-    return new ClusterFile(disk, path, disk.exists(path) ? parse(path, disk.readWhole(path)) : EMPTY);
-  }
-
-  private constructor(disk: Disk, path: string, state: ClusterState) {
+  constructor(disk: Disk, directory: string, state = EMPTY_CLUSTER_STATE) {
     this.#disk = disk;
-    this.#path = path;
+    this.#path = `${directory}/${CLUSTER_FILE}`;
     this.#state = state;
   }
 
@@ -85,13 +96,13 @@ export class ClusterFile {
   /** Changes the state and the file. When the disk refuses, neither changes, and its error is thrown. */
   update(change: Partial<ClusterState>): void {
     const next = { ...this.#state, ...change };
-    this.#disk.replace(this.#path, render(next));
+    this.#disk.replace(this.#path, formatClusterState(next));
     this.#state = next;
   }
 }
 
-/** JSON with one topic a line, so that a person can read it. */
-function render({ topics, ...rest }: ClusterState): string {
+/** Returns the contents of the cluster file: JSON with one topic per line. */
+export function formatClusterState({ topics, ...rest }: ClusterState): string {
   const head = JSON.stringify({ version: FILE_VERSION, ...rest }, null, 1).slice(0, -2);
   const lines = topics.map((topic) => `  ${JSON.stringify(topic)}`);
   return `${head},\n "topics": [\n${lines.join(',\n')}\n ]\n}\n`;
@@ -115,12 +126,13 @@ function parse(path: string, bytes: Buffer): ClusterState {
     (value.groupConfigs === undefined ||
       (Array.isArray(value.groupConfigs) && value.groupConfigs.every(isStoredGroup)));
   if (!isSound) throw new LogDirectoryError('unreadable', `${path} is not of a kind this version knows`);
-  return { ...EMPTY, ...pick(value) };
+  // A file from before `hasUnknownDefaults` existed may belong to an export or to a Kafka directory.
+  return { ...EMPTY_CLUSTER_STATE, hasUnknownDefaults: true, ...pick(value) };
 }
 
 /** The known fields, so that nothing else is carried along. */
 function pick(value: Partial<ClusterState>): Partial<ClusterState> {
-  const known = Object.keys(EMPTY) as (keyof ClusterState)[];
+  const known = Object.keys(EMPTY_CLUSTER_STATE) as (keyof ClusterState)[];
   return Object.fromEntries(
     known.filter((key) => value[key] !== undefined).map((key) => [key, value[key]]),
   ) as Partial<ClusterState>;
@@ -141,7 +153,7 @@ function isStoredTopic(topic: unknown): boolean {
     typeof name === 'string' &&
     typeof id === 'string' &&
     Array.isArray(leaderEpochs) &&
-    leaderEpochs.every(isCount) &&
+    leaderEpochs.every((epoch) => epoch === NO_LEADER_EPOCH || isCount(epoch)) &&
     typeof configs === 'object' &&
     configs !== null
   );

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { ClusterFile } from '#core/broker/cluster-file.ts';
+import { ClusterFile, readClusterState } from '#core/log/cluster-file.ts';
 import { LogDirectoryError } from '#core/log/log-directory-error.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 
@@ -22,27 +22,27 @@ const topic = {
 
 describe('fencepost.json', () => {
   test('is empty where there is none, and nothing is written by looking', () => {
-    expect(ClusterFile.read(disk, directory).state).toMatchObject({ topics: [], nextProducerId: 0 });
+    expect(new ClusterFile(disk, directory).state).toMatchObject({ topics: [], nextProducerId: 0 });
     expect(fs.readdirSync(directory)).toEqual([]);
   });
 
   test('says after each change what the next reader will see', () => {
-    const file = ClusterFile.read(disk, directory);
+    const file = new ClusterFile(disk, directory);
     file.update({ topics: [topic], nextProducerId: 1000 });
     file.update({ transactionVersion: 1, featuresEpoch: 2 });
-    expect(ClusterFile.read(disk, directory).state).toEqual(file.state);
+    expect(readClusterState(disk, directory)).toEqual(file.state);
     expect(file.state).toMatchObject({ topics: [topic], transactionVersion: 1, nextProducerId: 1000 });
   });
 
   test('gives each topic a line', () => {
-    const file = ClusterFile.read(disk, directory);
+    const file = new ClusterFile(disk, directory);
     file.update({ topics: [topic, { ...topic, name: 'payments' }] });
     const lines = fs.readFileSync(path.join(directory, 'fencepost.json'), 'utf8').split('\n');
     expect(lines.filter((line) => line.includes('"name"'))).toHaveLength(2);
   });
 
   test('keeps its state when the disk refuses', () => {
-    const file = ClusterFile.read(disk, directory);
+    const file = new ClusterFile(disk, directory);
     fs.rmSync(directory, { recursive: true });
     expect(() => file.update({ nextProducerId: 5 })).toThrow('ENOENT');
     expect(file.state.nextProducerId).toBe(0);
@@ -57,6 +57,6 @@ describe('fencepost.json', () => {
     ['a negative producer id', '{"version":1,"topics":[],"featuresEpoch":1,"nextProducerId":-1}'],
   ])('is refused with %s in it', (_, text) => {
     fs.writeFileSync(path.join(directory, 'fencepost.json'), text);
-    expect(() => ClusterFile.read(disk, directory)).toThrow(LogDirectoryError);
+    expect(() => readClusterState(disk, directory)).toThrow(LogDirectoryError);
   });
 });

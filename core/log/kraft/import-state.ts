@@ -1,0 +1,144 @@
+/** Derives the cluster state of a log directory that Kafka wrote, so that no default of this broker overrides what it records. */
+import type { Disk } from '#core/base/disk.ts';
+import { groupBy } from '#core/base/group-by.ts';
+import { own } from '#core/base/own.ts';
+import { parsePartitionName } from '#core/base/topic-partition.ts';
+import { BROKER_CONFIG } from '#core/config/broker-config.ts';
+import { type ConfigTable, parseConfig } from '#core/config/config-def.ts';
+import { ConfigException } from '#core/config/config-exception.ts';
+import { GROUP_CONFIG } from '#core/config/group-config.ts';
+import { TOPIC_CONFIG } from '#core/config/topic-config.ts';
+import {
+  type ClusterState,
+  EMPTY_CLUSTER_STATE,
+  NO_LEADER_EPOCH,
+  type StoredTopic,
+} from '../cluster-file.ts';
+import type { Pulse } from '../load-pace.ts';
+import { readMetaProperties } from '../meta-properties.ts';
+import { readTopicId } from '../partition-metadata.ts';
+import type { MetadataImage } from './metadata-image.ts';
+import { readKraftMetadata } from './metadata-log.ts';
+
+/** Kafka writes no record for a feature at level 0. */
+const DISABLED_FEATURES = {
+  'transaction.version': 0,
+  'group.version': 0,
+  'eligible.leader.replicas.version': 0,
+};
+
+/** A directory's cluster state, with one warning for each part of its metadata that could not be used. */
+export interface ImportedState {
+  readonly state: ClusterState;
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Combines the state stored in `fencepost.json`, if any, with the directory's KRaft metadata. Writes nothing.
+ * The stored state takes precedence unless Kafka has appended metadata since the last import.
+ *
+ * @throws The platform's error if the directory cannot be read.
+ */
+export async function importClusterState(
+  disk: Disk,
+  directory: string,
+  { stored, pace }: { readonly stored: ClusterState | undefined; readonly pace: Pulse },
+): Promise<ImportedState> {
+  const partitions = listPartitionDirectories(disk, directory);
+  const base = stored ?? { ...EMPTY_CLUSTER_STATE, hasUnknownDefaults: partitions.size > 0 };
+  const { image, endOffset, failure } = await readKraftMetadata(disk, directory, pace);
+  const warnings = failure === undefined ? [] : [`cannot read Kafka's cluster metadata (${failure})`];
+  const isComplete = failure === undefined && endOffset > 0;
+  if (stored !== undefined && !(isComplete && endOffset !== stored.importedMetadataOffset))
+    return { state: stored, warnings };
+
+  const topics = new Map(
+    base.topics.filter(({ name }) => partitions.has(name)).map((topic) => [topic.name, topic]),
+  );
+  for (const [id, { name, partitionCount }] of image.topics) {
+    const leaderEpochs = Array.from(
+      { length: partitionCount },
+      (_, i) => topics.get(name)?.leaderEpochs[i] ?? NO_LEADER_EPOCH,
+    );
+    // A directory with a different ID belongs to an earlier topic of this name, whose configuration is gone.
+    const isLocal = partitions.get(name)?.every(({ path }) => (readTopicId(disk, path) ?? id) === id);
+    if (isLocal) topics.set(name, { name, id, leaderEpochs, configs: {}, hasUnknownConfigs: true });
+    await pace.pulse();
+  }
+  const state: ClusterState = {
+    ...base,
+    ...importFeatures(image, base),
+    nextProducerId: Math.max(base.nextProducerId, image.nextProducerId),
+    topics: [...topics.values()],
+  };
+  // An unread record may have extended a retention limit, so configuration is only taken from complete metadata.
+  if (!isComplete) return { state, warnings };
+  return importConfigs(
+    image,
+    { ...state, hasUnknownDefaults: true, importedMetadataOffset: endOffset },
+    readMetaProperties(disk, directory)?.nodeId,
+  );
+}
+
+function listPartitionDirectories(disk: Disk, directory: string) {
+  const entries = disk.stat(directory)?.isDirectory === true ? disk.list(directory) : [];
+  const partitions = entries.flatMap(({ name, isDirectory }) => {
+    const partition = isDirectory ? parsePartitionName(name) : undefined;
+    return partition === undefined ? [] : [{ topic: partition.topic, path: `${directory}/${name}` }];
+  });
+  return groupBy(partitions, ({ topic }) => topic);
+}
+
+function importFeatures(image: MetadataImage, base: ClusterState): Partial<ClusterState> {
+  if (image.featureLevels.size === 0) return {};
+  const { 'transaction.version': transactionVersion, ...featureLevels } = {
+    ...DISABLED_FEATURES,
+    ...Object.fromEntries(image.featureLevels),
+  };
+  return { transactionVersion, featureLevels, featuresEpoch: base.featuresEpoch + 1 };
+}
+
+function importConfigs(image: MetadataImage, state: ClusterState, nodeId: number | undefined): ImportedState {
+  const tables = { topic: TOPIC_CONFIG, broker: BROKER_CONFIG, group: GROUP_CONFIG };
+  const warnings: string[] = [];
+  const select = (type: keyof typeof tables, name: string): StoredTopic['configs'] =>
+    selectSupported(image.getConfigs(type).get(name) ?? [], tables[type], (error) =>
+      warnings.push(`ignoring a setting of ${type} ${name || 'defaults'}: ${error.message}`),
+    );
+  return {
+    state: {
+      ...state,
+      topics: state.topics.map((topic) => {
+        const { name, id, leaderEpochs } = topic;
+        return image.topics.has(id) ? { name, id, leaderEpochs, configs: select('topic', name) } : topic;
+      }),
+      brokerConfigs: nodeId === undefined ? {} : select('broker', String(nodeId)),
+      brokerDefaultConfigs: select('broker', ''),
+      groupConfigs: [...image.getConfigs('group').keys()]
+        .map((groupId) => ({ groupId, configs: select('group', groupId) }))
+        .filter(({ configs }) => Object.keys(configs).length > 0),
+    },
+    warnings,
+  };
+}
+
+/** Drops unsupported keys, which include passwords that must not reach an export, and values that only older Kafka versions allow. */
+function selectSupported(
+  configs: Iterable<readonly [string, string]>,
+  table: ConfigTable,
+  onInvalid: (error: ConfigException) => void,
+): StoredTopic['configs'] {
+  const supported: { [key: string]: string } = {};
+  for (const [key, value] of configs) {
+    const row = own(table, key);
+    if (row === undefined) continue;
+    try {
+      parseConfig({ [key]: row }, { [key]: value });
+      supported[key] = value;
+    } catch (error) {
+      if (!(error instanceof ConfigException)) throw error;
+      onInvalid(error);
+    }
+  }
+  return supported;
+}

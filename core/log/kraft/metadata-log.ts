@@ -1,0 +1,153 @@
+/** Reads the KRaft metadata of a log directory, without modifying it: the latest snapshot, then the log after it. */
+import type { Disk } from '#core/base/disk.ts';
+import { isDiskError } from '#core/base/disk-error.ts';
+import { DecodeError } from '#core/protocol/reader.ts';
+import { readRecordsAsync } from '#core/protocol/records/batch-reader.ts';
+import { readControlKey } from '#core/protocol/records/control-record.ts';
+import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { decodeMetadataRecord } from '#core/protocol/stored/metadata-records.ts';
+import { BatchWalker, CorruptBatchError } from '../batch-walker.ts';
+import { parseSegmentFileName } from '../file-names.ts';
+import type { Pulse } from '../load-pace.ts';
+import { CLEAN_SHUTDOWN_FILE } from '../log-directory.ts';
+import { isIntact } from '../stored-batch.ts';
+import { MetadataImage } from './metadata-image.ts';
+
+const METADATA_DIRECTORY = '__cluster_metadata-0';
+const BOOTSTRAP_FILE = 'bootstrap.checkpoint';
+/** End offset (exclusive) and leader epoch. */
+const SNAPSHOT_NAME = /^[0-9]{20}-[0-9]{10}\.checkpoint$/;
+/** Twice KRaft's batch size limit. Bounds the memory that a corrupt length field can claim. */
+const BATCH_BYTES_MAX = 16 * 1024 * 1024;
+
+/** The result of reading a directory's KRaft metadata. */
+export interface KraftMetadata {
+  /** Incomplete if `failure` is set. */
+  readonly image: MetadataImage;
+  /** The offset after the last record read; 0 if the directory has no metadata log. */
+  readonly endOffset: number;
+  /** The file at which reading stopped, and why. */
+  readonly failure?: string;
+}
+
+/** Replays the metadata in a log directory. Corruption and disk errors are reported in the result. */
+export function readKraftMetadata(disk: Disk, directory: string, pace: Pulse): Promise<KraftMetadata> {
+  return new MetadataLoader(disk, directory, pace).load();
+}
+
+class MetadataLoader {
+  readonly #disk: Disk;
+  readonly #directory: string;
+  readonly #pace: Pulse;
+  readonly #image = new MetadataImage();
+  #endOffset = 0;
+  #currentFile = METADATA_DIRECTORY;
+
+  constructor(disk: Disk, directory: string, pace: Pulse) {
+    this.#disk = disk;
+    this.#directory = directory;
+    this.#pace = pace;
+  }
+
+  async load(): Promise<KraftMetadata> {
+    const image = this.#image;
+    try {
+      if (this.#exists(METADATA_DIRECTORY)) await this.#replayLog();
+      // The controller copies the bootstrap records into the log when it first starts.
+      if (image.featureLevels.size === 0 && this.#exists(BOOTSTRAP_FILE))
+        await this.#replaySnapshot(BOOTSTRAP_FILE);
+      return { image, endOffset: this.#endOffset };
+    } catch (error) {
+      if (!(error instanceof CorruptBatchError || error instanceof DecodeError || isDiskError(error)))
+        throw error;
+      return { image, endOffset: this.#endOffset, failure: `${this.#currentFile}: ${error.message}` };
+    }
+  }
+
+  #exists(name: string): boolean {
+    return this.#disk.exists(`${this.#directory}/${name}`);
+  }
+
+  async #replayLog(): Promise<void> {
+    const names = this.#disk.list(`${this.#directory}/${METADATA_DIRECTORY}`).map(({ name }) => name);
+    const snapshot = names.findLast((name) => SNAPSHOT_NAME.test(name));
+    if (snapshot !== undefined) {
+      await this.#replaySnapshot(`${METADATA_DIRECTORY}/${snapshot}`);
+      this.#endOffset = Number.parseInt(snapshot, 10);
+    }
+    const segments = names.flatMap((name) => {
+      const parsed = parseSegmentFileName(name);
+      return parsed?.kind === 'log' && parsed.temporary === '' ? [{ name, ...parsed }] : [];
+    });
+    for (const [i, { name, baseOffset }] of segments.entries()) {
+      const next = segments[i + 1];
+      if (next !== undefined && next.baseOffset <= this.#endOffset) continue;
+      this.#requireNoGap(baseOffset, 0);
+      // A write that a crash interrupted was never committed; Kafka's recovery truncates it.
+      const allowsPartialBatch = next === undefined && !this.#exists(CLEAN_SHUTDOWN_FILE);
+      for (const { batch, position } of this.#readBatches(
+        `${METADATA_DIRECTORY}/${name}`,
+        allowsPartialBatch,
+      )) {
+        this.#requireNoGap(batch.baseOffset, position);
+        await this.#replayBatch(batch, this.#endOffset);
+        this.#endOffset = Math.max(this.#endOffset, batch.lastOffset + 1);
+      }
+    }
+  }
+
+  #requireNoGap(offset: number, position: number): void {
+    if (offset <= this.#endOffset) return;
+    throw new CorruptBatchError(position, `offsets ${this.#endOffset} to ${offset - 1} are missing`);
+  }
+
+  async #replaySnapshot(name: string): Promise<void> {
+    let end = 0;
+    for (const { batch, position } of this.#readBatches(name, false)) {
+      const [control] = batch.isControl ? await readRecordsAsync(batch) : [];
+      if (control !== undefined && readControlKey(control.key).name === 'SNAPSHOT_FOOTER') return;
+      await this.#replayBatch(batch, 0);
+      end = position + batch.size;
+    }
+    // Early Kafka versions wrote the bootstrap file without a footer.
+    if (name !== BOOTSTRAP_FILE) throw new CorruptBatchError(end, 'the snapshot footer is missing');
+  }
+
+  async #replayBatch(batch: RecordBatch, fromOffset: number): Promise<void> {
+    await this.#pace.pulse();
+    if (batch.isControl || batch.lastOffset < fromOffset) return;
+    for (const { offsetDelta, value } of await readRecordsAsync(batch)) {
+      if (value === null || batch.baseOffset + offsetDelta < fromOffset) continue;
+      const record = decodeMetadataRecord(value);
+      if (record !== undefined) this.#image.replay(record);
+    }
+  }
+
+  *#readBatches(
+    name: string,
+    allowsPartialBatch: boolean,
+  ): Generator<{ batch: RecordBatch; position: number }> {
+    this.#currentFile = name;
+    const file = this.#disk.open(`${this.#directory}/${name}`, 'read');
+    try {
+      const end = file.size();
+      const walker = new BatchWalker((position, target, length) => file.read(position, target, 0, length), {
+        position: 0,
+        end,
+        want: 'contents',
+        contentsMax: BATCH_BYTES_MAX,
+        reusesWindow: true,
+      });
+      for (let batch = walker.next(); batch !== undefined; batch = walker.next()) {
+        const position = walker.positionOf(batch);
+        if (batch.size > BATCH_BYTES_MAX || !isIntact(batch))
+          throw new CorruptBatchError(position, 'corrupt batch');
+        yield { batch, position };
+      }
+      if (walker.nextPosition < end && !allowsPartialBatch)
+        throw new CorruptBatchError(walker.nextPosition, 'truncated batch');
+    } finally {
+      file.close();
+    }
+  }
+}
