@@ -1,28 +1,13 @@
 /** At the start: what the cluster file says and what the disk holds become one list of topics. */
 
 import { present } from '#core/base/assert.ts';
-import {
-  type ClusterFile,
-  type ClusterState,
-  NO_LEADER_EPOCH,
-  type StoredTopic,
-} from '#core/log/cluster-file.ts';
+import { type ClusterState, NO_LEADER_EPOCH, type StoredTopic } from '#core/log/cluster-file.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import { isInternalTopic } from './topic-names.ts';
 import { getUnlistedTopicConfigs } from './unknown-settings.ts';
 
 /** The leader epoch of a new partition. */
 export const FIRST_EPOCH = 0;
-
-/** A crash may have come between forgetting a topic and removing its partitions. */
-export function finishDeletions(file: ClusterFile, logs: LogManager): void {
-  const deleted = new Set(file.state.deletedTopicIds);
-  if (deleted.size === 0) return;
-  for (const log of [...logs.partitions()]) {
-    if (deleted.has(log.topicId)) logs.delete(log.topicPartition);
-  }
-  file.update({ deletedTopicIds: [] });
-}
 
 /** The topics of the file and those that only the disk knows, each partition at an epoch that neither has seen. */
 export function topicsAtNextEpoch(

@@ -5,6 +5,7 @@
  * another Kafka) is taken over with its partitions; a partition that the file promises and the disk lacks is made again.
  * (source: TopicsImage, ReplicationControlManager)
  */
+
 import { present } from '#core/base/assert.ts';
 import type { Clock } from '#core/base/clock.ts';
 import type { Random } from '#core/base/random.ts';
@@ -14,10 +15,12 @@ import type { ClusterFile, StoredTopic } from '#core/log/cluster-file.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { EventBus } from '#core/observe/event-bus.ts';
+import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import type { BrokerSettings } from './broker-settings.ts';
-import { FIRST_EPOCH, finishDeletions, topicsAtNextEpoch } from './catalog-recovery.ts';
+import { FIRST_EPOCH, topicsAtNextEpoch } from './catalog-recovery.ts';
 import { PARTITIONS_PER_TURN, PartitionTurns } from './partition-turns.ts';
+import { TopicDeletions } from './topic-deletions.ts';
 import { CONSUMER_OFFSETS, isInternalTopic, TRANSACTION_STATE } from './topic-names.ts';
 import { topicConfig } from './topic-settings.ts';
 
@@ -62,8 +65,7 @@ export class TopicCatalog {
   readonly #byId = new Map<string, Topic>();
   /** By topic id: topics whose partitions are still being made. */
   readonly #growing = new Map<string, Promise<void>>();
-  /** By name: deleted topics whose partitions are still being removed. */
-  readonly #removing = new Map<string, Promise<void>>();
+  readonly #deletions: TopicDeletions;
   #listener: LeadershipListener = {
     onLeader: () => undefined,
     onDeleted: () => undefined,
@@ -77,6 +79,7 @@ export class TopicCatalog {
     options: { readonly file: ClusterFile; readonly settings: BrokerSettings; readonly logs: LogManager },
   ) {
     this.#turns = new PartitionTurns(clock);
+    this.#deletions = new TopicDeletions(clock, options.file);
     this.#bus = bus;
     this.#random = random;
     this.#file = options.file;
@@ -87,7 +90,7 @@ export class TopicCatalog {
   /** Brings file and disk into agreement, and becomes leader of every partition at its next epoch. */
   load(listener: LeadershipListener): void {
     this.#listener = listener;
-    finishDeletions(this.#file, this.#logs);
+    this.#deletions.resume(this.#logs);
     const settings = this.#settings.values;
     const internalCounts = new Map([
       [TRANSACTION_STATE, settings['transaction.state.log.num.partitions']],
@@ -150,6 +153,19 @@ export class TopicCatalog {
     return this.#growing.get(topic.id);
   }
 
+  /**
+   * Returns the topic whose directories a new topic would share: an existing one, one that is still being deleted, or one of
+   * `planned`. Where the file system ignores case, so does the comparison.
+   */
+  findDirectoryConflict(name: string, planned: Iterable<string> = []): string | undefined {
+    const internal = isInternalTopic(name) ? [] : [CONSUMER_OFFSETS, TRANSACTION_STATE];
+    const taken = [...this.#topics.keys(), ...this.#deletions.names(), ...internal, ...planned];
+    const lowerCase = name.toLowerCase();
+    return taken.find((other) =>
+      this.#logs.ignoresCase ? other.toLowerCase() === lowerCase : other === name,
+    );
+  }
+
   /** As `createAll`, for one. */
   create(init: TopicInit): Topic {
     return present(this.createAll([init])[0], init.name);
@@ -158,9 +174,18 @@ export class TopicCatalog {
   /**
    * Makes topics, which are in the file, all of them, before the first partition is made. The partitions of a few are there when
    * the call returns, those of many follow (see `whenGrown`).
+   * @throws {KafkaError} TOPIC_ALREADY_EXISTS if a name has a directory conflict. No topic is created then.
    */
   createAll(inits: readonly TopicInit[]): readonly Topic[] {
     if (inits.length === 0) return [];
+    for (const { name } of inits) {
+      const other = this.findDirectoryConflict(name);
+      if (other !== undefined)
+        throw new KafkaError(
+          'TOPIC_ALREADY_EXISTS',
+          `Topic '${name}' collides with existing topic: ${other}`,
+        );
+    }
     const stored = inits.map(
       ({ name, partitions, overrides }): StoredTopic => ({
         name,
@@ -209,9 +234,9 @@ export class TopicCatalog {
     this.#turns.close();
   }
 
-  /** Settles when nothing of a deleted topic of this name is left; undefined when that is so already. */
+  /** Waits a bounded time until a deleted topic's name can be reused. Returns undefined if it already can. */
   whenRemoved(name: string): Promise<void> | undefined {
-    return this.#removing.get(name);
+    return this.#deletions.wait(name);
   }
 
   /** As `deleteAll`, for one. */
@@ -238,37 +263,35 @@ export class TopicCatalog {
     const places = deleted.flatMap((topic) => placesOf(topic, 0));
     const isGrowing = deleted.some(({ id }) => this.#growing.has(id));
     if (places.length <= PARTITIONS_PER_TURN && !isGrowing) {
-      this.#remove(places);
-      this.#forget(deleted);
-      return;
+      this.#deletions.track(deleted, this.#remove(places));
+      this.#announceDeletion(deleted);
+    } else {
+      this.#deletions.track(deleted, [this.#removeLater(deleted, places)]);
     }
-    const removing = this.#removeLater(deleted, places).finally(() => {
-      for (const { name } of deleted) this.#removing.delete(name);
+  }
+
+  /** Resolves to false if the catalog closed before all partitions were removed. */
+  async #removeLater(deleted: readonly Topic[], places: readonly Place[]): Promise<boolean> {
+    const renames: Promise<void>[] = [];
+    if (!(await this.#turns.later(places, (slice) => renames.push(...this.#remove(slice))))) return false;
+    this.#announceDeletion(deleted);
+    await Promise.all(renames);
+    return true;
+  }
+
+  /** Deletes partitions and returns the directory renames that are still pending. */
+  #remove(places: readonly Place[]): Promise<void>[] {
+    return places.flatMap(({ topic, partition }) => {
+      const topicPartition = { topic: topic.name, partition };
+      const rename = this.#logs.delete(topicPartition);
+      this.#listener.onDeleted(topicPartition);
+      return rename ?? [];
     });
-    for (const { name } of deleted) this.#removing.set(name, removing);
   }
 
-  async #removeLater(deleted: readonly Topic[], places: readonly Place[]): Promise<void> {
-    const isDone = await this.#turns.later(places, (slice) => this.#remove(slice));
-    // Else what is left is removed at the next start.
-    if (isDone) this.#forget(deleted);
-  }
-
-  #remove(places: readonly Place[]): void {
-    for (const { topic, partition } of places) {
-      const place = { topic: topic.name, partition };
-      if (this.#logs.get(place) !== undefined) this.#logs.delete(place);
-      this.#listener.onDeleted(place);
-    }
-  }
-
-  #forget(removed: readonly Topic[]): void {
-    if (removed.length === 0) return;
-    for (const topic of removed) this.#listener.onTopicDeleted(topic);
-    const ids = new Set(removed.map(({ id }) => id));
-    const { deletedTopicIds } = this.#file.state;
-    this.#file.update({ deletedTopicIds: deletedTopicIds.filter((id) => !ids.has(id)) });
-    for (const { name } of removed) this.#bus.publish('topic.deleted', { topic: name });
+  #announceDeletion(deleted: readonly Topic[]): void {
+    for (const topic of deleted) this.#listener.onTopicDeleted(topic);
+    for (const { name } of deleted) this.#bus.publish('topic.deleted', { topic: name });
   }
 
   #register(stored: StoredTopic): Topic {

@@ -68,9 +68,9 @@ export class TopicCreation {
     return problem('POLICY_VIOLATION', 'Unable to perform excessively large batch operation.');
   }
 
-  /** Checks one topic. */
-  check(topic: NewTopic): TopicInit | Problem {
-    const nameIssue = this.#nameIssue(topic.name);
+  /** Validates one topic. `planned` lists the topics that the same request creates before it. */
+  check(topic: NewTopic, planned: readonly string[] = []): TopicInit | Problem {
+    const nameIssue = this.#nameIssue(topic.name, planned);
     if (nameIssue !== undefined) return nameIssue;
     const overrides = this.#overridesOf(topic);
     if ('error' in overrides) return overrides;
@@ -89,17 +89,15 @@ export class TopicCreation {
    */
   createByMention(names: readonly string[]): ReadonlySet<string> {
     const partitions = this.#settings.values['num.partitions'];
-    const wanted = names.filter((name) => this.#mayBeMentioned(name));
+    const wanted: string[] = [];
+    for (const name of names) {
+      if (isInternalTopic(name) || this.#nameIssue(name, wanted) === undefined) wanted.push(name);
+    }
     this.createAll(
       wanted.filter((name) => !isInternalTopic(name)).map((name) => ({ name, partitions, overrides: {} })),
     );
     for (const name of wanted) if (isInternalTopic(name)) this.internal(name);
     return new Set(wanted);
-  }
-
-  #mayBeMentioned(name: string): boolean {
-    if (isInternalTopic(name)) return true;
-    return this.#nameIssue(name) === undefined && this.#topics.whenRemoved(name) === undefined;
   }
 
   /** A coordinator's topic; made when it is needed for the first time. */
@@ -150,7 +148,7 @@ export class TopicCreation {
     return undefined;
   }
 
-  #nameIssue(name: string): Problem | undefined {
+  #nameIssue(name: string, planned: readonly string[]): Problem | undefined {
     if (name === CLUSTER_METADATA) {
       return problem('INVALID_REQUEST', `Creation of internal topic ${name} is prohibited.`);
     }
@@ -159,13 +157,13 @@ export class TopicCreation {
     if (this.#topics.get(name) !== undefined) {
       return problem('TOPIC_ALREADY_EXISTS', `Topic '${name}' already exists.`);
     }
-    for (const other of this.#topics.all()) {
-      if (namesCollide(name, other.name)) {
-        const message = `Topic '${name}' collides with existing topic: ${other.name}`;
-        return problem('INVALID_TOPIC_EXCEPTION', message);
-      }
-    }
-    return undefined;
+    const other =
+      this.#topics.findDirectoryConflict(name, planned) ??
+      [...this.#topics.all()].find((topic) => namesCollide(name, topic.name))?.name;
+    if (other === undefined) return undefined;
+    return other === name
+      ? problem('TOPIC_ALREADY_EXISTS', `Topic '${name}' is marked for deletion.`)
+      : problem('INVALID_TOPIC_EXCEPTION', `Topic '${name}' collides with existing topic: ${other}`);
   }
 
   #overridesOf({ configs }: NewTopic): { readonly texts: TopicOverrides } | Problem {

@@ -62,6 +62,8 @@ export async function runLab(args: LabArguments): Promise<number> {
     await running.stop();
     return complain(startFailure(error, { port: args.uiPort }), 1);
   }
+  for (const warning of running.lab.broker.warnings)
+    process.stderr.write(`lab: warning: ${printable(warning)}\n`);
   const { bootstrap, directory: data } = running.lab;
   process.stdout.write(
     args.json

@@ -18,15 +18,15 @@ import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { CheckpointWriter } from './checkpoints.ts';
 import { LogCleaner } from './cleaner/log-cleaner.ts';
 import { DelayedTasks, ignoringDisk } from './delayed-tasks.ts';
+import { DirectoryDeleter } from './directory-deleter.ts';
 import { loadLogs } from './directory-loader.ts';
 import { FileHolds } from './file-holds.ts';
-import { deletedDirectoryName } from './file-names.ts';
 import type { LiveLogConfig, LogConfig, LogManagerConfig, LogSettings } from './log-config.ts';
 import type { OpenedDirectory } from './log-directory.ts';
 import { markCleanShutdown, openDirectory } from './log-directory.ts';
 import type { LogEnvironment } from './log-state.ts';
 import { logWalk } from './log-walk.ts';
-import type { MetaProperties } from './meta-properties.ts';
+import { META_PROPERTIES_FILE, type MetaProperties } from './meta-properties.ts';
 import { OpenFiles } from './open-files.ts';
 import { PartitionLog } from './partition-log.ts';
 import { writeTopicId } from './partition-metadata.ts';
@@ -50,6 +50,8 @@ export interface LogManagerOptions {
 
 export class LogManager {
   readonly directory: string;
+  /** True if the file system treats names that differ only in case as the same file. */
+  readonly ignoresCase: boolean;
   readonly #options: LogManagerOptions;
   readonly #meta: MetaProperties;
   readonly #lock: { release(): void };
@@ -63,6 +65,7 @@ export class LogManager {
   readonly #cleaner: LogCleaner;
   /** Removals of files; those that are not due when the manager closes happen at the next start. */
   readonly #removals: DelayedTasks;
+  readonly #deleter: DirectoryDeleter;
   #closing: Promise<void> | undefined;
 
   /** @throws {LogDirectoryError} when the directory cannot be served; nothing in it was changed then. */
@@ -92,6 +95,7 @@ export class LogManager {
   constructor(options: LogManagerOptions, opened: OpenedDirectory) {
     const { disk, clock, bus, random, config } = options;
     this.directory = options.directory;
+    this.ignoresCase = disk.exists(`${options.directory}/${META_PROPERTIES_FILE.toUpperCase()}`);
     this.#options = options;
     this.#meta = opened.meta;
     this.#lock = opened.lock;
@@ -111,6 +115,7 @@ export class LogManager {
           for (const path of paths) disk.remove(path);
         }),
     };
+    this.#deleter = new DirectoryDeleter(this.#environment, options.directory, this.#removals);
     this.#cleaner = new LogCleaner({
       environment: this.#environment,
       directory: options.directory,
@@ -157,7 +162,7 @@ export class LogManager {
     return this.#topicIds.get(topic);
   }
 
-  /** @throws {KafkaError} KAFKA_STORAGE_ERROR when the disk refuses. The partition must not exist. */
+  /** @throws {KafkaError} KAFKA_STORAGE_ERROR on a disk error, or if the partition's directory already exists. */
   create(
     topicPartition: TopicPartition,
     options: { readonly topicId: string; readonly config: LogConfig },
@@ -165,6 +170,7 @@ export class LogManager {
     assert(this.get(topicPartition) === undefined, `${partitionName(topicPartition)} exists`);
     const { disk } = this.#environment;
     const directory = this.#pathOf(topicPartition);
+    if (disk.exists(directory)) throw new KafkaError('KAFKA_STORAGE_ERROR', `${directory} already exists`);
     try {
       disk.makeDirectory(directory);
       writeTopicId(disk, directory, options.topicId);
@@ -180,11 +186,14 @@ export class LogManager {
     }
   }
 
-  /** Takes the partition away at once; its files go after `file.delete.delay.ms`. @throws the platform's error. */
-  delete(topicPartition: TopicPartition): void {
+  /**
+   * Stops serving a partition and deletes its directory.
+   * @returns A promise if the directory is in use and still has its name. It stays pending if the manager closes first.
+   */
+  delete(topicPartition: TopicPartition): Promise<void> | undefined {
     const { topic, partition } = topicPartition;
     const log = this.get(topicPartition);
-    if (log === undefined) return;
+    if (log === undefined) return undefined;
     log.abandon();
     const logs = this.#logs.get(topic);
     logs?.delete(partition);
@@ -193,10 +202,7 @@ export class LogManager {
       this.#topicIds.delete(topic);
     }
     this.#cleaner.forget(topicPartition);
-    const { disk, random } = this.#environment;
-    const renamed = `${this.directory}/${deletedDirectoryName(topicPartition, random.nextBytes(16))}`;
-    disk.rename(log.directory, renamed);
-    this.#removals.after(log.config['file.delete.delay.ms'], () => disk.removeDirectory(renamed));
+    return this.#deleter.delete(log);
   }
 
   /**

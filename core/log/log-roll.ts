@@ -38,6 +38,8 @@ function sealQuietly(segment: LogSegment): void {
 /** Brings everything below `offset` to the device, then raises the recovery point. */
 function flushInBackground(state: LogState, offset: number): void {
   state.flushing = state.flushing.then(async () => {
+    // The path of a deleted log may already belong to a new topic. A clean shutdown does its own flush.
+    if (state.isClosed) return;
     try {
       await flush(state, offset);
     } catch {

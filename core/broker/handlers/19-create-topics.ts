@@ -52,11 +52,14 @@ function verdictsOf(
   const single = [...byName.values()].flatMap((same) => (same.length === 1 ? same : []));
   const tooLarge = topicCreation.requestProblem(single);
   const verdicts = new Map<string, TopicInit | Problem>();
+  const planned: string[] = [];
   for (const [name, [topic, ...more]] of byName) {
     if (topic === undefined || more.length > 0) {
       verdicts.set(name, { error: 'INVALID_REQUEST', message: 'Duplicate topic name.' });
     } else {
-      verdicts.set(name, tooLarge ?? topicCreation.check(topic));
+      const result = tooLarge ?? topicCreation.check(topic, planned);
+      if (!('error' in result)) planned.push(name);
+      verdicts.set(name, result);
     }
   }
   const good = [...verdicts.values()].flatMap((verdict) => ('error' in verdict ? [] : verdict));

@@ -22,11 +22,18 @@ import {
 } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import type { Disk, DiskEntry, DiskFile, DiskStat } from '#core/base/disk.ts';
+import { isDiskError } from '#core/base/disk-error.ts';
 import { lockHolder, takeLock } from './lock-file.ts';
 import { makeDirectory } from './make-directory.ts';
 
 /** Without waiting: a pipe that lies among somebody's files must not hold us until somebody writes to it. Windows has no such flag. */
 const READ_ONLY = constants.O_RDONLY | (constants.O_NONBLOCK ?? 0);
+
+/** Windows reports these while another process, typically a virus scanner, has the file open. */
+const FILE_IN_USE_CODES = new Set(['EPERM', 'EBUSY', 'EACCES']);
+const RENAME_RETRY_DELAYS_MS = [1, 4, 15, 40];
+/** Retries block the thread, so they are suspended after a failure: a series of failing renames waits only once. */
+const RETRY_SUSPENSION_MS = 1000;
 
 class NodeDiskFile implements DiskFile {
   readonly path: string;
@@ -86,6 +93,8 @@ class NodeDiskFile implements DiskFile {
 
 /** The machine's file system. */
 export class NodeDisk implements Disk {
+  #noRetriesUntilMs = 0;
+
   open(path: string, mode: 'read' | 'write'): DiskFile {
     return new NodeDiskFile(path, mode === 'read' ? openSync(path, READ_ONLY) : openForWriting(path));
   }
@@ -105,7 +114,7 @@ export class NodeDisk implements Disk {
     } finally {
       closeSync(fd);
     }
-    renameSync(temporary, path);
+    this.rename(temporary, path);
     syncDirectory(dirname(path));
   }
 
@@ -146,7 +155,21 @@ export class NodeDisk implements Disk {
   }
 
   rename(from: string, to: string): void {
-    renameSync(from, to);
+    const delaysMs = performance.now() < this.#noRetriesUntilMs ? [] : [...RENAME_RETRY_DELAYS_MS];
+    for (;;) {
+      try {
+        renameSync(from, to);
+        return;
+      } catch (error) {
+        if (!isDiskError(error) || !FILE_IN_USE_CODES.has(error.code)) throw error;
+        const delayMs = delaysMs.shift();
+        if (delayMs === undefined) {
+          this.#noRetriesUntilMs = performance.now() + RETRY_SUSPENSION_MS;
+          throw error;
+        }
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, delayMs);
+      }
+    }
   }
 
   setModified(path: string, modifiedMs: number): void {

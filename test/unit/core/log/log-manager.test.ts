@@ -67,9 +67,9 @@ describe('a directory that cannot be served', () => {
     await (await world.open()).close();
   });
 
-  test('one of ZooKeeper’s days is not taken', async () => {
-    writeFileSync(join(world.directory, 'meta.properties'), 'version=0\nbroker.id=1\ncluster.id=x\n');
-    expect((await refusal()).message).toContain('ZooKeeper');
+  test('rejects an unknown meta.properties version', async () => {
+    writeFileSync(join(world.directory, 'meta.properties'), 'version=2\nbroker.id=1\ncluster.id=x\n');
+    expect((await refusal()).message).toContain('version 2');
   });
 
   test('a malformed checkpoint is not guessed at, and a clean directory stays clean', async () => {
