@@ -1,19 +1,24 @@
-/**
- * `fencepost demo`: the zombie story in the terminal. A broker of its own, two real processes, and what each of them printed; ends
- * with 1 when anything went otherwise than told.
- */
+/** `fencepost demo`: runs the fencing demo on a temporary broker and prints its narration and the producers' output. */
 import { startFailure } from '#core/host/start-failure.ts';
 import { type RunningLab, startLab } from '#core/host/start-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
-import type { StoryView } from '#core/lab-api/views.ts';
-import { endings, tellings } from './demo-text.ts';
+import { DEMO_TEXT } from '#core/lab-api/demo-text.ts';
+import { chooseAction, type DemoPath, type DemoView, toTextParams } from '#core/lab-api/demo-views.ts';
+import { LabError } from '#core/lab-api/lab-error.ts';
+import { withFacts } from '#core/lab-api/scenario-text/with-facts.ts';
+import { collectFacts } from './demo-facts.ts';
 
+/** Bounds a run whose producers keep exiting. An undisturbed run takes at most six actions. */
+const ACTIONS_MAX = 12;
+
+/** Options of `fencepost demo`. */
 export interface DemoArguments {
   readonly transactionVersion: 1 | 2;
+  readonly path: DemoPath;
   readonly json: boolean;
 }
 
-/** Tells the story; answers the exit status. */
+/** Runs the demo. Returns exit status 0 if it reached the end of the chosen path, otherwise 1. */
 export async function runDemo(args: DemoArguments): Promise<number> {
   let running: RunningLab;
   try {
@@ -27,48 +32,68 @@ export async function runDemo(args: DemoArguments): Promise<number> {
   };
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, stop);
   try {
-    return await tell(running.lab, args);
+    return await play(running.lab, args);
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+    process.stderr.write(`demo: ${error.message} ${error.failure.hint ?? ''}\n`);
+    return 1;
   } finally {
     await running.stop();
   }
 }
 
-async function tell(lab: Lab, { transactionVersion, json }: DemoArguments): Promise<number> {
-  const startedMs = lab.clock.monotonicMs();
+async function play(lab: Lab, { transactionVersion, path, json }: DemoArguments): Promise<number> {
   const printed = new Map<string, number>();
-  let story = await lab.story.describe();
+  const facts = {};
+  let step = 0;
+  let view = await lab.demo.describe();
+  const report = (title: string, narration: readonly string[], ok = true): void => {
+    const output = takeOutput(lab, printed);
+    step++;
+    if (json) print(JSON.stringify({ step, ok, situation: view.situation, output, facts }));
+    else print([`\n${step} ${title}`, ...output.map((line) => `  ${line}`), ...narration].join('\n  '));
+  };
   if (!json)
-    say(`A zombie producer under transaction.version ${transactionVersion}, broker ${lab.bootstrap}`);
-  while (story.step < story.stepCount && story.failure === null) {
-    story = await lab.story.advance();
-    const lines = newLines(lab, printed);
-    if (json)
-      say(
-        JSON.stringify({ step: story.step, ok: story.failure === null, output: lines, facts: story.facts }),
-      );
-    else tellStep(story, lines);
+    print(`Fencing demo (${path}), transaction.version ${transactionVersion}, broker ${lab.bootstrap}`);
+  for (
+    let action = chooseAction(view, path);
+    action && step < ACTIONS_MAX;
+    action = chooseAction(view, path)
+  ) {
+    view = await lab.demo.act(action);
+    Object.assign(facts, collectFacts(lab, view));
+    report(withFacts(DEMO_TEXT[`demo.action.${action.kind}`], action), formatNarration(view));
   }
-  const seconds = ((lab.clock.monotonicMs() - startedMs) / 1000).toFixed(1);
-  if (story.failure !== null) {
+  const ok = view.situation === (path === 'kill' ? 'recovered' : 'rejected');
+  const offsets = lab.delivery(view.values.topic, 0, 'read_committed')?.offsets;
+  const delivered = offsets?.join(' ');
+  Object.assign(facts, { deliveredCount: offsets?.length, delivered });
+  report(
+    'Result',
+    [`Offsets of ${view.values.partition} received by read_committed: ${delivered ?? 'unknown'}.`],
+    ok,
+  );
+  if (!ok)
     process.stderr.write(
-      `demo: step ${story.failure.step} went otherwise: ${story.failure.reason.replaceAll('\n', ' ')}\n`,
+      `demo: the run did not reach the end of the ${path} path. See the steps above, and run it again.\n`,
     );
-    return 1;
-  }
-  if (!json) for (const line of endings(story, seconds)) say(line);
-  return 0;
+  else if (!json)
+    print(
+      `\nRun it ${path === 'kill' ? 'without --kill to see a paused' : 'with --kill to see a killed'} producer.`,
+    );
+  return ok ? 0 : 1;
 }
 
-function tellStep(story: StoryView, lines: readonly string[]): void {
-  const reached = story.failure?.step ?? story.step;
-  const telling = tellings[reached - 1];
-  say(`\n${reached} ${telling?.title ?? ''}`);
-  for (const line of lines) say(`    ${line}`);
-  if (story.failure === null && telling !== undefined) say(`  ${telling.what(story.facts)}`);
+function formatNarration({ situation, sentences, values }: DemoView): readonly string[] {
+  const templates = [
+    DEMO_TEXT[`demo.headline.${situation}`],
+    ...sentences.map((id) => DEMO_TEXT[`demo.sentence.${id}`]),
+  ];
+  return templates.map((template) => withFacts(template, toTextParams(values)));
 }
 
-/** What the processes have printed since the last step, as `A 4711  acked orders-0 @5..6`. */
-function newLines(lab: Lab, printed: Map<string, number>): readonly string[] {
+/** Returns the lines that the processes have printed since the last step, as `A 4711  acked orders-0 @5..6`. */
+function takeOutput(lab: Lab, printed: Map<string, number>): readonly string[] {
   return lab.stage
     .all()
     .flatMap((process) => {
@@ -82,6 +107,6 @@ function newLines(lab: Lab, printed: Map<string, number>): readonly string[] {
     .map(({ line }) => line);
 }
 
-function say(line: string): void {
+function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }

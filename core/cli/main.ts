@@ -114,13 +114,30 @@ function addLab(fencepost: Command, end: End): void {
 function addDemo(fencepost: Command, end: End): void {
   fencepost
     .command('demo')
-    .description('the zombie story in the terminal, with real processes')
+    .description('run the fencing demo in the terminal, with real producer processes')
+    .option('--kill', 'kill the producer mid-transaction and restart it, instead of pausing it', false)
     .addOption(transactionVersionOption(['1', '2']).default('2'))
     .option('--json', 'print one JSON object a step instead of text', false)
-    .action(async ({ transactionVersion, json }: { transactionVersion: string; json: boolean }) => {
-      const { runDemo } = await import('./demo-command.ts');
-      end(await runDemo({ transactionVersion: transactionVersion === '1' ? 1 : 2, json }));
-    });
+    .action(
+      async ({
+        transactionVersion,
+        json,
+        kill,
+      }: {
+        transactionVersion: string;
+        json: boolean;
+        kill: boolean;
+      }) => {
+        const { runDemo } = await import('./demo-command.ts');
+        end(
+          await runDemo({
+            transactionVersion: transactionVersion === '1' ? 1 : 2,
+            json,
+            path: kill ? 'kill' : 'pause',
+          }),
+        );
+      },
+    );
 }
 
 function addInspect(fencepost: Command, end: End): void {

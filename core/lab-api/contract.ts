@@ -7,6 +7,7 @@ import type { OwnershipView } from './workspace.ts';
 import type { Json } from '#core/observe/events.ts';
 import { type Call, command, query } from './call.ts';
 import type { ConfigExaminationView, ExamineInput, KeyPlacesView, PlaceInput } from './config-views.ts';
+import type { DemoAction, DemoCheckpoint, DemoView } from './demo-views.ts';
 import { evidenceContract } from './evidence-contract.ts';
 import type { EvidenceScenario, EvidenceSelection } from './evidence-views.ts';
 import type { ExperimentName, ExperimentsView } from './experiment-views.ts';
@@ -31,7 +32,6 @@ import type {
   RejectedWriteDetails,
   RejectedWriteView,
   Snapshot,
-  StoryView,
   TimelineItem,
   TransactionRecordView,
   TransactionVersion,
@@ -61,11 +61,13 @@ export const labContract = {
   /** Lets time pass in the lab; answers when everything that fell due has run. */
   'clock.advance': command<{ readonly byMs: number }, { readonly nowMs: number }>(),
 
-  'story.describe': query<null, Snapshot<StoryView>>(),
-  /** Ends a running story, makes a fresh topic and transactional id, stands at step 0. */
-  'story.reset': command<{ readonly transactionVersion: TransactionVersion }, StoryView>(),
-  /** Does the next step and answers when it is done. */
-  'story.advance': command<null, StoryView>(),
+  'demo.describe': query<null, Snapshot<DemoView>>(),
+  /** Returns the screen at an index into `DemoView.steps`; null if there is no such step. */
+  'demo.checkpoint': query<{ readonly step: number }, DemoCheckpoint | null>(),
+  /** Performs one of `DemoView.actions` and responds when it has settled. Any other action is ignored. */
+  'demo.act': command<DemoAction, DemoView>(),
+  /** Removes the current run and starts a new one. */
+  'demo.reset': command<null, DemoView>(),
 
   'scenarios.list': query<null, Snapshot<ScenariosView>>(),
   /** Starts one run; `variant` null is the scenario's first. It goes on by itself, but for its question. */

@@ -22,6 +22,7 @@ import {
   variant,
 } from 'valibot';
 import type { CallName, InputOf } from './contract.ts';
+import { DEMO_ACTION_KINDS } from './demo-views.ts';
 import { EVIDENCE_INPUTS } from './evidence-inputs.ts';
 import { EXPERIMENTS } from './experiment-views.ts';
 import { OFFSET_MAX, partitionNumber, topic, transactionalId, whole } from './input-shapes.ts';
@@ -94,9 +95,10 @@ export const INPUTS: { readonly [N in CallName]: GenericSchema<unknown, InputOf<
   'lab.reset': object({ includeProgress: boolean() }),
   'lab.setTransactionVersion': transactionVersion,
   'clock.advance': object({ byMs: whole(0, ADVANCE_MS_MAX) }),
-  'story.describe': nothing,
-  'story.reset': transactionVersion,
-  'story.advance': nothing,
+  'demo.describe': nothing,
+  'demo.checkpoint': object({ step: whole(0, OFFSET_MAX) }),
+  'demo.act': object({ kind: picklist(DEMO_ACTION_KINDS), producer: picklist(['A', 'B']) }),
+  'demo.reset': nothing,
   'scenarios.list': nothing,
   'scenarios.run': object({ scenario: scenarioId, variant: nullable(scenarioVariant) }),
   'scenarios.runAll': nothing,

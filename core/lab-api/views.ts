@@ -418,34 +418,6 @@ export type TimelineItem =
       readonly seq: number;
     };
 
-/** The zombie story. Step 0 is before the first press; 7 is "inspected". */
-export type StoryView = {
-  readonly step: number;
-  readonly stepCount: number;
-  readonly transactionVersion: TransactionVersion;
-  readonly isBusy: boolean;
-  readonly topic: string;
-  readonly transactionalId: string;
-  readonly processA: string | null;
-  readonly processB: string | null;
-  /** What happened, for sentences: epochs, offsets, codes, durations. */
-  readonly facts: { readonly [name: string]: number | string };
-  /** When the stage began to be set, then when each step was reached. Nothing of this run is older, and nothing of the last one newer. */
-  readonly reachedAtMs: readonly number[];
-  /** Set when a step went otherwise than told. */
-  readonly failure: {
-    readonly step: number;
-    readonly reason: string;
-    /** The process whose end is why; null when it was something else. */
-    readonly ended: {
-      readonly process: string;
-      readonly osPid: number | null;
-      readonly code: number | null;
-      readonly signal: string | null;
-    } | null;
-  } | null;
-};
-
 /** What a person is told when something cannot be done. */
 export type LabFailure = {
   readonly code: string;

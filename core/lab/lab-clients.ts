@@ -3,7 +3,13 @@
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import type { PlacedRecord } from './story/story-world.ts';
+
+/** A record with an explicit partition. */
+export interface PlacedRecord {
+  readonly partition: number;
+  readonly key: string;
+  readonly value: string;
+}
 
 const FENCE_WAIT_MS = 5_000;
 

@@ -17,11 +17,13 @@ import { EventBus } from '#core/observe/event-bus.ts';
 import type { EventOf } from '#core/observe/events.ts';
 import { Journal } from '#core/observe/journal.ts';
 import type { BrokerLauncher } from './brokers/broker-launcher.ts';
+import { Demo } from './demo/demo.ts';
 import { type DeskMachine, EvidenceDesk } from './evidence/evidence-desk.ts';
 import { Experiments } from './experiments/experiments.ts';
 import { FrameStore } from './frames/frame-store.ts';
 import { EpochLadders } from './history/epoch-ladders.ts';
 import { ProducerHistory } from './history/producer-history.ts';
+import type { PlacedRecord } from './lab-clients.ts';
 import { createTopic, fenceProducers, type LabClientOptions, writePlain } from './lab-clients.ts';
 import { LabClock } from './lab-clock.ts';
 import { RejectedWrites } from './logs/rejected-writes.ts';
@@ -35,8 +37,6 @@ import type { Delivery, Isolation } from './readers/topic-reader.ts';
 import type { ScenarioWorld } from './scenarios/scenario-world.ts';
 import { Scenarios } from './scenarios/scenarios.ts';
 import { StateStore } from './state-store.ts';
-import type { PlacedRecord } from './story/story-world.ts';
-import { ZombieStory } from './story/zombie-story.ts';
 import { LaneViews } from './views/lane-views.ts';
 import { Workspaces } from './workspaces.ts';
 
@@ -82,7 +82,7 @@ export class Lab implements ScenarioWorld {
   readonly lanes: LaneViews;
   /** What was opened from elsewhere. */
   readonly opened: OpenedThings;
-  readonly story: ZombieStory;
+  readonly demo: Demo;
   readonly scenarios: Scenarios;
   readonly experiments: Experiments;
   /** Time of the start or of the last reset. */
@@ -174,7 +174,7 @@ export class Lab implements ScenarioWorld {
     broker.interceptor.observe((exchange) => this.frames.keep(exchange));
     const scans = options.scans ?? new InlineScanWorker(platform);
     this.opened = new OpenedThings({ disk, clock, bus, scans });
-    this.story = new ZombieStory(this);
+    this.demo = new Demo(this);
     this.scenarios = new Scenarios(this);
     this.experiments = new Experiments(this, options.machine);
     for (const listener of [this.journal, this.history, this.rejectedWrites, this.ladders])
@@ -231,7 +231,7 @@ export class Lab implements ScenarioWorld {
     for (const store of [this.journal, this.frames, this.ladders, this.rejectedWrites]) store.clear();
     this.given = null;
     this.startedAtMs = this.clock.nowMs();
-    await this.story.reset(this.transactionVersion);
+    await this.demo.reset();
     this.bus.publish('lab.reset', { startedAtMs: this.startedAtMs });
   }
 
@@ -281,13 +281,6 @@ export class Lab implements ScenarioWorld {
 
   createTopic(topic: string, partitions: number): Promise<void> {
     return createTopic(this.#client, topic, partitions);
-  }
-
-  renewTopic(topic: string, partitions: number): void {
-    const { topics } = this.broker;
-    const old = topics.get(topic);
-    if (old !== undefined) topics.delete(old);
-    topics.create({ name: topic, partitions, overrides: {} });
   }
 
   async endTransaction(transactionalId: string): Promise<void> {

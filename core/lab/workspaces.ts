@@ -78,6 +78,12 @@ export class Workspaces {
     return id;
   }
 
+  /** Moves a resource to the sandbox, where `clear` does not delete it. Does nothing if the resource is not claimed. */
+  release(kind: Claim['kind'], id: string | undefined): void {
+    const released = this.#findClaim(kind, id);
+    if (released !== undefined) this.#store(this.#claims.filter((claim) => claim !== released));
+  }
+
   /** Returns the workspace that owns a topic; `sandbox` if the topic does not exist. */
   findOwner(topic: string): Workspace {
     return this.#findClaim('topicId', this.#options.broker.topics.get(topic)?.id)?.workspace ?? 'sandbox';

@@ -259,6 +259,7 @@ export const EVENTS = {
   }>("A group's offset was written."),
 
   'lab.reset': event<{ readonly startedAtMs: number }>('All data and history of the lab were deleted.'),
+  'demo.changed': event<Record<string, never>>('The demo started a new run or finished a step.'),
 
   'scenario.changed': event<{
     readonly run: number;

@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * The steps of a story as posts of a fence: done, current, to come. A real navigation of buttons: each is named by its number
-   * and described by its word, since the story's own button has that word as its name.
+   * The steps of a demo as posts of a fence: done, current, to come. A real navigation of buttons: each is named by its number
+   * and described by its word, since the demo's own button has that word as its name.
    */
   import { useText } from '../text/use-text.svelte.ts';
 
@@ -14,11 +14,9 @@
     readonly onStep: (step: number) => void;
     /** Steps that can be gone to; all when left out. */
     readonly reachable?: number | undefined;
-    /** The current step waits for the broker. */
-    readonly isWaiting?: boolean;
   }
 
-  const { name, steps, current, onStep, reachable, isWaiting = false }: Props = $props();
+  const { name, steps, current, onStep, reachable }: Props = $props();
   const text = useText();
   const id = $props.id();
   let width = $state(0);
@@ -34,7 +32,7 @@
     {/each}
   </svg>
   <ol>
-    {#each steps as label, index (label)}
+    {#each steps as label, index (index)}
       {@const step = index + 1}
       {@const isCurrent = step === current}
       {@const isDone = step < current}
@@ -60,9 +58,7 @@
               <text y="18.5">{step}</text>
             {/if}
           </svg>
-          <span id="{id}-{step}"
-            >{isCurrent && isWaiting ? text.t('stepper.waiting', { label }) : label}</span
-          >
+          <span id="{id}-{step}">{label}</span>
         </button>
       </li>
     {/each}

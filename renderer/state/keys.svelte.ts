@@ -1,6 +1,6 @@
 /**
  * The keyboard of the whole window. Single letters act only where no text is typed and no dialog is open; Space always does the
- * story's next step, except on a control that was reached with Tab.
+ * demo's next step, except on a control that was reached with Tab.
  */
 import { AREAS } from './areas.ts';
 import type { LabWindow } from './lab-window.svelte.ts';
@@ -37,12 +37,12 @@ export class Keys {
     action();
   }
 
-  /** While the story plays, any key or click stops it. */
+  /** While the demo plays, any key or click stops it. */
   #pausePlay(target: EventTarget | null): boolean {
-    const { story } = this.#window;
-    if (!story.isPlaying) return false;
+    const { demo } = this.#window;
+    if (!demo.isPlaying) return false;
     if (target instanceof Element && target.closest('[data-play]') !== null) return false;
-    story.pause();
+    demo.stopPlaying();
     return true;
   }
 
@@ -57,17 +57,18 @@ export class Keys {
     if (event.ctrlKey || event.metaKey || event.altKey || panels.isAnyOpen || opener.isAsking)
       return undefined;
     if (event.target instanceof Element && isTyping(event.target)) return undefined;
-    return this.#storyAction(event) ?? this.#plainAction(event);
+    return this.#demoAction(event) ?? this.#plainAction(event);
   }
 
-  #storyAction(event: KeyboardEvent): Action | undefined {
-    const { story, theatre, area } = this.#window;
-    if (area !== 'theatre' || theatre.mode !== 'story') return undefined;
+  #demoAction(event: KeyboardEvent): Action | undefined {
+    const { demo, isDemoShown } = this.#window;
+    if (!isDemoShown) return undefined;
     const isFree = !(event.target instanceof Element) || !ownsArrows(event.target);
     const isOwn = this.#cameByTab && event.target instanceof Element && ownsSpace(event.target);
-    if (event.key === ' ' && !isOwn) return () => void this.#window.doStoryStep();
-    if (event.key === 'ArrowLeft' && isFree) return () => story.back();
-    if (event.key === 'ArrowRight' && isFree && story.isLookingBack) return () => void story.advance();
+    if (event.key === ' ' && !isOwn) return () => void demo.advance();
+    // Presentation remotes send PageUp and PageDown, or the arrow keys.
+    if (event.key === 'PageUp' || (event.key === 'ArrowLeft' && isFree)) return () => void demo.back();
+    if (event.key === 'PageDown' || (event.key === 'ArrowRight' && isFree)) return () => void demo.advance();
     return undefined;
   }
 

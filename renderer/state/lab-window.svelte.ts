@@ -2,7 +2,7 @@
 
 import { getContext, setContext } from 'svelte';
 import type { ClaimId, FactRef, ScenarioVariant } from '#core/lab-api/scenario-views.ts';
-import type { StoryView, TransactionVersion } from '#core/lab-api/views.ts';
+import type { TransactionVersion } from '#core/lab-api/views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import type { Connector } from '../transport/connect.ts';
 import type { ProcessAction } from '../ui/process-action.ts';
@@ -10,6 +10,7 @@ import { Announcer } from './announcer.svelte.ts';
 import type { Area } from './areas.ts';
 import { Census } from './census.svelte.ts';
 import { ConfigDoctor } from './config-doctor.svelte.ts';
+import { DemoState } from './demo.svelte.ts';
 import { EvidenceArea } from './evidence.svelte.ts';
 import { ExperimentDesk } from './experiments.svelte.ts';
 import { FrameSize } from './frame-size.svelte.ts';
@@ -25,7 +26,6 @@ import { loadView, saveView } from './saved-view.ts';
 import { ScenarioDesk } from './scenarios.svelte.ts';
 import { type Selected, Selection } from './selection.svelte.ts';
 import { Settings } from './settings.svelte.ts';
-import { type Moment, STORY_STEPS, Story } from './story.svelte.ts';
 import { Theatre } from './theatre.svelte.ts';
 import { Ticker } from './ticker.svelte.ts';
 import { Timeline } from './timeline.svelte.ts';
@@ -34,7 +34,7 @@ import { Transactions } from './transactions.svelte.ts';
 import { Xray } from './xray.svelte.ts';
 import { xrayTargetOf } from './xray-question.ts';
 
-/** A story's run begins a little before its first append, so that the append is seen. */
+/** A demo's run begins a little before its first append, so that the append is seen. */
 const RUN_LEAD_MS = 200;
 
 export class LabWindow {
@@ -54,7 +54,7 @@ export class LabWindow {
   readonly census: Census;
   readonly evidence: EvidenceArea;
   readonly opener: Opener;
-  readonly story: Story;
+  readonly demo: DemoState;
   readonly scenarios: ScenarioDesk;
   readonly doctor: ConfigDoctor;
   readonly keyTester: KeyTester;
@@ -83,7 +83,7 @@ export class LabWindow {
       selection: this.selection,
       onOpened: (kind) => this.#showOpened(kind),
     });
-    this.story = new Story(this.session, (story) => this.#takeMoment(story));
+    this.demo = new DemoState(this);
     this.scenarios = new ScenarioDesk(this.session);
     this.doctor = new ConfigDoctor(this.session);
     this.keyTester = new KeyTester(this.session);
@@ -118,15 +118,15 @@ export class LabWindow {
     return this.ticker.start();
   }
 
-  /** Start of what is shown, from which times are counted: of the story while it is on the stage, else of the lab. */
+  /** Start of what is shown, from which times are counted: of the demo while it is on the stage, else of the lab. */
   readonly runStartMs = $derived.by(() => {
     const labStartMs = this.session.lab?.startedAtMs ?? 0;
-    const view = this.story.view;
+    const view = this.demo.view;
     if (this.area === 'scenarios' && this.scenarios.shown !== null) {
       return this.scenarios.shown.startedAtMs - RUN_LEAD_MS;
     }
-    if (this.area !== 'theatre' || this.theatre.mode !== 'story' || view === null) return labStartMs;
-    return Math.max(labStartMs, (view.reachedAtMs[0] ?? labStartMs) - RUN_LEAD_MS);
+    if (this.area !== 'theatre' || this.theatre.mode !== 'demo' || view === null) return labStartMs;
+    return Math.max(labStartMs, view.startedAtMs - RUN_LEAD_MS);
   });
 
   /** Where clients find the lab's broker. */
@@ -145,59 +145,29 @@ export class LabWindow {
     }
   }
 
-  /** In a story the other protocol starts it over; elsewhere the broker changes at once. */
+  /** Switches the broker's protocol. On the demo's screen this restarts a run in progress, after confirmation. */
   async setTransactionVersion(transactionVersion: TransactionVersion): Promise<void> {
-    if (this.area === 'theatre' && this.theatre.mode === 'story') {
-      this.selection.clear();
-      await this.story.reset(transactionVersion);
-      await this.attempt(() => this.session.describe());
-    } else {
-      await this.attempt(async () => {
-        this.session.lab = await this.session.call('lab.setTransactionVersion', { transactionVersion });
-      });
-    }
+    if (this.isDemoShown && this.demo.hasStarted) this.panels.protocolToConfirm = transactionVersion;
+    else await this.#switchProtocol(transactionVersion);
+  }
+
+  /** Switches the broker's protocol and starts a new run of the demo. */
+  async restartDemo(transactionVersion: TransactionVersion): Promise<void> {
+    if (await this.#switchProtocol(transactionVersion)) await this.demo.reset();
+  }
+
+  #switchProtocol(transactionVersion: TransactionVersion): Promise<boolean> {
+    return this.attempt(async () => {
+      this.session.lab = await this.session.call('lab.setTransactionVersion', { transactionVersion });
+    });
+  }
+
+  get isDemoShown(): boolean {
+    return this.area === 'theatre' && this.theatre.mode === 'demo' && !this.xray.isOpen;
   }
 
   goTo(area: Area): void {
     this.area = area;
-  }
-
-  /** The story's primary button and Space: the next step, and at the end the refusal. */
-  async doStoryStep(): Promise<void> {
-    const { story } = this;
-    if (story.mustStartOver) {
-      await this.startStoryOver();
-      return;
-    }
-    if (story.isLookingBack || story.step < STORY_STEPS) {
-      this.selection.clear();
-      await story.advance();
-      return;
-    }
-    if (story.step === STORY_STEPS) await story.advance();
-    this.selectRefusal();
-  }
-
-  async startStoryOver(): Promise<void> {
-    this.selection.clear();
-    await this.story.reset(this.story.view?.transactionVersion ?? 2);
-  }
-
-  /** Selects the newest refused write of the story's topic. */
-  selectRefusal(): void {
-    const { topic } = this.story.view ?? {};
-    const refusals = this.theatre.lanes.value
-      .filter((lane) => lane.topic === topic)
-      .flatMap((lane) => lane.refused.map((refused) => ({ lane, refused })));
-    const newest = refusals.sort((a, b) => b.refused.atMs - a.refused.atMs)[0];
-    if (newest === undefined) return;
-    const { lane, refused } = newest;
-    this.selection.select({
-      kind: 'refusal',
-      topic: lane.topic,
-      partition: lane.partition,
-      id: refused.id,
-    });
   }
 
   /** Selects an exchange by its number; nothing happens when the timeline no longer has it. */
@@ -229,7 +199,7 @@ export class LabWindow {
     await this.attempt(async () => this.openBatch(await this.xray.placeOf(bytes), baseOffset));
   }
 
-  /** The whole story of the selected record or transaction; nothing happens when something else is selected. */
+  /** Opens the trace of the selected record or transaction; nothing happens when something else is selected. */
   async openXray(): Promise<void> {
     const selected = this.selection.current;
     const target = xrayTargetOf(selected, {
@@ -344,11 +314,10 @@ export class LabWindow {
       this.logs.partitions.reload(),
       this.opened.groups.reload(),
       this.evidence.packs.reload(),
-      this.story.live.reload(),
+      this.demo.live.reload(),
       this.scenarios.list.reload(),
       this.experiments.live.reload(),
     ]);
-    await this.story.keepMoment();
     await this.#beginWithGiven();
     this.opener.ready();
     return seq;
@@ -387,23 +356,7 @@ export class LabWindow {
     }
     if (areas.has('experiment')) this.experiments.live.touch();
     if (areas.has('scenario')) this.scenarios.list.touch();
-    if (areas.has('process') && !this.story.isBusy) this.story.live.touch();
-  }
-
-  async #takeMoment(story: StoryView): Promise<Moment> {
-    await Promise.all([
-      this.theatre.processes.reload(),
-      this.theatre.lanes.reload(),
-      this.transactions.list.reload(),
-    ]);
-    return {
-      step: story.step,
-      atMs: this.ticker.nowMs,
-      story,
-      processes: this.theatre.processes.value,
-      lanes: this.theatre.lanes.value,
-      transactions: this.transactions.list.value,
-    };
+    if (['demo', 'process', 'txn', 'log', 'topic'].some((area) => areas.has(area))) this.demo.live.touch();
   }
 }
 

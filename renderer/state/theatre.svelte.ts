@@ -16,7 +16,7 @@ export class Theatre {
   /** Rejected writes to partitions that are internal or do not exist. */
   readonly rejectedWithoutLane: LiveView<readonly RejectedWriteView[]>;
   readonly ownership: LiveView<OwnershipView>;
-  mode: 'story' | 'lab' = $state('story');
+  mode: 'demo' | 'lab' = $state('demo');
   /** Sandbox topics that the user has hidden. */
   hiddenTopics: readonly string[] = $state.raw([]);
 

@@ -1,5 +1,6 @@
 import { LAB_SENTENCES } from '#core/lab-api/said.ts';
 import { bytesEn } from './bytes-en.ts';
+import { demoEn } from './demo-en.ts';
 import { doctorEn } from './doctor-en.ts';
 import { evidenceChecksEn } from './evidence-checks-en.ts';
 import { evidenceEn } from './evidence-en.ts';
@@ -25,6 +26,7 @@ export const en = {
   ...sandboxEn,
   ...scenariosEn,
   ...storedEn,
+  ...demoEn,
   ...doctorEn,
   ...experimentsEn,
   ...openedEn,
@@ -59,7 +61,6 @@ export const en = {
   'link.noKey.title': 'The address has no key',
   'link.refused.title': 'The key is not accepted',
   'start.broker': 'Starting the broker',
-  'start.story': 'Setting the stage',
   'start.long': 'Opening the log directory and loading the coordinators',
   'broker.down':
     'The broker stopped{reason, select, none {} other { ({reason})}}. Processes keep running; the log is whole.',
@@ -72,75 +73,11 @@ export const en = {
   'burst.both':
     '{appends, plural, one {# append} other {# appends}}, {markers, plural, one {# marker} other {# markers}}',
 
-  // ---- story ----
-  'story.title': 'The zombie story',
-  'story.stepper': 'Steps of the story',
-  'story.step1': 'A writes',
-  'story.step2': 'Freeze A',
-  'story.step3': 'Start twin B',
-  'story.step4': 'B commits',
-  'story.step5': 'Thaw A',
-  'story.step6': 'Refused',
-  'story.next1': 'Start producer A',
-  'story.next2': 'Freeze A',
-  'story.next3': 'Start twin B',
-  'story.next4': 'Let B write and commit',
-  'story.next5': 'Thaw A',
-  'story.next6': 'Let A send',
-  'story.next7': 'Inspect the refusal',
-  'story.forward': 'Forward to step {step}',
-  'story.play': 'Play the story',
-  'story.playOn': 'Play on',
-  'story.pause': 'Pause',
-  'story.back': 'Back',
-  'story.again': 'Start over',
-  'story.freeLab': 'Sandbox',
-  'story.say0': 'Fence a zombie producer in 15 seconds',
-  'story.why0':
-    'Two real processes share one transactional.id. You freeze the first with its transaction open, start the second, then let the first one wake up.',
-  'story.say1': 'A committed one transaction. Its second is open.',
-  'story.why1':
-    'The COMMIT marker at offset {commitOffset} closes the first fence. {openFirst, select, none {The new records} other {Offsets {openFirst} to {openLast}}} have no marker yet, so read_committed stops at LSO {lso}.',
-  'story.say2': 'A is frozen. Its transaction stays open.',
-  'story.why2':
-    'The kernel keeps A’s connection up. The broker sees only silence, and the LSO on {partition} cannot move past {lso}.',
-  'story.say3': 'B took over. A’s records are aborted.',
-  'story.why3':
-    'B’s InitProducerId met the open transaction: the coordinator raised the epoch to {fenceEpoch}, wrote ABORT markers, and gave B epoch {twinEpoch}.',
-  'story.say4': 'B wrote the same records and committed.',
-  'story.why4.2':
-    'EndTxn v5 raised the epoch once more, to {finalEpoch}. The marker at offset {twinCommitOffset} makes {twinFirst} and {twinLast} deliverable.',
-  'story.why4.1':
-    'EndTxn v4 leaves the epoch at {finalEpoch}. The marker at offset {twinCommitOffset} makes {twinFirst} and {twinLast} deliverable.',
-  'story.say5': 'A wakes up and believes nothing happened.',
-  'story.why5': 'It still holds epoch {openEpoch} and an open transaction. Its next batch is on the way.',
-  'story.say6': 'A’s write was refused. Nothing reached the log.',
-  'story.why6':
-    'A sent epoch {openEpoch}, the partition knows epoch {finalEpoch}: {produceError} ({produceCode}). Its EndTxn then got {endTxnError} ({endTxnCode}).',
-  'story.failed': 'Step {step} went otherwise',
-  'story.failedHint': 'Start over, or look at what happened in Logs.',
-  'story.ended': 'Process {process} (pid {pid}) ended with {how}.',
-  'story.waitA': 'A real process of its own. It starts in step 1.',
-  'story.waitB': 'Same transactional.id as A. It starts in step 3.',
-  'story.writes': 'writes',
-  'story.writesWhat': '3 records a transaction, to {topic}',
-  'story.protocol': 'protocol',
-  'story.ladder': 'Epoch ladder',
-  'story.lanes': '{partitions, plural, one {# partition} other {# partitions}}, leader epoch {epoch}',
-  'story.ask': 'What will the broker do with A’s batch?',
-  'story.ask.append': 'Append it to A’s open transaction',
-  'story.ask.appendAbort': 'Append it, then abort it',
-  'story.ask.47': 'Refuse it: INVALID_PRODUCER_EPOCH (47)',
-  'story.ask.90': 'Refuse it: PRODUCER_FENCED (90)',
-  'story.ask.right': 'So it was.',
-  'story.ask.wrong':
-    'It was refused with 47. The partition answers Produce with its own code; 90 is what the coordinator says.',
-
   // ---- sandbox ----
   'lab.title': 'Sandbox',
   'lab.summary':
     '{producers, plural, one {# producer} other {# producers}}, {topics, plural, one {# topic} other {# topics}}, live',
-  'lab.story': 'Story',
+  'lab.demo': 'Demo',
   'lab.addProducer': 'Add producer',
   'lab.addTopic': 'Add topic',
   'lab.topics': 'Topics',
@@ -473,7 +410,7 @@ export const en = {
   'palette.theme': 'Change the theme',
   'palette.language': '한국어로 바꾸기',
   'palette.foldTimeline': 'Fold or unfold the timeline',
-  'palette.resetStory': 'Start the story over with transaction.version {version}',
+  'palette.resetDemo': 'Start the demo over with transaction.version {version}',
   'palette.keys': 'All keys',
 
   // ---- keys ----
@@ -481,7 +418,7 @@ export const en = {
   'keys.palette': 'palette',
   'keys.filter': 'filter of the list',
   'keys.areas': 'areas',
-  'keys.story': 'next and previous step of the story',
+  'keys.demo': 'next and previous step of the demo',
   'keys.process': 'pause, resume, kill the selected process',
   'keys.newProducer': 'new producer',
   'keys.bytes': 'bytes of the selection',

@@ -1,4 +1,5 @@
 import { bytesKo } from './bytes-ko.ts';
+import { demoKo } from './demo-ko.ts';
 import { doctorKo } from './doctor-ko.ts';
 import type { MessageKey } from './en.ts';
 import { evidenceChecksKo } from './evidence-checks-ko.ts';
@@ -27,6 +28,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...sandboxKo,
   ...scenariosKo,
   ...storedKo,
+  ...demoKo,
   ...doctorKo,
   ...experimentsKo,
   ...openedKo,
@@ -67,7 +69,6 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'link.noKey.title': '주소에 키가 없습니다',
   'link.refused.title': '키가 맞지 않습니다',
   'start.broker': '브로커를 시작하는 중입니다',
-  'start.story': '무대를 준비하는 중입니다',
   'start.long': '로그 디렉터리를 열고 코디네이터를 불러오고 있습니다',
   'broker.down':
     '브로커가 멈췄습니다{reason, select, none {} other {({reason})}}. 프로세스는 계속 실행 중이고 로그는 온전합니다.',
@@ -79,74 +80,10 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'burst.markers': '마커 {count, number}개',
   'burst.both': '추가 {appends, number}건, 마커 {markers, number}개',
 
-  // ---- story ----
-  'story.title': '좀비 프로듀서 이야기',
-  'story.stepper': '이야기의 단계',
-  'story.step1': 'A가 쓴다',
-  'story.step2': 'A를 얼린다',
-  'story.step3': '쌍둥이 B 시작',
-  'story.step4': 'B가 커밋',
-  'story.step5': 'A를 녹인다',
-  'story.step6': '거절',
-  'story.next1': '프로듀서 A 시작하기',
-  'story.next2': 'A 얼리기',
-  'story.next3': '쌍둥이 B 시작하기',
-  'story.next4': 'B가 쓰고 커밋하기',
-  'story.next5': 'A 녹이기',
-  'story.next6': 'A가 보내게 하기',
-  'story.next7': '거절된 이유 보기',
-  'story.forward': '{step}단계로 가기',
-  'story.play': '이야기 재생하기',
-  'story.playOn': '이어서 재생하기',
-  'story.pause': '멈추기',
-  'story.back': '이전',
-  'story.again': '처음부터 다시 하기',
-  'story.freeLab': '자유 실습',
-  'story.say0': '15초 만에 보는 좀비 프로듀서 차단',
-  'story.why0':
-    '실제 프로세스 두 개가 transactional.id 하나를 함께 씁니다. 첫 번째를 트랜잭션이 열린 채로 얼리고, 두 번째를 시작한 다음, 첫 번째를 다시 깨워 보세요.',
-  'story.say1': 'A가 트랜잭션 하나를 커밋했고, 두 번째가 열려 있습니다.',
-  'story.why1':
-    '오프셋 {commitOffset}의 COMMIT 마커가 첫 울타리를 닫습니다. {openFirst, select, none {새 레코드} other {{openFirst:과/와} {openLast}}}에는 아직 마커가 없어서 read_committed는 LSO {lso}에서 멈춥니다.',
-  'story.say2': 'A가 멈췄습니다. 트랜잭션은 열린 채입니다.',
-  'story.why2':
-    '커널이 A의 연결을 유지하므로 브로커에는 침묵만 보입니다. {partition}의 LSO는 {lso}에서 더 나아가지 못합니다.',
-  'story.say3': 'B가 이어받았고, A의 레코드는 중단되었습니다.',
-  'story.why3':
-    'B의 InitProducerId가 열린 트랜잭션을 만났습니다. 코디네이터는 에포크를 {fenceEpoch:으로/로} 올리고 ABORT 마커를 쓴 뒤 B에게 에포크 {twinEpoch:을/를} 주었습니다.',
-  'story.say4': 'B가 같은 레코드를 다시 쓰고 커밋했습니다.',
-  'story.why4.2':
-    'EndTxn v5가 에포크를 {finalEpoch:으로/로} 한 번 더 올렸습니다. 오프셋 {twinCommitOffset}의 마커 덕분에 {twinFirst:과/와} {twinLast:을/를} 전달할 수 있습니다.',
-  'story.why4.1':
-    'EndTxn v4는 에포크를 {finalEpoch} 그대로 둡니다. 오프셋 {twinCommitOffset}의 마커 덕분에 {twinFirst:과/와} {twinLast:을/를} 전달할 수 있습니다.',
-  'story.say5': 'A가 깨어났지만, 아무 일도 없었다고 믿습니다.',
-  'story.why5': 'A는 여전히 에포크 {openEpoch:과/와} 열린 트랜잭션을 쥐고 있습니다. 다음 배치를 곧 보냅니다.',
-  'story.say6': 'A의 쓰기가 거절되었습니다. 로그에는 아무것도 남지 않았습니다.',
-  'story.why6':
-    'A가 보낸 에포크는 {openEpoch}, 파티션이 아는 에포크는 {finalEpoch}입니다: {produceError} ({produceCode}). 이어진 EndTxn은 {endTxnError} ({endTxnCode})을 받았습니다.',
-  'story.failed': '{step}단계가 예상과 달랐습니다',
-  'story.failedHint': '처음부터 다시 하거나 로그에서 무슨 일이 있었는지 보세요.',
-  'story.ended': '프로세스 {process}(pid {pid})이(가) 끝났습니다: {how}.',
-  'story.waitA': '따로 실행되는 실제 프로세스입니다. 1단계에서 시작합니다.',
-  'story.waitB': 'A와 transactional.id가 같습니다. 3단계에서 시작합니다.',
-  'story.writes': '쓰기',
-  'story.writesWhat': '트랜잭션마다 레코드 3개, {topic} 토픽',
-  'story.protocol': '프로토콜',
-  'story.ladder': '에포크 사다리',
-  'story.lanes': '파티션 {partitions, number}개, 리더 에포크 {epoch}',
-  'story.ask': '브로커는 A의 배치를 어떻게 할까요?',
-  'story.ask.append': 'A의 열린 트랜잭션에 추가한다',
-  'story.ask.appendAbort': '추가한 뒤 중단한다',
-  'story.ask.47': '거절한다: INVALID_PRODUCER_EPOCH (47)',
-  'story.ask.90': '거절한다: PRODUCER_FENCED (90)',
-  'story.ask.right': '그대로 되었습니다.',
-  'story.ask.wrong':
-    '47로 거절되었습니다. 파티션은 Produce에 자기 코드로 답하고, 90은 코디네이터가 하는 답입니다.',
-
   // ---- sandbox ----
   'lab.title': '자유 실습',
   'lab.summary': '프로듀서 {producers, number}개, 토픽 {topics, number}개, 실시간',
-  'lab.story': '이야기',
+  'lab.demo': '데모',
   'lab.addProducer': '프로듀서 추가하기',
   'lab.addTopic': '토픽 추가하기',
   'lab.topics': '토픽',
@@ -477,7 +414,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'palette.theme': '테마 바꾸기',
   'palette.language': 'Switch to English',
   'palette.foldTimeline': '타임라인 접기 또는 펼치기',
-  'palette.resetStory': 'transaction.version {version:으로/로} 이야기 다시 시작하기',
+  'palette.resetDemo': 'transaction.version {version:으로/로} 데모 다시 시작하기',
   'palette.keys': '모든 키',
 
   // ---- keys ----
@@ -485,7 +422,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'keys.palette': '팔레트',
   'keys.filter': '목록의 필터',
   'keys.areas': '영역',
-  'keys.story': '이야기의 다음 단계와 이전 단계',
+  'keys.demo': '데모의 다음 단계와 이전 단계',
   'keys.process': '선택한 프로세스 일시 정지, 재개, 강제 종료',
   'keys.newProducer': '새 프로듀서',
   'keys.bytes': '선택한 것의 바이트',

@@ -18,8 +18,8 @@
     readonly nowMs: number;
     /** When the run started: output times count from there. */
     readonly startedAtMs: number;
-    /** `story` shows only the lifecycle buttons; `lab` shows every command. */
-    readonly layout?: 'story' | 'lab';
+    /** `demo` shows only the lifecycle buttons; `lab` shows every command. */
+    readonly layout?: 'demo' | 'lab';
     /** Output lines shown. */
     readonly lineCount?: number;
     readonly isCompact?: boolean;
@@ -39,7 +39,7 @@
     process,
     nowMs,
     startedAtMs,
-    layout = 'story',
+    layout = 'demo',
     lineCount = 5,
     isCompact = false,
     isSelected = false,
@@ -109,9 +109,7 @@
       {startedAtMs}
       {lineCount}
       isFrozen={process.state === 'frozen'}
-      silence={process.state === 'frozen' && layout === 'story'
-        ? text.t('process.silent', { seconds })
-        : null}
+      silence={process.state === 'frozen' && layout === 'demo' ? text.t('process.silent', { seconds }) : null}
       {isCompact}
       {onOpenFrame}
     />

@@ -27,7 +27,7 @@
   }
 </script>
 
-<RadioGroup.Root {value} onValueChange={choose} {disabled} orientation="horizontal" aria-label={label}>
+<RadioGroup.Root bind:value={() => value, choose} {disabled} orientation="horizontal" aria-label={label}>
   {#snippet child({ props })}
     <div {...props} class={['segments', 'segmented', { mono: isMono }]}>
       {#each options as option (option.value)}

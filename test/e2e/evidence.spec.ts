@@ -5,7 +5,7 @@ import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
 import { TheatrePage } from './pages/theatre-page.ts';
 
-test('the story leaves a pack that opens again; compared with the lab it shows what came later', async ({
+test('the demo leaves a pack that opens again; compared with the lab it shows what came later', async ({
   page,
   lab,
 }) => {

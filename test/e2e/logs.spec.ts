@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
 import { TheatrePage } from './pages/theatre-page.ts';
 
-test('Logs shows what the story left on disk, from the partition to the byte', async ({ page, lab }) => {
+test('Logs shows what the demo left on disk, from the partition to the byte', async ({ page, lab }) => {
   const theatre = new TheatrePage(page);
   await theatre.open(lab.url);
   await theatre.playByButtons();

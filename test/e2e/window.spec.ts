@@ -6,7 +6,7 @@ import { AREAS } from '../../renderer/state/areas.ts';
 import { en } from '../../renderer/text/en.ts';
 import { ko } from '../../renderer/text/ko.ts';
 import { test } from './lab-fixture.ts';
-import { STORY_BUTTONS, TheatrePage } from './pages/theatre-page.ts';
+import { DEMO_BUTTONS, TheatrePage } from './pages/theatre-page.ts';
 
 const AXE_TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 /** Long enough on a busy machine; the lab itself answers within a tenth of it. */
@@ -40,14 +40,14 @@ async function expectNoViolations(page: Page, place: string): Promise<void> {
   expect(found, place).toEqual([]);
 }
 
-test('the first screen is there at once, and Space starts the story', async ({ page, lab }) => {
+test('the first screen is there at once, and Space starts the demo', async ({ page, lab }) => {
   const theatre = new TheatrePage(page);
   const openedAtMs = performance.now();
   await theatre.open(lab.url);
-  await expect(theatre.step(STORY_BUTTONS[0])).toBeEnabled();
+  await expect(theatre.step(DEMO_BUTTONS[0])).toBeEnabled();
   expect(performance.now() - openedAtMs).toBeLessThan(FIRST_SCREEN_MS);
   await page.keyboard.press('Space');
-  await expect(theatre.step(STORY_BUTTONS[1])).toBeEnabled({ timeout: 20_000 });
+  await expect(theatre.step(DEMO_BUTTONS[1])).toBeEnabled({ timeout: 20_000 });
 });
 
 test('the bar says where the broker listens, and it does', async ({ page, lab }) => {
@@ -73,23 +73,23 @@ test('an address without the key, or with another, says what to do', async ({ pa
   await expect(page.getByText('The key is not accepted')).toBeVisible();
 });
 
-test('a second window shows the same story', async ({ page, context, lab }) => {
+test('a second window shows the same demo', async ({ page, context, lab }) => {
   const theatre = new TheatrePage(page);
   await theatre.open(lab.url);
   const second = new TheatrePage(await context.newPage());
   await second.open(lab.url);
-  await theatre.step(STORY_BUTTONS[0]).click();
-  await expect(theatre.step(STORY_BUTTONS[1])).toBeEnabled({ timeout: 20_000 });
-  await expect(second.step(STORY_BUTTONS[1])).toBeEnabled();
-  await second.step(STORY_BUTTONS[1]).click();
-  await expect(theatre.step(STORY_BUTTONS[2])).toBeEnabled({ timeout: 20_000 });
+  await theatre.step(DEMO_BUTTONS[0]).click();
+  await expect(theatre.step(DEMO_BUTTONS[1])).toBeEnabled({ timeout: 20_000 });
+  await expect(second.step(DEMO_BUTTONS[1])).toBeEnabled();
+  await second.step(DEMO_BUTTONS[1]).click();
+  await expect(theatre.step(DEMO_BUTTONS[2])).toBeEnabled({ timeout: 20_000 });
 });
 
-/** Kinds of the animations that ran while the story did its first step. */
+/** Kinds of the animations that ran while the demo did its first step. */
 async function motionOfFirstStep(page: Page, url: string): Promise<string[]> {
   const theatre = new TheatrePage(page);
   await theatre.open(url);
-  await expect(theatre.step(STORY_BUTTONS[0])).toBeEnabled({ timeout: 20_000 });
+  await expect(theatre.step(DEMO_BUTTONS[0])).toBeEnabled({ timeout: 20_000 });
   await page.evaluate(() => {
     const seen = new Set<string>();
     Object.assign(window, { seen });
@@ -102,8 +102,8 @@ async function motionOfFirstStep(page: Page, url: string): Promise<string[]> {
     };
     look();
   });
-  await theatre.step(STORY_BUTTONS[0]).click();
-  await expect(theatre.step(STORY_BUTTONS[1])).toBeEnabled({ timeout: 20_000 });
+  await theatre.step(DEMO_BUTTONS[0]).click();
+  await expect(theatre.step(DEMO_BUTTONS[1])).toBeEnabled({ timeout: 20_000 });
   return page.evaluate(() => [...(window as unknown as { seen: Set<string> }).seen]);
 }
 

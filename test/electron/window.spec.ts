@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { test } from './desktop-window.ts';
 
-test('the desktop window opens over a lab in the main process, and the story runs in it', async ({
+test('the desktop window opens over a lab in the main process, and the demo runs in it', async ({
   desktop,
 }) => {
   const { theatre } = await desktop.start();

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from '../e2e/lab-fixture.ts';
-import { STORY_BUTTONS, TheatrePage } from '../e2e/pages/theatre-page.ts';
+import { DEMO_BUTTONS, TheatrePage } from '../e2e/pages/theatre-page.ts';
 
 const DIRECTORY = fileURLToPath(new URL('../../docs/screens', import.meta.url));
 const FIXTURES = fileURLToPath(new URL('../fixtures', import.meta.url));
@@ -58,12 +58,12 @@ async function openPath(page: Page, file: string): Promise<void> {
 }
 
 for (const version of [2, 1] as const) {
-  test(`the story under transaction.version ${version}`, async ({ page, lab }) => {
+  test(`the demo under transaction.version ${version}`, async ({ page, lab }) => {
     const theatre = new TheatrePage(page);
     await theatre.open(lab.url);
     await chooseLook(page, FIRST_LOOK);
     await theatre.chooseTransactionVersion(version);
-    await expect(theatre.step(STORY_BUTTONS[0])).toBeEnabled();
+    await expect(theatre.step(DEMO_BUTTONS[0])).toBeEnabled();
     await picture(page, `theatre-step-0-tv${version}`, FIRST_LOOK);
     await theatre.playByButtons(async (step) => {
       const name = step > 6 ? `theatre-refused-tv${version}` : `theatre-step-${step}-tv${version}`;
@@ -77,7 +77,7 @@ for (const version of [2, 1] as const) {
   });
 }
 
-test('the logs and the transactions after the story', async ({ page, lab }) => {
+test('the logs and the transactions after the demo', async ({ page, lab }) => {
   const theatre = new TheatrePage(page);
   await theatre.open(lab.url);
   await theatre.playByButtons();

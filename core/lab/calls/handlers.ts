@@ -2,6 +2,7 @@ import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { Lab } from '../lab.ts';
 import { clockCalls } from './clock-calls.ts';
 import { configCalls } from './config-calls.ts';
+import { demoCalls } from './demo-calls.ts';
 import { evidenceCalls } from './evidence-calls.ts';
 import { experimentCalls } from './experiment-calls.ts';
 import { labCalls } from './lab-calls.ts';
@@ -9,7 +10,6 @@ import { logCalls } from './log-calls.ts';
 import { openedCalls } from './opened-calls.ts';
 import { producerCalls } from './producer-calls.ts';
 import { scenarioCalls } from './scenario-calls.ts';
-import { storyCalls } from './story-calls.ts';
 import { transactionCalls } from './transaction-calls.ts';
 import { wireCalls } from './wire-calls.ts';
 import { xrayCalls } from './xray-calls.ts';
@@ -21,7 +21,7 @@ export function labHandlers(lab: Lab): LabHandlers {
     ...clockCalls(lab),
     ...experimentCalls(lab),
     ...scenarioCalls(lab),
-    ...storyCalls(lab),
+    ...demoCalls(lab),
     ...producerCalls(lab),
     ...logCalls(lab),
     ...openedCalls(lab),

@@ -55,6 +55,8 @@ export class LabProcess implements ProcessListener {
   readonly clientId: string;
   /** Time of the first launch. */
   readonly startedAtMs: number;
+  /** The state letter that the OS reported at the last pause, such as `T`; null if it reports none. */
+  pausedOsState: string | null = null;
   readonly #bootstrap: string;
   readonly #clock: Clock;
   readonly #bus: EventBus;
@@ -182,6 +184,7 @@ export class LabProcess implements ProcessListener {
       this.#onFrozen = resolve;
     });
     const letter = await this.#live().freeze();
+    this.pausedOsState = letter;
     if (this.#freezesBy === 'pipe') await this.#waitFor(stopped);
     const open = this.#belief?.state === 'IN_TRANSACTION' ? 'transaction open' : 'no transaction open';
     this.#print(`${this.#freezesBy === 'signal' ? 'SIGSTOP' : 'pause'}: stopped, ${open}`);

@@ -1,12 +1,20 @@
 import type { Platform } from '#core/base/platform.ts';
 import type { Broker } from '#core/broker/broker.ts';
+import type { TransactionDescription } from '#core/coordinator/transaction/list-transactions.ts';
+import type { TransactionVersion } from '#core/lab-api/views.ts';
+import type { PartitionLog } from '#core/log/partition-log.ts';
+import type { EventBus } from '#core/observe/event-bus.ts';
+import type { Journal } from '#core/observe/journal.ts';
 import type { BrokerLauncher } from '../brokers/broker-launcher.ts';
 import type { FrameStore } from '../frames/frame-store.ts';
+import type { PlacedRecord } from '../lab-clients.ts';
 import type { LabClock } from '../lab-clock.ts';
-import type { StoryWorld } from '../story/story-world.ts';
+import type { RejectedWrites } from '../logs/rejected-writes.ts';
+import type { ProcessStage } from '../producers/process-stage.ts';
+import type { Delivery, Isolation } from '../readers/topic-reader.ts';
 
 /** What scenarios need of the lab. */
-export interface ScenarioWorld extends StoryWorld {
+export interface ScenarioWorld {
   readonly platform: Platform;
   /** Can be advanced. */
   readonly clock: LabClock;
@@ -14,4 +22,25 @@ export interface ScenarioWorld extends StoryWorld {
   /** Brokers beside the lab's own, to be killed. */
   readonly brokers: BrokerLauncher;
   readonly frames: FrameStore;
+  readonly bus: EventBus;
+  readonly journal: Journal;
+  readonly stage: ProcessStage;
+  readonly rejectedWrites: RejectedWrites;
+  readonly bootstrap: string;
+  transactionVersion: TransactionVersion;
+  /** Topics that are not internal. */
+  topicNames(): readonly string[];
+  /** The partitions of a topic, in order. */
+  logsOf(topic: string): readonly PartitionLog[];
+  createTopic(topic: string, partitions: number): Promise<void>;
+  /** Writes records that no transaction owns, by a producer without an id. */
+  writePlain(topic: string, records: readonly PlacedRecord[]): Promise<void>;
+  /** Starts the readers of a topic. */
+  watch(topic: string): void;
+  delivery(topic: string, partition: number, isolation: Isolation): Delivery | undefined;
+  /** @throws {LabError} when there is no such partition. */
+  log(topic: string, partition: number): PartitionLog;
+  transaction(transactionalId: string): TransactionDescription | undefined;
+  /** Aborts what is open under a transactional id, and fences its producers. @throws {KafkaError} when that takes too long. */
+  endTransaction(transactionalId: string): Promise<void>;
 }

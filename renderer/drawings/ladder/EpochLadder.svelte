@@ -8,7 +8,7 @@
   interface Props {
     /** Oldest first. */
     readonly rungs: readonly EpochRung[];
-    /** Outlines of rungs to come, so that the ladder does not jump in a story. */
+    /** Outlines of rungs to come, so that the ladder does not jump in a demo. */
     readonly rungsAtLeast?: number;
     /** Height the ladder may take, in pixels; rungs are at most 30 high. */
     readonly height?: number | undefined;

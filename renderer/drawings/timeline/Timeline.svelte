@@ -21,7 +21,7 @@
     /** The moment looked at while the run is paused; null: now. */
     readonly lookingAtMs?: number | null;
     readonly onBackToNow?: () => void;
-    /** Width of the time axis at least, in milliseconds: 12 s in a story. */
+    /** Width of the time axis at least, in milliseconds: 12 s in a demo. */
     readonly spanAtLeastMs?: number;
     readonly isFolded: boolean;
     readonly onFold: (isFolded: boolean) => void;

@@ -9,7 +9,7 @@
     { keys: ['Ctrl K'], says: 'keys.palette' },
     { keys: ['/'], says: 'keys.filter' },
     { keys: ['1', '2', '3'], says: 'keys.areas' },
-    { keys: ['Space', '←'], says: 'keys.story' },
+    { keys: ['Space', '→', '←'], says: 'keys.demo' },
     { keys: ['F', 'T', 'K K'], says: 'keys.process' },
     { keys: ['N'], says: 'keys.newProducer' },
     { keys: ['B'], says: 'keys.bytes' },

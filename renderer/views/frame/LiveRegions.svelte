@@ -1,20 +1,20 @@
 <script lang="ts">
-  /** What a screen reader is told without asking: the story's sentences, and in the free lab a summary each second. */
+  /** What a screen reader is told without asking: the demo's sentences, and in the free lab a summary each second. */
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
   import { useText } from '../../text/use-text.svelte.ts';
-  import { storySentences } from '../theatre/story-text.ts';
+  import { formatNarration } from '../demo/demo-text.ts';
 
   const labWindow = useLabWindow();
-  const { story, theatre, announcer } = labWindow;
+  const { demo, theatre, announcer } = labWindow;
   const text = useText();
-  const isStory = $derived(labWindow.area === 'theatre' && theatre.mode === 'story');
+  const isDemo = $derived(labWindow.area === 'theatre' && theatre.mode === 'demo');
 
   const sentence = $derived.by(() => {
-    if (isStory) {
-      const view = story.moment?.story ?? story.view;
+    if (isDemo) {
+      const view = demo.view;
       if (view === null) return '';
-      const { say, why } = storySentences(view, story.shownStep, text);
-      return `${say} ${why}`;
+      const { headline, explanation } = formatNarration(view, text);
+      return `${headline} ${explanation}`;
     }
     return announcer.bursts
       .map(({ partition, appends, markers }) => {

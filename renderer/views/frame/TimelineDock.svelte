@@ -9,11 +9,11 @@
   import { scopeTimeline } from './timeline-scope.ts';
 
   const labWindow = useLabWindow();
-  const { story, theatre, timeline, ticker, settings, frame, panels, selection } = labWindow;
-  const STORY_SPAN_MS = 12_000;
+  const { demo, theatre, timeline, ticker, settings, frame, panels, selection } = labWindow;
+  const DEMO_SPAN_MS = 12_000;
   const EVERYTHING: TimelineFilter = { kind: 'everything' };
 
-  const isStory = $derived(labWindow.area === 'theatre' && theatre.mode === 'story');
+  const isDemo = $derived(labWindow.area === 'theatre' && theatre.mode === 'demo');
   const { workspace } = $derived(labWindow);
   const owned = $derived(
     theatre.processes.value.filter((one) => workspace === null || one.workspace === workspace),
@@ -21,10 +21,10 @@
   const scoped = $derived(
     scopeTimeline(timeline.items, { ...theatre.ownership.value, processes: owned }, workspace),
   );
-  /** In the story A and B have their rows before they start. */
-  const processes = $derived(isStory ? [rowOf('A'), rowOf('B')] : owned);
-  const expectedIds = $derived(isStory && story.view ? [story.view.transactionalId] : []);
-  const items = $derived(isStory ? scoped.filter(isOfStory) : scoped);
+  /** In the demo A and B have their rows before they start. */
+  const processes = $derived(isDemo ? [rowOf('A'), rowOf('B')] : owned);
+  const expectedIds = $derived(isDemo && demo.view ? [demo.view.values.transactionalId] : []);
+  const items = $derived(isDemo ? scoped.filter(isOfDemo) : scoped);
   const filters = $derived(filtersFor(labWindow));
   let chosen: TimelineFilter = $state.raw(EVERYTHING);
   /** A filter that is no longer offered lets everything through. */
@@ -33,14 +33,14 @@
   );
 
   function rowOf(letter: 'A' | 'B'): TimelineProcess {
-    const id = letter === 'A' ? story.view?.processA : story.view?.processB;
+    const id = demo.live.value?.processes[letter];
     return theatre.find(id ?? '') ?? { id: letter, workspace: 'demo' };
   }
 
-  /** The story's own run; the coordinator's partition has its row of states already. */
-  function isOfStory(item: TimelineItem): boolean {
+  /** The demo's own run; the coordinator's partition has its row of states already. */
+  function isOfDemo(item: TimelineItem): boolean {
     const isInternal = item.kind === 'append' && item.topic.startsWith('__');
-    const fromMs = story.view?.reachedAtMs[0] ?? labWindow.runStartMs;
+    const fromMs = demo.view?.startedAtMs ?? labWindow.runStartMs;
     return item.atMs >= fromMs && !isInternal;
   }
 
@@ -55,9 +55,9 @@
   {expectedIds}
   startedAtMs={labWindow.runStartMs}
   nowMs={ticker.nowMs}
-  lookingAtMs={isStory ? (story.moment?.atMs ?? null) : null}
-  onBackToNow={() => story.backToNow()}
-  spanAtLeastMs={STORY_SPAN_MS}
+  lookingAtMs={isDemo ? (demo.checkpoint?.atMs ?? null) : null}
+  onBackToNow={() => void demo.show(demo.step)}
+  spanAtLeastMs={DEMO_SPAN_MS}
   isFolded={frame.isTimelineFolded}
   onFold={(isFolded) => settings.foldTimeline(isFolded)}
   {filters}

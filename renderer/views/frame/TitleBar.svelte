@@ -1,16 +1,18 @@
 <script lang="ts">
   /** Who we are, which broker answers by which rules, the way to anything by name, and how the window looks. */
   import Moon from '@lucide/svelte/icons/moon';
+  import Presentation from '@lucide/svelte/icons/presentation';
   import Search from '@lucide/svelte/icons/search';
   import Sun from '@lucide/svelte/icons/sun';
   import Wordmark from '../../drawings/glyphs/Wordmark.svelte';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
   import { useText } from '../../text/use-text.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import Segmented from '../../ui/Segmented.svelte';
 
   const labWindow = useLabWindow();
-  const { session, settings, panels, story } = labWindow;
+  const { session, settings, panels, frame } = labWindow;
   const text = useText();
   const lab = $derived(session.lab);
   const isUp = $derived(session.link === 'connected' && lab?.broker.state === 'running');
@@ -47,10 +49,18 @@
         { value: '2', label: 'TV2', title: text.t('bar.newProtocol') },
       ]}
       value={String(lab.transactionVersion)}
-      disabled={story.isBusy}
       onChange={(version) => void labWindow.setTransactionVersion(version === '1' ? 1 : 2)}
     />
   {/if}
+  <Button
+    kind="quiet"
+    size="small"
+    icon={Presentation}
+    isPressed={frame.isPresenting}
+    onclick={() => frame.turnPresenting()}
+  >
+    {text.t('demo.present')}
+  </Button>
   <Segmented
     label={text.t('bar.language')}
     options={[

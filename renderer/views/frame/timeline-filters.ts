@@ -1,4 +1,4 @@
-/** What the timeline can be narrowed to: what is selected first, then what the story is about. */
+/** What the timeline can be narrowed to: what is selected first, then what the demo is about. */
 import type { TimelineFilter } from '../../drawings/timeline/timeline-target.ts';
 import type { LabWindow } from '../../state/lab-window.svelte.ts';
 
@@ -28,20 +28,20 @@ function ofSelection(labWindow: LabWindow): readonly TimelineFilter[] {
 }
 
 function ofTransactions(labWindow: LabWindow): readonly TimelineFilter[] {
-  const { story, transactions, theatre } = labWindow;
-  const isStory = labWindow.area === 'theatre' && theatre.mode === 'story';
-  if (!isStory) {
+  const { demo, transactions, theatre } = labWindow;
+  const isDemo = labWindow.area === 'theatre' && theatre.mode === 'demo';
+  if (!isDemo) {
     const { workspace } = labWindow;
     const first = labWindow.theatre.ownership.value.transactionalIds.find(
       (id) => workspace === null || id.workspace === workspace,
     );
     return first === undefined ? [] : [{ kind: 'transactionalId', transactionalId: first.name }];
   }
-  const transactionalId = story.view?.transactionalId ?? '';
+  const transactionalId = demo.view?.values.transactionalId ?? '';
   const transaction = transactions.find(transactionalId);
   const filters: TimelineFilter[] = [{ kind: 'transactionalId', transactionalId }];
   if (transaction !== null) filters.push({ kind: 'producerId', producerId: transaction.producerId });
-  filters.push({ kind: 'partition', partition: `${story.view?.topic ?? ''}-0` });
+  filters.push({ kind: 'partition', partition: `${demo.view?.values.topic ?? ''}-0` });
   return filters;
 }
 

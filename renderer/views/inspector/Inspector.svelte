@@ -4,6 +4,7 @@
   import { useText } from '../../text/use-text.svelte.ts';
   import BatchFace from './BatchFace.svelte';
   import ClaimFace from './ClaimFace.svelte';
+  import DemoPanel from './DemoPanel.svelte';
   import FrameFace from './FrameFace.svelte';
   import InspectorHead from './InspectorHead.svelte';
   import InspectorSection from './InspectorSection.svelte';
@@ -12,21 +13,20 @@
   import RejectedWritePanel from './RejectedWritePanel.svelte';
   import RungFace from './RungFace.svelte';
   import StateFace from './StateFace.svelte';
-  import StoryFace from './StoryFace.svelte';
   import TransactionFace from './TransactionFace.svelte';
   import XrayFace from './XrayFace.svelte';
 
   const labWindow = useLabWindow();
-  const { selection, story, theatre } = labWindow;
+  const { selection, demo, theatre } = labWindow;
   const text = useText();
   const selected = $derived(selection.current);
-  const isStory = $derived(labWindow.area === 'theatre' && theatre.mode === 'story' && story.view !== null);
+  const isDemo = $derived(labWindow.area === 'theatre' && theatre.mode === 'demo' && demo.view !== null);
 </script>
 
 <div class="body">
   {#if selected === null}
-    {#if isStory && story.view}
-      <StoryFace view={story.moment?.story ?? story.view} />
+    {#if isDemo && demo.view}
+      <DemoPanel view={demo.view} />
     {:else}
       <InspectorHead glyph="notRun" title={text.t('inspector.nothing')} />
       <InspectorSection>

@@ -1,33 +1,36 @@
 <script lang="ts">
-  /** A question before the decisive step; afterwards the right answer is marked and a wrong choice stays visible. */
+  /** The quiz before the zombie's write. The correct answer is the error code that the broker returned. */
+  import { type DemoValues, toTextParams } from '#core/lab-api/demo-views.ts';
+  import type { Prediction } from '../../state/demo.svelte.ts';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
-  import type { Prediction } from '../../state/story.svelte.ts';
   import { useText } from '../../text/use-text.svelte.ts';
   import QuestionOptions from '../../ui/QuestionOptions.svelte';
 
   interface Props {
-    readonly isAnswered: boolean;
+    readonly values: DemoValues;
   }
 
-  const { isAnswered }: Props = $props();
-  const { story } = useLabWindow();
+  const { values }: Props = $props();
+  const { demo } = useLabWindow();
   const text = useText();
   const OPTIONS: readonly Prediction[] = ['append', 'appendAbort', '47', '90'];
-  const RIGHT: Prediction = '47';
+  const params = $derived(toTextParams(values));
+  const right = $derived(OPTIONS.find((option) => option === String(values.rejectedCode)) ?? null);
+  const isAnswered = $derived(right !== null);
 </script>
 
 <fieldset>
-  <legend class="sr-only">{text.t('story.ask')}</legend>
+  <legend class="sr-only">{text.t('demo.ask', params)}</legend>
   <QuestionOptions
-    options={OPTIONS.map((id) => ({ id, label: text.t(`story.ask.${id}`) }))}
-    chosen={story.prediction}
-    right={isAnswered ? RIGHT : null}
+    options={OPTIONS.map((id) => ({ id, label: text.t(`demo.ask.${id}`) }))}
+    chosen={demo.prediction}
+    {right}
     disabled={isAnswered}
-    onChoose={(option) => (story.prediction = option)}
+    onChoose={(option) => (demo.prediction = option)}
   />
 </fieldset>
-{#if isAnswered && story.prediction !== null}
-  <p>{text.t(story.prediction === RIGHT ? 'story.ask.right' : 'story.ask.wrong')}</p>
+{#if isAnswered && demo.prediction !== null}
+  <p>{text.t(demo.prediction === right ? 'demo.ask.right' : 'demo.ask.wrong', params)}</p>
 {/if}
 
 <style>

@@ -18,10 +18,10 @@
 
   const { id }: Props = $props();
   const labWindow = useLabWindow();
-  const { theatre, story } = labWindow;
+  const { theatre, demo } = labWindow;
   const text = useText();
-  const process = $derived(story.moment?.processes.find((one) => one.id === id) ?? theatre.find(id));
-  const transactions = $derived(story.moment?.transactions ?? labWindow.transactions.list.value);
+  const process = $derived(demo.checkpoint?.processes.find((one) => one.id === id) ?? theatre.find(id));
+  const transactions = $derived(demo.checkpoint?.transactions ?? labWindow.transactions.list.value);
 </script>
 
 {#if process === null}

@@ -37,7 +37,7 @@
       <StateGlyph state={transaction.state} />
     {/if}
   </InspectorSection>
-  <InspectorSection title={text.t('story.ladder')}>
+  <InspectorSection title={text.t('demo.ladder')}>
     <EpochLadder
       rungs={transaction.ladder}
       height={Math.max(2, Math.min(9, transaction.ladder.length)) * RUNG_HEIGHT + 8}

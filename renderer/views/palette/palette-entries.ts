@@ -12,6 +12,7 @@ import Merge from '@lucide/svelte/icons/merge';
 import PanelBottom from '@lucide/svelte/icons/panel-bottom';
 import Play from '@lucide/svelte/icons/play';
 import Plus from '@lucide/svelte/icons/plus';
+import Presentation from '@lucide/svelte/icons/presentation';
 import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
 import SunMoon from '@lucide/svelte/icons/sun-moon';
 import Trash from '@lucide/svelte/icons/trash-2';
@@ -42,11 +43,11 @@ export interface PaletteGroup {
 const ENTRIES_MAX = 8;
 
 function commands(labWindow: LabWindow, text: Text): readonly PaletteEntry[] {
-  const { story, theatre, panels, settings, frame, opener } = labWindow;
+  const { demo, theatre, panels, settings, frame, opener } = labWindow;
   const stage = text.t('area.theatre');
-  const toStory = (): void => {
+  const toDemo = (): void => {
     labWindow.goTo('theatre');
-    theatre.mode = 'story';
+    theatre.mode = 'demo';
   };
   const entry = (id: string, title: string, hint: string, icon: Icon, run: () => void): PaletteEntry => ({
     id,
@@ -56,17 +57,17 @@ function commands(labWindow: LabWindow, text: Text): readonly PaletteEntry[] {
     run,
   });
   return [
-    entry('play', text.t('story.play'), stage, Play, () => {
-      toStory();
-      story.play();
+    entry('play', text.t('demo.play'), stage, Play, () => {
+      toDemo();
+      demo.play();
     }),
     ...([1, 2] as const).map((version) =>
-      entry(`reset${version}`, text.t('palette.resetStory', { version }), stage, RotateCcw, () => {
-        toStory();
-        void labWindow.setTransactionVersion(version);
+      entry(`reset${version}`, text.t('palette.resetDemo', { version }), stage, RotateCcw, () => {
+        toDemo();
+        void labWindow.restartDemo(version);
       }),
     ),
-    entry('lab', text.t('story.freeLab'), stage, Fence, () => {
+    entry('lab', text.t('demo.sandbox'), stage, Fence, () => {
       labWindow.goTo('theatre');
       theatre.mode = 'lab';
     }),
@@ -80,6 +81,7 @@ function commands(labWindow: LabWindow, text: Text): readonly PaletteEntry[] {
     entry('timeline', text.t('palette.foldTimeline'), '`', PanelBottom, () =>
       settings.foldTimeline(!frame.isTimelineFolded),
     ),
+    entry('present', text.t('demo.present'), 'P', Presentation, () => frame.turnPresenting()),
     entry('theme', text.t('palette.theme'), '', SunMoon, () => settings.turnTheme()),
     entry('language', text.t('palette.language'), '', Languages, () =>
       settings.setLanguage(settings.language === 'en' ? 'ko' : 'en'),

@@ -40,7 +40,7 @@
     ? undefined
     : text.t('lab.summary', { producers: theatre.sandboxProcesses.length, topics: theatre.topics.length })}
 >
-  <Button icon={BookOpen} onclick={() => (theatre.mode = 'story')}>{text.t('lab.story')}</Button>
+  <Button icon={BookOpen} onclick={() => (theatre.mode = 'demo')}>{text.t('lab.demo')}</Button>
   <Button onclick={() => panels.openReset()}>{text.t('reset.action')}</Button>
   <TopicChooser />
   <Button onclick={() => (panels.isAddTopicOpen = true)}>{text.t('lab.addTopic')}</Button>

@@ -1,16 +1,16 @@
 <script lang="ts">
-  /** The stage of real processes: the guided story, or the free lab. */
+  /** The stage of real processes: the guided demo, or the free lab. */
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
+  import Demo from '../demo/Demo.svelte';
   import AddProducer from './AddProducer.svelte';
   import AddTopic from './AddTopic.svelte';
   import FreeLab from './FreeLab.svelte';
-  import Story from './Story.svelte';
 
   const { theatre, panels } = useLabWindow();
 </script>
 
-{#if theatre.mode === 'story'}
-  <Story />
+{#if theatre.mode === 'demo'}
+  <Demo />
 {:else}
   <FreeLab />
   {#if panels.isAddProducerOpen}

@@ -1,15 +1,15 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 
-/** The names of the story's primary button, in turn. */
-export const STORY_BUTTONS = [
+/** The names of the demo's primary button, in turn. */
+export const DEMO_BUTTONS = [
   'Start producer A',
-  'Freeze A',
-  'Start twin B',
+  'Pause A',
+  'Start producer B',
   'Let B write and commit',
-  'Thaw A',
+  'Resume A',
   'Let A send',
-  'Inspect the refusal',
+  'Inspect the rejection',
 ] as const;
 
 /** What a producer of the free lab is asked for; what is left out stays as the form offers it. */
@@ -76,7 +76,9 @@ export class TheatrePage {
 
   /** The primary button may carry its key as part of its name ("Freeze A Space"). */
   step(name: string): Locator {
-    return this.page.getByRole('button', { name: new RegExp(`^${name}( Space)?$`) });
+    return this.page
+      .getByRole('group', { name: 'Next step' })
+      .getByRole('button', { name: new RegExp(`^${name}( Space)?$`) });
   }
 
   lane(partition: string): Locator {
@@ -88,7 +90,7 @@ export class TheatrePage {
     return this.lane(partition).getByRole('gridcell', { name: /rejected with 47, not appended/ });
   }
 
-  /** The rules of the broker; in the story it starts over. */
+  /** The rules of the broker; in the demo it starts over. */
   async chooseTransactionVersion(version: 1 | 2): Promise<void> {
     const choice = this.page.getByRole('radio', { name: `TV${version}` });
     await expect(choice).toBeEnabled();
@@ -142,13 +144,13 @@ export class TheatrePage {
     return this.page.getByRole('region', { name: 'Timeline' });
   }
 
-  /** Presses each button of the story; each must appear before it can be pressed. */
+  /** Presses each button of the demo; each must appear before it can be pressed. */
   async playByButtons(onStep?: (step: number) => Promise<void>): Promise<void> {
-    for (const [i, name] of STORY_BUTTONS.entries()) {
+    for (const [i, name] of DEMO_BUTTONS.entries()) {
       await expect(this.step(name)).toBeEnabled({ timeout: 20_000 });
       await this.step(name).click();
-      if (i + 1 < STORY_BUTTONS.length) {
-        await expect(this.step(STORY_BUTTONS[i + 1] as string)).toBeEnabled({ timeout: 20_000 });
+      if (i + 1 < DEMO_BUTTONS.length) {
+        await expect(this.step(DEMO_BUTTONS[i + 1] as string)).toBeEnabled({ timeout: 20_000 });
       }
       await onStep?.(i + 1);
     }

@@ -95,7 +95,7 @@ describe('a call', () => {
     await expect(pending).rejects.toMatchObject({ failure: { code: 'DISCONNECTED' } });
     await closed;
     expect(client.isClosed).toBe(true);
-    await expect(client.call('story.reset', { transactionVersion: 2 })).rejects.toMatchObject({
+    await expect(client.call('demo.reset', null)).rejects.toMatchObject({
       failure: { code: 'DISCONNECTED' },
     });
   });

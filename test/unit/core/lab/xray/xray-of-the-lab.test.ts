@@ -4,9 +4,10 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { RunningLab } from '#core/host/start-lab.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
+import type { DemoView } from '#core/lab-api/demo-views.ts';
 import type { SnapshotRef } from '#core/lab-api/evidence-views.ts';
-import type { StoryView } from '#core/lab-api/views.ts';
 import type { XrayNode, XrayView } from '#core/lab-api/xray-views.ts';
+import { playDemo } from '../../../../support/demo-driver.ts';
 import { runningLab } from '../../../../support/running-lab.ts';
 
 const HERE: SnapshotRef = { kind: 'lab' };
@@ -15,15 +16,13 @@ describe('the X-ray of what happened in this lab', () => {
   const folder = mkdtempSync(join(tmpdir(), 'fencepost-xray-'));
   let running: RunningLab;
   let client: LabClient;
-  let story: StoryView;
+  let demo: DemoView;
   /** The zombie's record: aborted, and written by a process that was frozen and fenced. */
   let zombie: XrayView;
 
   beforeAll(async () => {
     ({ running, client } = await runningLab(2));
-    story = await client.call('story.describe', null).then(({ value }) => value);
-    while (story.step < story.stepCount && story.failure === null)
-      story = await client.call('story.advance', null);
+    demo = await playDemo(running.lab, 'pause');
     const offset = await offsetOf('aborted');
     zombie = await xray(HERE, offset);
   }, 60_000);
@@ -35,7 +34,7 @@ describe('the X-ray of what happened in this lab', () => {
   async function offsetOf(verdict: string): Promise<{ readonly partition: number; readonly offset: number }> {
     for (const partition of [0, 1]) {
       const place = {
-        topic: story.topic,
+        topic: demo.values.topic,
         partition,
         fromOffset: 0,
         direction: 'up',
@@ -52,7 +51,7 @@ describe('the X-ray of what happened in this lab', () => {
     source: SnapshotRef,
     place: { readonly partition: number; readonly offset: number },
   ): Promise<XrayView> {
-    const target = { kind: 'record', topic: story.topic, ...place } as const;
+    const target = { kind: 'record', topic: demo.values.topic, ...place } as const;
     return client.call('xray.read', { job: 'x', source, target });
   }
 
@@ -72,8 +71,8 @@ describe('the X-ray of what happened in this lab', () => {
   });
 
   it('tells of the process that was frozen', () => {
-    expect(nodes(zombie, 'process.started').map(({ process }) => process)).toContain(story.processA);
-    expect(nodes(zombie, 'process.frozen').map(({ process }) => process)).toContain(story.processA);
+    expect(nodes(zombie, 'process.started').map(({ process }) => process)).toContain(demo.processes.A);
+    expect(nodes(zombie, 'process.frozen').map(({ process }) => process)).toContain(demo.processes.A);
   });
 
   it('tells of its return: thawed, and refused by partition and coordinator', () => {
@@ -90,7 +89,7 @@ describe('the X-ray of what happened in this lab', () => {
     for (const { causes } of refused) {
       expect(causes.map((id) => byId.get(id)?.say.params['api'])).toEqual(['Produce']);
     }
-    expect(nodes(zombie, 'process.thawed').map(({ process }) => process)).toContain(story.processA);
+    expect(nodes(zombie, 'process.thawed').map(({ process }) => process)).toContain(demo.processes.A);
   });
 
   it('leads from the exchange to the records, from the records and the decision to the marker, from there to readers', () => {
@@ -118,7 +117,7 @@ describe('the X-ray of what happened in this lab', () => {
   });
 
   it('tells the same of a pack, and less of the bare directory in it', async () => {
-    const path = join(folder, 'story.fence');
+    const path = join(folder, 'demo.fence');
     const everything = { topics: [], transactionalIds: [], fromMs: null, toMs: null, scenario: null };
     await client.call('evidence.export', { ...everything, path, job: 'export' });
     const pack = await client.call('evidence.open', { job: 'open', path, upload: null });

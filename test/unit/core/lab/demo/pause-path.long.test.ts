@@ -7,65 +7,46 @@ import { ProcessHost } from '#core/host/process-host.ts';
 import type { RunningLab } from '#core/host/start-lab.ts';
 import { Lab } from '#core/lab/lab.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
-import type { BatchView, LaneView, StoryView, TransactionVersion } from '#core/lab-api/views.ts';
+import type { DemoView } from '#core/lab-api/demo-views.ts';
+import type { BatchView, LaneView, TransactionVersion } from '#core/lab-api/views.ts';
 import { nodePlatform } from '#core/platform/node/node-platform.ts';
-import { runningLab } from '../../../support/running-lab.ts';
+import { playDemo } from '../../../../support/demo-driver.ts';
+import { runningLab } from '../../../../support/running-lab.ts';
 
 describe.each<TransactionVersion>([1, 2])(
-  'the zombie story under transaction.version %i',
+  'the pause path under transaction.version %i',
   (transactionVersion) => {
     let running: RunningLab;
     let client: LabClient;
-    const views: StoryView[] = [];
+    let view: DemoView;
 
     beforeAll(async () => {
       ({ running, client } = await runningLab(transactionVersion));
-      views.push((await client.call('story.describe', null)).value);
-      for (let step = 1; step <= 7; step++) views.push(await client.call('story.advance', null));
+      view = await playDemo(running.lab, 'pause');
     }, 60_000);
     afterAll(() => running.stop());
 
-    it('reaches its end without a failure, step by step', () => {
-      expect(views.map(({ step, failure }) => [step, failure])).toEqual(
-        [0, 1, 2, 3, 4, 5, 6, 7].map((step) => [step, null]),
-      );
-      expect(views.at(-1)).toMatchObject({
-        topic: 'orders',
-        transactionalId: 'order-service-1',
-        processA: 'A',
-        processB: 'B',
-        transactionVersion,
-        isBusy: false,
-      });
-      expect(views.at(-1)?.reachedAtMs).toHaveLength(8);
-    });
-
-    it('has seen what it tells', () => {
+    it('ends with a rejected write', () => {
       const raise = transactionVersion === 2 ? 1 : 0;
-      expect(views.at(-1)?.facts).toMatchObject({
-        commitOffset: 4,
-        openFirst: 5,
-        openLast: 6,
-        lso: 5,
-        partition: 'orders-0',
-        openEpoch: raise,
-        processState: process.platform === 'linux' ? 'T' : '?',
-        fenceEpoch: raise + 1,
-        abortOffset: 7,
-        twinEpoch: raise + 2,
-        twinFirst: 8,
-        twinLast: 9,
-        twinCommitOffset: 10,
-        finalEpoch: raise + 2 + raise,
-        produceCode: 47,
-        produceError: 'INVALID_PRODUCER_EPOCH',
+      expect(view.steps.map(({ situation }) => situation)).toEqual([
+        'ready',
+        'open',
+        'paused',
+        'takenOver',
+        'committed',
+        'zombie',
+        'rejected',
+      ]);
+      expect(view.values).toMatchObject({
+        rejectedEpoch: raise,
+        abortEpoch: raise + 1,
+        requiredEpoch: 2 + 2 * raise,
+        rejectedCode: 47,
         endTxnCode: 90,
-        endTxnError: 'PRODUCER_FENCED',
-        delivered: '0 1 2 3 8 9',
       });
     });
 
-    it('leaves lanes that show it: verdicts, refusal, and what either reader was given', async () => {
+    it('shows transaction statuses, the rejected write and both consumers', async () => {
       const { value: lanes } = await client.call('log.lanes', { topics: ['orders'], recordsMax: 100 });
       const [first] = lanes as readonly [LaneView, LaneView];
       const row = ({ baseOffset, verdict, process }: BatchView): string =>
@@ -85,7 +66,7 @@ describe.each<TransactionVersion>([1, 2])(
           process: 'A',
           keys: ['o-23', 'o-24'],
           recordCount: 2,
-          producerEpoch: views[1]?.facts['openEpoch'],
+          producerEpoch: view.values.rejectedEpoch,
         },
       ]);
       expect(first.readers.map(({ isolation, delivered }) => [isolation, delivered])).toEqual([
@@ -105,15 +86,15 @@ describe.each<TransactionVersion>([1, 2])(
       expect(bytes.stop).toBeNull();
     });
 
-    it('leaves process cards: A fenced and believing the old epoch, B running', async () => {
+    it('shows A fenced with the old epoch and B running', async () => {
       const { value: processes } = await client.call('producers.list', null);
       const [a, b] = processes;
       expect(a).toMatchObject({
         id: 'A',
         state: 'fenced',
-        believes: { epoch: views[1]?.facts['openEpoch'] },
+        believes: { epoch: view.values.rejectedEpoch },
       });
-      expect(a?.brokerKnows?.epoch).toBe(views.at(-1)?.facts['finalEpoch']);
+      expect(a?.brokerKnows?.epoch).toBe(view.values.requiredEpoch);
       expect(a?.output.map((line) => line.text)).toEqual(
         expect.arrayContaining([
           'SIGSTOP: stopped, transaction open',
@@ -130,7 +111,7 @@ describe.each<TransactionVersion>([1, 2])(
       expect(b?.brokerKnows?.lastMarker).toEqual({ type: 'COMMIT', ...first, offset: 10 });
     });
 
-    it('leaves a ladder whose rungs have causes', async () => {
+    it('records the cause of each epoch', async () => {
       const { value: transactions } = await client.call('transactions.list', null);
       const rungs = transactions[0]?.ladder.map(
         ({ epoch, cause, process }) => `${epoch} ${cause} ${process}`,
@@ -153,31 +134,10 @@ describe.each<TransactionVersion>([1, 2])(
       expect(records[0]?.value).toMatchObject({ state: 'Empty', producerEpoch: 0 });
     });
 
-    it('is over, and can be told again: same topic, same letters, another transactional id', async () => {
-      await expect(client.call('story.advance', null)).rejects.toMatchObject({
-        failure: { code: 'STORY_ENDED' },
-      });
-      const before = running.lab.log('orders', 0).topicId;
-      const again = await client.call('story.reset', { transactionVersion });
-      expect(again).toMatchObject({
-        step: 0,
-        topic: 'orders',
-        transactionalId: 'order-service-2',
-        processA: null,
-      });
-      expect(running.lab.log('orders', 0).topicId).not.toBe(before);
-      expect((await client.call('producers.list', null)).value).toEqual([]);
-      const [lane] = (await client.call('log.lanes', { topics: [], recordsMax: 100 })).value;
-      expect(lane).toMatchObject({ topic: 'orders', logEndOffset: 2, refused: [] });
-      expect(running.lab.rejectedWrites.list('orders', 0)).toEqual([]);
-      let view = again;
-      while (view.step < view.stepCount && view.failure === null) {
-        view = await client.call('story.advance', null);
-      }
-      expect(view).toMatchObject({ step: 7, failure: null, processA: 'A', processB: 'B' });
-      const { osPidA: _a, osPidB: _b, producerId: _id, frozenMs: _ms, ...facts } = view.facts;
-      expect(views.at(-1)?.facts).toMatchObject(facts);
-      expect(running.lab.rejectedWrites.list('orders', 0)).toMatchObject([{ errorCode: 47, ordinal: 1 }]);
+    it('gives the same result in a second run', async () => {
+      await client.call('demo.reset', null);
+      const { osPid: _osPid, producerId: _producerId, ...values } = view.values;
+      expect((await playDemo(running.lab, 'pause')).values).toMatchObject(values);
     });
 
     it('leaves nothing of an earlier run where the later one is shown', async () => {
@@ -189,46 +149,23 @@ describe.each<TransactionVersion>([1, 2])(
       expect(lanes[0]?.refused).toHaveLength(1);
       expect(lanes[0]?.readers.map(({ deliveredCount }) => deliveredCount)).toEqual([6, 8]);
       const { value: transactions } = await client.call('transactions.list', null);
-      const ladder = transactions.find((one) => one.transactionalId === 'order-service-2')?.ladder;
+      const ladder = transactions.find((one) => one.transactionalId === 'order-service-1')?.ladder;
       expect(new Set(ladder?.map(({ process }) => process))).toEqual(new Set(['A', 'B']));
-      const { reachedAtMs } = (await client.call('story.describe', null)).value;
+      const { startedAtMs } = (await client.call('demo.describe', null)).value;
       const { value: items } = await client.call('timeline.read', { sinceSeq: 0 });
-      const shown = items.filter((item) => item.atMs >= (reachedAtMs[0] ?? 0));
+      const shown = items.filter((item) => item.atMs >= startedAtMs);
       const plain = shown.filter(
         (item) => item.kind === 'append' && item.mark === 'plain' && item.topic === 'orders',
       );
       expect(plain).toHaveLength(2);
       const ids = shown.flatMap((item) => (item.kind === 'state' ? [item.transactionalId] : []));
-      expect(new Set(ids)).toEqual(new Set(['order-service-2']));
+      expect(new Set(ids)).toEqual(new Set(['order-service-1']));
     });
   },
 );
 
-describe('a story that goes otherwise', () => {
-  it('stops there and says what happened', async () => {
-    const { running, client } = await runningLab();
-    try {
-      await client.call('story.advance', null);
-      const { osPid } = await client.call('producers.kill', { process: 'A' });
-      const view = await client.call('story.advance', null);
-      expect(view.failure).toEqual({
-        step: 2,
-        reason: `Process A (pid ${osPid}) ended with SIGKILL.`,
-        ended: { process: 'A', osPid, code: null, signal: 'SIGKILL' },
-      });
-      await expect(client.call('story.advance', null)).rejects.toMatchObject({
-        failure: { code: 'STORY_FAILED' },
-      });
-      const again = await client.call('story.reset', { transactionVersion: 1 });
-      expect(again).toMatchObject({ step: 0, failure: null, transactionVersion: 1 });
-    } finally {
-      await running.stop();
-    }
-  });
-});
-
 describe('a system without SIGSTOP', () => {
-  it('is told the same story, with processes that wait on a pipe', async () => {
+  it('runs the demo with processes that wait on a pipe', async () => {
     const directory = mkdtempSync(join(tmpdir(), 'fencepost-pipe-'));
     const launcher = new ProcessHost({ freezesBy: 'pipe' });
     const lab = await Lab.start({
@@ -240,9 +177,8 @@ describe('a system without SIGSTOP', () => {
       machine: describeMachine(),
     });
     try {
-      let view = await lab.story.describe();
-      while (view.step < view.stepCount && view.failure === null) view = await lab.story.advance();
-      expect(view).toMatchObject({ step: 7, failure: null, facts: { processState: '?', produceCode: 47 } });
+      const view = await playDemo(lab, 'pause');
+      expect(view).toMatchObject({ situation: 'rejected', values: { rejectedCode: 47 } });
       const lines = lab.stage.get('A').output.map((line) => line.text);
       expect(lines).toEqual(
         expect.arrayContaining([

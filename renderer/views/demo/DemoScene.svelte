@@ -1,6 +1,7 @@
 <script lang="ts">
-  /** The story's two processes, their epoch ladder, and one lane a partition. */
-  import type { ProcessView, StoryView } from '#core/lab-api/views.ts';
+  /** The demo's two producers, their epoch ladder and the topic's partitions. */
+  import type { DemoRole, DemoView } from '#core/lab-api/demo-views.ts';
+  import type { ProcessView } from '#core/lab-api/views.ts';
   import EpochLadder from '../../drawings/ladder/EpochLadder.svelte';
   import type { IncomingBatch } from '../../drawings/lane/lane-scene.ts';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
@@ -9,50 +10,57 @@
   import LegendList from '../../ui/LegendList.svelte';
   import Panel from '../../ui/Panel.svelte';
   import ProcessCard from '../../ui/ProcessCard.svelte';
-  import Lanes from './Lanes.svelte';
-  import { notStarted, storyFacts } from './not-started.ts';
+  import Lanes from '../theatre/Lanes.svelte';
+  import { createPlaceholder } from './not-started.ts';
 
   interface Props {
-    readonly view: StoryView;
+    readonly view: DemoView;
   }
 
   const { view }: Props = $props();
   const labWindow = useLabWindow();
-  const { story, theatre, transactions, ticker, frame, selection } = labWindow;
+  const { demo, session, ticker, frame, selection } = labWindow;
   const text = useText();
-  /** Eleven offsets of the story, and the refused write behind its fence. */
+  /** Width in cells of a complete run: eleven offsets and the rejected write. */
   const CELLS = 13.62;
-  /** A is awake and has not sent yet. */
-  const SENDING_STEP = 5;
+  const OFFSETS = 11;
   const RUNGS = { 0: 3, 1: 3, 2: 5 } as const;
 
-  const moment = $derived(story.moment);
-  const processes = $derived(moment?.processes ?? theatre.processes.value);
-  const lanes = $derived((moment?.lanes ?? theatre.lanes.value).filter((lane) => lane.topic === view.topic));
-  const transaction = $derived(
-    (moment?.transactions ?? transactions.list.value).find(
-      (one) => one.transactionalId === view.transactionalId,
-    ) ?? null,
-  );
-  const nowMs = $derived(moment?.atMs ?? ticker.nowMs);
+  const { processes, lanes, transaction } = $derived(demo.scene);
+  const { topic, transactionalId } = $derived(view.values);
+  const version = $derived(session.lab?.transactionVersion ?? 2);
+  const settings = $derived([
+    { key: 'id', label: 'transactional.id', value: transactionalId, isMono: true },
+    {
+      key: 'protocol',
+      label: text.t('demo.protocol'),
+      value: `transaction.version ${version}`,
+      isMono: true,
+    },
+  ]);
+  const extraCells = $derived(Math.max(0, (lanes[0]?.logEndOffset ?? 0) - OFFSETS));
+  const nowMs = $derived(demo.checkpoint?.atMs ?? ticker.nowMs);
   const isCompact = $derived(frame.density === 'compact');
   const laneSize = $derived(isCompact ? 'compact' : frame.density === 'roomy' ? 'large' : 'normal');
   const lineCount = $derived(isCompact ? 4 : frame.density === 'roomy' ? 7 : 5);
   const ladderHeight = $derived(isCompact ? 100 : frame.density === 'roomy' ? 160 : 132);
-  /** What A is about to send, by the epoch it believes in. */
+  /** The batch that the zombie is about to send. */
   const incoming = $derived.by((): IncomingBatch | null => {
-    const { nextKeys, openEpoch } = view.facts;
-    if (story.shownStep !== SENDING_STEP || typeof nextKeys !== 'string') return null;
-    return { writer: 'A', epoch: Number(openEpoch), keys: nextKeys.split(' ') };
+    const { producer, epoch } = view.values;
+    if (view.pendingKeys.length === 0 || epoch === undefined) return null;
+    return { writer: producer, epoch, keys: view.pendingKeys };
   });
-  const cards = $derived([cardOf('A', view.processA), cardOf('B', view.processB)]);
+  const cards = $derived([findCard('A'), findCard('B')]);
 
-  function cardOf(letter: 'A' | 'B', id: string | null): ProcessView {
-    return processes.find((one) => one.id === id) ?? notStarted(letter, view);
+  function findCard(role: DemoRole): ProcessView {
+    const process =
+      processes.find(({ id }) => id === view.processes[role]) ?? createPlaceholder(role, view.values);
+    // A checkpoint has no controls: they would act on the live process.
+    return demo.checkpoint === null ? process : { ...process, can: [], openTransaction: null };
   }
 
   function isRungSelected(producerId: number, epoch: number): boolean {
-    const rung = { kind: 'rung', transactionalId: view.transactionalId, producerId, epoch } as const;
+    const rung = { kind: 'rung', transactionalId, producerId, epoch } as const;
     return selection.current !== null && keyOf(selection.current) === keyOf(rung);
   }
 </script>
@@ -63,12 +71,12 @@
       {process}
       {nowMs}
       startedAtMs={labWindow.runStartMs}
-      layout="story"
+      layout="demo"
       {lineCount}
       {isCompact}
       isSelected={selection.current?.kind === 'process' && selection.current.process === process.id}
-      note={text.t(i === 0 ? 'story.waitA' : 'story.waitB')}
-      facts={storyFacts(view, text)}
+      note={text.t(i === 0 ? 'demo.waitA' : 'demo.waitB')}
+      facts={settings}
       onAction={(action) => void labWindow.processAction(process.id, action)}
       onSelect={process.state === 'notStarted'
         ? undefined
@@ -77,21 +85,19 @@
     />
   {/each}
   <Panel
-    title={text.t('story.ladder')}
-    subtitle={transaction && story.shownStep > 0
-      ? text.t('timeline.pid', { producerId: transaction.producerId })
-      : ''}
+    title={text.t('demo.ladder')}
+    subtitle={transaction ? text.t('timeline.pid', { producerId: transaction.producerId }) : ''}
   >
     <div class="ladder">
       <EpochLadder
-        rungs={story.shownStep > 0 ? (transaction?.ladder ?? []) : []}
-        rungsAtLeast={RUNGS[view.transactionVersion]}
+        rungs={transaction?.ladder ?? []}
+        rungsAtLeast={RUNGS[version]}
         height={ladderHeight}
         isSelected={(rung) => isRungSelected(rung.producerId, rung.epoch)}
         onOpen={(rung) =>
           selection.select({
             kind: 'rung',
-            transactionalId: view.transactionalId,
+            transactionalId,
             producerId: rung.producerId,
             epoch: rung.epoch,
           })}
@@ -100,14 +106,14 @@
   </Panel>
 </div>
 <Panel
-  title={view.topic}
-  subtitle={text.t('story.lanes', { partitions: lanes.length, epoch: lanes[0]?.leaderEpoch ?? 0 })}
+  title={topic}
+  subtitle={text.t('demo.lanes', { partitions: lanes.length, epoch: lanes[0]?.leaderEpoch ?? 0 })}
   isFilled
 >
   {#snippet tools()}
     <LegendList />
   {/snippet}
-  <Lanes {lanes} size={laneSize} cellCount={CELLS} {incoming} />
+  <Lanes {lanes} size={laneSize} cellCount={CELLS + extraCells} {incoming} />
 </Panel>
 
 <style>

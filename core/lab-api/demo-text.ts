@@ -1,0 +1,72 @@
+/** The demo's English narration, shared by the window and the CLI. Placeholders are fields of `DemoValues`. */
+export const DEMO_TEXT = {
+  'demo.headline.ready': 'Kill or pause a producer mid-transaction',
+  'demo.headline.starting': '{producer} is starting…',
+  'demo.headline.working': '{producer} is sending requests…',
+  'demo.headline.completing': 'The coordinator is writing markers…',
+  'demo.headline.idle': '{producer} is running. No transaction is open.',
+  'demo.headline.open': '{producer} has an open transaction. Kill it or pause it.',
+  'demo.headline.killed': '{producer} is dead. Its transaction stays open.',
+  'demo.headline.paused': '{producer} is paused. Its transaction stays open.',
+  'demo.headline.suspended': '{producer} is paused before finishing its work.',
+  'demo.headline.timedOut': 'The transaction timed out and was aborted.',
+  'demo.headline.dead': '{producer} is dead. No transaction is open.',
+  'demo.headline.restarted': '{producer} restarted: same PID, higher epoch.',
+  'demo.headline.takenOver': 'B took over. A’s transaction is aborted.',
+  'demo.headline.committed': '{producer} wrote the same orders and committed.',
+  'demo.headline.zombie': '{producer} is a zombie: it runs with an old epoch.',
+  'demo.headline.rejected': '{producer}’s write was rejected. Nothing reached the log.',
+  'demo.headline.recovered': 'Recovered. The orders are committed once.',
+  'demo.headline.stuck': '{producer} could not finish its step.',
+  'demo.headline.topicDeleted': 'The topic {topic} was deleted.',
+  'demo.headline.idTaken': 'Another client took over {transactionalId}.',
+  'demo.headline.idExpired': 'The coordinator no longer has {transactionalId}.',
+
+  'demo.sentence.intro':
+    'Producer A is a real OS process. Kill it to see who aborts its open transaction, or pause it to see Kafka fence a zombie.',
+  'demo.sentence.initializing':
+    'initTransactions() requests the producer ID (PID) and a new epoch for {transactionalId}.',
+  'demo.sentence.holdsEpoch': '{producer} holds PID {producerId}, epoch {epoch}.',
+  'demo.sentence.earlierCommit': 'The COMMIT marker at offset {commitOffset} ended the previous transaction.',
+  'demo.sentence.noMarker': 'Offsets {openFirst}–{openLast} have no marker yet.',
+  'demo.sentence.consumerWaits':
+    'read_committed waits at {lso}, the last stable offset (LSO) of {partition}.',
+  'demo.sentence.consumerContinued': 'read_committed moved on to offset {consumerPosition}.',
+  'demo.sentence.killAbortsNothing':
+    'A closed connection aborts nothing: that takes a restart or the timeout.',
+  'demo.sentence.pauseKeepsState':
+    'As in a long GC pause, {producer} keeps epoch {epoch} in memory and sends nothing.',
+  'demo.sentence.resumeToContinue': 'Resume {producer} to let it continue, or kill it.',
+  'demo.sentence.abortedByInit':
+    'InitProducerId found the transaction open, so the coordinator wrote an ABORT marker at offset {abortOffset} with epoch {abortEpoch}.',
+  'demo.sentence.abortedByTimeout':
+    'transaction.timeout.ms expired, so the coordinator wrote an ABORT marker at offset {abortOffset} with epoch {abortEpoch}.',
+  'demo.sentence.restartToContinue': 'Restart {producer} to continue with the same transactional.id.',
+  'demo.sentence.commitMarker':
+    'The marker at offset {commitOffset} commits offsets {commitFirst}–{commitLast}.',
+  'demo.sentence.commitRaisedEpoch': 'EndTxn v{endTxnVersion} raised the epoch to {commitEpoch}.',
+  'demo.sentence.commitKeptEpoch': 'EndTxn v{endTxnVersion} left the epoch at {commitEpoch}.',
+  'demo.sentence.staleEpoch':
+    '{producer} still holds epoch {epoch}; the coordinator is at epoch {coordinatorEpoch}.',
+  'demo.sentence.whyZombie':
+    'A killed producer loses its epoch with its memory. One that was only paused or slow can still send with it.',
+  'demo.sentence.whyNoZombie':
+    'A killed producer cannot become a zombie: its old epoch is lost with its memory. A paused one keeps that epoch and can still send with it.',
+  'demo.sentence.rejection':
+    '{producer} sent {rejectedApi} with epoch {rejectedEpoch}, but the broker was at epoch {requiredEpoch}: {rejectedError} ({rejectedCode}).',
+  'demo.sentence.endTxnRejected': 'Its EndTxn then got {endTxnError} ({endTxnCode}).',
+  'demo.sentence.endTxnAccepted': 'It then aborted, and the coordinator accepted its EndTxn.',
+  'demo.sentence.clientError':
+    'Its client reported {exception}. Kill {producer} and restart it to get a new epoch.',
+  'demo.sentence.startOver': 'Start over to run the demo with a new topic and transactional.id.',
+
+  'demo.action.start': 'Start producer {producer}',
+  'demo.action.open': 'Let {producer} open a transaction',
+  'demo.action.kill': 'Kill {producer}',
+  'demo.action.pause': 'Pause {producer}',
+  'demo.action.resume': 'Resume {producer}',
+  'demo.action.restart': 'Restart {producer}',
+  'demo.action.skipToTimeout': 'Skip to the timeout',
+  'demo.action.commit': 'Let {producer} write and commit',
+  'demo.action.send': 'Let {producer} send',
+} as const;

@@ -1,0 +1,150 @@
+import { sleep } from '#core/base/clock.ts';
+import {
+  type DemoAction,
+  type DemoCheckpoint,
+  type DemoStep,
+  type DemoView,
+  isInProgress,
+} from '#core/lab-api/demo-views.ts';
+import { LabError } from '#core/lab-api/lab-error.ts';
+import { toProcessView, transactionView } from '../views/transaction-views.ts';
+import type { DemoContext } from './demo-context.ts';
+import { DemoRun } from './demo-run.ts';
+import { narrate } from './narrate.ts';
+import { PLAIN_ORDERS, ZOMBIE_ORDERS } from './orders.ts';
+
+const POLL_MS = 10;
+/** Limits a wait to about a minute. Polls are counted because the lab's clock can be advanced. */
+const POLLS_MAX = 6_000;
+/** Records kept per partition in a checkpoint: more than fit on screen. */
+const CHECKPOINT_RECORDS = 50;
+
+/** The fencing demo. Owns the current run and its checkpoints, so that all windows share them and a reload loses nothing. */
+export class Demo {
+  readonly #lab: DemoContext;
+  #run: DemoRun | undefined;
+  #checkpoints: readonly DemoCheckpoint[] = [];
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(lab: DemoContext) {
+    this.#lab = lab;
+  }
+
+  /** Returns the current state. The first call creates the demo topic. */
+  describe(): Promise<DemoView> {
+    return this.#enqueue(async () => this.#capture(this.#run ?? (await this.#startRun())));
+  }
+
+  /** Returns the checkpoint for an index into `DemoView.steps`, or null if there is none. */
+  findCheckpoint(step: number): DemoCheckpoint | null {
+    return this.#checkpoints[step] ?? null;
+  }
+
+  /** Removes the current run, even in the middle of a step, and starts a new one. */
+  reset(): Promise<DemoView> {
+    return this.#enqueue(async () => this.#capture(await this.#startRun()));
+  }
+
+  /**
+   * Performs an action and returns the resulting state once it has settled. An action that is no longer offered is ignored, because
+   * the state can change between drawing a button and clicking it.
+   *
+   * @throws {LabError} If a process cannot be spawned.
+   */
+  async act(action: DemoAction): Promise<DemoView> {
+    await this.#enqueue(async () => {
+      const run = this.#run ?? (await this.#startRun());
+      await this.#capture(run);
+      const { actions } = narrate(run.observe());
+      if (!actions.some(({ kind, producer }) => kind === action.kind && producer === action.producer)) return;
+      try {
+        await run.perform(action);
+      } catch (error) {
+        if (!(error instanceof LabError && error.failure.code === 'PROCESS_ENDED')) throw error;
+      }
+    });
+    const run = this.#run;
+    for (
+      let poll = 0;
+      poll < POLLS_MAX && run !== undefined && run === this.#run && !isSettled(run);
+      poll++
+    ) {
+      await sleep(this.#lab.clock, POLL_MS);
+    }
+    return this.describe();
+  }
+
+  #enqueue<T>(task: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(task);
+    // The caller receives the error; later tasks still run.
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+
+  async #startRun(): Promise<DemoRun> {
+    const lab = this.#lab;
+    const previous = this.#run;
+    this.#run = undefined;
+    this.#checkpoints = [];
+    // The previous run watches for external writes until its topic is gone.
+    await lab.workspaces.clear('demo').finally(previous?.close);
+    const run = new DemoRun(lab);
+    this.#run = run;
+    await lab.writePlain(run.topic, PLAIN_ORDERS);
+    lab.bus.publish('demo.changed', {});
+    return run;
+  }
+
+  /** Returns the current view and stores it as the latest checkpoint. Returning to an earlier step drops the steps after it. */
+  async #capture(run: DemoRun): Promise<DemoView> {
+    this.#lab.watch(run.topic);
+    const narration = narrate(run.observe());
+    const { situation, values, actions } = narration;
+    const steps = this.#checkpoints.at(-1)?.view.steps ?? [];
+    const current = {
+      ...narration,
+      startedAtMs: run.startedAtMs,
+      processes: { A: run.findProcess('A')?.id ?? null, B: run.findProcess('B')?.id ?? null },
+      pendingKeys: actions.some(({ kind }) => kind === 'send') ? ZOMBIE_ORDERS.map(({ key }) => key) : [],
+      steps,
+    };
+    if (isInProgress(situation)) return current;
+    const view = { ...current, steps: moveToStep(steps, { situation, producer: values.producer }) };
+    this.#checkpoints = [
+      ...this.#checkpoints.slice(0, view.steps.length - 1),
+      await this.#createCheckpoint(view),
+    ];
+    return view;
+  }
+
+  async #createCheckpoint(view: DemoView): Promise<DemoCheckpoint> {
+    const lab = this.#lab;
+    const { topic, transactionalId } = view.values;
+    const processes = lab.stage.all().filter(({ workspace }) => workspace === 'demo');
+    const transaction = lab.transaction(transactionalId);
+    return {
+      atMs: lab.clock.nowMs(),
+      view,
+      processes: processes.map((process) => toProcessView(process, lab.history, () => transaction)),
+      transaction: transaction === undefined ? null : transactionView(transaction, lab.ladders, processes),
+      lanes: await Promise.all(lab.logsOf(topic).map((log) => lab.lanes.read(log, CHECKPOINT_RECORDS))),
+    };
+  }
+}
+
+function moveToStep(steps: readonly DemoStep[], step: DemoStep): readonly DemoStep[] {
+  const index = steps.findIndex(
+    ({ situation, producer }) => situation === step.situation && producer === step.producer,
+  );
+  return index < 0 ? [...steps, step] : steps.slice(0, index + 1);
+}
+
+/** Returns true when no step is in progress and the consumer has read as much of the demo's records as it can. */
+function isSettled(run: DemoRun): boolean {
+  const observed = run.observe();
+  const { log, consumerPosition } = observed;
+  if (isInProgress(narrate(observed).situation)) return false;
+  const marker = observed.transactions.findLast((transaction) => transaction.marker !== undefined)?.marker;
+  if (log === undefined || consumerPosition === undefined || marker === undefined) return true;
+  return consumerPosition >= Math.min(log.lastStableOffset, marker.offset + 1);
+}

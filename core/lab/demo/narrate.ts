@@ -1,0 +1,234 @@
+/**
+ * Derives the demo's narration from observed state. There is no step counter, so it makes no difference whether a change came from
+ * the demo's buttons, a process card, the operating system or a timeout.
+ */
+import type {
+  DemoAction,
+  DemoNarration,
+  DemoRole,
+  DemoSentence,
+  DemoSituation,
+  DemoValues,
+} from '#core/lab-api/demo-views.ts';
+import { errorName } from '#core/protocol/errors.ts';
+import type { DemoObservation, ObservedProducer, ObservedTransaction } from './observation.ts';
+
+/** A situation, the producer that it is about, and the actions that lead out of it. */
+interface Classification {
+  readonly situation: DemoSituation;
+  readonly role: DemoRole;
+  readonly actions: readonly DemoAction[];
+}
+
+const ABORT = ['abortedByInit', 'abortedByTimeout'] as const;
+const CONSUMER = ['consumerWaits', 'consumerContinued'] as const;
+
+/** Candidate sentences by situation. `checkSentences` drops those that the observation does not support. */
+const SENTENCES: { readonly [Situation in DemoSituation]: readonly DemoSentence[] } = {
+  ready: ['intro'],
+  starting: ['initializing'],
+  working: [],
+  completing: [],
+  idle: ['holdsEpoch'],
+  open: ['earlierCommit', 'noMarker', 'consumerWaits'],
+  killed: ['killAbortsNothing', 'consumerWaits'],
+  paused: ['pauseKeepsState', 'consumerWaits'],
+  suspended: ['resumeToContinue', 'consumerWaits'],
+  timedOut: ['abortedByTimeout', ...CONSUMER],
+  dead: [...ABORT, 'restartToContinue'],
+  restarted: [...ABORT, 'holdsEpoch', ...CONSUMER],
+  takenOver: [...ABORT, 'holdsEpoch', ...CONSUMER],
+  committed: ['commitRaisedEpoch', 'commitKeptEpoch', 'commitMarker', ...CONSUMER],
+  zombie: ['abortedByTimeout', 'staleEpoch', 'whyZombie'],
+  rejected: ['rejection', 'endTxnRejected', 'endTxnAccepted'],
+  recovered: ['commitMarker', 'whyNoZombie'],
+  stuck: ['clientError'],
+  topicDeleted: ['startOver'],
+  idTaken: ['startOver'],
+  idExpired: ['startOver'],
+};
+
+/** Returns the situation, its explanation, the recorded values and the available actions. Pure. */
+export function narrate(observed: DemoObservation): DemoNarration {
+  const { situation, role, actions } =
+    classifyLostResource(observed) ??
+    classifyUnfinishedStep(observed) ??
+    classifyOpenTransaction(observed) ??
+    classifyZombie(observed) ??
+    classifyRecovery(observed);
+  const supported = checkSentences(observed);
+  const sentences = SENTENCES[situation].filter((sentence) => supported[sentence] ?? true);
+  return { situation, sentences, values: collectValues(observed, role), actions };
+}
+
+function classifyLostResource({
+  log,
+  isIdTaken,
+  coordinator,
+  producers,
+}: DemoObservation): Classification | undefined {
+  if (log === undefined) return offer('topicDeleted', 'A');
+  if (isIdTaken) return offer('idTaken', 'A');
+  const wasInitialized = producers.some(({ epoch }) => epoch !== undefined);
+  return wasInitialized && coordinator === undefined ? offer('idExpired', 'A') : undefined;
+}
+
+function classifyUnfinishedStep(observed: DemoObservation): Classification | undefined {
+  const live = observed.producers.filter(({ state }) => state !== 'dead');
+  const busy = live.filter(({ isBusy, epoch }) => isBusy || epoch === undefined);
+  const active = busy.find(({ state }) => state !== 'frozen');
+  if (active !== undefined) return offer(active.epoch === undefined ? 'starting' : 'working', active.role);
+  const completing = findLatest(observed, 'completing');
+  if (completing !== undefined) return offer('completing', completing.writer);
+  if (busy[0] !== undefined) return offer('suspended', busy[0].role, 'resume', 'kill');
+  const stuck = live.find(({ exception, wasRejected }) => exception !== undefined && !wasRejected);
+  return stuck && offer('stuck', stuck.role, 'kill');
+}
+
+function classifyOpenTransaction(observed: DemoObservation): Classification | undefined {
+  const role = findLatest(observed, 'open')?.writer;
+  if (role === undefined) return undefined;
+  const state = findProducer(observed, role)?.state;
+  if (state === 'dead') return offer('killed', role, 'restart', 'skipToTimeout');
+  if (state === 'frozen') return offerTakeover(observed, offer('paused', role, 'skipToTimeout'));
+  return offer('open', role, 'kill', 'pause');
+}
+
+function classifyZombie(observed: DemoObservation): Classification | undefined {
+  if (observed.rejection !== undefined) return offer('rejected', observed.rejection.producer);
+  const zombie = observed.producers.find((one) => one.state === 'running' && isStale(observed, one));
+  return zombie && offer('zombie', zombie.role, 'send');
+}
+
+/** Classifies the remaining states: no transaction is open, and any producer with an old epoch is paused. */
+function classifyRecovery(observed: DemoObservation): Classification {
+  const { producers, transactions, coordinator } = observed;
+  const newest = producers.at(-1);
+  if (newest === undefined) return offer('ready', 'A', 'start');
+  const last = transactions.at(-1);
+  const stale = producers.find((one) => isStale(observed, one));
+  if (last?.status === 'committed' && findLatest(observed, 'aborted') !== undefined) {
+    if (stale === undefined) return offer('recovered', last.writer);
+    return { situation: 'committed', role: last.writer, actions: [{ kind: 'resume', producer: stale.role }] };
+  }
+  const current = producers.find(
+    ({ state, epoch }) => state !== 'dead' && epoch === coordinator?.producerEpoch,
+  );
+  if (current !== undefined) return classifyCurrentProducer(current, last);
+  const dead = producers.findLast(({ state }) => state === 'dead');
+  if (last?.endCause === 'timeout' && last.writer === (dead ?? newest).role) {
+    if (dead !== undefined) return offer('timedOut', dead.role, 'restart');
+    return offerTakeover(observed, offer('timedOut', last.writer, 'resume'));
+  }
+  if (dead !== undefined) return offer('dead', dead.role, 'restart');
+  return offer('suspended', (stale ?? newest).role, 'resume', 'kill');
+}
+
+function classifyCurrentProducer(
+  { role, state, isRestarted }: ObservedProducer,
+  last: ObservedTransaction | undefined,
+): Classification {
+  if (state === 'frozen') return offer('suspended', role, 'resume', 'kill');
+  if (last?.status !== 'aborted') return offer('idle', role, 'open');
+  if (isRestarted) return offer('restarted', role, 'commit');
+  return offer(role === last.writer ? 'idle' : 'takenOver', role, 'commit');
+}
+
+function offer(
+  situation: DemoSituation,
+  role: DemoRole,
+  ...kinds: readonly DemoAction['kind'][]
+): Classification {
+  return { situation, role, actions: kinds.map((kind) => ({ kind, producer: role })) };
+}
+
+/** Makes starting the other producer the first action, unless it is alive already. */
+function offerTakeover(observed: DemoObservation, base: Classification): Classification {
+  const producer = base.role === 'A' ? 'B' : 'A';
+  const other = findProducer(observed, producer);
+  if (other !== undefined && other.state !== 'dead') return base;
+  return {
+    ...base,
+    actions: [{ kind: other === undefined ? 'start' : 'restart', producer }, ...base.actions],
+  };
+}
+
+/** Returns true for a live producer that holds an old epoch and has not yet received an error for it. */
+function isStale({ coordinator }: DemoObservation, { state, epoch, wasRejected }: ObservedProducer): boolean {
+  return state !== 'dead' && !wasRejected && epoch !== coordinator?.producerEpoch;
+}
+
+function findProducer({ producers }: DemoObservation, role: DemoRole): ObservedProducer | undefined {
+  return producers.find((producer) => producer.role === role);
+}
+
+function findLatest(
+  { transactions }: DemoObservation,
+  status: ObservedTransaction['status'],
+): ObservedTransaction | undefined {
+  return transactions.findLast((transaction) => transaction.status === status);
+}
+
+/** Evaluates the sentences that do not follow from the situation alone. */
+function checkSentences(observed: DemoObservation): { readonly [Sentence in DemoSentence]?: boolean } {
+  const { log, consumerPosition, rejection } = observed;
+  const last = observed.transactions.at(-1);
+  const marker = last?.marker;
+  const hasEndTxn = marker !== undefined && last?.endTxnVersion !== undefined;
+  const consumerWaits =
+    log !== undefined && consumerPosition === log.lastStableOffset && consumerPosition < log.highWatermark;
+  return {
+    earlierCommit: observed.transactions.at(-2)?.status === 'committed',
+    noMarker: last?.firstOffset !== undefined,
+    consumerWaits,
+    consumerContinued:
+      !consumerWaits &&
+      marker !== undefined &&
+      consumerPosition !== undefined &&
+      consumerPosition > marker.offset,
+    abortedByInit: marker !== undefined && last?.endCause === 'fence',
+    abortedByTimeout: marker !== undefined && last?.endCause === 'timeout',
+    commitRaisedEpoch: hasEndTxn && marker.epoch > last.epoch,
+    commitKeptEpoch: hasEndTxn && marker.epoch === last.epoch,
+    endTxnRejected: rejection?.endTxnCode !== undefined && rejection.endTxnCode !== 0,
+    endTxnAccepted: rejection?.endTxnCode === 0,
+  };
+}
+
+function collectValues(observed: DemoObservation, role: DemoRole): DemoValues {
+  const { topic, transactionalId, coordinator, rejection } = observed;
+  const producer = findProducer(observed, role);
+  const aborted = findLatest(observed, 'aborted');
+  const committed = findLatest(observed, 'committed');
+  const uncommitted = findLatest(observed, 'open') ?? aborted;
+  return {
+    topic,
+    partition: `${topic}-0`,
+    transactionalId,
+    producer: role,
+    osPid: producer?.osPid,
+    epoch: producer?.epoch,
+    initRetries: producer?.initRetries,
+    exception: producer?.exception,
+    producerId: coordinator?.producerId,
+    coordinatorEpoch: coordinator?.producerEpoch,
+    lso: observed.log?.lastStableOffset,
+    consumerPosition: observed.consumerPosition,
+    openFirst: uncommitted?.firstOffset,
+    openLast: uncommitted?.lastOffset,
+    abortOffset: aborted?.marker?.offset,
+    abortEpoch: aborted?.marker?.epoch,
+    commitFirst: committed?.firstOffset,
+    commitLast: committed?.lastOffset,
+    commitOffset: committed?.marker?.offset,
+    commitEpoch: committed?.marker?.epoch,
+    endTxnVersion: committed?.endTxnVersion,
+    rejectedApi: rejection?.api,
+    rejectedEpoch: rejection?.epoch,
+    requiredEpoch: rejection?.coordinatorEpoch,
+    rejectedCode: rejection?.errorCode,
+    rejectedError: rejection && errorName(rejection.errorCode),
+    endTxnCode: rejection?.endTxnCode,
+    endTxnError: rejection?.endTxnCode === undefined ? undefined : errorName(rejection.endTxnCode),
+  };
+}

@@ -1,0 +1,131 @@
+import type { demoEn } from './demo-en.ts';
+
+/** Korean text of the demo. */
+export const demoKo: { readonly [K in keyof typeof demoEn]: string } = {
+  'demo.headline.ready': '트랜잭션 도중에 프로듀서가 죽거나 멈춘다면?',
+  'demo.headline.starting': '{producer}를 시작하는 중입니다…',
+  'demo.headline.working': '{producer}가 요청을 보내는 중입니다…',
+  'demo.headline.completing': '코디네이터가 마커를 쓰는 중입니다…',
+  'demo.headline.idle': '{producer}가 실행 중이고, 열린 트랜잭션은 없습니다.',
+  'demo.headline.open': '{producer}의 트랜잭션이 열려 있습니다. 장애를 골라 보세요.',
+  'demo.headline.killed': '{producer}는 죽었지만 트랜잭션은 열려 있습니다.',
+  'demo.headline.paused': '{producer}는 멈췄지만 트랜잭션은 열려 있습니다.',
+  'demo.headline.suspended': '{producer}가 작업을 끝내기 전에 일시 정지되었습니다.',
+  'demo.headline.timedOut': '트랜잭션이 타임아웃으로 중단되었습니다.',
+  'demo.headline.dead': '{producer}는 종료되었고, 열린 트랜잭션은 없습니다.',
+  'demo.headline.restarted': '{producer} 재시작: PID는 그대로, 에포크는 올랐습니다.',
+  'demo.headline.takenOver': 'B가 이어받았고, A의 트랜잭션은 중단되었습니다.',
+  'demo.headline.committed': '{producer}가 같은 주문을 다시 쓰고 커밋했습니다.',
+  'demo.headline.zombie': '{producer}는 이전 에포크로 실행 중인 좀비입니다.',
+  'demo.headline.rejected': '{producer}의 쓰기가 거부되어 로그에 기록되지 않았습니다.',
+  'demo.headline.recovered': '복구 완료. 주문은 한 번만 커밋되었습니다.',
+  'demo.headline.stuck': '{producer}가 작업을 끝내지 못했습니다.',
+  'demo.headline.topicDeleted': '{topic} 토픽이 삭제되었습니다.',
+  'demo.headline.idTaken': '다른 클라이언트가 {transactionalId:을/를} 가져갔습니다.',
+  'demo.headline.idExpired': '코디네이터에 {transactionalId:이/가} 더 이상 없습니다.',
+
+  'demo.sentence.intro':
+    '프로듀서 A는 실제 OS 프로세스입니다. 강제 종료해서 열린 트랜잭션을 누가 중단하는지, 일시 정지해서 Kafka가 좀비를 어떻게 펜싱하는지 확인해 보세요.',
+  'demo.sentence.initializing':
+    'initTransactions()로 {transactionalId}의 프로듀서 ID(PID)와 새 에포크를 요청합니다.',
+  'demo.sentence.holdsEpoch': '{producer}의 PID는 {producerId}, 에포크는 {epoch}입니다.',
+  'demo.sentence.earlierCommit': '이전 트랜잭션은 오프셋 {commitOffset}의 COMMIT 마커로 끝났습니다.',
+  'demo.sentence.noMarker': '오프셋 {openFirst}–{openLast}에는 아직 마커가 없습니다.',
+  'demo.sentence.consumerWaits':
+    'read_committed 컨슈머는 {partition}의 LSO(마지막 안정 오프셋) {lso}에서 기다립니다.',
+  'demo.sentence.consumerContinued':
+    'read_committed 컨슈머는 오프셋 {consumerPosition:으로/로} 넘어갔습니다.',
+  'demo.sentence.killAbortsNothing':
+    '연결이 끊겨도 트랜잭션은 중단되지 않습니다. 재시작이나 타임아웃이 필요합니다.',
+  'demo.sentence.pauseKeepsState':
+    '긴 GC로 멈췄을 때처럼 {producer}는 에포크 {epoch:을/를} 메모리에 둔 채 아무것도 보내지 않습니다.',
+  'demo.sentence.resumeToContinue': '{producer}를 재개해서 계속 진행하거나 강제 종료하세요.',
+  'demo.sentence.abortedByInit':
+    'InitProducerId 요청 때 트랜잭션이 열려 있어서 코디네이터가 오프셋 {abortOffset}에 ABORT 마커(에포크 {abortEpoch})를 썼습니다.',
+  'demo.sentence.abortedByTimeout':
+    'transaction.timeout.ms가 지나 코디네이터가 오프셋 {abortOffset}에 ABORT 마커(에포크 {abortEpoch})를 썼습니다.',
+  'demo.sentence.restartToContinue': '{producer}를 재시작하면 같은 transactional.id로 이어서 진행합니다.',
+  'demo.sentence.commitMarker':
+    '오프셋 {commitOffset}의 마커로 오프셋 {commitFirst}–{commitLast:이/가} 커밋되었습니다.',
+  'demo.sentence.commitRaisedEpoch':
+    'EndTxn v{endTxnVersion} 요청으로 에포크가 {commitEpoch:으로/로} 올랐습니다.',
+  'demo.sentence.commitKeptEpoch':
+    'EndTxn v{endTxnVersion} 요청에서는 에포크가 {commitEpoch} 그대로였습니다.',
+  'demo.sentence.staleEpoch':
+    '{producer}의 에포크는 여전히 {epoch}, 코디네이터의 에포크는 {coordinatorEpoch}입니다.',
+  'demo.sentence.whyZombie':
+    '강제 종료된 프로듀서는 메모리와 함께 에포크도 잃지만, 멈췄거나 느렸을 뿐인 프로듀서는 그 에포크로 계속 보낼 수 있습니다.',
+  'demo.sentence.whyNoZombie':
+    '강제 종료된 프로듀서는 이전 에포크가 메모리와 함께 사라져 좀비가 될 수 없습니다. 일시 정지된 프로듀서는 그 에포크로 다시 보낼 수 있습니다.',
+  'demo.sentence.rejection':
+    '{producer}가 보낸 {rejectedApi} 요청의 에포크는 {rejectedEpoch}, 브로커의 에포크는 {requiredEpoch}입니다: {rejectedError} ({rejectedCode}).',
+  'demo.sentence.endTxnRejected': '이어진 EndTxn의 응답은 {endTxnError} ({endTxnCode})입니다.',
+  'demo.sentence.endTxnAccepted': '이어서 보낸 중단 요청(EndTxn)은 코디네이터가 받아들였습니다.',
+  'demo.sentence.clientError':
+    '클라이언트에서 {exception} 오류가 발생했습니다. {producer}를 강제 종료하고 재시작하면 새 에포크를 받습니다.',
+  'demo.sentence.startOver': '처음부터 다시 하면 새 토픽과 transactional.id로 데모를 실행합니다.',
+
+  'demo.action.start': '프로듀서 {producer} 시작',
+  'demo.action.open': '{producer}로 트랜잭션 시작',
+  'demo.action.kill': '{producer} 강제 종료',
+  'demo.action.pause': '{producer} 일시 정지',
+  'demo.action.resume': '{producer} 재개',
+  'demo.action.restart': '{producer} 재시작',
+  'demo.action.skipToTimeout': '타임아웃까지 건너뛰기',
+  'demo.action.commit': '{producer}로 쓰고 커밋',
+  'demo.action.send': '{producer}로 전송',
+
+  'demo.title': '펜싱 데모',
+  'demo.preparing': '데모를 준비하는 중입니다',
+  'demo.stepper': '데모 단계',
+  'demo.actions': '다음 단계',
+  'demo.step.idle': '{producer} 준비',
+  'demo.step.open': '{producer} 쓰기',
+  'demo.step.killed': '{producer} 강제 종료',
+  'demo.step.paused': '{producer} 일시 정지',
+  'demo.step.timedOut': '타임아웃',
+  'demo.step.restarted': '{producer} 재시작',
+  'demo.step.takenOver': 'B가 이어받음',
+  'demo.step.committed': '{producer} 커밋',
+  'demo.step.zombie': '좀비가 된 {producer}',
+  'demo.step.rejected': '쓰기 거부',
+  'demo.step.recovered': '복구 완료',
+  'demo.step.interrupted': '진행 중단',
+  'demo.step.choice': '강제 종료 또는 일시 정지',
+  'demo.step.abort': 'ABORT 마커',
+  'demo.step.outcome': '복구 또는 좀비',
+  'demo.inProgress': '진행 중',
+  'demo.inspectRejection': '거부된 이유 보기',
+  'demo.inspectMarker': 'ABORT 마커 보기',
+  'demo.try.kill': '강제 종료도 해 보기',
+  'demo.try.pause': '일시 정지도 해 보기',
+  'demo.forward': '{step}단계로 가기',
+  'demo.play': '데모 재생',
+  'demo.playOn': '재생',
+  'demo.stop': '재생 멈춤',
+  'demo.back': '이전',
+  'demo.startOver': '처음부터 다시 하기',
+  'demo.sandbox': '자유 실습',
+  'demo.present': '발표 모드',
+  'demo.switch.title': 'TV{version:으로/로} 데모를 다시 시작할까요?',
+  'demo.switch.body':
+    '트랜잭션 프로토콜을 바꾸면 데모가 처음부터 다시 시작됩니다. 이번 실행의 프로듀서와 레코드는 삭제됩니다.',
+  'demo.switch.confirm': '바꾸고 다시 시작',
+  'demo.waitA': '실제 OS 프로세스입니다. 1단계에서 시작합니다.',
+  'demo.waitB': '같은 ID의 새 프로듀서입니다. A가 일시 정지되면 이어받을 수 있습니다.',
+  'demo.protocol': '프로토콜',
+  'demo.ladder': '에포크 사다리',
+  'demo.lanes': '파티션 {partitions, number}개, 리더 에포크 {epoch}',
+  'demo.row.state': '트랜잭션',
+  'demo.row.abort': 'ABORT 마커',
+  'demo.row.commit': 'COMMIT 마커',
+  'demo.row.marker': '오프셋 {offset}, 에포크 {epoch}',
+  'demo.ask': '브로커는 {producer}의 배치를 어떻게 처리할까요?',
+  'demo.ask.append': '로그에 추가한다',
+  'demo.ask.appendAbort': '추가한 뒤 중단한다',
+  'demo.ask.47': '거부한다: INVALID_PRODUCER_EPOCH (47)',
+  'demo.ask.90': '거부한다: PRODUCER_FENCED (90)',
+  'demo.ask.right': '정답입니다.',
+  'demo.ask.wrong':
+    '{rejectedApi} 요청이 {rejectedCode:으로/로} 거부되었습니다. 이전 에포크에 대해 파티션 리더는 47을, 트랜잭션 코디네이터는 90을 반환합니다.',
+};

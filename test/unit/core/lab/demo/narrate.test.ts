@@ -1,0 +1,127 @@
+import { describe, expect, it } from 'vitest';
+import { narrate } from '#core/lab/demo/narrate.ts';
+import type { DemoObservation, ObservedProducer, ObservedTransaction } from '#core/lab/demo/observation.ts';
+
+const OPEN: ObservedTransaction = { writer: 'A', epoch: 0, status: 'open', firstOffset: 5, lastOffset: 6 };
+const FENCED: ObservedTransaction = {
+  ...OPEN,
+  status: 'aborted',
+  endCause: 'fence',
+  marker: { offset: 7, epoch: 1 },
+};
+const TIMED_OUT: ObservedTransaction = { ...FENCED, endCause: 'timeout' };
+const COMMITTED: ObservedTransaction = {
+  writer: 'B',
+  epoch: 2,
+  status: 'committed',
+  marker: { offset: 10, epoch: 2 },
+  endTxnVersion: 4,
+};
+
+function a(state: ObservedProducer['state'], rest: Partial<ObservedProducer> = {}): ObservedProducer {
+  return {
+    role: 'A',
+    state,
+    epoch: 0,
+    isRestarted: false,
+    isBusy: false,
+    wasRejected: false,
+    initRetries: 0,
+    ...rest,
+  };
+}
+
+function b(state: ObservedProducer['state'], rest: Partial<ObservedProducer> = {}): ObservedProducer {
+  return a(state, { role: 'B', epoch: 2, ...rest });
+}
+
+function observe(
+  producers: readonly ObservedProducer[],
+  ...transactions: readonly ObservedTransaction[]
+): DemoObservation {
+  const epochs = [...producers, ...transactions.map(({ marker }) => marker)].map((one) => one?.epoch ?? 0);
+  return {
+    topic: 'orders',
+    transactionalId: 'order-service-1',
+    log: { lastStableOffset: 5, highWatermark: 7 },
+    consumerPosition: 5,
+    coordinator: producers.length === 0 ? undefined : { producerId: 9, producerEpoch: Math.max(...epochs) },
+    isIdTaken: false,
+    producers,
+    transactions,
+    rejection: undefined,
+  };
+}
+
+describe('narrate', () => {
+  it.each([
+    ['ready', 'start A', observe([])],
+    ['starting', '', observe([a('starting', { epoch: undefined })], OPEN)],
+    ['working', '', observe([a('running', { isBusy: true })], OPEN)],
+    ['completing', '', observe([a('dead')], { ...OPEN, status: 'completing' })],
+    ['idle', 'open A', observe([a('running')])],
+    ['open', 'kill A, pause A', observe([a('running')], OPEN)],
+    ['killed', 'restart A, skipToTimeout A', observe([a('dead')], OPEN)],
+    ['paused', 'start B, skipToTimeout A', observe([a('frozen')], OPEN)],
+    ['paused', 'restart B, skipToTimeout A', observe([a('frozen'), b('dead', { epoch: undefined })], OPEN)],
+    ['suspended', 'resume A, kill A', observe([a('frozen', { isBusy: true })], OPEN)],
+    ['suspended', 'resume B, kill B', observe([a('frozen'), b('frozen')], FENCED)],
+    ['timedOut', 'restart A', observe([a('dead')], TIMED_OUT)],
+    ['timedOut', 'start B, resume A', observe([a('frozen')], TIMED_OUT)],
+    ['dead', 'restart B', observe([a('frozen'), b('dead')], FENCED)],
+    ['restarted', 'commit A', observe([a('running', { epoch: 2, isRestarted: true })], FENCED)],
+    ['takenOver', 'commit B', observe([a('dead'), b('running')], FENCED)],
+    ['committed', 'resume A', observe([a('frozen'), b('running')], FENCED, COMMITTED)],
+    ['recovered', '', observe([a('dead'), b('running')], FENCED, COMMITTED)],
+    ['zombie', 'send A', observe([a('running')], TIMED_OUT)],
+    ['zombie', 'send B', observe([a('running', { epoch: 3 }), b('running')], FENCED)],
+    ['stuck', 'kill A', observe([a('running', { exception: 'TimeoutException' })], OPEN)],
+    ['topicDeleted', '', { ...observe([a('running', { isBusy: true })]), log: undefined }],
+    ['idTaken', '', { ...observe([a('running')]), isIdTaken: true }],
+    ['idExpired', '', { ...observe([a('running')]), coordinator: undefined }],
+  ])('reports %s and offers [%s]', (situation, actions, observed) => {
+    const narration = narrate(observed);
+    expect(narration.situation).toBe(situation);
+    expect(narration.actions.map(({ kind, producer }) => `${kind} ${producer}`).join(', ')).toBe(actions);
+  });
+
+  it.each([
+    [4, 2, 'commitKeptEpoch'],
+    [5, 3, 'commitRaisedEpoch'],
+  ])('describes the EndTxn v%i request that was sent', (endTxnVersion, epoch, sentence) => {
+    const committed = { ...COMMITTED, endTxnVersion, marker: { offset: 10, epoch } };
+    const { sentences, values } = narrate(observe([a('frozen'), b('running', { epoch })], FENCED, committed));
+    expect(sentences.slice(0, 2)).toEqual([sentence, 'commitMarker']);
+    expect(values).toMatchObject({ endTxnVersion, commitEpoch: epoch });
+  });
+
+  it('does not attribute a timeout to a later restart', () => {
+    const { sentences } = narrate(observe([a('running', { epoch: 2, isRestarted: true })], TIMED_OUT));
+    expect(sentences).toContain('abortedByTimeout');
+    expect(sentences).not.toContain('abortedByInit');
+  });
+
+  it.each([undefined, 2])(
+    'does not report a consumer at position %s as waiting at the LSO',
+    (consumerPosition) => {
+      expect(narrate({ ...observe([a('dead')], OPEN), consumerPosition }).sentences).toEqual([
+        'killAbortsNothing',
+      ]);
+    },
+  );
+
+  it('reports only the errors that the broker returned', () => {
+    const rejection = {
+      producer: 'A',
+      api: 'AddPartitionsToTxn',
+      errorCode: 90,
+      epoch: 0,
+      coordinatorEpoch: 2,
+    } as const;
+    expect(narrate({ ...observe([a('dead'), b('running')], FENCED), rejection })).toMatchObject({
+      situation: 'rejected',
+      sentences: ['rejection'],
+      values: { rejectedError: 'PRODUCER_FENCED', endTxnCode: undefined },
+    });
+  });
+});
