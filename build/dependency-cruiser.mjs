@@ -36,7 +36,7 @@ export default {
       severity: 'error',
       from: {
         path: '^(core|renderer)/',
-        pathNot: `^(${NODE_FOLDERS.join('|')})/|^core/protocol/records/compression`,
+        pathNot: `^(${NODE_FOLDERS.join('|')})/|^core/protocol/records/(compression|native-addon)`,
       },
       to: { dependencyTypes: ['core'] },
     },

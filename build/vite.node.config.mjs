@@ -3,16 +3,8 @@ import path from 'node:path';
 import { defineConfig } from 'vite';
 import { ROOT } from './lib/install.mjs';
 
-/** Native addons stay packages; everything else is bundled, so that start-up reads one file. */
-const EXTERNAL = [
-  'electron',
-  'lz4-napi',
-  'snappy',
-  '@node-rs/crc32',
-  /^@mongodb-js\/zstd/,
-  'bufferutil',
-  'utf-8-validate',
-];
+/** Everything else is bundled, so start-up reads one file. Our native addons are loaded at run time by `loadNativeAddon`. */
+const EXTERNAL = ['electron', 'bufferutil', 'utf-8-validate'];
 
 export const NODE_ENTRIES = {
   cli: 'core/cli/main.ts',
@@ -42,16 +34,6 @@ export function nodeConfig(name) {
         output: { format: 'cjs', entryFileNames: `${name}.cjs`, codeSplitting: false },
       },
     },
-    ssr: { noExternal: true, external: EXTERNAL.filter((entry) => typeof entry === 'string') },
-    plugins: [
-      {
-        name: 'native-addons-stay-packages',
-        enforce: 'pre',
-        resolveId: (id) =>
-          EXTERNAL.some((entry) => (typeof entry === 'string' ? id === entry : entry.test(id)))
-            ? { id, external: true }
-            : undefined,
-      },
-    ],
+    ssr: { noExternal: true, external: EXTERNAL },
   });
 }

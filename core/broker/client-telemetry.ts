@@ -1,7 +1,7 @@
 /**
  * Telemetry of clients, switched off: the broker wants no metrics. (source: ClientMetricsManager, KIP-714)
  */
-import { crc32c } from '@node-rs/crc32';
+import { crc32c } from '#core/protocol/records/checksum.ts';
 import { uuidToBytes } from '#core/protocol/uuid.ts';
 
 /** How often a client would push, ms. */

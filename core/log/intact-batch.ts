@@ -1,5 +1,5 @@
 /** Checking large batches piece by piece: neither the thread nor memory is taken for the whole of one. */
-import { crc32, crc32c } from '@node-rs/crc32';
+import { crc32, crc32c } from '#core/protocol/records/checksum.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { BATCH_HEADER_SIZE } from '#core/protocol/records/record-batch.ts';
 import type { ReadAt } from './batch-walker.ts';

@@ -2,8 +2,9 @@
  * What a log needs to know of a batch on disk, whatever its version. Old versions have another header: the offset field holds the
  * last offset of the (perhaps compressed) message, and the checksum is plain CRC-32. (source: AbstractLegacyRecordBatch)
  */
-import { crc32 } from '@node-rs/crc32';
+
 import { readInt64 } from '#core/base/int64.ts';
+import { crc32 } from '#core/protocol/records/checksum.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { BATCH_HEADER_SIZE, NONE } from '#core/protocol/records/record-batch.ts';
 

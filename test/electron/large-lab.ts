@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { crc32c } from '@node-rs/crc32';
+import { crc32c } from '#core/protocol/records/checksum.ts';
 import { LOG_DIRECTORY } from './desktop-window.ts';
 
 /** A signed number as records have it: seven bits a byte, the sign in the last bit. */

@@ -1,6 +1,6 @@
 import { deflateRawSync } from 'node:zlib';
-import { crc32 } from '@node-rs/crc32';
 import { centralHeader, endRecords, localHeader, METHOD } from '#core/evidence/zip/zip-format.ts';
+import { crc32 } from '#core/protocol/records/checksum.ts';
 
 /** An entry of a ZIP made by hand; what is left out is as it should be. */
 export interface ForgedEntry {

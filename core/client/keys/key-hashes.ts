@@ -3,7 +3,7 @@
  * key in two partitions. (sources: BuiltInPartitioner; librdkafka rdkafka_msg.c, rdcrc32, rdmurmur2, rdfnv1a; kafkajs
  * producer/partitioners; sarama partitioner.go; franz-go kgo/partitioner.go)
  */
-import { crc32 } from '@node-rs/crc32';
+import { crc32 } from '#core/protocol/records/checksum.ts';
 import { murmur2 } from '../producer/partitioner.ts';
 import { kafkajsLegacyMurmur2 } from './kafkajs-legacy.ts';
 

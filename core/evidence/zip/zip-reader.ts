@@ -2,10 +2,11 @@
  * Reads a ZIP file that nobody vouches for. Everything is checked before anything is believed: names stay inside, no links, no two
  * entries of one name or over the same bytes, no more bytes than announced, and no more than the caller allows.
  */
-import { crc32 } from '@node-rs/crc32';
+
 import type { DiskFile } from '#core/base/disk.ts';
 import type { Packing } from '#core/base/packing.ts';
 import { DecodeError } from '#core/protocol/reader.ts';
+import { crc32 } from '#core/protocol/records/checksum.ts';
 import { PackRefused } from '../pack-refused.ts';
 import { faultOfName, nameOnAnyDisk } from './entry-name.ts';
 import { findDirectory } from './zip-end.ts';

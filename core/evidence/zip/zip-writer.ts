@@ -2,9 +2,10 @@
  * Writes a ZIP file an entry at a time, in one pass: header, data as it comes, then the sizes are filled in. Memory holds one piece
  * of data, and a line for each entry.
  */
-import { crc32 } from '@node-rs/crc32';
+
 import type { DiskFile } from '#core/base/disk.ts';
 import type { Packing } from '#core/base/packing.ts';
+import { crc32 } from '#core/protocol/records/checksum.ts';
 import { centralHeader, endRecords, localHeader, METHOD, type ZipEntry } from './zip-format.ts';
 
 /** Quick: a pack of a gigabyte is to be written while somebody waits. */

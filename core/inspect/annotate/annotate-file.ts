@@ -1,7 +1,8 @@
 /** The byte rulers of the files beside a `.log`. Entries are read until the bytes end, or make no sense. */
-import { crc32c } from '@node-rs/crc32';
+
 import type { ByteSay } from '#core/lab-api/byte-says.ts';
 import type { OpenedFileKind } from '#core/lab-api/opened-views.ts';
+import { crc32c } from '#core/protocol/records/checksum.ts';
 import { annotateBatch } from './annotate-batch.ts';
 import {
   annotateCleanShutdown,

@@ -6,8 +6,9 @@
  *
  * (source: LegacyRecord, AbstractLegacyRecordBatch)
  */
-import { crc32 } from '@node-rs/crc32';
+
 import { DecodeError } from '#core/protocol/reader.ts';
+import { crc32 } from '#core/protocol/records/checksum.ts';
 import { CODEC, DECOMPRESSED_SIZE_MAX, decompress } from '#core/protocol/records/compression.ts';
 import { decompressLz4 } from '#core/protocol/records/compression-lz4.ts';
 import { BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';

@@ -1,6 +1,7 @@
 /** The text of a `.snapshot` and a `.txnindex`. (source: DumpLogSegments, ProducerStateManager.readSnapshot, TransactionIndex) */
-import { crc32c } from '@node-rs/crc32';
+
 import type { Disk, DiskFile } from '#core/base/disk.ts';
+import { crc32c } from '#core/protocol/records/checksum.ts';
 import type { DumpFile, DumpOutput } from './dump-options.ts';
 import { DumpFailure } from './dump-options.ts';
 import { baseOffsetOf, opened, pathOf } from './files.ts';

@@ -1,8 +1,9 @@
 /** Tells whether the bytes at a place of a `.log` are a batch, without reading its records. */
-import { crc32, crc32c } from '@node-rs/crc32';
+
 import { DecodeError } from '#core/protocol/reader.ts';
 import { LENGTH, MAGIC } from '#core/protocol/records/batch-layout.ts';
 import { SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
+import { crc32, crc32c } from '#core/protocol/records/checksum.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
 import type { BatchHead } from './batch-head.ts';
 import type { ByteWindow } from './byte-window.ts';

@@ -10,8 +10,10 @@
  * does. Frames of magic 0 carry a wrong HC, which Kafka's first LZ4 writer computed over too much: see `lenientHeader`.
  * Bytes behind the end mark are ignored. (source: Lz4BlockInputStream)
  */
-import { compress, compressSync, decompressFrame, decompressFrameSync } from 'lz4-napi';
 import { CompressionError, corrupt, tooLarge } from './compression-error.ts';
+import { loadNativeAddon } from './native-addon.ts';
+
+const addon = loadNativeAddon<typeof import('lz4-napi')>('lz4-napi');
 
 const MAGIC = 0x184d2204;
 const BLOCK_SIZE = 65536;
@@ -57,18 +59,19 @@ export function compressLz4(bytes: Buffer): Buffer {
   const blocks = inputBlocks(bytes);
   return frameOfBlocks(
     blocks,
-    blocks.map((block) => compressSync(block)),
+    blocks.map((block) => addon.get().compressSync(block)),
   );
 }
 
 export async function compressLz4Async(bytes: Buffer): Promise<Buffer> {
   const blocks = inputBlocks(bytes);
-  return frameOfBlocks(blocks, await Promise.all(blocks.map((block) => compress(block))));
+  return frameOfBlocks(blocks, await Promise.all(blocks.map((block) => addon.get().compress(block))));
 }
 
 /** @throws {CompressionError} */
 export function decompressLz4(bytes: Buffer, maxSize: number, options: Lz4Options = {}): Buffer {
   const frame = readableFrame(bytes, maxSize, options);
+  const { decompressFrameSync } = addon.get();
   try {
     return decompressFrameSync(frame);
   } catch (error) {
@@ -79,6 +82,7 @@ export function decompressLz4(bytes: Buffer, maxSize: number, options: Lz4Option
 /** @throws {CompressionError} */
 export async function decompressLz4Async(bytes: Buffer, maxSize: number): Promise<Buffer> {
   const frame = readableFrame(bytes, maxSize, {});
+  const { decompressFrame } = addon.get();
   try {
     return await decompressFrame(frame);
   } catch (error) {

@@ -6,8 +6,10 @@
  * Written in blocks of 32 KiB. Bare raw snappy, with no framing, is read as well: librdkafka writes it, and Java's reader falls
  * back to it. Framed streams one after the other are read as one. (source: SnappyCompression, snappy-java's SnappyInputStream)
  */
-import { compress, compressSync, uncompress, uncompressSync } from 'snappy';
 import { CompressionError, corrupt, tooLarge } from './compression-error.ts';
+import { loadNativeAddon } from './native-addon.ts';
+
+const addon = loadNativeAddon<typeof import('snappy')>('snappy');
 
 const MAGIC = Buffer.from('82534e4150505900', 'hex');
 const HEADER = Buffer.concat([MAGIC, Buffer.from('0000000100000001', 'hex')]);
@@ -34,22 +36,24 @@ function framed(blocks: readonly Buffer[]): Buffer {
 }
 
 export function compressSnappy(bytes: Buffer): Buffer {
-  return framed(inputBlocks(bytes).map((block) => compressSync(block)));
+  return framed(inputBlocks(bytes).map((block) => addon.get().compressSync(block)));
 }
 
 export async function compressSnappyAsync(bytes: Buffer): Promise<Buffer> {
-  return framed(await Promise.all(inputBlocks(bytes).map((block) => compress(block))));
+  return framed(await Promise.all(inputBlocks(bytes).map((block) => addon.get().compress(block))));
 }
 
 /** @throws {CompressionError} */
 export function decompressSnappy(bytes: Buffer, maxSize: number): Buffer {
   const blocks = blocksOf(bytes, maxSize);
+  const { uncompressSync } = addon.get();
   return joined(blocks.map((block) => checked(() => uncompressSync(block, { asBuffer: true }))));
 }
 
 /** @throws {CompressionError} */
 export async function decompressSnappyAsync(bytes: Buffer, maxSize: number): Promise<Buffer> {
   const blocks = blocksOf(bytes, maxSize);
+  const { uncompress } = addon.get();
   try {
     return joined(
       (await Promise.all(blocks.map((block) => uncompress(block, { asBuffer: true })))) as Buffer[],

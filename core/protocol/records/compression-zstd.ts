@@ -1,4 +1,3 @@
-/// <reference path="./compression-zstd-bindings.d.ts" />
 /**
  * zstd (RFC 8878): node:zlib where it knows zstd (Node 22.15 and later, Electron), otherwise a native addon that only works
  * asynchronously and knows no limit; its output is bounded beforehand, from the frames' structure. Frames one behind the other are
@@ -8,6 +7,7 @@ import { promisify } from 'node:util';
 import zlib from 'node:zlib';
 import { CompressionError, corrupt, tooLarge } from './compression-error.ts';
 import { asZlibFault, bounded, within } from './compression-gzip.ts';
+import { loadNativeAddon } from './native-addon.ts';
 
 /** Kafka's default level. */
 const DEFAULT_LEVEL = 3;
@@ -22,6 +22,11 @@ const inPool = isZstdSync
     }
   : undefined;
 
+/** Loads the bindings directly because the package's entry point drops the compression level. */
+function loadBindings() {
+  return loadNativeAddon<typeof import('@mongodb-js/zstd')>('@mongodb-js/zstd/bindings.js').get();
+}
+
 function atLevel(level: number): zlib.ZstdOptions {
   return { params: { [zlib.constants.ZSTD_c_compressionLevel]: level } };
 }
@@ -33,9 +38,7 @@ export function compressZstd(bytes: Buffer, level = DEFAULT_LEVEL): Buffer {
 
 export async function compressZstdAsync(bytes: Buffer, level = DEFAULT_LEVEL): Promise<Buffer> {
   if (inPool !== undefined) return inPool.compress(bytes, atLevel(level));
-  // The bindings, not the package's own entry: that one drops the level.
-  const { compress } = await import('@mongodb-js/zstd/bindings.js');
-  return compress(bytes, level);
+  return loadBindings().compress(bytes, level);
 }
 
 /** Only where `isZstdSync`. @throws {CompressionError} */
@@ -89,7 +92,7 @@ async function decompressWithAddon(
   const claimed = frames.reduce((sum, frame) => sum + frame.claimed, 0);
   const atMost = frames.reduce((sum, frame) => sum + frame.atMost, 0);
   if (claimed > maxSize || atMost > Math.max(maxSize, BOUND_MIN)) throw tooLarge('zstd', maxSize);
-  const { decompress } = await import('@mongodb-js/zstd/bindings.js');
+  const { decompress } = loadBindings();
   let output: Buffer;
   try {
     output = await decompress(bytes);

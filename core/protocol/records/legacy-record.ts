@@ -8,8 +8,9 @@
  * value is a run of messages, and its offset is that of the last of them. Version 1 numbers the inner ones from 0.
  * (source: LegacyRecord, AbstractLegacyRecordBatch)
  */
-import { crc32 } from '@node-rs/crc32';
+
 import { ByteReader, DecodeError } from '../reader.ts';
+import { crc32 } from './checksum.ts';
 import { CODEC, DECOMPRESSED_SIZE_MAX, decompress } from './compression.ts';
 import { decompressLz4 } from './compression-lz4.ts';
 import { BATCH_LOG_OVERHEAD, NONE, readLong } from './record-batch.ts';

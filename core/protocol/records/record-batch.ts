@@ -9,7 +9,7 @@
  * Base offset, length and partition leader epoch lie outside the checksum, so a leader assigns them without recomputing it.
  * (source: DefaultRecordBatch)
  */
-import { crc32c } from '@node-rs/crc32';
+
 import {
   ATTRIBUTES,
   BASE_SEQUENCE,
@@ -29,6 +29,7 @@ import {
   RECORD_COUNT,
   TRANSACTIONAL,
 } from './batch-layout.ts';
+import { crc32c } from './checksum.ts';
 
 export const BATCH_HEADER_SIZE = 61;
 /** Bytes before and including the length field; `length` counts what follows. */

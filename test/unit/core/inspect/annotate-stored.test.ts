@@ -1,11 +1,11 @@
 import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { crc32 } from '@node-rs/crc32';
 import { describe, expect, test } from 'vitest';
 import { annotateBatch } from '#core/inspect/annotate/annotate-batch.ts';
 import { explainBatch } from '#core/inspect/annotate/explain-batch.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { batchesIn } from '#core/protocol/records/batch-scanner.ts';
+import { crc32 } from '#core/protocol/records/checksum.ts';
 import { encodeStored } from '#core/protocol/schema/codec.ts';
 import { OffsetCommitKey, OffsetCommitValue } from '#core/protocol/stored/offset-commit.ts';
 

@@ -1,9 +1,9 @@
-import { crc32c } from '@node-rs/crc32';
 import { describe, expect, test } from 'vitest';
 import { annotateBatch, annotateBatchInTurns } from '#core/inspect/annotate/annotate-batch.ts';
 import { BatchCheck } from '#core/inspect/scan/batch-check.ts';
 import { BatchHead } from '#core/inspect/scan/batch-head.ts';
 import { ByteWindow } from '#core/inspect/scan/byte-window.ts';
+import { crc32c } from '#core/protocol/records/checksum.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { BytesFile } from '../../../support/bytes-file.ts';
 import { aBatch } from '../../../support/log-world.ts';

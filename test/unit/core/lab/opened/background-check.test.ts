@@ -2,15 +2,16 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import zlib from 'node:zlib';
-import { crc32c } from '@node-rs/crc32';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { OpenedThing } from '#core/lab/opened/opened-thing.ts';
 import type { OpenedPartitionView } from '#core/lab-api/opened-views.ts';
 import { nodePlatform } from '#core/platform/node/node-platform.ts';
+import { crc32c } from '#core/protocol/records/checksum.ts';
 import { CODEC } from '#core/protocol/records/compression.ts';
 import { BATCH_HEADER_SIZE } from '#core/protocol/records/record-batch.ts';
 import { CountedScans } from '../../../../support/counted-scans.ts';
 import { aBatch, fixture } from '../../../../support/log-world.ts';
+import { requireFeature } from '../../../../support/system-features.ts';
 
 const { disk, clock } = nodePlatform();
 let folder: string;
@@ -281,14 +282,14 @@ describe('a file beside a log that is opened alone', () => {
   });
 });
 
-describe.skipIf(process.platform === 'win32')('a link where the folder of a partition should be', () => {
+describe('a link where the folder of a partition should be', () => {
+  beforeEach((context) => requireFeature(context, 'specialFiles'));
   test.each([
     ['that leads nowhere', '/nowhere/at/all', 'lab.unreadable.nowhere'],
     ['that leads back to itself', 'links-0', 'lab.unreadable.loop'],
   ])('%s is told, and Kafka passes over it', async (_, target, key) => {
     fs.symlinkSync(target, path.join(folder, 'links-0'));
-    const thing = await open();
-    const [links, orders] = await thing.partitions();
+    const [links, orders] = await (await open()).partitions();
     expect(links).toMatchObject({
       topic: 'links',
       damages: [{ file: 'links-0', kind: 'unreadable', cleanStart: 'passed-over' }],

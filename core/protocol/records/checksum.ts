@@ -1,0 +1,26 @@
+/** CRC-32 and CRC-32C. Computed in JavaScript where the native addon cannot load, as on Windows without the Visual C++ runtime. */
+import { loadNativeAddon } from './native-addon.ts';
+
+/** Returns an unsigned 32-bit checksum. For data that arrives in chunks, `previous` is the checksum of all earlier chunks. */
+type Checksum = (bytes: Uint8Array, previous?: number) => number;
+
+const addon = loadNativeAddon<typeof import('@node-rs/crc32')>('@node-rs/crc32');
+
+/** CRC-32 (IEEE 802.3), used by message formats v0 and v1, ZIP files and librdkafka's partitioner. */
+export const crc32: Checksum = addon.isAvailable ? addon.get().crc32 : createChecksum(0xedb88320);
+
+/** CRC-32C (Castagnoli), used by record batches and producer snapshots. */
+export const crc32c: Checksum = addon.isAvailable ? addon.get().crc32c : createChecksum(0x82f63b78);
+
+function createChecksum(reversedPolynomial: number): Checksum {
+  const table = Int32Array.from({ length: 256 }, (_, byte) => {
+    let crc = byte;
+    for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? reversedPolynomial : 0);
+    return crc;
+  });
+  return (bytes, previous = 0) => {
+    let crc = ~previous;
+    for (const byte of bytes) crc = (crc >>> 8) ^ (table[(crc ^ byte) & 0xff] as number);
+    return ~crc >>> 0;
+  };
+}

@@ -1,0 +1,31 @@
+import { createRequire } from 'node:module';
+
+// Not a static import, whose failure would stop start-up, and not `import()`, which older Electron cannot resolve in an asar archive.
+const requireAddon = createRequire(import.meta.url);
+
+/** The outcome of loading a native addon. */
+export interface NativeAddon<Exports> {
+  readonly isAvailable: boolean;
+  /**
+   * Returns the addon's exports.
+   *
+   * @throws {Error} If the addon failed to load. This is not a `DecodeError`: the data being processed may well be valid.
+   */
+  get(): Exports;
+}
+
+/** Loads a native addon. A failure is deferred to `get`, so it affects only the operations that need the addon. */
+export function loadNativeAddon<Exports>(specifier: string): NativeAddon<Exports> {
+  try {
+    const addon = requireAddon(specifier) as Exports;
+    return { isAvailable: true, get: () => addon };
+  } catch (cause) {
+    const remedy = 'Reinstall Fencepost or, on Windows, install the Microsoft Visual C++ Redistributable.';
+    return {
+      isAvailable: false,
+      get: () => {
+        throw new Error(`The native addon ${specifier} failed to load. ${remedy}`, { cause });
+      },
+    };
+  }
+}
