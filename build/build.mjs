@@ -12,6 +12,7 @@ if (!process.argv.includes('--if-stale') || isBuildStale()) {
   const { default: rendererConfig } = await import('./vite.renderer.config.mjs');
   const { NODE_ENTRIES, nodeConfig } = await import('./vite.node.config.mjs');
   fs.mkdirSync(path.join(ROOT, 'dist'), { recursive: true });
+  await fs.promises.rm(rendererConfig.build.outDir, { recursive: true, force: true });
   await build(rendererConfig);
   for (const name of Object.keys(NODE_ENTRIES)) await build(nodeConfig(name));
   const cli = path.join(ROOT, 'dist', 'cli.cjs');

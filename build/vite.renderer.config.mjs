@@ -11,7 +11,8 @@ export default defineConfig({
   logLevel: 'warn',
   build: {
     outDir: path.join(ROOT, 'dist', 'renderer'),
-    emptyOutDir: true,
+    // build.mjs empties it. Vite would use rmSync, which fails on some Windows paths (see core/platform/node/remove.ts).
+    emptyOutDir: false,
     target: 'chrome114',
     sourcemap: false,
     chunkSizeWarningLimit: 1500,

@@ -1,113 +1,125 @@
 /**
- * The exclusive lock of a directory: a file that names its holder.
+ * The exclusive lock on a log directory.
  *
- * Kafka takes an operating system lock on an empty `.lock` that it never removes. Node has no such call, so the holder writes
- * its process id and start time into the same file, and empties it on release. A holder that died without releasing is
- * recognised: no process has that id, or the one that has it started at another time. On Linux a lock taken by Kafka itself is
- * seen in /proc/locks.
+ * Kafka takes an OS lock on an empty `.lock` file. Node has no such call, so the holder writes its process ID into that file and
+ * truncates it on release. After a crash an unrelated process can have the same ID, so the holder must also match the recorded start
+ * time or, on Windows, have the file open. On Linux, a lock held by Kafka itself is found in /proc/locks.
  */
 import {
   closeSync,
+  constants,
   openSync,
   readFileSync,
   realpathSync,
-  rmSync,
   statSync,
   truncateSync,
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { isProcessAlive, readProcessStartTime } from './process-info.ts';
+import { removeFile } from './remove.ts';
 
-/** Looking and taking happen under a second file, created exclusively; it lives for microseconds. */
-const GUARD_WAIT_MS = 5;
+const GUARD_POLL_MS = 5;
 const GUARD_STALE_MS = 2_000;
+/** About 5 s of polling: long enough for a guard left by a crash to become stale. */
+const GUARD_ATTEMPTS_MAX = 1_000;
+const UNKNOWN_START_TIME = '-';
+/** libuv's flag to open a file without sharing on Windows. Node accepts it but does not export it. */
+const UV_FS_O_EXLOCK = 0x1000_0000;
 
-/** States of /proc/PID/stat of a process that has ended. */
-const ENDED_STATES: readonly string[] = ['Z', 'X'];
-
-/** Locks of this very process; a file naming our own id that is not here was left by a namesake. */
+/** Locks held by this process. Any other lock file with our process ID is stale. */
 const heldHere = new Set<string>();
 
 /**
- * Takes the lock.
- * @throws {Error} with `code` 'ELOCKED' and `holder` when a live process has it.
+ * Takes the lock. Releasing it more than once has no effect.
+ *
+ * @throws {Error} With `code` 'ELOCKED' and the process ID in `holder` if a live process holds the lock, or with `code` 'EBUSY' if
+ *   the guard file cannot be acquired.
  */
 export function takeLock(file: string): { release(): void } {
-  // One spelling for one file, so that `heldHere` knows it again.
-  const path = join(realpathSync(dirname(file)), basename(file));
-  enterGuard(`${path}.guard`);
+  const path = toCanonicalPath(file);
+  const contents = `${process.pid} ${readProcessStartTime(process.pid) ?? UNKNOWN_START_TIME}\n`;
+  acquireGuard(`${path}.guard`);
   try {
-    const holder = liveHolder(path);
-    if (holder !== undefined) throw lockedError(path, holder);
-    writeFileSync(path, `${process.pid} ${startTimeOf(process.pid)}\n`);
-    heldHere.add(path);
+    const holder = findLiveHolder(path);
+    if (holder !== undefined) {
+      throw Object.assign(new Error(`${path} is held by process ${holder}`), { code: 'ELOCKED', holder });
+    }
+    writeFileSync(path, contents);
+    return hold(path);
   } finally {
-    rmSync(`${path}.guard`, { force: true });
+    removeFile(`${path}.guard`);
   }
-  return { release: () => release(path) };
 }
 
-/** Process id of the live holder of the lock file; undefined when nobody has it, or there is no such file. */
+/** Returns the process ID of the lock's live holder, or undefined if the lock is free or the file does not exist. */
 export function lockHolder(file: string): number | undefined {
   try {
-    return liveHolder(join(realpathSync(dirname(file)), basename(file)));
+    return findLiveHolder(toCanonicalPath(file));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
     throw error;
   }
 }
 
-function release(path: string): void {
-  if (!heldHere.delete(path)) return;
-  try {
-    // Emptied, not removed, as Kafka leaves it.
-    truncateSync(path);
-  } catch (error) {
-    // The directory went away under us: nothing is left to release.
-    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
-  }
+function toCanonicalPath(file: string): string {
+  return join(realpathSync(dirname(file)), basename(file));
 }
 
-/** Process id of the live holder; undefined when the lock is free. */
-function liveHolder(path: string): number | undefined {
-  const contents = readIfThere(path);
+function hold(path: string): { release(): void } {
+  const fd = process.platform === 'win32' ? openSync(path, 'r') : undefined;
+  let isHeld = true;
+  heldHere.add(path);
+  return {
+    release: () => {
+      if (!isHeld) return;
+      isHeld = false;
+      heldHere.delete(path);
+      try {
+        // Kafka also leaves an empty file.
+        truncateSync(path);
+      } catch (error) {
+        if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+      } finally {
+        if (fd !== undefined) closeSync(fd);
+      }
+    },
+  };
+}
+
+function findLiveHolder(path: string): number | undefined {
+  const contents = readIfPresent(path);
   if (contents === undefined) return undefined;
-  const kafka = kernelLockHolder(path);
+  const kafka = findKernelLockHolder(path);
   if (kafka !== undefined) return kafka;
   const [pidText, startTime] = contents.trim().split(' ');
-  const pid = Number(pidText);
-  if (!Number.isInteger(pid) || pid <= 0) return undefined;
-  if (pid === process.pid) return heldHere.has(path) ? pid : undefined;
-  if (!isAlive(pid)) return undefined;
-  return startTime === startTimeOf(pid) ? pid : undefined;
+  const osPid = Number(pidText);
+  if (!Number.isInteger(osPid) || osPid <= 0) return undefined;
+  if (osPid === process.pid) return heldHere.has(path) ? osPid : undefined;
+  if (!isProcessAlive(osPid)) return undefined;
+  const isHolder = process.platform === 'win32' ? isOpenElsewhere(path) : matchesStartTime(osPid, startTime);
+  return isHolder ? osPid : undefined;
 }
 
-function isAlive(pid: number): boolean {
+/** An unknown start time counts as a match, because two brokers in one directory would corrupt it. */
+function matchesStartTime(osPid: number, recorded: string | undefined): boolean {
+  const actual = readProcessStartTime(osPid);
+  return actual === undefined || recorded === UNKNOWN_START_TIME || recorded === actual;
+}
+
+function isOpenElsewhere(path: string): boolean {
   try {
-    process.kill(pid, 0);
-    // A killed process that its parent has not asked about yet still has its id, and holds nothing any more.
-    return !ENDED_STATES.includes(statOf(pid)[0] ?? '');
+    closeSync(openSync(path, constants.O_RDONLY | UV_FS_O_EXLOCK));
+    return false;
   } catch (error) {
-    // EPERM: it lives, and belongs to somebody else.
-    return (error as NodeJS.ErrnoException).code === 'EPERM';
+    if ((error as NodeJS.ErrnoException).code === 'EBUSY') return true;
+    throw error;
   }
 }
 
-/** Clock ticks after boot at which the process began (field 22 of /proc/PID/stat); '-' where the system does not say. */
-function startTimeOf(pid: number): string {
-  return statOf(pid)[19] ?? '-';
-}
-
-/** The fields of /proc/PID/stat from the state on; none where the system has no such file. */
-function statOf(pid: number): readonly string[] {
-  const stat = readIfThere(`/proc/${pid}/stat`);
-  // The program's name, in brackets, may contain anything; fields are counted behind it.
-  return stat?.slice(stat.lastIndexOf(')') + 2).split(' ') ?? [];
-}
-
-/** Process id that holds a fcntl lock on the file, as Java's FileLock does. */
-function kernelLockHolder(path: string): number | undefined {
-  const locks = process.platform === 'linux' ? readIfThere('/proc/locks') : undefined;
+/** Returns the ID of the process that holds an fcntl lock on the file, as Java's FileLock does. */
+function findKernelLockHolder(path: string): number | undefined {
+  const locks = process.platform === 'linux' ? readIfPresent('/proc/locks') : undefined;
   if (locks === undefined || locks === '') return undefined;
   const inode = String(statSync(path).ino);
   for (const line of locks.split('\n')) {
@@ -118,8 +130,9 @@ function kernelLockHolder(path: string): number | undefined {
   return undefined;
 }
 
-function enterGuard(guard: string): void {
-  for (;;) {
+/** Creates the short-lived guard file that makes checking and taking the lock one atomic step. */
+function acquireGuard(guard: string): void {
+  for (let attempt = 0; attempt < GUARD_ATTEMPTS_MAX; attempt++) {
     try {
       closeSync(openSync(guard, 'wx'));
       return;
@@ -127,21 +140,20 @@ function enterGuard(guard: string): void {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
     }
     const stat = statSync(guard, { throwIfNoEntry: false });
-    if (stat !== undefined && Date.now() - stat.mtimeMs > GUARD_STALE_MS) rmSync(guard, { force: true });
-    else Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, GUARD_WAIT_MS);
+    // The age is negative if the system clock was set back.
+    if (stat !== undefined && Math.abs(Date.now() - stat.mtimeMs) > GUARD_STALE_MS) removeFile(guard);
+    else Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, GUARD_POLL_MS);
   }
+  const message = `timed out waiting for ${guard}; delete that file if no other broker is starting`;
+  throw Object.assign(new Error(message), { code: 'EBUSY' });
 }
 
-function readIfThere(path: string): string | undefined {
+function readIfPresent(path: string): string | undefined {
   try {
     return readFileSync(path, 'utf8');
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOENT' || code === 'ESRCH' || code === 'EACCES') return undefined;
+    if (code === 'ENOENT' || code === 'EACCES') return undefined;
     throw error;
   }
-}
-
-function lockedError(path: string, holder: number): Error {
-  return Object.assign(new Error(`${path} is held by process ${holder}`), { code: 'ELOCKED', holder });
 }

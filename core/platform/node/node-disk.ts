@@ -14,7 +14,6 @@ import {
   readSync,
   realpathSync,
   renameSync,
-  rmSync,
   statfsSync,
   statSync,
   utimesSync,
@@ -25,6 +24,7 @@ import type { Disk, DiskEntry, DiskFile, DiskStat } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
 import { lockHolder, takeLock } from './lock-file.ts';
 import { makeDirectory } from './make-directory.ts';
+import { removeFile, removeRecursively } from './remove.ts';
 
 /** Without waiting: a pipe that lies among somebody's files must not hold us until somebody writes to it. Windows has no such flag. */
 const READ_ONLY = constants.O_RDONLY | (constants.O_NONBLOCK ?? 0);
@@ -182,11 +182,11 @@ export class NodeDisk implements Disk {
   }
 
   remove(path: string): void {
-    rmSync(path, { force: true });
+    removeFile(path);
   }
 
   removeDirectory(path: string): void {
-    rmSync(path, { recursive: true, force: true });
+    removeRecursively(path);
   }
 
   lockHolder(path: string): number | undefined {

@@ -54,7 +54,8 @@ describe("the machine's time", () => {
     clock.schedule(1, () => seen.push('never'))();
     clock.schedule(0, () => seen.push('later'));
     seen.push('now');
-    await sleep(clock, 10);
+    // One wait for each queue: on a busy machine a timer can fire before an earlier immediate.
+    await Promise.all([sleep(clock, 0), sleep(clock, 1)]);
     expect(seen).toEqual(['now', 'later']);
   });
 

@@ -1,43 +1,87 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
-import { takeLock } from '#core/platform/node/lock-file.ts';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { lockHolder, takeLock } from '#core/platform/node/lock-file.ts';
+import { readProcessStartTime, readProcessState } from '#core/platform/node/process-info.ts';
+import { removeFile, removeRecursively } from '#core/platform/node/remove.ts';
+import { stubPlatform } from '../../../support/stub-platform.ts';
+import { requireFeature } from '../../../support/system-features.ts';
 
-let directory: string;
+vi.mock('#core/platform/node/remove.ts', { spy: true });
 
+let file: string;
 beforeEach(() => {
-  directory = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-lock-'));
+  file = path.join(fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-자료-')), '.lock');
+});
+afterEach(() => {
+  vi.resetAllMocks();
+  removeRecursively(path.dirname(file));
 });
 
-afterEach(() => fs.rmSync(directory, { recursive: true, force: true }));
-
-/** /proc/PID/stat from the state on. */
-function statOf(pid: number): string[] {
-  const stat = fs.readFileSync(`/proc/${pid}/stat`, 'utf8');
-  return stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+function leaveGuard(ageMs: number): void {
+  const modified = new Date(Date.now() - ageMs);
+  fs.writeFileSync(`${file}.guard`, '');
+  fs.utimesSync(`${file}.guard`, modified, modified);
 }
 
-test.skipIf(process.platform !== 'linux')(
-  'the lock of a killed process that nobody has reaped yet is free',
-  async () => {
-    const file = path.join(directory, '.lock');
-    // The shell becomes a program that never asks after its child.
-    const parent = spawn('sh', ['-c', 'sleep 60 & echo $!; exec sleep 60'], {
-      stdio: ['ignore', 'pipe', 'ignore'],
-    });
-    try {
-      const pid = await new Promise<number>((resolve) =>
-        parent.stdout.once('data', (text) => resolve(Number(text))),
-      );
-      fs.writeFileSync(file, `${pid} ${statOf(pid)[19]}\n`);
-      expect(() => takeLock(file)).toThrow(`held by process ${pid}`);
-      process.kill(pid, 'SIGKILL');
-      while (statOf(pid)[0] !== 'Z') await new Promise((resolve) => setTimeout(resolve, 5));
-      takeLock(file).release();
-    } finally {
-      parent.kill('SIGKILL');
-    }
-  },
-);
+test('the lock is held while another process runs and free after it is killed', async () => {
+  const script = `const { takeLock } = await import('#core/platform/node/lock-file.ts');
+    takeLock(process.argv[1]); console.log('locked'); process.stdin.resume();`;
+  const child = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script, file]);
+  await once(child.stdout, 'data');
+  expect(() => takeLock(file)).toThrow(expect.objectContaining({ code: 'ELOCKED', holder: child.pid }));
+  child.kill('SIGKILL');
+  await once(child, 'exit');
+  takeLock(file).release();
+});
+
+test("a process that reuses a crashed holder's ID does not hold the lock", () => {
+  for (const osPid of [process.ppid, process.pid]) {
+    fs.writeFileSync(file, `${osPid} ${process.platform === 'win32' ? '-' : '-1'}\n`);
+    takeLock(file).release();
+  }
+});
+
+test('without /proc, the holder is identified by the start time from ps', (context) => {
+  context.skip(process.platform === 'win32' || !fs.existsSync('/bin/ps'), 'needs /bin/ps');
+  stubPlatform('darwin');
+  const startTime = readProcessStartTime(process.ppid);
+  expect(startTime).toMatch(/^\w+_\d\d:\d\d:\d\d_\d{4}$/);
+  fs.writeFileSync(file, `${process.ppid} ${startTime}\n`);
+  expect(lockHolder(file)).toBe(process.ppid);
+  fs.writeFileSync(file, `${process.ppid} Thu_Jan_1_00:00:00_1970\n`);
+  expect(lockHolder(file)).toBeUndefined();
+});
+
+test('a killed process that has not been reaped does not hold the lock', async (context) => {
+  requireFeature(context, 'linux');
+  // The shell is replaced by a program that never reaps its child.
+  const parent = spawn('sh', ['-c', 'sleep 600 & echo $!; exec cat']);
+  onTestFinished(() => void parent.kill('SIGKILL'));
+  const osPid = Number(await once(parent.stdout, 'data'));
+  parent.stdin.write('echoed once cat is running');
+  await once(parent.stdout, 'data');
+  fs.writeFileSync(file, `${osPid} ${readProcessStartTime(osPid)}\n`);
+  expect(lockHolder(file)).toBe(osPid);
+  process.kill(osPid, 'SIGKILL');
+  await vi.waitUntil(() => readProcessState(osPid) === 'Z', context.task.timeout);
+  takeLock(file).release();
+});
+
+test.each([
+  ['past', 3_600_000],
+  ['future', -3_600_000],
+])('a guard left by a crash and dated in the %s is removed', (_, ageMs) => {
+  leaveGuard(ageMs);
+  takeLock(file).release();
+  expect(fs.readdirSync(path.dirname(file))).toEqual(['.lock']);
+});
+
+test('a guard that cannot be removed causes an error that names it', () => {
+  leaveGuard(3_600_000);
+  vi.mocked(removeFile).mockReturnValue(undefined);
+  expect(() => takeLock(file)).toThrow('.lock.guard; delete that file');
+});

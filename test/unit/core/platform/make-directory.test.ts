@@ -3,6 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { makeDirectory } from '#core/platform/node/make-directory.ts';
+import { requireFeature } from '../../../support/system-features.ts';
 
 let directory: string;
 beforeEach(() => {
@@ -19,7 +20,8 @@ describe('making a folder', () => {
     expect(fs.readdirSync(deep)).toEqual(['kept']);
   });
 
-  test('goes through a link to a folder', () => {
+  test('goes through a link to a folder', (context) => {
+    requireFeature(context, 'symlinks');
     fs.mkdirSync(path.join(directory, 'real'));
     fs.symlinkSync(path.join(directory, 'real'), path.join(directory, 'link'));
     makeDirectory(path.join(directory, 'link/deep/er'));
@@ -28,17 +30,23 @@ describe('making a folder', () => {
 
   test.each([
     ['file', 'EEXIST'],
-    ['file/under', 'ENOTDIR'],
-    ['dangling', 'EEXIST'],
-    ['dangling/under', 'EEXIST'],
-  ])('%s is refused with %s', (name, code) => {
+    ['file/under', process.platform === 'win32' ? 'EEXIST' : 'ENOTDIR'],
+  ])('fails for %s with %s', (name, code) => {
     fs.writeFileSync(path.join(directory, 'file'), '');
-    fs.symlinkSync(path.join(directory, 'nowhere'), path.join(directory, 'dangling'));
     expect(() => makeDirectory(path.join(directory, name))).toThrow(expect.objectContaining({ code }));
   });
 
+  test.for(['dangling', 'dangling/under'])('fails for the link %s with EEXIST', (name, context) => {
+    requireFeature(context, 'symlinks');
+    fs.symlinkSync(path.join(directory, 'nowhere'), path.join(directory, 'dangling'));
+    expect(() => makeDirectory(path.join(directory, name))).toThrow(
+      expect.objectContaining({ code: 'EEXIST' }),
+    );
+  });
+
   // Node's own recursive mkdir never comes back from here.
-  test.runIf(fs.existsSync('/proc/self'))('ends with an error where nothing can be made', () => {
+  test('ends with an error where nothing can be made', (context) => {
+    requireFeature(context, 'linux');
     for (const place of ['/proc/x', '/proc/x/y/z']) {
       expect(() => makeDirectory(place)).toThrow(
         expect.objectContaining({ code: 'ENOENT', syscall: 'mkdir' }),

@@ -1,10 +1,9 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { requireFeature } from '../../../support/system-features.ts';
 
 const disk = new NodeDisk();
 let directory: string;
@@ -72,6 +71,23 @@ describe('names', () => {
     expect(disk.stat(join(directory, 'c'))).toBeUndefined();
   });
 
+  it('removes files and directories with non-ASCII names', () => {
+    disk.makeDirectory(join(directory, '자료', '주문-0'));
+    for (const name of ['메모', '자료/주문-0/로그'])
+      writeFileSync(join(directory, name), '', { mode: 0o444 });
+    disk.remove(join(directory, '메모'));
+    disk.removeDirectory(join(directory, '자료'));
+    expect(readdirSync(directory)).toEqual([]);
+  });
+
+  it('does not follow links when it removes a directory', (context) => {
+    requireFeature(context, 'symlinks');
+    for (const name of ['kept/orders-0', 'removed']) disk.makeDirectory(join(directory, name));
+    symlinkSync(join(directory, 'kept'), join(directory, 'removed', 'link'));
+    disk.removeDirectory(join(directory, 'removed'));
+    expect(readdirSync(directory, { recursive: true })).toEqual(['kept', join('kept', 'orders-0')]);
+  });
+
   it('does not mind removing what is not there', () => {
     disk.remove(join(directory, 'absent'));
     disk.removeDirectory(join(directory, 'absent'));
@@ -85,7 +101,7 @@ describe('the lock of a directory', () => {
     expect(() => disk.lock(join(directory, '.', '.lock'))).toThrow(
       expect.objectContaining({ code: 'ELOCKED', holder: process.pid }),
     );
-    expect(() => disk.lock(`${directory}/../${directory.split('/').at(-1)}/.lock`)).toThrow(
+    expect(() => disk.lock(`${directory}/../${basename(directory)}/.lock`)).toThrow(
       expect.objectContaining({ code: 'ELOCKED' }),
     );
     lock.release();
@@ -99,36 +115,4 @@ describe('the lock of a directory', () => {
     writeFileSync(join(directory, '.lock'), '');
     disk.lock(join(directory, '.lock')).release();
   });
-
-  it('is refused while another process lives, and taken over when that one was killed', async () => {
-    const path = join(directory, '.lock');
-    const child = spawn(process.execPath, ['-e', 'setInterval(() => undefined, 1000)']);
-    await once(child, 'spawn');
-    const startTime = startTimeOf(child.pid ?? 0);
-    writeFileSync(path, `${child.pid} ${startTime}\n`);
-    expect(() => disk.lock(path)).toThrow(expect.objectContaining({ code: 'ELOCKED', holder: child.pid }));
-    child.kill('SIGKILL');
-    await once(child, 'exit');
-    disk.lock(path).release();
-  });
-
-  it.runIf(process.platform === 'linux')('is not confused by a process that got the same id later', () => {
-    const path = join(directory, '.lock');
-    writeFileSync(path, `${process.ppid} 1\n`);
-    disk.lock(path).release();
-    writeFileSync(path, `${process.pid} 1\n`);
-    disk.lock(path).release();
-  });
-
-  it('survives a guard left by a crash in the middle of taking it', () => {
-    writeFileSync(join(directory, '.lock.guard'), '');
-    disk.lock(join(directory, '.lock')).release();
-    expect(readdirSync(directory)).toEqual(['.lock']);
-  });
 });
-
-function startTimeOf(pid: number): string {
-  if (process.platform !== 'linux') return '-';
-  const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-  return stat.slice(stat.lastIndexOf(')') + 2).split(' ')[19] ?? '-';
-}
