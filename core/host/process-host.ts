@@ -14,10 +14,11 @@ import type {
   ProcessListener,
 } from '#core/lab/producers/launcher.ts';
 import type { Json } from '#core/observe/events.ts';
+import { readProcessState } from '#core/platform/node/process-info.ts';
 import { BrokerHost } from './broker-host.ts';
 import { type ChildProgram, childProgram } from './entries.ts';
 import { splitLines } from './line-splitter.ts';
-import { processState, waitForProcessState } from './process-state.ts';
+import { waitForProcessState } from './process-state.ts';
 import { Watchdog } from './watchdog.ts';
 
 /** Place of the freeze pipe in a child's stdio; the child reads file descriptor 3. */
@@ -104,9 +105,9 @@ class ForkedProcess implements LaunchedProcess {
       this.send({ kind: 'freeze' });
       return null;
     }
-    this.#signal('SIGSTOP');
+    this.#child.kill('SIGSTOP');
     await waitForProcessState(this.osPid, (state) => state === 'T');
-    return processState(this.osPid);
+    return readProcessState(this.osPid);
   }
 
   async thaw(): Promise<void> {
@@ -114,22 +115,13 @@ class ForkedProcess implements LaunchedProcess {
       (this.#child.stdio[FREEZE_FD] as Writable).write('t');
       return;
     }
-    this.#signal('SIGCONT');
+    this.#child.kill('SIGCONT');
     await waitForProcessState(this.osPid, (state) => state !== 'T');
   }
 
   kill(): void {
-    this.#signal('SIGKILL');
-  }
-
-  /** Not `child.kill`: that one marks the child as killed even when it was only stopped. */
-  #signal(signal: NodeJS.Signals): void {
-    if (this.#child.exitCode !== null || this.#child.signalCode !== null) return;
-    try {
-      process.kill(this.osPid, signal);
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
-    }
+    // Unlike `process.kill`, this makes the exit event report the signal on Windows too.
+    this.#child.kill('SIGKILL');
   }
 }
 

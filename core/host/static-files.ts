@@ -79,7 +79,8 @@ function safePath(pathname: string): string | undefined {
   } catch {
     return undefined;
   }
-  if (decoded.includes('\0')) return undefined;
+  // Windows would open `index.html/` as a file.
+  if (decoded.includes('\0') || /[\\/]$/.test(decoded)) return undefined;
   const path = normalize(decoded).replace(/^[\\/]+/, '');
   return path === '..' || path.startsWith(`..${sep}`) ? undefined : path;
 }

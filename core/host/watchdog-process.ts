@@ -31,4 +31,6 @@ process.stdin.on('error', () => process.stdin.destroy());
 // A terminal sends these to the whole group; the lab decides what they mean, and the pipe tells us.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
 
+// If the lab died while this process was starting, the write fails with EPIPE. Its processes must still be killed.
+process.stdout.on('error', () => undefined);
 process.stdout.write('ready\n');

@@ -4,6 +4,7 @@ import { afterAll, describe, expect, it, vi } from 'vitest';
 import { ProcessHost } from '#core/host/process-host.ts';
 import type { LaunchedProcess, ProcessExit } from '#core/lab/producers/launcher.ts';
 import type { Json } from '#core/observe/events.ts';
+import { requireFeature } from '../../../support/system-features.ts';
 
 const program = {
   path: fileURLToPath(new URL('../../../support/beating-child.mjs', import.meta.url)),
@@ -11,12 +12,16 @@ const program = {
 };
 const hasSignals = process.platform !== 'win32';
 
+const waitFor = (assertion: () => void) => vi.waitFor(assertion, { timeout: 20_000, interval: 10 });
+
 class Witness {
   beats = 0;
+  isBlocking = false;
   readonly lines: string[] = [];
   exit: ProcessExit | undefined;
   onMessage(message: Json): void {
-    this.beats = (message as { readonly beat: number }).beat;
+    if (message === 'blocking') this.isBlocking = true;
+    else this.beats = (message as { readonly beat: number }).beat;
   }
   onLine(text: string, stream: string): void {
     this.lines.push(`${stream}: ${text}`);
@@ -37,15 +42,15 @@ async function launch(freezesBy: 'signal' | 'pipe') {
   hosts.set(freezesBy, host);
   const witness = new Witness();
   const child = await host.launch(witness);
-  await vi.waitFor(() => expect(witness.beats).toBeGreaterThan(0), { timeout: 5_000 });
+  await waitFor(() => expect(witness.beats).toBeGreaterThan(0));
   return { host, witness, child };
 }
 
-/** How many beats come within 150 ms. */
-async function beatsWithin(witness: Witness): Promise<number> {
-  const before = witness.beats;
-  await new Promise((resolve) => setTimeout(resolve, 150));
-  return witness.beats - before;
+/** Starts another process and waits until it has sent ten heartbeats, giving a paused process the same chance to run. */
+async function runControlProcess(): Promise<void> {
+  const { witness, child } = await launch('pipe');
+  await waitFor(() => expect(witness.beats).toBeGreaterThan(10));
+  child.kill();
 }
 
 describe.each([...(hasSignals ? (['signal'] as const) : []), 'pipe' as const])(
@@ -54,17 +59,21 @@ describe.each([...(hasSignals ? (['signal'] as const) : []), 'pipe' as const])(
     it('does nothing until it is thawed', async () => {
       const { witness, child } = await launch(by);
       await child.freeze();
-      await beatsWithin(witness);
-      expect(await beatsWithin(witness)).toBe(0);
+      // A pause by pipe takes effect only when the child has read the request.
+      if (by === 'pipe') await waitFor(() => expect(witness.isBlocking).toBe(true));
+      else await runControlProcess();
+      const { beats } = witness;
+      await runControlProcess();
+      expect(witness.beats).toBe(beats);
       await child.thaw();
-      expect(await beatsWithin(witness)).toBeGreaterThan(3);
+      await waitFor(() => expect(witness.beats).toBeGreaterThan(beats + 3));
     });
 
     it('is killed while frozen', async () => {
       const { witness, child } = await launch(by);
       await child.freeze();
       child.kill();
-      await vi.waitFor(() => expect(witness.exit).toEqual({ code: null, signal: 'SIGKILL' }));
+      await waitFor(() => expect(witness.exit).toEqual({ code: null, signal: 'SIGKILL' }));
       child.kill();
       await child.thaw();
     });
@@ -73,16 +82,17 @@ describe.each([...(hasSignals ? (['signal'] as const) : []), 'pipe' as const])(
       const { witness, child } = await launch(by);
       await child.freeze();
       child.send({ print: 'at last\n' });
-      await beatsWithin(witness);
+      await runControlProcess();
       expect(witness.lines).toEqual([]);
       await child.thaw();
-      await vi.waitFor(() => expect(witness.lines).toEqual(['stdout: at last']));
+      await waitFor(() => expect(witness.lines).toEqual(['stdout: at last']));
     });
   },
 );
 
-describe.runIf(process.platform === 'linux')('the system', () => {
-  it('shows state T for a frozen process, and another after the thaw', async () => {
+describe('the system', () => {
+  it('shows state T for a frozen process, and another after the thaw', async (context) => {
+    requireFeature(context, 'linux');
     const { child } = await launch('signal');
     expect(await child.freeze()).toBe('T');
     expect(stateInProc(child)).toBe('T');
@@ -99,7 +109,7 @@ describe('output', () => {
     child.send({ complain: 'oops\n' });
     child.send({ print: 'x'.repeat(5_000) });
     child.send({ exit: 7 });
-    await vi.waitFor(() => expect(witness.exit).toEqual({ code: 7, signal: null }));
+    await waitFor(() => expect(witness.exit).toEqual({ code: 7, signal: null }));
     const out = witness.lines.filter((line) => line.startsWith('stdout'));
     expect(out.slice(0, 2)).toEqual(['stdout: one', 'stdout: two']);
     expect(out[2]).toHaveLength('stdout: '.length + 2_000);
@@ -114,9 +124,7 @@ describe('closing the host', () => {
     await host.launch(other);
     await child.freeze();
     await host.close();
-    await vi.waitFor(() =>
-      expect([witness.exit?.signal, other.exit?.signal]).toEqual(['SIGKILL', 'SIGKILL']),
-    );
+    await waitFor(() => expect([witness.exit?.signal, other.exit?.signal]).toEqual(['SIGKILL', 'SIGKILL']));
     await expect(host.launch(new Witness())).rejects.toThrow('closing');
   });
 });
