@@ -2,6 +2,8 @@
  * The keyboard of the whole window. Single letters act only where no text is typed and no dialog is open; Space always does the
  * demo's next step, except on a control that was reached with Tab.
  */
+
+import { getShortcutKey } from '../ui/shortcuts.ts';
 import { AREAS } from './areas.ts';
 import type { LabWindow } from './lab-window.svelte.ts';
 import { neighbourOf, selectedOf } from './timeline-links.ts';
@@ -48,15 +50,16 @@ export class Keys {
 
   #actionFor(event: KeyboardEvent): Action | undefined {
     const { panels, opener } = this.#window;
-    if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'k') {
+    if ((event.ctrlKey || event.metaKey) && getShortcutKey(event).toLowerCase() === 'k') {
       return () => panels.turnPalette();
     }
     if (event.key === 'F6') return () => this.#cycleRegions(event.shiftKey ? -1 : 1);
+    // Text fields keep Alt+Arrow too: on a Mac it moves the caret by one word.
+    if (event.target instanceof Element && isTyping(event.target)) return undefined;
     if (event.altKey && event.key === 'ArrowLeft') return () => this.#window.selection.back();
     if (event.altKey && event.key === 'ArrowRight') return () => this.#window.selection.forward();
     if (event.ctrlKey || event.metaKey || event.altKey || panels.isAnyOpen || opener.isAsking)
       return undefined;
-    if (event.target instanceof Element && isTyping(event.target)) return undefined;
     return this.#demoAction(event) ?? this.#plainAction(event);
   }
 
@@ -73,9 +76,10 @@ export class Keys {
   }
 
   #plainAction(event: KeyboardEvent): Action | undefined {
-    const area = AREAS[Number(event.key) - 1];
+    const key = getShortcutKey(event);
+    const area = AREAS[Number(key) - 1];
     if (area !== undefined) return () => this.#window.goTo(area);
-    return event.shiftKey ? this.#shiftedAction(event.key) : this.#letterAction(event.key.toLowerCase());
+    return event.shiftKey ? this.#shiftedAction(key) : this.#letterAction(key.toLowerCase());
   }
 
   #shiftedAction(key: string): Action | undefined {

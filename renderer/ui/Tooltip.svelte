@@ -2,6 +2,7 @@
   /** Repeats the name of a control, after 350 ms. Never adds anything that is not said elsewhere. */
   import { Tooltip } from 'bits-ui';
   import type { Snippet } from 'svelte';
+  import { formatShortcut } from './shortcuts.ts';
 
   interface Props {
     readonly text: string;
@@ -28,7 +29,7 @@
             <div {...props} class="tooltip">
               {text}
               {#if keyHint}
-                <kbd>{keyHint}</kbd>
+                <kbd>{formatShortcut(keyHint)}</kbd>
               {/if}
             </div>
           </div>

@@ -5,6 +5,7 @@
    */
   import { tick } from 'svelte';
   import type { BatchView } from '#core/lab-api/views.ts';
+  import { getShortcutKey } from '../../ui/shortcuts.ts';
   import { cellForKey } from './lane-cells.ts';
   import type { LaneCell } from './lane-scene.ts';
   import type { LaneTarget } from './lane-target.ts';
@@ -60,7 +61,7 @@
     if (next !== undefined) void focusCell(cells[next]);
     else if (event.key === ' ' && cell) select(cell);
     else if (event.key === 'Enter' && cell) open(cell);
-    else if (event.key.toLowerCase() === 'l' && onTable) onTable();
+    else if (getShortcutKey(event).toLowerCase() === 'l' && onTable) onTable();
     else return;
     event.preventDefault();
     event.stopPropagation();

@@ -9,6 +9,7 @@
   import type { ByteField, ByteView } from '#core/lab-api/views.ts';
   import { useText } from '../../text/use-text.svelte.ts';
   import { Copier } from '../../ui/copier.svelte.ts';
+  import { getShortcutKey } from '../../ui/shortcuts.ts';
   import FieldList from './FieldList.svelte';
   import GoToByte from './GoToByte.svelte';
   import HexPane from './HexPane.svelte';
@@ -157,7 +158,7 @@
   function takesCopyKey(event: KeyboardEvent): boolean {
     if (event.altKey) return false;
     const field = chosen === null ? null : (view.fields[chosen] ?? null);
-    const letter = event.key.toLowerCase();
+    const letter = getShortcutKey(event).toLowerCase();
     const isMod = event.ctrlKey || event.metaKey;
     if (isMod && (letter !== 'c' || window.getSelection()?.isCollapsed === false)) return false;
     const form = COPY_KEYS[letter];
@@ -171,8 +172,9 @@
   }
 
   /** G, wherever the keyboard is. */
-  function takesGoKey({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
-    if (key !== 'g' || ctrlKey || metaKey || altKey || data.length === 0) return false;
+  function takesGoKey(event: KeyboardEvent): boolean {
+    const { ctrlKey, metaKey, altKey } = event;
+    if (getShortcutKey(event) !== 'g' || ctrlKey || metaKey || altKey || data.length === 0) return false;
     isGoing = true;
     return true;
   }

@@ -4,6 +4,7 @@
   import type { MessageKey } from '../../text/en.ts';
   import { useText } from '../../text/use-text.svelte.ts';
   import Dialog from '../../ui/Dialog.svelte';
+  import { formatShortcut } from '../../ui/shortcuts.ts';
 
   const KEYS: readonly { readonly keys: readonly string[]; readonly says: MessageKey }[] = [
     { keys: ['Ctrl K'], says: 'keys.palette' },
@@ -41,7 +42,7 @@
     {#each KEYS as { keys, says } (says)}
       <dt>
         {#each keys as key (key)}
-          <kbd>{key}</kbd>
+          <kbd>{formatShortcut(key)}</kbd>
         {/each}
       </dt>
       <dd>{text.t(says)}</dd>

@@ -10,6 +10,7 @@
   import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import Segmented from '../../ui/Segmented.svelte';
+  import { formatShortcut } from '../../ui/shortcuts.ts';
 
   const labWindow = useLabWindow();
   const { session, settings, panels, frame } = labWindow;
@@ -39,7 +40,7 @@
   <button type="button" class="search" onclick={() => panels.turnPalette()}>
     <Search size={14} strokeWidth={1.5} aria-hidden="true" />
     <span>{text.t('bar.search')}</span>
-    <kbd>Ctrl K</kbd>
+    <kbd>{formatShortcut('Ctrl K')}</kbd>
   </button>
   {#if lab}
     <Segmented

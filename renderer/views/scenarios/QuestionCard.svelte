@@ -10,6 +10,7 @@
   import { useText } from '../../text/use-text.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import QuestionOptions from '../../ui/QuestionOptions.svelte';
+  import { getShortcutKey } from '../../ui/shortcuts.ts';
 
   interface Props {
     readonly run: ScenarioRunView;
@@ -33,8 +34,9 @@
   }
   function onKeyDown(event: KeyboardEvent): void {
     if (!isAsking || event.ctrlKey || event.metaKey || event.altKey) return;
-    const option = question.options[event.key.toUpperCase().charCodeAt(0) - 65];
-    if (event.key.length !== 1 || option === undefined) return;
+    const key = getShortcutKey(event);
+    const option = question.options[key.toUpperCase().charCodeAt(0) - 65];
+    if (key.length !== 1 || option === undefined) return;
     event.preventDefault();
     choose(option);
   }
