@@ -1,9 +1,10 @@
 import { app, dialog } from 'electron';
 import { startFailure } from '#core/host/start-failure.ts';
+import type { StartLabOptions } from '#core/host/start-lab.ts';
 import { languageOf, wordsOf } from './text.ts';
 
-/** Says in a dialog why the application cannot start; returns when it has been read. */
-export function sayStartFailure(error: unknown, data?: string): void {
+/** Shows why the application cannot start and returns when the dialog is closed. */
+export function showStartFailure(error: unknown, { data, port }: StartLabOptions = {}): void {
   const language = languageOf(app.getLocale());
-  dialog.showErrorBox(wordsOf(language).cannotStart, startFailure(error, { data, language }));
+  dialog.showErrorBox(wordsOf(language).cannotStart, startFailure(error, { data, port, language }));
 }

@@ -1,9 +1,11 @@
 /** The lab of this application: it lives in the main process, and ends with it. */
 import { app, MessageChannelMain, type WebContents } from 'electron';
 import { serveWindow } from '#core/host/serve-window.ts';
-import { type RunningLab, startLab } from '#core/host/start-lab.ts';
-import { sayStartFailure } from './failure.ts';
-import { dataDirectory } from './paths.ts';
+import type { RunningLab } from '#core/host/start-lab.ts';
+import { getChosenDataDirectory, getDefaultDataDirectory, startUserLab } from '#core/host/user-lab.ts';
+import type { CommandLine } from './command-line.ts';
+import { showStartFailure } from './failure.ts';
+import { exitAfterDialog } from './launcher.ts';
 import { LabStart } from './patience.ts';
 import { portTransport } from './port-transport.ts';
 
@@ -11,16 +13,16 @@ export class LabHost {
   readonly #running: RunningLab;
   #isStopped = false;
 
-  /** Starts the lab; when that cannot be done, says why and ends the application. */
-  static async start(): Promise<LabHost | undefined> {
-    const data = dataDirectory();
+  /** Starts the lab. On failure, shows the reason, exits the application and returns undefined. */
+  static async start({ data: dataOption, port }: CommandLine): Promise<LabHost | undefined> {
+    const data = getChosenDataDirectory(dataOption);
     try {
-      const starting = new LabStart(data);
-      const lab = startLab({ data, onRecovering: (recovering) => starting.note(recovering) });
+      const starting = new LabStart(data ?? getDefaultDataDirectory());
+      const lab = startUserLab({ data, port, onRecovering: (recovering) => starting.note(recovering) });
       return new LabHost(await starting.askWhile(lab));
     } catch (error) {
-      sayStartFailure(error, data);
-      app.exit(1);
+      showStartFailure(error, { data, port });
+      exitAfterDialog(1);
       return undefined;
     }
   }

@@ -1,16 +1,20 @@
 /** Fencepost as a desktop application: the main process hosts the broker, its coordinators and the lab; one window shows them. */
 import { app, type BrowserWindow, ipcMain, Menu } from 'electron';
-import { sayStartFailure } from './failure.ts';
+import { parseCommandLine } from './command-line.ts';
+import { showStartFailure } from './failure.ts';
 import { choosePath, serveDialogs } from './file-dialogs.ts';
 import { LabHost } from './lab-host.ts';
+import { exitAfterDialog, reportStarted } from './launcher.ts';
 import { applicationMenu } from './menu.ts';
-import { OpenRequests, pathsToOpen } from './open-requests.ts';
+import { OpenRequests } from './open-requests.ts';
 import { pageInTime } from './patience.ts';
 import { languageOf, type Words, wordsOf } from './text.ts';
 import { isFromPage, loadPage, openWindow, registerScheme, secureSession } from './window.ts';
 
-const asked = pathsToOpen(process.argv, process.cwd());
-const requests = new OpenRequests(asked);
+const EXIT_USAGE = 2;
+
+const commandLine = parseCommandLine(process.argv.slice(1), app.isPackaged ? undefined : app.getAppPath());
+const requests = new OpenRequests(commandLine.paths);
 let shown: BrowserWindow | undefined;
 
 async function openByDialog(window: BrowserWindow, words: Words, kind: 'file' | 'directory'): Promise<void> {
@@ -39,7 +43,13 @@ function speak(window: BrowserWindow): () => Words {
 
 async function start(): Promise<void> {
   await app.whenReady();
-  const host = await LabHost.start();
+  if (commandLine.invalidOption !== undefined) {
+    const words = wordsOf(languageOf(app.getLocale()));
+    showStartFailure(new Error(words.invalidOption[commandLine.invalidOption]));
+    exitAfterDialog(EXIT_USAGE);
+    return;
+  }
+  const host = await LabHost.start(commandLine);
   if (host === undefined) return;
   secureSession();
   shown = openWindow();
@@ -47,6 +57,7 @@ async function start(): Promise<void> {
   requests.serve(shown);
   host.connect(shown.webContents);
   await pageInTime(loadPage(shown));
+  reportStarted();
 }
 
 /** A second start shows the window of the first, with what it asks to open. */
@@ -64,7 +75,7 @@ function pathsOf(handed: unknown): readonly string[] {
 }
 
 // Each start reads its own command line: what the first one is told of another's is reordered by Chromium.
-if (app.requestSingleInstanceLock({ paths: asked })) {
+if (app.requestSingleInstanceLock({ paths: commandLine.paths })) {
   registerScheme();
   app.on('second-instance', (_event, _argv, _directory, handed) => showAgain(pathsOf(handed)));
   // What is dropped on the application's icon, or opened with it, on macOS.
@@ -74,10 +85,16 @@ if (app.requestSingleInstanceLock({ paths: asked })) {
   });
   app.on('window-all-closed', () => app.quit());
   start().catch((error: unknown) => {
-    sayStartFailure(error);
-    // Through `quit`, so that a lab that runs already ends in order.
+    showStartFailure(error);
+    // `quit` lets the lab shut down cleanly; the status makes `npm start` fall back to the browser.
+    app.once('will-quit', () => app.exit(1));
     app.quit();
   });
 } else {
+  if (commandLine.data !== undefined || commandLine.port !== undefined) {
+    process.stderr.write(
+      'Fencepost is already running, so --data and --port are ignored. Quit it first to change them.\n',
+    );
+  }
   app.quit();
 }

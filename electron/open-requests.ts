@@ -1,6 +1,5 @@
 /** What the command line, another start, the system or the menu wants opened: kept until the page takes it. */
-import path from 'node:path';
-import { app, type BrowserWindow, ipcMain } from 'electron';
+import { type BrowserWindow, ipcMain } from 'electron';
 import { isFromPage } from './window.ts';
 
 export class OpenRequests {
@@ -28,19 +27,4 @@ export class OpenRequests {
       return taken;
     });
   }
-}
-
-/**
- * What the command line of this start asks to open: everything that is no option. Not packaged, the application's own folder
- * stands before it, with options of Electron's around it.
- */
-export function pathsToOpen(argv: readonly string[], workingDirectory: string): readonly string[] {
-  const given = argv
-    .slice(1)
-    .map((argument) => ({ argument, full: path.resolve(workingDirectory, argument) }));
-  const own = app.isPackaged ? -1 : given.findIndex(({ full }) => full === app.getAppPath());
-  return given
-    .slice(own + 1)
-    .filter(({ argument }) => argument !== '' && !argument.startsWith('-'))
-    .map(({ full }) => full);
 }

@@ -1,6 +1,7 @@
 /** A start that does not come to its end: nobody shall sit before nothing and not know. */
 import { app, dialog } from 'electron';
 import type { RecoveringLog } from '#core/host/start-lab.ts';
+import { exitAfterDialog } from './launcher.ts';
 import { languageOf, wordsOf } from './text.ts';
 
 /** How long the page may take to load, and the lab to start before the person is asked, in ms. */
@@ -21,12 +22,12 @@ export async function pageInTime(loaded: Promise<void>): Promise<void> {
 
 /** A lab that is being started over a data directory. */
 export class LabStart {
-  readonly #data: string | undefined;
+  readonly #data: string;
   readonly #question = new AbortController();
   #timer: ReturnType<typeof setTimeout> | undefined;
   #recovering: RecoveringLog | undefined;
 
-  constructor(data: string | undefined) {
+  constructor(data: string) {
     this.#data = data;
   }
 
@@ -63,7 +64,7 @@ export class LabStart {
       signal,
     });
     if (signal.aborted) return;
-    if (response === 1) app.exit(1);
+    if (response === 1) exitAfterDialog(1);
     else this.#timer = setTimeout(() => void this.#ask(), PATIENCE_MS);
   }
 

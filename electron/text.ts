@@ -40,6 +40,10 @@ const en = {
   csv: 'CSV',
   json: 'JSON',
   cannotStart: 'Fencepost could not start',
+  invalidOption: {
+    data: '--data needs a directory, as in --data my-lab.',
+    port: '--port needs a number from 0 (any free port) to 65535.',
+  },
   pageLate:
     'The page of the window did not load. Start Fencepost again; if that does not help, build it anew.',
   labLate: 'The lab has not started yet',
@@ -89,6 +93,10 @@ const ko: Words = {
   csv: 'CSV',
   json: 'JSON',
   cannotStart: 'Fencepost를 시작하지 못했습니다',
+  invalidOption: {
+    data: '--data 뒤에 디렉터리를 지정하세요. 예: --data my-lab',
+    port: '--port 뒤에 0(임의의 빈 포트)부터 65535 사이의 숫자를 지정하세요.',
+  },
   pageLate: '창의 화면을 불러오지 못했습니다. Fencepost를 다시 시작하고, 그래도 안 되면 다시 빌드하십시오.',
   labLate: '랩이 아직 시작되지 않았습니다',
   labLateDetail: '정상으로 닫히지 않은 큰 데이터 디렉터리는 처음부터 검사하므로 시간이 걸립니다.',

@@ -8,11 +8,13 @@ import {
   type IpcMainInvokeEvent,
   protocol,
   type Session,
+  screen,
   session,
 } from 'electron';
 import { rendererDirectory } from '#core/host/entries.ts';
 import { readWindowFile } from '#core/host/static-files.ts';
 import { PRELOAD } from './paths.ts';
+import { fitWindowSize } from './window-size.ts';
 
 const SCHEME = 'fencepost';
 const ORIGIN = `${SCHEME}://window`;
@@ -62,10 +64,7 @@ function servePage({ protocol: schemes }: Session): void {
 /** Opens the window; it shows itself when its first picture is drawn, or its page is loaded. */
 export function openWindow(): BrowserWindow {
   const window = new BrowserWindow({
-    width: 1440,
-    height: 900,
-    minWidth: 1024,
-    minHeight: 640,
+    ...fitWindowSize(screen.getPrimaryDisplay().workAreaSize),
     show: false,
     title: 'Fencepost',
     backgroundColor: BACKGROUND,

@@ -4,6 +4,8 @@ import { createInterface } from 'node:readline';
 import { ROOT } from './install.mjs';
 
 export const HOST = '127.0.0.1';
+/** Keeps code under development away from the user's data folder. */
+const DATA_DIRECTORY = 'node_modules/.cache/fencepost-dev';
 
 /** Resolves when the lab serves windows; one that cannot start has no token, and is tried again at the next change. */
 export async function startLab(uiPort) {
@@ -14,6 +16,8 @@ export async function startLab(uiPort) {
     'lab',
     '--no-open',
     '--json',
+    '--data',
+    DATA_DIRECTORY,
     '--ui-port',
     `${uiPort}`,
   ];

@@ -6,7 +6,10 @@ import type { ChildProcess } from 'node:child_process';
 import { execFileSync, spawn } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
-import path from 'node:path';
+import {
+  createTemporaryDirectory,
+  removeTemporaryDirectory,
+} from '#core/platform/node/temporary-directory.ts';
 
 export interface BenchOptions {
   readonly rounds: number;
@@ -36,7 +39,7 @@ export async function runBenchStart({ rounds, json }: BenchOptions): Promise<num
 }
 
 async function measure(): Promise<Round> {
-  const data = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-bench-'));
+  const data = createTemporaryDirectory('bench');
   const started = performance.now();
   const broker = spawn(
     process.execPath,
@@ -53,7 +56,7 @@ async function measure(): Promise<Round> {
   } finally {
     broker.kill('SIGTERM');
     if (broker.exitCode === null) await new Promise((resolve) => broker.once('exit', resolve));
-    fs.rmSync(data, { recursive: true, force: true });
+    removeTemporaryDirectory(data);
   }
 }
 

@@ -5,12 +5,13 @@ import { join, resolve } from 'node:path';
 import { printable } from '#core/base/printable.ts';
 import { rendererDirectory } from '#core/host/entries.ts';
 import { type LoopbackHost, openLoopbackHost } from '#core/host/loopback-host.ts';
+import { parsePort } from '#core/host/parse-port.ts';
 import { serveWindow } from '#core/host/serve-window.ts';
 import { startFailure } from '#core/host/start-failure.ts';
-import { type RecoveringLog, type RunningLab, startLab } from '#core/host/start-lab.ts';
+import type { RecoveringLog, RunningLab } from '#core/host/start-lab.ts';
+import { getChosenDataDirectory, startUserLab } from '#core/host/user-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
-import { parsePort } from './parse-port.ts';
 import { ProgressLine } from './progress-line.ts';
 import { recoveringLine } from './start-report.ts';
 
@@ -37,13 +38,14 @@ export async function runLab(args: LabArguments): Promise<number> {
   if (!existsSync(join(directory, 'index.html'))) {
     return complain(`the window is not built (${directory} has no index.html); run npm run build`, 1);
   }
+  const chosenData = getChosenDataDirectory(args.data);
   let running: RunningLab;
   const progress = new ProgressLine(process.stderr);
   try {
     const onRecovering = (recovering: RecoveringLog): void => progress.show(recoveringLine(recovering));
-    running = await startLab({ port, data: args.data, onRecovering }).finally(() => progress.clear());
+    running = await startUserLab({ port, data: chosenData, onRecovering }).finally(() => progress.clear());
   } catch (error) {
-    return complain(startFailure(error, args), 1);
+    return complain(startFailure(error, { port, data: chosenData }), 1);
   }
   let host: LoopbackHost;
   try {
@@ -64,6 +66,9 @@ export async function runLab(args: LabArguments): Promise<number> {
   }
   for (const warning of running.lab.broker.warnings)
     process.stderr.write(`lab: warning: ${printable(warning)}\n`);
+  // Installs the signal handlers first: a script may send a signal as soon as it has read the address.
+  const exitStatus = ended();
+  warnIfTemporary(running.lab);
   const { bootstrap, directory: data } = running.lab;
   process.stdout.write(
     args.json
@@ -71,7 +76,7 @@ export async function runLab(args: LabArguments): Promise<number> {
       : `open ${host.address}\nbroker ${bootstrap}, data ${data}\n`,
   );
   if (args.open) openBrowser(host.address);
-  const status = await ended();
+  const status = await exitStatus;
   await host.close();
   await running.stop();
   return status;
@@ -92,6 +97,15 @@ async function openPath({ opened, evidence }: Lab, path: string): Promise<Lab['g
   if (!PACK.test(path)) return { kind: 'opened', id: (await opened.open(path)).id };
   const view = await evidence?.open({ job: path, path, upload: null });
   return view === undefined ? null : { kind: 'pack', id: view.pack };
+}
+
+function warnIfTemporary({ dataFallback }: Lab): void {
+  if (dataFallback === null) return;
+  const { directory, reason, detail } = dataFallback;
+  const remedy = reason === 'locked' ? 'Stop the other lab' : `Repair or rename ${printable(directory)}`;
+  process.stderr.write(
+    `lab: this lab is temporary and its data is deleted on exit: ${detail}. ${remedy} and start again, or use --data DIR.\n`,
+  );
 }
 
 function notOpened(error: unknown): string {

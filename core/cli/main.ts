@@ -95,9 +95,9 @@ function addLab(fencepost: Command, end: End): void {
     .command('lab')
     .description('the whole lab, its window served to a browser; opens what PATHs name in it, read only')
     .argument('[path...]', 'packs, files and directories of Kafka')
-    .option('--port <port>', "the broker's port (default: 9092, or any when that is taken)")
+    .option('--port <port>', "the broker's port (default: 9092, or any free port if 9092 is unavailable)")
     .option('--ui-port <port>', 'port of the window, 0 for any', '0')
-    .option('--data <dir>', 'data directory (default: a temporary one)')
+    .option('--data <dir>', 'data directory (default: FENCEPOST_DATA, or the per-user data folder)')
     .option('--no-open', 'only print the address')
     .option('--json', 'print one JSON object instead of text', false)
     .action(

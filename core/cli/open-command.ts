@@ -2,8 +2,6 @@
  * `fencepost open FILE.fence`: what an evidence pack holds, once every byte of it has been checked. It is extracted to a temporary
  * folder, which goes again; with `--extract DIR` to a new folder, which stays.
  */
-import { mkdtempSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { counted } from '#core/base/counted.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
@@ -24,6 +22,7 @@ import { keptOutcomes, keptRules } from '#core/lab-api/kept-run.ts';
 import { type ScenarioLanguage, scenarioText } from '#core/lab-api/scenario-text/languages.ts';
 import { NodePacking } from '#core/platform/node/node-packing.ts';
 import { nodePlatform } from '#core/platform/node/node-platform.ts';
+import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
 import { claimLines, sideOf } from './claim-lines.ts';
 import { evidenceCheckText } from './evidence-text.ts';
 import { EXIT_INTERRUPTED, interruptible } from './interruptible.ts';
@@ -61,7 +60,7 @@ export async function runOpen(file: string, args: OpenArguments): Promise<number
   const fault = kept === undefined ? undefined : placeFault(file, kept);
   if (fault !== undefined)
     return complain(`${args.extract} was not made: ${fault}; choose another --extract`, EXIT_FAILED);
-  const folder = (kept ?? mkdtempSync(path.join(tmpdir(), 'fencepost-pack-'))).replaceAll(path.sep, '/');
+  const folder = (kept ?? createTemporaryDirectory('pack')).replaceAll(path.sep, '/');
   try {
     const opened = await interruptible(work, () => open(file, folder, { ...args, work }));
     process.stdout.write(args.json ? jsonOf(file, opened) : textOf(file, opened, args.language));

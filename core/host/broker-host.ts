@@ -3,11 +3,12 @@
  * none survives the lab: `close` and our own exit kill them, and the watchdog does when we were killed.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { BrokerHome, BrokerLauncher, LaunchedBroker } from '#core/lab/brokers/broker-launcher.ts';
 import type { TransactionVersion } from '#core/lab-api/views.ts';
+import {
+  createTemporaryDirectory,
+  removeTemporaryDirectory,
+} from '#core/platform/node/temporary-directory.ts';
 import { type ChildProgram, childProgram } from './entries.ts';
 import { splitLines } from './line-splitter.ts';
 import type { Watchdog } from './watchdog.ts';
@@ -47,7 +48,7 @@ export class BrokerHost implements BrokerLauncher {
 }
 
 class TemporaryHome implements BrokerHome {
-  readonly directory = mkdtempSync(join(tmpdir(), 'fencepost-broker-'));
+  readonly directory = createTemporaryDirectory('broker');
   readonly #watchdog: Watchdog;
   readonly #program: ChildProgram;
   readonly #onRemove: () => void;
@@ -78,7 +79,7 @@ class TemporaryHome implements BrokerHome {
 
   killNow(): void {
     void this.#running?.kill();
-    rmSync(this.directory, { recursive: true, force: true, maxRetries: 5 });
+    removeTemporaryDirectory(this.directory);
     this.#onRemove();
   }
 

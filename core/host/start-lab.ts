@@ -1,44 +1,51 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { Lab } from '#core/lab/lab.ts';
 import type { TransactionVersion } from '#core/lab-api/views.ts';
 import type { EventOf } from '#core/observe/events.ts';
 import { NodePacking } from '#core/platform/node/node-packing.ts';
 import { nodePlatform } from '#core/platform/node/node-platform.ts';
+import {
+  createTemporaryDirectory,
+  removeStaleTemporaryDirectories,
+  removeTemporaryDirectory,
+} from '#core/platform/node/temporary-directory.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { describeMachine } from './machine.ts';
 import { ProcessHost } from './process-host.ts';
 import { ProcessScanWorker } from './process-scan-worker.ts';
 
-/** Kafka's port; taken when it is free and nobody asked for another. */
+/** Kafka's default port. */
 const DEFAULT_PORT = 9092;
 
-/** How far the check of a log is. */
+/** Progress of log recovery. */
 export type RecoveringLog = EventOf<'log.recovering'>;
 
 export interface StartLabOptions {
-  /** The data directory. Left out: a temporary one, which goes when the lab ends. */
+  /** The data directory. Defaults to a temporary one that is removed when the lab stops. */
   readonly data?: string | undefined;
-  /** The broker's port, 0 for any. Left out: 9092, or any when that is taken. */
+  /** The broker's port, or 0 for any. Defaults to 9092, or to any free port if 9092 is unavailable. */
   readonly port?: number | undefined;
   readonly transactionVersion?: TransactionVersion | undefined;
-  /** Hears how far the check of logs is that were not closed in order. */
+  /** Receives the progress of log recovery after an unclean shutdown. */
   readonly onRecovering?: (recovering: RecoveringLog) => void;
 }
 
 /** A lab on this machine. */
 export interface RunningLab {
   readonly lab: Lab;
-  /** Ends processes, broker and temporary files. Calling it again gives the same promise. */
+  /** Stops the processes and the broker and removes temporary files. Idempotent. */
   stop(): Promise<void>;
 }
 
-/** @throws what Broker.start throws, when the port is taken or the directory cannot be used. */
+/**
+ * Starts a lab with real OS processes.
+ *
+ * @throws If the port or the data directory cannot be used.
+ */
 export async function startLab(options: StartLabOptions = {}): Promise<RunningLab> {
-  const temporary = options.data === undefined ? mkdtempSync(join(tmpdir(), 'fencepost-')) : undefined;
+  const temporary = options.data === undefined ? createTemporaryDirectory('lab') : undefined;
   const removeTemporary = (): void => {
-    if (temporary !== undefined) rmSync(temporary, { recursive: true, force: true });
+    if (temporary !== undefined) removeTemporaryDirectory(temporary);
   };
   const directory = temporary ?? resolve(options.data ?? '.');
   const launcher = new ProcessHost();
@@ -55,7 +62,7 @@ export async function startLab(options: StartLabOptions = {}): Promise<RunningLa
         port,
         desk: {
           packing: new NodePacking(),
-          makeFolder: () => mkdtempSync(join(tmpdir(), 'fencepost-pack-')).replaceAll('\\', '/'),
+          makeFolder: () => createTemporaryDirectory('pack').replaceAll('\\', '/'),
           writtenBy: `Fencepost ${packageJson.version}`,
         },
         ...(options.onRecovering === undefined ? {} : { onRecovering: options.onRecovering }),
@@ -64,6 +71,7 @@ export async function startLab(options: StartLabOptions = {}): Promise<RunningLa
           : { transactionVersion: options.transactionVersion }),
       }),
     );
+    removeStaleTemporaryDirectories();
     let stopped: Promise<void> | undefined;
     const stop = (): Promise<void> => {
       stopped ??= lab.stop().finally(removeTemporary);
@@ -77,12 +85,18 @@ export async function startLab(options: StartLabOptions = {}): Promise<RunningLa
   }
 }
 
+/** Returns whether an error came from binding a port. The code is not enough: the disk reports EACCES too. */
+export function isListenError(error: unknown): boolean {
+  return error instanceof Error && 'syscall' in error && error.syscall === 'listen';
+}
+
 async function startOnPort(port: number | undefined, start: (port: number) => Promise<Lab>): Promise<Lab> {
   if (port !== undefined) return start(port);
   try {
     return await start(DEFAULT_PORT);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw error;
+    // Not only EADDRINUSE: port ranges reserved by Hyper-V, WSL 2 or Docker fail with EACCES.
+    if (!isListenError(error)) throw error;
     return start(0);
   }
 }

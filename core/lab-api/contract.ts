@@ -3,7 +3,6 @@
  * `LabClient.call` is typed by it. Names are `area.verb`; only what is declared here can be called.
  */
 
-import type { OwnershipView } from './workspace.ts';
 import type { Json } from '#core/observe/events.ts';
 import { type Call, command, query } from './call.ts';
 import type { ConfigExaminationView, ExamineInput, KeyPlacesView, PlaceInput } from './config-views.ts';
@@ -37,6 +36,8 @@ import type {
   TransactionVersion,
   TransactionView,
 } from './views.ts';
+import type { WindowSettings } from './window-settings.ts';
+import type { OwnershipView } from './workspace.ts';
 
 type ProcessRef = { readonly process: string };
 type PartitionRef = { readonly topic: string; readonly partition: number };
@@ -56,6 +57,8 @@ export const labContract = {
   'lab.ownership': query<null, OwnershipView>(),
   /** Deletes all of the lab's data, including the user's. The caller must have obtained confirmation. */
   'lab.reset': command<{ readonly includeProgress: boolean }, null>(),
+  /** Stores the given settings and leaves the others unchanged. */
+  'lab.updateWindowSettings': command<WindowSettings, null>(),
   'lab.setTransactionVersion': command<{ readonly transactionVersion: TransactionVersion }, LabView>(),
 
   /** Lets time pass in the lab; answers when everything that fell due has run. */

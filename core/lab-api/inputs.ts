@@ -26,6 +26,7 @@ import { DEMO_ACTION_KINDS } from './demo-views.ts';
 import { EVIDENCE_INPUTS } from './evidence-inputs.ts';
 import { EXPERIMENTS } from './experiment-views.ts';
 import { OFFSET_MAX, partitionNumber, topic, transactionalId, whole } from './input-shapes.ts';
+import { WINDOW_SETTINGS } from './window-settings.ts';
 
 /** Ten years: nothing in Kafka takes longer. */
 const ADVANCE_MS_MAX = 10 * 366 * 86_400_000;
@@ -93,6 +94,7 @@ export const INPUTS: { readonly [N in CallName]: GenericSchema<unknown, InputOf<
   'lab.describe': nothing,
   'lab.ownership': nothing,
   'lab.reset': object({ includeProgress: boolean() }),
+  'lab.updateWindowSettings': WINDOW_SETTINGS,
   'lab.setTransactionVersion': transactionVersion,
   'clock.advance': object({ byMs: whole(0, ADVANCE_MS_MAX) }),
   'demo.describe': nothing,

@@ -8,6 +8,7 @@ import type { ByteSayKey } from './byte-says.ts';
 import type { ByteStop } from './byte-views.ts';
 import type { Said } from './said.ts';
 import type { StoredWords } from './stored-says.ts';
+import type { WindowSettings } from './window-settings.ts';
 import type { Workspace } from './workspace.ts';
 
 /** A state description and the number of the newest event it includes. */
@@ -26,6 +27,13 @@ export type LabView = {
   readonly bootstrap: string;
   readonly clusterId: string;
   readonly dataDirectory: string;
+  /** Set if the lab is temporary because the user's data `directory` could not be opened. `detail` is the error message. */
+  readonly dataFallback: {
+    readonly directory: string;
+    readonly reason: 'locked' | 'unusable';
+    readonly detail: string;
+  } | null;
+  readonly windowSettings: WindowSettings;
   readonly kafkaVersion: string;
   readonly transactionVersion: TransactionVersion;
   /** False where processes can only be frozen by the named fallback. */

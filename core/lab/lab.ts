@@ -89,6 +89,8 @@ export class Lab implements ScenarioWorld {
   startedAtMs: number;
   /** What whoever started the lab wants to see first. */
   given: LabView['given'] = null;
+  /** Set by the host if this lab is temporary because the user's data directory could not be opened. */
+  dataFallback: LabView['dataFallback'] = null;
   readonly #launcher: ProcessLauncher;
   /** What ends with the lab: its windows, and what listens to the bus. */
   readonly scope = new Scope();

@@ -54,6 +54,11 @@ export class LabSession {
     this.#batchListeners.push(listener);
   }
 
+  /** Whether calls can be made, which is the case before the initial load has finished. */
+  get isOpen(): boolean {
+    return this.#client !== undefined;
+  }
+
   /** Connects, and keeps connecting. */
   start(): void {
     if (this.#connector.isPossible) void this.#connect();

@@ -39,7 +39,10 @@ const RUN_LEAD_MS = 200;
 
 export class LabWindow {
   readonly ticker = new Ticker();
-  readonly settings = new Settings();
+  readonly settings: Settings = new Settings(
+    async (changes) =>
+      this.session.isOpen && this.attempt(() => this.session.call('lab.updateWindowSettings', changes)),
+  );
   readonly selection = new Selection();
   readonly toasts = new Toasts();
   readonly announcer = new Announcer();
@@ -304,6 +307,7 @@ export class LabWindow {
   }
 
   async #reloadEverything(): Promise<number> {
+    this.settings.restore(this.session.lab?.windowSettings ?? {});
     const seq = await this.timeline.reload();
     await Promise.all([
       this.theatre.ownership.reload(),

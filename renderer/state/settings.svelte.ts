@@ -1,4 +1,8 @@
-/** What the person chose about the window itself. Kept by the browser, one entry; anything unreadable means the defaults. */
+/**
+ * The window's settings. They are stored in the lab's data directory, because in browser mode the origin, and with it localStorage,
+ * changes at every start. localStorage holds the panel sizes and a copy of the rest, which applies until the lab is connected.
+ */
+import type { WindowSettings } from '#core/lab-api/window-settings.ts';
 import type { Language } from '../text/messages.svelte.ts';
 import type { Area } from './areas.ts';
 
@@ -6,17 +10,17 @@ export type Theme = 'system' | 'dark' | 'light';
 
 const STORAGE_KEY = 'fencepost.window';
 
-/** Bounds of the edges a person can drag, in pixels at 100 %. */
+/** Bounds of the resizable panels, in pixels at 100 %. */
 export const INSPECTOR_WIDTH = { min: 264, max: 560 } as const;
 export const TIMELINE_HEIGHT_MIN = 96;
 
 interface Saved {
   theme: Theme;
   language: Language;
-  /** Null: as the window size asks. */
+  /** Null if it follows the window size. */
   isTimelineFolded: boolean | null;
   isInspectorHidden: boolean;
-  /** By area; absent: as the window size asks. */
+  /** Pixels by area; absent if it follows the window size. */
   inspectorWidth: { [area in Area]?: number };
   timelineHeight: { [area in Area]?: number };
 }
@@ -44,11 +48,23 @@ function read(): Saved {
 export class Settings {
   readonly #saved: Saved = $state(read());
   #systemIsDark = $state(matchMedia('(prefers-color-scheme: dark)').matches);
+  readonly #store: (changes: WindowSettings) => Promise<boolean>;
+  /** Changes that the lab has not confirmed. They take precedence over its values and are sent again after a reconnect. */
+  #pending: WindowSettings = {};
 
-  constructor() {
+  /** @param store Sends changes to the lab and resolves with whether they were stored. */
+  constructor(store: (changes: WindowSettings) => Promise<boolean>) {
+    this.#store = store;
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', (event) => {
       this.#systemIsDark = event.matches;
     });
+  }
+
+  /** Applies the settings stored in the lab. Called after every connection. */
+  restore(stored: WindowSettings): void {
+    Object.assign(this.#saved, stored, this.#pending);
+    this.#saveLocally();
+    if (Object.keys(this.#pending).length > 0) void this.#storePending();
   }
 
   get theme(): Theme {
@@ -73,25 +89,21 @@ export class Settings {
     return this.#saved.isInspectorHidden;
   }
 
-  /** Turns to the other theme; the one that is not drawn now. */
+  /** Switches between the dark and the light theme. */
   turnTheme(): void {
-    this.#saved.theme = this.shownTheme === 'dark' ? 'light' : 'dark';
-    this.#save();
+    this.#change({ theme: this.shownTheme === 'dark' ? 'light' : 'dark' });
   }
 
   setLanguage(language: Language): void {
-    this.#saved.language = language;
-    this.#save();
+    this.#change({ language });
   }
 
   foldTimeline(isFolded: boolean): void {
-    this.#saved.isTimelineFolded = isFolded;
-    this.#save();
+    this.#change({ isTimelineFolded: isFolded });
   }
 
   hideInspector(isHidden: boolean): void {
-    this.#saved.isInspectorHidden = isHidden;
-    this.#save();
+    this.#change({ isInspectorHidden: isHidden });
   }
 
   inspectorWidth(area: Area): number | undefined {
@@ -102,24 +114,36 @@ export class Settings {
     return this.#saved.timelineHeight[area];
   }
 
-  /** Undefined goes back to what the window size asks. */
+  /** Sets the width in pixels. Undefined restores the default. */
   setInspectorWidth(area: Area, width: number | undefined): void {
     if (width === undefined) delete this.#saved.inspectorWidth[area];
     else this.#saved.inspectorWidth[area] = width;
-    this.#save();
+    this.#saveLocally();
   }
 
   setTimelineHeight(area: Area, height: number | undefined): void {
     if (height === undefined) delete this.#saved.timelineHeight[area];
     else this.#saved.timelineHeight[area] = height;
-    this.#save();
+    this.#saveLocally();
   }
 
-  #save(): void {
+  #change(changes: WindowSettings): void {
+    Object.assign(this.#saved, changes);
+    this.#saveLocally();
+    this.#pending = { ...this.#pending, ...changes };
+    void this.#storePending();
+  }
+
+  async #storePending(): Promise<void> {
+    const sent = this.#pending;
+    if ((await this.#store(sent)) && this.#pending === sent) this.#pending = {};
+  }
+
+  #saveLocally(): void {
     try {
       localStorage.setItem(STORAGE_KEY, JSON.stringify(this.#saved));
     } catch {
-      // A browser that keeps nothing still shows everything; the choice lasts as long as the window.
+      // localStorage is disabled or full. Only the panel sizes are lost.
     }
   }
 }

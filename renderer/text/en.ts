@@ -52,6 +52,11 @@ export const en = {
   'panel.resizeInspector': 'Width of the inspector',
   'panel.resizeTimeline': 'Height of the timeline',
   'action.cancel': 'Cancel',
+  'dataFallback.title': 'Temporary lab: its data is deleted when you quit.',
+  'dataFallback.locked':
+    'Another lab is using {directory}. Quit both and start again to continue with your saved work.',
+  'dataFallback.unusable':
+    'The data folder {directory} cannot be opened. Repair it, or rename it to get an empty lab, then start again. ({detail})',
   'link.connecting': 'Connecting to the lab',
   'link.lost': 'The connection to the lab is lost. Trying again; what you see is from before.',
   'link.refreshFailed': 'A refresh failed. The values shown may be out of date.',

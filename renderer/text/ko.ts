@@ -60,6 +60,11 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'panel.resizeInspector': '인스펙터 너비',
   'panel.resizeTimeline': '타임라인 높이',
   'action.cancel': '취소하기',
+  'dataFallback.title': '임시 실습 환경입니다. 종료하면 데이터가 삭제됩니다.',
+  'dataFallback.locked':
+    '다른 Fencepost가 {directory} 폴더를 사용 중입니다. 저장된 작업을 이어 가려면 둘 다 종료한 뒤 다시 시작하세요.',
+  'dataFallback.unusable':
+    '{directory} 폴더를 열 수 없습니다. 폴더를 복구하거나, 새로 시작하려면 폴더 이름을 바꾼 뒤 다시 실행하세요. ({detail})',
   'link.connecting': '랩에 연결하는 중입니다',
   'link.lost': '랩과의 연결이 끊어져 다시 연결하고 있습니다. 지금 보이는 내용은 그 전의 것입니다.',
   'link.refreshFailed': '새로 고침에 실패했습니다. 표시된 값이 최신이 아닐 수 있습니다.',

@@ -5,11 +5,15 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { _electron, test as base, type ElectronApplication, expect, type Page } from '@playwright/test';
 import { TheatrePage } from '../e2e/pages/theatre-page.ts';
+import { createUserEnvironment } from '../support/user-environment.ts';
 import { electronExecutable, reasonToSkip } from './electron-binary.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const OLD_ELECTRON = fileURLToPath(new URL('old-electron.cjs', import.meta.url));
 const WAIT_FOR_PLAYWRIGHT = fileURLToPath(new URL('wait-for-playwright.cjs', import.meta.url));
+
+/** X11 looks for this file in the home directory, which the tests replace. */
+const XAUTHORITY = process.env['XAUTHORITY'] ?? path.join(os.homedir(), '.Xauthority');
 
 export const FIXTURES = path.join(ROOT, 'test/fixtures');
 /** A log directory of Apache Kafka. */
@@ -18,7 +22,7 @@ export const LOG_DIRECTORY = path.join(FIXTURES, 'log-dirs/txn-basic/data');
 export interface StartOptions {
   /** What stands behind the application on the command line. */
   readonly args?: readonly string[];
-  /** The lab's data directory; one of its own when left out. */
+  /** The value of FENCEPOST_DATA. If empty, the lab uses the per-user folder, which is inside the test's folder. */
   readonly data?: string;
   /** Whose user data; starts with the same are one application. */
   readonly user?: string;
@@ -97,29 +101,13 @@ export class DesktopWindow {
   async drop(...files: readonly string[]): Promise<void> {
     const debug = await this.page.context().newCDPSession(this.page);
     const data = { items: [], files: [...files], dragOperationsMask: 1 };
-    const send = (type: 'dragEnter' | 'dragOver' | 'drop', y: number) =>
-      debug.send('Input.dispatchDragEvent', { type, x: 600, y, data });
-    await this.page.evaluate(() => {
-      Object.assign(window, { isTaken: false });
-      const take = () => Object.assign(window, { isTaken: true });
-      window.addEventListener('dragover', () => setTimeout(take), { once: true });
-    });
+    const send = (type: 'dragEnter' | 'drop') =>
+      debug.send('Input.dispatchDragEvent', { type, x: 600, y: 400, data });
     const invitation = this.page.getByText(/^(Opened read only\.|읽기 전용으로 엽니다\.)/);
-    let y = 400;
-    // The browser may not have heard yet that the page takes it: such a drop is lost, and the page goes on inviting.
-    await expect(async () => {
-      await send('dragEnter', ++y);
-      await expect(invitation).toBeVisible({ timeout: 1_000 });
-      // Nothing is dropped before the page has said that it takes it.
-      await expect
-        .poll(async () => {
-          await send('dragOver', ++y);
-          return this.page.evaluate(() => 'isTaken' in window && window.isTaken);
-        })
-        .toBe(true);
-      await send('drop', y);
-      await expect(invitation).toBeHidden({ timeout: 1_000 });
-    }).toPass({ timeout: 15_000 });
+    await send('dragEnter');
+    await expect(invitation).toBeVisible();
+    await send('drop');
+    await expect(invitation).toBeHidden();
     await debug.detach();
   }
 
@@ -189,7 +177,9 @@ export class Desktop {
   }
 
   #environment({ data = this.path('data') }: StartOptions): { [key: string]: string } {
-    return { ...process.env, FENCEPOST_DATA: data } as { [key: string]: string };
+    return { ...process.env, ...createUserEnvironment(this.folder), XAUTHORITY, FENCEPOST_DATA: data } as {
+      [key: string]: string;
+    };
   }
 }
 

@@ -1,21 +1,13 @@
 import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
+import { isProcessAlive } from '#core/platform/node/process-info.ts';
 import { type DesktopWindow, test } from './desktop-window.ts';
 import { makeLargeLab } from './large-lab.ts';
 
 const LATE_PAGE = fileURLToPath(new URL('late-page.cjs', import.meta.url));
 const LATE_LAB = fileURLToPath(new URL('late-lab.cjs', import.meta.url));
 const DIALOGS = fileURLToPath(new URL('say-dialogs.cjs', import.meta.url));
-
-function isAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch {
-    return false;
-  }
-}
 
 test('closing the window ends the broker in order, and every producer, frozen ones too', async ({
   desktop,
@@ -33,7 +25,7 @@ test('closing the window ends the broker in order, and every producer, frozen on
   const closed = app.waitForEvent('close');
   await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
   await closed;
-  await expect.poll(() => [main, ...producers].filter(isAlive), { timeout: 10_000 }).toEqual([]);
+  await expect.poll(() => [main, ...producers].filter(isProcessAlive)).toEqual([]);
   expect(fs.readdirSync(desktop.path('data'))).toContain('.kafka_cleanshutdown');
 });
 
@@ -45,11 +37,12 @@ test('a second start shows the window of the first, and ends', async ({ desktop 
     first.on('second-instance', () => Object.assign(globalThis, { wasStartedAgain: true }));
   });
   expect((await desktop.run()).status).toBe(0);
-  const seen = await app.evaluate(({ BrowserWindow }) => ({
-    wasStartedAgain: 'wasStartedAgain' in globalThis,
-    windows: BrowserWindow.getAllWindows().map((window) => window.isVisible()),
-  }));
-  expect(seen).toEqual({ wasStartedAgain: true, windows: [true] });
+  const readState = () =>
+    app.evaluate(({ BrowserWindow }) => ({
+      wasStartedAgain: 'wasStartedAgain' in globalThis,
+      windows: BrowserWindow.getAllWindows().map((window) => window.isVisible()),
+    }));
+  await expect.poll(readState).toEqual({ wasStartedAgain: true, windows: [true] });
 });
 
 test('a lab that cannot start says why in a dialog, and touches nothing', async ({ desktop }) => {
@@ -82,7 +75,7 @@ async function quit({ app }: DesktopWindow): Promise<void> {
   const closed = app.waitForEvent('close');
   await app.evaluate(({ app: electron }) => electron.quit());
   await closed;
-  await expect.poll(() => processes.filter(isAlive), { timeout: 10_000 }).toEqual([]);
+  await expect.poll(() => processes.filter(isProcessAlive)).toEqual([]);
 }
 
 test('quitting while a pack is written leaves nothing of it, and the broker stops in order', async ({
@@ -115,7 +108,7 @@ test('quitting while a census counts ends the process that counts', async ({ des
   const [scan] = counting();
   await expect(page.getByText(/^Reading /)).toBeVisible();
   await quit(window);
-  expect(isAlive(scan as number)).toBe(false);
+  expect(isProcessAlive(scan as number)).toBe(false);
 });
 
 test('a port and a data directory that are taken', async ({ desktop }) => {
@@ -140,6 +133,21 @@ test('a port and a data directory that are taken', async ({ desktop }) => {
     expect(await port(second)).toMatch(/^\d+$/);
     expect(await port(second)).not.toBe(await port(first));
   });
+});
+
+test('uses the per-user data folder, a temporary one while that is locked, or --data', {
+  tag: '@long',
+}, async ({ desktop }) => {
+  const first = await desktop.start({ data: '' });
+  await expect(first.page.getByRole('banner')).toContainText('127.0.0.1:');
+  const second = await desktop.start({ data: '', user: 'second' });
+  await expect(second.page.getByRole('alert')).toContainText(`Another lab is using ${desktop.folder}`);
+  const third = await desktop.start({
+    user: 'third',
+    args: ['--data', desktop.path('chosen'), '--port', '0'],
+  });
+  await third.app.close();
+  expect(fs.readdirSync(desktop.path('chosen'))).toContain('.kafka_cleanshutdown');
 });
 
 /** The child processes that run one of our programs. */

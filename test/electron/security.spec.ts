@@ -1,3 +1,4 @@
+import path from 'node:path';
 import { expect } from '@playwright/test';
 // What the preload adds to the page’s window.
 import type {} from '../../renderer/transport/desktop.ts';
@@ -101,16 +102,30 @@ test('the page is in a sandbox, sees five functions of ours, and can go nowhere'
       const isRefused: unknown = await contents?.executeJavaScript(
         `window.open('https://example.com/') === null`,
       );
-      for (const address of ['https://example.com/', 'file:///etc/hostname', 'fencepost://window/other.html'])
+      // Chromium rejects a file URL in the renderer, with a console message, before any navigation starts.
+      const blocked = new Promise<void>((resolve) => {
+        contents?.on('console-message', (_event, _level, message) => {
+          if (message.startsWith('Not allowed to load local resource')) resolve();
+        });
+      });
+      await contents?.executeJavaScript(`window.location.href = 'file:///etc/hostname'; 0`);
+      await blocked;
+      const prevented: unknown[] = [];
+      for (const address of ['https://example.com/', 'fencepost://window/other.html']) {
+        const decided = new Promise((resolve) =>
+          contents?.once('will-navigate', (event) => resolve(event.defaultPrevented)),
+        );
         await contents?.executeJavaScript(`window.location.href = '${address}'; 0`);
-      await new Promise((resolve) => setTimeout(resolve, 300));
+        prevented.push(await decided);
+      }
       return {
         isRefused,
+        prevented,
         isSame: contents?.getURL() === before,
         windows: BrowserWindow.getAllWindows().length,
       };
     });
-    expect(outcome).toEqual({ isRefused: true, isSame: true, windows: 1 });
+    expect(outcome).toEqual({ isRefused: true, prevented: [true, true], isSame: true, windows: 1 });
   });
 });
 
@@ -125,13 +140,16 @@ test('main answers no other page, and tells no path that nobody chose', async ({
       const preload = `${electron.getAppPath()}/dist/preload.cjs`;
       const other = new BrowserWindow({ show: false, webPreferences: { preload, sandbox: true } });
       await other.loadURL('fencepost://window/index.html');
+      // IPC is ordered, so a response to choosePath proves that the preceding message was handled.
       const ask = `(async () => [
         await window.fencepost.choosePath('file'),
         await window.fencepost.chooseTarget('x'),
-        await new Promise((resolve) => { window.fencepost.onOpen(resolve); setTimeout(resolve, 200, null); }),
+        await new Promise((resolve) => { window.fencepost.onOpen(resolve); window.fencepost.choosePath('file').then(resolve); }),
       ])()`;
       const said: unknown = await other.webContents.executeJavaScript(ask);
-      await other.webContents.executeJavaScript(`window.fencepost.setLanguage('ko')`);
+      await other.webContents.executeJavaScript(
+        `window.fencepost.setLanguage('ko'); window.fencepost.choosePath('file')`,
+      );
       other.destroy();
       return said;
     });
@@ -156,7 +174,7 @@ test('main answers no other page, and tells no path that nobody chose', async ({
   await test.step('a name with folders in it becomes a plain one in the documents', async () => {
     const documents = await app.evaluate(({ app: electron }) => electron.getPath('documents'));
     await shown.page.evaluate(() => window.fencepost?.chooseTarget('../../../etc/passwd.fence'));
-    expect(await shown.asked()).toMatchObject({ defaultPath: `${documents}/passwd.fence` });
+    expect(await shown.asked()).toMatchObject({ defaultPath: path.join(documents, 'passwd.fence') });
   });
 
   await test.step('only a file that was dropped or chosen has a path', async () => {

@@ -12,6 +12,8 @@
 
   function onEnter(event: DragEvent): void {
     if (hasFiles(event)) depth++;
+    // Without this, a drop right after the pointer enters another element is discarded: no dragover has accepted it yet.
+    onOver(event);
   }
 
   function onLeave(event: DragEvent): void {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A bar above the current area while the connection is lost, the broker is stopped, or a view failed to refresh. */
+  /** Status banners: a lost connection, a stopped broker, a failed refresh, or temporary data. */
   import { failureOf } from '../../state/lab-session.svelte.ts';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
   import { refreshFailures, retryFailedRefreshes } from '../../state/refresh-failures.ts';
@@ -31,4 +31,12 @@
       {/snippet}
     </ErrorBlock>
   </div>
+{/if}
+{#if session.lab?.dataFallback}
+  {@const { directory, reason, detail } = session.lab.dataFallback}
+  <ErrorBlock
+    isBar
+    title={text.t('dataFallback.title')}
+    text={text.t(`dataFallback.${reason}`, { directory, detail })}
+  />
 {/if}

@@ -8,6 +8,8 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import WebSocket from 'ws';
 import { rendererDirectory } from '#core/host/entries.ts';
+import { requireFeature } from '../../../support/system-features.ts';
+import { createUserEnvironment } from '../../../support/user-environment.ts';
 
 const MAIN = fileURLToPath(new URL('../../../../core/cli/main.ts', import.meta.url));
 const LOG_DIRECTORY = fileURLToPath(new URL('../../../fixtures/log-dirs/txn-basic/data', import.meta.url));
@@ -27,7 +29,9 @@ interface Started {
 }
 
 function lab(...args: readonly string[]): Started {
-  const child = spawn(process.execPath, ['--import', 'tsx', MAIN, 'lab', '--no-open', ...args]);
+  const child = spawn(process.execPath, ['--import', 'tsx', MAIN, 'lab', '--no-open', ...args], {
+    env: { ...process.env, ...createUserEnvironment(directory) },
+  });
   let out = '';
   let err = '';
   child.stderr.on('data', (chunk) => {
@@ -66,8 +70,21 @@ async function openedIn(address: string): Promise<readonly string[]> {
   return value.map(({ path }) => path);
 }
 
-describe.runIf(isBuilt)('fencepost lab', () => {
-  it('prints the address alone on its line, and ends in order however often it is told to', async () => {
+describe('fencepost lab', () => {
+  beforeEach((context) => context.skip(!isBuilt, 'needs a build: run npm run build'));
+
+  it('uses the per-user data folder, and warns that a second lab is temporary', async () => {
+    const first = lab('--port', '0');
+    expect((await first.lines)[1]).toContain(`data ${directory}`);
+    const second = lab('--port', '0');
+    expect((await second.lines)[0]).toMatch(/^open /);
+    for (const { child } of [first, second]) child.kill();
+    expect((await first.ended).err).toBe('');
+    expect((await second.ended).err).toMatch(/^lab: this lab is temporary .+ is in use .+ --data DIR\.\n$/);
+  });
+
+  it('prints the address alone on its line, and ends in order however often it is told to', async (context) => {
+    requireFeature(context, 'signals');
     const { child, lines, ended } = lab('--port', '0', '--data', directory);
     const [first, second] = await lines;
     expect(first).toMatch(/^open http:\/\/127\.0\.0\.1:\d+\/#[\w-]{32}$/);
@@ -98,7 +115,8 @@ describe.runIf(isBuilt)('fencepost lab', () => {
     await new Promise((resolve) => server.close(resolve));
   });
 
-  it('opens what stands behind it, and says so when it cannot', async () => {
+  it('opens what stands behind it, and says so when it cannot', async (context) => {
+    requireFeature(context, 'signals');
     const { child, lines, ended } = lab('--port', '0', '--data', join(directory, 'data'), LOG_DIRECTORY);
     const [first = ''] = await lines;
     const address = first.slice('open '.length);
@@ -123,7 +141,8 @@ describe.runIf(isBuilt)('fencepost lab', () => {
     expect(readdirSync(directory).sort()).toEqual(['letter.txt', 'photos']);
   });
 
-  it('does not touch a directory that another lab uses', async () => {
+  it('does not touch a directory that another lab uses', async (context) => {
+    requireFeature(context, 'signals');
     const first = lab('--port', '0', '--data', directory);
     await first.lines;
     const { status, err } = await lab('--port', '0', '--data', directory).ended;

@@ -1,0 +1,32 @@
+import path from 'node:path';
+import { parseArgs } from 'node:util';
+import { parsePort } from '#core/host/parse-port.ts';
+
+/** The options of `fencepost lab` that apply to the desktop application. */
+export interface CommandLine {
+  readonly data: string | undefined;
+  readonly port: number | undefined;
+  /** Absolute paths to open read-only. */
+  readonly paths: readonly string[];
+  /** The option whose value is missing or invalid, if any. */
+  readonly invalidOption: 'data' | 'port' | undefined;
+}
+
+/**
+ * Parses the desktop application's arguments. Unknown options are ignored because they may be Chromium's.
+ *
+ * @param appPath The application's folder if it is not packaged. The arguments up to that folder are Electron's own.
+ */
+export function parseCommandLine(args: readonly string[], appPath: string | undefined): CommandLine {
+  const { values, positionals } = parseArgs({
+    args: args.slice(args.findIndex((argument) => path.resolve(argument) === appPath) + 1),
+    // `--ui-port` has no effect here; it is declared so that its value is not opened as a path.
+    options: { data: { type: 'string' }, port: { type: 'string' }, 'ui-port': { type: 'string' } },
+    strict: false,
+  });
+  const data = typeof values.data === 'string' && !values.data.startsWith('--') ? values.data : undefined;
+  const port = values.port === undefined ? undefined : parsePort(String(values.port));
+  const paths = positionals.filter((argument) => argument !== '').map((argument) => path.resolve(argument));
+  if (data !== values.data) return { data, port, paths, invalidOption: 'data' };
+  return { data, port, paths, invalidOption: Number.isNaN(port) ? 'port' : undefined };
+}
