@@ -17,7 +17,7 @@ function run(command, args) {
 }
 
 run(process.execPath, ['build/build.mjs', '--if-stale']);
-const electron = findElectron();
+const electron = await findElectron();
 if (electron.executable === undefined) {
   console.error(
     `Cannot package: ${electron.reason}. Put an Electron folder into ELECTRON_OVERRIDE_DIST_PATH, or go online once.`,

@@ -1,11 +1,10 @@
-/** Finds an Electron to run, or says in a few words why there is none. */
-import { spawnSync } from 'node:child_process';
+/** Locates the Electron executable. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { downloadElectron } from './download-electron.mjs';
 import { ROOT } from './install.mjs';
 
 const PACKAGE = path.join(ROOT, 'node_modules', 'electron');
-const DOWNLOAD_TIMEOUT_MS = 180_000;
 
 function executableName() {
   if (process.platform === 'darwin') return 'Electron.app/Contents/MacOS/Electron';
@@ -25,8 +24,8 @@ export function installedElectron() {
   return fs.existsSync(executable) ? executable : undefined;
 }
 
-/** The installed executable, or a freshly downloaded one, or a reason. */
-export function findElectron() {
+/** Returns the `executable`, downloading it if necessary, or the `reason` why there is none. */
+export async function findElectron() {
   const installed = installedElectron();
   if (installed !== undefined) return { executable: installed };
   if (process.env.ELECTRON_OVERRIDE_DIST_PATH) {
@@ -34,14 +33,6 @@ export function findElectron() {
       reason: `there is no Electron in ELECTRON_OVERRIDE_DIST_PATH (${process.env.ELECTRON_OVERRIDE_DIST_PATH})`,
     };
   }
-  console.error('Fetching the Electron binary …');
-  const { status, error } = spawnSync(process.execPath, [path.join(PACKAGE, 'install.js')], {
-    stdio: 'ignore',
-    timeout: DOWNLOAD_TIMEOUT_MS,
-  });
-  const executable = installedElectron();
-  if (status === 0 && executable !== undefined) return { executable };
-  return {
-    reason: error?.code === 'ETIMEDOUT' ? 'its download took too long' : 'its binary could not be downloaded',
-  };
+  const reason = await downloadElectron();
+  return reason === undefined ? { executable: path.join(PACKAGE, 'dist', executableName()) } : { reason };
 }

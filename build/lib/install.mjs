@@ -28,10 +28,11 @@ export function installIfNeeded() {
     .digest('hex');
   if (fs.existsSync(STAMP) && fs.readFileSync(STAMP, 'utf8') === wanted) return;
   console.error('Installing packages (npm ci) …');
-  const { status, stdout, stderr } = spawnSync('npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error'], {
+  // On Windows npm is a .cmd file, which needs a shell. Passing a shell separate arguments is deprecated (DEP0190).
+  const { status, stdout, stderr } = spawnSync('npm ci --no-audit --no-fund --loglevel=error', {
     cwd: ROOT,
     encoding: 'utf8',
-    shell: process.platform === 'win32',
+    shell: true,
     maxBuffer: 64 << 20,
   });
   if (status !== 0) {

@@ -1,12 +1,30 @@
 import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
 import chromium from '@sparticuz/chromium';
 
-/** Where Debian and others put Chromium. */
-const SYSTEM_BROWSERS = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'];
+/** Returns the standard install locations of Chrome, Edge and Chromium on this system. */
+function listSystemBrowsers(): readonly string[] {
+  if (process.platform === 'win32') {
+    const roots = ['PROGRAMFILES', 'PROGRAMFILES(X86)', 'LOCALAPPDATA'].flatMap(
+      (name) => process.env[name] ?? [],
+    );
+    const programs = ['Google/Chrome/Application/chrome.exe', 'Microsoft/Edge/Application/msedge.exe'];
+    return programs.flatMap((program) => roots.map((root) => path.win32.join(root, program)));
+  }
+  if (process.platform === 'darwin') {
+    return ['Google Chrome', 'Microsoft Edge', 'Chromium'].flatMap((name) =>
+      ['', os.homedir()].map((root) => `${root}/Applications/${name}.app/Contents/MacOS/${name}`),
+    );
+  }
+  return ['chromium', 'chromium-browser', 'google-chrome', 'microsoft-edge'].map(
+    (name) => `/usr/bin/${name}`,
+  );
+}
 
 /**
- * The browser that the window's tests run in: the one that comes by npm (Linux x64), else the system's.
- * Undefined where neither can be had; Playwright then looks for its own.
+ * Returns the browser for UI tests: the Chromium from npm on Linux x64, otherwise an installed one. If there is none, returns
+ * undefined and Playwright uses its own (`npx playwright install chromium`).
  */
 export async function browserExecutable(): Promise<string | undefined> {
   if (process.platform === 'linux' && process.arch === 'x64') {
@@ -14,5 +32,5 @@ export async function browserExecutable(): Promise<string | undefined> {
     process.env['AWS_EXECUTION_ENV'] ??= 'AWS_Lambda_nodejs20.x';
     return chromium.executablePath();
   }
-  return SYSTEM_BROWSERS.find((candidate) => fs.existsSync(candidate));
+  return listSystemBrowsers().find((candidate) => fs.existsSync(candidate));
 }

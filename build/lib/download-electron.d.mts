@@ -1,0 +1,2 @@
+/** Types for `download-electron.mjs`. */
+export declare function downloadElectron(): Promise<string | undefined>;

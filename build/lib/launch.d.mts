@@ -1,0 +1,2 @@
+/** Types for `launch.mjs`. */
+export declare function launch(args: readonly string[]): Promise<number>;

@@ -1,0 +1,94 @@
+/** Runs the built application, in a desktop window if possible and in a browser otherwise. */
+import { spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import path from 'node:path';
+import { createInterface } from 'node:readline';
+import { setTimeout as delay } from 'node:timers/promises';
+import { findElectron, hasDisplay } from './electron.mjs';
+import { ROOT } from './install.mjs';
+import { whenNpmEnds } from './parent.mjs';
+
+/** Chromium's helper processes can keep standard error open after Electron has exited. */
+const STDERR_DRAIN_MS = 1_000;
+/** npm changes to the package's folder, but relative paths refer to the folder it was called in. */
+const cwd = process.env.INIT_CWD ?? process.cwd();
+
+let isStopping = false;
+
+/** Runs the application with the options of `fencepost lab`, plus `--browser`. Returns its exit status. */
+export async function launch(args) {
+  const labArgs = args.filter((argument) => argument !== '--browser');
+  if (['--browser', '--help', '-h'].some((option) => args.includes(option))) return runInBrowser(labArgs);
+  const electron = hasDisplay() ? await findElectron() : { reason: 'there is no display' };
+  const { status, reason } =
+    electron.executable === undefined ? electron : await runDesktop(electron.executable, labArgs);
+  if (reason === undefined) return status;
+  console.log(
+    `No desktop window: ${reason}. Open the address below in a browser ("npm start -- --browser" goes there directly).`,
+  );
+  return runInBrowser(labArgs);
+}
+
+async function runInBrowser(args) {
+  const command = [
+    path.join(ROOT, 'dist', 'cli.cjs'),
+    'lab',
+    ...(hasDisplay() ? [] : ['--no-open']),
+    ...args,
+  ];
+  const [code] = await supervise(spawn(process.execPath, command, { stdio: 'inherit', cwd }));
+  return code ?? 1;
+}
+
+/** Returns the exit `status`, or a `reason` if Electron failed before it showed a window. */
+async function runDesktop(executable, args) {
+  const token = randomUUID();
+  // Terminals inside Electron-based editors can pass on ELECTRON_RUN_AS_NODE, which turns Electron into plain Node.
+  const env = { ...process.env, ELECTRON_RUN_AS_NODE: undefined, FENCEPOST_STARTED_TOKEN: token };
+  // Chromium cannot run its sandbox as root. For any other user the sandbox is never disabled.
+  const sandbox = process.platform === 'linux' && process.getuid() === 0 ? ['--no-sandbox'] : [];
+  try {
+    const child = spawn(executable, [...sandbox, ROOT, ...args], {
+      stdio: ['inherit', 'inherit', 'pipe'],
+      cwd,
+      env,
+    });
+    const output = followOutput(child.stderr, token);
+    const [code, signal] = await supervise(child);
+    await Promise.race([output.closed, delay(STDERR_DRAIN_MS)]);
+    if (code === 0 || output.hasStarted || isStopping) return { status: code ?? 1 };
+    const detail = output.lastLine === '' ? '' : ` (${output.lastLine})`;
+    return { reason: `Electron exited with ${signal ?? `status ${code}`} during start-up${detail}` };
+  } catch (error) {
+    return { reason: `Electron could not be started (${error.message})` };
+  }
+}
+
+/** Passes Electron's standard error through and watches it for the token that electron/launcher.ts prints. */
+function followOutput(stderr, token) {
+  const lines = createInterface({ input: stderr });
+  const output = { hasStarted: false, lastLine: '', closed: once(lines, 'close') };
+  lines.on('line', (line) => {
+    if (line.endsWith(token)) {
+      output.hasStarted = true;
+      return;
+    }
+    console.error(line);
+    // Drops Chromium's "[pid:time:FATAL:file]" prefix.
+    output.lastLine = line.replace(/^\[.*?\]/, '').trim() || output.lastLine;
+  });
+  return output;
+}
+
+/** Forwards termination signals to the child and resolves with its exit code and signal. */
+function supervise(child) {
+  const stop = (signal) => {
+    isStopping = true;
+    // On Windows `kill` prevents a clean shutdown, and the console delivers Ctrl-C to the child anyway.
+    if (process.platform !== 'win32') child.kill(signal);
+  };
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => stop(signal));
+  whenNpmEnds(() => stop('SIGTERM'));
+  return once(child, 'exit');
+}

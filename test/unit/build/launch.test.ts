@@ -1,0 +1,102 @@
+import { spawn } from 'node:child_process';
+import { EventEmitter } from 'node:events';
+import { PassThrough } from 'node:stream';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { stubPlatform } from '../../support/stub-platform.ts';
+
+vi.mock('node:child_process');
+vi.mock('../../../build/lib/parent.mjs');
+vi.mock('../../../build/lib/electron.mjs', () => ({
+  hasDisplay: () => true,
+  findElectron: () => ({ executable: 'electron' }),
+}));
+
+class FakeChild extends EventEmitter {
+  readonly stderr = new PassThrough();
+  readonly kill = vi.fn();
+  args: readonly string[] = [];
+  env: NodeJS.ProcessEnv | undefined;
+
+  exit(code: number | null, output = ''): void {
+    this.stderr.end(output);
+    this.emit('exit', code, code === null ? 'SIGTRAP' : null);
+  }
+}
+
+const signals = new EventEmitter();
+const log = vi.fn();
+
+beforeEach(() => {
+  vi.resetModules();
+  vi.resetAllMocks();
+  vi.spyOn(console, 'log').mockImplementation(log);
+  vi.spyOn(console, 'error').mockReturnValue();
+  vi.spyOn(process, 'on').mockImplementation(signals.removeAllListeners().on.bind(signals) as never);
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+});
+
+function nextChild(): Promise<FakeChild> {
+  return new Promise((resolve) => {
+    vi.mocked(spawn).mockImplementationOnce((_command, args, { env }) => {
+      const child = Object.assign(new FakeChild(), { args, env });
+      resolve(child);
+      return child as never;
+    });
+  });
+}
+
+async function start(...args: readonly string[]) {
+  const { launch } = await import('../../../build/lib/launch.mjs');
+  const spawned = nextChild();
+  return { status: launch(args), child: await spawned };
+}
+
+it.each<[string, (child: FakeChild) => void]>([
+  [
+    'SIGTRAP during start-up (No usable sandbox!)',
+    (child) => child.exit(null, '[1:FATAL] No usable sandbox!\n'),
+  ],
+  ['status 127', (child) => child.exit(127)],
+  ['spawn EACCES', (child) => child.emit('error', new Error('spawn EACCES'))],
+])('falls back to the browser with the same options after %s', async (reason, fail) => {
+  const { status, child } = await start('--data', 'my-lab');
+  const spawned = nextChild();
+  fail(child);
+  const lab = await spawned;
+  expect(log).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(reason));
+  expect(lab.args.slice(1)).toEqual(['lab', '--data', 'my-lab']);
+  lab.exit(0);
+  expect(await status).toBe(0);
+});
+
+it('does not fall back once Electron has shown a window', async () => {
+  const { status, child } = await start();
+  child.exit(3, `${child.env?.['FENCEPOST_STARTED_TOKEN']}\n`);
+  expect(await status).toBe(3);
+});
+
+it('skips Electron with --browser', async () => {
+  const { child } = await start('--browser', '--port', '0');
+  expect(child.args.slice(1)).toEqual(['lab', '--port', '0']);
+});
+
+it('does not pass ELECTRON_RUN_AS_NODE on to Electron', async () => {
+  vi.stubEnv('ELECTRON_RUN_AS_NODE', '1');
+  const { child } = await start();
+  expect(child.env).toHaveProperty('ELECTRON_RUN_AS_NODE', undefined);
+});
+
+it.each([
+  ['win32', []],
+  ['darwin', ['SIGINT']],
+] as const)('on %s, Ctrl-C forwards %j and waits for the child', async (platform, forwarded) => {
+  const { status, child } = await start();
+  stubPlatform(platform);
+  signals.emit('SIGINT');
+  expect(child.kill.mock.calls.flat()).toEqual(forwarded);
+  child.exit(130);
+  expect(await status).toBe(130);
+});
