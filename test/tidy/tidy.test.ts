@@ -5,9 +5,11 @@ import {
   documentsHaveOneTitle,
   filesAreShort,
   noColourLiterals,
+  noImportedAddons,
   noLeftOvers,
   noMathRandomInCore,
   noRawHtml,
+  noSyncRemoveOrCopy,
   suppressionsHaveReasons,
 } from './rules/text-rules.ts';
 import type { TrackedFile } from './tracked-files.ts';
@@ -25,6 +27,16 @@ const RULES: readonly { name: string; rule: TextRule; broken: TrackedFile }[] = 
     name: 'suppressions have reasons',
     rule: suppressionsHaveReasons,
     broken: fileOf('core/a.ts', `// @ts-${'ignore'}`),
+  },
+  {
+    name: 'no rmSync or cpSync',
+    rule: noSyncRemoveOrCopy,
+    broken: fileOf('core/host/a.ts', 'fs.rmSync(path);'),
+  },
+  {
+    name: 'native addons are not imported',
+    rule: noImportedAddons,
+    broken: fileOf('core/log/a.ts', "await import('@mongodb-js/zstd');"),
   },
   { name: 'no raw markup in the window', rule: noRawHtml, broken: fileOf('renderer/A.svelte', '{@html x}') },
   {

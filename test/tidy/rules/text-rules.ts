@@ -63,3 +63,19 @@ export const documentsHaveOneTitle: TextRule = (file) => {
   const titles = withoutCode.split('\n').filter((line) => line.startsWith('# ')).length;
   return titles === 1 ? [] : [`${file.path}: ${titles} titles`];
 };
+
+/** Some Node versions mishandle non-ASCII Windows paths in these two functions; see core/platform/node/remove.ts. */
+export const noSyncRemoveOrCopy: TextRule = (file) =>
+  /^(core|electron)\//.test(file.path)
+    ? linesMatching(file, /\b(rmSync|cpSync)\(/, 'use removeRecursively or node:fs/promises')
+    : [];
+
+/** A static import of an addon can stop start-up, and a dynamic one fails inside an asar archive. */
+export const noImportedAddons: TextRule = (file) =>
+  /^(core|electron)\//.test(file.path)
+    ? linesMatching(
+        file,
+        /(from |(?<!typeof )import\()'(@node-rs|@mongodb-js|lz4-napi|snappy)/,
+        'use loadNativeAddon',
+      )
+    : [];

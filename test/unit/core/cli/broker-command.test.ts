@@ -1,10 +1,12 @@
 import type { ChildProcess } from 'node:child_process';
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { requireFeature } from '../../../support/system-features.ts';
 
 const MAIN = path.resolve('core/cli/main.ts');
 const FIRST_LOG = '00000000000000000000.log';
@@ -15,8 +17,8 @@ const running: ChildProcess[] = [];
 beforeEach(() => {
   directory = fs.mkdtempSync(path.join(os.tmpdir(), 'broker-command-'));
 });
-afterEach(() => {
-  for (const child of running.splice(0)) child.kill('SIGKILL');
+afterEach(async () => {
+  for (const child of running.splice(0)) if (child.kill('SIGKILL')) await once(child, 'exit');
   fs.rmSync(directory, { recursive: true, force: true });
 });
 
@@ -30,7 +32,7 @@ function start(...args: readonly string[]) {
   child.stderr.on('data', (chunk) => {
     output.err += chunk;
   });
-  const exit = new Promise<number | null>((resolve) => child.once('exit', (code) => resolve(code)));
+  const exit = new Promise<number | null>((resolve) => child.once('close', (code) => resolve(code)));
   const ready = new Promise<number>((resolve, reject) => {
     child.stdout.on('data', () => {
       const port = /^ready 127\.0\.0\.1:([0-9]+)\n$/.exec(output.out)?.[1];
@@ -43,9 +45,11 @@ function start(...args: readonly string[]) {
 }
 
 describe('fencepost broker', () => {
-  test.each(['SIGTERM', 'SIGINT', 'SIGHUP'] as const)(
+  test.for(['SIGTERM', 'SIGINT', 'SIGHUP'] as const)(
     'prints one line when it is ready, and %s ends it in order',
-    async (signal) => {
+    { timeout: PATIENCE_MS },
+    async (signal, context) => {
+      requireFeature(context, 'signals');
       const data = path.join(directory, 'data');
       const { child, output, exit, ready } = start(
         '--port',
@@ -62,12 +66,11 @@ describe('fencepost broker', () => {
       expect(output).toEqual({ out: `ready 127.0.0.1:${port}\n`, err: '' });
       expect(fs.existsSync(path.join(data, '.kafka_cleanshutdown'))).toBe(true);
     },
-    PATIENCE_MS,
   );
 
   test(
     'a directory in use, a taken port and a directory of something else are one line and status 1, and nothing is touched',
-    async () => {
+    async (context) => {
       const data = path.join(directory, 'data');
       const first = start('--port', '0', '--data', data);
       const port = await first.ready;
@@ -90,6 +93,7 @@ describe('fencepost broker', () => {
       expect(refused[2]?.output.err).toContain('choose an empty --data directory');
       expect(fs.existsSync(other)).toBe(false);
       expect(fs.readdirSync(papers)).toEqual(['thesis.txt']);
+      requireFeature(context, 'signals');
       first.child.kill('SIGTERM');
       expect(await first.exit).toBe(0);
     },
@@ -98,7 +102,8 @@ describe('fencepost broker', () => {
 
   test(
     'what recovery cuts off a log is a line on stderr, a partition',
-    async () => {
+    async (context) => {
+      requireFeature(context, 'signals');
       const data = path.join(directory, 'data');
       fs.cpSync('test/fixtures/log-dirs/plain/data', data, { recursive: true });
       fs.rmSync(path.join(data, '.kafka_cleanshutdown'), { force: true });
@@ -143,7 +148,8 @@ describe('fencepost broker', () => {
 
   test(
     'a setting it does not have is said and ignored, and a port that is not 0 is the one that is used',
-    async () => {
+    async (context) => {
+      requireFeature(context, 'signals');
       const port = await freePort();
       const data = path.join(directory, 'data');
       const { child, output, exit, ready } = start(

@@ -15,6 +15,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { requireFeature } from '../../../support/system-features.ts';
 
 const main = fileURLToPath(new URL('../../../../core/cli/main.ts', import.meta.url));
 const data = 'test/fixtures/log-dirs/txn-basic/data';
@@ -137,7 +138,8 @@ describe('export and open', { timeout: 60_000 }, () => {
     expect(existsSync(out)).toBe(false);
   });
 
-  it('write nothing into the directory that is exported, whichever way the path leads there', async () => {
+  it('write nothing into the directory that is exported, whichever way the path leads there', async (context) => {
+    requireFeature(context, 'symlinks');
     const copy = join(folder, 'own');
     cpSync(data, copy, { recursive: true });
     const elsewhere = join(folder, 'elsewhere');

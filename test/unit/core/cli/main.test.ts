@@ -4,6 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
+import { requireFeature } from '../../../support/system-features.ts';
 
 const main = fileURLToPath(new URL('../../../../core/cli/main.ts', import.meta.url));
 
@@ -61,7 +62,7 @@ describe('standard output that cannot be written', { timeout: 60_000 }, () => {
   const pack = path.join(os.tmpdir(), `fencepost-full-${process.pid}.fence`);
   afterAll(() => fs.rmSync(pack, { force: true }));
 
-  it.skipIf(!fs.existsSync('/dev/full')).each([
+  it.for([
     ['version', ['--version']],
     ['export', ['export', '--data', data, '--topic', 'orders', '--out', pack]],
     ['export --json', ['export', '--data', data, '--topic', 'orders', '--out', pack, '--json']],
@@ -69,7 +70,8 @@ describe('standard output that cannot be written', { timeout: 60_000 }, () => {
     ['open --json', ['open', pack, '--json']],
     ['inspect', ['inspect', `${data}/orders-0`]],
     ['scenario list', ['scenario', 'list']],
-  ] as const)('is a failure of %s, in one line', async (_, args) => {
+  ] as const)('is a failure of %s, in one line', async ([, args], context) => {
+    requireFeature(context, 'linux');
     const full = fs.openSync('/dev/full', 'w');
     const child = spawn(process.execPath, ['--import', 'tsx', main, ...args], {
       stdio: ['ignore', full, 'pipe'],

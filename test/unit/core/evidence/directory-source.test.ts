@@ -21,6 +21,7 @@ import { Work } from '#core/evidence/work.ts';
 import { FailingDisk } from '../../../support/failing-disk.ts';
 import { fixture } from '../../../support/log-world.ts';
 import { PackWorld } from '../../../support/pack-world.ts';
+import { requireFeature } from '../../../support/system-features.ts';
 
 const RECOVERY_POINTS = 'recovery-point-offset-checkpoint';
 const CLEAN_SHUTDOWN = '.kafka_cleanshutdown';
@@ -251,7 +252,8 @@ describe('the logs of a directory', () => {
     }
   });
 
-  it('are refused when a segment is a link that leads nowhere', async () => {
+  it('are refused when a segment is a link that leads nowhere', async (context) => {
+    requireFeature(context, 'specialFiles');
     const directory = copy('log-dirs/rolled');
     const path = join(directory, 'rolled-0/00000000000000000007.log');
     rmSync(path);
@@ -274,7 +276,8 @@ describe('the logs of a directory', () => {
     expect(readme).toContain('Not in this pack:\n\n- by-time-0: it has no .log');
   });
 
-  it('take the place of a file only', async () => {
+  it('take the place of a file only', async (context) => {
+    requireFeature(context, 'specialFiles');
     const snapshot = await read(copy('log-dirs/rolled'));
     mkdirSync(world.path('folder.fence'));
     await expect(world.write('folder.fence', { snapshot })).rejects.toThrow('is a folder');

@@ -12,6 +12,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { isWithin, openPartial, refuseTarget, type TargetKind } from '#core/evidence/save/refuse-target.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { requireFeature } from '../../../support/system-features.ts';
 
 const FOLDER = realpathSync(mkdtempSync(join(tmpdir(), 'fencepost-target-'))).replaceAll('\\', '/');
 const disk = new NodeDisk();
@@ -48,18 +49,19 @@ describe('what is written takes the place', () => {
     else expect(refused(path, kind)).toContain(why);
   });
 
-  it.each([
+  it.for([
     'meta.properties',
     'replication-offset-checkpoint',
     'leader-epoch-checkpoint',
     'partition.metadata',
-  ])('of nothing in or below a folder with %s', (name) => {
+  ])('of nothing in or below a folder with %s', (name, context) => {
     made(`with-${name}/${name}`);
     const folder = `${FOLDER}/with-${name}`;
     expect(refused(`${folder}/x.fence`, 'fence')).toBe(
       `it would lie in ${folder}, a directory of Kafka's logs`,
     );
     expect(refused(`${folder}/a/b/x.fence`, 'fence')).toContain(folder);
+    requireFeature(context, 'symlinks');
     symlinkSync(folder, `${FOLDER}/link-${name}`);
     expect(refused(`${FOLDER}/link-${name}/x.fence`, 'fence')).toContain(folder);
   });
@@ -70,7 +72,8 @@ describe('what is written takes the place', () => {
     expect(refused(`${FOLDER}/bare/x.csv`, 'csv')).toBeUndefined();
   });
 
-  it('and a link of the temporary name leads to no other file', () => {
+  it('and a link of the temporary name leads to no other file', (context) => {
+    requireFeature(context, 'symlinks');
     const log = made('linked.log');
     symlinkSync(log, `${FOLDER}/x.fence.partial`);
     const file = openPartial(disk, `${FOLDER}/x.fence.partial`);
@@ -82,7 +85,8 @@ describe('what is written takes the place', () => {
     ]);
   });
 
-  it('a path lies within a folder however it is spelt', () => {
+  it('a path lies within a folder however it is spelt', (context) => {
+    requireFeature(context, 'symlinks');
     mkdirSync(`${FOLDER}/a/b`, { recursive: true });
     symlinkSync(`${FOLDER}/a`, `${FOLDER}/to-a`);
     expect(isWithin(disk, `${FOLDER}/to-a/b/not/there`, `${FOLDER}/a`)).toBe(true);

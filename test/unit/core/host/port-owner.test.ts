@@ -2,8 +2,10 @@ import { createServer } from 'node:net';
 import { expect, it } from 'vitest';
 import { portOwner } from '#core/host/port-owner.ts';
 import { startFailure } from '#core/host/start-failure.ts';
+import { requireFeature } from '../../../support/system-features.ts';
 
-it.runIf(process.platform === 'linux')('the process that has taken a port is named', async () => {
+it('the process that has taken a port is named', async (context) => {
+  requireFeature(context, 'linux');
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as { readonly port: number };

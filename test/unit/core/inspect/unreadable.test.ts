@@ -17,6 +17,7 @@ import type { DamageView, OpenedPartitionView } from '#core/lab-api/opened-views
 import { nodePlatform } from '#core/platform/node/node-platform.ts';
 import { BytesFile } from '../../../support/bytes-file.ts';
 import { type DiskOperation, FailingDisk } from '../../../support/failing-disk.ts';
+import { requireFeature } from '../../../support/system-features.ts';
 
 const LOG_DIRS = fileURLToPath(new URL('../../../fixtures/log-dirs', import.meta.url));
 const { clock, disk: nodeDisk } = nodePlatform();
@@ -170,7 +171,7 @@ test('a folder that can be listed and not entered tells each of its segments', a
 describe('names that lead to no file', () => {
   const SPECIAL =
     'it cannot be read: it is a pipe, a socket or a device where Kafka has a file; move it away';
-  test.each<[string, (path: string) => void, string]>([
+  test.for<[string, (path: string) => void, string]>([
     ['a link that leads nowhere', (path) => fs.symlinkSync('/nowhere/at/all', path), NOWHERE],
     [
       'a link that leads to itself',
@@ -184,7 +185,8 @@ describe('names that lead to no file', () => {
     ],
     ['a pipe', (path) => execFileSync('mkfifo', [path]), SPECIAL],
     ['a link to a device', (path) => fs.symlinkSync('/dev/zero', path), SPECIAL],
-  ])('%s is passed over, as Kafka does, and told', async (_, make, damage) => {
+  ])('%s is passed over, as Kafka does, and told', async ([, make, damage], context) => {
+    requireFeature(context, 'specialFiles');
     const index = middle.replace('.log', '.timeindex');
     for (const name of [middle, index]) {
       fs.rmSync(`${directory}/rolled-0/${name}`);
@@ -206,7 +208,8 @@ describe('names that lead to no file', () => {
       );
   });
 
-  test('a partition and a segment that are links to what is there are read', async () => {
+  test('a partition and a segment that are links to what is there are read', async (context) => {
+    requireFeature(context, 'symlinks');
     fs.renameSync(`${directory}/rolled-0`, `${parent}/moved`);
     fs.symlinkSync(`${parent}/moved`, `${directory}/rolled-0`);
     fs.renameSync(`${parent}/moved/${middle}`, `${parent}/segment`);
@@ -348,14 +351,15 @@ describe('a partition without a log', () => {
 });
 
 describe('a path that a person gives', () => {
-  test.each<[string, (path: string) => void, string]>([
+  test.for<[string, (path: string) => void, string]>([
     ['leads nowhere', (path) => fs.symlinkSync('/nowhere', path), NOWHERE.replace('it ', '')],
     [
       'is a pipe',
       (path) => execFileSync('mkfifo', [path]),
       'cannot be read: it is a pipe, a socket or a device where Kafka has a file; move it away',
     ],
-  ])('and that %s is refused with its reason', async (_, make, reason) => {
+  ])('and that %s is refused with its reason', async ([, make, reason], context) => {
+    requireFeature(context, 'specialFiles');
     const path = `${parent}/00000000000000000000.log`;
     make(path);
     await expect(reports(path)).rejects.toThrow(`${path} ${reason}`);

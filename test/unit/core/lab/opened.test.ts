@@ -17,6 +17,7 @@ import { nodePlatform } from '#core/platform/node/node-platform.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { aBatch } from '../../../support/log-world.ts';
 import { runningLab } from '../../../support/running-lab.ts';
+import { requireFeature } from '../../../support/system-features.ts';
 
 const LOG_DIRS = fileURLToPath(new URL('../../../fixtures/log-dirs', import.meta.url));
 const LOG = '00000000000000000000.log';
@@ -127,7 +128,8 @@ describe("somebody's log directory", () => {
     await expect.poll(named).toContain('tx-a');
   });
 
-  test.skipIf(process.platform === 'win32')('with a pipe among its files holds nobody up', async () => {
+  test('with a pipe among its files holds nobody up', async (context) => {
+    requireFeature(context, 'specialFiles');
     execFileSync('mkfifo', [`${data}/orders-0/00000000000000000042.index`]);
     fs.mkdirSync(`${data}/pipes-0`);
     execFileSync('mkfifo', [`${data}/pipes-0/${LOG}`]);

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { LogDirectoryError } from '#core/log/log-directory-error.ts';
 import { aBatch, append, createOrders, LogWorld, START_MS } from '../../../support/log-world.ts';
+import { requireFeature } from '../../../support/system-features.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 let world: LogWorld;
@@ -165,7 +166,8 @@ describe('partitions', () => {
     await again.close();
   });
 
-  test('thousands of idle ones hold few files open', async () => {
+  test('thousands of idle ones hold few files open', async (context) => {
+    requireFeature(context, 'linux');
     const manager = await world.open();
     for (let partition = 0; partition < 600; partition++) {
       append(createOrders(manager, {}, partition), aBatch());
