@@ -14,8 +14,6 @@ const STDERR_DRAIN_MS = 1_000;
 /** npm changes to the package's folder, but relative paths refer to the folder it was called in. */
 const cwd = process.env.INIT_CWD ?? process.cwd();
 
-let isStopping = false;
-
 /** Runs the application with the options of `fencepost lab`, plus `--browser`. Returns its exit status. */
 export async function launch(args) {
   const labArgs = args.filter((argument) => argument !== '--browser');
@@ -37,7 +35,7 @@ async function runInBrowser(args) {
     ...(hasDisplay() ? [] : ['--no-open']),
     ...args,
   ];
-  const [code] = await supervise(spawn(process.execPath, command, { stdio: 'inherit', cwd }));
+  const { code } = await supervise(spawn(process.execPath, command, { stdio: 'inherit', cwd }));
   return code ?? 1;
 }
 
@@ -55,7 +53,7 @@ async function runDesktop(executable, args) {
       env,
     });
     const output = followOutput(child.stderr, token);
-    const [code, signal] = await supervise(child);
+    const { code, signal, isStopping } = await supervise(child);
     await Promise.race([output.closed, delay(STDERR_DRAIN_MS)]);
     if (code === 0 || output.hasStarted || isStopping) return { status: code ?? 1 };
     const detail = output.lastLine === '' ? '' : ` (${output.lastLine})`;
@@ -81,8 +79,9 @@ function followOutput(stderr, token) {
   return output;
 }
 
-/** Forwards termination signals to the child and resolves with its exit code and signal. */
-function supervise(child) {
+/** Forwards termination signals to the child and waits for it to exit. `isStopping` is true if a signal was received. */
+async function supervise(child) {
+  let isStopping = false;
   const stop = (signal) => {
     isStopping = true;
     // On Windows `kill` prevents a clean shutdown, and the console delivers Ctrl-C to the child anyway.
@@ -90,5 +89,6 @@ function supervise(child) {
   };
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => stop(signal));
   whenNpmEnds(() => stop('SIGTERM'));
-  return once(child, 'exit');
+  const [code, signal] = await once(child, 'exit');
+  return { code, signal, isStopping };
 }

@@ -66,7 +66,7 @@ export const documentsHaveOneTitle: TextRule = (file) => {
 
 /** Some Node versions mishandle non-ASCII Windows paths in these two functions; see core/platform/node/remove.ts. */
 export const noSyncRemoveOrCopy: TextRule = (file) =>
-  /^(core|electron)\//.test(file.path)
+  /^(core|electron|build)\//.test(file.path)
     ? linesMatching(file, /\b(rmSync|cpSync)\(/, 'use removeRecursively or node:fs/promises')
     : [];
 

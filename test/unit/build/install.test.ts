@@ -1,12 +1,11 @@
-import { spawnSync } from 'node:child_process';
+import childProcess from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { downloadElectron } from '../../../build/lib/download-electron.mjs';
-
-vi.mock('node:child_process');
+import { stubBuiltin } from '../../support/stub-builtin.ts';
 
 const printed = vi.fn();
 beforeEach(() => {
@@ -42,7 +41,7 @@ it('runs npm as one shell command, which avoids the DEP0190 warning', async () =
   );
   vi.spyOn(fs, 'existsSync').mockReturnValue(false);
   vi.spyOn(fs, 'writeFileSync').mockReturnValue();
-  vi.mocked(spawnSync).mockReturnValue({ status: 0 } as never);
+  const spawnSync = stubBuiltin(childProcess, 'spawnSync').mockReturnValue({ status: 0 });
   installIfNeeded();
   expect(spawnSync).toHaveBeenCalledWith(
     expect.stringMatching(/^npm ci /),

@@ -1,15 +1,11 @@
-import { spawn } from 'node:child_process';
+import childProcess from 'node:child_process';
 import { EventEmitter } from 'node:events';
+import fs from 'node:fs';
 import { PassThrough } from 'node:stream';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, type Mock, vi } from 'vitest';
+import { launch } from '../../../build/lib/launch.mjs';
+import { stubBuiltin } from '../../support/stub-builtin.ts';
 import { stubPlatform } from '../../support/stub-platform.ts';
-
-vi.mock('node:child_process');
-vi.mock('../../../build/lib/parent.mjs');
-vi.mock('../../../build/lib/electron.mjs', () => ({
-  hasDisplay: () => true,
-  findElectron: () => ({ executable: 'electron' }),
-}));
 
 class FakeChild extends EventEmitter {
   readonly stderr = new PassThrough();
@@ -24,11 +20,14 @@ class FakeChild extends EventEmitter {
 }
 
 const signals = new EventEmitter();
+let spawn: Mock;
 const log = vi.fn();
 
 beforeEach(() => {
-  vi.resetModules();
-  vi.resetAllMocks();
+  spawn = stubBuiltin(childProcess, 'spawn');
+  log.mockClear();
+  vi.stubEnv('DISPLAY', ':0');
+  vi.stubEnv('npm_lifecycle_event', undefined);
   vi.spyOn(console, 'log').mockImplementation(log);
   vi.spyOn(console, 'error').mockReturnValue();
   vi.spyOn(process, 'on').mockImplementation(signals.removeAllListeners().on.bind(signals) as never);
@@ -40,16 +39,17 @@ afterEach(() => {
 
 function nextChild(): Promise<FakeChild> {
   return new Promise((resolve) => {
-    vi.mocked(spawn).mockImplementationOnce((_command, args, { env }) => {
+    spawn.mockImplementationOnce((_command, args, { env }) => {
       const child = Object.assign(new FakeChild(), { args, env });
       resolve(child);
-      return child as never;
+      return child;
     });
   });
 }
 
 async function start(...args: readonly string[]) {
-  const { launch } = await import('../../../build/lib/launch.mjs');
+  // Makes the Electron executable appear to be installed.
+  vi.spyOn(fs, 'existsSync').mockReturnValueOnce(true);
   const spawned = nextChild();
   return { status: launch(args), child: await spawned };
 }

@@ -11,7 +11,7 @@ import { rendererDirectory } from '#core/host/entries.ts';
 import { requireFeature } from '../../../support/system-features.ts';
 import { createUserEnvironment } from '../../../support/user-environment.ts';
 
-const MAIN = fileURLToPath(new URL('../../../../core/cli/main.ts', import.meta.url));
+const MAIN = fileURLToPath(new URL('../../../../dist/cli.cjs', import.meta.url));
 const LOG_DIRECTORY = fileURLToPath(new URL('../../../fixtures/log-dirs/txn-basic/data', import.meta.url));
 const isBuilt = existsSync(join(rendererDirectory(), 'index.html'));
 
@@ -29,7 +29,7 @@ interface Started {
 }
 
 function lab(...args: readonly string[]): Started {
-  const child = spawn(process.execPath, ['--import', 'tsx', MAIN, 'lab', '--no-open', ...args], {
+  const child = spawn(process.execPath, [MAIN, 'lab', '--no-open', ...args], {
     env: { ...process.env, ...createUserEnvironment(directory) },
   });
   let out = '';

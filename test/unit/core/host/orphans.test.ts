@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { isProcessAlive } from '#core/platform/node/process-info.ts';
 import { requireFeature } from '../../../support/system-features.ts';
 
@@ -25,10 +25,7 @@ async function startLab(ending: string): Promise<{ readonly parent: ChildProcess
 }
 
 async function expectAllGone(family: Family): Promise<void> {
-  await vi.waitFor(() => expect(family.children.filter(isProcessAlive)).toEqual([]), {
-    timeout: 20_000,
-    interval: 20,
-  });
+  await expect.poll(() => family.children.filter(isProcessAlive)).toEqual([]);
 }
 
 describe('no producer outlives its lab', () => {

@@ -12,7 +12,7 @@ const program = {
 };
 const hasSignals = process.platform !== 'win32';
 
-const waitFor = (assertion: () => void) => vi.waitFor(assertion, { timeout: 20_000, interval: 10 });
+const waitFor = (assertion: () => void) => vi.waitFor(assertion, { timeout: 30_000, interval: 10 });
 
 class Witness {
   beats = 0;

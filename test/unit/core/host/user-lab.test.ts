@@ -1,4 +1,5 @@
-import { spawnSync } from 'node:child_process';
+import childProcess, { spawnSync } from 'node:child_process';
+import { EventEmitter } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -9,16 +10,18 @@ import { labCalls } from '#core/lab/calls/lab-calls.ts';
 import { NodeNetwork } from '#core/platform/node/node-network.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
+import { stubBuiltin } from '../../../support/stub-builtin.ts';
 import { stubPlatform } from '../../../support/stub-platform.ts';
 import { createUserEnvironment } from '../../../support/user-environment.ts';
-
-// These labs start no producers, so they need no watchdog process.
-vi.mock('#core/host/watchdog.ts');
 
 let home: string;
 const labs: RunningLab[] = [];
 
 beforeEach(() => {
+  // These labs start no producers, so they need no watchdog process.
+  stubBuiltin(childProcess, 'spawn').mockImplementation(() =>
+    Object.assign(new EventEmitter(), { unref: vi.fn() }),
+  );
   home = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-사용자-'));
   const environment = { ...createUserEnvironment(home), TMPDIR: home, TEMP: home };
   for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);

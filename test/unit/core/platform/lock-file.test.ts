@@ -3,23 +3,18 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { lockHolder, takeLock } from '#core/platform/node/lock-file.ts';
 import { readProcessStartTime, readProcessState } from '#core/platform/node/process-info.ts';
-import { removeFile, removeRecursively } from '#core/platform/node/remove.ts';
+import { stubBuiltin } from '../../../support/stub-builtin.ts';
 import { stubPlatform } from '../../../support/stub-platform.ts';
 import { requireFeature } from '../../../support/system-features.ts';
-
-vi.mock('#core/platform/node/remove.ts', { spy: true });
 
 let file: string;
 beforeEach(() => {
   file = path.join(fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-자료-')), '.lock');
 });
-afterEach(() => {
-  vi.resetAllMocks();
-  removeRecursively(path.dirname(file));
-});
+afterEach(() => fs.promises.rm(path.dirname(file), { recursive: true }));
 
 function leaveGuard(ageMs: number): void {
   const modified = new Date(Date.now() - ageMs);
@@ -67,7 +62,7 @@ test('a killed process that has not been reaped does not hold the lock', async (
   fs.writeFileSync(file, `${osPid} ${readProcessStartTime(osPid)}\n`);
   expect(lockHolder(file)).toBe(osPid);
   process.kill(osPid, 'SIGKILL');
-  await vi.waitUntil(() => readProcessState(osPid) === 'Z', context.task.timeout);
+  await expect.poll(() => readProcessState(osPid)).toBe('Z');
   takeLock(file).release();
 });
 
@@ -82,6 +77,6 @@ test.each([
 
 test('a guard that cannot be removed causes an error that names it', () => {
   leaveGuard(3_600_000);
-  vi.mocked(removeFile).mockReturnValue(undefined);
+  stubBuiltin(fs, 'unlinkSync');
   expect(() => takeLock(file)).toThrow('.lock.guard; delete that file');
 });

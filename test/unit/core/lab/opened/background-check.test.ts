@@ -289,11 +289,10 @@ describe('a link where the folder of a partition should be', () => {
     ['that leads back to itself', 'links-0', 'lab.unreadable.loop'],
   ])('%s is told, and Kafka passes over it', async (_, target, key) => {
     fs.symlinkSync(target, path.join(folder, 'links-0'));
-    const [links, orders] = await (await open()).partitions();
-    expect(links).toMatchObject({
-      topic: 'links',
-      damages: [{ file: 'links-0', kind: 'unreadable', cleanStart: 'passed-over' }],
-    });
+    const thing = await open();
+    const [links, orders] = await thing.partitions();
+    const damages = [{ file: 'links-0', kind: 'unreadable', cleanStart: 'passed-over' }];
+    expect(links).toMatchObject({ topic: 'links', damages });
     expect(links?.damages[0]?.says.found.params['reason']).toMatchObject({ key });
     expect(orders?.topic).toBe('orders');
     await expect.poll(() => thing.view().check.state).toBe('done');
