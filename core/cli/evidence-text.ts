@@ -8,7 +8,7 @@ type Params = EvidenceCheck['params'];
 const TEXTS: { readonly [name in EvidenceCheckName]: (params: Params) => string } = {
   oneTurn: ({ partitions }) =>
     `the ends of ${counted(partitions, 'partition')} were written down in one step`,
-  closedInOrder: () => 'the directory was closed in order; every file is as it was found',
+  closedInOrder: () => 'the broker shut down cleanly; segments are copied unchanged',
   notClosedInOrder: () =>
     'the directory was not closed in order; logs go up to their last sound batch, a broker rebuilds the rest',
   openTransactions: ({ count }) =>

@@ -1,7 +1,8 @@
 /**
- * `fencepost export --data DIR --out FILE.fence`: an evidence pack of a log directory that nobody has open; or of one partition the
+ * `fencepost export DIR --out FILE.fence`: an evidence pack of a log directory that nobody has open; or of one partition the
  * records as CSV or JSON, or one segment's `.log`. Nothing is written to the directory.
  */
+
 import path from 'node:path';
 import { counted } from '#core/base/counted.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
@@ -9,7 +10,7 @@ import { printable } from '#core/base/printable.ts';
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import { type WrittenPack, writePack } from '#core/evidence/pack/write-pack.ts';
 import { recordLines } from '#core/evidence/save/record-lines.ts';
-import { isWithin, TargetRefused } from '#core/evidence/save/refuse-target.ts';
+import { isWithin, refuseTarget, TargetRefused } from '#core/evidence/save/refuse-target.ts';
 import { writeFile } from '#core/evidence/save/write-file.ts';
 import { readDirectory } from '#core/evidence/source/directory-source.ts';
 import { isInternalTopic, readPrefix, SnapshotChangedError } from '#core/evidence/source/log-snapshot.ts';
@@ -28,6 +29,7 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { evidenceCheckText } from './evidence-text.ts';
 import { EXIT_INTERRUPTED, interruptible } from './interruptible.ts';
 import { ReadProgress } from './read-progress.ts';
+import { rejectSnapshotFile } from './snapshot-hint.ts';
 
 export interface ExportArguments {
   readonly data: string;
@@ -43,6 +45,8 @@ export interface ExportArguments {
   readonly to?: number | undefined;
   readonly format: 'fence' | 'csv' | 'json';
   readonly segment?: string | undefined;
+  /** Replace an existing output file. */
+  readonly force: boolean;
   readonly json: boolean;
 }
 
@@ -64,6 +68,7 @@ export async function runExport(args: ExportArguments): Promise<number> {
   const work = new Work(clock, progress.show);
   try {
     refuseOwnPlace(args, out);
+    checkOutputFile(args, out);
     return await interruptible(work, () => {
       const task = { directory, out, work, progress };
       return args.partition === undefined ? exportPack(args, task) : exportPart(args, task);
@@ -86,11 +91,20 @@ function refuseOwnPlace({ data }: ExportArguments, out: string): void {
   const { disk } = nodePlatform();
   const directory = path.resolve(data).replaceAll(path.sep, '/');
   const stat = statGiven(disk, directory);
+  rejectSnapshotFile(disk, data);
   const own = stat.isDirectory
     ? [directory, ...findPartitions(disk, directory).map((files) => files.directory)]
     : [];
   if (own.some((folder) => isWithin(disk, out, folder)))
     throw new TargetRefused(`it would lie in --data ${data}, which is only read`);
+}
+
+function checkOutputFile({ force, format, segment }: ExportArguments, out: string): void {
+  const { disk } = nodePlatform();
+  // First, so that --force is not suggested for a file that it would not replace.
+  refuseTarget(disk, out, segment === undefined ? format : 'log');
+  if (!force && (disk.stat(out)?.size ?? 0) > 0)
+    throw new TargetRefused('it already exists (--force replaces it)');
 }
 
 function usageFault({
@@ -208,8 +222,10 @@ function printWritten({ out, json }: ExportArguments, { sizeBytes, files, facts 
     );
     return;
   }
+  const hasProblems = facts.checks.some(({ check, outcome }) => outcome === 'bad' || check === 'cutTail');
+  const findings = hasProblems ? '; the source logs have problems, listed below' : '';
   const lines = [
-    `${out}: ${counted(sizeBytes, 'byte')}, ${counted(facts.partitions.length, 'partition')}, ${counted(files, 'file')}; every checksum was verified`,
+    `${out}: ${counted(sizeBytes, 'byte')}, ${counted(facts.partitions.length, 'partition')}, ${counted(files, 'file')}; archive verified${findings}`,
     ...facts.checks.map((check) => `  ${evidenceCheckText(check)}`),
   ];
   process.stdout.write(`${lines.map(printable).join('\n')}\n`);

@@ -2,6 +2,7 @@
  * `fencepost inspect PATH [--json] [--census]`: what lies in a log directory, a partition or a `.log`, with a verdict for each record; or the
  * entries of one of the files beside a log. With `--census`, every offset counted once instead, and every hole with its cause.
  */
+
 import path from 'node:path';
 import { isDiskError } from '#core/base/disk-error.ts';
 import { printable } from '#core/base/printable.ts';
@@ -23,6 +24,7 @@ import {
 } from '#core/inspect/side/side-file.ts';
 import { nodePlatform } from '#core/platform/node/node-platform.ts';
 import { ReadProgress } from './read-progress.ts';
+import { rejectSnapshotFile } from './snapshot-hint.ts';
 import { StandardOutput } from './standard-output.ts';
 
 /** Nobody else waits for this thread; a terminal wants to hear a few times a second. */
@@ -57,6 +59,7 @@ export async function runInspect(target: string, options: InspectOptions): Promi
   }
   const resolved = path.resolve(target).replaceAll(path.sep, '/');
   try {
+    rejectSnapshotFile(disk, target);
     const side = options.census ? undefined : sideFileAt(resolved);
     if (options.census) await printCensus(resolved, printing);
     else if (side !== undefined && statGiven(disk, resolved).isFile) await printSideFile(side, printing);

@@ -4,6 +4,7 @@
  *
  * A verb's code is loaded when it is called: `broker` has to be ready in a moment.
  */
+
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
 import { printable } from '#core/base/printable.ts';
 import { EVIDENCE_PACK_PARTS } from '#core/lab-api/evidence-views.ts';
@@ -11,6 +12,7 @@ import { EXPERIMENTS, type ExperimentName } from '#core/lab-api/experiment-views
 import packageJson from '../../package.json' with { type: 'json' };
 import type { DumpArguments } from './dump-command.ts';
 import type { ExportArguments } from './export-command.ts';
+import { addExamples } from './help-examples.ts';
 import { withoutHelpOfUnknown } from './known-commands.ts';
 import type { OpenArguments } from './open-command.ts';
 
@@ -58,6 +60,7 @@ function program(end: End): Command {
     addBench,
   ])
     add(fencepost, end);
+  addExamples(fencepost);
   return fencepost;
 }
 
@@ -236,8 +239,10 @@ function addExport(fencepost: Command, end: End): void {
     .description(
       'an evidence pack of a log directory; or the records or a segment of one partition. What cannot be read is refused by name: other topics can be chosen with --topic',
     )
-    .requiredOption('--data <dir>', 'log directory; only read')
+    .argument('[dir]', 'log directory; it is not modified')
+    .option('--data <dir>', 'the same as [dir]')
     .requiredOption('--out <file>', 'file to write')
+    .option('--force', 'replace the output file if it exists', false)
     .option('--topic <topic>', 'only this topic; can be repeated', gather, [])
     .option(
       '--transactional-id <id>',
@@ -265,9 +270,13 @@ function addExport(fencepost: Command, end: End): void {
     )
     .option('--segment <base-offset>', "this segment's .log of --partition")
     .option('--json', 'print one JSON object instead of text', false)
-    .action(async (options: ExportArguments) => {
+    .action(async (dir: string | undefined, options: Omit<ExportArguments, 'data'> & { data?: string }) => {
+      const data = dir ?? options.data;
+      if (data === undefined || (dir !== undefined && options.data !== undefined)) {
+        return fencepost.error('export needs exactly one log directory: pass DIR or --data DIR');
+      }
       const { runExport } = await import('./export-command.ts');
-      end(await runExport(options));
+      end(await runExport({ ...options, data }));
     });
 }
 

@@ -2,6 +2,7 @@
  * `fencepost open FILE.fence`: what an evidence pack holds, once every byte of it has been checked. It is extracted to a temporary
  * folder, which goes again; with `--extract DIR` to a new folder, which stays.
  */
+
 import path from 'node:path';
 import { counted } from '#core/base/counted.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
@@ -15,8 +16,10 @@ import { refuseOtherStory } from '#core/evidence/pack/story-of-pack.ts';
 import { PackRefused } from '#core/evidence/pack-refused.ts';
 import { isWithin, refuseKafkaPlace, TargetRefused } from '#core/evidence/save/refuse-target.ts';
 import { Work, WorkCancelled } from '#core/evidence/work.ts';
+import { segmentFileName } from '#core/inspect/read/file-names.ts';
 import { NotALogError } from '#core/inspect/read/partition-files.ts';
-import { refusalOf } from '#core/inspect/read/unreadable.ts';
+import { refusalOf, statOf } from '#core/inspect/read/unreadable.ts';
+import { sideFileAt } from '#core/inspect/side/side-file.ts';
 import type { EvidenceScenario, VerdictCounts } from '#core/lab-api/evidence-views.ts';
 import { keptOutcomes, keptRules } from '#core/lab-api/kept-run.ts';
 import { type ScenarioLanguage, scenarioText } from '#core/lab-api/scenario-text/languages.ts';
@@ -54,6 +57,12 @@ export async function runOpen(file: string, args: OpenArguments): Promise<number
   if (args.maxSize !== undefined && !/^[0-9]{1,15}$/.test(args.maxSize)) {
     return complain(`--max-size ${args.maxSize}: it is a number of bytes`, EXIT_USAGE);
   }
+  if (statOf(disk, file)?.isDirectory || isKafkaFileName(path.basename(file))) {
+    return complain(
+      `${file} is not a .fence file; read Kafka's directories and files with "fencepost inspect ${file}"`,
+      EXIT_FAILED,
+    );
+  }
   const kept = args.extract === undefined ? undefined : path.resolve(args.extract);
   if (kept !== undefined && disk.exists(kept))
     return complain(`${args.extract} exists; choose a new folder`, EXIT_FAILED);
@@ -80,6 +89,10 @@ export async function runOpen(file: string, args: OpenArguments): Promise<number
   }
 }
 
+function isKafkaFileName(name: string): boolean {
+  return segmentFileName(name) !== undefined || sideFileAt(name) !== undefined;
+}
+
 /** Why nothing is extracted to a place, as a clause. */
 function placeFault(file: string, kept: string): string | undefined {
   const { disk } = nodePlatform();
@@ -100,8 +113,6 @@ function openFailure(error: Error & { readonly code: string }): string {
   switch (error.code) {
     case 'ENOENT':
       return 'there is no such file; check the path';
-    case 'EISDIR':
-      return 'it is a folder; give a .fence file, or read the folder with "fencepost inspect"';
     case 'ENOSPC':
     case 'EDQUOT':
       return 'the disk is full; make room, or choose another --extract';
@@ -145,7 +156,7 @@ function jsonOf(file: string, { facts, verdicts, scenario }: Opened): string {
 function textOf(file: string, { facts, verdicts, scenario }: Opened, language: ScenarioLanguage): string {
   const { timeline, frames } = facts;
   const lines = [
-    `${file}: written by ${facts.writtenBy} at ${new Date(facts.createdAtMs).toISOString()}, cluster ${facts.clusterId || 'unknown'}; every checksum agrees`,
+    `${file}: written by ${facts.writtenBy} at ${new Date(facts.createdAtMs).toISOString()}, cluster ${facts.clusterId || 'unknown'}; archive verified`,
     ...facts.checks.map((check) => `  ${evidenceCheckText(check)}`),
     ...facts.partitions.map(
       (one) =>

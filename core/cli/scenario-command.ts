@@ -2,7 +2,7 @@
  * `fencepost scenario`: guided scenarios without a window. One line a claim and set of rules, with what was expected and what was
  * observed; ends with 1 when any did not hold as it should.
  */
-import { join, resolve, sep } from 'node:path';
+import { resolve, sep } from 'node:path';
 import { printable } from '#core/base/printable.ts';
 import { refuseKafkaPlace, TargetRefused } from '#core/evidence/save/refuse-target.ts';
 import { startFailure } from '#core/host/start-failure.ts';
@@ -152,7 +152,10 @@ async function keepEvidence(lab: Lab, view: ScenarioRunView, folder: string): Pr
   if (lab.evidence === undefined || view.state === 'cancelled') return;
   const name = `${view.scenario}-${view.profile}-tv${view.transactionVersion}`;
   const { selection, scenario } = lab.scenarios.evidenceOf(view.run);
-  await lab.evidence.export(selection, { path: join(resolve(folder), `${name}.fence`), job: name, scenario });
+  // Snapshots of earlier runs are kept.
+  let path = resolve(folder, `${name}.fence`);
+  for (let n = 2; lab.platform.disk.exists(path); n++) path = resolve(folder, `${name}-${n}.fence`);
+  await lab.evidence.export(selection, { path, job: name, scenario });
 }
 
 /** `ms`: by this machine's clock; the lab's own may have been advanced in the run. */

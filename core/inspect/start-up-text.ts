@@ -18,7 +18,7 @@ const EFFECTS: { readonly [effect in StartUpEffect]: string } = {
     'may take a wrong log end from it, and consumers that begin inside this segment may miss records without an error, or fail',
   'older-snapshot': 'loads an older snapshot and replays the log behind it',
   'producers-forgotten':
-    'forgets producers and open transactions, and hands out open records as if committed',
+    'loses the producer state; if a transaction is open, its records are delivered as if committed',
   'passed-over': 'passes over it as if it were not there',
   'set-aside': 'sets the directory of the partition aside as …-stray and makes an empty one',
 };

@@ -38,6 +38,8 @@ export type LabView = {
   readonly transactionVersion: TransactionVersion;
   /** False where processes can only be frozen by the named fallback. */
   readonly hasSignals: boolean;
+  /** True if some settings of the data directory could not be determined, so cleanup is disabled where they would apply. */
+  readonly hasUnknownSettings: boolean;
   /** What the lab was started with, opened read only: a window begins there. Null when it was started with nothing. */
   readonly given: { readonly kind: 'opened' | 'pack'; readonly id: string } | null;
 };

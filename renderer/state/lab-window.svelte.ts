@@ -330,9 +330,11 @@ export class LabWindow {
   /** A window begins with what the lab was started with; where it was meanwhile, it stays when the connection comes back. */
   async #beginWithGiven(): Promise<void> {
     const given = this.session.lab?.given ?? null;
-    if (this.#hasBegun || given === null) return;
+    if (this.#hasBegun) return;
     this.#hasBegun = true;
-    await this.attempt(() => this.opener.showGiven(given));
+    if (this.session.lab?.hasUnknownSettings)
+      this.toasts.add({ glyph: 'waiting', title: '', titleKey: 'toast.unknownSettings' });
+    if (given !== null) await this.attempt(() => this.opener.showGiven(given));
   }
 
   /** Every kind of event touches the views it can change; they read again at their own pace. */

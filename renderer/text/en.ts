@@ -112,6 +112,8 @@ export const en = {
   'producer.ok': 'Java would accept this configuration.',
   'producer.refusedBy': 'Java would refuse this',
   'producer.problem.name': 'The producer needs a name.',
+  'toast.unknownSettings':
+    'Some retention settings of this data folder are unknown, so the affected data never expires. To enable cleanup, set retention.ms on each topic.',
   'toast.badInput': 'The lab does not accept these values.',
   'producer.problem.nameLong': 'A name has at most {max, number} characters here.',
   'producer.problem.idLong': 'A transactional.id has at most {max, number} characters.',

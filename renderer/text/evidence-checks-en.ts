@@ -4,7 +4,7 @@ import type { EvidenceCheckKey } from '#core/lab-api/evidence-views.ts';
 export const evidenceChecksEn = {
   'evidence.check.oneTurn':
     'The ends of {partitions, plural, one {# log} other {# logs}} are written down in one step: a point that is true for all of them.',
-  'evidence.check.closedInOrder': 'The directory was closed in order. Every file goes in as it is.',
+  'evidence.check.closedInOrder': 'The broker shut down cleanly. Segments are copied unchanged.',
   'evidence.check.notClosedInOrder':
     'The directory was not closed in order. Logs go in up to their last sound batch; a broker rebuilds the rest.',
   'evidence.check.openTransactions':

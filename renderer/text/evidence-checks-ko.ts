@@ -4,7 +4,7 @@ import type { EvidenceCheckKey } from '#core/lab-api/evidence-views.ts';
 export const evidenceChecksKo: { readonly [K in EvidenceCheckKey]: string } = {
   'evidence.check.oneTurn':
     '로그 {partitions, number}개의 끝을 한 번에 적었습니다. 모든 로그에 같은 시점입니다.',
-  'evidence.check.closedInOrder': '정상으로 닫힌 디렉터리입니다. 모든 파일이 그대로 들어갑니다.',
+  'evidence.check.closedInOrder': '브로커가 정상 종료되었습니다. 세그먼트를 그대로 복사합니다.',
   'evidence.check.notClosedInOrder':
     '정상으로 닫히지 않은 디렉터리입니다. 로그는 마지막 온전한 배치까지 들어가고, 나머지는 브로커가 다시 만듭니다.',
   'evidence.check.openTransactions':

@@ -117,6 +117,8 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'producer.ok': 'Java가 받아들이는 설정입니다.',
   'producer.refusedBy': 'Java가 거절하는 설정입니다',
   'producer.problem.name': '프로듀서에 이름이 필요합니다.',
+  'toast.unknownSettings':
+    '이 데이터 폴더의 보존 설정 일부를 알 수 없어 해당 데이터는 자동으로 삭제되지 않습니다. 정리하려면 토픽마다 retention.ms를 설정하세요.',
   'toast.badInput': '랩이 받을 수 없는 값입니다.',
   'producer.problem.nameLong': '이름은 {max, number}자까지입니다.',
   'producer.problem.idLong': 'transactional.id는 {max, number}자까지입니다.',

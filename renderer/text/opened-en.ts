@@ -75,7 +75,7 @@ export const openedEn = {
   'damage.effect.rebuilt': 'makes the file anew',
   'damage.effect.aborted-delivered': 'hands aborted records to read_committed consumers',
   'damage.effect.producers-forgotten':
-    'forgets producers and open transactions, and hands out open records as if committed',
+    'loses the producer state; if a transaction is open, its records are delivered as if committed',
   'damage.effect.committed-withheld': 'keeps committed records from read_committed consumers',
   'damage.effect.seekers-miss':
     'serves the file as it is: consumers that begin inside this segment may miss records without an error, or fail',

@@ -76,7 +76,7 @@ export const openedKo: { readonly [K in keyof typeof openedEn]: string } = {
   'damage.effect.rebuilt': '파일을 새로 만듭니다',
   'damage.effect.aborted-delivered': 'read_committed 컨슈머가 중단된 레코드를 받습니다',
   'damage.effect.producers-forgotten':
-    '프로듀서와 열린 트랜잭션을 잊고, 열린 레코드를 커밋된 것처럼 내줍니다',
+    '프로듀서 상태를 잃습니다. 열린 트랜잭션이 있으면 그 레코드를 커밋된 것처럼 전달합니다',
   'damage.effect.committed-withheld': 'read_committed 컨슈머가 커밋된 레코드를 받지 못합니다',
   'damage.effect.seekers-miss':
     '파일을 그대로 제공하므로, 이 세그먼트 중간에서 시작하는 컨슈머가 오류 없이 레코드를 놓치거나 읽기에 실패할 수 있습니다',

@@ -8,7 +8,7 @@ import type { PackFacts } from './pack-facts.ts';
 
 const POINTS: { readonly [point in PackFacts['point']]: string } = {
   turn: 'The logs are those of a running broker at one point: in a single step it wrote down where every log ended, and everything below those offsets is here, nothing above. Producers may have gone on writing.',
-  closed: 'The logs are those of a directory that had been closed in order. Every file is as it was found.',
+  closed: 'The logs come from a broker that shut down cleanly. Segments are copied unchanged.',
   crashed:
     'The logs are those of a directory that had not been closed in order. Each log goes up to its last sound batch; `.kafka_cleanshutdown`, indexes and recovery points are left out on purpose, so that a broker which starts here runs its recovery and rebuilds them.',
 };

@@ -50,6 +50,9 @@ const PIECE = 256 * 1024;
 /** After so many records others may have their turn. */
 const RECORDS_A_TURN = 200;
 
+/** Without it, Excel on Windows decodes a CSV file in the local code page and garbles Korean text. */
+const BYTE_ORDER_MARK = '\ufeff';
+
 const COLUMNS = [
   'offset',
   'timestamp',
@@ -87,7 +90,7 @@ export async function* recordLines(saved: SavedRecords): AsyncGenerator<Buffer, 
     onTransaction: (transaction) => outcomes.add(transaction),
   });
   work.begin('records', bytesOf(wanted));
-  let lines = format === 'csv' ? `${COLUMNS.join(',')}\r\n` : '[';
+  let lines = format === 'csv' ? `${BYTE_ORDER_MARK}${COLUMNS.join(',')}\r\n` : '[';
   let isFirst = true;
   let sinceTurn = 0;
   for await (const batch of batchesOf(saved, wanted)) {
@@ -128,8 +131,8 @@ async function* batchesOf(
   { disk, toOffset, work, onDamage }: SavedRecords,
   segments: Segments,
 ): AsyncGenerator<OpenedBatch, void> {
-  for (const { path, baseOffset } of segments) {
-    const file = disk.open(path, 'read');
+  for (const { path, baseOffset, isPreallocated = false } of segments) {
+    const file = Object.assign(disk.open(path, 'read'), { isPreallocated });
     try {
       const reader = new SegmentReader(file, baseOffset);
       for await (const batch of reader.openedBatches({ breathe: work.breathe })) {

@@ -99,6 +99,8 @@ async function crashed(
   const ends = isTrustedDamaged
     ? await endsBehindDamage(disk, files, { logEndOffset: recovered.logEndOffset, pulse })
     : survey;
+  const hasOnlyUnusedSpace =
+    segments.at(-1)?.isPreallocated && census.damages.every(({ kind }) => kind === 'side-file');
   const keptBytes = [
     ...segments.slice(0, trusted).map(({ size }) => size),
     ...recovered.soundBytes.slice(isTrustedDamaged ? 0 : trusted),
@@ -112,7 +114,7 @@ async function crashed(
     trusted,
     recoveryPoint: Math.min(recoveryPoint, ends.logEndOffset),
     damages: damageChecksOfCrashed(files, census, { keptBytes, trusted }),
-    cuts: cutChecks(files, recovered.damage, keptBytes),
+    cuts: hasOnlyUnusedSpace ? [] : cutChecks(files, recovered.damage, keptBytes),
   };
 }
 

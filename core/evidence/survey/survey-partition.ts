@@ -2,7 +2,9 @@
  * One pass over a partition's logs: where it ends, what became of its records, and where the first byte is that cannot be used. Holds
  * no records: a line for each open transaction, and one for each that the caller wants to hear of.
  */
+
 import type { Disk } from '#core/base/disk.ts';
+import type { SegmentFile } from '#core/inspect/read/partition-folder.ts';
 import type { VerdictCounts } from '#core/lab-api/evidence-views.ts';
 import { BatchWalker, CorruptBatchError } from '#core/log/batch-walker.ts';
 import { isIntactInPieces } from '#core/log/intact-batch.ts';
@@ -16,11 +18,7 @@ import { openSource } from '../source/log-snapshot.ts';
 /** What there is to survey; as the inspector finds it. */
 export interface SurveyedFiles {
   readonly checkpointedLogStart: number;
-  readonly segments: readonly {
-    readonly baseOffset: number;
-    readonly path: string;
-    readonly size: number;
-  }[];
+  readonly segments: readonly SegmentFile[];
 }
 
 export interface PartitionSurvey {

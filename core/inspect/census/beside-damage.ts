@@ -33,6 +33,7 @@ const CLEAN_START: { readonly [kind: string]: StartUpEffect } = {
 /**
  * Damage of the files beside the segments of `files`; of those before the first one nothing is said. `shapeOnly`: entries are not
  * compared with the log, which takes a read each. `damagedLogs`: base offsets of the segments whose log is damaged itself.
+ * `hasProducers`: the log is known to contain producer IDs; without any, a missing producer snapshot loses nothing.
  * @throws {ScanCancelled}
  */
 export async function damageBeside(
@@ -42,7 +43,12 @@ export async function damageBeside(
   {
     shapeOnly = false,
     damagedLogs = new Set(),
-  }: { readonly shapeOnly?: boolean; readonly damagedLogs?: ReadonlySet<number> } = {},
+    hasProducers = false,
+  }: {
+    readonly shapeOnly?: boolean;
+    readonly damagedLogs?: ReadonlySet<number>;
+    readonly hasProducers?: boolean;
+  } = {},
 ): Promise<readonly DamageView[]> {
   const { directory, segments } = files;
   const first = BigInt(segments[0]?.baseOffset ?? 0);
@@ -69,7 +75,7 @@ export async function damageBeside(
   return [
     ...damages,
     ...missingIndexes(disk, segments, names),
-    ...missingSnapshot(disk, files, names),
+    ...(hasProducers ? missingSnapshot(disk, files, names) : []),
     ...missingMetadata(disk, directory, names),
   ];
 }
@@ -131,7 +137,8 @@ function missingSnapshot(
  */
 function missingMetadata(disk: Disk, directory: string, names: ReadonlySet<string>): readonly DamageView[] {
   const properties = smallText(disk, `${parentOf(directory)}/meta.properties`, TEXT_SIZE_MAX) ?? '';
-  if (names.size === 0 || names.has('partition.metadata') || !/^version=1\s*$/m.test(properties)) return [];
+  if (names.size === 0 || names.has('partition.metadata') || !/^[ \t]*version[ \t=:]+1\s*$/m.test(properties))
+    return [];
   const side = { name: 'partition.metadata', kind: 'partition.metadata', baseOffset: 0n } as const;
   return [
     { ...sideDamage(side, IS_MISSING), segment: -1, cleanStart: 'set-aside', uncleanStart: 'set-aside' },

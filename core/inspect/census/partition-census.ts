@@ -94,7 +94,10 @@ export class CensusTaker {
       const lost = damagedLogs.size === 0 ? lostEnd(this.#disk, this.#files, this.#next) : undefined;
       if (lost !== undefined) this.#damages.add(lost);
       this.#compareAborted();
-      for (const damage of await damageBeside(this.#disk, this.#files, control, { damagedLogs }))
+      for (const damage of await damageBeside(this.#disk, this.#files, control, {
+        damagedLogs,
+        hasProducers: !this.#producers.isEmpty,
+      }))
         this.#damages.addBeside(damage);
     }
     return this.#close();

@@ -25,6 +25,10 @@ export class ProducerLedger {
   readonly #known = new Map<number, Known>();
   #forgotten = 0;
 
+  get isEmpty(): boolean {
+    return this.#known.size === 0;
+  }
+
   /** Takes over an entry of a snapshot. */
   restore(entry: SnapshotProducer): void {
     const lastOffset = Number(entry.lastOffset);

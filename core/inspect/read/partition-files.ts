@@ -1,4 +1,5 @@
 /** Finds what there is to read: a log directory, a partition's directory, or a single file. */
+
 import type { Disk, DiskEntry, DiskStat } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
@@ -6,6 +7,7 @@ import { comparePartitions, parsePartitionName, partitionName } from '#core/base
 import { isBeyondOffsets } from './file-names.ts';
 import { readOffsetCheckpoint } from './offset-checkpoint.ts';
 import { type PartitionFault, readFolder, type SegmentFile } from './partition-folder.ts';
+import { looksPreallocated } from './preallocation.ts';
 import { NO_FILE, reasonOfNothing, refusalOf, refusalToOpen } from './unreadable.ts';
 
 const LOG_NAME = /^([0-9]{20})\.log$/;
@@ -173,10 +175,13 @@ export function singleFile(disk: Disk, path: string, size: number): PartitionFil
   if (refusal !== undefined) throw new UnreadableError(path, refusal);
   const directory = parentOf(path);
   const place = parsePartitionName(baseName(directory)) ?? { topic: baseName(path), partition: 0 };
+  const active = looksPreallocated(disk, directory, size)
+    ? readFolder(disk, directory).segments.at(-1)
+    : undefined;
   return {
     ...place,
     directory,
-    segments: [{ baseOffset: Number(base), path, size }],
+    segments: [active?.path === path ? active : { baseOffset: Number(base), path, size }],
     checkpointedLogStart: readLogStarts(disk, parentOf(directory)).get(partitionName(place)) ?? 0,
   };
 }

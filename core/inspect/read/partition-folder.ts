@@ -1,7 +1,9 @@
 /** What lies in the folder of a partition: its segments, and whatever looks like a file of Kafka's and is none. */
+
 import type { Disk, DiskEntry } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
 import { segmentFileName } from './file-names.ts';
+import { looksPreallocated } from './preallocation.ts';
 import { isForeignName, reasonOfNothing, refusalOf, refusalToOpen, statOf } from './unreadable.ts';
 
 const BESIDE = new Set(['leader-epoch-checkpoint', 'partition.metadata']);
@@ -13,6 +15,8 @@ export interface SegmentFile {
   readonly size: number;
   /** Why it cannot be opened, as a clause; absent when it can be. */
   readonly refusal?: string;
+  /** Set for an active segment that may end in unused space. */
+  readonly isPreallocated?: boolean;
 }
 
 /** Why a partition has no segments. `unreadable`: its folder cannot be listed. `no-log`: files of it are there, a `.log` is not. */
@@ -45,6 +49,9 @@ export function readFolder(disk: Disk, directory: string): PartitionFolder {
     return { entries: [], segments: [], fault: { kind: 'unreadable', reason } };
   }
   const segments = entries.flatMap((entry) => segmentOf(disk, directory, entry) ?? []);
+  const active = segments.at(-1);
+  if (active !== undefined && looksPreallocated(disk, directory, active.size))
+    segments[segments.length - 1] = { ...active, isPreallocated: true };
   const fault = segments.length > 0 ? undefined : faultWithoutLog(entries);
   return fault === undefined ? { entries, segments } : { entries, segments, fault };
 }

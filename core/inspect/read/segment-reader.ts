@@ -2,13 +2,15 @@
  * Reads a `.log` file batch by batch with positioned reads: memory stays at one chunk, or one batch where that is larger.
  * Stops at the first place that cannot be trusted and says what was expected there.
  */
-import type { Disk, DiskFile } from '#core/base/disk.ts';
+
+import type { Disk } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
 import { DecodeError } from '#core/protocol/reader.ts';
 import { nextBatchSize, SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_LOG_OVERHEAD, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { Damage, InspectedBatch, OpenedBatch } from './inspected.ts';
+import { checkUnusedTail, type LogFile } from './preallocation.ts';
 import { type Breathe, openBatch, readBatch } from './read-batch.ts';
 import { refusalOf } from './unreadable.ts';
 
@@ -31,7 +33,7 @@ function reasonOf(error: unknown): string {
 
 /** Reads one `.log`; `damage` says, after the last batch, where reading stopped. */
 export class SegmentReader {
-  readonly #file: DiskFile;
+  readonly #file: LogFile;
   readonly #segment: number;
   readonly #size: number;
   #chunk = Buffer.alloc(0);
@@ -42,7 +44,7 @@ export class SegmentReader {
   refusal: Error | null = null;
 
   /** `segment` is the base offset in the file's name. */
-  constructor(file: DiskFile, segment: number) {
+  constructor(file: LogFile, segment: number) {
     this.#file = file;
     this.#segment = segment;
     this.#size = file.size();
@@ -65,25 +67,27 @@ export class SegmentReader {
 
   /** The batches from `from` on. Each stays valid: its bytes are not reused. `breathe` gives the thread back within large ones. */
   batches({ from = 0, breathe }: ReadingOptions = {}): AsyncGenerator<InspectedBatch, void> {
-    return this.#walk(from, (start, position) =>
+    return this.#walk(from, breathe, (start, position) =>
       readBatch(this.#bytes, start, { segment: this.#segment, position, breathe }),
     );
   }
 
   /** The same, and no record is kept. */
   openedBatches({ from = 0, breathe }: ReadingOptions = {}): AsyncGenerator<OpenedBatch, void> {
-    return this.#walk(from, (start, position) =>
+    return this.#walk(from, breathe, (start, position) =>
       openBatch(this.#bytes, start, { segment: this.#segment, position, breathe }),
     );
   }
 
   async *#walk<T extends { readonly size: number }>(
     from: number,
+    breathe: Breathe | undefined,
     read: (start: number, position: number) => Promise<T>,
   ): AsyncGenerator<T, void> {
     for (let position = from; position < this.#size; ) {
       let batch: T;
       try {
+        if (this.#file.isPreallocated && (await this.#isUnusedFrom(position, breathe))) return;
         batch = await read(this.#startOf(position), position);
       } catch (error) {
         this.damage = { file: this.#file.path, position, reason: reasonOf(error) };
@@ -92,6 +96,17 @@ export class SegmentReader {
       }
       yield batch;
       position += batch.size;
+    }
+  }
+
+  async #isUnusedFrom(position: number, breathe: Breathe | undefined): Promise<boolean> {
+    const length = Math.min(SIZE_UP_TO_MAGIC, this.#size - position);
+    const start = this.#bytesAt(position, length);
+    if (this.#bytes.subarray(start, start + length).some((byte) => byte !== 0)) return false;
+    const check = checkUnusedTail(this.#file, position);
+    for (let step = check.next(); ; step = check.next()) {
+      if (step.done) return step.value;
+      await breathe?.();
     }
   }
 

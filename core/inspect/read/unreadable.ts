@@ -2,8 +2,10 @@
  * Files that cannot be read, and why, as one clause for a person: what it is, and what to do. `sentences/damage-sentences.ts` has the
  * same clauses for the window.
  */
+
 import type { Disk, DiskFile, DiskStat } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
+import type { LogFile } from './preallocation.ts';
 
 const LEADS_NOWHERE = 'it is a link that leads nowhere; bring back what it leads to, or remove it';
 export const NO_FILE = 'it is a pipe, a socket or a device where Kafka has a file; move it away';
@@ -128,10 +130,14 @@ class RefusedFile implements DiskFile {
  */
 export function openLog(
   disk: Disk,
-  { path, size }: { readonly path: string; readonly size: number },
-): DiskFile | undefined {
+  {
+    path,
+    size,
+    isPreallocated = false,
+  }: { readonly path: string; readonly size: number; readonly isPreallocated?: boolean },
+): LogFile | undefined {
   try {
-    return disk.open(path, 'read');
+    return Object.assign(disk.open(path, 'read'), { isPreallocated });
   } catch (error) {
     if (!isDiskError(error)) throw error;
     if (error.code === 'ENOENT') return undefined;

@@ -12,7 +12,7 @@
  * Base offset and leader epoch lie outside the checksum. A batch whose base offset goes back, or jumps over the batch behind it, is
  * damage of kind 'order': reading goes on right behind it. A file that the disk refuses is damage of kind 'unreadable', and ends there.
  */
-import type { DiskFile } from '#core/base/disk.ts';
+
 import { isDiskError } from '#core/base/disk-error.ts';
 import { DecodeError } from '#core/protocol/reader.ts';
 import { LENGTH, MAGIC } from '#core/protocol/records/batch-layout.ts';
@@ -21,6 +21,7 @@ import { SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_HEADER_SIZE, RecordBatch, readLong } from '#core/protocol/records/record-batch.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
+import { checkUnusedTail, type LogFile } from '../read/preallocation.ts';
 import { refusalOf } from '../read/unreadable.ts';
 import { BatchCheck, WHOLE_SIZE_MAX } from './batch-check.ts';
 import { BatchHead } from './batch-head.ts';
@@ -68,7 +69,7 @@ export class SegmentScanner {
   readonly head = new BatchHead();
   readonly #segment: number;
   readonly #depth: 'headers' | 'contents';
-  readonly #file: DiskFile;
+  readonly #file: LogFile;
   readonly #window: ByteWindow;
   readonly #check: BatchCheck;
   readonly #searchCheck: BatchCheck;
@@ -76,6 +77,8 @@ export class SegmentScanner {
   readonly #end: number;
   #position: number;
   #nextOffset: number;
+  #tailCheck: Generator<number, boolean> | undefined;
+  #tailBytes = 0;
   #searchAt = -1;
   /** Where a batch begins, if the damaged one has the length it claims; −1 when that is known. */
   #behind = -1;
@@ -87,7 +90,7 @@ export class SegmentScanner {
   /** Where reading went on behind it. */
   resumed: TrustedPlace | null = null;
 
-  constructor(file: DiskFile, options: SegmentScannerOptions) {
+  constructor(file: LogFile, options: SegmentScannerOptions) {
     this.#segment = options.segment;
     this.#depth = options.depth;
     this.#file = file;
@@ -113,7 +116,7 @@ export class SegmentScanner {
     return this.#nextOffset;
   }
   get readBytes(): number {
-    return this.#window.readBytes;
+    return this.#window.readBytes + this.#tailBytes;
   }
   /** What is looked at; see `start`. */
   get bytes(): Buffer {
@@ -154,7 +157,7 @@ export class SegmentScanner {
     const isTrusting = this.#depth === 'headers' && this.head.magic === MAGIC_CURRENT;
     const isWhole = isStructure && (isTrusting || this.#check.contents());
     if (isWhole === undefined) return 'checking';
-    if (!isWhole) return this.#damaged(this.#check.fault as Fault);
+    if (!isWhole) return this.#handleFault(this.#check.fault as Fault);
     const misplaced = this.#misplaced();
     this.#position = position + this.head.size;
     if (misplaced !== null) {
@@ -198,6 +201,18 @@ export class SegmentScanner {
       found: error.message,
     };
     this.resumed = null;
+  }
+
+  /** Ends the scan at the unused space of a preallocated segment, which takes several steps to verify. */
+  #handleFault(fault: Fault): ScanStep {
+    this.#tailCheck ??= checkUnusedTail(this.#file, fault.position);
+    const { done, value } = this.#tailCheck.next();
+    if (!done) {
+      this.#tailBytes += value;
+      return 'checking';
+    }
+    this.#tailCheck = undefined;
+    return value ? 'end' : this.#damaged(fault);
   }
 
   #damaged(fault: Fault): ScanStep {

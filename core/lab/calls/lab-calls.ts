@@ -43,6 +43,7 @@ function labView(lab: Lab): LabView {
     kafkaVersion: KAFKA_VERSION,
     transactionVersion: lab.transactionVersion,
     hasSignals: lab.freezesBy === 'signal',
+    hasUnknownSettings: lab.broker.warnings.length > 0,
     given: lab.given,
   };
 }

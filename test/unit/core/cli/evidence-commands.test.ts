@@ -56,6 +56,33 @@ describe('export and open', { timeout: 60_000 }, () => {
     expect(text.out).toContain('orders-0: log start 0, LSO 24, LEO 24; aborted 7, committed 7');
   });
 
+  it('replace an existing file only with --force', async () => {
+    const out = join(folder, 'existing.fence');
+    writeFileSync(out, 'earlier');
+    expect(await fencepost('export', data, '--out', out)).toMatchObject({
+      status: 1,
+      err: expect.stringContaining('--force'),
+    });
+    expect(readFileSync(out, 'utf8')).toBe('earlier');
+    expect((await fencepost('export', data, '--out', out, '--force')).out).toContain('archive verified\n');
+  });
+
+  it('report corrupt source logs in the first line', async () => {
+    const corrupt = join(folder, 'corrupt');
+    cpSync(data, corrupt, { recursive: true });
+    const segment = join(corrupt, 'orders-0/00000000000000000000.log');
+    writeFileSync(segment, readFileSync(segment).fill(0, 17, 21));
+    expect((await fencepost('export', corrupt, '--out', `${corrupt}.fence`)).out).toMatch(
+      /^.*source logs have problems/,
+    );
+  });
+
+  it('name the right command for a path, and show examples', async () => {
+    expect((await fencepost('inspect', pack)).err).toContain(`fencepost open ${pack}`);
+    expect((await fencepost('open', data)).err).toContain(`fencepost inspect ${data}`);
+    expect((await fencepost('export', '--help')).out).toContain('Examples:\n  fencepost export');
+  });
+
   it('keep the files in a folder that is asked for, and never in one that is there', async () => {
     const kept = join(folder, 'kept');
     expect((await fencepost('open', pack, '--extract', kept)).status).toBe(0);
@@ -87,7 +114,7 @@ describe('export and open', { timeout: 60_000 }, () => {
         .filter((one) => one.topic === topic)
         .flatMap((one) => one.records.map(({ timestamp }) => timestamp));
     const last = Math.max(...times('orders'));
-    const asked = ['--data', data, '--json'];
+    const asked = ['--data', data, '--json', '--force'];
     const out = join(folder, 'times.fence');
     const none = await fencepost('export', ...asked, '--out', out, '--from', String(last + 86_400_000));
     const topicsOf = (text: string): readonly string[] => [

@@ -65,7 +65,7 @@ describe('standard output that cannot be written', { timeout: 60_000 }, () => {
   it.for([
     ['version', ['--version']],
     ['export', ['export', '--data', data, '--topic', 'orders', '--out', pack]],
-    ['export --json', ['export', '--data', data, '--topic', 'orders', '--out', pack, '--json']],
+    ['export --json', ['export', '--data', data, '--topic', 'orders', '--out', pack, '--force', '--json']],
     ['open', ['open', pack]],
     ['open --json', ['open', pack, '--json']],
     ['inspect', ['inspect', `${data}/orders-0`]],

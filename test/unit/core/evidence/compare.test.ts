@@ -59,7 +59,7 @@ describe('two snapshots of one log', () => {
   it('are not compared when a topic is deleted meanwhile, and that is said', async () => {
     const a = await directorySide(logs.disk, { directory: packs.path('before'), label: 'before' });
     const b = await runningSide(manager, 'now');
-    manager.delete({ topic: 'orders', partition: 0 });
+    await manager.delete({ topic: 'orders', partition: 0 });
     await expect(compareSnapshots(logs.disk, { a, b }, packs.work())).rejects.toThrow('was removed while');
     b.release();
   });
@@ -116,7 +116,7 @@ describe('two snapshots of one log', () => {
 
   it('differ in topics that came and went', async () => {
     manager.create({ topic: 'new', partition: 0 }, { topicId: 'k5T05MNcR3q2hykuMyem9B', config: log.config });
-    manager.delete({ topic: 'orders', partition: 0 });
+    await manager.delete({ topic: 'orders', partition: 0 });
     const { partitions } = await compare();
     expect(partitions.map(({ topic, change, recordsRemoved }) => [topic, change, recordsRemoved])).toEqual([
       ['new', 'added', 0],

@@ -118,7 +118,7 @@ describe('the logs of a running broker', () => {
   it('say so when a topic is deleted before it was read', async () => {
     fill();
     const snapshot = await cut();
-    manager.delete({ topic: 'orders', partition: 0 });
+    await manager.delete({ topic: 'orders', partition: 0 });
     await expect(packs.write('live.fence', { snapshot })).rejects.toThrow('was removed while it was read');
     snapshot.release();
     expect(packs.filesBelow('.').size).toBe(0);

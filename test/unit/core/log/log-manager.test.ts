@@ -137,7 +137,7 @@ describe('partitions', () => {
     const manager = await world.open();
     createOrders(manager);
     createOrders(manager, {}, 1);
-    manager.delete(ORDERS);
+    await manager.delete(ORDERS);
     expect([...manager.partitions()].map((log) => log.topicPartition.partition)).toEqual([1]);
     const renamed = readdirSync(world.directory).filter((name) =>
       /^orders-0\.[0-9a-f]{32}-delete$/.test(name),
@@ -145,7 +145,7 @@ describe('partitions', () => {
     expect(renamed).toHaveLength(1);
     await world.clock.advance(60_000);
     expect(readdirSync(world.directory).filter((name) => name.endsWith('-delete'))).toEqual([]);
-    manager.delete({ topic: 'orders', partition: 1 });
+    await manager.delete({ topic: 'orders', partition: 1 });
     expect(manager.topicIdOf('orders')).toBeUndefined();
     await manager.close();
     // What was not due yet goes at the next start.

@@ -1,26 +1,33 @@
-import { renameSync } from 'node:fs';
-import { afterEach, expect, test, vi } from 'vitest';
+import fs from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 
-vi.mock('node:fs', async (original) => ({ ...(await original<object>()), renameSync: vi.fn() }));
-afterEach(() => vi.resetAllMocks());
+beforeEach(() => {
+  vi.spyOn(fs, 'renameSync').mockReturnValue();
+  syncBuiltinESMExports();
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  syncBuiltinESMExports();
+});
 
 const failWith = (code: string) => () => {
   throw Object.assign(new Error(code), { code });
 };
 
 test.each(['EPERM', 'EBUSY', 'EACCES'])('retries a rename after %s', (code) => {
-  vi.mocked(renameSync).mockImplementationOnce(failWith(code));
+  vi.mocked(fs.renameSync).mockImplementationOnce(failWith(code));
   new NodeDisk().rename('a', 'b');
-  expect(renameSync).toHaveBeenCalledTimes(2);
+  expect(fs.renameSync).toHaveBeenCalledTimes(2);
 });
 
 test('waits only once in a series of failing renames', () => {
   vi.spyOn(performance, 'now').mockReturnValue(0);
-  vi.mocked(renameSync).mockImplementation(failWith('EPERM'));
+  vi.mocked(fs.renameSync).mockImplementation(failWith('EPERM'));
   const disk = new NodeDisk();
   expect(() => disk.rename('a', 'b')).toThrow('EPERM');
-  vi.mocked(renameSync).mockClear();
+  vi.mocked(fs.renameSync).mockClear();
   expect(() => disk.rename('c', 'd')).toThrow('EPERM');
-  expect(renameSync).toHaveBeenCalledTimes(1);
+  expect(fs.renameSync).toHaveBeenCalledTimes(1);
 });

@@ -244,7 +244,7 @@ describe("the lab's evidence desk", () => {
     };
     const records = { kind: 'records', fromOffset: 1, toOffset: 2 } as const;
     expect((await save({ ...records, format: 'csv' }, 'a.csv')).toString()).toMatch(
-      /^offset,timestamp,verdict,.*\r\n1,[0-9]+,plain,-1,-1,-1,,,b,utf8,"value, ""b""",utf8,\[\]\r\n$/,
+      /^\ufeffoffset,timestamp,verdict,.*\r\n1,[0-9]+,plain,-1,-1,-1,,,b,utf8,"value, ""b""",utf8,\[\]\r\n$/,
     );
     const json = JSON.parse((await save({ ...records, format: 'json' }, 'a.json')).toString());
     expect(json).toEqual([

@@ -113,7 +113,7 @@ describe('the cleaner', () => {
   test('a deleted topic that is made anew is cleaned from its beginning', async () => {
     fill(createOrders(manager, COMPACT));
     await clean();
-    manager.delete({ topic: 'orders', partition: 0 });
+    await manager.delete({ topic: 'orders', partition: 0 });
     expect(checkpoint()).toBe('0\n0\n');
     const log = createOrders(manager, COMPACT);
     fill(log);
@@ -300,7 +300,7 @@ describe('what goes wrong', () => {
     const log = createOrders(manager, COMPACT);
     fill(log);
     const round = log.clean({ range: log.cleanableRange(undefined), isCancelled: () => false });
-    manager.delete({ topic: 'orders', partition: 0 });
+    await manager.delete({ topic: 'orders', partition: 0 });
     expect(await round).toBeUndefined();
     expect(existsSync(join(world.directory, 'orders-0'))).toBe(false);
   });

@@ -1,0 +1,24 @@
+import type { Command } from 'commander';
+
+const EXAMPLES = [
+  'fencepost broker --port 9092 --data ./kafka-logs --set num.partitions=1',
+  'fencepost lab ./kafka-logs',
+  'fencepost demo --transaction-version 1',
+  'fencepost inspect ./kafka-logs/orders-0',
+  'fencepost dump ./kafka-logs/orders-0/00000000000000000000.log',
+  'fencepost export ./kafka-logs --out incident.fence',
+  'fencepost export ./kafka-logs --partition orders-0 --format csv --out orders.csv',
+  'fencepost open incident.fence --extract ./incident',
+  'fencepost scenario list --language ko',
+  'fencepost scenario run C17',
+  'fencepost bench start --rounds 3',
+  'fencepost bench lab --json',
+];
+
+/** Appends the matching examples to the help of a command and of all its subcommands. */
+export function addExamples(command: Command, parents = ''): void {
+  const prefix = `${parents}${command.name()} `;
+  const examples = EXAMPLES.filter((example) => example.startsWith(prefix));
+  command.addHelpText('after', ['\nExamples:', ...examples].join('\n  '));
+  for (const subcommand of command.commands) addExamples(subcommand, prefix);
+}
