@@ -50,7 +50,9 @@
   const inspectorWidth = $derived(frame.inspectorWidth(labWindow.area));
   const timelineHeight = $derived(frame.timelineHeight(labWindow.area));
   const isInspectorOver = $derived(frame.isNarrow && selection.current !== null);
-  const isInspectorShown = $derived(inspectorWidth > 0 && (!frame.isNarrow || isInspectorOver));
+  const isInspectorShown = $derived(
+    inspectorWidth > 0 && (selection.current !== null || !(frame.isNarrow || frame.isPresenting)),
+  );
 
   $effect(() => untrack(() => labWindow.start()));
   $effect(() => frame.follow());
@@ -140,7 +142,7 @@
       </aside>
     {/if}
     <div class="timeline" data-region>
-      {#if session.lab !== null}
+      {#if session.lab !== null && !frame.isPresenting}
         <TimelineDock />
       {/if}
     </div>

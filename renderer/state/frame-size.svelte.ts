@@ -8,8 +8,11 @@ export type Density = 'compact' | 'normal' | 'roomy';
 const NARROW = 1100;
 const TIMELINE_FOLDED = 32;
 const TIMELINE_SHARE_MAX = 0.5;
-/** Presenter mode draws everything larger by this. */
-export const PRESENTER_ZOOM = 1.3;
+const PRESENTER_ZOOM_MAX = 1.5;
+/** The smallest layout that holds the whole demo in presenter mode, in CSS pixels. */
+const PRESENTER_LAYOUT = { width: 1200, height: 680 };
+/** Below this height the timeline starts folded, so that both of the demo's partitions fit. */
+const SHORT = 820;
 
 export class FrameSize {
   width = $state(innerWidth);
@@ -34,7 +37,12 @@ export class FrameSize {
     return () => removeEventListener('resize', resized);
   }
 
-  readonly zoom = $derived(this.isPresenting ? PRESENTER_ZOOM : 1);
+  /** Presenter mode enlarges everything as far as the demo still fits. */
+  readonly zoom = $derived.by(() => {
+    if (!this.isPresenting) return 1;
+    const { width, height } = PRESENTER_LAYOUT;
+    return Math.max(1, Math.min(PRESENTER_ZOOM_MAX, this.width / width, this.height / height));
+  });
   readonly isNarrow = $derived(this.width / this.zoom < NARROW);
 
   readonly density: Density = $derived.by(() => {
@@ -47,18 +55,23 @@ export class FrameSize {
 
   /** Width of the inspector, 0 when it is hidden. */
   inspectorWidth(area: Area): number {
-    if (this.#settings.isInspectorHidden || this.isPresenting) return 0;
+    if (this.#settings.isInspectorHidden && !this.isPresenting) return 0;
     return this.#settings.inspectorWidth(area) ?? this.#inspectorDefault();
   }
 
   /** Height of the timeline with its head. */
   timelineHeight(area: Area): number {
+    if (this.isPresenting) return 0;
     if (this.isTimelineFolded) return TIMELINE_FOLDED;
     return this.#settings.timelineHeight(area) ?? this.#timelineDefault();
   }
 
   get isTimelineFolded(): boolean {
-    return this.isPresenting || this.isXrayShown || (this.#settings.isTimelineFolded ?? this.isNarrow);
+    return (
+      this.isPresenting ||
+      this.isXrayShown ||
+      (this.#settings.isTimelineFolded ?? (this.isNarrow || this.height < SHORT))
+    );
   }
 
   turnPresenting(): void {

@@ -118,7 +118,6 @@ export const partsEn = {
   'ladder.someone': 'a client',
 
   'stepper.step': 'Step {step} of {count}',
-  'stepper.waiting': '{label}: waiting for the broker',
 
   'ruler.bytes': 'Bytes of {file}',
   'ruler.fields': 'Fields of {file}',

@@ -120,7 +120,6 @@ export const partsKo: { readonly [K in PartKey]: string } = {
   'ladder.someone': '클라이언트',
 
   'stepper.step': '{count}단계 중 {step}단계',
-  'stepper.waiting': '{label}: 브로커를 기다리는 중',
 
   'ruler.bytes': '{file}의 바이트',
   'ruler.fields': '{file}의 필드',

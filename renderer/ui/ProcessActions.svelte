@@ -79,7 +79,6 @@
     flex-direction: column;
     gap: 5px;
     padding: 7px 10px;
-    border-top: 1px solid var(--line);
   }
   .row {
     display: flex;

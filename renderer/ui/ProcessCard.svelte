@@ -113,16 +113,18 @@
       {isCompact}
       {onOpenFrame}
     />
-    <ProcessActions {process} {busyAction} {onAction} isLifecycleOnly={layout !== 'lab'} />
-    {#if process.openTransaction !== null && !isAutoCommitting}
-      <div class="timeout">
-        <TimeoutCountdown
-          transaction={process.openTransaction}
-          {nowMs}
-          onSkip={() => onAction('skipToTimeout')}
-        />
-      </div>
-    {/if}
+    <div class="controls">
+      <ProcessActions {process} {busyAction} {onAction} isLifecycleOnly={layout !== 'lab'} />
+      {#if process.openTransaction !== null && !isAutoCommitting}
+        <div class="timeout">
+          <TimeoutCountdown
+            transaction={process.openTransaction}
+            {nowMs}
+            onSkip={layout === 'lab' ? () => onAction('skipToTimeout') : undefined}
+          />
+        </div>
+      {/if}
+    </div>
   {:else}
     <div class="waiting">
       {#if note}
@@ -220,8 +222,22 @@
     color: var(--text-1);
     font-weight: var(--fw-strong);
   }
-  .timeout {
+  .controls {
+    display: flex;
     flex: none;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    border-top: 1px solid var(--line);
+  }
+  .lab .controls {
+    display: block;
+  }
+  .timeout {
+    margin-left: auto;
+    padding-right: 10px;
+  }
+  .lab .timeout {
     padding: 0 10px 7px;
   }
   .notStarted {

@@ -8,7 +8,8 @@
   interface Props {
     readonly transaction: Pick<TransactionView, 'startedAtMs' | 'timeoutMs'>;
     readonly nowMs: number;
-    readonly onSkip: () => void;
+    /** Undefined hides the button. */
+    readonly onSkip: (() => void) | undefined;
   }
 
   const { transaction, nowMs, onSkip }: Props = $props();
@@ -21,9 +22,11 @@
   <span role="timer" title={text.t('timeout.hint')}>
     {seconds > 0 ? text.t('timeout.remaining', { seconds }) : text.t('timeout.overdue')}
   </span>
-  <Button size="small" icon={FastForward} title={text.t('timeout.skipHint')} onclick={onSkip}>
-    {text.t('timeout.skip')}
-  </Button>
+  {#if onSkip}
+    <Button size="small" icon={FastForward} title={text.t('timeout.skipHint')} onclick={onSkip}>
+      {text.t('timeout.skip')}
+    </Button>
+  {/if}
 </div>
 
 <style>

@@ -14,7 +14,7 @@ test('the demo leaves a pack that opens again; compared with the lab it shows wh
   const theatre = new TheatrePage(page);
   await theatre.open(lab.url);
   await theatre.step('Start producer A').click();
-  await expect(theatre.step('Freeze A')).toBeEnabled();
+  await expect(theatre.step('Pause A')).toBeEnabled();
 
   await test.step('export while a transaction is open', async () => {
     await theatre.area('Evidence').click();
@@ -28,8 +28,8 @@ test('the demo leaves a pack that opens again; compared with the lab it shows wh
 
   await test.step('what happens afterwards', async () => {
     await theatre.area('Lab').click();
-    await theatre.step('Freeze A').click();
-    await theatre.step('Start twin B').click();
+    await theatre.step('Pause A').click();
+    await theatre.step('Start producer B').click();
     await expect(theatre.step('Let B write and commit')).toBeEnabled();
   });
 

@@ -15,9 +15,9 @@ test('closing the window ends the broker in order, and every producer, frozen on
   test.skip(process.platform !== 'linux', 'processes are found in /proc');
   const { app, theatre } = await desktop.start();
   await theatre.step('Start producer A').click();
-  await expect(theatre.step('Freeze A')).toBeEnabled({ timeout: 30_000 });
-  await theatre.step('Freeze A').click();
-  await expect(theatre.step('Start twin B')).toBeEnabled({ timeout: 30_000 });
+  await expect(theatre.step('Pause A')).toBeEnabled({ timeout: 30_000 });
+  await theatre.step('Pause A').click();
+  await expect(theatre.step('Start producer B')).toBeEnabled({ timeout: 30_000 });
   const main = app.process().pid as number;
   const producers = childrenOf(main, 'producer.cjs');
   expect(producers.length).toBeGreaterThan(0);

@@ -23,7 +23,7 @@ test('a pack is written where the dialog says, opens again, and nothing is writt
     await expect.poll(() => window.asked()).not.toBeNull();
   };
   await theatre.step('Start producer A').click();
-  await expect(theatre.step('Freeze A')).toBeEnabled({ timeout: 30_000 });
+  await expect(theatre.step('Pause A')).toBeEnabled({ timeout: 30_000 });
   await theatre.area('Evidence').click();
 
   await test.step('closed', async () => {

@@ -82,8 +82,6 @@ export const HINT_SENTENCES = {
     'Nothing there can be believed. The byte ruler shows the place; other records of the transaction may be whole.',
   'lab.hint.hole': 'It may be a hole: see the census.',
   'lab.hint.compactedAway': 'They may have been deleted, or compacted away.',
-  'lab.hint.startOver': 'Start over.',
-  'lab.hint.waitUntilDone': 'Wait until it is done.',
   'lab.hint.waitOrCancel': 'Wait until it is over, or cancel it.',
   'lab.hint.keepsNewest': 'The lab keeps the newest 32 MB.',
   'lab.hint.openAgain': 'Open it again.',

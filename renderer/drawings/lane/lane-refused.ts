@@ -100,20 +100,36 @@ function wordMarks(frame: LaneFrame): Mark[] {
   const { geometry, t, trackWidth } = frame;
   const x = barrierX(frame) - 2;
   const code = newest.errorCode;
-  const words = [`${code} ${errorName(code)}`.trim(), t('lane.refusedShort', { code }), String(code)];
   const style = { size: SMALL, weight: 600 } as const;
-  const text = firstFitting(words, trackWidth - x, style) ?? String(code);
+  const label = `${code} ${errorName(code)}`.trim();
+  const layouts = [
+    [label],
+    ...(frame.hasReaders ? splitAtUnderscores(label) : []),
+    [t('lane.refusedShort', { code })],
+  ];
+  const fits = (line: string): boolean => firstFitting([line], trackWidth - x, style) === line;
+  const [text = String(code), wrapped] = layouts.find((lines) => lines.every(fits)) ?? [];
   const marks: Mark[] = [{ kind: 'text', x, y: geometry.offsetY + 1, text, fill: 'v-refused', ...style }];
   if (!frame.hasReaders) return marks;
-  const rows = [
+  const notes = [
     t('lane.neverInTheLog'),
     ...(newest.ordinal > 1 ? [t('lane.moreRefused', { count: newest.ordinal - 1 })] : []),
   ];
+  const rows = wrapped === undefined ? notes : [wrapped, ...notes.slice(-1)];
   rows.forEach((row, index) => {
     const y = geometry.readerY[index as 0 | 1] + geometry.readerHeight / 2 + 4.5;
-    marks.push({ kind: 'text', x, y, text: row, size: SMALL, fill: 'text-3' });
+    const look =
+      row === wrapped
+        ? ({ ...style, fill: 'v-refused' } as const)
+        : ({ size: SMALL, fill: 'text-3' } as const);
+    marks.push({ kind: 'text', x, y, text: row, ...look });
   });
   return marks;
+}
+
+/** Returns every way to break an error label into two lines after an underscore. */
+function splitAtUnderscores(label: string): string[][] {
+  return [...label.matchAll(/_/g)].map(({ index }) => [label.slice(0, index + 1), label.slice(index + 1)]);
 }
 
 /** A batch on its way, before the broker has seen it. */

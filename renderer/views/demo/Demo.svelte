@@ -7,6 +7,7 @@
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Progress from '../../ui/Progress.svelte';
   import DemoActions from './DemoActions.svelte';
+  import DemoNavigation from './DemoNavigation.svelte';
   import DemoScene from './DemoScene.svelte';
   import { formatNarration, formatSteps } from './demo-text.ts';
   import SwitchProtocolDialog from './SwitchProtocolDialog.svelte';
@@ -19,12 +20,13 @@
 {#if view}
   {@const { headline, explanation } = formatNarration(view, text)}
   <section class={['demo', { first: view.situation === 'ready' }]} aria-label={text.t('demo.title')}>
-    <div class="top">
-      <div class="narration">
-        <h1>{headline}</h1>
-        <p>{explanation}</p>
-      </div>
+    <div class="row">
+      <h1>{headline}</h1>
       <DemoActions {view} />
+    </div>
+    <div class="row">
+      <p>{explanation}</p>
+      <DemoNavigation />
     </div>
     <FenceStepper
       name={text.t('demo.stepper')}
@@ -53,14 +55,11 @@
     flex: none;
     padding: 2px 4px 0;
   }
-  .top {
+  .row {
     display: flex;
-    align-items: flex-start;
-    gap: 24px;
-  }
-  .narration {
-    flex: 1;
-    min-width: 0;
+    align-items: center;
+    justify-content: space-between;
+    gap: 16px;
   }
   h1 {
     font-size: var(--fs-say);
@@ -72,7 +71,6 @@
   p {
     max-width: 110ch;
     min-height: 2.9em;
-    margin-top: 4px;
     color: var(--text-2);
     font-size: var(--fs-read);
     line-height: 1.45;

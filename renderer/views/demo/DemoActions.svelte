@@ -1,20 +1,16 @@
 <script lang="ts">
-  /** The actions that the demo offers now, with its navigation below them. */
-  import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+  /** The actions that the demo offers now. */
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import FastForward from '@lucide/svelte/icons/fast-forward';
-  import FlaskConical from '@lucide/svelte/icons/flask-conical';
   import Pause from '@lucide/svelte/icons/pause';
   import Play from '@lucide/svelte/icons/play';
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
   import Search from '@lucide/svelte/icons/search';
   import Skull from '@lucide/svelte/icons/skull';
-  import Square from '@lucide/svelte/icons/square';
   import type { DemoAction, DemoView } from '#core/lab-api/demo-views.ts';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
   import { useText } from '../../text/use-text.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import IconButton from '../../ui/IconButton.svelte';
   import type { Icon } from '../../ui/icon.ts';
 
   interface Choice {
@@ -25,7 +21,7 @@
   }
 
   const { view }: { readonly view: DemoView } = $props();
-  const { demo, theatre } = useLabWindow();
+  const { demo } = useLabWindow();
   const text = useText();
   const ICONS: { readonly [Kind in DemoAction['kind']]: Icon } = {
     start: Play,
@@ -63,79 +59,30 @@
   });
 </script>
 
-<div class="actions">
-  <fieldset aria-label={text.t('demo.actions')}>
-    <!-- Keyed by position, so that keyboard focus survives a step. -->
-    {#each choices as { label, icon, run }, index (index)}
-      <Button
-        kind={run === undefined || view.situation === 'open' ? 'primary' : 'normal'}
-        {icon}
-        keyHint={run === undefined ? 'Space' : undefined}
-        data-primary={run === undefined ? '' : undefined}
-        isBusy={demo.isBusy || next.kind === 'wait'}
-        onclick={() => void (run?.() ?? demo.advance())}
-      >
-        {label}
-      </Button>
-    {/each}
-  </fieldset>
-  <div class="quiet">
-    {#if next.kind === 'act' || next.kind === 'wait'}
-      <Button
-        kind="quiet"
-        size="small"
-        icon={demo.isPlaying ? Square : Play}
-        data-play
-        onclick={() => (demo.isPlaying ? demo.stopPlaying() : demo.play())}
-      >
-        {text.t(demo.isPlaying ? 'demo.stop' : demo.hasStarted ? 'demo.playOn' : 'demo.play')}
-      </Button>
-    {/if}
-    <Button kind="quiet" size="small" icon={FlaskConical} onclick={() => (theatre.mode = 'lab')}>
-      {text.t('demo.sandbox')}
+<fieldset aria-label={text.t('demo.actions')}>
+  <!-- Keyed by position, so that keyboard focus survives a step. -->
+  {#each choices as { label, icon, run }, index (index)}
+    <Button
+      kind={run === undefined || view.situation === 'open' ? 'primary' : 'normal'}
+      {icon}
+      keyHint={run === undefined ? 'Space' : undefined}
+      data-primary={run === undefined ? '' : undefined}
+      isBusy={demo.isBusy || next.kind === 'wait'}
+      onclick={() => void (run?.() ?? demo.advance())}
+    >
+      {label}
     </Button>
-    {#if demo.hasStarted}
-      <Button
-        kind="quiet"
-        size="small"
-        icon={ChevronLeft}
-        keyHint="←"
-        disabled={demo.shownStep === 0}
-        onclick={() => void demo.back()}
-      >
-        {text.t('demo.back')}
-      </Button>
-      {#if next.kind !== 'startOver'}
-        <IconButton
-          size="small"
-          icon={RotateCcw}
-          label={text.t('demo.startOver')}
-          onclick={() => void demo.reset()}
-        />
-      {/if}
-    {/if}
-  </div>
-</div>
+  {/each}
+</fieldset>
 
 <style>
-  .actions {
-    display: flex;
-    flex: none;
-    flex-direction: column;
-    align-items: flex-end;
-    gap: 6px;
-  }
   fieldset {
     display: flex;
     align-items: center;
+    flex: none;
     gap: 8px;
     margin: 0;
     padding: 0;
     border: 0;
-  }
-  .quiet {
-    display: flex;
-    align-items: center;
-    gap: 2px;
   }
 </style>

@@ -24,6 +24,14 @@
   /** Width in cells of a complete run: eleven offsets and the rejected write. */
   const CELLS = 13.62;
   const OFFSETS = 11;
+  /** Sizes with which both partitions fit, by the window height above the timeline in CSS pixels. */
+  const LAYOUTS = [
+    { minHeight: 870, laneSize: 'large', lineCount: 5, ladderHeight: 160 },
+    { minHeight: 810, laneSize: 'normal', lineCount: 5, ladderHeight: 150 },
+    { minHeight: 730, laneSize: 'compact', lineCount: 4, ladderHeight: 140 },
+    { minHeight: 675, laneSize: 'compact', lineCount: 3, ladderHeight: 130 },
+  ] as const;
+  const SMALLEST = { laneSize: 'compact', lineCount: 2, ladderHeight: 110 } as const;
   const RUNGS = { 0: 3, 1: 3, 2: 5 } as const;
 
   const { processes, lanes, transaction } = $derived(demo.scene);
@@ -40,10 +48,11 @@
   ]);
   const extraCells = $derived(Math.max(0, (lanes[0]?.logEndOffset ?? 0) - OFFSETS));
   const nowMs = $derived(demo.checkpoint?.atMs ?? ticker.nowMs);
-  const isCompact = $derived(frame.density === 'compact');
-  const laneSize = $derived(isCompact ? 'compact' : frame.density === 'roomy' ? 'large' : 'normal');
-  const lineCount = $derived(isCompact ? 4 : frame.density === 'roomy' ? 7 : 5);
-  const ladderHeight = $derived(isCompact ? 100 : frame.density === 'roomy' ? 160 : 132);
+  const height = $derived(frame.height / frame.zoom - frame.timelineHeight(labWindow.area));
+  const { laneSize, lineCount, ladderHeight } = $derived(
+    LAYOUTS.find(({ minHeight }) => height >= minHeight) ?? SMALLEST,
+  );
+  const isCompact = $derived(laneSize === 'compact');
   /** The batch that the zombie is about to send. */
   const incoming = $derived.by((): IncomingBatch | null => {
     const { producer, epoch } = view.values;
@@ -56,7 +65,7 @@
     const process =
       processes.find(({ id }) => id === view.processes[role]) ?? createPlaceholder(role, view.values);
     // A checkpoint has no controls: they would act on the live process.
-    return demo.checkpoint === null ? process : { ...process, can: [], openTransaction: null };
+    return demo.checkpoint === null ? process : { ...process, can: [] };
   }
 
   function isRungSelected(producerId: number, epoch: number): boolean {

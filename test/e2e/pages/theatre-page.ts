@@ -74,7 +74,7 @@ export class TheatrePage {
     return this.page.getByRole('button', { name, exact: true });
   }
 
-  /** The primary button may carry its key as part of its name ("Freeze A Space"). */
+  /** The primary button may carry its key as part of its name ("Pause A Space"). */
   step(name: string): Locator {
     return this.page
       .getByRole('group', { name: 'Next step' })

@@ -179,7 +179,7 @@ describe('a system without SIGSTOP', () => {
     try {
       const view = await playDemo(lab, 'pause');
       expect(view).toMatchObject({ situation: 'rejected', values: { rejectedCode: 47 } });
-      const lines = lab.stage.get('A').output.map((line) => line.text);
+      const lines = lab.stage.get(view.processes.A ?? '').output.map((line) => line.text);
       expect(lines).toEqual(
         expect.arrayContaining([
           'freeze: stopped, transaction open',
