@@ -24,7 +24,7 @@ import { FrameStore } from './frames/frame-store.ts';
 import { EpochLadders } from './history/epoch-ladders.ts';
 import { ProducerHistory } from './history/producer-history.ts';
 import type { PlacedRecord } from './lab-clients.ts';
-import { createTopic, fenceProducers, type LabClientOptions, writePlain } from './lab-clients.ts';
+import { createTopic, type LabClientOptions, writePlain } from './lab-clients.ts';
 import { LabClock } from './lab-clock.ts';
 import { RejectedWrites } from './logs/rejected-writes.ts';
 import { OpenedThings } from './opened/opened-things.ts';
@@ -283,11 +283,6 @@ export class Lab implements ScenarioWorld {
 
   createTopic(topic: string, partitions: number): Promise<void> {
     return createTopic(this.#client, topic, partitions);
-  }
-
-  async endTransaction(transactionalId: string): Promise<void> {
-    const { state, isCompleting = false } = this.transaction(transactionalId) ?? {};
-    if (state === 'Ongoing' || isCompleting) await fenceProducers(this.#client, transactionalId);
   }
 
   writePlain(topic: string, records: readonly PlacedRecord[]): Promise<void> {

@@ -41,6 +41,4 @@ export interface ScenarioWorld {
   /** @throws {LabError} when there is no such partition. */
   log(topic: string, partition: number): PartitionLog;
   transaction(transactionalId: string): TransactionDescription | undefined;
-  /** Aborts what is open under a transactional id, and fences its producers. @throws {KafkaError} when that takes too long. */
-  endTransaction(transactionalId: string): Promise<void>;
 }
