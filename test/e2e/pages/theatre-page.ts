@@ -17,6 +17,8 @@ export interface ProducerWish {
   readonly name?: string;
   readonly transactionalId?: string;
   readonly topic?: string;
+  readonly recordCount?: number;
+  readonly timeoutMs?: number;
 }
 
 /** A process of the free lab and its buttons. */
@@ -114,6 +116,9 @@ export class TheatrePage {
       await form.getByLabel('transactional.id', { exact: true }).fill(wish.transactionalId);
     }
     if (wish.topic !== undefined) await form.getByLabel('topic', { exact: true }).fill(wish.topic);
+    if (wish.recordCount !== undefined) await form.getByLabel(/^records/i).fill(String(wish.recordCount));
+    if (wish.timeoutMs !== undefined)
+      await form.getByLabel('transaction.timeout.ms').fill(String(wish.timeoutMs));
     await form.getByRole('button', { name: 'Start the producer' }).click();
     await expect(cards).toHaveCount(before + 1);
     return this.#newestCard(cards);

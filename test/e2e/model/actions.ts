@@ -1,0 +1,196 @@
+/** The actions of the model-based test. Each one operates the page or an external client and updates the ledger. */
+import { expect } from '@playwright/test';
+import type { SeededRandom } from '../../support/seeded-random.ts';
+import { ProcessCard, type TheatrePage } from '../pages/theatre-page.ts';
+import type { Ledger, Producer } from './ledger.ts';
+import type { ReferenceClient } from './reference-client.ts';
+
+export interface Context {
+  readonly ui: TheatrePage;
+  readonly client: ReferenceClient;
+  readonly ledger: Ledger;
+  readonly random: SeededRandom;
+}
+
+export interface Action {
+  readonly name: string;
+  /** Relative probability; 0 if the action is not possible in the current state. */
+  readonly weight: number;
+  readonly run: () => Promise<void>;
+}
+
+const LIVE_PRODUCERS_MAX = 5;
+const AREAS = ['Logs', 'Transactions', 'Scenarios', 'Experiments', 'Doctor'];
+const CLAIMS = ['C04', 'C17', 'C20', 'C32', 'C35', 'C39'];
+
+/** Returns the actions that are possible in the ledger's current state. */
+export function listActions(context: Context): Action[] {
+  const { ui, ledger, random } = context;
+  const liveCount = ledger.producers.filter(({ state }) => state !== 'dead').length;
+  const canStart = liveCount < LIVE_PRODUCERS_MAX;
+  const actions: Action[] = [
+    { name: 'add a topic', weight: 2, run: () => addTopic(context) },
+    {
+      name: 'add a transactional producer',
+      weight: canStart ? Math.ceil(8 / (liveCount + 1)) : 0,
+      run: () => addProducer(context, `payments-${random.nextInt(3)}`),
+    },
+    { name: 'add a plain producer', weight: canStart ? 1 : 0, run: () => addProducer(context, null) },
+    { name: 'switch the protocol', weight: 2, run: () => switchProtocol(context) },
+    { name: 'run a scenario', weight: 1, run: () => runScenario(context) },
+    { name: 'change the area', weight: 2, run: () => visitArea(context) },
+    { name: 'reload', weight: 2, run: async () => void (await ui.page.reload()) },
+    ...(['commit', 'abort', 'fence'] as const).map((ending) => ({
+      name: `kafkajs: ${ending}`,
+      weight: 1,
+      run: () => runExternalTransaction(context, ending),
+    })),
+    ...ledger.producers.flatMap((producer) => listProducerActions(context, producer, canStart)),
+  ];
+  return actions.filter(({ weight }) => weight > 0);
+}
+
+/** Chooses a possible action at random, in proportion to its weight. */
+export function chooseAction(context: Context): Action {
+  return pick(
+    context.random,
+    listActions(context).flatMap((action) => Array<Action>(action.weight).fill(action)),
+  );
+}
+
+function pick<T>(random: SeededRandom, items: readonly T[]): T {
+  return items[random.nextInt(items.length)] as T;
+}
+
+/** Chooses among a few topics, so that transactions interleave in the same partitions. */
+function pickTopic({ ledger: { topics }, random }: Context): string {
+  return pick(random, [...topics.slice(0, 2), ...topics.slice(-1)]);
+}
+
+function listProducerActions({ ui, ledger }: Context, producer: Producer, canStart: boolean): Action[] {
+  const { label, state, transaction, transactionalId, isStale } = producer;
+  const card = new ProcessCard(ui.page, label);
+  const press = (button: string, weight: number | false, update: () => unknown): Action => ({
+    name: `${label}: ${button}`,
+    weight: weight || 0,
+    run: async () => {
+      await card.press(button);
+      await update();
+    },
+  });
+  const end = (result: 'commit' | 'abort') => (): void => {
+    if (isStale) producer.state = 'fenced';
+    else ledger.endTransaction(transactionalId, result);
+    producer.transaction = 'none';
+  };
+  const isRunning = state === 'running';
+  const isTransactional = transactionalId !== null;
+  const isOpen = transaction === 'empty' || transaction === 'written';
+  // Whether a zombie notices anything when it ends an empty transaction depends on its protocol, which the ledger does not track.
+  const endWeight = transaction === 'empty' ? !isStale && 1 : 4;
+  return [
+    press(
+      'Begin',
+      isRunning && isTransactional && transaction === 'none' && 16,
+      () => (producer.transaction = 'empty'),
+    ),
+    press('Send', isRunning && (isTransactional ? isOpen && 14 : 4), () =>
+      recordSend(ledger, producer, card),
+    ),
+    press('Commit', isRunning && isOpen && endWeight, end('commit')),
+    press('Abort', isRunning && transaction !== 'none' && endWeight, end('abort')),
+    press('Pause', isRunning && 2, () => (producer.state = 'paused')),
+    press('Resume', state === 'paused' && 8, () => (producer.state = 'running')),
+    press('Kill', state !== 'dead' && (transaction === 'written' ? 3 : 1), () => (producer.state = 'dead')),
+    press('Restart', state === 'dead' && canStart && 4, async () => {
+      await card.expectState('running');
+      ledger.startProducer(producer);
+    }),
+    press('Skip to the timeout', state === 'dead' && transaction === 'written' && !isStale && 4, () =>
+      ledger.fence(transactionalId),
+    ),
+    {
+      name: `${label}: Second instance`,
+      weight: canStart && isTransactional && transaction === 'written' ? 3 : 0,
+      run: async () => ledger.startProducer({ ...producer, label: (await ui.twinOf(card)).id }),
+    },
+  ];
+}
+
+async function recordSend(ledger: Ledger, producer: Producer, card: ProcessCard): Promise<void> {
+  const key = `o-${++producer.sentCount}`;
+  if (!producer.isStale) {
+    ledger.append(producer.topic, key, producer.transactionalId);
+    if (producer.transactionalId !== null) producer.transaction = 'written';
+    return;
+  }
+  // A TV1 zombie can be fenced at AddPartitionsToTxn, before it sends the batch. The client's own state shows which happened.
+  await expect(card.region).toContainText(/ABORTABLE_ERROR|FATAL_ERROR/);
+  producer.transaction = 'failed';
+  if ((await card.region.textContent())?.includes('FATAL_ERROR')) producer.state = 'fenced';
+  else ledger.reject(producer.topic, key);
+}
+
+async function addTopic({ ui, ledger, random }: Context): Promise<void> {
+  const topic = `added${ledger.topics.length}`;
+  const partitionCount = 1 + random.nextInt(3);
+  await ui.button('Add topic').click();
+  const form = ui.page.getByRole('dialog');
+  await form.getByLabel('name').fill(topic);
+  await form.getByLabel('partitions').fill(String(partitionCount));
+  await form.getByRole('button', { name: /topic$/ }).click();
+  await expect(form).toBeHidden();
+  ledger.addTopic(topic, partitionCount);
+}
+
+async function addProducer(context: Context, transactionalId: string | null): Promise<void> {
+  const topic = pickTopic(context);
+  // One record per send and the longest timeout keep the outcome independent of batching and of the machine's speed.
+  const card = await context.ui.addProducer({
+    topic,
+    transactionalId: transactionalId ?? '',
+    recordCount: 1,
+    timeoutMs: 900_000,
+  });
+  context.ledger.startProducer({ label: card.id, topic, transactionalId });
+}
+
+async function switchProtocol({ ui, ledger }: Context): Promise<void> {
+  ledger.transactionVersion = ledger.transactionVersion === 1 ? 2 : 1;
+  await ui.chooseTransactionVersion(ledger.transactionVersion);
+}
+
+async function visitArea({ ui, random }: Context): Promise<void> {
+  await ui.area(pick(random, AREAS)).click();
+  await expect(ui.page.getByRole('heading', { level: 1 })).not.toHaveText('Sandbox');
+  await ui.area('Lab').click();
+}
+
+async function runScenario({ ui, random }: Context): Promise<void> {
+  await ui.area('Scenarios').click();
+  await ui.page.getByRole('option', { name: pick(random, CLAIMS) }).dblclick();
+  const skipQuestion = ui.page.getByRole('button', { name: 'Skip', exact: true });
+  const result = ui.page.getByRole('list', { name: 'Result' });
+  await expect(skipQuestion.or(result)).toBeVisible();
+  if (await skipQuestion.isVisible()) await skipQuestion.click();
+  await expect(result).toBeVisible();
+  await expect(result).not.toContainText(/failed|inconclusive/);
+  await ui.button('Back to all scenarios').click();
+  await ui.area('Lab').click();
+}
+
+async function runExternalTransaction(context: Context, ending: 'commit' | 'abort' | 'fence'): Promise<void> {
+  const { client, ledger, random } = context;
+  const transactionalId = 'external';
+  const topic = pickTopic(context);
+  const key = `k-${random.nextInt(100)}`;
+  const request = { topic, messages: [{ key, value: 'from kafkajs' }] };
+  const transaction = await client.beginTransaction(transactionalId);
+  await transaction.send(request);
+  ledger.append(topic, key, transactionalId);
+  ledger.endTransaction(transactionalId, ending === 'commit' ? 'commit' : 'abort');
+  if (ending !== 'fence') return transaction[ending]();
+  await client.beginTransaction(transactionalId);
+  await expect(transaction.send(request)).rejects.toThrow(/old epoch/);
+  ledger.reject(topic, key);
+}

@@ -1,0 +1,99 @@
+/** Compares the ledger, the broker as kafkajs reads it, and the page. */
+import { expect, type Page } from '@playwright/test';
+import type { Context } from './actions.ts';
+import { type Partition, type Producer, type ProducerIdentity, predictFetch } from './ledger.ts';
+
+const POLLING = { intervals: [20, 50, 100] };
+
+/** Waits until all three agree, and fails with their difference if they never do. */
+export async function expectAgreement({ ledger, client, ui }: Context): Promise<void> {
+  const mapPartitions = <T>(map: (partition: Partition) => T) =>
+    Object.fromEntries(ledger.partitions.map((partition) => [formatName(partition), map(partition)]));
+
+  await expect
+    .poll(() => client.readPartitions(ledger.topics), { ...POLLING, message: 'kafkajs matches the ledger' })
+    .toMatchObject(mapPartitions(predictFetch));
+  const fetched = await client.readPartitions(ledger.topics);
+  const hasTransactions = ledger.producers.some(({ transactionalId }) => transactionalId !== null);
+  const coordinator = hasTransactions ? await client.readCoordinator() : undefined;
+  const findIdentity = ({ transactionalId }: Producer) => coordinator?.get(transactionalId ?? '');
+  for (const producer of ledger.producers) if (!producer.isStale) producer.identity = findIdentity(producer);
+
+  await expect
+    .poll(() => readPage(ui.page), { ...POLLING, message: 'the page matches kafkajs and the ledger' })
+    .toEqual({
+      protocol: `TV${ledger.transactionVersion}`,
+      lanes: mapPartitions((partition) =>
+        predictLane(partition, fetched[formatName(partition)]?.epochs ?? []),
+      ),
+      cards: ledger.producers.map((producer) => predictCard(producer, findIdentity(producer))),
+    });
+}
+
+function formatName({ topic, index }: Partition): string {
+  return `${topic}-${index}`;
+}
+
+function predictLane(partition: Partition, epochs: readonly number[]) {
+  const name = formatName(partition);
+  const { lastStableOffset, highWatermark, readCommitted, readUncommitted } = predictFetch(partition);
+  const waiting = lastStableOffset < highWatermark ? `, waits at LSO ${lastStableOffset}` : '';
+  const cells = partition.entries.map(
+    ({ status, key }, offset) =>
+      `offset ${offset}, ${status}, ${key === null ? '' : `key ${key}, `}[^,]+ epoch ${epochs[offset]}\\b`,
+  );
+  if (partition.rejectedCount > 0) {
+    const earlier = partition.rejectedCount > 1 ? `, ${partition.rejectedCount - 1} more rejected` : '';
+    cells.push(`rejected with 47, not appended, 1 record, .*epoch \\d+${earlier}$`);
+  }
+  return {
+    offsets: `${name}, LSO ${lastStableOffset}, HW ${highWatermark}, LEO ${highWatermark}`,
+    consumers: [
+      `${name}, lab consumer read_committed, received ${readCommitted.length}${waiting}`,
+      `${name}, lab consumer read_uncommitted, received ${readUncommitted.length}`,
+    ],
+    cells: cells.map((pattern) => expect.stringMatching(`^${name}, ${pattern}`)),
+  };
+}
+
+function predictCard(
+  { label, state, transactionalId, transaction, isStale, identity }: Producer,
+  coordinator: ProducerIdentity | undefined,
+) {
+  const pattern =
+    transactionalId === null
+      ? 'no transactional.id'
+      : `PID ${identity?.producerId} transactional.id=${transactionalId} producer ${label} epoch ${identity?.epoch} .* coordinator epoch ${coordinator?.epoch} `;
+  return {
+    name: `Producer ${label}, ${state}`,
+    text: expect.stringMatching(pattern),
+    hasCountdown: transaction === 'written' && !isStale,
+  };
+}
+
+function readPage(page: Page) {
+  return page.evaluate(() => {
+    const listNames = (root: ParentNode, selector: string) =>
+      [...root.querySelectorAll(selector)].map((element) => element.ariaLabel);
+    const readText = (element: Element | null) => element?.textContent?.replace(/\s+/g, ' ').trim() ?? '';
+    const lanes = [...document.querySelectorAll('main [role="grid"]')].map((grid) => [
+      grid.ariaLabel,
+      {
+        offsets: readText(document.getElementById(grid.getAttribute('aria-describedby') ?? '')),
+        consumers: listNames(document, `[aria-label^="${grid.ariaLabel}, lab consumer"]`),
+        cells: listNames(grid, '[role="gridcell"]'),
+      },
+    ]);
+    return {
+      protocol: [...document.querySelectorAll('[role="radio"][aria-checked="true"]')]
+        .map(readText)
+        .find((text) => text.startsWith('TV')),
+      lanes: Object.fromEntries(lanes),
+      cards: [...document.querySelectorAll('main section[aria-label^="Producer "]')].map((card) => ({
+        name: card.ariaLabel,
+        text: readText(card),
+        hasCountdown: readText(card).includes('Times out in'),
+      })),
+    };
+  });
+}

@@ -1,0 +1,131 @@
+/** The expected state of the sandbox, derived from the actions performed and Kafka's rules. Uses no code from `core`. */
+import kafkajs from 'kafkajs';
+
+/** One offset of a partition. */
+export interface Entry {
+  status: 'plain' | 'open' | 'committed' | 'aborted' | 'COMMIT marker' | 'ABORT marker';
+  /** Null for a marker. */
+  readonly key: string | null;
+  readonly transactionalId: string | null;
+}
+
+export interface Partition {
+  readonly topic: string;
+  readonly index: number;
+  readonly entries: Entry[];
+  rejectedCount: number;
+}
+
+export interface ProducerIdentity {
+  readonly producerId: number;
+  readonly epoch: number;
+}
+
+/** A producer process in the sandbox. */
+export interface Producer {
+  readonly label: string;
+  readonly topic: string;
+  readonly transactionalId: string | null;
+  state: 'running' | 'paused' | 'fenced' | 'dead';
+  /** The client's own view of its transaction, which is out of date in a zombie. */
+  transaction: 'none' | 'empty' | 'written' | 'failed';
+  /** Whether a newer instance or a timeout has raised the epoch. */
+  isStale: boolean;
+  sentCount: number;
+  /** The coordinator's PID and epoch when this producer was last current. */
+  identity: ProducerIdentity | undefined;
+}
+
+const partitioner = kafkajs.Partitioners.DefaultPartitioner();
+
+export class Ledger {
+  readonly partitions: Partition[] = [];
+  readonly producers: Producer[] = [];
+  transactionVersion: 1 | 2 = 2;
+
+  get topics(): string[] {
+    return [...new Set(this.partitions.map(({ topic }) => topic))];
+  }
+
+  addTopic(topic: string, partitionCount: number): void {
+    for (let index = 0; index < partitionCount; index++) {
+      this.partitions.push({ topic, index, entries: [], rejectedCount: 0 });
+    }
+  }
+
+  /** Starts or restarts a producer, which fences the earlier instances of its transactional ID. */
+  startProducer({
+    label,
+    topic,
+    transactionalId,
+  }: Pick<Producer, 'label' | 'topic' | 'transactionalId'>): void {
+    this.fence(transactionalId);
+    const index = this.producers.findIndex((producer) => producer.label === label);
+    this.producers[index < 0 ? this.producers.length : index] = {
+      label,
+      topic,
+      transactionalId,
+      state: 'running',
+      transaction: 'none',
+      isStale: false,
+      sentCount: 0,
+      identity: undefined,
+    };
+  }
+
+  /** Aborts the open transaction of a transactional ID and marks its producers as stale. */
+  fence(transactionalId: string | null): void {
+    if (transactionalId === null) return;
+    this.endTransaction(transactionalId, 'abort');
+    for (const producer of this.producers) producer.isStale ||= producer.transactionalId === transactionalId;
+  }
+
+  append(topic: string, key: string, transactionalId: string | null): void {
+    const status = transactionalId === null ? 'plain' : 'open';
+    this.#findPartition(topic, key).entries.push({ status, key, transactionalId });
+  }
+
+  reject(topic: string, key: string): void {
+    this.#findPartition(topic, key).rejectedCount++;
+  }
+
+  endTransaction(transactionalId: string | null, result: 'commit' | 'abort'): void {
+    for (const { entries } of this.partitions) {
+      const open = entries.filter(
+        (entry) => entry.status === 'open' && entry.transactionalId === transactionalId,
+      );
+      if (open.length === 0) continue;
+      for (const entry of open) entry.status = result === 'commit' ? 'committed' : 'aborted';
+      entries.push({
+        status: result === 'commit' ? 'COMMIT marker' : 'ABORT marker',
+        key: null,
+        transactionalId,
+      });
+    }
+  }
+
+  #findPartition(topic: string, key: string): Partition {
+    const partitions = this.partitions.filter((partition) => partition.topic === topic);
+    const partitionMetadata = partitions.map(({ index }) => ({
+      partitionId: index,
+      partitionErrorCode: 0,
+      leader: 1,
+      replicas: [1],
+      isr: [1],
+    }));
+    return partitions[partitioner({ topic, partitionMetadata, message: { key, value: null } })] as Partition;
+  }
+}
+
+/** Returns the offsets of a partition and the keys that each isolation level must receive. */
+export function predictFetch({ entries }: Partition) {
+  const firstOpen = entries.findIndex(({ status }) => status === 'open');
+  const lastStableOffset = firstOpen < 0 ? entries.length : firstOpen;
+  const stable = entries.slice(0, lastStableOffset).filter(({ status }) => status !== 'aborted');
+  return {
+    lastStableOffset,
+    highWatermark: entries.length,
+    readCommitted: stable.flatMap(({ key }) => key ?? []),
+    readUncommitted: entries.flatMap(({ key }) => key ?? []),
+  };
+}

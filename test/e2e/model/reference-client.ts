@@ -1,0 +1,137 @@
+/** Reads and writes the lab's broker through kafkajs, which shares no code with this project. */
+import { createRequire } from 'node:module';
+import kafkajs, { type Broker, type Cluster, type Kafka, type Producer } from 'kafkajs';
+import type { ProducerIdentity } from './ledger.ts';
+
+interface FetchedRecord {
+  readonly offset: string;
+  readonly key: Buffer;
+  readonly value: Buffer | null;
+  readonly batchContext: { readonly producerEpoch: number };
+}
+
+interface FetchedPartition {
+  readonly partition: number;
+  readonly highWatermark: string;
+  readonly lastStableOffset: string;
+  readonly messages: readonly FetchedRecord[];
+  readonly abortedTransactions: { readonly firstOffset: string }[];
+}
+
+interface FetchResponse {
+  readonly responses: readonly { readonly topicName: string; readonly partitions: FetchedPartition[] }[];
+}
+
+// The public consumer hides markers and the LSO and needs a group, so this uses the classes underneath it.
+const require = createRequire(import.meta.url);
+const KafkaCluster: new (options: object) => Cluster = require('kafkajs/src/cluster');
+const createSocketFactory: () => unknown = require('kafkajs/src/network/socketFactory');
+const ConsumerBatch: new (
+  topic: string,
+  offset: number,
+  data: FetchedPartition,
+) => Pick<FetchedPartition, 'messages'> = require('kafkajs/src/consumer/batch');
+
+const READ_UNCOMMITTED = 0;
+const READ_COMMITTED = 1;
+
+export class ReferenceClient {
+  readonly #kafka: Kafka;
+  readonly #cluster: Cluster;
+  readonly #producers: Producer[] = [];
+
+  constructor(bootstrap: string) {
+    const options = {
+      brokers: [bootstrap],
+      clientId: 'kafkajs',
+      connectionTimeout: 30_000,
+      retry: { initialRetryTime: 20, retries: 10 },
+    };
+    this.#kafka = new kafkajs.Kafka({ ...options, logLevel: kafkajs.logLevel.NOTHING });
+    this.#cluster = new KafkaCluster({
+      ...options,
+      logger: this.#kafka.logger(),
+      socketFactory: createSocketFactory(),
+      allowAutoTopicCreation: false,
+    });
+  }
+
+  async createTopic(topic: string, numPartitions: number): Promise<void> {
+    const admin = this.#kafka.admin();
+    await admin.connect();
+    await admin.createTopics({ topics: [{ topic, numPartitions }], waitForLeaders: false });
+    await admin.disconnect();
+  }
+
+  /** Begins a transaction on a new producer, which fences earlier producers with the same ID. */
+  async beginTransaction(transactionalId: string) {
+    const producer = this.#kafka.producer({
+      transactionalId,
+      idempotent: true,
+      createPartitioner: kafkajs.Partitioners.DefaultPartitioner,
+    });
+    this.#producers.push(producer);
+    await producer.connect();
+    return producer.transaction();
+  }
+
+  /** Reads the topics from offset 0 at both isolation levels. The result is keyed by `topic-partition`. */
+  async readPartitions(topics: string[]) {
+    const committed = await this.#fetch(topics, READ_COMMITTED);
+    const uncommitted = await this.#fetch(topics, READ_UNCOMMITTED);
+    return Object.fromEntries(
+      [...uncommitted].map(([name, data]) => [
+        name,
+        {
+          lastStableOffset: Number(data.lastStableOffset),
+          highWatermark: Number(data.highWatermark),
+          readCommitted: listDeliveredKeys(committed.get(name) as FetchedPartition),
+          readUncommitted: listDeliveredKeys(data),
+          epochs: data.messages.map(({ batchContext }) => batchContext.producerEpoch),
+        },
+      ]),
+    );
+  }
+
+  /** Returns the latest PID and epoch of each transactional ID. @see Kafka's TransactionLogKey and TransactionLogValue */
+  async readCoordinator(): Promise<Map<string, ProducerIdentity>> {
+    const partitions = await this.#fetch(['__transaction_state'], READ_UNCOMMITTED);
+    const identities = new Map<string, ProducerIdentity>();
+    for (const { key, value } of [...partitions.values()].flatMap(({ messages }) => messages)) {
+      if (value === null) continue;
+      identities.set(key.toString('utf8', 4), {
+        producerId: Number(value.readBigInt64BE(2)),
+        epoch: value.readInt16BE(10),
+      });
+    }
+    return identities;
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([this.#cluster, ...this.#producers].map((client) => client.disconnect()));
+  }
+
+  async #fetch(names: string[], isolationLevel: number): Promise<Map<string, FetchedPartition>> {
+    await this.#cluster.connect();
+    await this.#cluster.addMultipleTargetTopics(names);
+    const broker: Broker = await this.#cluster.findControllerBroker();
+    const topics = names.map((topic) => ({
+      topic,
+      partitions: this.#cluster
+        .findTopicPartitionMetadata(topic)
+        .map(({ partitionId }) => ({ partition: partitionId, fetchOffset: '0', maxBytes: 1 << 20 })),
+    }));
+    const { responses }: FetchResponse = await broker.fetch({ isolationLevel, maxWaitTime: 0, topics });
+    return new Map(
+      responses.flatMap(({ topicName, partitions }) =>
+        partitions.map((data) => [`${topicName}-${data.partition}`, data]),
+      ),
+    );
+  }
+}
+
+function listDeliveredKeys(data: FetchedPartition): string[] {
+  // Kafka lists aborted transactions by last offset. The Java consumer reorders them; kafkajs omits that step.
+  data.abortedTransactions.sort((a, b) => Number(a.firstOffset) - Number(b.firstOffset));
+  return new ConsumerBatch('', 0, data).messages.map(({ key }) => key.toString());
+}
