@@ -175,7 +175,9 @@ export type BatchView = {
   readonly verdict: Verdict;
   /** Offset of the marker that decided it. */
   readonly markerOffset: number | null;
-  /** Aborted, but the transaction index of opened files does not have it: as they are, read_committed receives it. */
+  /** A control batch that is not a readable transaction marker, such as a KRaft leader change. */
+  readonly isNonMarkerControl?: true | undefined;
+  /** Aborted, but missing from the transaction index, so read_committed does not skip it. */
   readonly isAbortUnindexed?: true | undefined;
   /** First offset of its transaction in this partition. */
   readonly transactionFirstOffset: number | null;

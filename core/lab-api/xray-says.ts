@@ -32,7 +32,8 @@ export type XraySay =
   | 'reader.committedGetsAborted'
   | 'reader.committedWaits'
   | 'reader.uncommittedGets'
-  | 'reader.plainGets'
+  | 'reader.belowLogStart'
+  | 'reader.aboveHighWatermark'
   /** What is missing, and why. */
   | 'missing.notInSnapshot'
   | 'missing.noProcess'

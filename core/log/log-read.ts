@@ -106,11 +106,19 @@ function abortedBetween(
     segment.indexes.offsets.firstOffsetFrom(end) ??
     state.segments.after(segment)?.baseOffset ??
     state.logEndOffset;
+  return collectAborted(state, offset, bound).map(({ producerId, firstOffset }) => ({
+    producerId,
+    firstOffset,
+  }));
+}
+
+/** See PartitionLog.collectAbortedTransactions. */
+export function collectAborted(state: LogState, fromOffset: number, toOffset: number): readonly AbortedTxn[] {
   const found: AbortedTxn[] = [];
-  for (const candidate of state.segments.from(segment.baseOffset)) {
-    if (candidate.indexes.transactions.collect(offset, bound, found)) break;
+  for (const segment of state.segments.from(fromOffset)) {
+    if (segment.indexes.transactions.collect(fromOffset, toOffset, found)) break;
   }
-  return found.map(({ producerId, firstOffset }) => ({ producerId, firstOffset }));
+  return found;
 }
 
 /** See PartitionLog.batchesFrom. */

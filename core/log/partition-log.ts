@@ -9,6 +9,7 @@
  * Appends and reads are synchronous, so "check, then write" is one step within a turn of the event loop. An append answers a disk
  * that refuses with KAFKA_STORAGE_ERROR; reads throw the platform's error.
  */
+
 import { isDiskError } from '#core/base/disk-error.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
@@ -21,7 +22,7 @@ import { appendBatch } from './log-append.ts';
 import type { LogConfig } from './log-config.ts';
 import type { LogCut } from './log-cut.ts';
 import { cutLog } from './log-cut.ts';
-import { batchesFrom, locate, readLog, upperBound } from './log-read.ts';
+import { batchesFrom, collectAborted, locate, readLog, upperBound } from './log-read.ts';
 import { flush } from './log-roll.ts';
 import type { LogSegment } from './log-segment.ts';
 import type { LogState } from './log-state.ts';
@@ -40,6 +41,7 @@ import type {
 import { isOpen } from './producer-append.ts';
 import { applyRetention, raiseLogStart } from './retention.ts';
 import { findByTimestamp, findMaxTimestamp } from './timestamp-lookup.ts';
+import type { AbortedTxn } from './transaction-index.ts';
 
 export class PartitionLog {
   readonly #state: LogState;
@@ -156,6 +158,11 @@ export class PartitionLog {
     if (target < 0 || target > state.highWatermark) return 'OFFSET_OUT_OF_RANGE';
     raiseLogStart(state, target);
     return 'NONE';
+  }
+
+  /** Returns the transaction index entries that overlap `fromOffset` (inclusive) to `toOffset` (exclusive), even above the LSO. */
+  collectAbortedTransactions(fromOffset: number, toOffset: number): readonly AbortedTxn[] {
+    return collectAborted(this.#state, fromOffset, toOffset);
   }
 
   activeProducers(): readonly ActiveProducer[] {

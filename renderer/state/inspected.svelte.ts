@@ -76,7 +76,8 @@ export class Inspected {
     $derived.by(() => {
       const ref = this.#selection.current;
       if (ref?.kind !== 'batch' || this.#listed !== null) return null;
-      return { ref, lastStableOffset: this.#logs.partition?.lastStableOffset };
+      const live = this.#logs.partitions.value.find((one) => isSamePartition(one, ref));
+      return { ref, lastStableOffset: (live ?? this.#logs.partition)?.lastStableOffset };
     });
 
   /** Asks for a batch that is not known, that was open when it was seen last, or of which other records were seen. */

@@ -118,6 +118,8 @@ export class Logs {
     void this.scroll.reread();
   }
 
+  /** Compaction changes only the size of a log. */
+  readonly #sizeBytes = $derived(this.partition?.sizeBytes);
   readonly #logStart = $derived(this.partition?.logStartOffset ?? 0);
   readonly #logEnd = $derived(this.partition?.logEndOffset ?? 0);
   /** Another one only when its offsets are others: a partition is described anew whenever any is written to. */
@@ -201,8 +203,9 @@ export class Logs {
   #readWhenChanged(): void {
     const { start, end } = this.#range;
     const waitingFrom = this.#waitingFrom;
+    const sizeBytes = this.#sizeBytes;
     untrack(() => {
-      if (end <= start && waitingFrom === null && this.batches.length === 0) return;
+      if (end <= start && sizeBytes === 0 && waitingFrom === null && this.batches.length === 0) return;
       if (this.scroll.isLoaded) void this.scroll.refresh();
       if (this.isFiltering) this.filtered.batches.touch();
     });

@@ -20,21 +20,22 @@ export const bytesEn = {
   'bytes.batch.attributesPlain': 'Not transactional. Codec {codec}, timestamps are {timestampType}.',
   'bytes.batch.attributesTransactional':
     'Bit 4 is set: these records belong to a transaction. Codec {codec}, timestamps are {timestampType}.',
-  'bytes.batch.attributesControl': 'Bits 4 and 5 are set: transactional and control. This batch is a marker.',
+  'bytes.batch.attributesControl': 'Bit 5 is set: this is a control batch, such as a transaction marker.',
   'bytes.batch.lastOffsetDelta': 'The last record is {value} further, at offset {lastOffset}.',
   'bytes.batch.baseTimestamp': 'The first record has this timestamp; the others count from it.',
-  'bytes.batch.deleteHorizon': 'The cleaner may remove this batch once this moment is over.',
+  'bytes.batch.deleteHorizon':
+    'After this time, compaction may remove the tombstones or the marker in this batch.',
   'bytes.batch.maxTimestamp': 'The largest timestamp in this batch.',
   'bytes.batch.producerId':
     'Producer id {value} wrote this batch. For a transactional.id it stays the same across restarts.',
   'bytes.batch.noProducerId': '−1: the producer is not idempotent.',
   'bytes.batch.producerEpoch':
-    'Written at epoch {value}. Once the partition knows a higher epoch, a batch with {value} is refused with 47.',
+    'Written at epoch {value}. Once the partition knows a higher epoch, a batch with {value} is rejected with 47.',
   'bytes.batch.markerEpoch':
-    'The marker carries epoch {value}. From here on the partition refuses this producer id below it.',
+    'The marker carries epoch {value}. From here on the partition rejects this producer id below it.',
   'bytes.batch.baseSequence':
     'The first record has sequence {value} and the last one {last}. The partition expects the next number after that.',
-  'bytes.batch.noSequence': '−1: markers have no sequence.',
+  'bytes.batch.noSequence': '−1: this batch has no sequence numbers.',
   'bytes.batch.recordCount':
     '{value, plural, one {One record follows} other {# records follow}}, from byte 61 on.',
   'bytes.batch.compressed':
@@ -44,8 +45,9 @@ export const bytesEn = {
   'bytes.record.timestampDelta': '{value} ms after the batch’s first timestamp: {timestamp}.',
   'bytes.record.offsetDelta': '{value} after the base offset: this record has offset {offset}.',
   'bytes.record.keyLength': 'The key has {value} bytes.',
-  'bytes.record.keyNull': '−1: no key. The partitioner chose the partition without one.',
-  'bytes.record.key': 'The key. Equal keys go to the same partition.',
+  'bytes.record.keyNull': '−1: the record has no key.',
+  'bytes.record.key':
+    'The key. The default partitioner sends equal keys to the same partition while the partition count is unchanged.',
   'bytes.record.valueLength': 'The value has {value} bytes.',
   'bytes.record.valueNull': '−1: no value. In a compacted topic this deletes the key.',
   'bytes.record.value': 'The value, as the application sent it.',
@@ -56,13 +58,13 @@ export const bytesEn = {
   'bytes.record.headerValueLength': 'The value of the header has {value} bytes; −1 means null.',
   'bytes.record.headerValue': 'The value of the header.',
   'bytes.control.keyVersion': 'Version {value} of the key of a control record.',
-  'bytes.control.abort': 'Type 0, ABORT: every open record of this producer id in this partition is void.',
+  'bytes.control.abort': 'Type 0, ABORT: aborts this producer ID’s open transaction in this partition.',
   'bytes.control.commit':
-    'Type 1, COMMIT: every open record of this producer id in this partition becomes deliverable.',
+    'Type 1, COMMIT: commits this producer ID’s open transaction in this partition. read_committed receives its records once they are below the LSO.',
   'bytes.control.other': 'Type {value}, {name}: not the end of a transaction.',
   'bytes.control.valueVersion': 'Version {value} of the end-of-transaction marker.',
   'bytes.control.coordinatorEpoch':
-    'The coordinator that wrote this marker had epoch {value}. A marker with a lower one would be refused.',
+    'The coordinator that wrote this marker had epoch {value}. A marker with a lower one would be rejected.',
   'bytes.index.relativeOffset': '{value} after the base offset of the segment: offset {offset}.',
   'bytes.index.position': 'The batch with that offset begins at byte {value} of the .log.',
   'bytes.timeindex.timestamp': 'No record up to the offset beside it has a larger timestamp than this.',
@@ -78,15 +80,16 @@ export const bytesEn = {
   'bytes.snapshot.crcWrong':
     'CRC-32C over the rest of the file should be {computed}. Kafka would ignore this snapshot.',
   'bytes.snapshot.count':
-    '{value, plural, one {One producer id} other {# producer ids}} wrote to this partition.',
+    'The snapshot holds the state of {value, plural, one {one producer ID} other {# producer IDs}}.',
   'bytes.snapshot.producerId': 'What follows is about producer id {value}.',
-  'bytes.snapshot.producerEpoch': 'The partition knows epoch {value}; lower ones are refused with 47.',
+  'bytes.snapshot.producerEpoch': 'The partition knows epoch {value}; lower ones are rejected with 47.',
   'bytes.snapshot.lastSequence': 'The last record it wrote had sequence {value}.',
   'bytes.snapshot.noSequence': '−1: no batch that it wrote with this epoch is remembered.',
   'bytes.snapshot.lastOffset': 'Its last record lies at offset {value}.',
   'bytes.snapshot.noOffset': '−1: no record that it wrote with this epoch is remembered.',
   'bytes.snapshot.offsetDelta': 'Its last batch began {value} offsets before that.',
-  'bytes.snapshot.timestamp': 'When it last wrote; after a day without a write it is forgotten.',
+  'bytes.snapshot.timestamp':
+    'The time of its last write. Without an open transaction, its state expires after producer.id.expiration.ms.',
   'bytes.snapshot.noTimestamp': '−1: it is not known when it last wrote.',
   'bytes.snapshot.coordinatorEpoch': 'The coordinator of its last marker had epoch {value}.',
   'bytes.snapshot.noMarker': '−1: no marker has ended a transaction of it here yet.',
@@ -123,9 +126,9 @@ export const bytesEn = {
   'bytes.codec.headerChecksum':
     'Second byte of the xxHash32 over the header behind the magic bytes. It matches.',
   'bytes.codec.headerChecksumOld':
-    'Kafka’s first LZ4 writer summed the magic bytes too; by the rule of LZ4 it were {computed}. Readers of format version 0 take it so.',
+    'Kafka’s first LZ4 writer summed the magic bytes too; by the rule of LZ4 it were {computed}. Consumers of format version 0 take it so.',
   'bytes.codec.headerChecksumWrong':
-    'The checksum of the header should be {computed}. Readers refuse the block.',
+    'The checksum of the header should be {computed}. Consumers reject the block.',
   'bytes.codec.zstdSized': 'The header of the zstd frame: {value}. It says how large the content is.',
   'bytes.codec.zstdUnsized':
     'The header of the zstd frame: {value}. It does not say how large the content is, as Java’s writer never does.',

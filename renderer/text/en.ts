@@ -68,7 +68,7 @@ export const en = {
   'start.broker': 'Starting the broker',
   'start.long': 'Opening the log directory and loading the coordinators',
   'broker.down':
-    'The broker stopped{reason, select, none {} other { ({reason})}}. Processes keep running; the log is whole.',
+    'The broker stopped{reason, select, none {} other { ({reason})}}. Restart Fencepost to continue.',
   'word.none': 'none',
 
   // ---- what happens, summed up for screen readers ----
@@ -161,7 +161,7 @@ export const en = {
   'logs.empty.body': 'Send records to it from a producer in the sandbox.',
   'logs.noPartition': 'No partition yet',
   'logs.noPartition.body': 'Run the demo, or add a producer in the sandbox.',
-  'logs.lsoLine': 'read_committed stops below this line',
+  'logs.lsoLine': 'read_committed reads only lower offsets',
   'logs.order': 'Turn the order',
   'logs.coordinatorEpoch': 'coordinator epoch {epoch}',
   'logs.col.offset': 'offset',
@@ -210,7 +210,7 @@ export const en = {
   'transactions.col.key': 'key',
   'transactions.col.version': 'value version',
   'transactions.note.pins': 'pins the LSO of {partition} at {offset}',
-  'transactions.note.empty': 'initialised, nothing sent',
+  'transactions.note.empty': 'no transaction in this epoch yet',
   'transactions.note.committed': 'committed',
   'transactions.note.aborted': 'aborted',
   'transactions.note.abortedByTimeout': 'aborted by timeout',
@@ -243,7 +243,7 @@ export const en = {
   'inspector.stateTail': '__transaction_state-{partition}',
   'inspector.lastFrames': 'Last frames',
   'inspector.partitionsShort': '{count, plural, one {# part.} other {# parts}}',
-  'inspector.atWork': 'At work',
+  'inspector.atWork': 'Equivalent Kafka command',
   'inspector.describe': 'Describe',
   'inspector.batch': 'Batch',
   'inspector.content': 'Record {offset}',
@@ -275,20 +275,38 @@ export const en = {
   'inspector.thaw': 'Resume producer {process}',
   'inspector.tookMs': '{ms} ms',
   'inspector.openBytes': 'Open the bytes',
-  'inspector.openTransaction': 'Open the transaction',
-  'inspector.why.plain': 'No transaction. Delivered to both readers as soon as it is below the LSO.',
-  'inspector.why.open': 'No marker yet. read_committed waits here; read_uncommitted already has it.',
-  'inspector.why.committed': 'Committed by the marker at {marker}. Both readers receive it.',
-  'inspector.why.aborted':
-    'Aborted by the marker at {marker}. read_committed skips it; read_uncommitted received it.',
+  'inspector.openTransaction': 'Show transaction details',
+  'inspector.why.plain': 'Not part of a transaction.',
+  'inspector.why.open': 'Its transaction has no marker in this partition yet.',
+  'inspector.why.committed':
+    'Committed{marker, select, unknown {} other { by the marker at offset {marker}}}.',
+  'inspector.why.aborted': 'Aborted{marker, select, unknown {} other { by the marker at offset {marker}}}.',
   'inspector.why.aborted-unindexed':
-    'Aborted by the marker at {marker}, but the transaction index does not have it: a broker that serves these files as they are hands it to read_committed too. After a crash it makes the index anew, and read_committed skips it.',
+    'Aborted{marker, select, unknown {} other { by the marker at offset {marker}}}, but missing from the transaction index: read_committed does not skip it until the broker rebuilds the index.',
   'inspector.why.marker-commit':
-    'This marker is the post: it makes the records before it deliverable. No consumer ever receives it.',
-  'inspector.why.marker-abort': 'This marker voids the records before it. No consumer ever receives it.',
-  'inspector.why.refused': 'It was refused and is not in the log.',
+    'Commits the records, if any, that PID {pid} had open in this partition. Other producers’ transactions are not affected.',
+  'inspector.why.marker-abort':
+    'Aborts the records, if any, that PID {pid} had open in this partition. Other producers’ transactions are not affected.',
+  'inspector.why.refused': 'The batch was rejected and not appended.',
   'inspector.why.duplicate': 'It was sent again; the log has it once.',
-  'inspector.why.hole': 'Nothing lies at this offset any more.',
+  'inspector.why.hole': 'Only the batch header remains.',
+  'inspector.visibility.both': 'read_committed and read_uncommitted consumers both receive it.',
+  'inspector.visibility.aborted': 'read_committed never receives it; read_uncommitted does.',
+  'inspector.visibility.aboveLso':
+    'read_committed cannot see it yet: an open transaction ({holder}) holds the LSO at {lso}. read_uncommitted receives it.',
+  'inspector.visibility.markerAboveHw':
+    'read_committed cannot see it until the high watermark, last recorded at {hw}, passes the marker. read_uncommitted receives it.',
+  'inspector.visibility.aboveHw':
+    'No consumer can see it until the high watermark, last recorded at {hw}, passes it.',
+  'inspector.visibility.belowLogStart':
+    'Offset {offset} is below the log start offset {start}, so no consumer can fetch it any more.',
+  'inspector.visibility.control': 'Consumers never return control records to the application.',
+  'inspector.visibility.removed':
+    'Compaction removed the record at offset {offset}, so no consumer can fetch it any more.',
+  'inspector.visibility.unknown':
+    'Whether consumers receive it is not known: the partition’s current LSO is not available.',
+  'inspector.visibility.corruption':
+    'The problems found in this partition’s files can change what consumers receive.',
   'inspector.from': 'from',
   'inspector.process': 'Producer {process}',
   'inspector.osProcess': 'OS process',
@@ -305,7 +323,8 @@ export const en = {
   'inspector.output': 'Output',
   'inspector.client': 'client',
   'inspector.took': 'took',
-  'inspector.answer': 'answer',
+  'inspector.answer': 'response',
+  'inspector.noResponse': 'no response sent',
   'inspector.transaction.openFor': '{age} of {timeout} s',
   'inspector.transaction.countdown':
     'Unless the transaction ends first, the coordinator raises the epoch and aborts it at its first periodic check after the timeout.',

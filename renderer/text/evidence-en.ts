@@ -31,7 +31,7 @@ export const evidenceEn = {
   'evidence.part.scenario': 'Scenario and verdicts',
   'evidence.part.scenarioNone': 'no run is on the stage of Scenarios',
   'evidence.checks': 'Checked before it is written',
-  'evidence.verified': 'Checked after it was written',
+  'evidence.verified': 'Findings of the export',
   'evidence.written': '{name} was written, {size}',
   'evidence.writtenTo': 'to {path}',
   'evidence.downloaded': 'it is among the downloads of your browser',

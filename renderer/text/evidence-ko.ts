@@ -32,7 +32,7 @@ export const evidenceKo: { readonly [K in keyof typeof evidenceEn]: string } = {
   'evidence.part.scenario': '시나리오와 판정',
   'evidence.part.scenarioNone': '시나리오 화면에 올라온 실행이 없습니다',
   'evidence.checks': '쓰기 전에 확인한 것',
-  'evidence.verified': '쓴 뒤에 확인한 것',
+  'evidence.verified': '내보내기 점검 결과',
   'evidence.written': '{name:을/를} 썼습니다. {size}',
   'evidence.writtenTo': '{path}에 있습니다',
   'evidence.downloaded': '브라우저의 다운로드에 있습니다',

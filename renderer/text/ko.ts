@@ -76,7 +76,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'start.broker': '브로커를 시작하는 중입니다',
   'start.long': '로그 디렉터리를 열고 코디네이터를 불러오고 있습니다',
   'broker.down':
-    '브로커가 멈췄습니다{reason, select, none {} other {({reason})}}. 프로세스는 계속 실행 중이고 로그는 온전합니다.',
+    '브로커가 중지되었습니다{reason, select, none {} other {({reason})}}. 계속하려면 Fencepost를 다시 시작하세요.',
   'word.none': '없음',
 
   // ---- what happens, summed up for screen readers ----
@@ -166,7 +166,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'logs.empty.body': '자유 실습에서 프로듀서로 레코드를 보내 보세요.',
   'logs.noPartition': '아직 파티션이 없습니다',
   'logs.noPartition.body': '데모를 실행하거나 자유 실습에서 프로듀서를 추가하세요.',
-  'logs.lsoLine': 'read_committed는 이 선 아래까지만 읽습니다',
+  'logs.lsoLine': 'read_committed는 이보다 작은 오프셋만 읽습니다',
   'logs.order': '순서 뒤집기',
   'logs.coordinatorEpoch': '코디네이터 에포크 {epoch}',
   'logs.col.offset': '오프셋',
@@ -214,7 +214,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'transactions.col.key': '키',
   'transactions.col.version': '값 버전',
   'transactions.note.pins': '{partition}의 LSO를 {offset}에 고정',
-  'transactions.note.empty': '초기화만 되고 전송 없음',
+  'transactions.note.empty': '이 에포크에서는 아직 트랜잭션 없음',
   'transactions.note.committed': '커밋됨',
   'transactions.note.aborted': '중단됨',
   'transactions.note.abortedByTimeout': '시한 만료로 중단',
@@ -247,7 +247,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'inspector.stateTail': '__transaction_state-{partition}',
   'inspector.lastFrames': '최근 프레임',
   'inspector.partitionsShort': '{count, number}개 파티션',
-  'inspector.atWork': '실무에서는',
+  'inspector.atWork': '같은 내용을 조회하는 Kafka 명령',
   'inspector.describe': '상세',
   'inspector.batch': '배치',
   'inspector.content': '레코드 {offset}',
@@ -279,21 +279,36 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'inspector.thaw': '프로듀서 {process} 재개',
   'inspector.tookMs': '{ms} ms',
   'inspector.openBytes': '바이트 열기',
-  'inspector.openTransaction': '트랜잭션 열기',
-  'inspector.why.plain': '트랜잭션이 아닙니다. LSO 아래면 두 컨슈머 모두에 전달됩니다.',
-  'inspector.why.open':
-    '아직 마커가 없습니다. read_committed는 여기서 기다리고, read_uncommitted는 이미 받았습니다.',
-  'inspector.why.committed': '{marker}의 마커로 커밋되었습니다. 두 컨슈머 모두 받습니다.',
-  'inspector.why.aborted':
-    '{marker}의 마커로 중단되었습니다. read_committed는 건너뛰고, read_uncommitted는 받았습니다.',
+  'inspector.openTransaction': '트랜잭션 상세 보기',
+  'inspector.why.plain': '트랜잭션에 속하지 않습니다.',
+  'inspector.why.open': '이 파티션에 아직 이 트랜잭션의 마커가 없습니다.',
+  'inspector.why.committed': '{marker, select, unknown {} other {오프셋 {marker}의 마커로 }}커밋되었습니다.',
+  'inspector.why.aborted': '{marker, select, unknown {} other {오프셋 {marker}의 마커로 }}중단되었습니다.',
   'inspector.why.aborted-unindexed':
-    '{marker}의 마커로 중단되었지만 트랜잭션 인덱스에 없습니다. 브로커가 이 파일을 그대로 제공하면 read_committed도 받습니다. 비정상 종료 뒤에는 인덱스를 다시 만들어 read_committed가 건너뜁니다.',
+    '{marker, select, unknown {} other {오프셋 {marker}의 마커로 }}중단되었지만 트랜잭션 인덱스에 없습니다. 브로커가 인덱스를 다시 만들기 전까지는 read_committed가 건너뛰지 않습니다.',
   'inspector.why.marker-commit':
-    '이 마커가 말뚝입니다. 앞의 레코드를 전달할 수 있게 합니다. 컨슈머에게는 전달되지 않습니다.',
-  'inspector.why.marker-abort': '이 마커가 앞의 레코드를 무효로 만듭니다. 컨슈머에게는 전달되지 않습니다.',
-  'inspector.why.refused': '거절되어 로그에 없습니다.',
+    '이 파티션에 PID {pid}의 진행 중인 트랜잭션 레코드가 있으면 커밋합니다. 다른 프로듀서의 트랜잭션에는 영향이 없습니다.',
+  'inspector.why.marker-abort':
+    '이 파티션에 PID {pid}의 진행 중인 트랜잭션 레코드가 있으면 중단 처리합니다. 다른 프로듀서의 트랜잭션에는 영향이 없습니다.',
+  'inspector.why.refused': '배치가 거부되어 기록되지 않았습니다.',
   'inspector.why.duplicate': '다시 보낸 것이며 로그에는 한 번만 있습니다.',
-  'inspector.why.hole': '이 오프셋에는 이제 아무것도 없습니다.',
+  'inspector.why.hole': '배치 헤더만 남아 있습니다.',
+  'inspector.visibility.both': 'read_committed와 read_uncommitted 컨슈머 모두 받습니다.',
+  'inspector.visibility.aborted': 'read_committed는 받지 않고 read_uncommitted만 받습니다.',
+  'inspector.visibility.aboveLso':
+    '진행 중인 트랜잭션({holder}) 때문에 LSO가 {lso}에 멈춰 있어 read_committed는 아직 읽을 수 없습니다. read_uncommitted는 받습니다.',
+  'inspector.visibility.markerAboveHw':
+    '하이 워터마크(마지막 기록: {hw})가 마커를 지나기 전까지 read_committed는 읽을 수 없습니다. read_uncommitted는 받습니다.',
+  'inspector.visibility.aboveHw':
+    '하이 워터마크(마지막 기록: {hw})가 이 오프셋을 지나기 전까지는 어떤 컨슈머도 읽을 수 없습니다.',
+  'inspector.visibility.belowLogStart':
+    '오프셋 {offset:은/는} 로그 시작 오프셋 {start}보다 앞이므로 더 이상 어떤 컨슈머도 읽을 수 없습니다.',
+  'inspector.visibility.control': '컨슈머는 컨트롤 레코드를 애플리케이션에 전달하지 않습니다.',
+  'inspector.visibility.removed':
+    '오프셋 {offset}의 레코드는 컴팩션으로 제거되어 더 이상 어떤 컨슈머도 읽을 수 없습니다.',
+  'inspector.visibility.unknown': '파티션의 현재 LSO를 알 수 없어 컨슈머가 받는지는 확인되지 않았습니다.',
+  'inspector.visibility.corruption':
+    '이 파티션의 파일에서 발견된 문제 때문에 컨슈머가 실제로 받는 내용은 다를 수 있습니다.',
   'inspector.from': '보낸 곳',
   'inspector.process': '프로듀서 {process}',
   'inspector.osProcess': 'OS 프로세스',
@@ -311,6 +326,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'inspector.client': '클라이언트',
   'inspector.took': '걸린 시간',
   'inspector.answer': '응답',
+  'inspector.noResponse': '응답 없음',
   'inspector.transaction.openFor': '{timeout}초 중 {age}초',
   'inspector.transaction.countdown':
     '그 전에 트랜잭션이 끝나지 않으면, 타임아웃 후 첫 주기 검사에서 코디네이터가 에포크를 올리고 트랜잭션을 중단합니다.',

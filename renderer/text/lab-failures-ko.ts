@@ -80,7 +80,7 @@ export const labFailuresKo: {
   'lab.hint.damagedRecord':
     '그곳의 내용은 믿을 수 없습니다. 바이트 눈금자로 볼 수 있고, 트랜잭션의 다른 레코드는 온전할 수 있습니다.',
   'lab.hint.hole': '빈 오프셋일 수 있습니다. 센서스를 보세요.',
-  'lab.hint.compactedAway': '삭제되었거나 압축으로 없어졌을 수 있습니다.',
+  'lab.hint.compactedAway': '삭제되었거나 컴팩션으로 없어졌을 수 있습니다.',
   'lab.hint.waitOrCancel': '끝날 때까지 기다리거나 취소하세요.',
   'lab.hint.keepsNewest': '랩은 최근 32 MB만 보관합니다.',
   'lab.hint.openAgain': '다시 여세요.',

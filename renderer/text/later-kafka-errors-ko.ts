@@ -38,8 +38,7 @@ export const laterKafkaErrorsKo: { readonly [K in keyof typeof LATER_KAFKA_ERROR
   'lab.kafka.NO_REASSIGNMENT_IN_PROGRESS.hint': '취소할 것이 없습니다.',
   'lab.kafka.GROUP_SUBSCRIBED_TO_TOPIC': '오프셋을 지우려는 토픽을 그룹이 구독하고 있습니다.',
   'lab.kafka.GROUP_SUBSCRIBED_TO_TOPIC.hint': '먼저 구독을 풀거나 컨슈머를 멈추세요.',
-  'lab.kafka.INVALID_RECORD':
-    '압축 정리되는 토픽에 키가 없는 것처럼, 레코드나 배치가 로그의 규칙을 어겼습니다.',
+  'lab.kafka.INVALID_RECORD': '컴팩션 토픽에 키가 없는 것처럼, 레코드나 배치가 로그의 규칙을 어겼습니다.',
   'lab.kafka.INVALID_RECORD.hint': '메시지가 말하는 레코드를 고치세요.',
   'lab.kafka.UNSTABLE_OFFSET_COMMIT': '오프셋이 아직 열려 있는 트랜잭션에 속합니다.',
   'lab.kafka.UNSTABLE_OFFSET_COMMIT.hint': '그 트랜잭션이 커밋되거나 중단될 때까지 다시 시도하세요.',

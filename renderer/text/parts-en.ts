@@ -112,8 +112,8 @@ export const partsEn = {
   'ladder.producerIdRotated': 'producer id rotated',
   'ladder.unknown': 'cause not known',
   'ladder.rungName': 'epoch {epoch}, {cause}{standing, select, none {} other {, standing here: {standing}}}',
-  'ladder.folded': '… {count, plural, one {# rung} other {# rungs}}',
-  'ladder.earlierProducerId': 'PID {producerId}, {count, plural, one {# rung} other {# rungs}}',
+  'ladder.folded': '… {count, plural, one {# more epoch} other {# more epochs}}',
+  'ladder.earlierProducerId': 'PID {producerId}, {count, plural, one {# epoch} other {# epochs}}',
   'ladder.name': 'Epoch ladder',
   'ladder.someone': 'a client',
 

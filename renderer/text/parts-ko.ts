@@ -114,8 +114,8 @@ export const partsKo: { readonly [K in PartKey]: string } = {
   'ladder.unknown': '원인을 알 수 없음',
   'ladder.rungName':
     '에포크 {epoch}, {cause}{standing, select, none {} other {, 여기 선 프로세스: {standing}}}',
-  'ladder.folded': '… 단 {count, number}개',
-  'ladder.earlierProducerId': 'PID {producerId}, 단 {count, number}개',
+  'ladder.folded': '… 에포크 {count, number}개 생략',
+  'ladder.earlierProducerId': 'PID {producerId}, 에포크 {count, number}개',
   'ladder.name': '에포크 사다리',
   'ladder.someone': '클라이언트',
 

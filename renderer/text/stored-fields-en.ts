@@ -36,7 +36,7 @@ export const storedFieldsEn = {
     'The id of the topic is {value}: a topic made anew with the same name has another.',
   'bytes.stored.is.protocolType': 'The members are of type {value}; consumers say “consumer”.',
   'bytes.stored.is.generation':
-    'Generation {value}. Each rebalance begins another; who speaks of an older one is refused with 22.',
+    'Generation {value}. Each rebalance begins another; who speaks of an older one is rejected with 22.',
   'bytes.stored.is.protocol': 'The members agreed on the assignor {value}; null: on none yet.',
   'bytes.stored.is.leader': 'The member {value} computes the assignment; null: there is none.',
   'bytes.stored.is.currentStateTimestamp':

@@ -37,7 +37,7 @@ export const storedFieldsKo = {
   'bytes.stored.is.topicId': '토픽 ID는 {value}입니다. 같은 이름으로 다시 만든 토픽은 ID가 다릅니다.',
   'bytes.stored.is.protocolType': '멤버의 종류는 {value}입니다. 컨슈머는 “consumer”라고 씁니다.',
   'bytes.stored.is.generation':
-    '세대 {value}입니다. 리밸런스마다 새 세대가 되며, 옛 세대로 말하면 22로 거절됩니다.',
+    '세대 {value}입니다. 리밸런스마다 새 세대가 되며, 옛 세대로 말하면 22로 거부됩니다.',
   'bytes.stored.is.protocol': '멤버들이 합의한 할당기는 {value}입니다. null이면 아직 없습니다.',
   'bytes.stored.is.leader': '할당을 계산하는 멤버는 {value}입니다. null이면 없습니다.',
   'bytes.stored.is.currentStateTimestamp':

@@ -18,7 +18,7 @@ export const xrayEn = {
   'xray.coordinator.recorded':
     '{state}: producer id {producerId}, epoch {epoch}, {partitions, plural, =0 {no partition} one {# partition} other {# partitions}}. Written to {place} at offset {offset}.',
   'xray.coordinator.refused':
-    '{api} with epoch {epoch} is refused in state {state}, whose epoch is {currentEpoch}: {code} {error}.',
+    'The coordinator rejects {api}{epoch, plural, =-1 {} other { with epoch {epoch}}}{currentEpoch, plural, =-1 {} other { (state {state}, current epoch {currentEpoch})}}: {code} {error}.{code, plural, =90 { Produce and older request versions return this as INVALID_PRODUCER_EPOCH.} other {}}',
   'xray.coordinator.offsets':
     'Group {group} commits offset {offset} of {place}; {outcome, select, committed {it counts since the marker is there} aborted {it never counts, as the marker is ABORT} other {it counts once a COMMIT marker is there}}.',
   'xray.partition.wrote':
@@ -29,7 +29,7 @@ export const xrayEn = {
     '{place}: COMMIT marker at offset {offset}, epoch {epoch}, coordinator epoch {coordinatorEpoch}.',
   'xray.partition.abortMarker':
     '{place}: ABORT marker at offset {offset}, epoch {epoch}, coordinator epoch {coordinatorEpoch}.',
-  'xray.partition.refused': '{place} refuses a batch with epoch {epoch}: {code} {error}. Nothing is written.',
+  'xray.partition.refused': '{place} rejects a batch with epoch {epoch}: {code} {error}. Nothing is written.',
   'xray.partition.duplicate':
     '{place} has the batch with epoch {epoch} and sequence {sequence} already. Nothing is written.',
   'xray.partition.abortedIndex':
@@ -39,16 +39,19 @@ export const xrayEn = {
   'xray.partition.producerState':
     '{place}: the snapshot at offset {snapshot} remembers epoch {epoch} and sequence {lastSequence}{openSince, plural, =-1 {, nothing open} other {, open since offset {openSince}}}.',
   'xray.reader.committedGets':
-    '{place}: read_committed delivers {span, plural, =0 {offset {firstOffset}} other {offsets {firstOffset} to {lastOffset}}}.',
+    '{place}: read_committed receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}}.',
   'xray.reader.committedSkips':
-    '{place}: read_committed leaves {span, plural, =0 {offset {firstOffset}} other {offsets {firstOffset} to {lastOffset}}} out.',
+    '{place}: read_committed never receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}}.',
   'xray.reader.committedGetsAborted':
-    '{place}: read_committed receives {span, plural, =0 {offset {firstOffset}} other {offsets {firstOffset} to {lastOffset}}} too, where a broker serves these files as they are. After a crash it makes the index anew, and leaves them out.',
+    '{place}: read_committed also receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}} until the broker rebuilds the transaction index.',
   'xray.reader.committedWaits':
-    '{place}: read_committed waits at the last stable offset {lastStableOffset} and delivers none of it yet.',
+    '{place}: read_committed waits at the last stable offset {lastStableOffset} and receives nothing from that offset on yet.',
   'xray.reader.uncommittedGets':
-    '{place}: read_uncommitted delivers {span, plural, =0 {offset {firstOffset}} other {offsets {firstOffset} to {lastOffset}}} as soon as they are written.',
-  'xray.reader.plainGets': '{place}: both isolation levels deliver offset {offset}.',
+    '{place}: read_uncommitted receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}}.',
+  'xray.reader.belowLogStart':
+    '{place}: below the log start offset {logStartOffset}, so no consumer can fetch it any more.',
+  'xray.reader.aboveHighWatermark':
+    '{place}: the checkpointed high watermark is {highWatermark}. Records and markers from that offset on take effect for consumers only once it advances.',
   'xray.missing.notInSnapshot': 'Not in this snapshot.',
   'xray.missing.noProcess': 'No process of this lab wrote it.',
   'xray.missing.earlierProcess': 'Not known: a process of an earlier session of the lab wrote it.',

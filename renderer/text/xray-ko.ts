@@ -18,7 +18,7 @@ export const xrayKo: { readonly [K in XraySayKey]: string } = {
   'xray.coordinator.recorded':
     '{state}: 프로듀서 ID {producerId}, 에포크 {epoch}, 파티션 {partitions, number}개. {place}의 오프셋 {offset}에 기록했습니다.',
   'xray.coordinator.refused':
-    '에포크 {epoch}의 {api:을/를} 거부합니다. 상태는 {state}, 현재 에포크는 {currentEpoch}입니다: {code} {error}.',
+    '코디네이터가 {epoch, plural, =-1 {} other {에포크 {epoch}의 }}{api} 요청을 거부합니다{currentEpoch, plural, =-1 {} other {(상태 {state}, 현재 에포크 {currentEpoch})}}: {code} {error}.{code, plural, =90 { Produce와 구버전 요청에는 INVALID_PRODUCER_EPOCH로 바꿔 반환합니다.} other {}}',
   'xray.coordinator.offsets':
     '그룹 {group:이/가} {place}의 오프셋 {offset:을/를} 커밋합니다. {outcome, select, committed {마커가 있으므로 효력이 있습니다} aborted {ABORT 마커가 있으므로 효력이 생기지 않습니다} other {COMMIT 마커가 있어야 효력이 생깁니다}}.',
   'xray.partition.wrote':
@@ -40,16 +40,19 @@ export const xrayKo: { readonly [K in XraySayKey]: string } = {
   'xray.partition.producerState':
     '{place}: 오프셋 {snapshot}의 스냅숏은 에포크 {epoch:과/와} 시퀀스 {lastSequence:을/를} 기억합니다{openSince, plural, =-1 {. 열린 트랜잭션은 없습니다} other {. 오프셋 {openSince}부터 열려 있습니다}}.',
   'xray.reader.committedGets':
-    '{place}: read_committed는 {span, plural, =0 {오프셋 {firstOffset:을/를}} other {오프셋 {firstOffset}~{lastOffset:을/를}}} 전달합니다.',
+    '{place}: read_committed는 {span, plural, =0 {오프셋 {firstOffset:을/를}} other {오프셋 {firstOffset}~{lastOffset} 중 이 트랜잭션의 레코드를}} 받습니다.',
   'xray.reader.committedSkips':
-    '{place}: read_committed는 {span, plural, =0 {오프셋 {firstOffset:을/를}} other {오프셋 {firstOffset}~{lastOffset:을/를}}} 건너뜁니다.',
+    '{place}: read_committed는 {span, plural, =0 {오프셋 {firstOffset:을/를}} other {오프셋 {firstOffset}~{lastOffset} 중 이 트랜잭션의 레코드를}} 받지 않습니다.',
   'xray.reader.committedGetsAborted':
-    '{place}: 브로커가 이 파일을 그대로 제공하면 read_committed도 {span, plural, =0 {오프셋 {firstOffset:을/를}} other {오프셋 {firstOffset}~{lastOffset:을/를}}} 받습니다. 비정상 종료 뒤에는 인덱스를 다시 만들어 건너뜁니다.',
+    '{place}: 브로커가 트랜잭션 인덱스를 다시 만들기 전까지는 read_committed도 {span, plural, =0 {오프셋 {firstOffset:을/를}} other {오프셋 {firstOffset}~{lastOffset} 중 이 트랜잭션의 레코드를}} 받습니다.',
   'xray.reader.committedWaits':
-    '{place}: read_committed는 마지막 안정 오프셋 {lastStableOffset}에서 기다리며 아직 전달하지 않습니다.',
+    '{place}: read_committed는 LSO {lastStableOffset}에서 대기하며, 그 오프셋부터는 아직 받지 못합니다.',
   'xray.reader.uncommittedGets':
-    '{place}: read_uncommitted는 {span, plural, =0 {오프셋 {firstOffset:을/를}} other {오프셋 {firstOffset}~{lastOffset:을/를}}} 쓰이는 대로 전달합니다.',
-  'xray.reader.plainGets': '{place}: 두 격리 수준 모두 오프셋 {offset:을/를} 전달합니다.',
+    '{place}: read_uncommitted는 {span, plural, =0 {오프셋 {firstOffset:을/를}} other {오프셋 {firstOffset}~{lastOffset} 중 이 트랜잭션의 레코드를}} 받습니다.',
+  'xray.reader.belowLogStart':
+    '{place}: 로그 시작 오프셋 {logStartOffset}보다 앞이므로 더 이상 어떤 컨슈머도 읽을 수 없습니다.',
+  'xray.reader.aboveHighWatermark':
+    '{place}: 체크포인트에 기록된 하이 워터마크는 {highWatermark}입니다. 그 오프셋부터의 레코드와 마커는 하이 워터마크가 올라간 뒤에야 컨슈머에게 반영됩니다.',
   'xray.missing.notInSnapshot': '이 스냅숏에는 없습니다.',
   'xray.missing.noProcess': '이 랩의 프로세스가 쓴 것이 아닙니다.',
   'xray.missing.earlierProcess': '알 수 없음: 랩의 이전 세션에 있던 프로세스가 썼습니다.',
@@ -62,7 +65,7 @@ export const xrayKo: { readonly [K in XraySayKey]: string } = {
     '이 트랜잭션에 대한 __transaction_state 레코드가 일부 또는 모두 컴팩션으로 사라졌습니다.',
   'xray.missing.startDeleted': '이 트랜잭션의 첫 레코드가 로그 시작 오프셋 아래에 있습니다.',
   'xray.missing.recordsGone':
-    '마커가 끝낸 트랜잭션의 레코드가 여기에 하나도 남아 있지 않습니다. 삭제되었거나 압축되어 사라졌거나 기록된 적이 없습니다.',
+    '마커가 끝낸 트랜잭션의 레코드가 여기에 하나도 남아 있지 않습니다. 삭제되었거나 컴팩션으로 사라졌거나 기록된 적이 없습니다.',
   'xray.missing.damaged': '첫 레코드와 마커 사이의 일부 바이트가 손상되었습니다.',
   'xray.missing.beside': '{place}: {files:이/가} 없어서 이 트랜잭션에 대해 알 수 없습니다.',
   'xray.missing.partitions':

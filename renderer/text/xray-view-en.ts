@@ -11,7 +11,7 @@ export const xrayViewEn = {
   'xrayView.column.wire': 'Wire',
   'xrayView.column.coordinator': 'Coordinator',
   'xrayView.column.partition': 'Partitions',
-  'xrayView.column.reader': 'Readers',
+  'xrayView.column.reader': 'Consumers',
   'xrayView.chapter.start': 'gets its epoch',
   'xrayView.chapter.write': 'writes',
   'xrayView.chapter.end': 'ends',

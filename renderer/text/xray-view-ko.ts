@@ -13,7 +13,7 @@ export const xrayViewKo: { readonly [K in keyof typeof xrayViewEn]: string } = {
   'xrayView.column.wire': '네트워크',
   'xrayView.column.coordinator': '코디네이터',
   'xrayView.column.partition': '파티션',
-  'xrayView.column.reader': '읽는 쪽',
+  'xrayView.column.reader': '컨슈머',
   'xrayView.chapter.start': '에포크를 받음',
   'xrayView.chapter.write': '기록',
   'xrayView.chapter.end': '종료',

@@ -151,7 +151,8 @@ function annotateProducer(ruler: Ruler, batch: RecordBatch, kind: 'marker' | 'da
       isDeciding: true,
     }),
   );
-  const sequenceSaid = kind === 'marker' ? 'batch.noSequence' : 'batch.baseSequence';
+  const sequenceSaid =
+    kind === 'marker' || batch.baseSequence < 0 ? 'batch.noSequence' : 'batch.baseSequence';
   ruler.field(
     (r) => r.int32(),
     (value) => ({

@@ -1,12 +1,11 @@
 /**
- * A stretch of a partition that was opened, in the shape of the lab's own logs: batches with their records, and for each what became
- * of it. Reading begins somewhat before the stretch, to find where its transactions began, and goes on somewhat behind it, to find
- * their markers. What is not decided then is open if the survey says so, aborted if an index says so, and committed otherwise.
+ * Reads a range of batches from an opened partition, with their records and transaction status. Reading starts before the range
+ * and continues after it to find the first offsets and markers of its transactions.
  */
+
 import type { Disk } from '#core/base/disk.ts';
-import type { BatchView, PartitionView, Verdict } from '#core/lab-api/views.ts';
+import type { BatchView, PartitionView } from '#core/lab-api/views.ts';
 import { DecodeError } from '#core/protocol/reader.ts';
-import { CODECS } from '#core/protocol/records/compression.ts';
 import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
 import { abortedRanges } from '../census/beside-the-log.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
@@ -18,6 +17,7 @@ import { markUnindexed } from './abort-entries.ts';
 import { type WalkedBatch, walkBatches } from './batch-walk.ts';
 import { KeptBatches, sizeOf } from './kept-batches.ts';
 import { placeFor } from './locate.ts';
+import { TransactionTracker } from './transaction-tracker.ts';
 import { wholeBatch } from './whole-batch.ts';
 
 /** How far before and behind the stretch is looked for the ends of its transactions. */
@@ -54,15 +54,6 @@ export interface BrowsedPartition {
   readonly openTransactions: () => Promise<OpenTransactions>;
 }
 
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
-
-/** A transaction while it is walked: undecided until its marker comes. */
-interface Walked {
-  /** Null when it may have begun before what was walked. */
-  readonly firstOffset: number | null;
-  readonly shown: Mutable<BatchView>[];
-}
-
 /** @throws {ScanCancelled} */
 export async function browse(
   partition: BrowsedPartition,
@@ -91,10 +82,8 @@ async function walk(
   const { disk, files, logStartOffset } = partition;
   const from = placeFor(disk, files, Math.max(logStartOffset, fromOffset - LOOK_AROUND_OFFSETS));
   if (from === undefined) return [];
-  const walked = new Map<number, Walked>();
   const isFromStart = from.position === 0 && from.segment === files.segments[0]?.baseOffset;
-  /** Producer ids whose transactions begin within what is walked: a marker was seen before. */
-  const begun = isFromStart ? undefined : new Set<number>();
+  const tracker = new TransactionTracker(isFromStart);
   /** Segments of the ABORT markers that were seen. */
   const markers = new Map<number, number>();
   const kept = new KeptBatches({ sizeMax, isDown, unit });
@@ -105,13 +94,14 @@ async function walk(
     const isFull = kept.isFull || head.baseOffset > untilOffset;
     if (isFull) {
       bytesBehind += head.size;
-      if (bytesBehind > LOOK_AROUND_BYTES || !isUndecided(walked)) {
+      if (bytesBehind > LOOK_AROUND_BYTES || !tracker.hasUndecided) {
         isAtEnd = false;
         break;
       }
     }
     const isShown = !isFull && head.lastOffset >= fromOffset;
-    const one = take(here, { walked, begun, isShown });
+    const marker = head.isControl ? markerOf(here.scanner) : undefined;
+    const one = tracker.add(head, { marker, segment: here.segment, isShown });
     if (one.verdict === 'marker-abort') markers.set(head.baseOffset, here.segment);
     if (!isShown) continue;
     if (unit === 'records') {
@@ -127,52 +117,11 @@ async function walk(
     kept.add(one);
   }
   // What has no marker up to the end of the log is open.
-  if (!isAtEnd && isUndecided(walked)) decideRest(partition, await partition.openTransactions(), walked);
+  if (!isAtEnd && tracker.hasUndecided) {
+    tracker.decideRemaining(await partition.openTransactions(), () => abortedRanges(disk, files));
+  }
   await markUnindexed({ disk, files }, { batches: kept.batches, markers }, control);
   return kept.batches;
-}
-
-function isUndecided(walked: ReadonlyMap<number, Walked>): boolean {
-  for (const { shown } of walked.values()) if (shown.length > 0) return true;
-  return false;
-}
-
-/** Follows the transactions: a data batch joins its producer's, a marker decides it. */
-function take(
-  { scanner, segment }: WalkedBatch,
-  {
-    walked,
-    begun,
-    isShown,
-  }: {
-    readonly walked: Map<number, Walked>;
-    readonly begun: Set<number> | undefined;
-    readonly isShown: boolean;
-  },
-): Mutable<BatchView> {
-  const { head } = scanner;
-  const marker = head.isControl ? markerOf(scanner) : undefined;
-  const one = viewOf(scanner, segment, marker);
-  if (!head.isTransactional) return one;
-  const open = walked.get(head.producerId);
-  if (marker !== undefined) {
-    one.transactionFirstOffset = open?.firstOffset ?? null;
-    for (const data of open?.shown ?? []) {
-      data.verdict = marker.type === 'COMMIT' ? 'committed' : 'aborted';
-      data.markerOffset = head.baseOffset;
-    }
-    walked.delete(head.producerId);
-    begun?.add(head.producerId);
-    return one;
-  }
-  if (head.isControl || head.count === 0) return one;
-  one.verdict = 'open';
-  const isFirst = begun?.has(head.producerId) !== false;
-  const transaction = open ?? { firstOffset: isFirst ? head.baseOffset : null, shown: [] };
-  walked.set(head.producerId, transaction);
-  one.transactionFirstOffset = transaction.firstOffset;
-  if (isShown) transaction.shown.push(one);
-  return one;
 }
 
 function markerOf(scanner: SegmentScanner): Marker | undefined {
@@ -183,36 +132,6 @@ function markerOf(scanner: SegmentScanner): Marker | undefined {
     if (!(error instanceof DecodeError)) throw error;
     return undefined;
   }
-}
-
-function verdictOf(marker: Marker | undefined, count: number): Verdict {
-  if (marker !== undefined) return marker.type === 'COMMIT' ? 'marker-commit' : 'marker-abort';
-  return count === 0 ? 'hole' : 'plain';
-}
-
-function viewOf({ head }: SegmentScanner, segment: number, marker: Marker | undefined): Mutable<BatchView> {
-  const { position, size, baseOffset, lastOffset, producerId, producerEpoch, baseSequence } = head;
-  return {
-    segment,
-    position,
-    size,
-    baseOffset,
-    lastOffset,
-    producerId,
-    producerEpoch,
-    baseSequence,
-    codec: CODECS[head.codec] ?? `codec ${head.codec}`,
-    isTransactional: head.isTransactional,
-    leaderEpoch: head.leaderEpoch,
-    marker: marker === undefined ? null : { ...marker, cause: null },
-    verdict: verdictOf(marker, head.count),
-    markerOffset: null,
-    transactionFirstOffset: null,
-    process: null,
-    transactionalId: null,
-    recordCount: head.count,
-    records: [],
-  };
 }
 
 async function recordsOf(
@@ -235,32 +154,4 @@ async function recordsOf(
   if (head.isControl) return { records: [] };
   const breathe = () => control.pulse(0);
   return recordViews(await wholeBatch(here, breathe), asked, { topic, breathe });
-}
-
-/** Transactions whose markers lie further behind than was looked. */
-function decideRest(
-  { disk, files }: BrowsedPartition,
-  open: OpenTransactions,
-  walked: ReadonlyMap<number, Walked>,
-): void {
-  const openSince = new Map(open.map(({ producerId, firstOffset }) => [producerId, firstOffset]));
-  const rest = [...walked].flatMap(([producerId, { shown }]) => shown.map((data) => ({ producerId, data })));
-  const undecided = rest.filter(({ producerId, data }) => {
-    const since = openSince.get(producerId);
-    if (since === undefined || since > data.baseOffset) return true;
-    data.transactionFirstOffset = since;
-    return false;
-  });
-  if (undecided.length === 0) return;
-  const ranges = abortedRanges(disk, files);
-  for (const { producerId, data } of undecided) {
-    const aborted = ranges.find(
-      (range) =>
-        range.producerId === producerId &&
-        range.firstOffset <= data.baseOffset &&
-        range.lastOffset >= data.baseOffset,
-    );
-    data.verdict = aborted === undefined ? 'committed' : 'aborted';
-    data.markerOffset = aborted?.lastOffset ?? null;
-  }
 }

@@ -6,7 +6,7 @@ import type { EpochLadders } from '../history/epoch-ladders.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';
 import type { PlacedRecord } from '../lab-clients.ts';
 import type { ProcessStage } from '../producers/process-stage.ts';
-import type { Delivery, Isolation } from '../readers/topic-reader.ts';
+import type { Delivery, Isolation } from '../readers/lab-consumer.ts';
 import type { LaneViews } from '../views/lane-views.ts';
 import type { Workspaces } from '../workspaces.ts';
 

@@ -1,20 +1,31 @@
 /**
- * A stretch of one partition's log as the window shows it: batches with their records, and for each what became of it.
- *
- * A transaction is decided by the first marker of its producer id behind its records. So reading begins somewhat before the
- * stretch, to find where its transactions began, and goes on somewhat behind it, to find their markers; what is still not decided
- * then, the log itself knows: its open transactions, and its aborted ones.
+ * Reads a range of batches from a live partition, with their records and transaction status. Reading starts before the range and
+ * continues after it to find the first offsets and markers of its transactions.
  */
-import { type RecordReading, recordViews, rowsOfBatch } from '#core/inspect/record-views.ts';
-import type { BatchView, Verdict } from '#core/lab-api/views.ts';
+
+import type { TopicPartition } from '#core/base/topic-partition.ts';
+import {
+  findAbortEntry,
+  type TrackedBatch,
+  TransactionTracker,
+} from '#core/inspect/browse/transaction-tracker.ts';
+import {
+  legacyRecordViews,
+  type RecordReading,
+  recordViews,
+  rowsOfBatch,
+} from '#core/inspect/record-views.ts';
+import { BatchHead } from '#core/inspect/scan/batch-head.ts';
+import type { BatchView } from '#core/lab-api/views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
-import { CODECS } from '#core/protocol/records/compression.ts';
-import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
+import { isOldFormat, lastOffsetOf } from '#core/log/stored-batch.ts';
+import { readMarker } from '#core/protocol/records/control-record.ts';
+import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';
 import { type Place, PlaceWalker } from './locate.ts';
 
-/** How far before and behind the stretch is looked for the ends of its transactions. */
+/** Limits for reading before and after the range to find the bounds of its transactions. */
 const LOOK_AROUND_OFFSETS = 2_000;
 const LOOK_AROUND_BYTES = 8 * 1024 * 1024;
 /** Small batches are many. */
@@ -40,23 +51,13 @@ export interface WindowBefore {
   readonly unit?: 'records' | 'batches' | undefined;
 }
 
-/** A batch of the stretch; its verdict is written when its marker turns up. */
+/** A batch within the requested range. */
 interface Shown {
   readonly batch: RecordBatch;
-  readonly place: Place;
-  readonly marker: Marker | undefined;
-  verdict: Verdict;
-  markerOffset: number | null;
-  transactionFirstOffset: number | null;
+  readonly view: TrackedBatch;
 }
 
-/** A transaction while it is walked: undecided until its marker comes. */
-interface Walked {
-  readonly firstOffset: number;
-  readonly shown: Shown[];
-}
-
-/** What is read, and who gives the thread back meanwhile. */
+/** The log to read, and the callback that yields to the event loop. */
 export interface WindowSource {
   readonly log: PartitionLog;
   readonly history: ProducerHistory;
@@ -103,7 +104,7 @@ export async function readWindowBefore(
   }
 }
 
-function sizeOf(batch: RecordBatch, stretch: Stretch): number {
+function sizeOf(batch: BatchView, stretch: Stretch): number {
   return stretch.unit === 'batches' ? 1 : rowsOfBatch(batch, stretch);
 }
 
@@ -116,7 +117,7 @@ function newest(
   for (const one of walked.toReversed()) {
     if (size >= stretch.recordsMax) break;
     batches.push(one);
-    size += sizeOf(one.batch, stretch);
+    size += sizeOf(one.view, stretch);
   }
   return { batches, size };
 }
@@ -129,26 +130,30 @@ async function viewsOf(
   const { topic } = log.topicPartition;
   const views: BatchView[] = [];
   let size = 0;
-  for (const one of shown) {
+  for (const { batch, view } of shown) {
     const recordsMax = Math.max(1, stretch.recordsMax - size);
-    const hasRecords = stretch.unit !== 'batches' && !one.batch.isControl;
     const asked = { ...stretch, recordsMax };
-    const records = hasRecords ? await recordViews(one.batch, asked, { topic, breathe }) : { records: [] };
-    views.push({ ...viewOf(one, log, history), ...records });
-    size += Math.min(recordsMax, sizeOf(one.batch, stretch));
+    if (stretch.unit !== 'batches') {
+      if (isOldFormat(batch))
+        Object.assign(view, legacyRecordViews(new LegacyMessage(batch.bytes, batch.start), asked, topic));
+      else if (!batch.isControl) Object.assign(view, await recordViews(batch, asked, { topic, breathe }));
+    }
+    views.push(addHistory(view, log.topicPartition, history));
+    size += Math.min(recordsMax, sizeOf(view, stretch));
     const pause = breathe();
     if (pause !== undefined) await pause;
   }
   return views;
 }
 
-/**
- * In turns. After each the log is entered anew at the offset reached: segments may be gone meanwhile, and files replaced. What was
- * appended is walked too; what the log says of open and aborted transactions at the end is true for all that was shown.
- */
+/** Collects the batches of a range. After each yield it seeks again, because segments may have been deleted or replaced. */
 async function walk({ log, breathe }: WindowSource, stretch: Stretch): Promise<readonly Shown[]> {
-  const walking = new Walk(stretch);
-  let next: number | null = Math.max(log.logStartOffset, stretch.fromOffset - LOOK_AROUND_OFFSETS);
+  let next: number | null = Math.max(log.firstSegmentOffset, stretch.fromOffset - LOOK_AROUND_OFFSETS);
+  const tracker = new TransactionTracker(next === log.firstSegmentOffset);
+  const walking = new Walk(
+    { ...stretch, fromOffset: Math.max(stretch.fromOffset, log.logStartOffset) },
+    tracker,
+  );
   while (next !== null) {
     const place = log.locate(next);
     if (place === undefined) break;
@@ -160,128 +165,79 @@ async function walk({ log, breathe }: WindowSource, stretch: Stretch): Promise<r
       if (!walking.take(batch, walker.next(batch))) break;
       pause = breathe();
       if (pause === undefined) continue;
-      next = batch.lastOffset + 1;
+      next = lastOffsetOf(batch) + 1;
       break;
     }
     if (pause !== undefined) await pause;
   }
-  decideRest(log, walking.walked);
+  completeStatuses(log, tracker, walking.shown);
   return walking.shown;
 }
 
-/** A stretch while it is walked. */
+/** The state of one pass over a range. */
 class Walk {
-  readonly walked = new Map<number, Walked>();
   readonly shown: Shown[] = [];
+  readonly #tracker: TransactionTracker;
+  readonly #head = new BatchHead();
   readonly #stretch: Stretch;
   #size = 0;
   #bytesBehind = 0;
   #batchesBehind = 0;
 
-  constructor(stretch: Stretch) {
+  constructor(stretch: Stretch, tracker: TransactionTracker) {
+    this.#tracker = tracker;
     this.#stretch = stretch;
   }
 
-  /** False when this batch and those behind it do not matter. */
+  /** Adds the next batch. Returns false when no further batch is needed. */
   take(batch: RecordBatch, place: Place): boolean {
     const { fromOffset, recordsMax, untilOffset } = this.#stretch;
-    const isFull = this.#size >= recordsMax || batch.baseOffset > untilOffset;
+    const head = this.#head;
+    if (isOldFormat(batch)) head.readLegacy(batch.bytes, batch.start, place.position);
+    else head.readCurrent(batch.bytes, batch.start, place.position);
+    const isFull = this.#size >= recordsMax || head.baseOffset > untilOffset;
     if (isFull) {
       this.#bytesBehind += batch.size;
       const isFar = this.#bytesBehind > LOOK_AROUND_BYTES || ++this.#batchesBehind > LOOK_AROUND_BATCHES;
-      if (isFar || ![...this.walked.values()].some((one) => one.shown.length > 0)) return false;
+      if (isFar || !this.#tracker.hasUndecided) return false;
     }
-    const one = take(batch, place, this.walked);
-    if (isFull || batch.lastOffset < fromOffset) return true;
-    this.shown.push(one);
-    if (batch.isTransactional && !batch.isControl) this.walked.get(batch.producerId)?.shown.push(one);
-    this.#size += sizeOf(batch, this.#stretch);
+    const marker = head.isControl ? readMarker(batch) : undefined;
+    const isShown = !isFull && head.lastOffset >= fromOffset;
+    const view = this.#tracker.add(head, { marker, segment: place.segment, isShown });
+    if (!isShown) return true;
+    this.shown.push({ batch, view });
+    this.#size += sizeOf(view, this.#stretch);
     return true;
   }
 }
 
-/** Follows the transactions: a data batch joins its producer's, a marker decides it. */
-function take(batch: RecordBatch, place: Place, walked: Map<number, Walked>): Shown {
-  const marker = readMarker(batch);
-  const one: Shown = {
-    batch,
-    place,
-    marker,
-    verdict: 'plain',
-    markerOffset: null,
-    transactionFirstOffset: null,
-  };
-  if (!batch.isTransactional) return one;
-  const open = walked.get(batch.producerId);
-  if (marker !== undefined) {
-    one.verdict = marker.type === 'COMMIT' ? 'marker-commit' : 'marker-abort';
-    one.transactionFirstOffset = open?.firstOffset ?? null;
-    for (const data of open?.shown ?? []) {
-      data.verdict = marker.type === 'COMMIT' ? 'committed' : 'aborted';
-      data.markerOffset = batch.baseOffset;
-    }
-    walked.delete(batch.producerId);
-    return one;
-  }
-  one.verdict = 'open';
-  if (open === undefined) walked.set(batch.producerId, { firstOffset: batch.baseOffset, shown: [] });
-  one.transactionFirstOffset = open?.firstOffset ?? batch.baseOffset;
-  return one;
-}
-
-function decideRest(log: PartitionLog, walked: ReadonlyMap<number, Walked>): void {
-  const openSince = new Map(
-    log.activeProducers().map((producer) => [producer.producerId, producer.currentTxnStartOffset]),
-  );
-  for (const [producerId, { shown }] of walked) {
-    for (const data of shown) {
-      const since = openSince.get(producerId) ?? -1;
-      if (since >= 0 && since <= data.batch.baseOffset) {
-        data.transactionFirstOffset = since;
-        continue;
-      }
-      // Its marker lies further behind than was looked.
-      const { abortedTransactions } = log.read({
-        offset: data.batch.baseOffset,
-        maxBytes: 1,
-        isolation: 'committed',
-        minOneBatch: true,
-      });
-      const isAborted = abortedTransactions?.some(
-        (aborted) => aborted.producerId === producerId && aborted.firstOffset <= data.batch.baseOffset,
-      );
-      data.verdict = isAborted === true ? 'aborted' : 'committed';
-    }
+/** Decides the batches whose marker was not read, and flags aborts that the transaction index lacks. */
+function completeStatuses(log: PartitionLog, tracker: TransactionTracker, shown: readonly Shown[]): void {
+  const candidates = shown
+    .map(({ view }) => view)
+    .filter(({ verdict }) => verdict === 'open' || verdict === 'aborted');
+  const [first] = candidates;
+  const last = candidates.at(-1);
+  if (first === undefined || last === undefined) return;
+  const entries = log.collectAbortedTransactions(first.baseOffset, last.baseOffset + 1);
+  const open = log
+    .activeProducers()
+    .map(({ producerId, currentTxnStartOffset }) => ({ producerId, firstOffset: currentTxnStartOffset }))
+    .filter(({ firstOffset }) => firstOffset >= 0);
+  tracker.decideRemaining(open, () => entries);
+  for (const view of candidates) {
+    if (view.verdict === 'aborted' && findAbortEntry(entries, view) === undefined)
+      view.isAbortUnindexed = true;
   }
 }
 
-function viewOf(
-  { batch, place, marker, ...decided }: Shown,
-  log: PartitionLog,
-  history: ProducerHistory,
-): Omit<BatchView, 'records' | 'slice'> {
-  const { producerId, producerEpoch } = batch;
+/** Adds what the lab observed but the log does not store: the process, the transactional.id and the cause of a marker. */
+function addHistory(view: BatchView, partition: TopicPartition, history: ProducerHistory): BatchView {
+  const { marker, baseOffset, producerId, producerEpoch } = view;
   return {
-    segment: place.segment,
-    position: place.position,
-    size: batch.size,
-    baseOffset: batch.baseOffset,
-    lastOffset: batch.lastOffset,
-    producerId,
-    producerEpoch,
-    baseSequence: batch.baseSequence,
-    codec: CODECS[batch.codec] ?? `codec ${batch.codec}`,
-    isTransactional: batch.isTransactional,
-    leaderEpoch: batch.partitionLeaderEpoch,
-    marker:
-      marker === undefined
-        ? null
-        : { ...marker, cause: history.markerCauses.find(log.topicPartition, batch.baseOffset) },
-    verdict: decided.verdict,
-    markerOffset: decided.markerOffset,
-    transactionFirstOffset: decided.transactionFirstOffset,
+    ...view,
+    marker: marker && { ...marker, cause: history.markerCauses.find(partition, baseOffset) },
     process: history.processOf(producerId, producerEpoch),
     transactionalId: history.transactionalIdOf(producerId),
-    recordCount: batch.recordCount,
   };
 }

@@ -1,6 +1,6 @@
 import type { ReaderView } from '#core/lab-api/views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
-import { type Delivery, type Isolation, LabConsumer, type LabConsumerOptions } from './topic-reader.ts';
+import { type Delivery, type Isolation, LabConsumer, type LabConsumerOptions } from './lab-consumer.ts';
 
 /** The lab's two consumers, one for each isolation level, shared by all topics. */
 export class ReaderPool {

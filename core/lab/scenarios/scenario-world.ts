@@ -11,7 +11,7 @@ import type { PlacedRecord } from '../lab-clients.ts';
 import type { LabClock } from '../lab-clock.ts';
 import type { RejectedWrites } from '../logs/rejected-writes.ts';
 import type { ProcessStage } from '../producers/process-stage.ts';
-import type { Delivery, Isolation } from '../readers/topic-reader.ts';
+import type { Delivery, Isolation } from '../readers/lab-consumer.ts';
 
 /** What scenarios need of the lab. */
 export interface ScenarioWorld {

@@ -1,23 +1,21 @@
-/** What stands beside a log about a transaction, and what readers make of it. */
+/** Trace nodes for a transaction's entries in the transaction index and the producer snapshot. */
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { SidePartition } from '#core/evidence/compare/snapshot-side.ts';
-import type { SurveyedTransaction } from '#core/evidence/survey/survey-partition.ts';
 import { readSnapshot } from '#core/inspect/census/beside-the-log.ts';
 import { ABORTED_SIZE, abortedTransactions } from '#core/inspect/dump/side-files.ts';
-import type { XraySay } from '#core/lab-api/xray-says.ts';
-import type { XrayNode } from '#core/lab-api/xray-views.ts';
 import { segmentFileName } from '#core/log/file-names.ts';
 import { sideBytes } from './file-bytes.ts';
 import { snapshotOffsets } from './find-transaction.ts';
 import type { PartitionStory } from './partition-story.ts';
 import type { WalkSource } from './walk.ts';
-import { say, spanOf, type XrayGraph } from './xray-graph.ts';
+import { say, type XrayGraph } from './xray-graph.ts';
 import type { XraySource } from './xray-source.ts';
 
 const SNAPSHOT_HEADER_SIZE = 10;
 const SNAPSHOT_ENTRY_SIZE = 46;
 
-const abortedId = (files: SidePartition, markerOffset: number): string =>
+/** Returns the ID of the node for a transaction index entry. */
+export const abortedId = (files: SidePartition, markerOffset: number): string =>
   `aborted ${partitionName(files)} ${markerOffset}`;
 
 /** Why a transaction index does not have a transaction. */
@@ -145,66 +143,4 @@ export function addProducerState(
     place: { topic: files.topic, partition: files.partition },
   });
   return true;
-}
-
-/** What either isolation level delivers of it. */
-export function addReaders(
-  graph: XrayGraph,
-  { files, transaction, marker, lastStableOffset }: PartitionStory,
-  {
-    ended,
-    wrote,
-    isIndexed,
-  }: {
-    readonly ended: string | undefined;
-    readonly wrote: readonly string[];
-    /** Whether the transaction index has the abort. */
-    readonly isIndexed: boolean;
-  },
-): void {
-  const place = partitionName(files);
-  const params = {
-    place,
-    ...spanOf(transaction),
-    records: transaction.records,
-  };
-  const common = {
-    column: 'reader',
-    atMs: null,
-    place: { topic: files.topic, partition: files.partition },
-  } as const;
-  graph.add({
-    ...common,
-    id: `uncommitted ${place}`,
-    chapter: 'write',
-    say: say('reader.uncommittedGets', params),
-    causes: wrote.slice(-1),
-  });
-  const isPassed = lastStableOffset > transaction.lastOffset;
-  const { key, tone } = committedOf(transaction.outcome, { isPassed, isIndexed });
-  graph.add({
-    ...common,
-    id: `committed ${place}`,
-    chapter: 'end',
-    say: say(key, { ...params, lastStableOffset }),
-    tone,
-    causes:
-      ended === undefined
-        ? wrote.slice(-1)
-        : [isIndexed ? ended : abortedId(files, marker?.baseOffset ?? -1)],
-  });
-}
-
-function committedOf(
-  outcome: SurveyedTransaction['outcome'],
-  { isPassed, isIndexed }: { readonly isPassed: boolean; readonly isIndexed: boolean },
-): { readonly key: XraySay; readonly tone: XrayNode['tone'] } {
-  if (outcome === 'aborted') {
-    return isIndexed
-      ? { key: 'reader.committedSkips', tone: 'refused' }
-      : { key: 'reader.committedGetsAborted', tone: 'signal' };
-  }
-  return outcome === 'committed' && isPassed
-    ? { key: 'reader.committedGets', tone: 'good' }
-    : { key: 'reader.committedWaits', tone: 'signal' };
 }

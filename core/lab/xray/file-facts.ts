@@ -1,9 +1,11 @@
 /** The part of the story that files tell: partitions with their indexes and snapshots, coordinators, and what readers get. */
+
 import { partitionName } from '#core/base/topic-partition.ts';
 import { decodeGroupRecord } from '#core/coordinator/group/group-records.ts';
 import type { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import type { XrayBytes } from '#core/lab-api/xray-views.ts';
-import { addAbortedIndex, addProducerState, addReaders } from './beside-facts.ts';
+import { abortedId, addAbortedIndex, addProducerState } from './beside-facts.ts';
+import { addConsumers } from './consumer-facts.ts';
 import type { Episode, StateFact } from './coordinator-story.ts';
 import { logBytes } from './file-bytes.ts';
 import type { BatchFact, PartitionStory } from './partition-story.ts';
@@ -96,7 +98,14 @@ export async function addPartition(
   const index = await addAbortedIndex(graph, source, story, ended);
   const hasSnapshot = addProducerState(graph, source, story, ended ?? wrote.at(-1));
   if (files.topic !== OFFSETS_TOPIC && story.batchCount > 0) {
-    addReaders(graph, story, { ended, wrote, isIndexed: index === 'has' });
+    const write = wrote.slice(-1);
+    const unindexed = marker === null || index === 'has' ? undefined : abortedId(files, marker.baseOffset);
+    await addConsumers(graph, source, {
+      ...story.transaction,
+      files,
+      outcome: unindexed === undefined ? story.transaction.outcome : 'abortedUnindexed',
+      causes: { write, end: ended === undefined ? write : [unindexed ?? ended] },
+    });
   }
   // A broker that runs takes them when it begins a segment, and when it stops.
   const lacksSnapshot = !hasSnapshot && source.lab === null;

@@ -1,9 +1,8 @@
 /** What one partition's log says of one transaction: how much it wrote, its first batches and its marker. */
 import type { SidePartition } from '#core/evidence/compare/snapshot-side.ts';
 import type { SurveyedTransaction } from '#core/evidence/survey/survey-partition.ts';
-import { findStableOffset } from '#core/inspect/browse/survey.ts';
 import type { BatchHead } from '#core/inspect/scan/batch-head.ts';
-import { controlOfSearch, markerIn, placeOf, type WalkSource, walkFrom } from './walk.ts';
+import { markerIn, placeOf, type WalkSource, walkFrom } from './walk.ts';
 
 /** Batches of one transaction in one partition that are named; the others are counted. */
 const BATCHES_MAX = 3;
@@ -35,7 +34,6 @@ export interface PartitionStory {
   /** Of the last batch. */
   readonly lastTimestampMs: number;
   readonly marker: MarkerFact | null;
-  readonly lastStableOffset: number;
   /** Bytes between its first batch and its marker cannot be read. */
   readonly isDamaged: boolean;
 }
@@ -92,15 +90,8 @@ export async function readPartitionStory(
     batchCount,
     lastTimestampMs: last?.timestampMs ?? marker?.timestampMs ?? -1,
     marker,
-    lastStableOffset: outcome === 'aborted' ? firstOffset : await stableOffsetOf(source, files),
     isDamaged,
   };
-}
-
-/** An aborted transaction is left out wherever it is: there it is not asked for. */
-async function stableOffsetOf(source: WalkSource, files: SidePartition): Promise<number> {
-  if (files.lastStableOffset !== undefined) return files.lastStableOffset;
-  return findStableOffset(source.disk, files, controlOfSearch(source, files));
 }
 
 function factOf(head: BatchHead, segment: number): BatchFact {

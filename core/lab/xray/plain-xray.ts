@@ -1,6 +1,8 @@
 /** The X-ray of a record outside any transaction: who wrote it, where it lies, who gets it. */
+
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { XrayView } from '#core/lab-api/xray-views.ts';
+import { addConsumers } from './consumer-facts.ts';
 import { addEvents } from './event-facts.ts';
 import { logBytes } from './file-bytes.ts';
 import type { FoundRecord, RecordTarget } from './find-record.ts';
@@ -10,7 +12,11 @@ import { say, spanOf, XrayGraph } from './xray-graph.ts';
 import type { XraySource } from './xray-source.ts';
 
 /** Joins what the lab saw of it, where it saw something. */
-export function plainXray(source: XraySource, target: RecordTarget, found: FoundRecord): XrayView {
+export async function plainXray(
+  source: XraySource,
+  target: RecordTarget,
+  found: FoundRecord,
+): Promise<XrayView> {
   const graph = new XrayGraph();
   const place = partitionName(target);
   const where = { topic: target.topic, partition: target.partition };
@@ -28,14 +34,13 @@ export function plainXray(source: XraySource, target: RecordTarget, found: Found
     place: where,
   });
   if (!found.isControl) {
-    graph.add({
-      id: `plain ${place}`,
-      column: 'reader',
-      chapter: 'end',
-      atMs: null,
-      say: say('reader.plainGets', { place, offset: target.offset }),
-      causes: [wrote],
-      place: where,
+    await addConsumers(graph, source, {
+      files: found.files,
+      firstOffset: target.offset,
+      lastOffset: target.offset,
+      markerOffset: null,
+      outcome: 'plain',
+      causes: { write: [wrote], end: [wrote] },
     });
   }
   const { baseOffset: from, lastOffset: to } = found.batch;

@@ -23,9 +23,11 @@ export const LEVELS_MAX = 3;
 export function laneTransactions(batches: readonly BatchView[], logEndOffset: number): LaneTransaction[] {
   const groups = new Map<string, { data: BatchView[]; marker: BatchView | null; first: number }>();
   for (const batch of batches) {
-    const first = firstOffsetOf(batch);
-    if (first === null) continue;
-    const key = `${batch.producerId}:${first}`;
+    // The first offset of a long transaction may be unknown; its marker identifies it then.
+    const markerOffset = batch.marker === null ? batch.markerOffset : batch.baseOffset;
+    const key = `${batch.producerId}:${batch.transactionFirstOffset ?? markerOffset}`;
+    const first = groups.get(key)?.first ?? firstOffsetOf(batch);
+    if (first === null || batch.verdict === 'hole') continue;
     let group = groups.get(key);
     if (group === undefined) {
       group = { data: [], marker: null, first };

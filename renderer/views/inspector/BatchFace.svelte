@@ -22,6 +22,7 @@
   import InspectorSection from './InspectorSection.svelte';
   import OpenCountdown from './OpenCountdown.svelte';
   import RecordContents from './RecordContents.svelte';
+  import RecordStatus from './RecordStatus.svelte';
 
   interface Props {
     readonly selected: Extract<Selected, { kind: 'batch' }>;
@@ -40,7 +41,6 @@
     isOwn && batch?.transactionalId != null ? transactions.find(batch.transactionalId) : null,
   );
   const isOpen = $derived(batch?.verdict === 'open');
-  const why = $derived(batch?.isAbortUnindexed ? 'aborted-unindexed' : (batch?.verdict ?? 'plain'));
   /** A marker decides its transaction itself. */
   const markerOffset = $derived(batch?.marker ? batch.baseOffset : (batch?.markerOffset ?? null));
   const writer = $derived(batch?.process == null ? null : theatre.find(batch.process));
@@ -67,7 +67,8 @@
   );
   const sequences = $derived.by(() => {
     if (batch === null || batch.baseSequence < 0) return '-1';
-    const last = batch.baseSequence + batch.recordCount - 1;
+    // Compaction removes records but keeps the batch's sequence range.
+    const last = batch.baseSequence + batch.lastOffset - batch.baseOffset;
     return last > batch.baseSequence ? `${batch.baseSequence}..${last}` : String(batch.baseSequence);
   });
 </script>
@@ -86,7 +87,7 @@
   <InspectorSection>
     <div><Chip glyph={batch.verdict} /></div>
     <p class="say">
-      {text.t(`inspector.why.${why}`, { marker: batch.markerOffset ?? text.t('ui.notKnown') })}
+      <RecordStatus source={selected} {batch} offset={selected.offset} />
     </p>
     <div class="buttons">
       <Button
@@ -180,7 +181,7 @@
             key: 'marker',
             label: text.t('inspector.marker'),
             value: markerOffset === null ? null : `@${markerOffset}`,
-            reason: text.t('inspector.noMarker'),
+            reason: isOpen ? text.t('inspector.noMarker') : undefined,
             isMono: true,
           },
         ]}

@@ -24,11 +24,13 @@
   const labWindow = useLabWindow();
   const text = useText();
   const meaning = $derived(sayError(frame.errorCode, text));
-  const tone = $derived(errorTone(frame.errorCode));
+  const hasResponse = $derived(frame.responseSize >= 0);
+  const tone = $derived(hasResponse ? errorTone(frame.errorCode) : 'notRun');
   const bytes = new FrameBytes(labWindow.session);
 
   $effect(() => {
     const { frame: number } = frame;
+    if (!hasResponse) bytes.side = 'request';
     const { side } = bytes;
     untrack(() => void labWindow.attempt(() => bytes.read(number, side)));
   });
@@ -41,7 +43,7 @@
       {
         key: 'answer',
         label: text.t('inspector.answer'),
-        value: errorLabel(frame.errorCode),
+        value: hasResponse ? errorLabel(frame.errorCode) : text.t('inspector.noResponse'),
         isMono: true,
       },
       { key: 'client', label: text.t('inspector.client'), value: frame.clientId, isMono: true },
@@ -89,8 +91,10 @@
       { value: 'request', label: text.t('inspector.requestBytes', { size: frame.requestSize }) },
       {
         value: 'response',
-        label: text.t('inspector.responseBytes', { size: Math.max(0, frame.responseSize) }),
-        disabled: frame.responseSize < 0,
+        label: hasResponse
+          ? text.t('inspector.responseBytes', { size: frame.responseSize })
+          : text.t('inspector.noResponse'),
+        disabled: !hasResponse,
       },
     ]}
     value={bytes.side}

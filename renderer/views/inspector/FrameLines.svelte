@@ -4,6 +4,7 @@
   import type { FrameView } from '#core/lab-api/views.ts';
   import { errorLabel, errorTone } from '../../drawings/error-name.ts';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
+  import { useText } from '../../text/use-text.svelte.ts';
 
   interface Props {
     readonly frames: readonly FrameView[];
@@ -11,6 +12,7 @@
 
   const { frames }: Props = $props();
   const { selection } = useLabWindow();
+  const text = useText();
 </script>
 
 <ol class="mono">
@@ -21,8 +23,13 @@
         <span class="api">{frame.api}</span>
         <span class="faint">v{frame.version}</span>
         <span class={['code', errorTone(frame.errorCode)]}>
-          <span aria-hidden="true">{frame.errorCode === 0 ? 'ok' : frame.errorCode}</span>
-          <span class="sr-only">{errorLabel(frame.errorCode)}</span>
+          {#if frame.responseSize < 0}
+            <span aria-hidden="true">–</span>
+            <span class="sr-only">{text.t('inspector.noResponse')}</span>
+          {:else}
+            <span aria-hidden="true">{frame.errorCode === 0 ? 'ok' : frame.errorCode}</span>
+            <span class="sr-only">{errorLabel(frame.errorCode)}</span>
+          {/if}
         </span>
       </button>
     </li>

@@ -40,7 +40,11 @@
 {#if pack === null}
   <GoneFace title={id} />
 {:else}
-  <InspectorHead glyph="holds" title={pack.name} isMono />
+  <InspectorHead
+    glyph={pack.checks.some(({ outcome }) => outcome === 'bad') ? 'fails' : 'holds'}
+    title={pack.name}
+    isMono
+  />
   <InspectorSection title={text.t('evidence.pack.facts')}>
     <KeyValueList
       rows={[

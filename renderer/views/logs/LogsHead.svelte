@@ -41,15 +41,15 @@
     <JumpField {partition} />
     <dl>
       <div>
-        <dt class="lso">LSO</dt>
+        <dt class="lso" title={text.t('term.LSO')}>LSO</dt>
         {@render known(partition.lastStableOffset, isStableKnown)}
       </div>
       <div>
-        <dt>HW</dt>
+        <dt title={text.t('term.HW')}>HW</dt>
         {@render known(partition.highWatermark, isEndKnown)}
       </div>
       <div>
-        <dt>LEO</dt>
+        <dt title={text.t('term.LEO')}>LEO</dt>
         {@render known(partition.logEndOffset, isEndKnown)}
       </div>
     </dl>

@@ -10,7 +10,9 @@
   const text = useText();
 </script>
 
-<span class="lso"><b class="mono">LSO {offset}</b><em>{text.t('logs.lsoLine')}</em></span>
+<span class="lso"
+  ><b class="mono" title={text.t('term.LSO')}>LSO {offset}</b><em>{text.t('logs.lsoLine')}</em></span
+>
 
 <style>
   .lso {

@@ -52,8 +52,8 @@
     return shortened(sayPart(record, part, text) ?? '', chars);
   }
 
-  function sequenceOf({ batch, recordIndex }: RecordRow): string {
-    return String(batch.baseSequence < 0 ? -1 : batch.baseSequence + (recordIndex ?? 0));
+  function sequenceOf(row: RecordRow): string {
+    return String(recordOfRow(row)?.sequence ?? row.batch.baseSequence);
   }
 
   const every: readonly TableColumn<RecordRow>[] = $derived([

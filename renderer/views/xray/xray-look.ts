@@ -26,7 +26,8 @@ const GLYPHS: { readonly [key: string]: GlyphName } = {
   'reader.committedGetsAborted': 'fails',
   'reader.committedWaits': 'waiting',
   'reader.uncommittedGets': 'holds',
-  'reader.plainGets': 'holds',
+  'reader.belowLogStart': 'hole',
+  'reader.aboveHighWatermark': 'waiting',
 };
 
 /** A coordinator's state by its own name, a write by what became of it, anything else by what it is. */

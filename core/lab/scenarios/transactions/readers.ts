@@ -1,7 +1,7 @@
 /** A consumer that reads a topic once, from its start to the end that its isolation level has. */
 import type { ConsumerRecord } from '#core/client/consumer/consumer.ts';
 import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
-import type { Isolation } from '../../readers/topic-reader.ts';
+import type { Isolation } from '../../readers/lab-consumer.ts';
 import { ScenarioFailure } from '../scenario-errors.ts';
 import type { ScenarioStage } from '../scenario-stage.ts';
 

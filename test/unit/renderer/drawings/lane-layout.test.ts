@@ -175,6 +175,18 @@ describe('keys on a lane', () => {
 });
 
 describe('transactions of a lane', () => {
+  it('ignore emptied batches and do not need a known first offset', () => {
+    const data = { verdict: 'committed', transactionFirstOffset: null, markerOffset: 3 } as const;
+    const emptied = transactional(0, { verdict: 'hole', transactionFirstOffset: null });
+    const batches = [
+      emptied,
+      transactional(1, data),
+      transactional(2, data),
+      marker(3, 'COMMIT', { firstOffset: null }),
+    ];
+    expect(laneTransactions(batches, 4)).toMatchObject([{ firstOffset: 1, closeOffset: 3 }]);
+  });
+
   it('are closed by their own marker', () => {
     const [first, second] = laneTransactions(storyLane().batches, 8);
     expect([first?.verdict, first?.closeOffset, first?.level]).toEqual(['committed', 4, null]);

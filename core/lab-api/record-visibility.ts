@@ -1,0 +1,48 @@
+import type { BatchView, PartitionView } from './views.ts';
+
+/**
+ * The consumers that receive an offset now. `both`: both isolation levels. `aborted`, `aboveLso` and `markerAboveHw`: only
+ * read_uncommitted. `unknown`: the partition's offsets are not loaded. All other values: no consumer.
+ */
+type Visibility =
+  | 'both'
+  | 'aborted'
+  | 'aboveLso'
+  | 'markerAboveHw'
+  | 'aboveHw'
+  | 'belowLogStart'
+  | 'control'
+  | 'removed'
+  | 'unknown';
+
+/**
+ * Determines which consumers receive an offset of a batch.
+ *
+ * @param partition The partition's current offsets, or null if they are not known yet.
+ * @see Kafka's `UnifiedLog.read` and `CompletedFetch.nextFetchedRecord`
+ */
+export function determineVisibility(
+  batch: BatchView,
+  offset: number,
+  partition: Pick<
+    PartitionView,
+    'logStartOffset' | 'lastStableOffset' | 'highWatermark' | 'logEndOffset'
+  > | null,
+): Visibility {
+  if (batch.marker !== null || batch.isNonMarkerControl) return 'control';
+  if (isRemoved(batch, offset)) return 'removed';
+  // The partition's offsets can be older than the batch.
+  if (partition === null || (batch.markerOffset ?? offset) >= partition.logEndOffset) return 'unknown';
+  if (offset < partition.logStartOffset) return 'belowLogStart';
+  if (offset >= partition.highWatermark) return 'aboveHw';
+  if (batch.verdict === 'aborted' && !batch.isAbortUnindexed) return 'aborted';
+  if (offset >= partition.lastStableOffset) return 'aboveLso';
+  if (batch.verdict === 'open') return 'unknown';
+  return (batch.markerOffset ?? offset) >= partition.highWatermark ? 'markerAboveHw' : 'both';
+}
+
+function isRemoved({ recordCount, records, slice }: BatchView, offset: number): boolean {
+  const isLoaded =
+    slice === undefined ? records.length === recordCount : offset >= slice.from && offset <= slice.to;
+  return isLoaded && !records.some((record) => record.offset === offset);
+}
