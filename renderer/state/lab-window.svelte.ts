@@ -65,6 +65,7 @@ export class LabWindow {
   readonly inspected: Inspected;
   readonly xray: Xray;
   #area: Area = $state('theatre');
+  readonly #savedView = loadView();
   #hasBegun = false;
   /** What was selected when the X-ray was opened. */
   #beforeXray: Selected | null = null;
@@ -295,7 +296,7 @@ export class LabWindow {
   }
 
   #restoreView(): void {
-    const saved = loadView();
+    const saved = this.#savedView;
     if (saved === null) return;
     this.#area = saved.area;
     if (saved.isSandbox) this.theatre.mode = 'lab';
@@ -334,7 +335,9 @@ export class LabWindow {
     this.#hasBegun = true;
     if (this.session.lab?.hasUnknownSettings)
       this.toasts.add({ glyph: 'waiting', title: '', titleKey: 'toast.unknownSettings' });
-    if (given !== null) await this.attempt(() => this.opener.showGiven(given));
+    if (given === null) return;
+    await this.attempt(() => this.opener.showGiven(given));
+    this.#restoreView();
   }
 
   /** Every kind of event touches the views it can change; they read again at their own pace. */
@@ -348,7 +351,8 @@ export class LabWindow {
     this.opened.take(batch);
     this.xray.take(batch);
     this.evidence.take(batch);
-    if (areas.has('topic') || areas.has('txn')) this.theatre.ownership.touch();
+    // An external write to the demo's topic transfers it to the sandbox.
+    if (areas.has('topic') || areas.has('txn') || areas.has('log')) this.theatre.ownership.touch();
     if (areas.has('opened')) this.opened.groups.touch();
     if (areas.has('produce') || areas.has('topic')) this.theatre.rejectedWithoutLane.touch();
     if (areas.has('produce')) this.theatre.lanes.touch();

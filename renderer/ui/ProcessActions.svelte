@@ -4,8 +4,6 @@
   import Play from '@lucide/svelte/icons/play';
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
   import Skull from '@lucide/svelte/icons/skull';
-  import Users from '@lucide/svelte/icons/users';
-  import X from '@lucide/svelte/icons/x';
   import type { ProcessView } from '#core/lab-api/views.ts';
   import { useText } from '../text/use-text.svelte.ts';
   import Button from './Button.svelte';
@@ -30,10 +28,10 @@
   const writing = $derived(hasTransactions ? WRITING : WRITING.filter((action) => action === 'send'));
 </script>
 
-{#snippet button(action: Exclude<ProcessAction, 'skipToTimeout'>, icon: Icon)}
+{#snippet button(action: Exclude<ProcessAction, 'skipToTimeout'>, icon?: Icon)}
   <Button
     size="small"
-    {icon}
+    icon={isLifecycleOnly ? icon : undefined}
     isBusy={busyAction === action}
     title={action === 'freeze' ? pauseHint : undefined}
     onclick={() => onAction(action)}
@@ -43,7 +41,7 @@
 {/snippet}
 
 <div class="rows">
-  {#if !isLifecycleOnly}
+  {#if !isLifecycleOnly && !isDead}
     <div class="row writing">
       {#each writing as action (action)}
         <Button
@@ -64,10 +62,10 @@
     {/if}
     {@render button(isDead ? 'restart' : 'kill', isDead ? RotateCcw : Skull)}
     {#if !isLifecycleOnly && can.has('twin')}
-      {@render button('twin', Users)}
+      {@render button('twin')}
     {/if}
     {#if !isLifecycleOnly && isDead}
-      {@render button('dismiss', X)}
+      {@render button('dismiss')}
     {/if}
   </div>
 </div>
@@ -93,10 +91,5 @@
     grid-auto-flow: column;
     gap: 4px;
     justify-content: start;
-  }
-  @container (max-width: 238px) {
-    .writing :global(.button) {
-      padding: 0 5px;
-    }
   }
 </style>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What a process believes beside what the broker knows. Where they differ the belief stands on the colour of refusals. */
+  /** The state last reported by a producer beside the coordinator's state. A stale epoch is highlighted. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ProcessView } from '#core/lab-api/views.ts';
   import { useText } from '../text/use-text.svelte.ts';
@@ -7,7 +7,7 @@
 
   interface Props {
     readonly process: ProcessView;
-    /** Room for the words under the epoch. */
+    /** Lets the transaction state wrap below the epoch. */
     readonly isTall: boolean;
   }
 
@@ -82,7 +82,7 @@
     padding-block: 4px 5px;
   }
   .tall .standing {
-    height: 2.8em;
+    height: auto;
   }
   @container (max-width: 350px) {
     .half {
@@ -95,16 +95,6 @@
       overflow: hidden;
       font-size: var(--fs-micro);
       text-overflow: ellipsis;
-    }
-  }
-  @container (min-width: 360px) {
-    .tall .standing {
-      height: 1.4em;
-    }
-  }
-  @container (max-width: 240px) {
-    .tall .half {
-      padding-inline: 8px;
     }
   }
 </style>

@@ -4,7 +4,7 @@
   import Demo from '../demo/Demo.svelte';
   import AddProducer from './AddProducer.svelte';
   import AddTopic from './AddTopic.svelte';
-  import FreeLab from './FreeLab.svelte';
+  import Sandbox from './Sandbox.svelte';
 
   const { theatre, panels } = useLabWindow();
 </script>
@@ -12,7 +12,7 @@
 {#if theatre.mode === 'demo'}
   <Demo />
 {:else}
-  <FreeLab />
+  <Sandbox />
   {#if panels.isAddProducerOpen}
     <AddProducer />
   {/if}

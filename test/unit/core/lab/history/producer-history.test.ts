@@ -66,8 +66,10 @@ describe('the last marker of a process', () => {
     believes('B', 3);
     appended(0, 3, 8);
     appended(0, 4, 10, { marker: 'COMMIT' });
-    expect(history.lastMarkerOf(ID, 'A')).toMatchObject({
+    expect(history.lastMarkerOf(ID, 'A')).toEqual({
       type: 'ABORT',
+      // This test publishes no coordinator decision.
+      cause: 'admin',
       topic: 'orders',
       partition: 0,
       offset: 7,

@@ -82,7 +82,7 @@
   </Panel>
 {/each}
 
-{#if session.lab !== null}
+{#if session.lab !== null && theatre.sandboxProcesses.length === 0}
   <p class="note">{text.t('sandbox.dataFolder', { directory: session.lab.dataDirectory })}</p>
 {/if}
 
