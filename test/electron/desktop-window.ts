@@ -177,7 +177,12 @@ export class Desktop {
   }
 
   #environment({ data = this.path('data') }: StartOptions): { [key: string]: string } {
-    return { ...process.env, ...createUserEnvironment(this.folder), XAUTHORITY, FENCEPOST_DATA: data } as {
+    return {
+      ...process.env,
+      ...createUserEnvironment(this.path('user', 'home')),
+      XAUTHORITY,
+      FENCEPOST_DATA: data,
+    } as {
       [key: string]: string;
     };
   }

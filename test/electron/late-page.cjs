@@ -1,5 +1,8 @@
-/** Loaded before the application: its page never loads, and patience is over at once. */
+/** Preloaded into the main process: the page never loads, and the wait for it times out immediately. */
 const { BrowserWindow } = require('electron');
 
-BrowserWindow.prototype.loadURL = () => new Promise(() => undefined);
-require('./no-patience.cjs');
+BrowserWindow.prototype.loadURL = () => {
+  // Not earlier, or the wait for the lab could time out first.
+  require('./no-patience.cjs');
+  return new Promise(() => undefined);
+};

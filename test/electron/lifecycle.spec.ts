@@ -68,12 +68,12 @@ test('a page that does not load, and a lab that does not start, are said, and th
   expect(lab.status).toBe(1);
 });
 
-/** Ends the application as its menu does; resolves when nothing of it is left. */
-async function quit({ app }: DesktopWindow): Promise<void> {
+/** Runs an action that quits the application and waits until all of its processes have exited. */
+async function expectQuit({ app }: DesktopWindow, action: () => Promise<void>): Promise<void> {
   const main = app.process().pid as number;
   const processes = [main, ...childrenOf(main)];
   const closed = app.waitForEvent('close');
-  await app.evaluate(({ app: electron }) => electron.quit());
+  await action();
   await closed;
   await expect.poll(() => processes.filter(isProcessAlive)).toEqual([]);
 }
@@ -82,32 +82,58 @@ test('quitting while a pack is written leaves nothing of it, and the broker stop
   desktop,
 }) => {
   test.skip(process.platform !== 'linux', 'processes are found in /proc');
-  makeLargeLab(desktop.path('data'), { bytes: 160 << 20, valueBytes: 512 << 10 });
+  makeLargeLab(desktop.path('data'), { bytes: 32 << 20, valueBytes: 512 << 10 });
   const window = await desktop.start();
   const pack = desktop.path('out', 'large.fence');
   fs.mkdirSync(desktop.path('out'));
   await window.theatre.area('Evidence').click();
   await window.chooseToSave(pack);
-  await window.page.getByRole('button', { name: 'Export this run' }).click();
-  await expect.poll(() => fs.existsSync(`${pack}.partial`), { intervals: [10] }).toBe(true);
-  await quit(window);
+  // The main process quits as soon as it opens the file, so the export cannot finish first.
+  await window.app.evaluate(({ app }, partial) => {
+    const mainFs = process.mainModule?.require('node:fs') as typeof fs;
+    const { openSync } = mainFs;
+    mainFs.openSync = (file, ...rest) => {
+      const fd = openSync(file, ...rest);
+      if (file === partial) setImmediate(() => app.quit());
+      return fd;
+    };
+  }, `${pack}.partial`);
+  const button = window.page.getByRole('button', { name: 'Export this run' });
+  await expect(button).toBeEnabled();
+  // Deferred, so that the call returns before the page closes.
+  await expectQuit(window, () =>
+    button.evaluate((element: HTMLElement) => void setTimeout(() => element.click())),
+  );
   expect(fs.readdirSync(desktop.path('out'))).toEqual([]);
   expect(fs.readdirSync(desktop.path('data'))).toContain('.kafka_cleanshutdown');
 });
 
 test('quitting while a census counts ends the process that counts', async ({ desktop }) => {
   test.skip(process.platform !== 'linux', 'processes are found in /proc');
-  makeLargeLab(desktop.path('opened'), { bytes: 128 << 20, valueBytes: 40 });
-  const window = await desktop.start({ args: [desktop.path('opened')] });
+  makeLargeLab(desktop.path('opened'), { bytes: 1 << 20, valueBytes: 40 });
+  const window = await desktop.start();
   const { page, app } = window;
+  // The scan process is paused from the start, so the scan is still in progress when the application quits.
+  await app.evaluate(() => {
+    const childProcess = process.mainModule?.require(
+      'node:child_process',
+    ) as typeof import('node:child_process');
+    const { fork } = childProcess;
+    childProcess.fork = ((...args: Parameters<typeof fork>) => {
+      const child = fork(...args);
+      child.kill('SIGSTOP');
+      return child;
+    }) as typeof fork;
+  });
+  await window.drop(desktop.path('opened'));
   await expect(page.getByRole('grid', { name: 'Records of orders-0' })).toBeVisible();
   await page.getByRole('radio', { name: 'Census' }).click();
   await page.getByRole('button', { name: 'Count every offset' }).click();
   const counting = (): readonly number[] => childrenOf(app.process().pid as number, 'scan.cjs');
-  await expect.poll(() => counting().length, { intervals: [10] }).toBe(1);
+  await expect.poll(() => counting().length).toBe(1);
   const [scan] = counting();
-  await expect(page.getByText(/^Reading /)).toBeVisible();
-  await quit(window);
+  await expect(page.getByRole('progressbar').last()).toBeVisible();
+  await expectQuit(window, () => app.evaluate(({ app: electron }) => electron.quit()));
   expect(isProcessAlive(scan as number)).toBe(false);
 });
 

@@ -1,14 +1,13 @@
 import childProcess from 'node:child_process';
-import { once } from 'node:events';
 import fs from 'node:fs';
-import { createServer, type RequestListener } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { downloadElectron } from '../../../build/lib/download-electron.mjs';
 import { stubBuiltin } from '../../support/stub-builtin.ts';
 
 const printed = vi.fn();
 beforeEach(() => {
+  // The cache is keyed by URL, so this also bypasses an Electron that was downloaded earlier.
+  vi.stubEnv('npm_config_electron_mirror', 'https://mirror.invalid/');
   vi.spyOn(console, 'error').mockImplementation(printed.mockClear());
 });
 afterEach(() => {
@@ -16,21 +15,16 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-async function startMirror(respond: RequestListener): Promise<void> {
-  const server = createServer(respond).listen(0, '127.0.0.1');
-  onTestFinished(() => void server.close());
-  await once(server, 'listening');
-  vi.stubEnv('npm_config_electron_mirror', `http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
-}
-
 it('reports why the download of Electron failed', async () => {
-  await startMirror((_request, response) => response.writeHead(403).end());
-  expect(await downloadElectron()).toMatch(/403.*ELECTRON_GET_USE_PROXY/);
+  vi.spyOn(globalThis, 'fetch').mockRejectedValue(
+    new TypeError('fetch failed', { cause: new Error('getaddrinfo ENOTFOUND') }),
+  );
+  expect(await downloadElectron()).toMatch(/ENOTFOUND.*ELECTRON_GET_USE_PROXY/);
   expect(printed).toHaveBeenCalledWith(expect.stringContaining('npm start -- --browser'));
 });
 
 it('prints download progress and verifies the checksum', async () => {
-  await startMirror((_request, response) => response.end(Buffer.alloc(1e6)));
+  vi.spyOn(globalThis, 'fetch').mockResolvedValue(new Response(Buffer.alloc(1e6)));
   expect(await downloadElectron()).toContain('checksum');
   expect(printed).toHaveBeenCalledWith('  100% (1 MB)');
 });

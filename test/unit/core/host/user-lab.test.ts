@@ -88,10 +88,10 @@ describe('the per-user data directory', () => {
     async (name) => {
       await (await start()).stop();
       const file = path.join(getDefaultDataDirectory(), name);
-      fs.writeFileSync(file, 'corrupt');
+      fs.writeFileSync(file, 'version=corrupt');
       const { lab } = await start();
       expect(lab.dataFallback).toMatchObject({ reason: 'unusable', detail: expect.stringContaining(name) });
-      expect(fs.readFileSync(file, 'utf8')).toBe('corrupt');
+      expect(fs.readFileSync(file, 'utf8')).toBe('version=corrupt');
     },
   );
 
