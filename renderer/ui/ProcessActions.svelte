@@ -33,6 +33,7 @@
     size="small"
     icon={isLifecycleOnly ? icon : undefined}
     isBusy={busyAction === action}
+    disabled={action !== 'dismiss' && !can.has(action)}
     title={action === 'freeze' ? pauseHint : undefined}
     onclick={() => onAction(action)}
   >

@@ -17,7 +17,10 @@ function isAlive(pid: number): boolean {
 }
 
 test.describe('the sandbox', () => {
-  test('fences a producer that was paused while a second instance took over', async ({ page, lab }) => {
+  test('fences a producer that was paused while a second instance took over', { tag: '@long' }, async ({
+    page,
+    lab,
+  }) => {
     const theatre = new TheatrePage(page);
     await theatre.open(lab.url);
     await theatre.openFreeLab();
@@ -99,7 +102,10 @@ test.describe('the sandbox', () => {
     await expect(page.getByText('No topics yet')).toBeVisible();
   });
 
-  test('opens the palette with an empty query after it was dismissed', async ({ page, lab }) => {
+  test('opens the palette with an empty query after it was dismissed', { tag: '@long' }, async ({
+    page,
+    lab,
+  }) => {
     await new TheatrePage(page).open(lab.url);
     const query = page.getByRole('combobox');
     await page.keyboard.press('ControlOrMeta+k');

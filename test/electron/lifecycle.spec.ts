@@ -29,6 +29,14 @@ test('closing the window ends the broker in order, and every producer, frozen on
   expect(fs.readdirSync(desktop.path('data'))).toContain('.kafka_cleanshutdown');
 });
 
+test('Reset lab reloads the window and returns to the demo', { tag: '@long' }, async ({ desktop }) => {
+  const { theatre } = await desktop.start();
+  await theatre.openFreeLab();
+  await theatre.button('Reset lab').click();
+  await theatre.button('Delete and reset').click();
+  await expect(theatre.step('Start producer A')).toBeEnabled({ timeout: 30_000 });
+});
+
 test('a second start shows the window of the first, and ends', async ({ desktop }) => {
   const { app } = await desktop.start();
   await app.evaluate(({ app: first, BrowserWindow }) => {
