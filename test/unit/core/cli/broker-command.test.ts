@@ -119,7 +119,7 @@ describe('fencepost broker', () => {
       expect(await exit).toBe(0);
       expect(output.err).toMatch(
         new RegExp(
-          `^broker: ${partition} was cut at byte ${size} of ${log}, 12 bytes were not a whole batch; log end is [0-9]+\\n$`,
+          `^broker: ${partition} was cut at byte ${size} of ${log}, 12 bytes were not a whole batch; log end is [0-9]+\\nbroker: warning: .*--set log.retention.ms.*\\nbroker: warning: topic settings are unknown for plain, .*\\n$`,
         ),
       );
       expect(fs.statSync(log).size).toBe(size);
