@@ -101,7 +101,7 @@ function takeOutput(lab: Lab, printed: Map<string, number>): readonly string[] {
       printed.set(process.id, process.output.length);
       return process.output
         .slice(from)
-        .map(({ atMs, text }) => ({ atMs, line: `${process.label} ${process.osPid}  ${text}` }));
+        .map(({ atMs, text }) => ({ atMs, line: `${process.label} (OS process ${process.osPid})  ${text}` }));
     })
     .sort((a, b) => a.atMs - b.atMs)
     .map(({ line }) => line);

@@ -15,7 +15,7 @@ export const sandboxEn = {
   'reset.warning': 'This stops everything that is running and permanently deletes:',
   'reset.topics': 'All topics and their records, including those of external clients',
   'reset.clients': 'All producer processes, transactional IDs, consumer groups and committed offsets',
-  'reset.history': 'The timeline, the demo run, scenario runs and experiment results',
+  'reset.history': 'The timeline, the demo run and experiment results',
   'reset.progress': 'Also delete my course progress',
   'reset.kept': 'Settings, exported files and logs opened from other folders are kept.',
   'reset.confirm': 'Delete and reset',

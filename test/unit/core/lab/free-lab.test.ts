@@ -40,11 +40,15 @@ describe('a producer of the free lab', () => {
     const frozen = await client.call('producers.freeze', { process: 'A' });
     expect(frozen).toMatchObject({ state: 'frozen', can: ['thaw', 'kill', 'twin'] });
     await expect(client.call('producers.begin', { process: 'A' })).rejects.toMatchObject({
-      failure: { code: 'NOT_NOW', hint: 'Thaw A first.' },
+      failure: { code: 'NOT_NOW', hint: 'Resume A first.' },
     });
     expect(await client.call('producers.thaw', { process: 'A' })).toMatchObject({ state: 'running' });
     const dead = await client.call('producers.kill', { process: 'A' });
-    expect(dead).toMatchObject({ state: 'dead', exit: { code: null, signal: 'SIGKILL' }, can: ['twin'] });
+    expect(dead).toMatchObject({
+      state: 'dead',
+      exit: { code: null, signal: 'SIGKILL' },
+      can: ['restart', 'twin'],
+    });
     expect(dead.endedAtMs).toBeGreaterThanOrEqual(dead.startedAtMs);
   });
 

@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { settings } from '../../../support/running-lab.ts';
 import { SandboxLab } from '../../../support/sandbox-lab.ts';
@@ -76,6 +77,26 @@ describe('workspaces', () => {
     expect(second.lab.transaction('leftover')).toBeUndefined();
     second.lab.skipToTimeout('mine');
     expect(await second.waitForMarkerCauses('payments', 1)).toEqual(['timeout']);
+  });
+
+  it('deletes only reserved groups on clear, and all groups on reset', async () => {
+    const { lab } = await SandboxLab.start();
+    const listGroups = (): string[] => lab.broker.groups.list().groups.map(({ groupId }) => groupId);
+    const commitOffset = async (groupId: string): Promise<void> => {
+      if (!lab.topicNames().includes('payments')) await lab.createTopic('payments', 1);
+      const config = { 'bootstrap.servers': lab.bootstrap, 'group.id': groupId };
+      const consumer = new KafkaConsumer({ platform: lab.platform, config });
+      await consumer.commitSync([{ topic: 'payments', partition: 0, offset: 0 }]);
+      await consumer.close();
+    };
+    await commitOffset('billing');
+    await commitOffset(lab.workspaces.reserveGroupId('scenario', 'billing'));
+
+    await lab.workspaces.clear('scenario');
+    expect(listGroups()).toEqual(['billing']);
+    await lab.reset({ includeProgress: false });
+    await commitOffset('after-reset');
+    expect(listGroups()).toEqual(['after-reset']);
   });
 
   it('deletes all data and history on reset and stays usable', async () => {

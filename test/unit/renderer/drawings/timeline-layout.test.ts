@@ -303,7 +303,7 @@ describe('the text twin', () => {
       append(1, 'transactional', { baseOffset: 5, lastOffset: 6, producerEpoch: 1 }),
       'transactional records at 5..6, PID 1000, epoch 1',
     ],
-    [append(1, 'refused', { baseOffset: -1, producerEpoch: 1 }), 'refused, PID 1000, epoch 1'],
+    [append(1, 'refused', { baseOffset: -1, producerEpoch: 1 }), 'rejected, PID 1000, epoch 1'],
     [append(1, 'plain', { baseOffset: 3, lastOffset: 3, producerId: -1 }), 'plain at 3'],
   ])('says %#', (item, sentence) => {
     expect(sayItem(item, t)).toBe(sentence);

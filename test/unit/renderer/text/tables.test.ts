@@ -24,7 +24,7 @@ function placeholdersOf(message: string): readonly string[] {
 /** What the machine wrote, and Kafka's own words: the same in both languages. */
 const KEPT = new Set(
   (
-    'fencepost pid epoch e seq exit LSO HW LEO ms s v initTransactions acks log txnindex ' +
+    'fencepost pid PID epoch e seq exit LSO HW LEO ms s v initTransactions acks log txnindex ' +
     'transactional.id transaction.version transaction.timeout.ms enable.idempotence __transaction_state ' +
     'verdict aborted MB p50 p90 p99 CPU'
   ).split(' '),
