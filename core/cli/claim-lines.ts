@@ -2,17 +2,19 @@
 import { claimText, type ScenarioLanguage } from '#core/lab-api/scenario-text/languages.ts';
 import type { CheckView, ClaimOutcome, ClaimVerdict, ScenarioVariant } from '#core/lab-api/scenario-views.ts';
 
-/** `holds until 4.0`, `measured: p50 −40 %` */
+/** `holds before 4.0`, `measured: p50 −40 %` */
 export function verdictText(verdict: ClaimVerdict): string {
   switch (verdict.kind) {
     case 'holds':
       return 'holds';
     case 'doesNotHold':
       return 'does not hold';
+    case 'inconclusive':
+      return 'inconclusive';
     case 'since':
       return `holds since ${verdict.version}`;
     case 'until':
-      return `holds until ${verdict.version}`;
+      return `holds before ${verdict.version}`;
     case 'measured':
       return `measured: ${verdict.value}`;
   }
@@ -23,12 +25,15 @@ export function sideOf(
   checks: readonly Pick<CheckView, 'id' | 'expected' | 'observed'>[],
   side: 'expected' | 'observed',
 ): string {
-  return checks.map((check) => `${check.id}: ${check[side]}`).join('; ');
+  return checks
+    .filter((check) => side === 'observed' || check.expected !== '')
+    .map((check) => `${check.id}: ${check[side]}`)
+    .join('; ');
 }
 
 /** Three lines: what the course says and whether it held, what was expected, what was observed. */
 export function claimLines(
-  { claim, ok, verdict }: ClaimOutcome,
+  { claim, result, sources, verdict }: ClaimOutcome,
   run: {
     /** Null when they are not known. */
     readonly rules: ScenarioVariant | null;
@@ -38,10 +43,13 @@ export function claimLines(
   },
 ): readonly string[] {
   const { rules, language } = run;
-  const under = rules === null ? '' : ` (${rules.profile}, TV${rules.transactionVersion})`;
+  const variant = rules === null ? [] : [rules.release ?? rules.profile, `TV${rules.transactionVersion}`];
+  const labels = [...variant, ...sources];
+  const under = labels.length === 0 ? '' : ` (${labels.join(', ')})`;
+  const conclusion = verdict.kind === 'inconclusive' ? '' : ` ${verdictText(verdict)}`;
   const says = claimText(language, claim)?.says ?? '';
   return [
-    `${ok ? 'ok ' : 'NOT'} ${claim} ${verdictText(verdict)}${under} ${says}`,
+    `${result.toUpperCase()} ${claim}${conclusion}${under} ${says}`,
     `      expected ${run.expected}`,
     `      observed ${run.observed}`,
   ];

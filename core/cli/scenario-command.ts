@@ -1,6 +1,6 @@
 /**
- * `fencepost scenario`: guided scenarios without a window. One line a claim and set of rules, with what was expected and what was
- * observed; ends with 1 when any did not hold as it should.
+ * `fencepost scenario`: runs guided scenarios without a window and prints one result per claim and variant. Exits with 1 if a check
+ * failed or a run did not finish. Timing never affects the exit status.
  */
 import { resolve, sep } from 'node:path';
 import { printable } from '#core/base/printable.ts';
@@ -12,7 +12,12 @@ import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
 import type { Scenario } from '#core/lab/scenarios/scenario.ts';
 import { type ScenarioLanguage, scenarioText } from '#core/lab-api/scenario-text/languages.ts';
 import { missingCheckTexts } from '#core/lab-api/scenario-text/missing-texts.ts';
-import type { ClaimOutcome, ScenarioRunView, ScenarioVariant } from '#core/lab-api/scenario-views.ts';
+import {
+  type ClaimOutcome,
+  SCENARIO_RESULTS,
+  type ScenarioRunView,
+  type ScenarioVariant,
+} from '#core/lab-api/scenario-views.ts';
 import { makeDirectory } from '#core/platform/node/make-directory.ts';
 import { nodePlatform } from '#core/platform/node/node-platform.ts';
 import { claimLines, sideOf, verdictText } from './claim-lines.ts';
@@ -38,10 +43,11 @@ interface EachArguments extends ScenarioRunArguments {
 const STOP_WAIT_MS = 900;
 
 /** One line of `--json`. */
-interface ClaimLine {
+interface ClaimLine extends Omit<ClaimOutcome, 'verdict'> {
   readonly scenario: string;
-  readonly claim: string;
-  readonly ok: boolean;
+  /** The reason why the run did not finish, or null. */
+  readonly failure: string | null;
+  readonly release: string | undefined;
   readonly verdict: string;
   readonly expected: string;
   readonly observed: string;
@@ -120,8 +126,7 @@ function isNamed({ id, claims }: Scenario, name: string): boolean {
 async function runEach(lab: Lab, chosen: readonly Scenario[], args: EachArguments): Promise<number> {
   const progress = new ProgressLine(process.stderr);
   const runs = chosen.flatMap((scenario) => scenario.variants.map((variant) => ({ scenario, variant })));
-  let count = 0;
-  let failed = 0;
+  const outcomes: ClaimOutcome[] = [];
   let textless = 0;
   for (const [index, { scenario, variant }] of runs.entries()) {
     const { id } = scenario;
@@ -138,13 +143,15 @@ async function runEach(lab: Lab, chosen: readonly Scenario[], args: EachArgument
       process.stderr.write(`scenario run: there is no text ${text}\n`);
     }
     for (const outcome of view.outcomes) {
-      count++;
-      if (!outcome.ok) failed++;
+      outcomes.push(outcome);
       tell(lineOf(view, outcome, ms), outcome, variant, args);
     }
   }
-  if (!args.json) say(`${count - failed} as told, ${failed} otherwise`);
-  return failed + textless === 0 ? 0 : 1;
+  const totals = SCENARIO_RESULTS.map(
+    (kind) => `${outcomes.filter(({ result }) => result === kind).length} ${kind}`,
+  );
+  if (!args.json) say(totals.join(', '));
+  return textless === 0 && outcomes.every(({ ok }) => ok) ? 0 : 1;
 }
 
 /** `FOLDER/zombie-is-fenced-4.x-tv2.fence`: the run's logs, timeline, frames and verdicts. */
@@ -159,16 +166,24 @@ async function keepEvidence(lab: Lab, view: ScenarioRunView, folder: string): Pr
 }
 
 /** `ms`: by this machine's clock; the lab's own may have been advanced in the run. */
-function lineOf(view: ScenarioRunView, { claim, ok, verdict }: ClaimOutcome, ms: number): ClaimLine {
+function lineOf(
+  view: ScenarioRunView,
+  { claim, ok, result, sources, verdict }: ClaimOutcome,
+  ms: number,
+): ClaimLine {
   const checks = view.steps.flatMap((step) => step.checks).filter((check) => check.claim === claim);
   return {
     scenario: view.scenario,
     claim,
     ok,
+    result,
+    sources,
+    failure: view.failure,
     verdict: verdictText(verdict),
     expected: sideOf(checks, 'expected'),
     observed: checks.length > 0 ? sideOf(checks, 'observed') : (view.failure ?? ''),
     profile: view.profile,
+    release: view.release,
     transactionVersion: view.transactionVersion,
     ms,
   };

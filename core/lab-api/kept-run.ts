@@ -1,64 +1,82 @@
-/**
- * What an evidence pack says of the run of a scenario that it was written with. A pack may come from anybody: what does not have the
- * shape of an outcome is left out.
- */
+/** Reads stored scenario results. A log snapshot is untrusted input, so malformed entries are skipped. */
+import * as v from 'valibot';
 import type { EvidenceScenario } from './evidence-views.ts';
 import {
+  type CheckView,
   CLAIM_IDS,
-  type ClaimId,
   type ClaimOutcome,
-  type ClaimVerdict,
+  RESULT_SOURCES,
+  SCENARIO_RESULTS,
   type ScenarioVariant,
 } from './scenario-views.ts';
 
-/** One comparison of the run, without the places in the lab where it could be seen. */
-export type KeptCheck = {
-  readonly step: string;
-  /** Names its title in the scenario's text. */
-  readonly id: string;
-  readonly expected: string;
-  readonly observed: string;
-  readonly ok: boolean;
-};
+/** A stored check, without its links into the lab. */
+export type KeptCheck = Omit<CheckView, 'claim' | 'refs'> & { readonly step: string };
 
+/** A stored outcome with its checks. */
 export type KeptOutcome = ClaimOutcome & { readonly checks: readonly KeptCheck[] };
 
-type Fields = { readonly [name: string]: unknown };
+const text = v.pipe(v.union([v.string(), v.number()]), v.transform(String));
 
-/** What the run has shown of each of its claims. */
+/** The schema of a stored `ClaimOutcome`. */
+export const CLAIM_OUTCOME = v.object({
+  claim: v.picklist(CLAIM_IDS),
+  ok: v.boolean(),
+  result: v.picklist(SCENARIO_RESULTS),
+  sources: v.optional(v.array(v.picklist(RESULT_SOURCES)), []),
+  verdict: v.variant('kind', [
+    v.object({ kind: v.picklist(['holds', 'doesNotHold', 'inconclusive']) }),
+    v.object({ kind: v.picklist(['since', 'until']), version: text }),
+    v.object({ kind: v.literal('measured'), value: text }),
+  ]),
+});
+
+/** Older snapshots store only `ok`, without `result` and `sources`. */
+const OUTCOME = v.object({
+  ...v.partial(CLAIM_OUTCOME, ['result']).entries,
+  checks: v.fallback(v.array(v.unknown()), []),
+});
+const CHECK = v.object({
+  ...v.pick(OUTCOME, ['ok', 'result', 'sources']).entries,
+  step: text,
+  id: text,
+  expected: text,
+  observed: text,
+});
+const VARIANT = v.object({
+  profile: v.picklist(['2.x', '3.x', '4.x']),
+  transactionVersion: v.picklist([0, 1, 2]),
+  release: v.exactOptional(v.string()),
+});
+
+/** Returns the outcome of each claim of a snapshot's run. */
 export function keptOutcomes({ verdicts }: EvidenceScenario): readonly KeptOutcome[] {
-  return verdicts.flatMap((given) => {
-    const { claim, ok, verdict: told, checks } = fieldsOf(given);
-    const verdict = verdictOf(fieldsOf(told));
-    if (!isClaim(claim) || typeof ok !== 'boolean' || verdict === undefined) return [];
-    return [{ claim, ok, verdict, checks: Array.isArray(checks) ? checks.flatMap(checksOf) : [] }];
+  return parseEach(OUTCOME, verdicts).map(({ result, ...stored }): KeptOutcome => {
+    const outcome = { ...stored, checks: parseEach(CHECK, stored.checks).map(toCheck) };
+    if (result !== undefined) return { ...outcome, result };
+    if (outcome.ok)
+      return { ...outcome, result: outcome.verdict.kind === 'measured' ? 'observed' : 'passed' };
+    if (outcome.checks.some((check) => check.result === 'failed')) return { ...outcome, result: 'failed' };
+    // Older versions stored an unfinished run as `doesNotHold`.
+    return { ...outcome, result: 'inconclusive', verdict: { kind: 'inconclusive' } };
   });
 }
 
-/** The rules that the run was made under; null when the pack does not say. */
+/** Returns the client and transaction version of a snapshot's run, or null if they were not stored. */
 export function keptRules({ definition }: EvidenceScenario): ScenarioVariant | null {
-  const { profile, transactionVersion } = fieldsOf(definition);
-  if (profile !== '2.x' && profile !== '3.x' && profile !== '4.x') return null;
-  if (transactionVersion !== 0 && transactionVersion !== 1 && transactionVersion !== 2) return null;
-  return { profile, transactionVersion };
+  return parseEach(VARIANT, [definition])[0] ?? null;
 }
 
-function fieldsOf(value: unknown): Fields {
-  return typeof value === 'object' && value !== null ? (value as Fields) : {};
+function toCheck({ ok, result, ...check }: v.InferOutput<typeof CHECK>): KeptCheck {
+  if (result !== undefined) return { ...check, result };
+  // Older versions marked an observation with this placeholder.
+  if (check.expected === 'measured') return { ...check, expected: '', result: 'observed' };
+  return { ...check, result: ok ? 'passed' : 'failed' };
 }
 
-function isClaim(value: unknown): value is ClaimId {
-  return (CLAIM_IDS as readonly unknown[]).includes(value);
-}
-
-function verdictOf({ kind, version, value }: Fields): ClaimVerdict | undefined {
-  if (kind === 'holds' || kind === 'doesNotHold') return { kind };
-  if (kind === 'since' || kind === 'until') return { kind, version: String(version) };
-  return kind === 'measured' ? { kind, value: String(value) } : undefined;
-}
-
-function checksOf(value: unknown): readonly KeptCheck[] {
-  const { step, id, expected, observed, ok } = fieldsOf(value);
-  if (typeof ok !== 'boolean') return [];
-  return [{ step: String(step), id: String(id), expected: String(expected), observed: String(observed), ok }];
+function parseEach<S extends v.GenericSchema>(schema: S, values: readonly unknown[]): v.InferOutput<S>[] {
+  return values.flatMap((value) => {
+    const parsed = v.safeParse(schema, value);
+    return parsed.success ? [parsed.output] : [];
+  });
 }

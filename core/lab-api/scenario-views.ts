@@ -25,13 +25,37 @@ export type RulesOf = '2.x' | '3.x' | '4.x';
 export type ScenarioVariant = {
   readonly profile: RulesOf;
   readonly transactionVersion: TransactionVersion;
+  /** The exact Java client release, such as `2.3.1`. Absent in run requests and in older log snapshots. */
+  readonly release?: string;
 };
 
-/** What a run says of a claim. `version` is the first release with (since) or without (until) it; `value` is a measurement. */
+/**
+ * The possible results of a check or a claim.
+ *
+ * - `passed`, `failed`: a deterministic comparison with Kafka's behaviour.
+ * - `inconclusive`: the run did not finish, or a timing was outside its expected range. This never refutes a claim.
+ * - `observed`: a figure that depends on the machine and has no pass mark.
+ */
+export const SCENARIO_RESULTS = ['passed', 'failed', 'inconclusive', 'observed'] as const;
+export type ScenarioResult = (typeof SCENARIO_RESULTS)[number];
+
+/**
+ * The possible origins of a result.
+ *
+ * - `measured`: this run, on the lab's broker and client.
+ * - `recorded`: a comparison with output recorded from a real client.
+ * - `emulated-client`: the lab's client following the rules of an older Java client.
+ * - `emulated-brokers`: the lab's one broker advertised as several, whose requests it serves in sequence.
+ */
+export const RESULT_SOURCES = ['measured', 'recorded', 'emulated-client', 'emulated-brokers'] as const;
+export type ResultSource = (typeof RESULT_SOURCES)[number];
+
+/** A run's conclusion about a claim. `version` is the first release in which it holds (`since`) or no longer holds (`until`). */
 export type ClaimVerdict =
   | { readonly kind: 'holds' }
   | { readonly kind: 'since' | 'until'; readonly version: string }
   | { readonly kind: 'doesNotHold' }
+  | { readonly kind: 'inconclusive' }
   | { readonly kind: 'measured'; readonly value: string };
 
 /** Something of the lab that a fact can be read in. */
@@ -51,16 +75,18 @@ export type CheckView = {
   readonly claim: ClaimId;
   /** Names its title in the scenario's text. */
   readonly id: string;
+  /** Empty for an observation without an expected range. */
   readonly expected: string;
   readonly observed: string;
-  readonly ok: boolean;
+  readonly result: ScenarioResult;
+  readonly sources: readonly ResultSource[];
   readonly refs: readonly FactRef[];
 };
 
 export type StepView = {
   /** Names its sentence in the scenario's text. */
   readonly id: string;
-  readonly state: 'waiting' | 'running' | 'done' | 'failed';
+  readonly state: 'waiting' | 'running' | 'done' | 'failed' | 'inconclusive';
   readonly startedAtMs: number | null;
   readonly endedAtMs: number | null;
   readonly checks: readonly CheckView[];
@@ -76,10 +102,13 @@ export type QuestionView = {
   readonly right: string | null;
 };
 
+/** The result of one run for one claim. A claim that is false in Kafka has the result `passed` and the verdict `doesNotHold`. */
 export type ClaimOutcome = {
   readonly claim: ClaimId;
-  /** As the course, with its corrections by version, says for this variant. */
+  /** True if the run finished and no check of the claim failed. Timing never affects it. */
   readonly ok: boolean;
+  readonly result: ScenarioResult;
+  readonly sources: readonly ResultSource[];
   readonly verdict: ClaimVerdict;
 };
 
@@ -95,6 +124,8 @@ export type ScenarioRunView = ScenarioVariant & {
   readonly outcomes: readonly ClaimOutcome[];
   /** What happened, for sentences. */
   readonly facts: { readonly [name: string]: number | string };
+  /** False once the run's data has been deleted. Its topics, processes and links are then empty. */
+  readonly hasData: boolean;
   /** Topics whose lanes show it. */
   readonly topics: readonly string[];
   readonly processes: readonly string[];
@@ -110,7 +141,12 @@ export type ScenarioView = {
   readonly variants: readonly ScenarioVariant[];
   readonly steps: readonly string[];
   readonly hasQuestion: boolean;
-  /** The newest finished run of each variant. */
+  /** The outcomes of each variant's latest run. They survive a restart. */
+  readonly progress: readonly {
+    readonly variant: ScenarioVariant;
+    readonly outcomes: readonly ClaimOutcome[];
+  }[];
+  /** Each variant's latest run since the lab started. */
   readonly lastRuns: readonly ScenarioRunView[];
 };
 

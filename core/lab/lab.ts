@@ -120,6 +120,7 @@ export class Lab implements ScenarioWorld {
     // The coordinator may have resumed writing markers while the broker was starting.
     for (const event of journal.since(0)) lab.history.markerCauses.record(event);
     try {
+      lab.scenarios.restoreTransactionVersion(transactionVersion);
       await lab.workspaces.clearTemporary();
     } catch (error) {
       await lab.stop();
@@ -218,7 +219,8 @@ export class Lab implements ScenarioWorld {
 
   async #stop(): Promise<void> {
     await this.evidence?.close();
-    await Promise.all([this.scenarios.cancel(), this.experiments.cancel()]);
+    await this.experiments.cancel();
+    await this.scenarios.close();
     await this.#launcher.close();
     await this.readers.close();
     await this.opened.closeAll();

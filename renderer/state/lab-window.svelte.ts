@@ -88,7 +88,7 @@ export class LabWindow {
       onOpened: (kind) => this.#showOpened(kind),
     });
     this.demo = new DemoState(this);
-    this.scenarios = new ScenarioDesk(this.session);
+    this.scenarios = new ScenarioDesk(this.session, this.selection);
     this.doctor = new ConfigDoctor(this.session);
     this.keyTester = new KeyTester(this.session);
     this.experiments = new ExperimentDesk(this.session);
@@ -253,11 +253,16 @@ export class LabWindow {
     this.selection.select({ kind: 'claim', claim });
   }
 
-  /** Runs the scenario of a claim under these rules, or under its first ones. */
-  async runClaim(claim: ClaimId, variant: ScenarioVariant | null): Promise<void> {
-    const scenario = this.scenarios.scenarioOf(claim);
-    if (scenario === null) return;
-    await this.attempt(() => this.scenarios.run(scenario.id, variant));
+  /** Runs the first scenario of a claim. */
+  async runClaim(claim: ClaimId): Promise<void> {
+    const [scenario] = this.scenarios.findByClaim(claim);
+    if (scenario !== undefined) await this.runScenario(scenario.id, null);
+  }
+
+  /** Starts and shows a scenario; a null variant is its first. */
+  async runScenario(scenario: string, variant: ScenarioVariant | null): Promise<void> {
+    this.area = 'scenarios';
+    await this.attempt(() => this.scenarios.run(scenario, variant));
   }
 
   /** Where a fact of a scenario can be read. */

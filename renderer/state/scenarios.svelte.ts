@@ -1,27 +1,27 @@
 /** Guided scenarios: what each claim's runs have shown, and the run that is on the stage. */
 import type {
   ClaimId,
-  ClaimVerdict,
+  ClaimOutcome,
   ScenarioRunView,
   ScenariosView,
   ScenarioVariant,
   ScenarioView,
 } from '#core/lab-api/scenario-views.ts';
 import { CLAIM_IDS } from '#core/lab-api/scenario-views.ts';
+import { type ClaimStanding, combineOutcomes } from './claim-standing.ts';
 import type { LabSession } from './lab-session.svelte.ts';
 import { LiveView } from './live-view.svelte.ts';
+import type { Selection } from './selection.svelte.ts';
 
-/** What the runs of a claim come to. */
-export type ClaimStanding = 'holds' | 'depends' | 'fails' | 'notRun';
-
-/** What one run has shown of a claim. */
-export interface ClaimRun {
-  readonly run: ScenarioRunView;
-  readonly ok: boolean;
-  readonly verdict: ClaimVerdict;
+/** The latest outcome of a claim in one scenario and variant. */
+interface ClaimRun extends ClaimOutcome {
+  readonly scenario: string;
+  readonly variant: ScenarioVariant;
+  /** Undefined if the outcome dates from before the lab started. */
+  readonly run: ScenarioRunView | undefined;
 }
 
-export type ClaimFilter = 'all' | 'fails' | 'notRun';
+export type ClaimFilter = 'all' | 'fails' | 'inconclusive' | 'notRun';
 
 const NOTHING: ScenariosView = { scenarios: [], current: null, waitingRuns: 0 };
 
@@ -31,8 +31,10 @@ export class ScenarioDesk {
   /** The run on the stage as it was put there; null shows the list of claims. */
   #chosen: ScenarioRunView | null = $state.raw(null);
   readonly #session: LabSession;
+  readonly #selection: Selection;
 
-  constructor(session: LabSession) {
+  constructor(session: LabSession, selection: Selection) {
+    this.#selection = selection;
     this.#session = session;
     this.list = new LiveView(NOTHING, async () => (await session.call('scenarios.list', null)).value);
   }
@@ -51,44 +53,53 @@ export class ScenarioDesk {
     if (chosen === null) return null;
     const { current, scenarios } = this.list.value;
     const runs = [...(current === null ? [] : [current]), ...scenarios.flatMap(({ lastRuns }) => lastRuns)];
-    return runs.find(({ run }) => run === chosen.run) ?? runs.find((run) => isLike(run, chosen)) ?? chosen;
+    return (
+      runs.find(({ run }) => run === chosen.run) ??
+      runs.find((run) => run.scenario === chosen.scenario && isSameVariant(run, chosen)) ??
+      null
+    );
   });
 
-  /** The run on the stage when it can go into a pack: it is over, and was not cancelled. */
+  /** The shown run if it can be exported: it has ended and its data still exists. */
   readonly kept: ScenarioRunView | null = $derived(
-    this.shown === null || this.shown.endedAtMs === null || this.shown.state === 'cancelled'
-      ? null
-      : this.shown,
+    this.shown?.hasData === true && this.shown.endedAtMs !== null ? this.shown : null,
   );
 
-  scenarioOf(claim: ClaimId): ScenarioView | null {
-    return this.list.value.scenarios.find(({ claims }) => claims.includes(claim)) ?? null;
+  /** True while the shown run's question is unanswered. Texts that give the answer away are hidden meanwhile. */
+  readonly isPredicting: boolean = $derived.by(() => {
+    const run = this.shown;
+    if (run === null || run.endedAtMs !== null || this.find(run.scenario)?.hasQuestion !== true) return false;
+    return run.question === null || run.state === 'asking';
+  });
+
+  /** Returns every scenario that tests a claim, in course order. */
+  findByClaim(claim: ClaimId): readonly ScenarioView[] {
+    return this.list.value.scenarios.filter(({ claims }) => claims.includes(claim));
+  }
+
+  /** Returns the scenario that follows another in the course, or undefined after the last. */
+  findNext(scenario: string): ScenarioView | undefined {
+    const { scenarios } = this.list.value;
+    return scenarios[scenarios.findIndex(({ id }) => id === scenario) + 1];
   }
 
   find(scenario: string): ScenarioView | null {
     return this.list.value.scenarios.find(({ id }) => id === scenario) ?? null;
   }
 
-  /** The newest runs of a claim, one for each set of rules. */
+  /** Returns a claim's latest outcome in each scenario and variant that has been run. */
   runsOf(claim: ClaimId): readonly ClaimRun[] {
-    return this.list.value.scenarios
-      .filter(({ claims }) => claims.includes(claim))
-      .flatMap(({ lastRuns }) => lastRuns)
-      .flatMap((run) =>
-        run.outcomes
-          .filter((outcome) => outcome.claim === claim)
-          .map(({ ok, verdict }) => ({ run, ok, verdict })),
-      );
+    return this.findByClaim(claim).flatMap(({ id, progress, lastRuns }) =>
+      progress.flatMap(({ variant, outcomes }) => {
+        const outcome = outcomes.find((one) => one.claim === claim);
+        const run = lastRuns.find((one) => isSameVariant(one, variant));
+        return outcome === undefined ? [] : [{ ...outcome, scenario: id, variant, run }];
+      }),
+    );
   }
 
   standingOf(claim: ClaimId): ClaimStanding {
-    const runs = this.runsOf(claim);
-    if (runs.length === 0) return 'notRun';
-    if (runs.some(({ ok }) => !ok)) return 'fails';
-    const hold = runs.filter(({ verdict }) => verdict.kind === 'holds' || verdict.kind === 'measured');
-    if (hold.length === runs.length) return 'holds';
-    const none = runs.every(({ verdict }) => verdict.kind === 'doesNotHold');
-    return none ? 'fails' : 'depends';
+    return combineOutcomes(this.runsOf(claim));
   }
 
   isShown(claim: ClaimId): boolean {
@@ -97,16 +108,20 @@ export class ScenarioDesk {
 
   /** How many claims stand where. */
   readonly tally: { readonly [S in ClaimStanding]: number } = $derived.by(() => {
-    const tally = { holds: 0, depends: 0, fails: 0, notRun: 0 };
+    const tally = { holds: 0, depends: 0, observed: 0, fails: 0, inconclusive: 0, notRun: 0 };
     for (const claim of CLAIM_IDS) tally[this.standingOf(claim)]++;
     return tally;
   });
 
-  /** Starts a run and puts it on the stage. */
+  /** Starts and shows a run. Selects its claim, because the selection may point into the previous run's deleted data. */
   async run(scenario: string, variant: ScenarioVariant | null): Promise<void> {
     const run = await this.#session.call('scenarios.run', { scenario, variant });
     await this.list.reload();
     this.#chosen = run;
+    const claims = this.find(scenario)?.claims ?? [];
+    const selected = this.#selection.current;
+    const claim = claims.find((one) => selected?.kind === 'claim' && selected.claim === one) ?? claims[0];
+    if (claim !== undefined) this.#selection.select({ kind: 'claim', claim });
   }
 
   /** Puts a run on the stage, as long as the lab knows it. */
@@ -137,8 +152,6 @@ export class ScenarioDesk {
   }
 }
 
-function isLike(a: ScenarioRunView, b: ScenarioRunView): boolean {
-  return (
-    a.scenario === b.scenario && a.profile === b.profile && a.transactionVersion === b.transactionVersion
-  );
+function isSameVariant(a: ScenarioVariant, b: ScenarioVariant): boolean {
+  return a.profile === b.profile && a.transactionVersion === b.transactionVersion;
 }

@@ -75,6 +75,8 @@ export const experimentsEn = {
   'experiments.figure.slowShare': 'Share of the records at the slow broker, %',
   'experiments.figure.blockRatio': 'Bytes before for each byte after',
   'experiments.figure.micros': 'Microseconds',
+  'experiments.emulated':
+    'Emulated: {brokers} brokers served in sequence by one; sticky follows the rules of client 3.2.',
   'experiments.raceVerdict':
-    'Median p50 against round robin: sticky {sticky} % lower, built-in {builtIn} % lower; processor time {stickyCpu} % and {builtInCpu} % lower.',
+    'With emulated brokers, median p50 against round robin: sticky {sticky} % lower, built-in {builtIn} % lower; processor time {stickyCpu} % and {builtInCpu} % lower.',
 } as const;

@@ -79,6 +79,8 @@ export const experimentsKo: { readonly [K in keyof typeof experimentsEn]: string
   'experiments.figure.slowShare': '느린 브로커로 간 레코드의 비율, %',
   'experiments.figure.blockRatio': '압축 뒤 1바이트당 압축 전 바이트',
   'experiments.figure.micros': '마이크로초',
+  'experiments.emulated':
+    '에뮬레이션: 브로커 {brokers}대의 요청을 한 대가 순서대로 처리하며, sticky는 3.2 클라이언트의 규칙을 따릅니다.',
   'experiments.raceVerdict':
-    '라운드 로빈과 비교한 p50 중앙값은 sticky가 {sticky} %, 내장 파티셔너가 {builtIn} % 낮습니다. 프로세서 시간은 각각 {stickyCpu} %, {builtInCpu} % 낮습니다.',
+    '에뮬레이션한 브로커 기준, 라운드 로빈과 비교한 p50 중앙값은 sticky가 {sticky} %, 내장 파티셔너가 {builtIn} % 낮습니다. 프로세서 시간은 각각 {stickyCpu} %, {builtInCpu} % 낮습니다.',
 };

@@ -18,6 +18,8 @@ export const partsEn = {
   'glyph.holds': 'holds',
   'glyph.depends': 'depends on version',
   'glyph.fails': 'did not hold',
+  'glyph.inconclusive': 'inconclusive',
+  'glyph.observed': 'observed only',
   'glyph.notRun': 'not run',
   'glyph.waiting': 'waiting',
 

@@ -20,6 +20,8 @@ export const partsKo: { readonly [K in PartKey]: string } = {
   'glyph.holds': '성립',
   'glyph.depends': '버전에 따라 다름',
   'glyph.fails': '성립하지 않음',
+  'glyph.inconclusive': '판단 불가',
+  'glyph.observed': '관찰만',
   'glyph.notRun': '실행 전',
   'glyph.waiting': '대기 중',
 

@@ -1,43 +1,75 @@
-/** Scenarios in which nobody is frozen and nothing is measured come out the same on simulated time, every time. */
-import { describe, expect, it } from 'vitest';
+/** A fast sample of the scenarios on simulated time. `catalogue.long.test.ts` runs all of them with real processes. */
+import { expect, test } from 'vitest';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
-import type { ScenarioRunView } from '#core/lab-api/scenario-views.ts';
+import { BEFORE_KIP_890, TODAY } from '#core/lab/scenarios/scenario.ts';
+import { expectSuccessfulRun, SCENARIO_RUNS } from '../support/scenario-runs.ts';
 import { SimLab } from '../support/sim-lab.ts';
 
-/** What needs real processes: a freeze, the machine's speed, a broker that is killed. */
-const REAL_ONLY: readonly string[] = [
-  'small-batches',
-  'sticky-latency',
-  'slow-broker',
-  'batching-grid',
-  'codecs',
-  'acks-zero',
-  'idempotence-cost',
-  'zombie-is-fenced',
-  'coordinator-survives',
+const SAMPLE = [
+  'keyless-in-turn',
+  'at-most-once',
+  'order-kept',
+  'killed-mid-transaction',
+  'what-produce-carries',
 ];
 
-const DETERMINISTIC = CATALOGUE.filter(({ id }) => !REAL_ONLY.includes(id));
+test.each(SCENARIO_RUNS.filter(([, { id }]) => SAMPLE.includes(id)))(
+  '%s reaches the known result',
+  async (_, scenario, variant) => {
+    const sim = await SimLab.start();
+    expectSuccessfulRun(scenario, await sim.run(scenario.id, variant));
+  },
+);
 
-function told({ steps, outcomes, failure }: ScenarioRunView) {
-  const checks = steps.flatMap((step) => step.checks.map(({ refs, ...check }) => check));
-  return { checks, outcomes, failure };
-}
+test('a simulated run is reproducible', async () => {
+  const [first, second] = [await SimLab.start(), await SimLab.start()];
+  expect(await first.run('order-lost', TODAY)).toEqual(await second.run('order-lost', TODAY));
+});
 
-describe.each(DETERMINISTIC.map((scenario) => [scenario.id, scenario] as const))('%s', (id, scenario) => {
-  it.each(
-    scenario.variants.map(
-      (variant) => [`${variant.profile} TV${variant.transactionVersion}`, variant] as const,
-    ),
-  )('holds as told under %s, twice alike', async (_, variant) => {
-    const runs: ScenarioRunView[] = [];
-    for (let round = 0; round < 2; round++) {
-      const world = await SimLab.start();
-      runs.push(await world.run(id, variant));
-    }
-    const [first, second] = runs.map(told);
-    expect(first?.failure).toBeNull();
-    expect(first?.outcomes.filter(({ ok }) => !ok)).toEqual([]);
-    expect(second).toEqual(first);
-  });
+test.each(CATALOGUE.filter(({ id }) => ['known-retry', 'markers-take-offsets'].includes(id)))(
+  '$id passes when the user takes longer to answer than its timeouts',
+  async (scenario) => {
+    const sim = await SimLab.start();
+    expectSuccessfulRun(scenario, await sim.runSlowly(scenario.id, 75_000));
+  },
+);
+
+test('a scenario producer reports each stage of its batches', async () => {
+  const sim = await SimLab.start();
+  await sim.run('buffer-memory', TODAY);
+  expect(sim.lab.journal.since(0).map(({ type }) => type)).toEqual(
+    expect.arrayContaining([
+      'producer.batchCreated',
+      'producer.batchClosed',
+      'producer.batchSent',
+      'producer.batchCompleted',
+      'producer.memoryWaited',
+    ]),
+  );
+});
+
+test("scenarios leave the user's transaction, topic and clock alone, and nothing of their own behind", async () => {
+  const sim = await SimLab.start();
+  const { lab } = sim;
+  const topic = 'c34-orders';
+  const config = { 'bootstrap.servers': lab.bootstrap, 'transactional.id': 'my-transactional-id' };
+  const producer = new KafkaProducer({ platform: lab.platform, config });
+  await sim.settle(producer.initTransactions());
+  producer.beginTransaction();
+  await sim.settle(producer.send({ topic, partition: 0, value: 'mine' }));
+
+  for (const id of ['coordinator-of-an-id', 'transaction-times-out', 'consume-process-produce']) {
+    expect((await sim.run(id, BEFORE_KIP_890)).outcomes).toMatchObject([{ result: 'passed' }]);
+  }
+  await sim.settle(lab.scenarios.close());
+
+  expect(lab.transaction('my-transactional-id')?.state).toBe('Ongoing');
+  expect(lab.log(topic, 0).logEndOffset).toBe(1);
+  expect([lab.clock.shiftMs, lab.transactionVersion]).toEqual([0, 2]);
+  expect(lab.topicNames()).toEqual([topic]);
+  expect(lab.stage.all()).toEqual([]);
+  expect(lab.transaction('polygenelubricants')).toBeUndefined();
+  expect(lab.broker.groups.list().groups).toEqual([]);
+  await producer.close(0);
 });

@@ -51,12 +51,22 @@ export class SimLab {
     this.#clock = clock;
   }
 
+  /** Advances simulated time until the promise settles. */
+  settle<T>(promise: Promise<T>): Promise<T> {
+    return advanceUntilSettled(this.#clock, promise, STEP_MS);
+  }
+
+  /** Runs a scenario as a user who waits `delayMs` before skipping the question. */
+  async runSlowly(scenario: string, delayMs: number): Promise<ScenarioRunView> {
+    const { book, ended } = this.lab.scenarios.start({ scenario, hasPerson: true });
+    while (book.view().state === 'running') await this.#clock.advance(STEP_MS);
+    await this.#clock.advance(delayMs);
+    book.answer(null);
+    return this.settle(ended);
+  }
+
   /** Runs a scenario to its end, as fast as the machine can. */
   run(scenario: string, variant: ScenarioVariant): Promise<ScenarioRunView> {
-    return advanceUntilSettled(
-      this.#clock,
-      this.lab.scenarios.start({ scenario, variant, hasPerson: false }).ended,
-      STEP_MS,
-    );
+    return this.settle(this.lab.scenarios.start({ scenario, variant, hasPerson: false }).ended);
   }
 }

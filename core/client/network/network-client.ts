@@ -182,6 +182,11 @@ export class NetworkClient {
     return this.#links.get(node.id)?.versions;
   }
 
+  /** The number of established connections. */
+  get connectionCount(): number {
+    return [...this.#links.values()].filter((link) => link.connection !== undefined).length;
+  }
+
   /** Requests that wait for an answer, over all nodes. */
   get inFlightCount(): number {
     let count = 0;

@@ -181,6 +181,7 @@ export class KafkaProducer implements Producer {
       bufferTotalBytes: memory.totalBytes,
       bufferAvailableBytes: memory.availableBytes,
       waitingThreads: memory.waitingCount,
+      connectionCount: client.connectionCount,
       requestsInFlight: client.inFlightCount,
       metadataAgeS: (this.#clock.monotonicMs() - metadata.updatedMs) / 1000,
     });

@@ -36,6 +36,7 @@ export interface ProducerGauges {
   readonly bufferAvailableBytes: number;
   /** Records that wait for buffer memory. */
   readonly waitingThreads: number;
+  readonly connectionCount: number;
   readonly requestsInFlight: number;
   readonly metadataAgeS: number;
 }
@@ -163,6 +164,7 @@ export class ProducerMetrics {
       'buffer-total-bytes': gauges.bufferTotalBytes,
       'buffer-available-bytes': gauges.bufferAvailableBytes,
       'waiting-threads': gauges.waitingThreads,
+      'connection-count': gauges.connectionCount,
       'requests-in-flight': gauges.requestsInFlight,
       'metadata-age': gauges.metadataAgeS,
       ...Object.fromEntries(calls),

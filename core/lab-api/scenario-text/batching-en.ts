@@ -34,7 +34,7 @@ export const batchingEn: ChapterText = {
       says: 'linger.ms is 0 by default: records go at once.',
       short: 'linger.ms is 0 by default',
       truth:
-        'Until 3.9. Since 4.0 it is 5 ms (KIP-1030). Also with 0 batches form: what comes while requests are in flight goes together.',
+        'Before 4.0. Since 4.0 it is 5 ms (KIP-1030). Also with 0 batches form: what comes while requests are in flight goes together.',
     },
     C15: {
       says: 'Large batch.size and linger.ms for throughput, small ones for latency.',
@@ -120,10 +120,10 @@ export const batchingEn: ChapterText = {
         behind: 'Records of the batches when a request is in flight',
       },
       question: {
-        ask: 'How long does a single record wait in the producer of this release, by default?',
+        ask: 'How long does a single record wait in the producer of Kafka {release}, by default?',
         options: {
-          zero: { label: 'Not at all: linger.ms is 0', why: 'So it was until 3.9; 4.0 made it 5 ms.' },
-          five: { label: '5 ms', why: 'That is so since 4.0. Until 3.9 it was 0.' },
+          zero: { label: 'Not at all: linger.ms is 0', why: 'So it was before 4.0, which made it 5 ms.' },
+          five: { label: '5 ms', why: 'That is so since 4.0. Before 4.0 it was 0.' },
           hundred: { label: '100 ms', why: 'linger.ms was never that long by default.' },
         },
       },
@@ -131,7 +131,7 @@ export const batchingEn: ChapterText = {
     'size-limits': {
       title: 'What is really too large',
       intro:
-        'batch.size is 2 MB. A record of 1.1 MB meets max.request.size; with a larger one it meets message.max.bytes of the broker. One of 5 KB meets a topic that takes 1,000 bytes.',
+        'batch.size is 2 MB. A producer sends a 1.1 MB record, first with default limits and then with one limit raised. Another sends 5 KB to a topic limited to 1,000 bytes.',
       steps: {
         client: 'The client says: {clientSays}',
         broker: 'With max.request.size=2000000 the same record reaches the broker, which refuses it.',

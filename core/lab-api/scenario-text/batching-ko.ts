@@ -123,7 +123,7 @@ export const batchingKo: ChapterText = {
         behind: '요청이 나가 있을 때의 배치별 레코드 수',
       },
       question: {
-        ask: '이 릴리스의 프로듀서에서 레코드 하나는 기본 설정으로 얼마나 기다릴까요?',
+        ask: 'Kafka {release} 프로듀서에서 레코드 하나는 기본 설정으로 얼마나 기다릴까요?',
         options: {
           zero: {
             label: '기다리지 않음. linger.ms는 0',
@@ -137,7 +137,7 @@ export const batchingKo: ChapterText = {
     'size-limits': {
       title: '정말로 너무 큰 것',
       intro:
-        'batch.size는 2 MB입니다. 1.1 MB 레코드는 max.request.size에 걸리고, 그 값을 늘리면 브로커의 message.max.bytes에 걸립니다. 5 KB 레코드는 1,000바이트까지 받는 토픽에 걸립니다.',
+        'batch.size는 2 MB입니다. 1.1 MB 레코드를 기본 한도로 한 번, 한도 하나를 늘려서 한 번 보냅니다. 이어서 한도가 1,000바이트인 토픽에 5 KB 레코드를 보냅니다.',
       steps: {
         client: '클라이언트의 말: {clientSays}',
         broker: 'max.request.size=2000000이면 같은 레코드가 브로커까지 가서 거절됩니다.',

@@ -91,7 +91,7 @@ export const deliveryIdempotenceEn: ScenarioTexts = {
     intro:
       'The same load seven times with and without idempotence, in pairs, each in a process of its own. The median of the pairs is the measurement.',
     steps: { pairs: 'Seven pairs of runs.' },
-    checks: { pairs: 'Pairs of runs', cost: 'Cost in throughput: median, least and most' },
+    checks: { pairs: 'Pairs of runs', cost: 'Median loss of throughput' },
   },
   'idempotence-conflicts': {
     title: 'Settings that contradict idempotence',

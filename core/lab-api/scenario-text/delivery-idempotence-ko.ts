@@ -94,7 +94,7 @@ export const deliveryIdempotenceKo: ScenarioTexts = {
     intro:
       '같은 부하를 멱등성을 켜고 끈 채로 일곱 번씩, 쌍으로, 각자의 프로세스에서 실행합니다. 쌍들의 중앙값이 측정값입니다.',
     steps: { pairs: '실행을 일곱 쌍 합니다.' },
-    checks: { pairs: '실행한 쌍의 수', cost: '처리량 손실: 중앙값, 최소와 최대' },
+    checks: { pairs: '실행한 쌍의 수', cost: '처리량 손실의 중앙값' },
   },
   'idempotence-conflicts': {
     title: '멱등성과 충돌하는 설정',

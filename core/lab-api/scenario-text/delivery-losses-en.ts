@@ -76,6 +76,7 @@ export const deliveryLossesEn: ScenarioTexts = {
       answers1: 'Answers to Produce with acks=1',
       answersAll: 'Answers to Produce with acks=all',
       stored: 'Records in the log',
+      runs: 'Loads × rounds without a failed record',
       throughput: 'Records a second with acks=0, 1, all',
       latency: 'Median latency in ms with acks=0, 1, all',
     },

@@ -75,6 +75,7 @@ export const deliveryLossesKo: ScenarioTexts = {
       answers1: 'Produce에 대한 응답 수, acks=1',
       answersAll: 'Produce에 대한 응답 수, acks=all',
       stored: '로그의 레코드 수',
+      runs: '실패한 레코드 없이 끝난 부하 × 반복 횟수',
       throughput: '초당 레코드, acks=0, 1, all',
       latency: '지연의 중앙값(ms), acks=0, 1, all',
     },

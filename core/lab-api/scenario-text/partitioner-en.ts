@@ -25,7 +25,7 @@ export const partitionerEn: ChapterText = {
       says: 'Records without keys go to the partitions in turn.',
       short: 'Without keys: in turn',
       truth:
-        'To 2.3, for each record. Then the default is sticky: 2.4 (KIP-480), by bytes and load since 3.3 (KIP-794). RoundRobinPartitioner can still be named; from 2.4 to 3.9 it skips partitions when a batch is begun (KAFKA-9965).',
+        'Before 2.4, for each record. Then the default is sticky: 2.4 (KIP-480), by bytes and load since 3.3 (KIP-794). RoundRobinPartitioner can still be named; from 2.4 to 3.9 it skips partitions when a batch is begun (KAFKA-9965).',
     },
     C05: {
       says: 'Round robin makes small batches: more requests, poorer compression.',
@@ -150,7 +150,7 @@ export const partitionerEn: ChapterText = {
         'Five records without keys go to three partitions, under the default of the release and then with RoundRobinPartitioner.',
       steps: {
         default: 'With the default partitioner: {defaultPartitions}.',
-        named: 'With RoundRobinPartitioner.',
+        named: 'With the RoundRobinPartitioner of {namedRelease}.',
       },
       checks: {
         defaultBatches: 'Records of the batches, default',
@@ -163,15 +163,15 @@ export const partitionerEn: ChapterText = {
         skips: 'Partitions of record1 to record5 when a new batch makes it choose again (KAFKA-9965)',
       },
       question: {
-        ask: 'Where does the default partitioner of this release put the five records?',
+        ask: 'Where does the default partitioner of Kafka {release} put the five records?',
         options: {
           turn: {
             label: 'In turn: batches of 2, 2 and 1',
-            why: 'That was the default to 2.3. It made small batches.',
+            why: 'That was the default before 2.4. It made small batches.',
           },
           one: {
             label: 'All into one partition, in one batch',
-            why: 'To 2.3 the default counted on with every record; sticky came with 2.4.',
+            why: 'Before 2.4 the default counted on with every record; sticky came with 2.4.',
           },
           chance: { label: 'Each by chance', why: 'Chance only chooses the partition to stick to.' },
         },
@@ -180,7 +180,7 @@ export const partitionerEn: ChapterText = {
     'sticky-fills-batches': {
       title: 'Sticky: full batches, one after the other',
       intro:
-        'A producer that would wait a minute for more sends 4,800 records without keys to three partitions, led by three brokers as far as it sees. Nothing but a full batch makes it send.',
+        'A producer that would wait a minute for more sends 4,800 records without keys to three partitions, led by three brokers as far as it sees.',
       steps: {
         fill: '{batches} full batches of {sizes} bytes go out, to {partitions}.',
         rest: 'flush() sends what is left.',

@@ -149,7 +149,7 @@ export const partitionerKo: ChapterText = {
         '키가 없는 레코드 다섯 개를 파티션 3개에 보냅니다. 먼저 그 릴리스의 기본값으로, 다음에는 RoundRobinPartitioner로 보냅니다.',
       steps: {
         default: '기본 파티셔너: {defaultPartitions}.',
-        named: 'RoundRobinPartitioner를 지정합니다.',
+        named: '{namedRelease}의 RoundRobinPartitioner를 지정합니다.',
       },
       checks: {
         defaultBatches: '배치별 레코드 수, 기본값',
@@ -162,7 +162,7 @@ export const partitionerKo: ChapterText = {
         skips: '새 배치 때문에 다시 고를 때 record1부터 record5까지의 파티션(KAFKA-9965)',
       },
       question: {
-        ask: '이 릴리스의 기본 파티셔너는 레코드 다섯 개를 어디에 둘까요?',
+        ask: 'Kafka {release}의 기본 파티셔너는 레코드 다섯 개를 어디에 둘까요?',
         options: {
           turn: {
             label: '차례로. 배치는 2, 2, 1개',
@@ -179,7 +179,7 @@ export const partitionerKo: ChapterText = {
     'sticky-fills-batches': {
       title: '스티키: 가득 찬 배치를 하나씩',
       intro:
-        '1분까지 기다릴 수 있는 프로듀서가 키 없는 레코드 4,800개를 파티션 3개에 보냅니다. 프로듀서에게는 브로커 셋이 이끄는 것으로 보입니다. 배치가 가득 차야만 보냅니다.',
+        '1분까지 기다릴 수 있는 프로듀서가 키 없는 레코드 4,800개를 파티션 3개에 보냅니다. 프로듀서에게는 브로커 셋이 이끄는 것으로 보입니다.',
       steps: {
         fill: '{sizes}바이트로 가득 찬 배치 {batches}개가 나갑니다: {partitions}.',
         rest: 'flush()가 나머지를 보냅니다.',

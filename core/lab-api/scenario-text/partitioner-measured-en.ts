@@ -39,11 +39,13 @@ export const partitionerMeasuredEn: ScenarioTexts = {
     steps: {
       race: 'The three take turns.',
       compare: 'Built-in against round robin: p50 {latency} % lower, CPU time {cpu} % lower.',
+      oneBroker: 'The same load with all 16 partitions on one broker.',
     },
     checks: {
       runs: 'Sides and runs without a failure',
       requests: 'Produce requests',
-      p50: 'p50, ms',
+      p50: 'p50 with 16 emulated brokers, ms',
+      p50OneBroker: 'p50 with one broker, ms',
       p99: 'p99, ms',
       cpu: 'CPU time of the producer, ms',
     },
@@ -58,7 +60,7 @@ export const partitionerMeasuredEn: ScenarioTexts = {
     },
     checks: {
       runs: 'Sides and runs without a failure',
-      inTurn: 'Share of the slow broker, round robin',
+      inTurn: 'Records per broker, round robin',
       sticky: 'Share of the slow broker, sticky',
       builtIn: 'Share of the slow broker, built-in',
       p99: 'p99, ms',

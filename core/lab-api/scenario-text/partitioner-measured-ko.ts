@@ -36,11 +36,13 @@ export const partitionerMeasuredKo: ScenarioTexts = {
     steps: {
       race: '셋이 번갈아 보냅니다.',
       compare: '라운드 로빈과 견준 내장 파티셔너: p50 {latency} %, CPU 시간 {cpu} % 낮습니다.',
+      oneBroker: '파티션 16개를 브로커 한 대에 두고 같은 부하를 보냅니다.',
     },
     checks: {
       runs: '실패 없이 끝난 프로듀서와 실행',
       requests: 'Produce 요청',
-      p50: 'p50, ms',
+      p50: '에뮬레이션한 브로커 16대의 p50, ms',
+      p50OneBroker: '브로커 1대의 p50, ms',
       p99: 'p99, ms',
       cpu: '프로듀서의 CPU 시간, ms',
     },
@@ -55,7 +57,7 @@ export const partitionerMeasuredKo: ScenarioTexts = {
     },
     checks: {
       runs: '실패 없이 끝난 프로듀서와 실행',
-      inTurn: '느린 브로커의 몫, 라운드 로빈',
+      inTurn: '브로커별 레코드 수, 라운드 로빈',
       sticky: '느린 브로커의 몫, 스티키',
       builtIn: '느린 브로커의 몫, 내장 파티셔너',
       p99: 'p99, ms',

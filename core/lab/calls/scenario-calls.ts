@@ -1,10 +1,11 @@
 import type { Lab } from '../lab.ts';
 import { type CallsOf, snapshot } from './calls-of.ts';
 
-export function scenarioCalls({ scenarios, bus }: Lab): CallsOf<'scenarios'> {
+export function scenarioCalls({ scenarios, experiments, bus }: Lab): CallsOf<'scenarios'> {
   return {
     'scenarios.list': () => snapshot(bus, scenarios.list()),
     'scenarios.run': ({ scenario, variant }) => {
+      experiments.demandIdle();
       const { book } = scenarios.start({
         scenario,
         hasPerson: true,
@@ -13,6 +14,7 @@ export function scenarioCalls({ scenarios, bus }: Lab): CallsOf<'scenarios'> {
       return book.view();
     },
     'scenarios.runAll': () => {
+      experiments.demandIdle();
       scenarios.startAll();
       return null;
     },

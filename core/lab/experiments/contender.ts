@@ -25,11 +25,6 @@ export interface ContenderOptions {
   readonly partitions: number;
 }
 
-/** What the names of an experiment's topics begin with. */
-export function topicPrefix(experiment: string): string {
-  return `experiment-${experiment}-`;
-}
-
 export class Contender {
   readonly options: ContenderOptions;
   readonly #world: ExperimentWorld;
@@ -38,11 +33,11 @@ export class Contender {
 
   /** Starts the process and makes the topic. */
   static async start(world: ExperimentWorld, options: ContenderOptions): Promise<Contender> {
-    const topic = `${topicPrefix(options.experiment)}${options.id}`;
-    const { topics } = world.broker;
-    const old = topics.get(topic);
-    if (old !== undefined) topics.delete(old);
-    topics.create({ name: topic, partitions: options.partitions, overrides: {} });
+    const topic = world.workspaces.createTopic('experiment', {
+      name: `experiment-${options.experiment}-${options.id}`,
+      partitions: options.partitions,
+      overrides: {},
+    });
     const { process, ready } = await world.stage.start(
       {
         name: `${options.experiment}-${options.id}`,
@@ -72,6 +67,10 @@ export class Contender {
     this.options = options;
     this.#topic = topic;
     this.#process = process;
+  }
+
+  get clientId(): string {
+    return this.#process.clientId;
   }
 
   /** Makes the load once. @throws {ExperimentCancelled} when it is aborted meanwhile; the contender is then of no more use. */

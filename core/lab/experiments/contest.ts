@@ -2,10 +2,12 @@
  * Contenders against each other: each runs once a round, forwards in one round and backwards in the next, so that a machine that
  * slows down meanwhile wrongs none of them.
  */
+import type { Cancel } from '#core/base/clock.ts';
+import { Scope } from '#core/base/scope.ts';
 import type { ContenderView, RunFigures } from '#core/lab-api/experiment-views.ts';
 import type { RulesOf } from '#core/lab-api/scenario-views.ts';
 import type { LoadPlan } from '../producers/load-plan.ts';
-import { Contender, topicPrefix } from './contender.ts';
+import { Contender } from './contender.ts';
 import type { ExperimentControl } from './experiment-control.ts';
 import type { ExperimentWorld } from './experiment-world.ts';
 import { pretendBrokers } from './pretended-brokers.ts';
@@ -27,6 +29,8 @@ export interface ContestOptions {
   readonly partitions: number;
   /** Brokers that their partitions are led by, as far as the producers see; the lab's one when left out. */
   readonly brokers?: number;
+  /** Injects a fault for the contenders' client IDs and returns a function that removes it. */
+  readonly injectFault?: (clientIds: ReadonlySet<string | null>) => Cancel;
   /** How often each runs. */
   readonly rounds: number;
   readonly load: LoadPlan;
@@ -35,15 +39,13 @@ export interface ContestOptions {
 /** The contenders with their runs, in the order given. @throws {ExperimentCancelled} */
 export async function contest(
   world: ExperimentWorld,
-  { experiment, contenders: plans, partitions, brokers, rounds, load }: ContestOptions,
+  { experiment, contenders: plans, partitions, brokers, injectFault, rounds, load }: ContestOptions,
   { signal, progress }: ExperimentControl,
 ): Promise<readonly ContenderView[]> {
   const entries: { readonly contender: Contender; readonly runs: RunFigures[] }[] = [];
   const total = plans.length * rounds;
   let done = 0;
-  const prefix = topicPrefix(experiment);
-  const stopPretending =
-    brokers === undefined ? undefined : pretendBrokers(world.broker, { prefix, count: brokers });
+  const hooks = new Scope();
   try {
     const starts = await Promise.allSettled(
       plans.map(({ profile = '4.x', ...plan }) =>
@@ -55,6 +57,9 @@ export async function contest(
     }
     const failed = starts.find((start) => start.status === 'rejected');
     if (failed !== undefined) throw failed.reason;
+    const clientIds = new Set(entries.map(({ contender }) => contender.clientId));
+    if (brokers !== undefined) hooks.add(pretendBrokers(world.broker, clientIds, brokers));
+    if (injectFault !== undefined) hooks.add(injectFault(clientIds));
     for (let round = 0; round < rounds; round++) {
       const warmupCount = round === 0 ? load.warmupCount : 0;
       for (const { contender, runs } of round % 2 === 0 ? entries : entries.toReversed()) {
@@ -65,7 +70,7 @@ export async function contest(
     }
     progress?.({ done, total, label: '' });
   } finally {
-    stopPretending?.();
+    hooks.close();
     await Promise.all(entries.map(({ contender }) => contender.close()));
   }
   return entries.map(({ contender: { options }, runs }) => contenderView(options, runs));

@@ -51,8 +51,8 @@ export class Experiments {
     };
   }
 
-  /** @throws {LabError} EXPERIMENT_BUSY */
-  start(experiment: ExperimentName): void {
+  /** @throws {LabError} EXPERIMENT_BUSY if an experiment is running. */
+  demandIdle(): void {
     if (this.#running !== undefined) {
       throw labError(
         'EXPERIMENT_BUSY',
@@ -60,6 +60,11 @@ export class Experiments {
         'Wait until it is over, or cancel it.',
       );
     }
+  }
+
+  /** Starts an experiment. @throws {LabError} EXPERIMENT_BUSY */
+  start(experiment: ExperimentName): void {
+    this.demandIdle();
     const abort = new AbortController();
     const startedAtMs = this.#world.clock.nowMs();
     this.#failure = null;
@@ -85,7 +90,9 @@ this.#failure = null;
   async #measure(experiment: ExperimentName, startedAtMs: number, signal: AbortSignal): Promise<void> {
     try {
       const progress = (made: ExperimentProgress): void => this.#progress(made);
-      const measured = await measure(experiment, this.#world, { signal, progress });
+      const measured = await measure(experiment, this.#world, { signal, progress }).finally(() =>
+        this.#world.workspaces.clear('experiment'),
+      );
       const atMs = this.#world.clock.nowMs();
       this.#results.set(experiment, { ...measured, atMs, tookMs: atMs - startedAtMs });
     } catch (error) {

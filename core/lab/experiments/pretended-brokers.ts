@@ -15,16 +15,12 @@ type MetadataResponse = ResponseOf<typeof Metadata>;
 /** Node ids of the brokers that are not there; the lab's own is 1. */
 const FIRST_NODE = 101;
 
-/** From now on clients that ask for a topic whose name begins with `prefix` see `count` brokers; partition n is led by n modulo them. */
-export function pretendBrokers(
-  broker: Broker,
-  { prefix, count }: { readonly prefix: string; readonly count: number },
-): Cancel {
-  return broker.interceptor.onResponse(Metadata.key, (_, response): Verdict => {
+/** Advertises `count` brokers to the given clients only. Partition n is led by broker n modulo `count`. */
+export function pretendBrokers(broker: Broker, clientIds: ReadonlySet<string | null>, count: number): Cancel {
+  return broker.interceptor.onResponse(Metadata.key, ({ clientId }, response): Verdict => {
     const metadata = response as unknown as MetadataResponse;
     const [own] = metadata.brokers;
-    const isOurs = metadata.topics.some(({ name }) => name?.startsWith(prefix) === true);
-    if (!isOurs || own === undefined) return PASS;
+    if (!clientIds.has(clientId) || own === undefined) return PASS;
     const nodes = Array.from({ length: count }, (_unused, n) => ({ ...own, nodeId: FIRST_NODE + n }));
     const topics = metadata.topics.map((topic) => ({
       ...topic,

@@ -54,34 +54,30 @@ export async function measureSlowBroker(
 ): Promise<SlowBrokerResult> {
   const { brokers, delayMs, rounds, ...rest } = { ...SLOW_BROKER_DEFAULTS, ...options };
   const { valueSize, ratePerSecond, durationMs } = rest;
-  const stopSlowing = slowDown(world.broker, delayMs);
-  try {
-    const contenders = await contest(
-      world,
-      {
-        experiment: EXPERIMENT,
-        contenders: partitionerPlans(CONFIG),
-        partitions: brokers,
-        brokers,
-        rounds,
-        load: {
-          durationMs,
-          keys: 'none',
-          valueSize,
-          valueKind: 'json',
-          ratePerSecond,
-          inFlightMax: 20_000,
-        },
+  const contenders = await contest(
+    world,
+    {
+      experiment: EXPERIMENT,
+      contenders: partitionerPlans(CONFIG),
+      partitions: brokers,
+      brokers,
+      rounds,
+      injectFault: (clientIds) => slowDown(world.broker, clientIds, delayMs),
+      load: {
+        durationMs,
+        keys: 'none',
+        valueSize,
+        valueKind: 'json',
+        ratePerSecond,
+        inFlightMax: 20_000,
       },
-      control,
-    );
-    const slowShare = Object.fromEntries(
-      contenders.map(({ id, runs }) => [id, spread(runs.map(shareOfSlow))] as const),
-    );
-    return { delayMs, brokers, contenders, slowShare };
-  } finally {
-    stopSlowing();
-  }
+    },
+    control,
+  );
+  const slowShare = Object.fromEntries(
+    contenders.map(({ id, runs }) => [id, spread(runs.map(shareOfSlow))] as const),
+  );
+  return { delayMs, brokers, contenders, slowShare };
 }
 
 function shareOfSlow({ recordsByPartition }: RunFigures): number {
@@ -90,9 +86,9 @@ function shareOfSlow({ recordsByPartition }: RunFigures): number {
 }
 
 /** Every Produce request of the contenders to the slow partition's leader waits so long. */
-function slowDown(broker: Broker, delayMs: number): Cancel {
+function slowDown(broker: Broker, clientIds: ReadonlySet<string | null>, delayMs: number): Cancel {
   return broker.interceptor.onRequest(Produce.key, ({ clientId, request }) => {
-    if (clientId?.startsWith(EXPERIMENT) !== true) return PASS;
+    if (!clientIds.has(clientId)) return PASS;
     const { topicData } = request as unknown as RequestOf<typeof Produce>;
     const isSlow = topicData.some(({ partitionData }) =>
       partitionData.some(({ index }) => index === SLOW_PARTITION),

@@ -93,7 +93,8 @@ class LoadRun {
     const { ratePerSecond, inFlightMax } = this.#plan;
     const startedMs = clock.monotonicMs();
     let sent = 0;
-    while (sent < count && clock.monotonicMs() < untilMs) {
+    // A process that was descheduled for the whole duration still sends once, so that the run has figures.
+    while (sent < count && (sent === 0 || clock.monotonicMs() < untilMs)) {
       const due =
         ratePerSecond === 0
           ? count

@@ -1,6 +1,9 @@
 /** What the scenarios of partitioners and batches share: records to send, and what became of them in the accumulator and on disk. */
+
+import { PASS } from '#core/broker/interceptor.ts';
 import type { FactRef } from '#core/lab-api/scenario-views.ts';
 import type { EventOf, EventType } from '#core/observe/events.ts';
+import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
 import type { PlannedRecord } from '../producers/producer-messages.ts';
@@ -65,6 +68,40 @@ export function eventsOf<T extends EventType>(
     .filter((event) => event.type === type)
     .map(({ data }) => data as unknown as EventOf<T>)
     .filter((data) => (data as { readonly topic?: string }).topic === topic);
+}
+
+/**
+ * Waits until the producer has reported at least `count` closed batches, and returns them. Its reports travel over IPC, so they
+ * can arrive after the broker has appended the batches.
+ */
+export function waitForClosedBatches(
+  stage: ScenarioStage,
+  mark: number,
+  topic: string,
+  count: number,
+): Promise<readonly EventOf<'producer.batchClosed'>[]> {
+  return stage.eventually(() => {
+    const closed = eventsOf(stage, mark, 'producer.batchClosed', topic);
+    return closed.length >= count && closed;
+  }, 'The producer did not report its batches.');
+}
+
+/** Holds a client's Produce requests in the broker until `free` is called. `held` returns how many have arrived. */
+export function holdProduceRequests(
+  stage: ScenarioStage,
+  clientId: string,
+): { readonly held: () => number; readonly free: () => void } {
+  let free: () => void = () => undefined;
+  const freed = new Promise<void>((resolve) => {
+    free = resolve;
+  });
+  let held = 0;
+  stage.onRequest(Produce, clientId, async () => {
+    held++;
+    await freed;
+    return PASS;
+  });
+  return { held: () => held, free };
 }
 
 /** Where the first batch of a partition can be opened. */

@@ -13,8 +13,10 @@ export function runAsEvidence(
   { id, chapter, claims, steps, question }: ScenarioOutline,
   run: ScenarioRunView,
 ): RunAsEvidence {
-  const { profile, transactionVersion, outcomes } = run;
-  const checks = run.steps.flatMap((step) => step.checks.map((check) => ({ step: step.id, ...check })));
+  const { profile, transactionVersion, release, outcomes } = run;
+  const checks = run.steps.flatMap((step) =>
+    step.checks.map((check) => ({ step: step.id, ...check, ok: check.result !== 'failed' })),
+  );
   return {
     selection: {
       topics: run.topics,
@@ -31,6 +33,7 @@ export function runAsEvidence(
         question: question ?? null,
         profile,
         transactionVersion,
+        ...(release === undefined ? {} : { release }),
       },
       verdicts: outcomes.map((outcome) => ({
         ...outcome,

@@ -10,6 +10,7 @@ import type {
   ScenarioVariant,
   StepView,
 } from '#core/lab-api/scenario-views.ts';
+import { decideOutcome } from './claim-outcome.ts';
 import { ScenarioCancelled, ScenarioFailure } from './scenario-errors.ts';
 import type { ScenarioOutline } from './scenario-outline.ts';
 
@@ -85,10 +86,10 @@ export class ScenarioBook {
     try {
       const value = await action();
       this.stopIfOver();
-      step.state = step.checks.every(({ ok }) => ok) ? 'done' : 'failed';
+      step.state = summariseChecks(step.checks);
       return value;
     } catch (error) {
-      step.state = 'failed';
+      step.state = 'inconclusive';
       throw error;
     } finally {
       // A cancelled run is over before whatever it was waiting for has come to its end.
@@ -131,13 +132,12 @@ export class ScenarioBook {
     this.#options.onChange();
   }
 
-  check(check: CheckView): boolean {
+  check(check: CheckView): void {
     this.stopIfOver();
     const step = this.#steps.find(({ state }) => state === 'running');
     if (step === undefined) throw new Error(`Check ${check.id} belongs to no step.`);
     step.checks = [...step.checks, check];
     this.#options.onChange();
-    return check.ok;
   }
 
   verdict(claim: ClaimId, verdict: ClaimVerdict): void {
@@ -174,7 +174,7 @@ export class ScenarioBook {
     this.#endedAtMs = this.#options.clock.nowMs();
     for (const step of this.#steps) {
       if (step.state !== 'running') continue;
-      step.state = 'failed';
+      step.state = 'inconclusive';
       step.endedAtMs = this.#endedAtMs;
     }
     if (error === undefined) this.#state = 'done';
@@ -196,20 +196,32 @@ export class ScenarioBook {
       startedAtMs: this.#startedAtMs,
       endedAtMs: this.#endedAtMs,
       steps: this.#steps.map((step) => ({ ...step })),
-      question: this.#question,
+      question: this.#viewQuestion(),
       outcomes: this.isOver ? scenario.claims.map((claim) => this.#outcome(claim)) : [],
       facts: { ...this.facts },
+      hasData: this.#state !== 'cancelled',
       topics: [...this.#topics],
       processes: [...this.#processes],
       failure: this.#failure,
     };
   }
 
-  /** A claim of which nothing was checked, or in a run that did not end well, has not been shown. */
-  #outcome(claim: ClaimId): ClaimOutcome {
-    const checks = this.#steps.flatMap((step) => step.checks).filter((check) => check.claim === claim);
-    const ok = this.#state === 'done' && checks.length > 0 && checks.every((check) => check.ok);
-    const verdict = this.#verdicts.get(claim) ?? { kind: 'holds' };
-    return { claim, ok, verdict: ok ? verdict : { kind: 'doesNotHold' } };
+  /** Withholds the expected answer if a check contradicts it, because the window presents it as what happened. */
+  #viewQuestion(): QuestionView | null {
+    const hasFailed = this.#steps.some(({ state }) => state === 'failed');
+    return this.#question !== null && hasFailed ? { ...this.#question, right: null } : this.#question;
   }
+
+  #outcome(claim: ClaimId): ClaimOutcome {
+    return decideOutcome(claim, {
+      checks: this.#steps.flatMap((step) => step.checks).filter((check) => check.claim === claim),
+      verdict: this.#verdicts.get(claim) ?? { kind: 'holds' },
+      isComplete: this.#state === 'done',
+    });
+  }
+}
+
+function summariseChecks(checks: readonly CheckView[]): StepView['state'] {
+  if (checks.some(({ result }) => result === 'failed')) return 'failed';
+  return checks.some(({ result }) => result === 'inconclusive') ? 'inconclusive' : 'done';
 }

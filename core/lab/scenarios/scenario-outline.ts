@@ -1,4 +1,4 @@
-import type { Chapter, ClaimId, ScenarioVariant } from '#core/lab-api/scenario-views.ts';
+import type { Chapter, ClaimId, ResultSource, ScenarioVariant } from '#core/lab-api/scenario-views.ts';
 
 /** A scenario before it is run: what it is about, its rules and its steps. */
 export interface ScenarioOutline {
@@ -11,6 +11,8 @@ export interface ScenarioOutline {
   readonly variants: readonly ScenarioVariant[];
   /** Its steps in order; each has a sentence in the scenario's text. */
   readonly steps: readonly string[];
+  /** The emulation that its checks rest on in every variant, if any. */
+  readonly sources?: readonly ResultSource[];
   /** Options of the question before the decisive step. Two to four. */
   readonly question?: readonly string[];
 }

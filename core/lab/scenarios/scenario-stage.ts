@@ -4,36 +4,48 @@
  */
 import { type Cancel, sleep } from '#core/base/clock.ts';
 import type { Scope } from '#core/base/scope.ts';
-import type { RequestHook, ResponseHook } from '#core/broker/interceptor.ts';
+import { PASS, type RequestHook, type ResponseHook } from '#core/broker/interceptor.ts';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import type { ClientObserver } from '#core/client/client-observer.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import type { CheckView, ClaimId, ClaimVerdict, ScenarioVariant } from '#core/lab-api/scenario-views.ts';
+import type {
+  CheckView,
+  ClaimId,
+  ClaimVerdict,
+  ResultSource,
+  ScenarioVariant,
+} from '#core/lab-api/scenario-views.ts';
 import type { ProducerSettings } from '#core/lab-api/views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { AnyEvent, LabEvent } from '#core/observe/event-bus.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { ApiDefinition } from '#core/protocol/schema/api.ts';
 import type { BrokerHome } from '../brokers/broker-launcher.ts';
+import { pretendBrokers } from '../experiments/pretended-brokers.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
 import type { ScenarioBook } from './scenario-book.ts';
 import { ScenarioCancelled, ScenarioFailure } from './scenario-errors.ts';
 import type { ScenarioWorld } from './scenario-world.ts';
 
 const POLL_MS = 5;
-const WAIT_MS = 15_000;
+/** Only a stuck run waits this long; it then ends as inconclusive. */
+const WAIT_MS = 60_000;
 
 type Config = { readonly [key: string]: string };
 
 /** An exchange on the wire, as the journal has it. */
 export type FrameFact = LabEvent<'frame.exchanged'>['data'];
 
+/** The fields that checks and observations share. Values are Kafka's names and numbers, the same in every language. */
+type Reading = Pick<CheckView, 'claim' | 'id' | 'observed'> & Partial<Pick<CheckView, 'refs' | 'sources'>>;
+
 export interface StageParts {
+  /** The emulation that the scenario's checks rest on. */
+  readonly sources: readonly ResultSource[];
   readonly lab: ScenarioWorld;
   /** Begins the names of its topics; no other run of this lab has it, so that nothing left over writes into them. */
   readonly prefix: string;
-  readonly run: number;
   readonly variant: ScenarioVariant;
   readonly book: ScenarioBook;
   /** Closed when the run is over. */
@@ -72,7 +84,7 @@ export class ScenarioStage {
     return this.#parts.book.step(id, action);
   }
 
-  /** Asks the scenario's question, and waits until it is answered or skipped. Before the decisive step. */
+  /** Shows the question and waits for the user. That can take any time, so no transaction or request may be open meanwhile. */
   ask(): Promise<void> {
     return this.#parts.book.ask();
   }
@@ -82,12 +94,23 @@ export class ScenarioStage {
     this.#parts.book.answerIs(option);
   }
 
-  /**
-   * Writes down one comparison in the step under way; true when it is as expected. `ok` when left out: both texts are equal.
-   * Expected and observed are Kafka's words and numbers, the same in every language.
-   */
-  check(check: Omit<CheckView, 'ok' | 'refs'> & Partial<Pick<CheckView, 'ok' | 'refs'>>): boolean {
-    return this.#parts.book.check({ ok: check.expected === check.observed, refs: [], ...check });
+  /** Records a comparison whose result does not depend on the machine's speed. `ok` defaults to equality of the two values. */
+  check({ ok, ...check }: Reading & { readonly expected: string; readonly ok?: boolean }): void {
+    this.#record({ ...check, result: (ok ?? check.expected === check.observed) ? 'passed' : 'failed' });
+  }
+
+  /** Records a figure that depends on timing. It has no pass mark; outside its expected range it is inconclusive. */
+  observe({
+    isInRange = true,
+    ...reading
+  }: Reading & { readonly expected?: string; readonly isInRange?: boolean }): void {
+    this.#record({ expected: '', ...reading, result: isInRange ? 'observed' : 'inconclusive' });
+  }
+
+  #record(check: Reading & Pick<CheckView, 'expected' | 'result'>): void {
+    const sources = new Set(check.sources ?? this.#parts.sources);
+    if (this.variant.profile !== '4.x') sources.add('emulated-client');
+    this.#parts.book.check({ refs: [], ...check, sources: sources.size > 0 ? [...sources] : ['measured'] });
   }
 
   /** What the run says of a claim. Without it a claim whose checks are as expected simply holds. */
@@ -101,25 +124,35 @@ export class ScenarioStage {
     { partitions = 1, config = {} }: { partitions?: number; config?: Config } = {},
   ): string {
     const { lab, prefix, book } = this.#whileOn;
-    const { topics } = lab.broker;
-    const whole = `${prefix}-${name}`;
-    const old = topics.get(whole);
-    if (old !== undefined) topics.delete(old);
-    topics.create({ name: whole, partitions, overrides: config });
+    const whole = lab.workspaces.createTopic('scenario', {
+      name: `${prefix}-${name}`,
+      partitions,
+      overrides: config,
+    });
     lab.watch(whole);
     book.showTopic(whole);
     return whole;
   }
 
-  /**
-   * A name that no other run uses, of a transactional id or a group, and none before in this data directory: what a coordinator
-   * remembers of an earlier life of the lab is not taken for this run's.
-   */
+  /** Reserves and returns an unused transactional ID for this run. */
   unique(name: string): string {
-    for (let n = this.#parts.run; ; n++) {
-      const candidate = `${name}-${n}`;
-      if (this.lab.transaction(candidate) === undefined) return candidate;
-    }
+    const { lab, prefix } = this.#whileOn;
+    return lab.workspaces.reserveTransactionalId('scenario', `${prefix}-${name}`);
+  }
+
+  /** Reserves exactly this transactional ID. @throws {ScenarioFailure} If it is in use, because the run would fence its producer. */
+  reserveExactId(transactionalId: string): void {
+    if (this.#whileOn.lab.workspaces.reserveTransactionalId('scenario', transactionalId) === transactionalId)
+      return;
+    throw new ScenarioFailure(
+      `The transactional.id ${transactionalId} is in use. Run this scenario from the command line instead.`,
+    );
+  }
+
+  /** Reserves and returns an unused group ID for this run. */
+  group(name: string): string {
+    const { lab, prefix } = this.#whileOn;
+    return lab.workspaces.reserveGroupId('scenario', `${prefix}-${name}`);
   }
 
   /**
@@ -172,6 +205,7 @@ export class ScenarioStage {
       platform,
       config: { ...config, 'bootstrap.servers': bootstrap },
       observer,
+      clientVersion: this.variant.profile,
     });
     scope.add(() => void producer.close(0));
     return producer;
@@ -181,7 +215,10 @@ export class ScenarioStage {
   ownConsumer(config: Config): KafkaConsumer {
     const { scope } = this.#whileOn;
     const { platform, bootstrap } = this.lab;
-    const consumer = new KafkaConsumer({ platform, config: { 'bootstrap.servers': bootstrap, ...config } });
+    const consumer = new KafkaConsumer({
+      platform,
+      config: { 'bootstrap.servers': bootstrap, 'allow.auto.create.topics': 'false', ...config },
+    });
     scope.add(() => void consumer.close(0).catch(() => undefined));
     return consumer;
   }
@@ -204,16 +241,25 @@ export class ScenarioStage {
     return home;
   }
 
-  /** Hooks into requests before they are handled, until the returned function is called or the run is over. */
-  onRequest(api: ApiDefinition, hook: RequestHook): Cancel {
-    const { scope } = this.#whileOn;
-    return endWith(scope, this.lab.broker.interceptor.onRequest(api.key, hook));
+  /** Intercepts one client's requests before they are handled, until the returned function is called or the run ends. */
+  onRequest(api: ApiDefinition, clientId: string, hook: RequestHook): Cancel {
+    const { scope, lab } = this.#whileOn;
+    const scoped: RequestHook = (exchange) => (exchange.clientId === clientId ? hook(exchange) : PASS);
+    return endWith(scope, lab.broker.interceptor.onRequest(api.key, scoped));
   }
 
-  /** Hooks into answers before they are sent, when what they answer has already happened. */
-  onResponse(api: ApiDefinition, hook: ResponseHook): Cancel {
-    const { scope } = this.#whileOn;
-    return endWith(scope, this.lab.broker.interceptor.onResponse(api.key, hook));
+  /** Intercepts the responses to one client after its requests have taken effect. */
+  onResponse(api: ApiDefinition, clientId: string, hook: ResponseHook): Cancel {
+    const { scope, lab } = this.#whileOn;
+    const scoped: ResponseHook = (exchange, response) =>
+      exchange.clientId === clientId ? hook(exchange, response) : PASS;
+    return endWith(scope, lab.broker.interceptor.onResponse(api.key, scoped));
+  }
+
+  /** Advertises `count` brokers to one client until the run ends. */
+  emulateBrokers(clientId: string, count: number): void {
+    const { scope, lab } = this.#whileOn;
+    scope.add(pretendBrokers(lab.broker, new Set([clientId]), count));
   }
 
   log(topic: string, partition: number): PartitionLog {
@@ -231,7 +277,13 @@ export class ScenarioStage {
     return this.lab.bus.seq;
   }
 
+  /** Returns the events after a mark. @throws {ScenarioFailure} If the journal has already dropped some of them. */
   events(sinceSeq: number): readonly AnyEvent[] {
+    if (!this.lab.journal.reachesBackTo(sinceSeq)) {
+      throw new ScenarioFailure(
+        'Traffic from other clients overflowed the event journal. Stop them and run the scenario again.',
+      );
+    }
     return this.lab.journal.since(sinceSeq);
   }
 

@@ -12,6 +12,8 @@ import type { LabClock } from '../lab-clock.ts';
 import type { RejectedWrites } from '../logs/rejected-writes.ts';
 import type { ProcessStage } from '../producers/process-stage.ts';
 import type { Delivery, Isolation } from '../readers/lab-consumer.ts';
+import type { StateStore } from '../state-store.ts';
+import type { Workspaces } from '../workspaces.ts';
 
 /** What scenarios need of the lab. */
 export interface ScenarioWorld {
@@ -41,4 +43,6 @@ export interface ScenarioWorld {
   /** @throws {LabError} when there is no such partition. */
   log(topic: string, partition: number): PartitionLog;
   transaction(transactionalId: string): TransactionDescription | undefined;
+  readonly state: StateStore;
+  readonly workspaces: Workspaces;
 }

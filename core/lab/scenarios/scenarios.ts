@@ -1,22 +1,30 @@
-/**
- * The scenarios of a lab. One runs at a time: a run may change the transaction version, hold frames, and advance the clock, and
- * would disturb another.
- */
+import * as v from 'valibot';
+import { isDiskError } from '#core/base/disk-error.ts';
 import { Scope } from '#core/base/scope.ts';
+import { CLAIM_OUTCOME } from '#core/lab-api/kept-run.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import type {
+  ClaimOutcome,
   ScenarioRunView,
   ScenariosView,
   ScenarioVariant,
   ScenarioView,
 } from '#core/lab-api/scenario-views.ts';
+import type { TransactionVersion } from '#core/lab-api/views.ts';
 import { CATALOGUE } from './catalogue.ts';
 import { type RunAsEvidence, runAsEvidence } from './run-as-evidence.ts';
 import type { Scenario } from './scenario.ts';
 import { ScenarioBook } from './scenario-book.ts';
+import { ScenarioFailure } from './scenario-errors.ts';
 import { ScenarioStage } from './scenario-stage.ts';
 import type { ScenarioWorld } from './scenario-world.ts';
 
+const PROGRESS_KEY = 'scenarios.progress';
+const PROGRESS = v.record(v.string(), v.array(CLAIM_OUTCOME));
+/** Holds the user's transaction version while a run uses a different one. */
+const USER_VERSION_KEY = 'scenarios.userTransactionVersion';
+
+/** The scenario and variant to run. */
 export interface RunRequest {
   readonly scenario: string;
   /** The scenario's first variant when left out. */
@@ -30,10 +38,15 @@ interface Running {
   readonly ended: Promise<ScenarioRunView>;
 }
 
+/**
+ * Runs guided scenarios, one at a time because a run sets the broker's transaction version, and stores the course progress.
+ * A run's topics, processes and IDs remain until the next run starts or the lab stops.
+ */
 export class Scenarios {
   readonly #lab: ScenarioWorld;
   readonly #catalogue: readonly Scenario[];
   readonly #last = new Map<string, ScenarioRunView>();
+  #progress: { readonly [variantKey: string]: readonly ClaimOutcome[] };
   #running: Running | undefined;
   #nextRun = 1;
   #queue: RunRequest[] = [];
@@ -43,6 +56,15 @@ export class Scenarios {
   constructor(lab: ScenarioWorld, catalogue: readonly Scenario[] = CATALOGUE) {
     this.#lab = lab;
     this.#catalogue = catalogue;
+    this.#progress = lab.state.read(PROGRESS_KEY, PROGRESS) ?? {};
+  }
+
+  /** Undoes a run's change of the transaction version, also after a crash. A `chosen` version takes precedence. */
+  restoreTransactionVersion(chosen?: TransactionVersion): void {
+    const saved = this.#lab.state.read(USER_VERSION_KEY, v.picklist([0, 1, 2]));
+    if (saved === undefined) return;
+    this.#lab.transactionVersion = chosen ?? saved;
+    this.#lab.state.write(USER_VERSION_KEY, null);
   }
 
   list(): ScenariosView {
@@ -84,10 +106,10 @@ export class Scenarios {
     throw labError('SCENARIO_BUSY', 'A scenario is under way.', 'Wait until it is over, or cancel it.');
   }
 
-  /** What to keep of a finished run. @throws {LabError} NO_SUCH_RUN when a newer one has taken its place. */
+  /** Returns the export selection of a finished run. @throws {LabError} NO_SUCH_RUN if its data has been deleted. */
   evidenceOf(run: number): RunAsEvidence {
     const view = [...this.#last.values()].find((candidate) => candidate.run === run);
-    if (view === undefined) {
+    if (view?.hasData !== true) {
       throw labError('NO_SUCH_RUN', `Run ${run} is not kept.`, 'Run the scenario again, then keep it.');
     }
     return runAsEvidence(this.#named(view.scenario), view);
@@ -115,10 +137,19 @@ export class Scenarios {
     await this.#running?.ended;
   }
 
-  /** Cancels all runs and optionally deletes the course progress. */
-  async reset({ includeProgress }: { readonly includeProgress: boolean }): Promise<void> {
+  /** Cancels any run and deletes the scenario data. Data that the disk cannot delete now is deleted at the next start. */
+  async close(): Promise<void> {
     await this.cancel();
-    if (includeProgress) this.#last.clear();
+    await this.#deleteData().catch(ignoreDiskError);
+  }
+
+  /** Cancels any run and deletes the scenario data, and optionally the results and course progress. */
+  async reset({ includeProgress }: { readonly includeProgress: boolean }): Promise<void> {
+    await this.close();
+    if (!includeProgress) return;
+    this.#lab.state.write(PROGRESS_KEY, {});
+    this.#progress = {};
+    this.#last.clear();
   }
 
   #next(): void {
@@ -133,40 +164,50 @@ export class Scenarios {
     run: number,
     book: ScenarioBook,
   ): Promise<ScenarioRunView> {
-    // In a later turn, so that a run that is over at once has been under way.
-    await Promise.resolve();
     try {
-      await this.#perform(scenario, variant, run, book);
+      await this.#deleteData();
+      book.stopIfOver();
+      await this.#perform(scenario, variant, book);
       book.end();
     } catch (error) {
       book.end(error instanceof Error ? error : new Error(String(error)));
+    }
+    const view = book.view();
+    try {
+      if (view.state === 'cancelled') await this.#deleteData();
+      else this.#save(view);
+    } catch (error) {
+      // The result is still shown, and the next run repeats both the write and the deletion.
+      ignoreDiskError(error);
     } finally {
       this.#running = undefined;
     }
-    const view = book.view();
-    this.#keep(keyOf(scenario.id, variant), view);
     this.#announce(book, run, scenario.id);
     this.#next();
     return view;
   }
 
-  async #perform(
-    scenario: Scenario,
-    variant: ScenarioVariant,
-    run: number,
-    book: ScenarioBook,
-  ): Promise<void> {
+  async #perform(scenario: Scenario, variant: ScenarioVariant, book: ScenarioBook): Promise<void> {
     const lab = this.#lab;
     const scope = new Scope();
-    const before = lab.transactionVersion;
-    try {
+    const { shiftMs } = lab.clock;
+    const hasOtherVersion = (): boolean => lab.transactionVersion !== variant.transactionVersion;
+    if (hasOtherVersion()) {
+      lab.state.write(USER_VERSION_KEY, lab.transactionVersion);
       lab.transactionVersion = variant.transactionVersion;
+      scope.add(() => this.restoreTransactionVersion(hasOtherVersion() ? lab.transactionVersion : undefined));
+    }
+    try {
       const prefix = this.#newPrefix(scenario);
-      const stage = new ScenarioStage({ lab, prefix, run, variant, book, scope });
-      // Whatever a cancelled run waits for, nobody waits for the run: its processes and hooks end with the scope.
+      const stage = new ScenarioStage({ lab, prefix, variant, book, scope, sources: scenario.sources ?? [] });
+      // A cancelled run may be blocked, so it is not awaited. Closing the scope ends its processes and hooks.
       await Promise.race([scenario.run(stage), book.cancelled()]);
+      if (hasOtherVersion() || lab.clock.shiftMs !== shiftMs) {
+        throw new ScenarioFailure(
+          'The transaction version or the clock was changed during the run. Run the scenario again.',
+        );
+      }
     } finally {
-      lab.transactionVersion = before;
       scope.close();
     }
   }
@@ -179,16 +220,17 @@ export class Scenarios {
     return runs === 1 ? prefix : `${prefix}-${runs}`;
   }
 
-  /** Keeps the newest run of each set of rules; processes and topics of any other are taken away. */
-  #keep(key: string, view: ScenarioRunView): void {
-    const isCancelled = view.state === 'cancelled';
-    const gone = isCancelled ? view : this.#last.get(key);
-    if (!isCancelled) this.#last.set(key, view);
-    const { stage, broker } = this.#lab;
-    broker.topics.deleteAll((gone?.topics ?? []).flatMap((topic) => broker.topics.get(topic) ?? []));
-    for (const process of stage.all()) {
-      if (gone?.processes.includes(process.id) === true) void stage.remove(process);
-    }
+  #save(view: ScenarioRunView): void {
+    const key = keyOf(view.scenario, view);
+    this.#last.set(key, view);
+    this.#progress = { ...this.#progress, [key]: view.outcomes };
+    this.#lab.state.write(PROGRESS_KEY, this.#progress);
+  }
+
+  async #deleteData(): Promise<void> {
+    for (const [key, view] of this.#last) if (view.hasData) this.#last.set(key, removeLinks(view));
+    await this.#lab.workspaces.clear('scenario');
+    await this.#lab.workspaces.clear('experiment');
   }
 
   #named(id: string): Scenario {
@@ -203,8 +245,24 @@ export class Scenarios {
 
   #view({ id, chapter, claims, variants, steps, question }: Scenario): ScenarioView {
     const lastRuns = variants.flatMap((variant) => this.#last.get(keyOf(id, variant)) ?? []);
-    return { id, chapter, claims, variants, steps, hasQuestion: question !== undefined, lastRuns };
+    const progress = variants.map((variant) => ({
+      variant,
+      outcomes: this.#progress[keyOf(id, variant)] ?? [],
+    }));
+    return { id, chapter, claims, variants, steps, hasQuestion: question !== undefined, progress, lastRuns };
   }
+}
+
+function removeLinks(view: ScenarioRunView): ScenarioRunView {
+  const steps = view.steps.map((step) => ({
+    ...step,
+    checks: step.checks.map((check) => ({ ...check, refs: [] })),
+  }));
+  return { ...view, steps, hasData: false, topics: [], processes: [] };
+}
+
+function ignoreDiskError(error: unknown): void {
+  if (!isDiskError(error)) throw error;
 }
 
 function keyOf(scenario: string, { profile, transactionVersion }: ScenarioVariant): string {

@@ -2,7 +2,7 @@
 import type { ProcessState, Verdict } from '#core/lab-api/views.ts';
 
 /** Outcome of a check. */
-export type CheckOutcome = 'holds' | 'depends' | 'fails' | 'notRun';
+export type CheckOutcome = 'holds' | 'depends' | 'fails' | 'inconclusive' | 'observed' | 'notRun';
 
 /** Anything that has a glyph: verdicts, process states, outcomes of checks, and a clock for what waits. */
 export type GlyphName = Verdict | ProcessState | CheckOutcome | 'waiting';
@@ -27,6 +27,8 @@ export const GLYPH_COLOURS: Readonly<Record<GlyphName, string>> = {
   holds: 'o-holds',
   depends: 'o-depends',
   fails: 'o-fails',
+  inconclusive: 'text-2',
+  observed: 'text-1',
   notRun: 'o-none',
   waiting: 'v-open',
 };
@@ -51,6 +53,8 @@ export const GLYPH_WASHES: Readonly<Record<GlyphName, string>> = {
   holds: 'v-committed-wash',
   depends: 'v-open-wash',
   fails: 'v-aborted-wash',
+  inconclusive: 'bg-3',
+  observed: 'bg-3',
   notRun: 'bg-3',
   waiting: 'v-open-wash',
 };

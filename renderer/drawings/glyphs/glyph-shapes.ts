@@ -78,6 +78,11 @@ export const GLYPH_SHAPES: Readonly<Record<GlyphName, readonly GlyphShape[]>> = 
     { d: 'M6 1.5v5.5', stroke: 'ink', width: 2.2 },
     { d: circle(6, 10, 1.3), fill: 'ink' },
   ],
+  inconclusive: [
+    { d: 'M3.6 3.8a2.4 2.4 0 1 1 3.6 2C6.4 6.3 6 6.6 6 7.4', stroke: 'ink', width: 1.6 },
+    { d: circle(6, 10.3, 1.1), fill: 'ink' },
+  ],
+  observed: [{ d: 'M2.5 10V6.5M6 10V2M9.5 10V4.5', stroke: 'ink', width: 1.8 }],
   notRun: RING,
   waiting: [
     { d: circle(6, 6, 4.5), stroke: 'ink', width: 1.4 },

@@ -59,6 +59,9 @@
       </li>
     {/each}
   </ol>
+  {#if section.emulatedBrokers !== undefined}
+    <p>{text.t('experiments.emulated', { brokers: section.emulatedBrokers })}</p>
+  {/if}
 </Panel>
 
 <style>
@@ -86,6 +89,10 @@
   .value {
     text-align: right;
   }
+  p {
+    padding: 0 16px 10px;
+  }
+  p,
   small {
     color: var(--text-3);
     font-size: var(--fs-dense);

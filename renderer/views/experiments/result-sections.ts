@@ -23,6 +23,8 @@ export interface ResultSection {
     | 'decompress';
   readonly figure: FigureName | 'slowShare' | 'blockRatio' | 'micros';
   readonly bars: readonly ResultBar[];
+  /** The number of brokers that the lab's one broker was advertised as, if any. */
+  readonly emulatedBrokers?: number;
 }
 
 export interface ResultBar {
@@ -42,7 +44,7 @@ export function sectionsOf(measured: ExperimentMeasured): readonly ResultSection
   switch (measured.experiment) {
     case 'partitioner': {
       const { race, slowBroker } = measured.result;
-      return [
+      const sections: readonly ResultSection[] = [
         section('race', 'p50Ms', race.contenders),
         section('race', 'cpuMs', race.contenders),
         section('race', 'recordsPerBatch', race.contenders),
@@ -56,6 +58,10 @@ export function sectionsOf(measured: ExperimentMeasured): readonly ResultSection
         },
         section('slowBroker', 'p99Ms', slowBroker.contenders),
       ];
+      return sections.map((one) => ({
+        ...one,
+        emulatedBrokers: (one.id === 'race' ? race : slowBroker).brokers,
+      }));
     }
     case 'batching': {
       const cells = measured.result.cells.map((cell) => ({

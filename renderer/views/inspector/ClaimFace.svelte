@@ -1,14 +1,16 @@
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
-  /** A claim of the course: what it says, what its runs have shown, the truth of it, and the way to run it. */
-  import { claimText } from '#core/lab-api/scenario-text/languages.ts';
+  /** A claim with its scenarios and their results. The explanation appears after the first run, because it answers the question. */
+  import { claimText, scenarioText } from '#core/lab-api/scenario-text/languages.ts';
   import type { ClaimId } from '#core/lab-api/scenario-views.ts';
+  import { combineOutcomes } from '../../state/claim-standing.ts';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
   import { useText } from '../../text/use-text.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Chip from '../../ui/Chip.svelte';
   import CommandBlock from '../../ui/CommandBlock.svelte';
-  import { outcomeGlyph, rulesText, verdictText } from '../scenarios/rules-text.ts';
+  import { rulesText, verdictText } from '../scenarios/rules-text.ts';
+  import SourceLabels from '../scenarios/SourceLabels.svelte';
   import InspectorHead from './InspectorHead.svelte';
   import InspectorSection from './InspectorSection.svelte';
 
@@ -23,40 +25,55 @@
   const words = $derived(claimText(text.language, claim));
   const standing = $derived(scenarios.standingOf(claim));
   const runs = $derived(scenarios.runsOf(claim));
-  const scenario = $derived(scenarios.scenarioOf(claim));
 </script>
 
-<InspectorHead glyph={standing} title={claim} isMono />
-<InspectorSection>
-  <p class="says">{words?.says ?? claim}</p>
-</InspectorSection>
-<InspectorSection title={text.t('scenarios.verdict')}>
-  <div><Chip glyph={standing} /></div>
-  {#each runs as { run, ok, verdict } (run.run)}
-    <div class="run">
-      <button type="button" class="mono" onclick={() => scenarios.show(run)}>{rulesText(run)}</button>
-      <Chip glyph={outcomeGlyph({ ok, verdict })} label={verdictText(verdict, text)} isFlat wraps />
-    </div>
-  {/each}
-</InspectorSection>
-{#if words?.truth}
-  <InspectorSection title={text.t('scenarios.truth')}>
-    <p>{words.truth}</p>
-  </InspectorSection>
-{/if}
-{#if scenario}
+<InspectorHead glyph={scenarios.isPredicting ? 'waiting' : standing} title={claim} isMono />
+{#if scenarios.isPredicting}
   <InspectorSection>
-    {#each scenario.variants as variant, i (rulesText(variant))}
-      <Button
-        kind={i === 0 ? 'primary' : 'normal'}
-        icon={Play}
-        keyHint={i === 0 ? 'Enter' : undefined}
-        disabled={scenarios.current !== null}
-        onclick={() => void labWindow.runClaim(claim, variant)}
-      >
-        {text.t('scenarios.runUnder', { claim, rules: rulesText(variant) })}
-      </Button>
-    {/each}
+    <p>{text.t('scenarios.hiddenClaim')}</p>
+  </InspectorSection>
+{:else}
+  <InspectorSection>
+    <p class="says">{words?.says ?? claim}</p>
+    <div><Chip glyph={standing} /></div>
+  </InspectorSection>
+  {#if words?.truth && runs.length > 0}
+    <InspectorSection title={text.t('scenarios.truth')}>
+      <p>{words.truth}</p>
+    </InspectorSection>
+  {/if}
+  {#each scenarios.findByClaim(claim) as { id, variants }, position (id)}
+    <InspectorSection title={scenarioText(text.language, id)?.title ?? id}>
+      {#each runs.filter(({ scenario }) => scenario === id) as { run, variant, ...outcome } (rulesText(
+        variant,
+      ))}
+        <div class="run">
+          {#if run}
+            <button type="button" class="mono" onclick={() => scenarios.show(run)}>
+              {rulesText(variant)}
+            </button>
+          {:else}
+            <span class="mono">{rulesText(variant)}</span>
+          {/if}
+          <Chip glyph={combineOutcomes([outcome])} label={verdictText(outcome.verdict, text)} isFlat wraps />
+          <SourceLabels sources={outcome.sources} />
+        </div>
+      {/each}
+      {#each variants as variant, i (rulesText(variant))}
+        {@const isDefault = position === 0 && i === 0 && scenarios.shown === null}
+        <Button
+          kind={isDefault ? 'primary' : 'normal'}
+          icon={Play}
+          keyHint={isDefault ? 'Enter' : undefined}
+          disabled={scenarios.current !== null}
+          onclick={() => void labWindow.runScenario(id, variant)}
+        >
+          {text.t('scenarios.runUnder', { claim, rules: rulesText(variant) })}
+        </Button>
+      {/each}
+    </InspectorSection>
+  {/each}
+  <InspectorSection>
     <CommandBlock command="fencepost scenario run {claim}" />
   </InspectorSection>
 {/if}

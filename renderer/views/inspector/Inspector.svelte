@@ -5,6 +5,7 @@
   import BatchFace from './BatchFace.svelte';
   import ClaimFace from './ClaimFace.svelte';
   import DemoPanel from './DemoPanel.svelte';
+  import CoursePanel from './CoursePanel.svelte';
   import FrameFace from './FrameFace.svelte';
   import InspectorHead from './InspectorHead.svelte';
   import InspectorSection from './InspectorSection.svelte';
@@ -27,6 +28,8 @@
   {#if selected === null}
     {#if isDemo && demo.view}
       <DemoPanel view={demo.view} />
+    {:else if labWindow.area === 'scenarios'}
+      <CoursePanel />
     {:else}
       <InspectorHead glyph="notRun" title={text.t('inspector.nothing')} />
       <InspectorSection>

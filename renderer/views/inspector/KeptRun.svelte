@@ -4,9 +4,11 @@
   import { keptOutcomes, keptRules } from '#core/lab-api/kept-run.ts';
   import { claimText, scenarioText } from '#core/lab-api/scenario-text/languages.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
+  import { combineOutcomes } from '../../state/claim-standing.ts';
   import { useText } from '../../text/use-text.svelte.ts';
   import Chip from '../../ui/Chip.svelte';
-  import { outcomeGlyph, rulesText, verdictText } from '../scenarios/rules-text.ts';
+  import { RESULT_GLYPHS, rulesText, verdictText } from '../scenarios/rules-text.ts';
+  import SourceLabels from '../scenarios/SourceLabels.svelte';
   import InspectorSection from './InspectorSection.svelte';
 
   interface Props {
@@ -25,19 +27,20 @@
   {#each outcomes as { checks, ...outcome } (outcome.claim)}
     <div class="claim">
       <span class="mono">{outcome.claim}</span>
-      <Chip glyph={outcomeGlyph(outcome)} label={verdictText(outcome.verdict, text)} />
+      <Chip glyph={combineOutcomes([outcome])} label={verdictText(outcome.verdict, text)} />
     </div>
+    <SourceLabels sources={outcome.sources} />
     <p>{claimText(text.language, outcome.claim)?.says ?? ''}</p>
     <dl>
       {#each checks as check, i (i)}
         <div>
           <dt>
-            <Glyph name={check.ok ? 'holds' : 'fails'} size={10} />
-            <span class="sr-only">{text.t(check.ok ? 'glyph.holds' : 'glyph.fails')}</span>
+            <Glyph name={RESULT_GLYPHS[check.result]} size={10} />
+            <span class="sr-only">{text.t(`scenarios.result.${check.result}`)}</span>
             {words?.checks[check.id] ?? check.id}
           </dt>
           <dd class="mono">{check.observed}</dd>
-          {#if check.expected !== check.observed}
+          {#if check.expected !== '' && check.expected !== check.observed}
             <dd class="mono expected">{text.t('scenarios.expected')}: {check.expected}</dd>
           {/if}
         </div>

@@ -18,7 +18,7 @@ import SunMoon from '@lucide/svelte/icons/sun-moon';
 import Trash from '@lucide/svelte/icons/trash-2';
 import User from '@lucide/svelte/icons/user';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import { claimText } from '#core/lab-api/scenario-text/languages.ts';
+import { claimText, scenarioText } from '#core/lab-api/scenario-text/languages.ts';
 import { CLAIM_IDS } from '#core/lab-api/scenario-views.ts';
 import { AREAS } from '../../state/areas.ts';
 import type { LabWindow } from '../../state/lab-window.svelte.ts';
@@ -131,6 +131,17 @@ function claims(labWindow: LabWindow, text: Text): readonly PaletteEntry[] {
   }));
 }
 
+/** Returns an entry that runs each scenario, searchable by title, claim and command-line ID. */
+function scenarios(labWindow: LabWindow, text: Text): readonly PaletteEntry[] {
+  return labWindow.scenarios.list.value.scenarios.map((scenario) => ({
+    id: `scenario ${scenario.id}`,
+    title: scenarioText(text.language, scenario.id)?.title ?? scenario.id,
+    hint: [...scenario.claims, scenario.id].join(' '),
+    icon: Play,
+    run: () => void labWindow.runScenario(scenario.id, null),
+  }));
+}
+
 /** `@orders-0:17`, or `@orders-0` for its end. */
 function offsets(labWindow: LabWindow, query: string, text: Text): readonly PaletteEntry[] {
   const [, name = '', number] = /^@([^:]*)(?::(\d*))?$/.exec(query) ?? [];
@@ -186,7 +197,13 @@ export function paletteGroups(labWindow: LabWindow, typed: string, text: Text): 
           group('ids', text.t('palette.transactions'), matching(transactionalIds(labWindow), query)),
           ...(query === ''
             ? []
-            : [group('claims', text.t('area.scenarios'), matching(claims(labWindow, text), query))]),
+            : [
+                group(
+                  'claims',
+                  text.t('area.scenarios'),
+                  matching([...claims(labWindow, text), ...scenarios(labWindow, text)], query),
+                ),
+              ]),
         ];
   return all.filter((one) => one.entries.length > 0);
 }

@@ -35,7 +35,7 @@
     if (next !== undefined) {
       selection.select({ kind: 'claim', claim: next });
       list?.querySelector<HTMLElement>(`[data-claim="${next}"]`)?.focus();
-    } else if (event.key === 'Enter') void labWindow.runClaim(claim, null);
+    } else if (event.key === 'Enter') void labWindow.runClaim(claim);
     else return;
     event.preventDefault();
     event.stopPropagation();
@@ -54,7 +54,7 @@
         isSelected={claim === selectedClaim}
         isStop={claim === stop}
         onSelect={() => selection.select({ kind: 'claim', claim })}
-        onOpen={() => void labWindow.runClaim(claim, null)}
+        onOpen={() => void labWindow.runClaim(claim)}
         onKeyDown={(event) => onKeyDown(event, claim)}
       />
     {/each}

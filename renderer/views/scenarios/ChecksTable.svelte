@@ -5,6 +5,8 @@
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
   import { useText } from '../../text/use-text.svelte.ts';
+  import { RESULT_GLYPHS } from './rules-text.ts';
+  import SourceLabels from './SourceLabels.svelte';
 
   interface Props {
     readonly run: ScenarioRunView;
@@ -22,6 +24,11 @@
     return words?.checks[check.id] ?? check.id;
   }
 </script>
+
+{#snippet observed(check: CheckView)}
+  <span class="mono">{check.observed}</span>
+  <SourceLabels sources={check.sources.filter((source) => source !== 'measured')} />
+{/snippet}
 
 {#if checks.length === 0}
   <p>{text.t('scenarios.noChecks')}</p>
@@ -41,14 +48,16 @@
         <tr>
           <th scope="row"><span class="claim mono">{check.claim}</span> {titleOf(check)}</th>
           {#if check.expected === check.observed && check.observed.length > LONG}
-            <td class="mono" colspan="2">{check.observed}</td>
+            <td class="value" colspan="2">{@render observed(check)}</td>
           {:else}
-            <td class="mono">{check.expected}</td>
-            <td class="mono">{check.observed}</td>
+            <td class="value mono">{check.expected || '–'}</td>
+            <td class="value">{@render observed(check)}</td>
           {/if}
-          <td>
-            <Glyph name={check.ok ? 'holds' : 'fails'} size={12} />
-            <span class="sr-only">{text.t(check.ok ? 'glyph.holds' : 'glyph.fails')}</span>
+          <td class="result">
+            <Glyph name={RESULT_GLYPHS[check.result]} size={12} />
+            <span class={{ 'sr-only': check.result === 'passed' }}
+              >{text.t(`scenarios.result.${check.result}`)}</span
+            >
           </td>
           <td>
             {#if check.refs[0]}
@@ -94,9 +103,14 @@
     font-size: var(--fs-dense);
   }
   tbody th {
-    width: 44%;
+    width: 36%;
   }
-  td.mono {
+  .result {
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+    white-space: nowrap;
+  }
+  .value {
     max-width: 24ch;
     color: var(--text-2);
     font-size: var(--fs-dense);

@@ -27,9 +27,11 @@
   const words = $derived(claimText(text.language, claim));
   /** The verdict that is not simply "holds", in a word. */
   const note = $derived.by(() => {
-    const telling = scenarios.runsOf(claim).find(({ verdict }) => verdict.kind !== 'holds');
-    if (telling === undefined || telling.verdict.kind === 'doesNotHold') return '';
-    return verdictText(telling.verdict, text);
+    const telling = scenarios.runsOf(claim).find(({ verdict }) => 'version' in verdict || 'value' in verdict);
+    if (telling === undefined) return '';
+    const label = verdictText(telling.verdict, text);
+    const isEmulatedFigure = 'value' in telling.verdict && telling.sources.includes('emulated-brokers');
+    return isEmulatedFigure ? `${text.t('scenarios.source.emulated-brokers')}: ${label}` : label;
   });
   const running = $derived.by(() => {
     const { current } = scenarios;
@@ -57,7 +59,7 @@
     <Chip glyph="waiting" label={text.t('scenarios.step', { step, count: running.steps.length })} />
   {:else}
     {#if note}
-      <span class="note mono" style:color="var(--{GLYPH_COLOURS[standing]})">{note}</span>
+      <span class="note mono" title={note} style:color="var(--{GLYPH_COLOURS[standing]})">{note}</span>
     {/if}
     <Glyph name={standing} size={12} />
     <span class="sr-only">{text.t(`glyph.${standing}`)}</span>

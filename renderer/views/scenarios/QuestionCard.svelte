@@ -5,6 +5,7 @@
    */
   import Lightbulb from '@lucide/svelte/icons/lightbulb';
   import type { ScenarioText } from '#core/lab-api/scenario-text/scenario-text.ts';
+  import { withFacts } from '#core/lab-api/scenario-text/with-facts.ts';
   import type { QuestionView, ScenarioRunView } from '#core/lab-api/scenario-views.ts';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
   import { useText } from '../../text/use-text.svelte.ts';
@@ -45,7 +46,10 @@
 <svelte:window onkeydown={onKeyDown} />
 
 <section class="card" aria-label={text.t('scenarios.question')}>
-  <h2><Lightbulb size={16} strokeWidth={1.5} aria-hidden="true" /> {asked?.ask ?? ''}</h2>
+  <h2>
+    <Lightbulb size={16} strokeWidth={1.5} aria-hidden="true" />
+    {withFacts(asked?.ask ?? '', { release: run.release ?? run.profile })}
+  </h2>
   <QuestionOptions
     options={question.options.map((id) => ({ id, label: asked?.options[id]?.label ?? id }))}
     chosen={question.chosen}

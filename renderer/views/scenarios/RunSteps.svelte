@@ -10,24 +10,31 @@
   interface Props {
     readonly run: ScenarioRunView;
     readonly words: ScenarioText | undefined;
+    /** Hides the descriptions of later steps, which can give the answer away. */
+    readonly isPredicting: boolean;
   }
 
-  const { run, words }: Props = $props();
+  const { run, words, isPredicting }: Props = $props();
   const text = useText();
   const GLYPHS: { readonly [S in StepView['state']]: GlyphName } = {
     waiting: 'notRun',
     running: 'waiting',
     done: 'holds',
     failed: 'fails',
+    inconclusive: 'inconclusive',
   };
 </script>
 
 <ol>
-  {#each run.steps as step (step.id)}
+  {#each run.steps as step, i (step.id)}
     <li class={step.state} aria-current={step.state === 'running' ? 'step' : undefined}>
       <i aria-hidden="true"></i>
       <div class="words">
-        <b>{withFacts(words?.steps[step.id] ?? step.id, run.facts)}</b>
+        {#if isPredicting && step.state === 'waiting'}
+          <b>{text.t('scenarios.hiddenStep', { step: i + 1 })}</b>
+        {:else}
+          <b>{withFacts(words?.steps[step.id] ?? step.id, run.facts)}</b>
+        {/if}
         {#if step.checks.length > 0}
           <span class="observed">
             {text.t('scenarios.observed')}

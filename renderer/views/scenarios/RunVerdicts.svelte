@@ -1,10 +1,12 @@
 <script lang="ts">
   /** The end of a run: what it has shown of each of its claims. */
   import type { ScenarioRunView } from '#core/lab-api/scenario-views.ts';
+  import { combineOutcomes } from '../../state/claim-standing.ts';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
   import { useText } from '../../text/use-text.svelte.ts';
   import Chip from '../../ui/Chip.svelte';
-  import { outcomeGlyph, verdictText } from './rules-text.ts';
+  import { verdictText } from './rules-text.ts';
+  import SourceLabels from './SourceLabels.svelte';
 
   interface Props {
     readonly run: ScenarioRunView;
@@ -25,7 +27,8 @@
       >
         {outcome.claim}
       </button>
-      <Chip glyph={outcomeGlyph(outcome)} label={verdictText(outcome.verdict, text)} />
+      <Chip glyph={combineOutcomes([outcome])} label={verdictText(outcome.verdict, text)} />
+      <SourceLabels sources={outcome.sources} />
     </li>
   {/each}
 </ul>
@@ -42,6 +45,7 @@
   }
   li {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
     gap: 6px;
   }

@@ -31,6 +31,8 @@
 
   const words = $derived(scenarioText(text.language, run.scenario));
   const scenario = $derived(scenarios.find(run.scenario));
+  const next = $derived(scenarios.findNext(run.scenario));
+  const isNoisy = $derived(run.outcomes.some(({ ok, result }) => ok && result === 'inconclusive'));
   const isOver = $derived(run.endedAtMs !== null);
   const step = $derived(run.steps.filter(({ state }) => state !== 'waiting').length);
   const lanes = $derived(
@@ -48,14 +50,18 @@
 
   function runAgain(rules: string): void {
     const variant = scenario?.variants.find((one) => rulesText(one) === rules) ?? null;
-    void labWindow.attempt(() => scenarios.run(run.scenario, variant));
+    void labWindow.runScenario(run.scenario, variant);
   }
 </script>
 
 <div class="head">
   <IconButton icon={ChevronLeft} label={text.t('scenarios.back')} onclick={() => scenarios.leave()} />
   <span class="claims mono">{(scenario?.claims ?? []).join(' ')}</span>
-  <h1 title={says}>{words?.title ?? run.scenario}</h1>
+  {#if scenarios.isPredicting}
+    <h1>{text.t('scenarios.predictTitle')}</h1>
+  {:else}
+    <h1 title={says}>{words?.title ?? run.scenario}</h1>
+  {/if}
   <span class="space"></span>
   {#if scenario && scenario.variants.length > 1}
     <Segmented
@@ -72,7 +78,7 @@
     <Button
       icon={Package}
       isBusy={evidence.writing.isRunning}
-      disabled={run.state === 'cancelled'}
+      disabled={!run.hasData}
       onclick={() => void labWindow.attempt(() => evidence.keepRun(run))}
     >
       {text.t('scenarios.keep')}
@@ -91,22 +97,38 @@
     <ErrorBlock isBar title={text.t('scenarios.failed')} machineText={run.failure} />
   </div>
 {/if}
+{#if isOver}
+  <div class="summary">
+    <div>
+      <RunVerdicts {run} />
+      {#if isNoisy}
+        <p>{text.t('scenarios.noisy')}</p>
+      {/if}
+      {#if !run.hasData}
+        <p>{text.t('scenarios.noData')}</p>
+      {/if}
+    </div>
+    {#if next}
+      <Button
+        kind="primary"
+        disabled={scenarios.current !== null}
+        onclick={() => void labWindow.runScenario(next.id, null)}
+      >
+        {text.t('scenarios.next')}
+      </Button>
+    {/if}
+  </div>
+{/if}
 <div class="top">
   <Panel title={text.t('scenarios.steps')} isFilled>
-    <RunSteps {run} {words} />
+    <RunSteps {run} {words} isPredicting={scenarios.isPredicting} />
   </Panel>
   <div class="side">
+    <p class="intro">{words?.intro ?? ''}</p>
     {#if run.question}
       <QuestionCard {run} question={run.question} {words} />
-    {:else}
-      <p class="intro">{words?.intro ?? ''}</p>
     {/if}
     <Panel title={text.t('scenarios.checks')} isFilled>
-      {#snippet tools()}
-        {#if isOver}
-          <RunVerdicts {run} />
-        {/if}
-      {/snippet}
       <ChecksTable {run} {words} />
     </Panel>
   </div>
@@ -129,6 +151,14 @@
     align-items: center;
     gap: 10px;
     min-height: 32px;
+  }
+  .summary {
+    display: flex;
+    flex: none;
+    align-items: center;
+    justify-content: space-between;
+    gap: 10px;
+    color: var(--text-2);
   }
   .claims {
     flex: none;
@@ -153,7 +183,7 @@
   }
   .top {
     display: grid;
-    flex: 1 0 56%;
+    flex: 1 0 64%;
     grid-template-columns: minmax(220px, 3fr) minmax(0, 7fr);
     gap: var(--gutter);
     min-height: 0;

@@ -24,7 +24,7 @@
     delivery: 'C17',
     transactions: 'C30',
   };
-  const FILTERS: readonly ClaimFilter[] = ['all', 'fails', 'notRun'];
+  const FILTERS: readonly ClaimFilter[] = ['all', 'fails', 'inconclusive', 'notRun'];
 
   const chapters = $derived(
     CHAPTERS.map((chapter, i) => {
@@ -53,12 +53,11 @@
       <Button icon={Square} onclick={() => void labWindow.attempt(() => scenarios.cancel())}>
         {text.t('action.cancel')}
       </Button>
+    {:else if scenarios.current}
+      {@const run = scenarios.current}
+      <Button onclick={() => scenarios.show(run)}>{text.t('scenarios.resume')}</Button>
     {:else}
-      <Button
-        icon={Play}
-        disabled={scenarios.current !== null}
-        onclick={() => void labWindow.attempt(() => scenarios.runAll())}
-      >
+      <Button icon={Play} onclick={() => void labWindow.attempt(() => scenarios.runAll())}>
         {text.t('scenarios.runAll')}
       </Button>
     {/if}

@@ -1,25 +1,24 @@
 <script lang="ts">
-  /** How many claims hold, depend, did not hold, were not run: drawn to scale, and in words. */
+  /** The number of claims with each result, as a bar and as text. */
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
+  import { CLAIM_STANDINGS } from '../../state/claim-standing.ts';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
-  import type { ClaimStanding } from '../../state/scenarios.svelte.ts';
   import { useText } from '../../text/use-text.svelte.ts';
 
   const { scenarios } = useLabWindow();
   const text = useText();
-  const STANDINGS: readonly ClaimStanding[] = ['holds', 'depends', 'fails', 'notRun'];
 </script>
 
 <div class="tally">
   <div class="bar" aria-hidden="true">
-    {#each STANDINGS as standing (standing)}
+    {#each CLAIM_STANDINGS as standing (standing)}
       {#if scenarios.tally[standing] > 0}
         <i class={standing} style:flex-grow={scenarios.tally[standing]}></i>
       {/if}
     {/each}
   </div>
   <ul>
-    {#each STANDINGS as standing (standing)}
+    {#each CLAIM_STANDINGS as standing (standing)}
       <li>
         <Glyph name={standing} size={12} /> <b>{scenarios.tally[standing]}</b> {text.t(`glyph.${standing}`)}
       </li>
@@ -54,6 +53,12 @@
   .fails {
     background: var(--o-fails);
   }
+  .observed {
+    background: var(--text-2);
+  }
+  .inconclusive {
+    border: 1px dashed var(--text-2);
+  }
   .notRun {
     border: 1px solid var(--line-strong);
   }
@@ -61,7 +66,8 @@
     display: flex;
     margin: 0;
     padding: 0;
-    gap: 16px;
+    flex-wrap: wrap;
+    gap: 0 16px;
     list-style: none;
   }
   li {

@@ -1,10 +1,10 @@
-import type { ClaimVerdict, ScenarioVariant } from '#core/lab-api/scenario-views.ts';
+import type { ClaimVerdict, ScenarioResult, ScenarioVariant } from '#core/lab-api/scenario-views.ts';
 import type { GlyphName } from '../../drawings/glyphs/glyph-name.ts';
 import type { Text } from '../../text/use-text.svelte.ts';
 
-/** `4.x TV2` */
-export function rulesText({ profile, transactionVersion }: ScenarioVariant): string {
-  return `${profile} TV${transactionVersion}`;
+/** Formats a variant as client release and transaction version: `4.3.1 TV2`. */
+export function rulesText({ profile, release = profile, transactionVersion }: ScenarioVariant): string {
+  return `${release} TV${transactionVersion}`;
 }
 
 /** What a verdict says in a word or two. */
@@ -14,6 +14,8 @@ export function verdictText(verdict: ClaimVerdict, text: Text): string {
       return text.t('glyph.holds');
     case 'doesNotHold':
       return text.t('glyph.fails');
+    case 'inconclusive':
+      return text.t('glyph.inconclusive');
     case 'since':
       return text.t('scenarios.since', { version: verdict.version });
     case 'until':
@@ -23,14 +25,10 @@ export function verdictText(verdict: ClaimVerdict, text: Text): string {
   }
 }
 
-/** The glyph of what one run has shown. */
-export function outcomeGlyph({
-  ok,
-  verdict,
-}: {
-  readonly ok: boolean;
-  readonly verdict: ClaimVerdict;
-}): GlyphName {
-  if (!ok || verdict.kind === 'doesNotHold') return 'fails';
-  return verdict.kind === 'since' || verdict.kind === 'until' ? 'depends' : 'holds';
-}
+/** The glyph of each check result. */
+export const RESULT_GLYPHS: { readonly [R in ScenarioResult]: GlyphName } = {
+  passed: 'holds',
+  failed: 'fails',
+  inconclusive: 'inconclusive',
+  observed: 'observed',
+};

@@ -16,7 +16,7 @@ export const coordinatorTextsEn: ScenarioTexts = {
       asked: 'The id that FindCoordinator asked for',
       home: 'Partitions of __transaction_state with a record of the id',
       leader: 'The answer to FindCoordinator; expected: the leader of that partition',
-      knownHash: 'Partition of my-transactional-id (hash −959806496)',
+      knownHash: 'Partition of fencepost-c30-known-hash (hash −605062079)',
       smallestHash: 'Partition of polygenelubricants (hash −2147483648)',
       sameHome: 'Partitions with a record of the id after the second process',
       partitions: 'Partitions; expected: transaction.state.log.num.partitions',
@@ -55,7 +55,7 @@ export const coordinatorTextsEn: ScenarioTexts = {
       send: 'It sends its first record.',
     },
     checks: {
-      frames: 'Frames between beginTransaction and the first send',
+      frames: 'Requests between beginTransaction and the first send, except Metadata and ApiVersions',
       coordinator: 'What the coordinator has written after beginTransaction',
       first: 'The requests with which the first record goes',
       ongoing: 'What the coordinator has written after the first record',
@@ -96,11 +96,10 @@ export const coordinatorTextsEn: ScenarioTexts = {
   },
   'transaction-times-out': {
     title: 'A forgotten transaction is aborted',
-    intro:
-      'A producer with a very short transaction.timeout.ms leaves its transaction open, and the time of the lab goes on.',
+    intro: 'A producer with a very short transaction.timeout.ms leaves its transaction open.',
     steps: {
       open: 'A producer sends two records and does nothing more. Its timeout is {timeoutMs} ms.',
-      wait: 'The timeout passes, and the coordinator looks: it does every 10 seconds.',
+      wait: 'The timeout expires. The coordinator checks for timeouts every 10 seconds, so this step takes up to 12 seconds.',
       afterwards: 'The producer wakes up and aborts its transaction: {next}.',
     },
     checks: {

@@ -16,7 +16,7 @@ export const coordinatorTextsKo: ScenarioTexts = {
       asked: 'FindCoordinator가 물은 ID',
       home: '__transaction_state에서 이 ID의 레코드가 있는 파티션',
       leader: 'FindCoordinator의 응답. 예상: 그 파티션의 리더',
-      knownHash: 'my-transactional-id의 파티션(해시 −959806496)',
+      knownHash: 'fencepost-c30-known-hash의 파티션(해시 −605062079)',
       smallestHash: 'polygenelubricants의 파티션(해시 −2147483648)',
       sameHome: '두 번째 프로세스 뒤에 이 ID의 레코드가 있는 파티션',
       partitions: '파티션 수. 예상: transaction.state.log.num.partitions',
@@ -54,7 +54,7 @@ export const coordinatorTextsKo: ScenarioTexts = {
       send: '첫 레코드를 보냅니다.',
     },
     checks: {
-      frames: 'beginTransaction과 첫 전송 사이의 프레임 수',
+      frames: 'beginTransaction과 첫 전송 사이의 요청 수(Metadata, ApiVersions 제외)',
       coordinator: 'beginTransaction 뒤 코디네이터가 적은 것',
       first: '첫 레코드와 함께 나간 요청',
       ongoing: '첫 레코드 뒤 코디네이터가 적은 것',
@@ -98,10 +98,10 @@ export const coordinatorTextsKo: ScenarioTexts = {
   },
   'transaction-times-out': {
     title: '잊힌 트랜잭션은 중단됩니다',
-    intro: 'transaction.timeout.ms가 아주 짧은 프로듀서가 트랜잭션을 열어 두고, 랩의 시간이 흘러갑니다.',
+    intro: 'transaction.timeout.ms가 아주 짧은 프로듀서가 트랜잭션을 열어 둔 채 끝내지 않습니다.',
     steps: {
       open: '프로듀서가 레코드 두 개를 보내고 아무것도 하지 않습니다. 시한은 {timeoutMs}ms입니다.',
-      wait: '시한이 지나고 코디네이터가 살핍니다. 10초마다 살핍니다.',
+      wait: '타임아웃이 지납니다. 코디네이터가 10초마다 타임아웃을 검사하므로 이 단계는 최대 12초 걸립니다.',
       afterwards: '프로듀서가 깨어나 트랜잭션을 중단합니다: {next}.',
     },
     checks: {

@@ -1,6 +1,15 @@
 import type { LabProcess } from '../../producers/lab-process.ts';
 import type { PlannedRecord } from '../../producers/producer-messages.ts';
-import { BATCH_SIZE, begun, eventsOf, keyless, LONG_LINGER_MS, listed, recordsOnDisk } from '../producing.ts';
+import {
+  BATCH_SIZE,
+  begun,
+  eventsOf,
+  keyless,
+  LONG_LINGER_MS,
+  listed,
+  recordsOnDisk,
+  waitForClosedBatches,
+} from '../producing.ts';
 import { type Scenario, TODAY } from '../scenario.ts';
 import type { ScenarioStage } from '../scenario-stage.ts';
 
@@ -44,7 +53,7 @@ async function many(stage: ScenarioStage): Promise<void> {
     const left = RECORDS - written.reduce((sum, { recordCount }) => sum + recordCount, 0);
     return left * VALUE_SIZE < BATCH_SIZE && written;
   }, 'Full batches were not sent.');
-  const reasons = eventsOf(stage, mark, 'producer.batchClosed', topic).map(({ reason }) => reason);
+  const reasons = (await waitForClosedBatches(stage, mark, topic, full.length)).map(({ reason }) => reason);
   const sizes = full.map(({ size }) => size);
   stage.facts['sizes'] = listed(sizes);
   stage.facts['counts'] = listed(full.map(({ recordCount }) => recordCount));

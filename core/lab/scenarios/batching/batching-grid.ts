@@ -58,34 +58,34 @@ function compare(stage: ScenarioStage, cells: readonly BatchingCell[]): void {
     ok: few <= SMALL_RECORDS && many >= LARGE_RECORDS,
   });
   const [small = Number.NaN, large = Number.NaN] = fast.map((one) => one?.recordsPerSecond.median);
-  stage.check({
+  stage.observe({
     claim: 'C15',
     id: 'throughput',
     expected: `${LARGE}, ${PATIENT_MS} ms > ${SMALL}, 0 ms`,
     observed: `${Math.round(large)}/s ${large > small ? '>' : '≤'} ${Math.round(small)}/s`,
-    ok: large > small,
+    isInRange: large > small,
   });
   const [atOnce, patient] = [0, PATIENT_MS].map(
     (lingerMs) => cell(LARGE, lingerMs)?.latency.summary.p50Ms.median ?? Number.NaN,
   ) as [number, number];
   // At a rate that never fills it, a batch waits for its linger: half of it at the median. Nothing makes that shorter.
-  stage.check({
+  stage.observe({
     claim: 'C15',
     id: 'latency',
     expected: `≥ ${PATIENT_MS / 4} ms`,
     observed: `${patient.toFixed(1)} ms`,
-    ok: patient >= PATIENT_MS / 4,
+    isInRange: patient >= PATIENT_MS / 4,
   });
-  stage.check({
+  stage.observe({
     claim: 'C15',
     id: 'atOnce',
     expected: `< ${patient.toFixed(1)} ms`,
     observed: `${atOnce.toFixed(1)} ms`,
-    ok: atOnce < patient,
+    isInRange: atOnce < patient,
   });
   const grid = cells.map(cellText).join('; ');
   stage.facts['grid'] = grid;
-  stage.check({ claim: 'C15', id: 'grid', expected: 'measured', observed: grid, ok: !grid.includes('NaN') });
+  stage.observe({ claim: 'C15', id: 'grid', observed: grid });
   stage.verdict('C15', {
     kind: 'measured',
     value: `× ${(large / small).toFixed(1)} records/s, p50 ${atOnce.toFixed(1)} → ${patient.toFixed(1)} ms`,

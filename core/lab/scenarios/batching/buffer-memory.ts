@@ -1,6 +1,6 @@
-import { Produce } from '#core/protocol/messages/00-produce.ts';
 import type { LoadPlan, LoadResult } from '../../producers/load-plan.ts';
-import { begun, eventsOf } from '../producing.ts';
+import { failureOf } from '../delivery/failure-of.ts';
+import { begun, eventsOf, holdProduceRequests, keyless, send } from '../producing.ts';
 import { type Scenario, TODAY } from '../scenario.ts';
 import type { ScenarioStage } from '../scenario-stage.ts';
 
@@ -11,8 +11,6 @@ const VALUE_SIZE = 1_000_000;
 const FITTING = Math.floor(MEMORY / (VALUE_SIZE + 100));
 const RECORDS = FITTING + 1;
 const MAX_BLOCK_MS = 500;
-/** A timer may fire that much early. */
-const TIMER_MS = 1;
 
 const LOAD: LoadPlan = {
   count: RECORDS,
@@ -40,31 +38,16 @@ async function run(stage: ScenarioStage): Promise<void> {
   await stage.step('freed', () => freed(stage));
 }
 
-/** A broker that does not answer until told to. */
-function stall(
-  stage: ScenarioStage,
-  topic: string,
-): { readonly held: () => number; readonly free: () => void } {
-  let free: () => void = () => undefined;
-  const freed = new Promise<void>((resolve) => {
-    free = resolve;
-  });
-  let held = 0;
-  stage.onRequest(Produce, async ({ clientId }) => {
-    if (clientId?.startsWith(topic) === true) {
-      held++;
-      await freed;
-    }
-    return { kind: 'pass' };
-  });
-  return { held: () => held, free };
-}
-
 /** The broker stands still: the last record finds no memory, and fails after max.block.ms. */
 async function fill(stage: ScenarioStage): Promise<void> {
   const topic = stage.topic('full');
   const process = await stage.producer({ name: topic, topic, config: { 'max.block.ms': `${MAX_BLOCK_MS}` } });
-  const broker = stall(stage, topic);
+  // max.block.ms also limits the wait for metadata, which must therefore be cached before the load starts.
+  await stage.eventually(
+    async () => (await failureOf(send(process, keyless(1)))) === undefined,
+    'The producer did not receive the topic metadata.',
+  );
+  const broker = holdProduceRequests(stage, process.clientId);
   const mark = stage.mark();
   const load = begun(process.request({ kind: 'load', load: LOAD }));
   const waits = (what: string) => () => {
@@ -94,7 +77,7 @@ async function fill(stage: ScenarioStage): Promise<void> {
     id: 'blocked',
     expected: `≥ ${MAX_BLOCK_MS} ms`,
     observed: `${Math.round(blockedMs)} ms`,
-    ok: blockedMs >= MAX_BLOCK_MS - TIMER_MS,
+    ok: blockedMs >= MAX_BLOCK_MS,
   });
   stage.check({
     claim: 'C09',
@@ -115,7 +98,7 @@ async function fill(stage: ScenarioStage): Promise<void> {
 async function freed(stage: ScenarioStage): Promise<void> {
   const topic = stage.topic('freed');
   const process = await stage.producer({ name: topic, topic });
-  const broker = stall(stage, topic);
+  const broker = holdProduceRequests(stage, process.clientId);
   const mark = stage.mark();
   const load = begun(process.request({ kind: 'load', load: LOAD }));
   const seen = (): string =>

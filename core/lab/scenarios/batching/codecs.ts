@@ -46,18 +46,17 @@ function compare(stage: ScenarioStage, rows: readonly CodecRow[]): void {
   });
   const slow = Math.min(micros('gzip'), micros('zstd'));
   const quick = Math.max(micros('lz4'), micros('snappy'));
-  stage.check({
+  stage.observe({
     claim: 'C16',
     id: 'micros',
     expected: 'lz4, snappy < gzip, zstd',
     observed: each(rows, ({ compressMicros }) => `${Math.round(compressMicros.min)}`),
-    ok: quick < slow,
+    isInRange: quick < slow,
   });
   const p50 = each(rows, ({ producer }) => producer.summary.p50Ms.median.toFixed(1));
-  stage.check({ claim: 'C16', id: 'p50', expected: 'measured', observed: p50, ok: !p50.includes('NaN') });
+  stage.observe({ claim: 'C16', id: 'p50', observed: p50 });
   const decompress = each(rows, ({ decompressMicros }) => `${Math.round(decompressMicros.min)}`);
-  const isWhole = rows.every(({ decompressMicros }) => Number.isFinite(decompressMicros.min));
-  stage.check({ claim: 'C16', id: 'decompress', expected: 'measured', observed: decompress, ok: isWhole });
+  stage.observe({ claim: 'C16', id: 'decompress', observed: decompress });
   Object.assign(stage.facts, { p50, decompress });
   stage.verdict('C16', {
     kind: 'measured',

@@ -1,14 +1,11 @@
-import { Produce } from '#core/protocol/messages/00-produce.ts';
-import { eventsOf, keyless, listed, send } from '../producing.ts';
-import { type Scenario, TODAY } from '../scenario.ts';
+import { eventsOf, holdProduceRequests, keyless, listed, send } from '../producing.ts';
+import { createVariant, type Scenario, TODAY } from '../scenario.ts';
 import type { ScenarioStage } from '../scenario-stage.ts';
 
 const LINGER_MS = 300;
 const RECORDS = 3;
 /** Default linger.ms since 4.0. */
 const LINGER_SINCE_4_MS = 5;
-/** Before, a record goes in the same turn; what is measured of the shortest is the machine. */
-const AT_ONCE_MS = 1;
 const SINGLE_SENDS = 20;
 const BUSY_RECORDS = 9;
 
@@ -17,7 +14,7 @@ export const linger: Scenario = {
   id: 'linger',
   chapter: 'batching',
   claims: ['C11', 'C14'],
-  variants: [TODAY, { profile: '3.x', transactionVersion: 1 }],
+  variants: [TODAY, createVariant('3.x', 1)],
   steps: ['expires', 'default', 'busy'],
   question: ['zero', 'five', 'hundred'],
   run,
@@ -70,13 +67,11 @@ async function byDefault(stage: ScenarioStage): Promise<void> {
   const isZero = stage.variant.profile !== '4.x';
   stage.facts['shortestMs'] = Math.round(shortest * 100) / 100;
   stage.answerIs(isZero ? 'zero' : 'five');
-  stage.check({
-    claim: 'C14',
-    id: 'shortest',
-    expected: isZero ? `< ${AT_ONCE_MS} ms` : `≥ ${LINGER_SINCE_4_MS} ms`,
-    observed: `${shortest.toFixed(2)} ms`,
-    ok: isZero ? shortest < AT_ONCE_MS : shortest >= LINGER_SINCE_4_MS,
-  });
+  const reading = { claim: 'C14', id: 'shortest', observed: `${shortest.toFixed(2)} ms` } as const;
+  const hasLingered = shortest >= LINGER_SINCE_4_MS;
+  // The lower bound holds on any machine; the upper bound does not.
+  if (isZero) stage.observe({ ...reading, expected: `< ${LINGER_SINCE_4_MS} ms`, isInRange: !hasLingered });
+  else stage.check({ ...reading, expected: `≥ ${LINGER_SINCE_4_MS} ms`, ok: hasLingered });
   stage.check({
     claim: 'C14',
     id: 'single',
@@ -93,21 +88,10 @@ async function busy(stage: ScenarioStage): Promise<void> {
     'linger.ms': '0',
     'max.in.flight.requests.per.connection': '1',
   });
-  let free: () => void = () => undefined;
-  const freed = new Promise<void>((resolve) => {
-    free = resolve;
-  });
-  let held = 0;
-  stage.onRequest(Produce, async ({ clientId }) => {
-    if (clientId === topic) {
-      held++;
-      await freed;
-    }
-    return { kind: 'pass' };
-  });
+  const { held, free } = holdProduceRequests(stage, topic);
   const mark = stage.mark();
   const first = producer.send({ topic, value: 'record1' });
-  await stage.eventually(() => held === 1, 'The first record was not sent.');
+  await stage.eventually(() => held() === 1, 'The first record was not sent.');
   const behind = keyless(BUSY_RECORDS).map(({ value }) => producer.send({ topic, value }));
   free();
   await Promise.all([first, ...behind]);

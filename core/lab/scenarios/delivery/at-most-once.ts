@@ -56,9 +56,14 @@ async function run(stage: ScenarioStage): Promise<void> {
       () => keysOnDisk(stage, topics.acks) === 'A',
       'The record A of the producer with acks=0 did not arrive.',
     );
+    const connections = await countConnections(noAcks);
     loseNextRequest(stage, noAcks.clientId);
     const failure = await failureOf(send(noAcks, 'B'));
-    await stage.eventually(() => lossIsNoticed(stage, mark, noAcks), 'The connection was not cut.');
+    // Until the producer detects the disconnect, it would write C to the closed connection and lose that too.
+    await stage.eventually(
+      async () => (await countConnections(noAcks)) < connections,
+      'The producer did not detect the disconnect.',
+    );
     await send(noAcks, 'C');
     await stage.eventually(
       () => keysOnDisk(stage, topics.acks).includes('C'),
@@ -73,12 +78,9 @@ function send(process: LabProcess, key: string): Promise<unknown> {
   return process.command({ kind: 'send', count: 1, records: [{ partition: 0, key, value: key }] });
 }
 
-/** The connection that took B with it is over on both sides: what is sent now goes over a new one. */
-function lossIsNoticed(stage: ScenarioStage, mark: number, { clientId }: LabProcess): boolean {
-  const [, lost] = stage.frames(mark, { clientId, api: 'Produce' });
-  return stage
-    .events(mark)
-    .some(({ type, data }) => type === 'connection.closed' && data.connection === lost?.connection);
+async function countConnections(process: LabProcess): Promise<number> {
+  const metrics = (await process.request({ kind: 'metrics' })) as { readonly 'connection-count': number };
+  return metrics['connection-count'];
 }
 
 function checkLoss(

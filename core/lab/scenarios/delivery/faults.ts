@@ -27,8 +27,7 @@ export function loseNextAck(
   clientId: string,
   beforeCut: (baseOffset: number) => Promise<void> | void = () => undefined,
 ): void {
-  const cancel = stage.onResponse(PRODUCE, async (exchange, response) => {
-    if (exchange.clientId !== clientId) return PASS;
+  const cancel = stage.onResponse(PRODUCE, clientId, async (_, response) => {
     cancel();
     const { responses } = response as ProduceAnswer;
     await beforeCut(responses[0]?.partitionResponses[0]?.baseOffset ?? -1);
@@ -38,8 +37,7 @@ export function loseNextAck(
 
 /** The connection breaks with the next Produce of `clientId` on it: the broker never handles it. */
 export function loseNextRequest(stage: ScenarioStage, clientId: string): void {
-  const cancel = stage.onRequest(PRODUCE, (exchange) => {
-    if (exchange.clientId !== clientId) return PASS;
+  const cancel = stage.onRequest(PRODUCE, clientId, () => {
     cancel();
     return { kind: 'close' };
   });
@@ -52,8 +50,8 @@ export function refuseProduce(
   { number, error }: { readonly number: number; readonly error: ErrorName },
 ): void {
   let count = 0;
-  const cancel = stage.onRequest(PRODUCE, (exchange) => {
-    if (exchange.clientId !== clientId || ++count < number) return PASS;
+  const cancel = stage.onRequest(PRODUCE, clientId, (exchange) => {
+    if (++count < number) return PASS;
     cancel();
     return { kind: 'answer', response: refusal(exchange, error) };
   });

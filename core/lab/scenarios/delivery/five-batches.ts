@@ -20,7 +20,7 @@ export const fiveBatches: Scenario = {
 async function run(stage: ScenarioStage): Promise<void> {
   const { platform, bootstrap } = stage.lab;
   const topic = stage.topic('orders');
-  const producer = new RawProducer({ platform, bootstrap, clientId: stage.unique('raw-window') });
+  const producer = new RawProducer({ platform, bootstrap, clientId: `${topic}-raw` });
   const batch = (index: number): Promise<{ readonly error: string; readonly baseOffset: number }> => {
     const first = index * RECORDS;
     return producer.produce(topic, first, [`s${first}`, `s${first + 1}`]);

@@ -1,4 +1,4 @@
-import { type Scenario, TODAY } from '../scenario.ts';
+import { createVariant, type Scenario, TODAY } from '../scenario.ts';
 import type { ScenarioStage } from '../scenario-stage.ts';
 import { failureOf } from './failure-of.ts';
 
@@ -21,7 +21,7 @@ export const idempotenceConflicts: Scenario = {
   id: 'idempotence-conflicts',
   chapter: 'delivery',
   claims: ['C26'],
-  variants: [TODAY, { profile: '3.x', transactionVersion: 2 }],
+  variants: [TODAY, createVariant('3.x', 2)],
   steps: ['agree', 'conflict', 'ended'],
   run,
 };

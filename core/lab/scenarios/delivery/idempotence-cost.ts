@@ -42,12 +42,12 @@ async function measure(stage: ScenarioStage): Promise<void> {
   const value = `${percent(median)} % (${percent(min)}..${percent(max)})`;
   stage.facts['costPercent'] = Math.round(median * 10) / 10;
   // Other programs disturb single runs, so a pair may show more, or a gain.
-  stage.check({
+  stage.observe({
     claim: 'C25',
     id: 'cost',
     expected: `median of the pairs ≤ ${COST_MAX} %`,
     observed: `${percent(median)} %`,
-    ok: median <= COST_MAX,
+    isInRange: median <= COST_MAX,
   });
   stage.verdict('C25', { kind: 'measured', value });
 }

@@ -1,5 +1,5 @@
 import type { LabProcess } from '../../producers/lab-process.ts';
-import { type Scenario, TODAY } from '../scenario.ts';
+import { createVariant, type Scenario, TODAY } from '../scenario.ts';
 import type { ScenarioStage } from '../scenario-stage.ts';
 import { batchRefs } from './disk.ts';
 import { failureOf } from './failure-of.ts';
@@ -30,7 +30,7 @@ export const idempotenceDefault: Scenario = {
   id: 'idempotence-default',
   chapter: 'delivery',
   claims: ['C27'],
-  variants: [TODAY, { profile: '3.x', transactionVersion: 2 }, { profile: '2.x', transactionVersion: 2 }],
+  variants: [TODAY, createVariant('3.x', 2), createVariant('2.x', 2)],
   steps: ['nothing', 'acks', 'inFlight'],
   question: ['refused', 'idempotent', 'off'],
   run,

@@ -25,6 +25,7 @@ async function run(stage: ScenarioStage): Promise<void> {
   const admin = stage.admin();
   const stateOf = async (): Promise<readonly ProducerState[]> =>
     (await admin.describeProducers([{ topic, partition: 0 }]))[0] ?? [];
+  const startMark = stage.mark();
   const process = await stage.step('start', async () => {
     const started = await stage.producer({
       name: 'idempotent',
@@ -34,19 +35,15 @@ async function run(stage: ScenarioStage): Promise<void> {
     stage.check({ claim: 'C20', id: 'before', expected: 'none', observed: stateText(await stateOf()) });
     return started;
   });
+  await stage.ask();
   const mark = stage.mark();
   let lostOffset = Number.NaN;
   let stateAfterWrite: readonly ProducerState[] = [];
-  let askAgain: () => void = () => undefined;
   const written = new Promise<void>((resolve) => {
     loseNextAck(stage, process.clientId, async (baseOffset) => {
       lostOffset = baseOffset;
       stateAfterWrite = await stateOf();
       resolve();
-      // The retry waits until the question is answered.
-      await new Promise<void>((go) => {
-        askAgain = go;
-      });
     });
   });
   const sent = process.command({ kind: 'send', count: 1, records: [RECORD] });
@@ -58,11 +55,10 @@ async function run(stage: ScenarioStage): Promise<void> {
     stage.check({
       claim: 'C20',
       id: 'afterWrite',
-      expected: `pid ${producerIdOf(stage, process)}, epoch 0, sequence 0`,
+      expected: `pid ${producerIdOf(stage, startMark, process)}, epoch 0, sequence 0`,
       observed: stateText(stateAfterWrite),
     });
   });
-  await stage.ask().finally(() => askAgain());
   await stage.step('again', async () => {
     const acknowledged = await sent;
     const requests = producedBatches(stage, mark, process.clientId);
@@ -101,15 +97,15 @@ async function run(stage: ScenarioStage): Promise<void> {
     stage.check({
       claim: 'C20',
       id: 'afterRetry',
-      expected: `pid ${producerIdOf(stage, process)}, epoch 0, sequence 0`,
+      expected: `pid ${producerIdOf(stage, startMark, process)}, epoch 0, sequence 0`,
       observed: stateText(await stateOf()),
     });
   });
 }
 
 /** The id that InitProducerId gave to the process, as its frame has it. */
-function producerIdOf(stage: ScenarioStage, { clientId }: LabProcess): number {
-  const [given] = stage.frames(0, { clientId, api: 'InitProducerId' });
+function producerIdOf(stage: ScenarioStage, mark: number, { clientId }: LabProcess): number {
+  const [given] = stage.frames(mark, { clientId, api: 'InitProducerId' });
   return given?.producerId ?? -1;
 }
 

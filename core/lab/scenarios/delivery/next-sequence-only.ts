@@ -17,9 +17,9 @@ export const nextSequenceOnly: Scenario = {
 async function run(stage: ScenarioStage): Promise<void> {
   const { platform, bootstrap } = stage.lab;
   const topic = stage.topic('orders');
-  const clientId = stage.unique('raw-gap');
+  const clientId = `${topic}-raw`;
   const producer = new RawProducer({ platform, bootstrap, clientId });
-  const other = new RawProducer({ platform, bootstrap, clientId: stage.unique('raw-unknown') });
+  const other = new RawProducer({ platform, bootstrap, clientId: `${topic}-unknown` });
   try {
     await stage.step('next', async () => {
       await producer.init();

@@ -1,6 +1,7 @@
+import { RELEASE_OF } from '#core/config/client-profile.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
 import { eventsOf, firstBatch, keyless, listed, recordsOnDisk } from '../producing.ts';
-import { type Scenario, TODAY } from '../scenario.ts';
+import { createVariant, type Scenario, TODAY } from '../scenario.ts';
 import type { ScenarioStage } from '../scenario-stage.ts';
 
 const PARTITIONS = 3;
@@ -11,7 +12,7 @@ const RECORDS = 5;
  */
 const SKIPPING = '1 0 1 0 1';
 /** The last release whose own partitioner counts on with each record. */
-const LAST_IN_TURN = '2.3';
+const LAST_IN_TURN = '2.3.1';
 
 /** What is to be seen of the five records. */
 interface Told {
@@ -35,7 +36,7 @@ export const keylessInTurn: Scenario = {
   id: 'keyless-in-turn',
   chapter: 'partitioner',
   claims: ['C04'],
-  variants: [{ profile: '2.x', transactionVersion: 1 }, { profile: '3.x', transactionVersion: 1 }, TODAY],
+  variants: [{ ...createVariant('2.x', 1), release: LAST_IN_TURN }, createVariant('3.x', 1), TODAY],
   steps: ['default', 'named'],
   question: ['turn', 'one', 'chance'],
   run,
@@ -63,6 +64,8 @@ async function run(stage: ScenarioStage): Promise<void> {
 
 /** RoundRobinPartitioner by its name: exact from 4.0 on; before, a new batch lets it skip a partition (KAFKA-9965). */
 async function named(stage: ScenarioStage): Promise<void> {
+  // RoundRobinPartitioner does not exist in 2.3, so this step uses the generation's last release.
+  stage.facts['namedRelease'] = RELEASE_OF[stage.variant.profile];
   const topic = stage.topic('named', { partitions: PARTITIONS });
   const process = await stage.producer({
     name: 'named',

@@ -70,6 +70,7 @@ function compare(stage: ScenarioStage, topic: string): void {
   stage.check({
     claim: 'C03',
     id: 'moved',
+    sources: ['recorded'],
     expected: String(MOVED_FROM_3_TO_5),
     observed: String(moved.length),
   });

@@ -87,6 +87,7 @@ function checkKnown(stage: ScenarioStage, topic: string): void {
   stage.check({
     claim: 'C02',
     id: 'java',
+    sources: ['recorded'],
     expected: KNOWN.map(([, partition]) => partition).join(''),
     observed: known()
       .map((key) => found.get(key) ?? '?')
@@ -111,12 +112,24 @@ function compareClients(stage: ScenarioStage, topic: string): void {
     ['kafkajs', kafkajs],
     ['murmur2Random', librdkafkaMurmur2Random],
   ] as const) {
-    stage.check({ claim: 'C02', id, expected: String(KEYS), observed: String(alike(partitions)) });
+    stage.check({
+      claim: 'C02',
+      id,
+      sources: ['recorded'],
+      expected: String(KEYS),
+      observed: String(alike(partitions)),
+    });
   }
   const crc = alike(librdkafkaConsistentRandom);
   stage.answerIs('third');
   stage.facts['crc32'] = crc;
-  stage.check({ claim: 'C02', id: 'librdkafka', expected: String(LIKE_CRC32), observed: String(crc) });
+  stage.check({
+    claim: 'C02',
+    id: 'librdkafka',
+    sources: ['recorded'],
+    expected: String(LIKE_CRC32),
+    observed: String(crc),
+  });
   checkRules(stage);
 }
 
@@ -137,5 +150,11 @@ function checkRules(stage: ScenarioStage): void {
   } as const satisfies { readonly [C in keyof typeof RECORDED_PARTITIONS]: KeyHashName };
   const clients = Object.keys(names) as (keyof typeof names)[];
   const agreeing = clients.filter((client) => told(names[client]) === RECORDED_PARTITIONS[client]);
-  stage.check({ claim: 'C02', id: 'rules', expected: clients.join(', '), observed: agreeing.join(', ') });
+  stage.check({
+    claim: 'C02',
+    id: 'rules',
+    sources: ['recorded'],
+    expected: clients.join(', '),
+    observed: agreeing.join(', '),
+  });
 }

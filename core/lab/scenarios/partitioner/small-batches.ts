@@ -17,6 +17,7 @@ export const smallBatches: Scenario = {
   chapter: 'partitioner',
   claims: ['C05'],
   variants: [TODAY],
+  sources: ['emulated-client', 'emulated-brokers'],
   steps: ['race', 'compare'],
   question: ['roundRobin', 'builtIn', 'same'],
   run,

@@ -1,9 +1,16 @@
 import type { EventOf } from '#core/observe/events.ts';
-import { pretendBrokers } from '../../experiments/pretended-brokers.ts';
 import type { LoadResult } from '../../producers/load-plan.ts';
 import type { Acknowledged } from '../../producers/producer-messages.ts';
-import { BATCH_SIZE, begun, eventsOf, keyless, LONG_LINGER_MS, listed } from '../producing.ts';
-import { type Scenario, TODAY } from '../scenario.ts';
+import {
+  BATCH_SIZE,
+  begun,
+  eventsOf,
+  keyless,
+  LONG_LINGER_MS,
+  listed,
+  waitForClosedBatches,
+} from '../producing.ts';
+import { createVariant, type Scenario, TODAY } from '../scenario.ts';
 import type { ScenarioStage } from '../scenario-stage.ts';
 
 const PARTITIONS = 3;
@@ -13,8 +20,8 @@ const RECORDS = 4_800;
 /** A record with its frame takes less. */
 const RECORD_MAX = 130;
 const LOAD_RECORDS = 10_000;
-/** Small batches: the choice among partitions is made some 3,000 times, as in a long day of large ones. */
-const SMALL_BATCH = 300;
+/** Yields at least 5,000 random partition choices, which puts `DEVIATION_MAX` five standard deviations from the mean. */
+const SMALL_BATCH = 100;
 const DEVIATION_MAX = 0.1;
 
 /** C06: the sticky partitioner, as it came (2.4) and as it is (3.3). */
@@ -22,7 +29,8 @@ export const stickyFillsBatches: Scenario = {
   id: 'sticky-fills-batches',
   chapter: 'partitioner',
   claims: ['C06'],
-  variants: [TODAY, { profile: '2.x', transactionVersion: 1 }],
+  variants: [TODAY, createVariant('2.x', 1)],
+  sources: ['emulated-brokers'],
   steps: ['fill', 'rest', 'spread'],
   question: ['atOnce', 'linger', 'flush'],
   run,
@@ -30,23 +38,15 @@ export const stickyFillsBatches: Scenario = {
 
 async function run(stage: ScenarioStage): Promise<void> {
   const topic = stage.topic('sticky', { partitions: PARTITIONS });
-  // A broker for each partition: what is due at a broker takes along whatever else waits for it.
-  const stop = pretendBrokers(stage.lab.broker, { prefix: topic, count: PARTITIONS });
-  try {
-    await fillAndSpread(stage, topic);
-  } finally {
-    stop();
-  }
-}
-
-async function fillAndSpread(stage: ScenarioStage, topic: string): Promise<void> {
   const process = await stage.producer({
     name: 'sticky',
     topic,
     config: { 'linger.ms': String(LONG_LINGER_MS), 'batch.size': String(BATCH_SIZE) },
   });
-  const mark = stage.mark();
+  // One broker per partition, because a request also takes the unfilled batches of the broker's other partitions.
+  stage.emulateBrokers(process.clientId, PARTITIONS);
   await stage.ask();
+  const mark = stage.mark();
   let sent: Promise<readonly Acknowledged[]> = Promise.resolve([]);
   await stage.step('fill', async () => {
     sent = begun(process.command({ kind: 'send', count: 0, records: keyless(RECORDS, VALUE_SIZE) }));
@@ -70,7 +70,7 @@ async function fill(stage: ScenarioStage, mark: number, topic: string): Promise<
     const left = RECORDS - recordsOf(written);
     return left * VALUE_SIZE < PARTITIONS * BATCH_SIZE && written;
   }, 'Full batches were not sent.');
-  const closed = eventsOf(stage, mark, 'producer.batchClosed', topic);
+  const closed = await waitForClosedBatches(stage, mark, topic, full.length);
   const reasons = [...new Set(closed.map(({ reason }) => reason))];
   const sizes = full.map(({ size }) => size);
   const [smallest = 0, largest = 0] = [Math.min(...sizes), Math.max(...sizes)];
@@ -161,7 +161,8 @@ async function spreadOut(stage: ScenarioStage): Promise<void> {
   const process = await stage.producer({
     name: 'spread',
     topic,
-    config: { 'batch.size': String(SMALL_BATCH) },
+    // Adaptive partitioning weights the choice by queue length, which depends on scheduling.
+    config: { 'batch.size': String(SMALL_BATCH), 'partitioner.adaptive.partitioning.enable': 'false' },
     tellsOfBatches: false,
   });
   const load = {
@@ -180,12 +181,14 @@ async function spreadOut(stage: ScenarioStage): Promise<void> {
   stage.check({
     claim: 'C06',
     id: 'acknowledged',
+    sources: [],
     expected: String(LOAD_RECORDS),
     observed: String(acknowledged),
   });
   stage.check({
     claim: 'C06',
     id: 'spread',
+    sources: [],
     expected: `≤ ${DEVIATION_MAX * 100} %`,
     observed: `${(deviation * 100).toFixed(1)} %`,
     ok: deviation <= DEVIATION_MAX,

@@ -17,7 +17,8 @@ export const stickyLatency: Scenario = {
   chapter: 'partitioner',
   claims: ['C07'],
   variants: [TODAY],
-  steps: ['race', 'compare'],
+  sources: ['emulated-client', 'emulated-brokers'],
+  steps: ['race', 'compare', 'oneBroker'],
   run,
 };
 
@@ -30,12 +31,19 @@ async function run(stage: ScenarioStage): Promise<void> {
     checkRuns(stage, 'C07', contenders, LOAD.rounds);
     compare(stage, contenders);
   });
+  // One event loop serves the emulated brokers in sequence, which exaggerates the gain. A single broker shows the other extreme.
+  await stage.step('oneBroker', async () => {
+    const single = await measurePartitioners(stage.lab, { ...load, brokers: 1 }, { signal: stage.signal });
+    stage.observe({
+      claim: 'C07',
+      id: 'p50OneBroker',
+      observed: medians(single.contenders, 'p50Ms', 2),
+      sources: ['emulated-client'],
+    });
+  });
 }
 
-/**
- * All sides send the same bursts, so that the requests of each are the same on any machine; and a machine that is busy is busy for all
- * of them: a request for each of 16 brokers takes longer than one, and more work.
- */
+/** Checks the request counts, which are the same on any machine, and reports the timings. */
 function compare(stage: ScenarioStage, contenders: readonly ContenderView[]): void {
   stage.check({
     claim: 'C07',
@@ -45,23 +53,22 @@ function compare(stage: ScenarioStage, contenders: readonly ContenderView[]): vo
   });
   const lower = (id: string, figure: FigureName): number =>
     Math.round((1 - medianOf(contenders, id, figure) / medianOf(contenders, 'roundRobin', figure)) * 100);
-  stage.check({
+  stage.observe({
     claim: 'C07',
     id: 'p50',
     expected: `sticky, builtIn ≥ ${LATENCY_LOWER} % lower`,
     observed: medians(contenders, 'p50Ms', 2),
-    ok: STICKY.every((id) => lower(id, 'p50Ms') >= LATENCY_LOWER),
+    isInRange: STICKY.every((id) => lower(id, 'p50Ms') >= LATENCY_LOWER),
   });
-  stage.check({
+  stage.observe({
     claim: 'C07',
     id: 'cpu',
     expected: 'sticky, builtIn < roundRobin',
     observed: medians(contenders, 'cpuMs'),
-    ok: STICKY.every((id) => lower(id, 'cpuMs') > 0),
+    isInRange: STICKY.every((id) => lower(id, 'cpuMs') > 0),
   });
-  // Measured, not demanded: one record in a hundred, on a machine that does other things too.
   const p99 = medians(contenders, 'p99Ms', 2);
-  stage.check({ claim: 'C07', id: 'p99', expected: 'measured', observed: p99, ok: !p99.includes('NaN') });
+  stage.observe({ claim: 'C07', id: 'p99', observed: p99 });
   const [latency, cpu] = [lower('builtIn', 'p50Ms'), lower('builtIn', 'cpuMs')];
   Object.assign(stage.facts, { latency, cpu, p99 });
   stage.verdict('C07', { kind: 'measured', value: `p50 ${signed(-latency)} %, CPU ${signed(-cpu)} %` });

@@ -20,7 +20,7 @@ export const beginIsLocal: Scenario = {
 async function run(stage: ScenarioStage): Promise<void> {
   const topic = stage.topic('orders');
   const process = await stage.step('init', () =>
-    stage.producer({ name: 'begin', topic, transactionalId: stage.unique('begin-is-local') }),
+    stage.producer({ name: 'begin', topic, transactionalId: stage.unique('begin') }),
   );
   await stage.ask();
   await stage.step('begin', () => begin(stage, process));
@@ -32,7 +32,10 @@ async function begin(stage: ScenarioStage, process: LabProcess): Promise<void> {
   await process.command({ kind: 'begin' });
   // Time enough for whatever it might send.
   await sleep(stage.lab.platform.clock, THINK_MS);
-  const frames = stage.frames(mark, { clientId: process.clientId });
+  // The client connects and refreshes metadata in the background, whether or not a transaction begins.
+  const frames = stage
+    .frames(mark, { clientId: process.clientId })
+    .filter(({ api }) => api !== 'Metadata' && api !== 'ApiVersions');
   stage.facts['frames'] = frames.length;
   stage.answerIs('none');
   stage.check({

@@ -38,7 +38,7 @@ async function run(stage: ScenarioStage): Promise<void> {
   const input = stage.topic('input');
   const output = stage.topic('output');
   const transactionalId = stage.unique('pipeline');
-  const application = { input, output, groupId: transactionalId, transactionalId };
+  const application = { input, output, groupId: stage.group('pipeline'), transactionalId };
   Object.assign(stage.facts, { id: transactionalId, input, output });
   const process = await stage.step('firstRound', () => firstRound(stage, application));
   await stage.ask();
@@ -139,9 +139,9 @@ async function restart(stage: ScenarioStage, application: Application): Promise<
 }
 
 /** The same crash in an application that commits its offsets after its outputs, without a transaction. */
-async function without(stage: ScenarioStage, { input, groupId }: Application): Promise<void> {
+async function without(stage: ScenarioStage, { input }: Application): Promise<void> {
   const output = stage.topic('output-without');
-  const application = { input, output, groupId: `${groupId}-without`, transactionalId: null };
+  const application = { input, output, groupId: stage.group('pipeline-without'), transactionalId: null };
   const process = await start(stage, application);
   await round(process, application, true);
   await round(process, application, false);

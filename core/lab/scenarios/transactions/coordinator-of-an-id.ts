@@ -10,7 +10,7 @@ import { frameRefs, homeOf, lastFrame, TRANSACTION_STATE } from './facts.ts';
 
 /** Ids with Java's own hash of them; the second one is the smallest int32, of which Kafka's Utils.abs makes 0. */
 const KNOWN_HASHES = [
-  { check: 'knownHash', transactionalId: 'my-transactional-id', hash: -959806496 },
+  { check: 'knownHash', transactionalId: 'fencepost-c30-known-hash', hash: -605062079 },
   { check: 'smallestHash', transactionalId: 'polygenelubricants', hash: -2147483648 },
 ] as const;
 
@@ -73,12 +73,14 @@ async function find(stage: ScenarioStage, topic: string, transactionalId: string
 async function hash(stage: ScenarioStage): Promise<void> {
   const count = stage.lab.logsOf(TRANSACTION_STATE).length;
   for (const { check, transactionalId, hash: known } of KNOWN_HASHES) {
+    stage.reserveExactId(transactionalId);
     const producer = stage.ownProducer({ 'transactional.id': transactionalId });
     await producer.initTransactions();
     await producer.close();
     stage.check({
       claim: 'C30',
       id: check,
+      sources: ['recorded'],
       expected: String(positive(known) % count),
       observed: homesOf(stage, transactionalId),
       refs: [{ kind: 'transaction', transactionalId }],

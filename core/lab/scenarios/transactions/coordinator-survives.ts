@@ -37,8 +37,8 @@ interface Play {
 
 async function run(stage: ScenarioStage): Promise<void> {
   const play = await stage.step('life', () => life(stage));
-  await stage.step('halfWay', () => halfWay(stage, play));
   await stage.ask();
+  await stage.step('halfWay', () => halfWay(stage, play));
   await stage.step('kill', () => kill(stage, play));
   await stage.step('restart', () => restart(stage, play));
   await stage.step('read', () => read(stage, play));
@@ -140,7 +140,7 @@ async function restart(stage: ScenarioStage, play: Play): Promise<void> {
   stage.check({ claim: 'C43', id: 'openAfter', expected: WHOLE_LIFE, observed: await disk.statesOf('open') });
 }
 
-async function read(stage: ScenarioStage, { broker, decided }: Play): Promise<void> {
+async function read(stage: ScenarioStage, { broker, decided, disk }: Play): Promise<void> {
   const next = await outcomeOf(transaction(decided, orders(0, 'o-4'), 'commit'));
   stage.check({
     claim: 'C43',
@@ -149,6 +149,11 @@ async function read(stage: ScenarioStage, { broker, decided }: Play): Promise<vo
     observed: next,
     refs: [{ kind: 'process', process: decided.id }],
   });
+  // commitTransaction returns before the marker is written.
+  await stage.eventually(
+    async () => (await disk.statesOf('decided')).endsWith('CompleteCommit'),
+    'The last commit did not complete.',
+  );
   const { records } = await readThrough(stage, TOPIC, 'read_committed', bootstrapOf(broker));
   stage.check({ claim: 'C43', id: 'committed', expected: 'o-1 o-2 o-3 o-4', observed: keysText(records) });
 }

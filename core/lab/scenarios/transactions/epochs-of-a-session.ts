@@ -39,7 +39,7 @@ async function session(stage: ScenarioStage, topic: string, transactionalId: str
   stage.check({
     claim: 'C40',
     id: 'producerIds',
-    expected: batches.map(() => producerId).join(' '),
+    expected: TRANSACTIONS_OF_A_SESSION.map(() => producerId).join(' '),
     observed: batches.map((batch) => batch.producerId).join(' '),
     refs,
   });
@@ -47,7 +47,7 @@ async function session(stage: ScenarioStage, topic: string, transactionalId: str
   stage.check({
     claim: 'C40',
     id: 'epochs',
-    expected: batches.map((_, n) => producerEpoch + (rises ? n : 0)).join(' '),
+    expected: TRANSACTIONS_OF_A_SESSION.map((_, n) => producerEpoch + (rises ? n : 0)).join(' '),
     observed: epochs,
     refs,
   });
@@ -55,7 +55,7 @@ async function session(stage: ScenarioStage, topic: string, transactionalId: str
   stage.check({
     claim: 'C40',
     id: 'sequences',
-    expected: batches.map((_, n) => (rises ? 0 : n)).join(' '),
+    expected: TRANSACTIONS_OF_A_SESSION.map((_, n) => (rises ? 0 : n)).join(' '),
     observed: batches.map((batch) => batch.baseSequence).join(' '),
     refs,
   });

@@ -53,15 +53,16 @@ export function homeOf(stage: ScenarioStage, transactionalId: string): number {
   return coordinatorPartition(transactionalId, stage.lab.logsOf(TRANSACTION_STATE).length);
 }
 
-/** What __transaction_state holds of an id, oldest first. */
+/** Returns an ID's records in __transaction_state, oldest first. Records up to a tombstone belong to an earlier run and are skipped. */
 export function stateRecords(
   stage: ScenarioStage,
   transactionalId: string,
 ): readonly TransactionRecordView[] {
-  return newestTransactionRecordViews(
+  const records = newestTransactionRecordViews(
     stage.log(TRANSACTION_STATE, homeOf(stage, transactionalId)),
     transactionalId,
   );
+  return records.slice(records.findLastIndex(({ value }) => value === null) + 1);
 }
 
 /** `Empty Ongoing PrepareCommit`; a tombstone is `null`. */
@@ -113,15 +114,15 @@ export async function transaction(
   if (end !== 'open') await process.command({ kind: end });
 }
 
-/** The error code of an exchange: at its top, or of the first partition that has one. */
-export function codeOf(frame: FrameFact | undefined): number {
-  if (frame === undefined) return 0;
+/** Returns an exchange's top-level or first partition error code, or undefined if there was no exchange. */
+export function codeOf(frame: FrameFact | undefined): number | undefined {
+  if (frame === undefined) return undefined;
   return frame.errorCode === 0 ? (frame.partitionErrors[0]?.errorCode ?? 0) : frame.errorCode;
 }
 
 /** `47 INVALID_PRODUCER_EPOCH` */
-export function codeText(code: number): string {
-  return `${code} ${errorName(code)}`;
+export function codeText(code: number | undefined): string {
+  return code === undefined ? 'no response' : `${code} ${errorName(code)}`;
 }
 
 /** The newest exchange of a process with an API since `mark`. */

@@ -41,14 +41,11 @@ async function kill(stage: ScenarioStage, topic: string, transactionalId: string
   await transaction(process, orders(0, 'o-1', 'o-2'), 'open');
   await process.kill();
   const { exit } = process;
-  const { freezesBy } = stage.lab.stage;
   stage.check({
     claim: 'C39',
     id: 'killed',
     expected: 'SIGKILL',
     observed: exit?.signal ?? 'none',
-    // Where there are no signals, a process is ended with a code.
-    ok: freezesBy === 'signal' ? exit?.signal === 'SIGKILL' : exit !== null,
     refs: [{ kind: 'process', process: process.id }],
   });
   stage.check({

@@ -29,12 +29,12 @@ export const markersTakeOffsets: Scenario = {
 async function run(stage: ScenarioStage): Promise<void> {
   const topic = stage.topic('orders', { partitions: PARTITIONS });
   const transactionalId = stage.unique('markers');
+  await stage.ask();
   const process = await stage.step('write', async () => {
     const started = await stage.producer({ name: 'orders', topic, transactionalId });
     await transaction(started, [...orders(0, 'o-1', 'o-2'), ...orders(1, 'o-3')], 'open');
     return started;
   });
-  await stage.ask();
   await stage.step('markers', () => markers(stage, process, transactionalId));
   await stage.step('gap', () => gap(stage, process, transactionalId));
 }

@@ -1,10 +1,12 @@
 import type { ClaimId } from '#core/lab-api/scenario-views.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
+import { listed } from '../producing.ts';
 import { BEFORE_KIP_890, type Scenario, TODAY } from '../scenario.ts';
 import type { ScenarioStage } from '../scenario-stage.ts';
 import {
   completed,
   frameRefs,
+  homeOf,
   lastFrame,
   orders,
   stateRecords,
@@ -65,11 +67,11 @@ async function end(stage: ScenarioStage, process: LabProcess, how: End): Promise
     claim: 'C35',
     id: `answered${name}`,
     expected: 'Prepare, then answer',
-    observed: isBefore(stage, mark, `Prepare${name}`) ? 'Prepare, then answer' : 'answer first',
+    observed: isBefore(stage, mark, process, `Prepare${name}`) ? 'Prepare, then answer' : 'answer first',
     refs: frameRefs(answer),
   });
   check('C37', 'complete', `Complete${name}`, statesIn(records.slice(1)));
-  check('C37', 'left', 'none', complete?.value?.partitions.join(' ') || 'none');
+  check('C37', 'left', 'none', complete?.value ? listed(complete.value.partitions) : 'no record');
   const marks = Array.from({ length: PARTITIONS }, () => how.toUpperCase()).join(' ');
   check('C37', 'order', `Prepare${name} ${marks} Complete${name}`, orderSince(stage, mark, process));
 }
@@ -89,13 +91,30 @@ function orderSince(stage: ScenarioStage, mark: number, { settings }: LabProcess
 }
 
 /** Whether the record of the decision was in the log before EndTxn was answered. */
-function isBefore(stage: ScenarioStage, mark: number, state: string): boolean {
+function isBefore(
+  stage: ScenarioStage,
+  mark: number,
+  { clientId, settings }: LabProcess,
+  state: string,
+): boolean {
+  const partition = homeOf(stage, settings.transactionalId ?? '');
   const events = stage.events(mark);
   const written = events.find(
-    (event) => event.type === 'log.appended' && event.data.topic === TRANSACTION_STATE,
+    (event) =>
+      event.type === 'log.appended' &&
+      event.data.topic === TRANSACTION_STATE &&
+      event.data.partition === partition,
   );
-  const decided = events.find((event) => event.type === 'txn.stateChanged' && event.data.to === state);
-  const answered = events.find((event) => event.type === 'frame.exchanged' && event.data.api === 'EndTxn');
+  const decided = events.find(
+    (event) =>
+      event.type === 'txn.stateChanged' &&
+      event.data.transactionalId === settings.transactionalId &&
+      event.data.to === state,
+  );
+  const answered = events.find(
+    (event) =>
+      event.type === 'frame.exchanged' && event.data.clientId === clientId && event.data.api === 'EndTxn',
+  );
   const seq = answered?.seq ?? -1;
   return (written?.seq ?? seq) < seq && (decided?.seq ?? seq) < seq;
 }

@@ -2,11 +2,9 @@
 import type { ConsumerRecord } from '#core/client/consumer/consumer.ts';
 import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import type { Isolation } from '../../readers/lab-consumer.ts';
-import { ScenarioFailure } from '../scenario-errors.ts';
 import type { ScenarioStage } from '../scenario-stage.ts';
 
 const POLL_MS = 100;
-const POLLS_MAX = 100;
 
 /** What a reader was given, and where it stands. */
 export interface ReadThrough {
@@ -35,15 +33,15 @@ export async function readThrough(
   consumer.seekToBeginning(partitions);
   const endOffsets = await consumer.endOffsets(partitions);
   const records: ConsumerRecord[] = [];
-  for (let polls = 0; polls < POLLS_MAX; polls++) {
+  return stage.eventually(async () => {
     const positions = await positionsOf(consumer, partitions);
     if (positions.every((position, i) => position >= (endOffsets[i] ?? 0))) {
       await consumer.close(0);
       return { records, positions, endOffsets };
     }
     records.push(...(await consumer.poll(POLL_MS)));
-  }
-  throw new ScenarioFailure(`A ${isolation} reader did not come to the end of ${topic}.`);
+    return false;
+  }, `The ${isolation} consumer did not reach the end of ${topic}.`);
 }
 
 function positionsOf(

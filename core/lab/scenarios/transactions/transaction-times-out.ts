@@ -1,4 +1,3 @@
-import { sleep } from '#core/base/clock.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
 import { BEFORE_KIP_890, type Scenario, TODAY } from '../scenario.ts';
 import type { ScenarioStage } from '../scenario-stage.ts';
@@ -19,7 +18,7 @@ import {
 } from './facts.ts';
 import { keysText, readThrough } from './readers.ts';
 
-const TIMEOUT_MS = 200;
+const TIMEOUT_MS = 2_000;
 
 /** C34: a transaction that nobody ends is aborted by the coordinator. */
 export const transactionTimesOut: Scenario = {
@@ -35,6 +34,7 @@ export const transactionTimesOut: Scenario = {
 async function run(stage: ScenarioStage): Promise<void> {
   const topic = stage.topic('orders');
   const transactionalId = stage.unique('times-out');
+  await stage.ask();
   const process = await stage.step('open', async () => {
     const started = await stage.producer({
       name: 'forgetful',
@@ -46,17 +46,17 @@ async function run(stage: ScenarioStage): Promise<void> {
     Object.assign(stage.facts, { id: transactionalId, timeoutMs: TIMEOUT_MS });
     return started;
   });
-  await stage.ask();
   await stage.step('wait', () => wait(stage, process, transactionalId));
   await stage.step('afterwards', () => afterwards(stage, process));
 }
 
-/** Waits for the real timeout, then runs the coordinator's periodic check early. The shared clock is not advanced. */
+/**
+ * Waits for the coordinator's periodic timeout check. Advancing the lab's clock would also time out the user's transactions, and
+ * forcing the abort would prove nothing.
+ */
 async function wait(stage: ScenarioStage, process: LabProcess, transactionalId: string): Promise<void> {
   const { topic } = process.settings;
   const data = dataOf(stage, topic, 0).at(-1);
-  await sleep(stage.lab.platform.clock, TIMEOUT_MS + 2);
-  stage.lab.broker.transactions.abortOverdue();
   const marker = await stage.eventually(
     () => markersOf(stage, topic, 0)[0],
     'The coordinator did not end the transaction.',

@@ -6,7 +6,7 @@ import { isFlexible, requestCodec } from '#core/protocol/schema/codec.ts';
 import { BEFORE_KIP_890, type Scenario, TODAY } from '../scenario.ts';
 import { ScenarioFailure } from '../scenario-errors.ts';
 import type { ScenarioStage } from '../scenario-stage.ts';
-import { batchRef, dataOf, frameRefs, lastFrame, orders, stateRecords, transaction } from './facts.ts';
+import { batchRef, dataOf, frameRefs, orders, stateRecords, transaction } from './facts.ts';
 
 /** C41: the request names the transactional id (since 0.11, Produce v3); the batches inside it do not. */
 export const whatProduceCarries: Scenario = {
@@ -39,7 +39,7 @@ async function produce(stage: ScenarioStage, topic: string, transactionalId: str
   const process = await stage.producer({ name: 'orders', topic, transactionalId });
   const mark = stage.mark();
   await transaction(process, orders(0, 'o-1', 'o-2'), 'commit');
-  const fact = lastFrame(stage, mark, { process, api: 'Produce' });
+  const [fact] = stage.frames(mark, { clientId: process.clientId, api: 'Produce' });
   const stored = stage.lab.frames.get(fact?.frame ?? -1);
   if (stored === undefined) throw new ScenarioFailure('The bytes of the Produce request are gone.');
   const reader = new ByteReader(stored.request);

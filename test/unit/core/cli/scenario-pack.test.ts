@@ -31,7 +31,7 @@ describe('the pack of a scenario', { timeout: 60_000 }, () => {
     for (const line of told.out.split('\n').slice(0, 3)) expect(opened.out).toContain(line);
     expect(opened.out).toContain('scenario next-sequence-only: ');
     expect(opened.out).not.toContain('{"');
-    expect((await fencepost('open', pack, '--language', 'ko')).out).toMatch(/ok {2}C21 holds .*[가-힣]/);
+    expect((await fencepost('open', pack, '--language', 'ko')).out).toMatch(/PASSED C21 holds .*[가-힣]/);
     const { scenario } = JSON.parse((await fencepost('open', pack, '--json')).out);
     expect(scenario.definition).toMatchObject({ profile: '4.x', transactionVersion: 2 });
     expect(scenario.verdicts).toMatchObject([{ claim: 'C21', ok: true, verdict: { kind: 'holds' } }]);

@@ -16,7 +16,16 @@ const SCENARIO = {
 const NEVER = new Promise<void>(() => undefined);
 
 function check(extra: Partial<CheckView> = {}): CheckView {
-  return { claim: 'C17', id: 'count', expected: '1', observed: '1', ok: true, refs: [], ...extra };
+  return {
+    claim: 'C17',
+    id: 'count',
+    expected: '1',
+    observed: '1',
+    result: 'passed',
+    sources: ['measured'],
+    refs: [],
+    ...extra,
+  };
 }
 
 let clock: SimClock;
@@ -54,15 +63,15 @@ describe('steps', () => {
 
   test('have failed when one of their checks is not as expected', async () => {
     const book = open();
-    await book.step('first', () => void book.check(check({ observed: '2', ok: false })));
+    await book.step('first', () => void book.check(check({ observed: '2', result: 'failed' })));
     expect(book.view().steps[0]?.state).toBe('failed');
   });
 
-  test('have failed when they throw, and what they throw goes on', async () => {
+  test('are inconclusive when they throw, and rethrow the error', async () => {
     const book = open();
     const failure = new ScenarioFailure('it did not come');
     await expect(book.step('first', () => Promise.reject(failure))).rejects.toBe(failure);
-    expect(book.view().steps[0]?.state).toBe('failed');
+    expect(book.view().steps[0]?.state).toBe('inconclusive');
   });
 
   test('have to be announced in the outline, and checks belong to one that runs', async () => {
@@ -102,37 +111,38 @@ describe('the question', () => {
 });
 
 describe('outcomes', () => {
-  test('are as told when every check of the claim is as expected, with the verdict that was given', async () => {
+  test.each([
+    [['passed'], { ok: true, result: 'passed', verdict: { kind: 'measured' } }],
+    [['passed', 'observed'], { ok: true, result: 'observed', verdict: { kind: 'measured' } }],
+    [['passed', 'inconclusive'], { ok: true, result: 'inconclusive', verdict: { kind: 'inconclusive' } }],
+    [['failed', 'inconclusive'], { ok: false, result: 'failed', verdict: { kind: 'doesNotHold' } }],
+    [[], { ok: false, result: 'inconclusive', verdict: { kind: 'inconclusive' } }],
+  ] as const)('of the checks %j are %j, whatever the other claim shows', async (results, outcome) => {
     const book = open();
     await book.step('first', () => {
-      book.check(check());
+      for (const result of results) book.check(check({ result }));
       book.check(check({ claim: 'C18' }));
     });
-    book.verdict('C18', { kind: 'measured', value: '3 %' });
+    book.verdict('C17', { kind: 'measured', value: '3 %' });
     expect(book.view().outcomes).toEqual([]);
     book.end();
-    expect(book.view().outcomes).toEqual([
-      { claim: 'C17', ok: true, verdict: { kind: 'holds' } },
-      { claim: 'C18', ok: true, verdict: { kind: 'measured', value: '3 %' } },
-    ]);
+    expect(book.view().outcomes).toMatchObject([outcome, { result: 'passed', verdict: { kind: 'holds' } }]);
   });
 
-  test('are not when a check is otherwise, when nothing was checked, or when the run did not come to its end', async () => {
-    const book = open();
-    await book.step('first', () => void book.check(check({ observed: '2', ok: false })));
-    book.verdict('C17', { kind: 'since', version: '3.0' });
-    book.end();
-    const notShown = { ok: false, verdict: { kind: 'doesNotHold' } };
-    expect(book.view().outcomes).toEqual([
-      { claim: 'C17', ...notShown },
-      { claim: 'C18', ...notShown },
-    ]);
-    const broken = open();
-    await broken.step('first', () => void broken.check(check()));
-    broken.end(new ScenarioFailure('it did not come'));
-    expect(broken.view()).toMatchObject({ state: 'failed', failure: 'it did not come' });
-    expect(broken.view().outcomes[0]).toMatchObject(notShown);
-  });
+  test.each([new ScenarioFailure('timed out'), new TypeError('crashed'), new ScenarioCancelled()])(
+    'are inconclusive after %s',
+    async (error) => {
+      const book = open();
+      await book.step('first', () => book.check(check()));
+      if (error instanceof ScenarioCancelled) book.cancel();
+      book.end(error);
+      expect(book.view().outcomes[0]).toMatchObject({
+        ok: false,
+        result: 'inconclusive',
+        verdict: { kind: 'inconclusive' },
+      });
+    },
+  );
 
   test('name what broke a run by mistake', () => {
     const book = open();
@@ -154,7 +164,7 @@ describe('a run that is cancelled', () => {
     book.end(new ScenarioCancelled());
     const view = book.view();
     expect(view).toMatchObject({ state: 'cancelled', failure: null });
-    expect(view.steps.map(({ state }) => state)).toEqual(['failed', 'waiting']);
+    expect(view.steps.map(({ state }) => state)).toEqual(['inconclusive', 'waiting']);
   });
 
   test('stays as it ended, whatever its step still does', async () => {

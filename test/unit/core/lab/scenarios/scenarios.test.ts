@@ -101,7 +101,7 @@ describe('scenarios', () => {
     const made = scenario(async (stage) => {
       const topic = stage.topic('t');
       process = await stage.producer({ name: 'held', topic });
-      stage.onRequest(Produce as unknown as ApiDefinition, () => {
+      stage.onRequest(Produce as unknown as ApiDefinition, process.clientId, () => {
         isHeld = true;
         return NEVER;
       });
@@ -167,7 +167,7 @@ describe('scenarios', () => {
       await stage.step('only', async () => {
         const straggler = stages[0] as ScenarioStage;
         expect(() => straggler.topic('t')).toThrow(ScenarioCancelled);
-        expect(() => straggler.onRequest(Produce as unknown as ApiDefinition, () => NEVER)).toThrow(
+        expect(() => straggler.onRequest(Produce as unknown as ApiDefinition, 'late', () => NEVER)).toThrow(
           ScenarioCancelled,
         );
         await expect(straggler.producer({ name: 'late', topic })).rejects.toThrow(ScenarioCancelled);
@@ -205,24 +205,71 @@ describe('scenarios', () => {
     expect(running.lab.stage.all().filter(({ settings }) => settings.name === 'late')).toEqual([]);
   }, 60_000);
 
-  test('keep the topics of the newest run of each set of rules, and take those of older ones away', async () => {
+  test("delete the previous run's data and its links, but keep its result", async () => {
     const made = scenario(
-      async (stage) => {
-        stage.topic('t');
-        await only(stage, 'as told');
-      },
+      (stage) =>
+        stage.step('only', () => {
+          const refs = [{ kind: 'batch', topic: stage.topic('t'), partition: 0, baseOffset: 0 }] as const;
+          stage.check({ claim: 'C17', id: 'x', expected: '1', observed: '1', refs });
+        }),
       { variants: [TODAY, BEFORE_KIP_890] },
     );
     const scenarios = new Scenarios(running.lab, [made]);
     const run = (variant: ScenarioVariant) =>
       scenarios.start({ scenario: 'made-up', variant, hasPerson: false }).ended;
     const old = await run(TODAY);
-    const other = await run(BEFORE_KIP_890);
-    const newest = await run(TODAY);
-    const names = running.lab.topicNames();
-    expect(names).toEqual(expect.arrayContaining([...other.topics, ...newest.topics]));
-    expect(names).not.toContain(old.topics[0]);
-    expect(new Set([...old.topics, ...other.topics, ...newest.topics]).size).toBe(3);
+    const latest = await run(BEFORE_KIP_890);
+    expect(running.lab.topicNames().filter((name) => name.startsWith('c17'))).toEqual(latest.topics);
+    expect(scenarios.list().scenarios[0]?.lastRuns).toMatchObject([
+      { hasData: false, topics: [], steps: [{ checks: [{ refs: [] }] }], outcomes: old.outcomes },
+      latest,
+    ]);
+    expect(codeOf(() => scenarios.evidenceOf(old.run))).toBe('NO_SUCH_RUN');
+  });
+
+  test('store the course progress until it is reset', async () => {
+    const load = () => new Scenarios(running.lab, [scenario((stage) => only(stage, 'wrong'))]);
+    const { outcomes } = await load().start({ scenario: 'made-up', hasPerson: false }).ended;
+    expect(load().list().scenarios[0]?.progress).toEqual([{ variant: TODAY, outcomes }]);
+    await load().reset({ includeProgress: true });
+    expect(load().list().scenarios[0]?.progress).toEqual([{ variant: TODAY, outcomes: [] }]);
+  });
+
+  test('ignore the records that an earlier start of the lab wrote under the same transactional ID', async () => {
+    for (let start = 0; start < 2; start++) {
+      const { ended } = new Scenarios(running.lab).start({ scenario: 'begin-is-local', hasPerson: false });
+      expect((await ended).outcomes).toMatchObject([{ result: 'passed' }]);
+    }
+  }, 60_000);
+
+  test('restore the transaction version after an interrupted run, which is inconclusive', async () => {
+    const interrupted = scenario(
+      (stage) => {
+        new Scenarios(running.lab).restoreTransactionVersion();
+        return only(stage, 'wrong');
+      },
+      { variants: [BEFORE_KIP_890] },
+    );
+    const { ended } = new Scenarios(running.lab, [interrupted]).start({
+      scenario: 'made-up',
+      hasPerson: false,
+    });
+    expect((await ended).outcomes).toMatchObject([{ result: 'inconclusive' }]);
+    expect(running.lab.transactionVersion).toBe(2);
+  });
+
+  test("apply faults and emulated brokers only to the run's client", async () => {
+    const made = scenario(async (stage) => {
+      const topic = stage.topic('t');
+      stage.onRequest(Produce, 'scenario-client', () => NEVER);
+      stage.emulateBrokers('scenario-client', 3);
+      await running.lab.writePlain(topic, [{ partition: 0, key: 'k', value: 'v' }]);
+      expect(await stage.admin().describeTopics([topic])).toMatchObject([
+        { partitions: [{ leader: running.lab.broker.nodeId }] },
+      ]);
+    });
+    const { ended } = new Scenarios(running.lab, [made]).start({ scenario: 'made-up', hasPerson: false });
+    expect((await ended).failure).toBeNull();
   });
 
   test('do not hold up a lab that is stopped', async () => {
@@ -255,6 +302,8 @@ describe('a run as evidence', () => {
         claim: 'C17',
         ok: true,
         verdict: { kind: 'holds' },
+        result: 'passed',
+        sources: ['measured'],
         checks: [
           {
             step: 'only',
@@ -264,6 +313,8 @@ describe('a run as evidence', () => {
             observed: 'as told',
             ok: true,
             refs: [],
+            result: 'passed',
+            sources: ['measured'],
           },
         ],
       },
