@@ -115,6 +115,13 @@ export class Broker {
     return this.#parts.services.topics;
   }
 
+  /** Returns the error message that CreateTopics would return for this name, or undefined if the topic can be created. */
+  validateNewTopic(name: string): string | undefined {
+    const topic = { name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
+    const checked = this.#parts.services.topicCreation.check(topic);
+    return 'error' in checked ? checked.message : undefined;
+  }
+
   get transactions(): TransactionCoordinator {
     return this.#parts.services.transactions;
   }

@@ -257,3 +257,11 @@ export type KeyPlacesView = {
   /** Share of all possible keys that move, 0 to 1: 1 − min(N, M) / lcm(N, M). Null without the question. */
   readonly movedShare: number | null;
 };
+
+/** The result of validating a producer's settings without starting it. Messages are in Kafka's original English. */
+export type ProducerValidationView = {
+  /** The errors of the client and the broker; empty if the producer can start. */
+  readonly errors: readonly string[];
+  /** The settings that the client would change without an error, such as disabling idempotence. */
+  readonly notes: readonly string[];
+};

@@ -5,7 +5,13 @@
 
 import type { Json } from '#core/observe/events.ts';
 import { type Call, command, query } from './call.ts';
-import type { ConfigExaminationView, ExamineInput, KeyPlacesView, PlaceInput } from './config-views.ts';
+import type {
+  ConfigExaminationView,
+  ExamineInput,
+  KeyPlacesView,
+  PlaceInput,
+  ProducerValidationView,
+} from './config-views.ts';
 import type { DemoAction, DemoCheckpoint, DemoView } from './demo-views.ts';
 import { evidenceContract } from './evidence-contract.ts';
 import type { EvidenceScenario, EvidenceSelection } from './evidence-views.ts';
@@ -96,6 +102,8 @@ export const labContract = {
   'experiments.cancel': command<null, null>(),
 
   'producers.list': query<null, Snapshot<readonly ProcessView[]>>(),
+  /** Validates the input of `producers.start` without side effects. */
+  'producers.validate': query<ProducerSettings, ProducerValidationView>(),
   'producers.start': command<ProducerSettings, ProcessView>(),
   'producers.twin': command<ProcessRef, ProcessView>(),
   'producers.freeze': command<ProcessRef, ProcessView>(),

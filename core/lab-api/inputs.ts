@@ -111,6 +111,7 @@ export const INPUTS: { readonly [N in CallName]: GenericSchema<unknown, InputOf<
   'experiments.run': object({ experiment: picklist(EXPERIMENTS) }),
   'experiments.cancel': nothing,
   'producers.list': nothing,
+  'producers.validate': producerSettings,
   'producers.start': producerSettings,
   'producers.twin': processRef,
   'producers.freeze': processRef,

@@ -107,7 +107,12 @@ export class LabSession {
   /** Resolves after the next frame is drawn: the lab sends no faster than the window draws. */
   async #onBatch(client: LabClient, batch: Batch): Promise<void> {
     for (const listener of this.#batchListeners) listener(batch);
-    if (batch.events.some((event) => event.type.startsWith('broker.') || event.type === 'lab.reset'))
+    // A scenario sets the transaction version for the duration of its run.
+    if (
+      batch.events.some(
+        ({ type }) => type.startsWith('broker.') || type === 'lab.reset' || type === 'scenario.changed',
+      )
+    )
       void this.describe();
     if (batch.resync && client === this.#client) await this.#loadEverything(client);
     await nextFrame();

@@ -1,19 +1,20 @@
-/**
- * What a person fills in to add a producer, and what Java's client would say to it before anything is started. Java's own
- * sentences stay in Java's words.
- */
-import type { ProducerSettings } from '#core/lab-api/views.ts';
+import type { ProducerValidationView } from '#core/lab-api/config-views.ts';
+import type { LabFailure, ProducerSettings } from '#core/lab-api/views.ts';
 import type { MessageKey } from '../text/en.ts';
+import { failureOf, type LabSession } from './lab-session.svelte.ts';
 
-/** A sentence of the window, or Java's. */
-export type Problem =
-  | { readonly key: MessageKey; readonly params?: { readonly [name: string]: string | number } }
-  | { readonly java: string };
+/** A message about one field. */
+type Problem = { readonly key: MessageKey; readonly params?: { readonly [name: string]: string | number } };
+
+/** The values of `compression.type`. */
+export const COMPRESSION_TYPES = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
+
+/** Properties that the lab sets itself, so that a line with one of them would not take effect. */
+const RESERVED_KEYS = ['bootstrap.servers', 'client.id', 'transactional.id', 'transaction.timeout.ms'];
 
 const TRANSACTION_TIMEOUT_MAX_MS = 900_000;
 const RECORDS_MAX = 1000;
 const RATE_MAX = 100;
-const IN_FLIGHT_MAX = 5;
 const TOPIC_NAME = /^[a-zA-Z0-9._-]{1,249}$/;
 const NAME_MAX = 200;
 const TRANSACTIONAL_ID_MAX = 32_767;
@@ -38,37 +39,7 @@ function parseProperties(text: string): {
   return { config, badLine: null };
 }
 
-/** ProducerConfig.postProcessAndValidateIdempotenceConfigs, as of 4.x. */
-function idempotenceProblems(
-  config: { readonly [key: string]: string },
-  isTransactional: boolean,
-): Problem[] {
-  const explicit = config['enable.idempotence'];
-  const acks = config['acks'] ?? 'all';
-  const isAll = acks === 'all' || acks === '-1';
-  const retries = config['retries'] ?? '2147483647';
-  const isOn = explicit !== 'false';
-  const problems: Problem[] = [];
-  if (isOn && explicit === 'true' && retries === '0') {
-    problems.push({ java: 'Must set retries to non-zero when using the idempotent producer.' });
-  }
-  if (isOn && explicit === 'true' && !isAll) {
-    problems.push({
-      java: 'Must set acks to all in order to use the idempotent producer. Otherwise we cannot guarantee idempotence.',
-    });
-  }
-  if (isOn && Number(config['max.in.flight.requests.per.connection'] ?? IN_FLIGHT_MAX) > IN_FLIGHT_MAX) {
-    problems.push({
-      java: 'Must set max.in.flight.requests.per.connection to at most 5 to use the idempotent producer.',
-    });
-  }
-  const endsUpOff = !isOn || (explicit !== 'true' && (!isAll || retries === '0'));
-  if (isTransactional && endsUpOff) {
-    problems.push({ java: 'Cannot set a transactional.id without also enabling idempotence.' });
-  }
-  return problems;
-}
-
+/** The state of the Add producer form. It checks the format of its fields; the lab validates the resulting configuration. */
 export class ProducerForm {
   name = $state('');
   transactionalId = $state('');
@@ -78,7 +49,10 @@ export class ProducerForm {
   timeout = $state('60000');
   idempotence: 'default' | 'true' | 'false' = $state('default');
   acks: 'default' | 'all' | '1' | '0' = $state('default');
+  compression: (typeof COMPRESSION_TYPES)[number] = $state('none');
   more = $state('');
+  #validated: (ProducerValidationView & { settings: ProducerSettings; failure?: LabFailure }) | null =
+    $state.raw(null);
 
   constructor(name: string, transactionalId: string, topic: string) {
     this.name = name;
@@ -91,10 +65,11 @@ export class ProducerForm {
   readonly #config = $derived({
     ...(this.idempotence === 'default' ? {} : { 'enable.idempotence': this.idempotence }),
     ...(this.acks === 'default' ? {} : { acks: this.acks }),
+    ...(this.compression === 'none' ? {} : { 'compression.type': this.compression }),
     ...this.#properties.config,
   });
 
-  /** Why this cannot be started, in the order of the fields; none: it can. */
+  /** The format errors, in field order. */
   readonly problems: readonly Problem[] = $derived.by(() => {
     const problems: Problem[] = [];
     const rate = Number(this.rate);
@@ -120,13 +95,10 @@ export class ProducerForm {
     }
     const { badLine } = this.#properties;
     if (badLine !== null) problems.push({ key: 'producer.problem.line', params: { line: badLine } });
-    return [...problems, ...idempotenceProblems(this.#config, this.#isTransactional)];
-  });
-
-  /** True when Java would switch idempotence off without saying so. */
-  readonly losesIdempotence: boolean = $derived.by(() => {
-    const { acks, 'enable.idempotence': explicit } = this.#config as { readonly [key: string]: string };
-    return explicit === undefined && acks !== undefined && acks !== 'all' && acks !== '-1';
+    for (const name of RESERVED_KEYS.filter((key) => key in this.#config)) {
+      problems.push({ key: 'producer.problem.reserved', params: { name } });
+    }
+    return problems;
   });
 
   readonly settings: ProducerSettings = $derived({
@@ -139,6 +111,25 @@ export class ProducerForm {
     transactionTimeoutMs: Math.min(wholeNumber(this.timeout) ?? 1, TRANSACTION_TIMEOUT_MAX_MS),
     config: this.#config,
   });
+
+  /** The lab's validation of the current settings; null while it is pending or a field is malformed. */
+  readonly validation = $derived(
+    this.problems.length === 0 && this.#validated?.settings === this.settings ? this.#validated : null,
+  );
+
+  readonly canStart: boolean = $derived(
+    this.validation?.errors.length === 0 && this.validation.failure === undefined,
+  );
+
+  /** Validates the current settings in the lab. A response for settings that have since changed is ignored. */
+  async validate(session: LabSession): Promise<void> {
+    const { settings, problems } = this;
+    if (problems.length > 0) return;
+    const result = await session
+      .call('producers.validate', settings)
+      .catch((error: unknown) => ({ errors: [], notes: [], failure: failureOf(error) }));
+    if (settings === this.settings) this.#validated = { ...result, settings };
+  }
 
   get #isTransactional(): boolean {
     return this.transactionalId.trim() !== '';

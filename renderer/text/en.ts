@@ -109,8 +109,8 @@ export const en = {
   'producer.moreHint': 'one key=value a line',
   'producer.default': 'default ({value})',
   'producer.start': 'Start the producer',
-  'producer.ok': 'Java would accept this configuration.',
-  'producer.refusedBy': 'Java would refuse this',
+  'producer.ok': 'The configuration is valid.',
+  'producer.invalid': 'The producer cannot start with these settings',
   'producer.problem.name': 'The producer needs a name.',
   'toast.unknownSettings':
     'Some retention settings of this data folder are unknown, so the affected data never expires. To enable cleanup, set retention.ms on each topic.',
@@ -124,7 +124,7 @@ export const en = {
   'producer.problem.timeoutMax':
     'The broker allows at most {max} (transaction.max.timeout.ms): InitProducerId would be answered with INVALID_TRANSACTION_TIMEOUT (50).',
   'producer.problem.line': 'Line {line} is not key=value.',
-  'producer.note.idempotenceOff': 'acks is not all, so idempotence is switched off without an error.',
+  'producer.problem.reserved': '{name} is set by the lab or by a field above. Remove that line.',
   'topic.title': 'Add a topic',
   'topic.name': 'name',
   'topic.partitions': 'partitions',

@@ -114,8 +114,8 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'producer.moreHint': '한 줄에 key=value 하나',
   'producer.default': '기본값({value})',
   'producer.start': '프로듀서 시작하기',
-  'producer.ok': 'Java가 받아들이는 설정입니다.',
-  'producer.refusedBy': 'Java가 거절하는 설정입니다',
+  'producer.ok': '유효한 설정입니다.',
+  'producer.invalid': '이 설정으로는 프로듀서를 시작할 수 없습니다',
   'producer.problem.name': '프로듀서에 이름이 필요합니다.',
   'toast.unknownSettings':
     '이 데이터 폴더의 보존 설정 일부를 알 수 없어 해당 데이터는 자동으로 삭제되지 않습니다. 정리하려면 토픽마다 retention.ms를 설정하세요.',
@@ -129,7 +129,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'producer.problem.timeoutMax':
     '브로커는 {max}까지 허용합니다(transaction.max.timeout.ms). InitProducerId가 INVALID_TRANSACTION_TIMEOUT (50)을 받게 됩니다.',
   'producer.problem.line': '{line}번째 줄이 key=value 꼴이 아닙니다.',
-  'producer.note.idempotenceOff': 'acks가 all이 아니어서 오류 없이 멱등성이 꺼집니다.',
+  'producer.problem.reserved': '{name} 값은 자동으로 또는 위 입력란에서 정해집니다. 해당 줄을 지우세요.',
   'topic.title': '토픽 추가',
   'topic.name': '이름',
   'topic.partitions': '파티션',

@@ -117,15 +117,19 @@ test.describe('the sandbox', () => {
     await expect(query).toHaveValue('');
   });
 
-  test('says what Java would refuse before a producer is started', async ({ page, lab }) => {
+  test('validates the settings before a producer is started', async ({ page, lab }) => {
     const theatre = new TheatrePage(page);
     await theatre.open(lab.url);
     await theatre.openFreeLab();
     await theatre.button('Add producer').click();
     const form = page.getByRole('dialog');
-    await expect(form).toContainText('Java would accept this configuration.');
+    await expect(form).toContainText('The configuration is valid.');
     await form.getByLabel('more producer.properties').fill('acks=1');
-    await expect(form).toContainText('Java would refuse this');
+    await expect(form).toContainText('without also enabling idempotence');
+    await form.getByLabel('more producer.properties').fill('transaction.timeout.ms=900001');
+    await expect(form).toContainText('Remove that line.');
+    await form.getByLabel('more producer.properties').fill('compression.type=brotli');
+    await expect(form).toContainText('Invalid value brotli');
     await expect(form.getByRole('button', { name: 'Start the producer' })).toBeDisabled();
   });
 });

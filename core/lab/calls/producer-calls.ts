@@ -4,6 +4,7 @@ import type { Workspace } from '#core/lab-api/workspace.ts';
 import type { Lab } from '../lab.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
 import type { ProducerCommand } from '../producers/producer-messages.ts';
+import { validateProducer } from '../producers/validate-producer.ts';
 import { toProcessView } from '../views/transaction-views.ts';
 import { type CallsOf, snapshot } from './calls-of.ts';
 
@@ -41,6 +42,10 @@ export function producerCalls(lab: Lab): CallsOf<'producers'> {
     };
   return {
     'producers.list': () => snapshot(bus, stage.all().map(view)),
+    'producers.validate': (settings) => {
+      lab.workspaces.checkAccess('sandbox', settings);
+      return validateProducer(lab, settings);
+    },
     'producers.start': (settings) => start(settings, 'sandbox'),
     'producers.twin': ({ process }) => {
       const { settings, workspace } = stage.get(process);

@@ -82,10 +82,10 @@ export class Experiments {
 
   /** Cancels the running experiment and discards all results. */
   async reset(): Promise<void> {
-await this.cancel();
-this.#results.clear();
-this.#failure = null;
-}
+    await this.cancel();
+    this.#results.clear();
+    this.#failure = null;
+  }
 
   async #measure(experiment: ExperimentName, startedAtMs: number, signal: AbortSignal): Promise<void> {
     try {

@@ -16,7 +16,9 @@ export function producerConfig({
   bootstrap,
   clientId,
   settings,
-}: Extract<ProducerCommand, { kind: 'start' }>): { readonly [key: string]: string } {
+}: Pick<Extract<ProducerCommand, { kind: 'start' }>, 'bootstrap' | 'clientId' | 'settings'>): {
+  readonly [key: string]: string;
+} {
   const transactional =
     settings.transactionalId === null
       ? {}

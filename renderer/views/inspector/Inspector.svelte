@@ -4,8 +4,8 @@
   import { useText } from '../../text/use-text.svelte.ts';
   import BatchFace from './BatchFace.svelte';
   import ClaimFace from './ClaimFace.svelte';
-  import DemoPanel from './DemoPanel.svelte';
   import CoursePanel from './CoursePanel.svelte';
+  import DemoPanel from './DemoPanel.svelte';
   import FrameFace from './FrameFace.svelte';
   import InspectorHead from './InspectorHead.svelte';
   import InspectorSection from './InspectorSection.svelte';

@@ -1,9 +1,10 @@
 <script lang="ts">
-  /** A form for one more producer, with what Java would say to it while it is being filled in. */
+  /** The Add producer dialog, validated on every change. */
   import Play from '@lucide/svelte/icons/play';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
-  import { ProducerForm } from '../../state/producer-form.svelte.ts';
+  import { COMPRESSION_TYPES, ProducerForm } from '../../state/producer-form.svelte.ts';
+  import { sayFailure } from '../../text/say-failure.ts';
   import { useText } from '../../text/use-text.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -20,6 +21,9 @@
     theatre.topics[0] ?? 'payments',
   );
   let isStarting = $state(false);
+  const isRejected = $derived(form.problems.length > 0 || (form.validation !== null && !form.canStart));
+
+  $effect(() => void form.validate(session));
 
   async function start(): Promise<void> {
     isStarting = true;
@@ -101,31 +105,38 @@
       value={form.acks}
       onChange={(value) => (form.acks = value)}
     />
+    <Select
+      label="compression.type"
+      isMono
+      options={COMPRESSION_TYPES.map((value) => ({ value, label: value }))}
+      value={form.compression}
+      onChange={(value) => (form.compression = value)}
+    />
     <label class="more">
       <span>{text.t('producer.more')}</span>
       <textarea class="mono" rows="2" placeholder="linger.ms=20" bind:value={form.more}></textarea>
       <small>{text.t('producer.moreHint')}</small>
     </label>
   </div>
-  <div class={['verdict', { bad: form.problems.length > 0 }]} aria-live="polite">
-    {#if form.problems.length === 0}
-      <p>
-        <Glyph name={form.losesIdempotence ? 'depends' : 'holds'} />
-        {text.t(form.losesIdempotence ? 'producer.note.idempotenceOff' : 'producer.ok')}
-      </p>
-    {:else}
-      <strong>{text.t('producer.refusedBy')}</strong>
-      {#each form.problems as problem, i (i)}
-        <p>
-          <Glyph name="fails" />
-          {#if 'java' in problem}
-            <code>{problem.java}</code>
-          {:else}
-            {text.t(problem.key, problem.params)}
-          {/if}
-        </p>
-      {/each}
+  <div class={['verdict', { bad: isRejected }]} aria-live="polite">
+    {#if form.canStart}
+      <p><Glyph name="holds" /> {text.t('producer.ok')}</p>
+    {:else if isRejected}
+      <strong>{text.t('producer.invalid')}</strong>
     {/if}
+    {#each form.problems as problem, i (i)}
+      <p><Glyph name="fails" /> {text.t(problem.key, problem.params)}</p>
+    {/each}
+    {#if form.validation?.failure}
+      {@const message = sayFailure(form.validation.failure, text)}
+      <p><Glyph name="fails" /> {message.title} {message.text}</p>
+    {/if}
+    {#each form.validation?.errors ?? [] as error, i (i)}
+      <p><Glyph name="fails" /> <code>{error}</code></p>
+    {/each}
+    {#each form.validation?.notes ?? [] as note, i (i)}
+      <p><Glyph name="depends" /> <code>{note}</code></p>
+    {/each}
   </div>
   {#snippet actions()}
     <Button onclick={() => (panels.isAddProducerOpen = false)}>{text.t('action.cancel')}</Button>
@@ -133,7 +144,7 @@
       kind="primary"
       icon={Play}
       isBusy={isStarting}
-      disabled={form.problems.length > 0}
+      disabled={!form.canStart}
       onclick={() => void start()}
     >
       {text.t('producer.start')}
@@ -149,7 +160,6 @@
   }
   .more {
     display: flex;
-    grid-column: 1 / -1;
     flex-direction: column;
     gap: 4px;
     color: var(--text-2);

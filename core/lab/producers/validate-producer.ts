@@ -1,0 +1,31 @@
+import type { Broker } from '#core/broker/broker.ts';
+import { isInternalTopic } from '#core/broker/topic-names.ts';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import { ConfigException } from '#core/config/config-exception.ts';
+import type { ProducerValidationView } from '#core/lab-api/config-views.ts';
+import type { ProducerSettings } from '#core/lab-api/views.ts';
+import type { LabClientOptions } from '../lab-clients.ts';
+import { producerConfig } from './producer-plan.ts';
+
+/** Validates settings with the constructor that the producer process calls. The producer is closed before it can connect. */
+export async function validateProducer(
+  { platform, bootstrap, broker }: LabClientOptions & { readonly broker: Broker },
+  settings: ProducerSettings,
+): Promise<ProducerValidationView> {
+  const topicError = findTopicError(broker, settings.topic);
+  const errors = topicError === undefined ? [] : [topicError];
+  try {
+    const config = producerConfig({ bootstrap, clientId: settings.name, settings });
+    const producer = new KafkaProducer({ platform, config, clientVersion: settings.profile });
+    await producer.close(0);
+    return { errors, notes: producer.configNotes };
+  } catch (error) {
+    if (!(error instanceof ConfigException)) throw error;
+    return { errors: [...errors, error.message], notes: [] };
+  }
+}
+
+function findTopicError(broker: Broker, topic: string): string | undefined {
+  if (isInternalTopic(topic)) return `Cannot append to internal topic ${topic}`;
+  return broker.topics.get(topic) === undefined ? broker.validateNewTopic(topic) : undefined;
+}
