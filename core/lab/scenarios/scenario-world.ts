@@ -9,16 +9,13 @@ import type { BrokerLauncher } from '../brokers/broker-launcher.ts';
 import type { FrameStore } from '../frames/frame-store.ts';
 import type { PlacedRecord } from '../lab-clients.ts';
 import type { LabClock } from '../lab-clock.ts';
-import type { RejectedWrites } from '../logs/rejected-writes.ts';
 import type { ProcessStage } from '../producers/process-stage.ts';
-import type { Delivery, Isolation } from '../readers/lab-consumer.ts';
 import type { StateStore } from '../state-store.ts';
 import type { Workspaces } from '../workspaces.ts';
 
 /** What scenarios need of the lab. */
 export interface ScenarioWorld {
   readonly platform: Platform;
-  /** Can be advanced. */
   readonly clock: LabClock;
   readonly broker: Broker;
   /** Brokers beside the lab's own, to be killed. */
@@ -27,19 +24,14 @@ export interface ScenarioWorld {
   readonly bus: EventBus;
   readonly journal: Journal;
   readonly stage: ProcessStage;
-  readonly rejectedWrites: RejectedWrites;
   readonly bootstrap: string;
   transactionVersion: TransactionVersion;
-  /** Topics that are not internal. */
-  topicNames(): readonly string[];
   /** The partitions of a topic, in order. */
   logsOf(topic: string): readonly PartitionLog[];
-  createTopic(topic: string, partitions: number): Promise<void>;
   /** Writes records that no transaction owns, by a producer without an id. */
   writePlain(topic: string, records: readonly PlacedRecord[]): Promise<void>;
   /** Starts the readers of a topic. */
   watch(topic: string): void;
-  delivery(topic: string, partition: number, isolation: Isolation): Delivery | undefined;
   /** @throws {LabError} when there is no such partition. */
   log(topic: string, partition: number): PartitionLog;
   transaction(transactionalId: string): TransactionDescription | undefined;

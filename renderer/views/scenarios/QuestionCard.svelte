@@ -35,6 +35,8 @@
   }
   function onKeyDown(event: KeyboardEvent): void {
     if (!isAsking || event.ctrlKey || event.metaKey || event.altKey) return;
+    // Typing in the search box must not answer the question.
+    if (event.target instanceof HTMLInputElement) return;
     const key = getShortcutKey(event);
     const option = question.options[key.toUpperCase().charCodeAt(0) - 65];
     if (key.length !== 1 || option === undefined) return;

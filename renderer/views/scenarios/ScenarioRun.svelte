@@ -124,7 +124,9 @@
     <RunSteps {run} {words} isPredicting={scenarios.isPredicting} />
   </Panel>
   <div class="side">
-    <p class="intro">{words?.intro ?? ''}</p>
+    {#if !isOver || !run.question}
+      <p class="intro">{words?.intro ?? ''}</p>
+    {/if}
     {#if run.question}
       <QuestionCard {run} question={run.question} {words} />
     {/if}
@@ -183,7 +185,7 @@
   }
   .top {
     display: grid;
-    flex: 1 0 64%;
+    flex: 1 0 56%;
     grid-template-columns: minmax(220px, 3fr) minmax(0, 7fr);
     gap: var(--gutter);
     min-height: 0;

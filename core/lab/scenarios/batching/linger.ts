@@ -14,7 +14,7 @@ export const linger: Scenario = {
   id: 'linger',
   chapter: 'batching',
   claims: ['C11', 'C14'],
-  variants: [TODAY, createVariant('3.x', 1)],
+  variants: [TODAY, createVariant('3.x', 2)],
   steps: ['expires', 'default', 'busy'],
   question: ['zero', 'five', 'hundred'],
   run,

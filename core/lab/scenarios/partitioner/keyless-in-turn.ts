@@ -36,7 +36,7 @@ export const keylessInTurn: Scenario = {
   id: 'keyless-in-turn',
   chapter: 'partitioner',
   claims: ['C04'],
-  variants: [{ ...createVariant('2.x', 1), release: LAST_IN_TURN }, createVariant('3.x', 1), TODAY],
+  variants: [{ ...createVariant('2.x', 2), release: LAST_IN_TURN }, createVariant('3.x', 2), TODAY],
   steps: ['default', 'named'],
   question: ['turn', 'one', 'chance'],
   run,

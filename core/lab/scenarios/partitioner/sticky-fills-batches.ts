@@ -29,7 +29,7 @@ export const stickyFillsBatches: Scenario = {
   id: 'sticky-fills-batches',
   chapter: 'partitioner',
   claims: ['C06'],
-  variants: [TODAY, createVariant('2.x', 1)],
+  variants: [TODAY, createVariant('2.x', 2)],
   sources: ['emulated-brokers'],
   steps: ['fill', 'rest', 'spread'],
   question: ['atOnce', 'linger', 'flush'],
