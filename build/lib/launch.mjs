@@ -56,7 +56,8 @@ async function runDesktop(executable, args) {
     const { code, signal, isStopping } = await supervise(child);
     await Promise.race([output.closed, delay(STDERR_DRAIN_MS)]);
     if (code === 0 || output.hasStarted || isStopping) return { status: code ?? 1 };
-    const detail = output.lastLine === '' ? '' : ` (${output.lastLine})`;
+    // Drops Chromium's "[pid:time:FATAL:file]" prefix.
+    const detail = output.errorLine === '' ? '' : ` (${output.errorLine.replace(/^\[.*?\] /, '')})`;
     return { reason: `Electron exited with ${signal ?? `status ${code}`} during start-up${detail}` };
   } catch (error) {
     return { reason: `Electron could not be started (${error.message})` };
@@ -66,15 +67,15 @@ async function runDesktop(executable, args) {
 /** Passes Electron's standard error through and watches it for the token that electron/launcher.ts prints. */
 function followOutput(stderr, token) {
   const lines = createInterface({ input: stderr });
-  const output = { hasStarted: false, lastLine: '', closed: once(lines, 'close') };
+  const output = { hasStarted: false, errorLine: '', closed: once(lines, 'close') };
   lines.on('line', (line) => {
     if (line.endsWith(token)) {
       output.hasStarted = true;
       return;
     }
     console.error(line);
-    // Drops Chromium's "[pid:time:FATAL:file]" prefix.
-    output.lastLine = line.replace(/^\[.*?\]/, '').trim() || output.lastLine;
+    // Errors after a fatal one are only its consequences.
+    if (line.trim() !== '' && !output.errorLine.includes(':FATAL:')) output.errorLine = line;
   });
   return output;
 }

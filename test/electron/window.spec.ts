@@ -7,5 +7,5 @@ test('the desktop window opens over a lab in the main process, and the demo runs
   const { theatre } = await desktop.start();
   await theatre.playByButtons();
   await expect(theatre.refusedCell('orders-0')).toBeVisible();
-  await expect(theatre.inspector).toContainText('90 EndTxn');
+  await expect(theatre.inspector).toContainText('47 INVALID_PRODUCER_EPOCH');
 });

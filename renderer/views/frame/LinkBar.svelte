@@ -11,6 +11,7 @@
   const text = useText();
   const isDown = $derived(session.link === 'connected' && session.lab?.broker.state === 'stopped');
   const failed = $derived([...refreshFailures.values()][0]);
+  let isFallbackDismissed = $state(false);
 </script>
 
 {#if session.link === 'lost' && session.lab !== null}
@@ -32,11 +33,12 @@
     </ErrorBlock>
   </div>
 {/if}
-{#if session.lab?.dataFallback}
+{#if session.lab?.dataFallback && !isFallbackDismissed}
   {@const { directory, reason, detail } = session.lab.dataFallback}
   <ErrorBlock
     isBar
     title={text.t('dataFallback.title')}
     text={text.t(`dataFallback.${reason}`, { directory, detail })}
+    onClose={() => (isFallbackDismissed = true)}
   />
 {/if}

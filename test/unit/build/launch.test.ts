@@ -57,7 +57,7 @@ async function start(...args: readonly string[]) {
 it.each<[string, (child: FakeChild) => void]>([
   [
     'SIGTRAP during start-up (No usable sandbox!)',
-    (child) => child.exit(null, '[1:FATAL] No usable sandbox!\n'),
+    (child) => child.exit(null, '[1:FATAL:a.cc] No usable sandbox!\n[2:ERROR:b.cc] Broken pipe\n'),
   ],
   ['status 127', (child) => child.exit(127)],
   ['spawn EACCES', (child) => child.emit('error', new Error('spawn EACCES'))],

@@ -91,7 +91,7 @@ describe.each([...(hasSignals ? (['signal'] as const) : []), 'pipe' as const])(
 );
 
 describe('the system', () => {
-  it('shows state T for a frozen process, and another after the thaw', async (context) => {
+  it('shows state T for a paused process, and another state after it resumes', async (context) => {
     requireFeature(context, 'linux');
     const { child } = await launch('signal');
     expect(await child.freeze()).toBe('T');
