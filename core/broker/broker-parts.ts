@@ -58,11 +58,8 @@ export async function openParts(
     config: settings.values,
     topicConfig: topicConfigs(file, settings),
   });
-  const features = new FinalizedFeatures(file, {
-    profile,
-    nodeId: logs.nodeId,
-    initial: options.transactionVersion,
-  });
+  const initial = options.transactionVersion;
+  const features = new FinalizedFeatures(file, { bus, profile, nodeId: logs.nodeId, initial });
   const topics = new TopicCatalog(clock, bus, random, { file, settings, logs });
   const purgatory = new Purgatory(clock);
   const replicas = new ReplicaManager(bus, topics, purgatory);

@@ -4,7 +4,9 @@
  *
  * Features of things that are not here (share groups, Streams groups) are neither supported nor finalized.
  */
+
 import type { ClusterFile } from '#core/log/cluster-file.ts';
+import type { EventBus } from '#core/observe/event-bus.ts';
 
 /** Levels of `transaction.version` (source: TransactionVersion). */
 export type TransactionVersion = 0 | 1 | 2;
@@ -40,6 +42,7 @@ export interface FeatureUpdate {
 }
 
 export class FinalizedFeatures {
+  readonly #bus: EventBus;
   readonly #file: ClusterFile;
   readonly #profile: FeatureSet;
   readonly #nodeId: number;
@@ -48,17 +51,21 @@ export class FinalizedFeatures {
   constructor(
     file: ClusterFile,
     options: {
+      readonly bus: EventBus;
       readonly profile: FeatureSet;
       readonly nodeId: number;
       readonly initial: TransactionVersion | undefined;
     },
   ) {
+    this.#bus = options.bus;
     this.#file = file;
     this.#profile = options.profile;
     this.#nodeId = options.nodeId;
     const max = options.profile.transactionVersionMax;
     const level = Math.min(options.initial ?? file.state.transactionVersion ?? max, max);
-    if (level !== file.state.transactionVersion) this.transactionVersion = level as TransactionVersion;
+    if (level !== file.state.transactionVersion) {
+      file.update({ transactionVersion: level, featuresEpoch: this.epoch + 1 });
+    }
   }
 
   get transactionVersion(): TransactionVersion {
@@ -68,6 +75,7 @@ export class FinalizedFeatures {
   /** Takes effect at once; clients notice by the greater epoch in their next ApiVersions answer. */
   set transactionVersion(level: TransactionVersion) {
     this.#file.update({ transactionVersion: level, featuresEpoch: this.epoch + 1 });
+    this.#bus.publish('broker.featuresChanged', { transactionVersion: level });
   }
 
   /** Raised with every change. */
@@ -111,6 +119,7 @@ export class FinalizedFeatures {
       featureLevels: { ...this.#file.state.featureLevels, ...others },
       featuresEpoch: this.epoch + 1,
     });
+    this.#bus.publish('broker.featuresChanged', { transactionVersion });
   }
 
   #problem({ feature, level, upgradeType }: FeatureUpdate, known: Feature | undefined): string | undefined {

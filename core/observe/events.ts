@@ -39,6 +39,9 @@ export const EVENTS = {
     readonly transactionVersion: number;
   }>('The broker accepts connections.'),
   'broker.stopped': event<{ readonly clean: boolean }>('The broker has stopped.'),
+  'broker.featuresChanged': event<{ readonly transactionVersion: number }>(
+    'A feature level, such as transaction.version, was set.',
+  ),
   'broker.handlerFailed': event<{ readonly api: string; readonly message: string; readonly stack: string }>(
     'A handler threw: a mistake of the lab. The client got UNKNOWN_SERVER_ERROR.',
   ),

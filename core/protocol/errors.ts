@@ -406,7 +406,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidProducerEpochException',
-    says: "The producer's epoch is older than the newest one that the partition has seen.",
+    says: "The producer's epoch is not the current one at the partition or the coordinator.",
     hint: 'Abort the transaction; if another producer took over the transactional.id, close this one.',
   },
   INVALID_TXN_STATE: {
@@ -750,7 +750,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'ProducerFencedException',
-    says: 'A newer producer with the same transactional.id took over.',
+    says: 'A newer producer with the same transactional.id took over, or the transaction timed out.',
     hint: 'Close this producer; its epoch can never be used again.',
   },
   RESOURCE_NOT_FOUND: {

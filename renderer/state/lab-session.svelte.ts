@@ -9,6 +9,7 @@ import { failureOf as plainFailure } from '#core/lab-api/lab-error.ts';
 import type { LabFailure, LabView } from '#core/lab-api/views.ts';
 import type { Connector } from '../transport/connect.ts';
 import { nextFrame } from './next-frame.ts';
+import { trackRefresh } from './refresh-failures.ts';
 import { saveView } from './saved-view.ts';
 import type { Ticker } from './ticker.svelte.ts';
 
@@ -107,13 +108,8 @@ export class LabSession {
   /** Resolves after the next frame is drawn: the lab sends no faster than the window draws. */
   async #onBatch(client: LabClient, batch: Batch): Promise<void> {
     for (const listener of this.#batchListeners) listener(batch);
-    // A scenario sets the transaction version for the duration of its run.
-    if (
-      batch.events.some(
-        ({ type }) => type.startsWith('broker.') || type === 'lab.reset' || type === 'scenario.changed',
-      )
-    )
-      void this.describe();
+    if (batch.events.some((event) => event.type.startsWith('broker.') || event.type === 'lab.reset'))
+      void trackRefresh(this, () => this.describe());
     if (batch.resync && client === this.#client) await this.#loadEverything(client);
     await nextFrame();
   }

@@ -22,6 +22,7 @@ import { Logs } from './logs.svelte.ts';
 import { OpenedLogs } from './opened-logs.svelte.ts';
 import { type OpenedKind, Opener } from './opener.svelte.ts';
 import { Panels } from './panels.svelte.ts';
+import { retryFailedRefreshes } from './refresh-failures.ts';
 import { loadView, saveView } from './saved-view.ts';
 import { ScenarioDesk } from './scenarios.svelte.ts';
 import { type Selected, Selection } from './selection.svelte.ts';
@@ -328,6 +329,8 @@ export class LabWindow {
       this.scenarios.list.reload(),
       this.experiments.live.reload(),
     ]);
+    // Views that are not reloaded above may have failed while the connection was down.
+    await retryFailedRefreshes();
     await this.#beginWithGiven();
     this.opener.ready();
     return seq;

@@ -7,6 +7,16 @@ export const refreshFailures = new SvelteMap<
   { readonly error: unknown; readonly retry: () => Promise<unknown> }
 >();
 
+/** Runs a refresh of `view` and records whether it failed. Never rejects. */
+export async function trackRefresh(view: object, refresh: () => Promise<void>): Promise<void> {
+  try {
+    await refresh();
+    refreshFailures.delete(view);
+  } catch (error) {
+    refreshFailures.set(view, { error, retry: () => trackRefresh(view, refresh) });
+  }
+}
+
 /** Refreshes every failed view. A view that fails again adds itself again. */
 export async function retryFailedRefreshes(): Promise<void> {
   const failed = [...refreshFailures.values()];

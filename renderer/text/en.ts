@@ -369,6 +369,7 @@ export const en = {
   'rejection.checks': 'The broker’s checks, in order',
   'rejection.passed': '(passed)',
   'rejection.failed': '(failed)',
+  'rejection.failedCheck': 'Failed check: {check}',
   'rejection.coordinatorResult': 'The coordinator’s result goes to the partition leader, not to the client.',
   'rejection.fencedRequests': 'Fencing errors returned for this epoch',
   'rejection.fencingCodes':

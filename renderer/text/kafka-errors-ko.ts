@@ -116,7 +116,7 @@ export const kafkaErrorsKo: { readonly [K in keyof typeof KAFKA_ERROR_SENTENCES]
     '앞선 배치를 잃었거나 상태가 지워졌습니다. 트랜잭션을 중단하거나 프로듀서가 에포크를 올리게 하세요.',
   'lab.kafka.DUPLICATE_SEQUENCE_NUMBER': '전에 이미 쓴 배치입니다.',
   'lab.kafka.DUPLICATE_SEQUENCE_NUMBER.hint': '할 일이 없습니다. 레코드는 로그에 있습니다.',
-  'lab.kafka.INVALID_PRODUCER_EPOCH': '프로듀서의 에포크가 파티션이 본 가장 새로운 것보다 낮습니다.',
+  'lab.kafka.INVALID_PRODUCER_EPOCH': '프로듀서의 에포크가 파티션 또는 코디네이터의 현재 에포크와 다릅니다.',
   'lab.kafka.INVALID_PRODUCER_EPOCH.hint':
     '트랜잭션을 중단하세요. 다른 프로듀서가 transactional.id를 넘겨받았다면 이 프로듀서를 닫으세요.',
   'lab.kafka.INVALID_TXN_STATE': '트랜잭션이 이 작업을 할 수 있는 상태가 아닙니다.',

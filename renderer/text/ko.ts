@@ -372,6 +372,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   'rejection.checks': '브로커가 실행한 검사(실행 순서)',
   'rejection.passed': '(통과)',
   'rejection.failed': '(실패)',
+  'rejection.failedCheck': '실패한 검사: {check}',
   'rejection.coordinatorResult': '코디네이터의 결과는 클라이언트가 아니라 파티션 리더에게 전달됩니다.',
   'rejection.fencedRequests': '이 에포크에 반환된 펜싱 오류',
   'rejection.fencingCodes':

@@ -44,7 +44,8 @@ export const laterKafkaErrorsKo: { readonly [K in keyof typeof LATER_KAFKA_ERROR
   'lab.kafka.UNSTABLE_OFFSET_COMMIT.hint': '그 트랜잭션이 커밋되거나 중단될 때까지 다시 시도하세요.',
   'lab.kafka.THROTTLING_QUOTA_EXCEEDED': '클라이언트가 할당량을 다 썼습니다.',
   'lab.kafka.THROTTLING_QUOTA_EXCEEDED.hint': '나중에 다시 시도하거나 할당량을 올리세요.',
-  'lab.kafka.PRODUCER_FENCED': '같은 transactional.id를 쓰는 더 새로운 프로듀서가 넘겨받았습니다.',
+  'lab.kafka.PRODUCER_FENCED':
+    '같은 transactional.id를 쓰는 새 프로듀서가 시작되었거나 트랜잭션이 타임아웃되었습니다.',
   'lab.kafka.PRODUCER_FENCED.hint': '이 프로듀서를 닫으세요. 그 에포크는 다시 쓸 수 없습니다.',
   'lab.kafka.RESOURCE_NOT_FOUND': '그런 자원이 없습니다.',
   'lab.kafka.RESOURCE_NOT_FOUND.hint': '이름을 확인하세요.',

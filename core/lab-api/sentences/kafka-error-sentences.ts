@@ -124,7 +124,7 @@ export const KAFKA_ERROR_SENTENCES = {
   'lab.kafka.DUPLICATE_SEQUENCE_NUMBER': 'The batch was written before.',
   'lab.kafka.DUPLICATE_SEQUENCE_NUMBER.hint': 'Nothing; the records are in the log.',
   'lab.kafka.INVALID_PRODUCER_EPOCH':
-    "The producer's epoch is older than the newest one that the partition has seen.",
+    "The producer's epoch is not the current one at the partition or the coordinator.",
   'lab.kafka.INVALID_PRODUCER_EPOCH.hint':
     'Abort the transaction; if another producer took over the transactional.id, close this one.',
   'lab.kafka.INVALID_TXN_STATE': 'The transaction is not in a state in which this can be done.',

@@ -44,7 +44,8 @@ export const LATER_KAFKA_ERROR_SENTENCES = {
   'lab.kafka.UNSTABLE_OFFSET_COMMIT.hint': 'Retry until that transaction is committed or aborted.',
   'lab.kafka.THROTTLING_QUOTA_EXCEEDED': 'The client has used up its quota.',
   'lab.kafka.THROTTLING_QUOTA_EXCEEDED.hint': 'Retry later, or raise the quota.',
-  'lab.kafka.PRODUCER_FENCED': 'A newer producer with the same transactional.id took over.',
+  'lab.kafka.PRODUCER_FENCED':
+    'A newer producer with the same transactional.id took over, or the transaction timed out.',
   'lab.kafka.PRODUCER_FENCED.hint': 'Close this producer; its epoch can never be used again.',
   'lab.kafka.RESOURCE_NOT_FOUND': 'There is no such resource.',
   'lab.kafka.RESOURCE_NOT_FOUND.hint': 'Check its name.',

@@ -123,25 +123,24 @@ function labelMarks(frame: LaneFrame, left: number): Mark[] {
     {
       kind: 'text',
       x: 0,
-      y: geometry.blockY + 15,
+      y: geometry.blockY + 7,
       text: fitMiddle(frame.name, left - LABEL_GAP, { size: 13, weight: 600 }),
       size: 13,
       weight: 600,
       fill: 'text-1',
     },
-    { kind: 'text', x: 0, y: geometry.blockY + 31, text: under, size: 10.5, fill: 'text-3' },
+    { kind: 'text', x: 0, y: geometry.blockY + 22, text: under, size: 10.5, fill: 'text-3' },
   ];
   if (!frame.hasReaders) return marks;
   marks.push({
     kind: 'text',
-    x: left - LABEL_GAP,
+    x: 0,
     y: geometry.offsetY,
     text: lane.readers.some(({ deliveredCount }) => deliveredCount === 'failed')
       ? t('lane.consumerFailed')
       : t('lane.received', { from: lane.readers[0]?.countedFrom ?? 'start' }),
     size: 10.5,
     fill: 'text-3',
-    anchor: 'end',
     font: 'ui',
   });
   READERS.forEach((isolation, row) => {

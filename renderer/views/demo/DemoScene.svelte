@@ -116,7 +116,7 @@
 </div>
 <Panel
   title={topic}
-  subtitle={text.t('demo.lanes', { partitions: lanes.length, epoch: lanes[0]?.leaderEpoch ?? 0 })}
+  subtitle={lanes[0] && text.t('demo.lanes', { partitions: lanes.length, epoch: lanes[0].leaderEpoch })}
   isFilled
 >
   {#snippet tools()}

@@ -86,10 +86,21 @@
     <GoneFace title={partition} />
   {:else}
     {@const fencedRequests = write.currentEpoch === null ? [] : findFencedRequests(write)}
+    {@const failedCheck = write.isInjected ? undefined : write.checks.at(-1)}
     <InspectorHead glyph="refused" title={text.t('rejection.title')} />
     <InspectorSection>
       <b class="mono">{errorLabel(write.errorCode)}</b>
-      <p>{write.isInjected ? text.t('rejection.injected') : sayError(write.errorCode, text)}</p>
+      {#if failedCheck?.outcome === 'failed'}
+        <p class="failed">
+          {text.t('rejection.failedCheck', { check: text.t(`rejection.check.${failedCheck.check}`) })}
+          <code>{formatInputs(failedCheck)}</code>
+          {#if 'coordinatorResult' in failedCheck.inputs}
+            {text.t('rejection.coordinatorResult')}
+          {/if}
+        </p>
+      {:else}
+        <p>{write.isInjected ? text.t('rejection.injected') : sayError(write.errorCode, text)}</p>
+      {/if}
       {#if write.returnedErrorCode === null}
         <p>{text.t(write.acks === 0 ? 'rejection.acksZero' : 'rejection.responseDropped')}</p>
       {:else if write.returnedErrorCode !== write.errorCode}
@@ -110,9 +121,6 @@
                 >{text.t(`rejection.${check.outcome}`)}</span
               >
               <code>{formatInputs(check)}</code>
-              {#if 'coordinatorResult' in check.inputs}
-                {text.t('rejection.coordinatorResult')}
-              {/if}
             </div>
           </li>
         {/each}

@@ -24,7 +24,8 @@
   }
 
   const { label, partition, columns, found, isRow, offsetOf, empty }: Props = $props();
-  const { logs, selection, inspected, census } = useLabWindow();
+  const labWindow = useLabWindow();
+  const { logs, selection, inspected, census } = labWindow;
   const text = useText();
 
   const isSelected = (row: T) => inspected.isSelected(partition, row.batch);
@@ -53,7 +54,7 @@
   const checkedOf = $derived(checked === null ? '' : `${partition.opened} ${partitionName(partition)}`);
   $effect(() => {
     if (checked === null || checkedOf === '') return;
-    untrack(() => void census.lookUp(partition).catch(() => undefined));
+    untrack(() => void labWindow.attempt(() => census.lookUp(partition)));
   });
 
   /** The census, at this hole. */

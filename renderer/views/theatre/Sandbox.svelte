@@ -36,7 +36,7 @@
 
 <ScreenHead
   title={text.t('lab.title')}
-  subtitle={frame.density === 'compact'
+  subtitle={frame.density === 'compact' || !theatre.lanes.isLoaded || !theatre.processes.isLoaded
     ? undefined
     : text.t('lab.summary', { producers: theatre.sandboxProcesses.length, topics: theatre.topics.length })}
 >

@@ -120,6 +120,7 @@ describe('the transaction version', () => {
     world = await BrokerWorld.start({ transactionVersion: 1 });
     const before = await (await world.connect()).ask(ApiVersions, 3, software);
     world.broker.transactionVersion = 2;
+    expect(world.eventsOf('broker.featuresChanged')).toEqual([{ transactionVersion: 2 }]);
     const after = await (await world.connect()).ask(ApiVersions, 3, software);
     const levelOf = (response: typeof before) =>
       response.finalizedFeatures.find(({ name }) => name === 'transaction.version')?.maxVersionLevel;

@@ -64,14 +64,16 @@ describe('what the lab says', () => {
   it('of an error of Kafka keeps its name, and says its meaning', () => {
     const failure = describeFailure(new KafkaError('PRODUCER_FENCED'));
     expect(sayFailure(failure, english)).toEqual({
-      title: '90 PRODUCER_FENCED: A newer producer with the same transactional.id took over.',
+      title:
+        '90 PRODUCER_FENCED: A newer producer with the same transactional.id took over, or the transaction timed out.',
       text: 'Close this producer; its epoch can never be used again.',
     });
     expect(sayFailure(failure, korean)).toEqual({
-      title: '90 PRODUCER_FENCED: 같은 transactional.id를 쓰는 더 새로운 프로듀서가 넘겨받았습니다.',
+      title:
+        '90 PRODUCER_FENCED: 같은 transactional.id를 쓰는 새 프로듀서가 시작되었거나 트랜잭션이 타임아웃되었습니다.',
       text: '이 프로듀서를 닫으세요. 그 에포크는 다시 쓸 수 없습니다.',
     });
-    expect(sayError(47, korean)).toBe('프로듀서의 에포크가 파티션이 본 가장 새로운 것보다 낮습니다.');
+    expect(sayError(47, korean)).toBe('프로듀서의 에포크가 파티션 또는 코디네이터의 현재 에포크와 다릅니다.');
     expect([0, 9999].map((code) => sayError(code, korean))).toEqual([undefined, undefined]);
   });
 
@@ -87,7 +89,7 @@ describe('what the lab says', () => {
       say: { key: 'bytes.frame.errorCode', params: { value: 47, name: 'INVALID_PRODUCER_EPOCH' } },
     };
     expect(sayField(field, english)).toBe(
-      "Error 47, INVALID_PRODUCER_EPOCH. The producer's epoch is older than the newest one that the partition has seen.",
+      "Error 47, INVALID_PRODUCER_EPOCH. The producer's epoch is not the current one at the partition or the coordinator.",
     );
   });
 
