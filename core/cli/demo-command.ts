@@ -61,6 +61,7 @@ async function play(lab: Lab, { transactionVersion, path, json }: DemoArguments)
     action = chooseAction(view, path)
   ) {
     view = await lab.demo.act(action);
+    if (lab.isStopped) return 1;
     Object.assign(facts, collectFacts(lab, view));
     report(withFacts(DEMO_TEXT[`demo.action.${action.kind}`], action), formatNarration(view));
   }

@@ -1,5 +1,5 @@
 /** Drives the demo and checks its narration against the broker's logs and coordinator, without using the demo's own records. */
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
 import type { Lab } from '#core/lab/lab.ts';
 import { DEMO_TEXT } from '#core/lab-api/demo-text.ts';
 import {
@@ -19,9 +19,7 @@ const ACTIONS_MAX = 12;
 /** Waits until no step is in progress, then checks and returns the view. */
 export async function settleDemo(lab: Lab): Promise<DemoView> {
   for (;;) {
-    await expect
-      .poll(async () => isInProgress((await lab.demo.describe()).situation), { timeout: 60_000 })
-      .toBe(false);
+    await vi.waitUntil(async () => !isInProgress((await lab.demo.describe()).situation), { timeout: 60_000 });
     const { seq } = lab.bus;
     const view = await lab.demo.describe();
     // The view and the broker can only be compared if nothing happened in between.

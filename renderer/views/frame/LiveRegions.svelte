@@ -1,16 +1,15 @@
 <script lang="ts">
-  /** What a screen reader is told without asking: the demo's sentences, and in the free lab a summary each second. */
+  /** Screen reader announcements: the demo's narration, or elsewhere a summary of appends each second. */
   import { useLabWindow } from '../../state/lab-window.svelte.ts';
   import { useText } from '../../text/use-text.svelte.ts';
   import { formatNarration } from '../demo/demo-text.ts';
 
   const labWindow = useLabWindow();
-  const { demo, theatre, announcer } = labWindow;
+  const { demo, announcer } = labWindow;
   const text = useText();
-  const isDemo = $derived(labWindow.area === 'theatre' && theatre.mode === 'demo');
 
   const sentence = $derived.by(() => {
-    if (isDemo) {
+    if (labWindow.isDemoShown) {
       const view = demo.view;
       if (view === null) return '';
       const { headline, explanation } = formatNarration(view, text);

@@ -334,22 +334,11 @@ describe('a refused write', () => {
     ]);
   });
 
-  it('wraps the error name at the width of a 1280 px window', () => {
-    const scene = layoutLane(storyLane({ refused: [refusal()] }), {
-      ...OPTIONS,
-      width: 870,
-      cellCount: 13.62,
-    });
-    expect(texts(scene.refusals.flatMap((group) => group.marks)).slice(-3)).toEqual([
-      '47 INVALID_',
-      'PRODUCER_EPOCH',
-      'not appended',
-    ]);
-  });
-
-  it('gives up the name of the code where there is no room', () => {
+  it('wraps the error name in a narrow lane', () => {
     const scene = layoutLane(storyLane({ refused: [refusal()] }), { ...OPTIONS, width: 620 });
-    expect(texts(scene.refusals.flatMap((group) => group.marks))).toContain('error 47');
+    expect(texts(scene.refusals.flatMap((group) => group.marks)).join('|')).toMatch(
+      /47 INVALID_\|PRODUCER_EPOCH/,
+    );
   });
 
   it('counts older ones', () => {

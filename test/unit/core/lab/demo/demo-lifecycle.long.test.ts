@@ -57,6 +57,16 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
     expect(views).toMatchObject([FRESH, FRESH]);
   });
 
+  it('starts clean when the whole lab is reset during a step', async () => {
+    await playDemo(lab, 'kill', 2);
+    await Promise.all([
+      lab.demo.act({ kind: 'restart', producer: 'A' }),
+      lab.reset({ includeProgress: false }),
+    ]);
+    expect(await lab.demo.describe()).toMatchObject(FRESH);
+    expect(lab.stage.all()).toEqual([]);
+  });
+
   it('starts one process for a double click', async () => {
     await Promise.all([lab.demo.act(START), lab.demo.act(START)]);
     expect(lab.stage.all()).toHaveLength(1);

@@ -8,6 +8,7 @@ import type { RunningLab } from '#core/host/start-lab.ts';
 import { Lab } from '#core/lab/lab.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import type { DemoView } from '#core/lab-api/demo-views.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { BatchView, LaneView, TransactionVersion } from '#core/lab-api/views.ts';
 import { nodePlatform } from '#core/platform/node/node-platform.ts';
 import { playDemo } from '../../../../support/demo-driver.ts';
@@ -50,7 +51,7 @@ describe.each<TransactionVersion>([1, 2])(
       const { value: lanes } = await client.call('log.lanes', { topics: ['orders'], recordsMax: 100 });
       const [first] = lanes as readonly [LaneView, LaneView];
       const row = ({ baseOffset, verdict, process }: BatchView): string =>
-        `${baseOffset} ${verdict} ${process ?? '-'}`;
+        `${baseOffset} ${verdict} ${toProcessLabel(process) ?? '-'}`;
       expect(first.batches.map(row)).toEqual([
         '0 plain -',
         '2 committed A',
@@ -63,7 +64,7 @@ describe.each<TransactionVersion>([1, 2])(
       expect(first.refused).toMatchObject([
         {
           errorCode: 47,
-          process: 'A',
+          process: view.processes.A,
           keys: ['o-23', 'o-24'],
           recordCount: 2,
           producerEpoch: view.values.rejectedEpoch,
@@ -79,7 +80,7 @@ describe.each<TransactionVersion>([1, 2])(
     it('explains the rejected write with the checks that the broker recorded', async () => {
       const { value: lanes } = await client.call('log.lanes', { topics: ['orders'], recordsMax: 1 });
       const write = await client.call('log.rejectedWrite', { id: lanes[0]?.refused[0]?.id ?? 0 });
-      expect(write).toMatchObject({ recordCount: 2, process: 'A', returnedErrorCode: 47 });
+      expect(write).toMatchObject({ recordCount: 2, process: view.processes.A, returnedErrorCode: 47 });
       expect(write?.checks.at(-1)).toMatchObject({ check: 'epochBeforeVerification', outcome: 'failed' });
       const bytes = await client.call('wire.frameBytes', { frame: write?.frame ?? 0, side: 'request' });
       expect(bytes.fields.length).toBeGreaterThan(4);
@@ -90,7 +91,7 @@ describe.each<TransactionVersion>([1, 2])(
       const { value: processes } = await client.call('producers.list', null);
       const [a, b] = processes;
       expect(a).toMatchObject({
-        id: 'A',
+        id: view.processes.A,
         state: 'fenced',
         believes: { epoch: view.values.rejectedEpoch },
       });
@@ -105,16 +106,16 @@ describe.each<TransactionVersion>([1, 2])(
       );
       const refusalLine = a?.output.find((line) => line.text.startsWith('Produce: 47'));
       expect(refusalLine).toMatchObject({ tone: 'refused', frame: expect.any(Number) });
-      expect(b).toMatchObject({ id: 'B', state: 'running' });
+      expect(b).toMatchObject({ id: view.processes.B, state: 'running' });
       const first = { topic: 'orders', partition: 0 };
-      expect(a?.brokerKnows?.lastMarker).toEqual({ type: 'ABORT', ...first, offset: 7 });
-      expect(b?.brokerKnows?.lastMarker).toEqual({ type: 'COMMIT', ...first, offset: 10 });
+      expect(a?.brokerKnows?.lastMarker).toEqual({ type: 'ABORT', cause: 'fence', ...first, offset: 7 });
+      expect(b?.brokerKnows?.lastMarker).toEqual({ type: 'COMMIT', cause: 'commit', ...first, offset: 10 });
     });
 
     it('records the cause of each epoch', async () => {
       const { value: transactions } = await client.call('transactions.list', null);
       const rungs = transactions[0]?.ladder.map(
-        ({ epoch, cause, process }) => `${epoch} ${cause} ${process}`,
+        ({ epoch, cause, process }) => `${epoch} ${cause} ${toProcessLabel(process)}`,
       );
       expect(rungs).toEqual(
         transactionVersion === 2
@@ -150,7 +151,9 @@ describe.each<TransactionVersion>([1, 2])(
       expect(lanes[0]?.readers.map(({ deliveredCount }) => deliveredCount)).toEqual([6, 8]);
       const { value: transactions } = await client.call('transactions.list', null);
       const ladder = transactions.find((one) => one.transactionalId === 'order-service-1')?.ladder;
-      expect(new Set(ladder?.map(({ process }) => process))).toEqual(new Set(['A', 'B']));
+      expect(new Set(ladder?.map(({ process }) => process))).toEqual(
+        new Set(Object.values((await running.lab.demo.describe()).processes)),
+      );
       const { startedAtMs } = (await client.call('demo.describe', null)).value;
       const { value: items } = await client.call('timeline.read', { sinceSeq: 0 });
       const shown = items.filter((item) => item.atMs >= startedAtMs);
@@ -182,8 +185,8 @@ describe('a system without SIGSTOP', () => {
       const lines = lab.stage.get(view.processes.A ?? '').output.map((line) => line.text);
       expect(lines).toEqual(
         expect.arrayContaining([
-          'freeze: stopped, transaction open',
-          expect.stringMatching(/^thaw: awake after/),
+          'pause: stopped, transaction open',
+          expect.stringMatching(/^resume: awake after/),
         ]),
       );
     } finally {
