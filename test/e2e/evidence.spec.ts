@@ -57,10 +57,9 @@ test('the demo leaves a pack that opens again; compared with the lab it shows wh
   fs.rmSync(folder, { recursive: true, force: true });
 });
 
-test('X-ray: from an aborted record to the bytes of the marker that voids it, and back', async ({
-  page,
-  lab,
-}) => {
+test('X-ray: from an aborted record to the bytes of the marker that voids it, and back', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const theatre = new TheatrePage(page);
   await theatre.open(lab.url);
   await theatre.playByButtons();

@@ -53,7 +53,10 @@ async function expectSeen(grid: Locator, offset: number): Promise<void> {
   await expect.poll(seen).toBe(true);
 }
 
-test('the records of a batch of fifty thousand are read as they are scrolled to', async ({ page, lab }) => {
+test('the records of a batch of fifty thousand are read as they are scrolled to', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-huge-'));
   writeLog(folder);
   const theatre = new TheatrePage(page);

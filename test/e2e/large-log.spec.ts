@@ -25,10 +25,9 @@ async function offsetsIn(grid: Locator): Promise<readonly number[]> {
   return cells.map(Number);
 }
 
-test('a log of a hundred thousand records is scrolled and jumped through from one end to the other', async ({
-  page,
-  lab,
-}) => {
+test('a log of a hundred thousand records is scrolled and jumped through from one end to the other', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-large-'));
   const { nextOffset, firstTimestamp } = writeLargeSegment(folder, SIZE);
   const theatre = new TheatrePage(page);

@@ -88,10 +88,9 @@ async function walk(
   await expect(row).toBeFocused();
 }
 
-test('compressed batches are walked by keyboard to a byte of a record, and back: all codecs', async ({
-  page,
-  lab,
-}) => {
+test('compressed batches are walked by keyboard to a byte of a record, and back: all codecs', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   await new TheatrePage(page).open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'plain/data'));
   const grid = await openPartition(page, 'plain-1');
@@ -104,10 +103,9 @@ test('compressed batches are walked by keyboard to a byte of a record, and back:
     await test.step(codec, () => walk(page, { grid, offset, codec, element: 'records[2].' }));
 });
 
-test('wrapped messages of the old formats are walked likewise, and say which offsets they have', async ({
-  page,
-  lab,
-}) => {
+test('wrapped messages of the old formats are walked likewise, and say which offsets they have', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   await new TheatrePage(page).open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'old-formats/data'));
   for (const [partition, codec, offset] of [
@@ -123,10 +121,9 @@ test('wrapped messages of the old formats are walked likewise, and say which off
   await expect(say).toContainText('they count from 6: this one has offset 7.');
 });
 
-test('records of the internal topics stand in words, are decoded whole, and are found by what they name', async ({
-  page,
-  lab,
-}) => {
+test('records of the internal topics stand in words, are decoded whole, and are found by what they name', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const theatre = new TheatrePage(page);
   await theatre.open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'txn-basic/data'));
@@ -159,7 +156,10 @@ test('records of the internal topics stand in words, are decoded whole, and are 
   });
 });
 
-test('what is in a record is shown whole: text, bytes, null and headers', async ({ page, lab }) => {
+test('what is in a record is shown whole: text, bytes, null and headers', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const theatre = new TheatrePage(page);
   await theatre.open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'plain/data'));
@@ -175,7 +175,11 @@ test('what is in a record is shown whole: text, bytes, null and headers', async 
   await expect(contents).toContainText('00 01 ff');
 });
 
-test('the ruler copies a field and everything by keys, and says so', async ({ page, lab, context }) => {
+test('the ruler copies a field and everything by keys, and says so', { tag: '@long' }, async ({
+  page,
+  lab,
+  context,
+}) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const theatre = new TheatrePage(page);
   await theatre.open(lab.url);
@@ -203,10 +207,9 @@ test('the ruler copies a field and everything by keys, and says so', async ({ pa
   await expect.poll(clipboard).toMatch(/^batchLength = \d+$/);
 });
 
-test('Enter on a row whose bytes are not read yet leads to its fields when they are', async ({
-  page,
-  lab,
-}) => {
+test('Enter on a row whose bytes are not read yet leads to its fields when they are', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const waiting: (() => void)[] = [];
   let isHeld = true;
   await page.routeWebSocket(/\/socket/, (socket) => {
@@ -229,7 +232,10 @@ test('Enter on a row whose bytes are not read yet leads to its fields when they 
   await expectSeen(fieldsOf(page));
 });
 
-test('a field that was clicked keeps the keyboard when it is scrolled away', async ({ page, lab }) => {
+test('a field that was clicked keeps the keyboard when it is scrolled away', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const theatre = new TheatrePage(page);
   await theatre.open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'plain/data'));
@@ -244,10 +250,9 @@ test('a field that was clicked keeps the keyboard when it is scrolled away', asy
   await expect(chosen(page)).toHaveAccessibleName(/baseOffset/);
 });
 
-test('G asks for a byte among bytes and fields alike, and Escape gives the keyboard back to the bytes', async ({
-  page,
-  lab,
-}) => {
+test('G asks for a byte among bytes and fields alike, and Escape gives the keyboard back to the bytes', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   await new TheatrePage(page).open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'plain/data'));
   await openPartition(page, 'plain-1');
@@ -262,10 +267,9 @@ test('G asks for a byte among bytes and fields alike, and Escape gives the keybo
   }
 });
 
-test('offsets that nobody receives say why once the check has read all, and Enter leads to them in the census', async ({
-  page,
-  lab,
-}) => {
+test('offsets that nobody receives say why once the check has read all, and Enter leads to them in the census', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   await new TheatrePage(page).open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'compacted/data'));
   const grid = await openPartition(page, 'compact-0');

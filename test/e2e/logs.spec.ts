@@ -60,10 +60,9 @@ test('Logs shows what the demo left on disk, from the partition to the byte', as
   });
 });
 
-test('a lane of the Theatre leads to its record table and to the bytes of a record', async ({
-  page,
-  lab,
-}) => {
+test('a lane of the Theatre leads to its record table and to the bytes of a record', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const theatre = new TheatrePage(page);
   await theatre.open(lab.url);
   const lane = theatre.lane('orders-1');

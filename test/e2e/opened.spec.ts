@@ -32,10 +32,9 @@ async function openPath(page: Page, file: string): Promise<void> {
   await field.press('Enter');
 }
 
-test('a damaged .log is dropped, opened and walked by keyboard from the batch to the field to the byte', async ({
-  page,
-  lab,
-}) => {
+test('a damaged .log is dropped, opened and walked by keyboard from the batch to the field to the byte', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-opened-'));
   const directory = path.join(folder, 'invoices-0');
   fs.cpSync(DAMAGED, directory, { recursive: true });
@@ -109,9 +108,7 @@ test('a log directory of Apache Kafka: every offset counted, jumped to, and a tr
   await test.step('census', async () => {
     await page.getByRole('radio', { name: 'Census' }).click();
     await page.getByRole('button', { name: 'Count every offset' }).click();
-    await expect(page.getByText('24 offsets from 0 to 23, each counted once')).toBeVisible({
-      timeout: 30_000,
-    });
+    await expect(page.getByText('24 offsets from 0 to 23, each counted once')).toBeVisible();
     await expect(page.getByText('Nothing. The LSO is at the end of the log, 24.')).toBeVisible();
     await expect(page.getByRole('grid', { name: 'Offsets nobody receives' }).getByRole('row')).toHaveCount(
       1 + 8,
@@ -171,7 +168,7 @@ test.describe('what stands on the command line', () => {
     fs.writeFileSync(log, bytes);
     fs.rmSync(path.join(first, 'orders-0', '00000000000000000018.txnindex'));
     const banner = page.getByRole('alert').filter({ hasText: 'Parsing stopped at byte 343' });
-    await expect(banner).toContainText('00000000000000000009.log', { timeout: 15_000 });
+    await expect(banner).toContainText('00000000000000000009.log');
     await expect(tree.getByRole('button', { name: 'orders-0, damaged' })).toBeVisible();
     await expect(page.getByText('.txnindex missing')).toBeVisible();
     await banner.getByRole('button', { name: '1 more damaged place' }).click();

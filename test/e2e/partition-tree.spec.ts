@@ -8,10 +8,9 @@ const DATA = fileURLToPath(new URL('../fixtures/log-dirs/txn-basic/data', import
 
 test.use({ paths: [path.resolve(DATA)], viewport: { width: 1280, height: 800 } });
 
-test('the tree is one stop for the keyboard, says whose log is shown, and closing what was opened leads back', async ({
-  page,
-  lab,
-}) => {
+test('the tree is one stop for the keyboard, says whose log is shown, and closing what was opened leads back', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   await page.goto(lab.url);
   const theatre = new TheatrePage(page);
   const tree = page.getByRole('toolbar', { name: 'Partitions' });

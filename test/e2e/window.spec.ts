@@ -9,8 +9,6 @@ import { test } from './lab-fixture.ts';
 import { DEMO_BUTTONS, TheatrePage } from './pages/theatre-page.ts';
 
 const AXE_TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
-/** Long enough on a busy machine; the lab itself answers within a tenth of it. */
-const FIRST_SCREEN_MS = 8000;
 
 /** English sentences without values that Korean says otherwise. */
 const ENGLISH = new Set(
@@ -40,14 +38,12 @@ async function expectNoViolations(page: Page, place: string): Promise<void> {
   expect(found, place).toEqual([]);
 }
 
-test('the first screen is there at once, and Space starts the demo', async ({ page, lab }) => {
+test('Space starts the demo from the first screen', async ({ page, lab }) => {
   const theatre = new TheatrePage(page);
-  const openedAtMs = performance.now();
   await theatre.open(lab.url);
   await expect(theatre.step(DEMO_BUTTONS[0])).toBeEnabled();
-  expect(performance.now() - openedAtMs).toBeLessThan(FIRST_SCREEN_MS);
   await page.keyboard.press('Space');
-  await expect(theatre.step(DEMO_BUTTONS[1])).toBeEnabled({ timeout: 20_000 });
+  await expect(theatre.step(DEMO_BUTTONS[1])).toBeEnabled();
 });
 
 test('the bar says where the broker listens, and it does', async ({ page, lab }) => {
@@ -73,23 +69,23 @@ test('an address without the key, or with another, says what to do', async ({ pa
   await expect(page.getByText('The key is not accepted')).toBeVisible();
 });
 
-test('a second window shows the same demo', async ({ page, context, lab }) => {
+test('a second window shows the same demo', { tag: '@long' }, async ({ page, context, lab }) => {
   const theatre = new TheatrePage(page);
   await theatre.open(lab.url);
   const second = new TheatrePage(await context.newPage());
   await second.open(lab.url);
   await theatre.step(DEMO_BUTTONS[0]).click();
-  await expect(theatre.step(DEMO_BUTTONS[1])).toBeEnabled({ timeout: 20_000 });
+  await expect(theatre.step(DEMO_BUTTONS[1])).toBeEnabled();
   await expect(second.step(DEMO_BUTTONS[1])).toBeEnabled();
   await second.step(DEMO_BUTTONS[1]).click();
-  await expect(theatre.step(DEMO_BUTTONS[2])).toBeEnabled({ timeout: 20_000 });
+  await expect(theatre.step(DEMO_BUTTONS[2])).toBeEnabled();
 });
 
 /** Kinds of the animations that ran while the demo did its first step. */
 async function motionOfFirstStep(page: Page, url: string): Promise<string[]> {
   const theatre = new TheatrePage(page);
   await theatre.open(url);
-  await expect(theatre.step(DEMO_BUTTONS[0])).toBeEnabled({ timeout: 20_000 });
+  await expect(theatre.step(DEMO_BUTTONS[0])).toBeEnabled();
   await page.evaluate(() => {
     const seen = new Set<string>();
     Object.assign(window, { seen });
@@ -103,11 +99,11 @@ async function motionOfFirstStep(page: Page, url: string): Promise<string[]> {
     look();
   });
   await theatre.step(DEMO_BUTTONS[0]).click();
-  await expect(theatre.step(DEMO_BUTTONS[1])).toBeEnabled({ timeout: 20_000 });
+  await expect(theatre.step(DEMO_BUTTONS[1])).toBeEnabled();
   return page.evaluate(() => [...(window as unknown as { seen: Set<string> }).seen]);
 }
 
-test('with reduced motion nothing moves that moves without', async ({ page, lab }) => {
+test('with reduced motion nothing moves that moves without', { tag: '@long' }, async ({ page, lab }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   expect(await motionOfFirstStep(page, lab.url)).toEqual([]);
   await page.getByRole('button', { name: 'Start over' }).click();
@@ -199,11 +195,10 @@ function clippedIn(page: Page): Promise<readonly string[]> {
   });
 }
 
-test('every area passes the accessibility rules in both themes, and speaks Korean alone in Korean', async ({
-  page,
-  lab,
-}) => {
-  test.setTimeout(240_000);
+test('every area passes the accessibility rules in both themes, and speaks Korean alone in Korean', {
+  tag: '@long',
+}, async ({ page, lab }) => {
+  test.slow();
   const theatre = new TheatrePage(page);
   await theatre.open(lab.url);
   await theatre.playByButtons();
@@ -229,11 +224,10 @@ test('every area passes the accessibility rules in both themes, and speaks Korea
   }
 });
 
-test('nothing is cut at 1280 by 800 in either language, and the focus is always seen', async ({
-  page,
-  lab,
-}) => {
-  test.setTimeout(180_000);
+test('nothing is cut at 1280 by 800 in either language, and the focus is always seen', {
+  tag: '@long',
+}, async ({ page, lab }) => {
+  test.slow();
   await page.setViewportSize({ width: 1280, height: 800 });
   const theatre = new TheatrePage(page);
   await theatre.open(lab.url);

@@ -41,10 +41,9 @@ function writeLongTransaction(parent: string): number {
   return BATCHES;
 }
 
-test('the X-ray of a long transaction says how far it is, and ends by its button, by Esc and by another question', async ({
-  page,
-  lab,
-}) => {
+test('the X-ray of a long transaction says how far it is, and ends by its button, by Esc and by another question', {
+  tag: '@long',
+}, async ({ page, lab }) => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-long-'));
   const end = writeLongTransaction(folder);
   const sent: string[] = [];

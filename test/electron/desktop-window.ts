@@ -146,7 +146,7 @@ export class Desktop {
     });
     this.#apps.push(app);
     const page = await app.firstWindow();
-    await page.waitForSelector('nav', { timeout: 30_000 });
+    await page.waitForSelector('nav');
     return new DesktopWindow(app, page);
   }
 

@@ -9,15 +9,15 @@ const LATE_PAGE = fileURLToPath(new URL('late-page.cjs', import.meta.url));
 const LATE_LAB = fileURLToPath(new URL('late-lab.cjs', import.meta.url));
 const DIALOGS = fileURLToPath(new URL('say-dialogs.cjs', import.meta.url));
 
-test('closing the window ends the broker in order, and every producer, frozen ones too', async ({
-  desktop,
-}) => {
+test('closing the window ends the broker in order, and every producer, frozen ones too', {
+  tag: '@long',
+}, async ({ desktop }) => {
   test.skip(process.platform !== 'linux', 'processes are found in /proc');
   const { app, theatre } = await desktop.start();
   await theatre.step('Start producer A').click();
-  await expect(theatre.step('Pause A')).toBeEnabled({ timeout: 30_000 });
+  await expect(theatre.step('Pause A')).toBeEnabled();
   await theatre.step('Pause A').click();
-  await expect(theatre.step('Start producer B')).toBeEnabled({ timeout: 30_000 });
+  await expect(theatre.step('Start producer B')).toBeEnabled();
   const main = app.process().pid as number;
   const producers = childrenOf(main, 'producer.cjs');
   expect(producers.length).toBeGreaterThan(0);
@@ -34,10 +34,10 @@ test('Reset lab reloads the window and returns to the demo', { tag: '@long' }, a
   await theatre.openFreeLab();
   await theatre.button('Reset lab').click();
   await theatre.button('Delete and reset').click();
-  await expect(theatre.step('Start producer A')).toBeEnabled({ timeout: 30_000 });
+  await expect(theatre.step('Start producer A')).toBeEnabled();
 });
 
-test('a second start shows the window of the first, and ends', async ({ desktop }) => {
+test('a second start shows the window of the first, and ends', { tag: '@long' }, async ({ desktop }) => {
   const { app } = await desktop.start();
   await app.evaluate(({ app: first, BrowserWindow }) => {
     const [window] = BrowserWindow.getAllWindows();
@@ -53,7 +53,9 @@ test('a second start shows the window of the first, and ends', async ({ desktop 
   await expect.poll(readState).toEqual({ wasStartedAgain: true, windows: [true] });
 });
 
-test('a lab that cannot start says why in a dialog, and touches nothing', async ({ desktop }) => {
+test('a lab that cannot start says why in a dialog, and touches nothing', { tag: '@long' }, async ({
+  desktop,
+}) => {
   fs.mkdirSync(desktop.path('data'));
   fs.writeFileSync(desktop.path('data', 'letter.txt'), 'dear all');
   const { status, output } = await desktop.run({ before: ['-r', DIALOGS] });
@@ -64,9 +66,9 @@ test('a lab that cannot start says why in a dialog, and touches nothing', async 
   expect(fs.readdirSync(desktop.path('data'))).toEqual(['letter.txt']);
 });
 
-test('a page that does not load, and a lab that does not start, are said, and the application can be left', async ({
-  desktop,
-}) => {
+test('a page that does not load, and a lab that does not start, are said, and the application can be left', {
+  tag: '@long',
+}, async ({ desktop }) => {
   const page = await desktop.run({ before: ['-r', DIALOGS, '-r', LATE_PAGE] });
   expect(page.output).toMatch(/^dialog Fencepost could not start: The page of the window did not load\./m);
   expect(fs.readdirSync(desktop.path('data'))).toContain('.kafka_cleanshutdown');
@@ -86,9 +88,9 @@ async function expectQuit({ app }: DesktopWindow, action: () => Promise<void>): 
   await expect.poll(() => processes.filter(isProcessAlive)).toEqual([]);
 }
 
-test('quitting while a pack is written leaves nothing of it, and the broker stops in order', async ({
-  desktop,
-}) => {
+test('quitting while a pack is written leaves nothing of it, and the broker stops in order', {
+  tag: '@long',
+}, async ({ desktop }) => {
   test.skip(process.platform !== 'linux', 'processes are found in /proc');
   makeLargeLab(desktop.path('data'), { bytes: 32 << 20, valueBytes: 512 << 10 });
   const window = await desktop.start();
@@ -116,7 +118,7 @@ test('quitting while a pack is written leaves nothing of it, and the broker stop
   expect(fs.readdirSync(desktop.path('data'))).toContain('.kafka_cleanshutdown');
 });
 
-test('quitting while a census counts ends the process that counts', async ({ desktop }) => {
+test('quitting while a census counts ends the process that counts', { tag: '@long' }, async ({ desktop }) => {
   test.skip(process.platform !== 'linux', 'processes are found in /proc');
   makeLargeLab(desktop.path('opened'), { bytes: 1 << 20, valueBytes: 40 });
   const window = await desktop.start();
@@ -145,7 +147,7 @@ test('quitting while a census counts ends the process that counts', async ({ des
   expect(isProcessAlive(scan as number)).toBe(false);
 });
 
-test('a port and a data directory that are taken', async ({ desktop }) => {
+test('a port and a data directory that are taken', { tag: '@long' }, async ({ desktop }) => {
   const first = await desktop.start();
   const port = async ({ page }: DesktopWindow): Promise<string | undefined> =>
     /127\.0\.0\.1:(\d+)/.exec((await page.getByRole('banner').textContent()) ?? '')?.[1];

@@ -14,9 +14,9 @@ function listing(directory: string): readonly string[] {
   });
 }
 
-test('the menu opens a log directory, a partition directory and every kind of file, and changes none', async ({
-  desktop,
-}) => {
+test('the menu opens a log directory, a partition directory and every kind of file, and changes none', {
+  tag: '@long',
+}, async ({ desktop }) => {
   const before = listing(LOG_DIRECTORY);
   const window = await desktop.start();
   const { page } = window;
@@ -66,7 +66,9 @@ test('the menu opens a log directory, a partition directory and every kind of fi
   expect(listing(LOG_DIRECTORY)).toEqual(before);
 });
 
-test('keys of the menu open, and so do the buttons of the dialog in the window', async ({ desktop }) => {
+test('keys of the menu open, and so do the buttons of the dialog in the window', { tag: '@long' }, async ({
+  desktop,
+}) => {
   const window = await desktop.start();
   await window.chooseToOpen(PARTITION);
   await window.pressKeys('O', ['control', 'shift']);
@@ -81,9 +83,9 @@ test('keys of the menu open, and so do the buttons of the dialog in the window',
   await expect(window.page.getByRole('dialog')).toHaveCount(0);
 });
 
-test('what stands on the command line is open when the window is there; a second start adds its own', async ({
-  desktop,
-}) => {
+test('what stands on the command line is open when the window is there; a second start adds its own', {
+  tag: '@long',
+}, async ({ desktop }) => {
   const window = await desktop.start({ args: [LOG_DIRECTORY] });
   await expect(window.opened('data')).toBeVisible();
 
@@ -117,7 +119,9 @@ test('what stands on the command line is open when the window is there; a second
   });
 });
 
-test('files and directories that are dropped on the window open where they lie', async ({ desktop }) => {
+test('files and directories that are dropped on the window open where they lie', { tag: '@long' }, async ({
+  desktop,
+}) => {
   const window = await desktop.start();
   await window.drop(DAMAGED);
   await expect(window.opened(path.basename(DAMAGED))).toBeVisible();

@@ -34,9 +34,9 @@ const LANGUAGES = [
   },
 ] as const;
 
-test('what cannot be opened is said in the window, in its language, and the next thing opens', async ({
-  desktop,
-}) => {
+test('what cannot be opened is said in the window, in its language, and the next thing opens', {
+  tag: '@long',
+}, async ({ desktop }) => {
   test.skip(process.platform === 'win32', 'links need a right there that not everybody has');
   const letter = desktop.path('letter.txt');
   fs.writeFileSync(letter, 'dear all');
@@ -92,7 +92,9 @@ test('what cannot be opened is said in the window, in its language, and the next
   });
 });
 
-test('menu and dialogs of the system speak the language of the window', async ({ desktop }) => {
+test('menu and dialogs of the system speak the language of the window', { tag: '@long' }, async ({
+  desktop,
+}) => {
   const window = await desktop.start();
   const { app, page } = window;
   const labels = (): Promise<readonly (readonly string[])[]> =>
@@ -138,7 +140,9 @@ test('menu and dialogs of the system speak the language of the window', async ({
   });
 });
 
-test('what is copied in the window is on the clipboard of the system', async ({ desktop }) => {
+test('what is copied in the window is on the clipboard of the system', { tag: '@long' }, async ({
+  desktop,
+}) => {
   const folder = path.join(FIXTURES, 'damaged/cut-last-batch/data/cut-last-batch-0');
   const { app, page } = await desktop.start({ args: [path.join(folder, '00000000000000000027.log')] });
   await app.evaluate(({ BrowserWindow, clipboard }) => {

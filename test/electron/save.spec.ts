@@ -10,9 +10,9 @@ function forbiddenFolder(folder: string): string {
   return folder;
 }
 
-test('a pack is written where the dialog says, opens again, and nothing is written when it is closed', async ({
-  desktop,
-}) => {
+test('a pack is written where the dialog says, opens again, and nothing is written when it is closed', {
+  tag: '@long',
+}, async ({ desktop }) => {
   test.skip(process.platform === 'win32', 'folders are forbidden in another way there');
   const window = await desktop.start();
   const { page, theatre } = window;
@@ -23,7 +23,7 @@ test('a pack is written where the dialog says, opens again, and nothing is writt
     await expect.poll(() => window.asked()).not.toBeNull();
   };
   await theatre.step('Start producer A').click();
-  await expect(theatre.step('Pause A')).toBeEnabled({ timeout: 30_000 });
+  await expect(theatre.step('Pause A')).toBeEnabled();
   await theatre.area('Evidence').click();
 
   await test.step('closed', async () => {
@@ -83,7 +83,9 @@ test('a pack is written where the dialog says, opens again, and nothing is writt
   });
 });
 
-test('records, a segment and a partition are saved where the dialog says', async ({ desktop }) => {
+test('records, a segment and a partition are saved where the dialog says', { tag: '@long' }, async ({
+  desktop,
+}) => {
   const data = desktop.path('data');
   fs.cpSync(LOG_DIRECTORY, data, { recursive: true });
   const window = await desktop.start({ data });

@@ -1,3 +1,4 @@
+import { expect } from 'vitest';
 import { type RunningLab, startLab } from '#core/host/start-lab.ts';
 import { serveWindow } from '#core/lab/serve-window.ts';
 import { LabClient } from '#core/lab-api/client.ts';
@@ -27,17 +28,18 @@ export function settings(extra: Partial<ProducerSettings> = {}): ProducerSetting
   };
 }
 
-/** Reads the process until it is as wanted; the last view when it never was. */
+/** Waits until a process satisfies `isWanted`, and returns its view. */
 export async function processWhen(
   client: LabClient,
   id: string,
   isWanted: (view: ProcessView) => boolean,
 ): Promise<ProcessView | undefined> {
   let view: ProcessView | undefined;
-  for (let i = 0; i < 500; i++) {
-    view = (await client.call('producers.list', null)).value.find((process) => process.id === id);
-    if (view !== undefined && isWanted(view)) return view;
-    await new Promise((resolve) => setTimeout(resolve, 20));
-  }
+  await expect
+    .poll(async () => {
+      view = (await client.call('producers.list', null)).value.find((process) => process.id === id);
+      return view;
+    })
+    .toSatisfy((current?: ProcessView) => current !== undefined && isWanted(current));
   return view;
 }

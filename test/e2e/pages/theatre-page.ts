@@ -152,10 +152,10 @@ export class TheatrePage {
   /** Presses each button of the demo; each must appear before it can be pressed. */
   async playByButtons(onStep?: (step: number) => Promise<void>): Promise<void> {
     for (const [i, name] of DEMO_BUTTONS.entries()) {
-      await expect(this.step(name)).toBeEnabled({ timeout: 20_000 });
+      await expect(this.step(name)).toBeEnabled();
       await this.step(name).click();
       if (i + 1 < DEMO_BUTTONS.length) {
-        await expect(this.step(DEMO_BUTTONS[i + 1] as string)).toBeEnabled({ timeout: 20_000 });
+        await expect(this.step(DEMO_BUTTONS[i + 1] as string)).toBeEnabled();
       }
       await onStep?.(i + 1);
     }

@@ -6,9 +6,9 @@ import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { CLI_ARGS } from '../../../support/cli.ts';
 import { requireFeature } from '../../../support/system-features.ts';
 
-const MAIN = path.resolve('core/cli/main.ts');
 const FIRST_LOG = '00000000000000000000.log';
 const PATIENCE_MS = 60_000;
 
@@ -23,7 +23,7 @@ afterEach(async () => {
 });
 
 function start(...args: readonly string[]) {
-  const child = spawn(process.execPath, ['--import', 'tsx', MAIN, 'broker', ...args]);
+  const child = spawn(process.execPath, [...CLI_ARGS, 'broker', ...args]);
   running.push(child);
   const output = { out: '', err: '' };
   child.stdout.on('data', (chunk) => {

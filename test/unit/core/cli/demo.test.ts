@@ -1,13 +1,11 @@
 import { spawn } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-
-const main = fileURLToPath(new URL('../../../../core/cli/main.ts', import.meta.url));
+import { CLI_ARGS } from '../../../support/cli.ts';
 
 async function demo(
   ...args: readonly string[]
 ): Promise<{ readonly status: number | null; readonly out: string }> {
-  const child = spawn(process.execPath, ['--import', 'tsx', main, 'demo', ...args]);
+  const child = spawn(process.execPath, [...CLI_ARGS, 'demo', ...args]);
   let out = '';
   child.stdout.on('data', (chunk) => {
     out += chunk;

@@ -12,18 +12,17 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { CLI_ARGS } from '../../../support/cli.ts';
 import { requireFeature } from '../../../support/system-features.ts';
 
-const main = fileURLToPath(new URL('../../../../core/cli/main.ts', import.meta.url));
 const data = 'test/fixtures/log-dirs/txn-basic/data';
 
 function fencepost(
   ...args: readonly string[]
 ): Promise<{ readonly status: number | null; readonly out: string; readonly err: string }> {
-  const child = spawn(process.execPath, ['--import', 'tsx', main, ...args]);
+  const child = spawn(process.execPath, [...CLI_ARGS, ...args]);
   let out = '';
   let err = '';
   child.stdout.on('data', (chunk) => {

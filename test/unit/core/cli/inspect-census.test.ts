@@ -2,11 +2,12 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import type { CensusView } from '#core/lab-api/opened-views.ts';
+import { CLI_ARGS } from '../../../support/cli.ts';
 
 const LOG_DIRS = 'test/fixtures/log-dirs';
 
 async function inspectCensus(...args: readonly string[]): Promise<string> {
-  const program = ['--import', 'tsx', 'core/cli/main.ts', 'inspect', '--census', ...args];
+  const program = [...CLI_ARGS, 'inspect', '--census', ...args];
   return (await promisify(execFile)(process.execPath, program)).stdout;
 }
 

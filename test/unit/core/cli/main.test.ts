@@ -2,16 +2,14 @@ import { spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
+import { CLI_ARGS } from '../../../support/cli.ts';
 import { requireFeature } from '../../../support/system-features.ts';
-
-const main = fileURLToPath(new URL('../../../../core/cli/main.ts', import.meta.url));
 
 function fencepost(
   ...args: readonly string[]
 ): Promise<{ readonly status: number | null; readonly out: string; readonly err: string }> {
-  const child = spawn(process.execPath, ['--import', 'tsx', main, ...args]);
+  const child = spawn(process.execPath, [...CLI_ARGS, ...args]);
   let out = '';
   let err = '';
   child.stdout.on('data', (chunk) => {
@@ -73,7 +71,7 @@ describe('standard output that cannot be written', { timeout: 60_000 }, () => {
   ] as const)('is a failure of %s, in one line', async ([, args], context) => {
     requireFeature(context, 'linux');
     const full = fs.openSync('/dev/full', 'w');
-    const child = spawn(process.execPath, ['--import', 'tsx', main, ...args], {
+    const child = spawn(process.execPath, [...CLI_ARGS, ...args], {
       stdio: ['ignore', full, 'pipe'],
     });
     fs.closeSync(full);
@@ -93,7 +91,7 @@ describe('called through npm', { timeout: 60_000 }, () => {
   const called = path.resolve('test');
   const target = 'fixtures/log-dirs/txn-basic/data/orders-0/leader-epoch-checkpoint';
   const inspect = (env: { readonly [name: string]: string }) =>
-    spawnSync(process.execPath, ['--import', 'tsx', main, 'inspect', target], {
+    spawnSync(process.execPath, [...CLI_ARGS, 'inspect', target], {
       env: { ...process.env, INIT_CWD: called, ...env },
       encoding: 'utf8',
     });

@@ -2,15 +2,13 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-
-const main = fileURLToPath(new URL('../../../../core/cli/main.ts', import.meta.url));
+import { CLI_ARGS } from '../../../support/cli.ts';
 
 function fencepost(
   ...args: readonly string[]
 ): Promise<{ readonly status: number | null; readonly out: string }> {
-  const child = spawn(process.execPath, ['--import', 'tsx', main, ...args]);
+  const child = spawn(process.execPath, [...CLI_ARGS, ...args]);
   let out = '';
   child.stdout.on('data', (chunk) => {
     out += chunk;

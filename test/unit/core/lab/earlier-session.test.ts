@@ -34,7 +34,7 @@ describe('a lab that is started again on its own data', () => {
     await begin();
     const asked = { topic: 'orders', partition: 0, fromOffset: 0, direction: 'up', recordsMax: 10 } as const;
     batches = (await client.call('log.batches', asked)).value;
-  }, 60_000);
+  });
   afterAll(async () => {
     await running.stop();
     rmSync(directory, { recursive: true, force: true });

@@ -82,13 +82,14 @@ describe('a producer of the free lab', () => {
     expect(busy?.state).toBe('running');
     const stopped = await client.call('producers.setRate', { process: id, transactionsPerSecond: 0 });
     expect(stopped.settings.transactionsPerSecond).toBe(0);
-    await new Promise((resolve) => setTimeout(resolve, 200));
-    const before = (await client.call('producers.list', null)).value.find((view) => view.id === id)?.output
-      .length;
-    await new Promise((resolve) => setTimeout(resolve, 300));
-    const after = (await client.call('producers.list', null)).value.find((view) => view.id === id)?.output
-      .length;
-    expect(after).toBe(before);
+    // A second producer at the same rate serves as the clock. Under TV2, every commit raises the epoch.
+    const readEpoch = (transactionalId: string) =>
+      running.lab.transaction(transactionalId)?.producerEpoch ?? 0;
+    const epochWhenStopped = readEpoch('auto-1');
+    const reference = await client.call('producers.start', { ...auto, transactionalId: 'auto-2' });
+    await expect.poll(() => readEpoch('auto-2')).toBeGreaterThan(5);
+    await client.call('producers.close', { process: reference.id });
+    expect(readEpoch('auto-1')).toBe(epochWhenStopped);
   });
 
   it('whose settings Java would refuse ends with the reason', async () => {

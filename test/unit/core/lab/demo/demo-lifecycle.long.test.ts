@@ -37,9 +37,7 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
         [],
         ['orders'],
       ]);
-      await expect
-        .poll(() => lab.delivery('orders', 0, 'read_committed')?.offsets, { timeout: 30_000 })
-        .toEqual([0, 1]);
+      await expect.poll(() => lab.delivery('orders', 0, 'read_committed')?.offsets).toEqual([0, 1]);
     }
   });
 

@@ -24,7 +24,7 @@ describe.each<TransactionVersion>([1, 2])(
     beforeAll(async () => {
       ({ running, client } = await runningLab(transactionVersion));
       view = await playDemo(running.lab, 'pause');
-    }, 60_000);
+    });
     afterAll(() => running.stop());
 
     it('ends with a rejected write', () => {

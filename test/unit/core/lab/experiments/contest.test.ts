@@ -50,7 +50,7 @@ describe('a contest of producers', () => {
     expect(labels).toEqual(['turns', 'sticky', 'sticky', 'turns', '']);
     expect(lab.stage.all()).toEqual([]);
     expect(lab.topicNames()).toEqual([]);
-  }, 60_000);
+  });
 
   test('ends with its processes when it is aborted', async () => {
     const { lab } = running;
@@ -64,7 +64,7 @@ describe('a contest of producers', () => {
     await expect(measured).rejects.toThrow(ExperimentCancelled);
     expect(lab.stage.all()).toEqual([]);
     expect(lab.topicNames()).toEqual([]);
-  }, 60_000);
+  });
 });
 
 test('what idempotence costs is told by pair, of sides that differ in nothing else', async () => {
@@ -79,4 +79,4 @@ test('what idempotence costs is told by pair, of sides that differ in nothing el
   const [, middle] = pairs.toSorted((a, b) => a - b);
   expect(costPercent).toEqual({ median: middle, min: Math.min(...pairs), max: Math.max(...pairs) });
   expect(Number.isFinite(cpuPercent.median)).toBe(true);
-}, 60_000);
+});

@@ -76,7 +76,7 @@ function swap(
 }
 
 async function checked(thing: OpenedThing): Promise<OpenedPartitionView> {
-  await expect.poll(() => thing.view().check.state, { timeout: 10_000 }).toBe('done');
+  await expect.poll(() => thing.view().check.state).toBe('done');
   const [view] = await thing.partitions();
   expect(view?.isChecked).toBe(true);
   return view as OpenedPartitionView;

@@ -118,7 +118,7 @@ describe('scenarios', () => {
     await until(() => process?.state === 'dead');
     await until(() => running.lab.stage.all().length === 0);
     expect(scenarios.list().scenarios[0]?.lastRuns).toEqual([]);
-  }, 60_000);
+  });
 
   test('take the processes of a run off the stage when a newer one stands in its place', async () => {
     const made = scenario(async (stage) => {
@@ -132,7 +132,7 @@ describe('scenarios', () => {
     const second = await scenarios.start({ scenario: 'made-up', hasPerson: false }).ended;
     await until(() => ids().length === 1);
     expect(ids()).toEqual(second.processes);
-  }, 60_000);
+  });
 
   test('are over when one throws before it has begun to wait', async () => {
     const thrown = scenario(() => {
@@ -203,7 +203,7 @@ describe('scenarios', () => {
     expect(await ended).toMatchObject({ state: 'cancelled' });
     await expect(launching).rejects.toThrow(ScenarioCancelled);
     expect(running.lab.stage.all().filter(({ settings }) => settings.name === 'late')).toEqual([]);
-  }, 60_000);
+  });
 
   test("delete the previous run's data and its links, but keep its result", async () => {
     const made = scenario(
@@ -240,7 +240,7 @@ describe('scenarios', () => {
       const { ended } = new Scenarios(running.lab).start({ scenario: 'begin-is-local', hasPerson: false });
       expect((await ended).outcomes).toMatchObject([{ result: 'passed' }]);
     }
-  }, 60_000);
+  });
 
   test('restore the transaction version after an interrupted run, which is inconclusive', async () => {
     const interrupted = scenario(
@@ -278,7 +278,7 @@ describe('scenarios', () => {
     await until(() => other.lab.scenarios.list().current?.state === 'asking');
     await other.stop();
     expect(await ended).toMatchObject({ state: 'cancelled' });
-  }, 60_000);
+  });
 });
 
 describe('a run as evidence', () => {

@@ -25,7 +25,7 @@ describe('the X-ray of what happened in this lab', () => {
     demo = await playDemo(running.lab, 'pause');
     const offset = await offsetOf('aborted');
     zombie = await xray(HERE, offset);
-  }, 60_000);
+  });
   afterAll(async () => {
     await running.stop();
     rmSync(folder, { recursive: true, force: true });

@@ -1,0 +1,1 @@
+export function formatSummary(results: readonly { name: string; status: string; reason?: string }[]): string;

@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { resolveTool, runCheck } from '../../../build/lib/test-runners.mjs';
+import { formatSummary } from '../../../build/lib/test-summary.mjs';
+
+test('starts tools through Node, without the shell shims that Windows cannot spawn', async () => {
+  const tsc = resolveTool('typescript', 'tsc');
+  expect(tsc).not.toContain('.bin');
+  expect(await runCheck('tsc --version', [tsc, '--version'])).toMatchObject({ status: 'passed' });
+});
+
+test('prints one line per skip reason and ends with the totals', () => {
+  const summary = formatSummary([
+    { name: 'a', status: 'skipped', reason: 'no display' },
+    { name: 'b', status: 'passed' },
+    { name: 'c', status: 'skipped', reason: 'no display' },
+    { name: 'd', status: 'failed' },
+  ]);
+  expect(summary).toBe('Skipped (2): no display\nFailed: d\n1 passed, 1 failed, 2 skipped');
+});
