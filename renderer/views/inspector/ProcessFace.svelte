@@ -21,7 +21,9 @@
   const { theatre, demo } = labWindow;
   const text = useText();
   const process = $derived(demo.checkpoint?.processes.find((one) => one.id === id) ?? theatre.find(id));
-  const transactions = $derived(demo.checkpoint?.transactions ?? labWindow.transactions.list.value);
+  const transactions = $derived(
+    demo.checkpoint?.transaction ? [demo.checkpoint.transaction] : labWindow.transactions.list.value,
+  );
 </script>
 
 {#if process === null}
