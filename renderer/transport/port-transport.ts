@@ -16,6 +16,8 @@ function transportOf(port: MessagePort): LabTransport {
     else listener(event.data);
   });
   port.addEventListener('close', closed);
+  // Electron 25 crashes the renderer if a port still has a close listener while the page is destroyed, as on a reload.
+  window.addEventListener('pagehide', () => port.removeEventListener('close', closed));
   port.start();
   return {
     send: (message) => port.postMessage(message),
