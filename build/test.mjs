@@ -17,7 +17,8 @@ const { values: options } = parseArgs({
 installIfNeeded();
 
 const suites = options['long-only'] ? ['long'] : options.full ? ['quick', 'long'] : ['quick'];
-const tsc = resolveTool('typescript', 'tsc');
+// The native compiler is ten times faster. svelte-check and dependency-cruiser need the API of the `typescript` package.
+const tsc = resolveTool('@typescript/native', 'tsc');
 const STATIC_CHECKS = [
   ['types: renderer', resolveTool('svelte-check'), '--tsconfig=renderer/tsconfig.json', '--fail-on-warnings'],
   ['types: test', tsc, '-p', 'test'],
