@@ -48,7 +48,11 @@ export class ProcessScanWorker implements ScanWorker {
   }
 
   #cancel(id: number): void {
-    if (this.#waiting.has(id)) this.#send({ kind: 'cancel', id });
+    const waiting = this.#waiting.get(id);
+    if (waiting === undefined) return;
+    // Rejected here, because the scan may finish before the process receives the cancellation.
+    waiting.reject(new ScanCancelled());
+    this.#send({ kind: 'cancel', id });
   }
 
   #send(order: ScanOrder): void {

@@ -105,8 +105,15 @@ export class Workspaces {
   describe(): OwnershipView {
     const { topics, transactions } = this.#options.broker;
     return {
-      topics: [...topics.all()].filter(({ isInternal }) => !isInternal).map(({ name }) => ({ name, workspace: this.findOwner(name) })),
-      transactionalIds: transactions.transactions().map(({ transactionalId: name }) => ({ name, workspace: this.findTransactionalIdOwner(name) ?? 'sandbox' })),
+      topics: [...topics.all()]
+        .filter(({ isInternal }) => !isInternal)
+        .map(({ name }) => ({ name, workspace: this.findOwner(name) })),
+      transactionalIds: transactions
+        .transactions()
+        .map(({ transactionalId: name }) => ({
+          name,
+          workspace: this.findTransactionalIdOwner(name) ?? 'sandbox',
+        })),
     };
   }
 
@@ -150,7 +157,7 @@ export class Workspaces {
     const listIds = (kind: Claim['kind']): string[] =>
       claims.filter((claim) => claim.kind === kind).map(({ id }) => id);
     await this.#deleteTopics(listIds('topicId').flatMap((id) => broker.topics.byId(id) ?? []));
- await Promise.all(listIds('transactionalId').map((id) => this.#deleteTransactionalId(id)));
+    await Promise.all(listIds('transactionalId').map((id) => this.#deleteTransactionalId(id)));
     for (const id of listIds('groupId')) broker.groups.delete(id);
     this.#store(this.#claims.filter((claim) => !claims.includes(claim) || this.#exists(claim)));
   }
@@ -166,7 +173,9 @@ export class Workspaces {
    */
   async clearAll(): Promise<void> {
     const { broker, stage } = this.#options;
-    await Promise.all([...TEMPORARY_WORKSPACES, 'sandbox' as const].map((workspace) => stage.clear(workspace)));
+    await Promise.all(
+      [...TEMPORARY_WORKSPACES, 'sandbox' as const].map((workspace) => stage.clear(workspace)),
+    );
     const claims = this.#claims;
     await this.#deleteTopics([...broker.topics.all()]);
     this.#store(this.#claims.filter((claim) => !claims.includes(claim)));

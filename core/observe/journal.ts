@@ -45,10 +45,10 @@ export class Journal {
 
   /** Discards all events. The journal then counts as complete from this point. */
   clear(): void {
-this.#events.length = 0;
-this.#oldest = 0;
-this.#forgottenSeq = 0;
-}
+    this.#events.length = 0;
+    this.#oldest = 0;
+    this.#forgottenSeq = 0;
+  }
 
   close(): void {
     this.#unsubscribe();

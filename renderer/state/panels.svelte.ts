@@ -31,8 +31,8 @@ export class Panels {
   }
 
   openReset(): void {
-this.isResetOpen = true;
-}
+    this.isResetOpen = true;
+  }
 
   openKeys(): void {
     this.isKeysOpen = true;

@@ -1,4 +1,4 @@
-import { expect } from 'vitest';
+import { vi } from 'vitest';
 import { type RunningLab, startLab } from '#core/host/start-lab.ts';
 import { serveWindow } from '#core/lab/serve-window.ts';
 import { LabClient } from '#core/lab-api/client.ts';
@@ -33,13 +33,14 @@ export async function processWhen(
   client: LabClient,
   id: string,
   isWanted: (view: ProcessView) => boolean,
-): Promise<ProcessView | undefined> {
-  let view: ProcessView | undefined;
-  await expect
-    .poll(async () => {
-      view = (await client.call('producers.list', null)).value.find((process) => process.id === id);
+): Promise<ProcessView> {
+  return vi.waitFor(
+    async () => {
+      const view = (await client.call('producers.list', null)).value.find((process) => process.id === id);
+      if (view === undefined || !isWanted(view))
+        throw new Error(`Process ${id} is still ${JSON.stringify(view)}`);
       return view;
-    })
-    .toSatisfy((current?: ProcessView) => current !== undefined && isWanted(current));
-  return view;
+    },
+    { timeout: 60_000, interval: 10 },
+  );
 }

@@ -40,9 +40,9 @@ export class FrameStore {
 
   /** Discards all stored exchanges. */
   clear(): void {
-this.#frames.clear();
-this.#bytes = 0;
-}
+    this.#frames.clear();
+    this.#bytes = 0;
+  }
 
   /** Keeps an exchange, and forgets the oldest ones that no longer fit. The lab's own readers are not what a person watches. */
   keep(exchange: AnsweredExchange): void {

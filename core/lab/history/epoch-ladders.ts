@@ -40,8 +40,8 @@ export class EpochLadders {
 
   /** Discards the epochs of all transactional IDs. */
   clear(): void {
-this.#ladders.clear();
-}
+    this.#ladders.clear();
+  }
 
   /** Lowest first. */
   of(transactionalId: string): readonly Omit<EpochRung, 'standing'>[] {

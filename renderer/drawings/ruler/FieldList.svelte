@@ -112,8 +112,8 @@
   onkeydown={onKeyDown}
 >
   <div role="presentation" style:height="{rows.spaceBefore}px"></div>
-  <!-- Without a key: what is scrolled takes the places that are there. -->
-  {#each rows.rows as index}
+  <!-- Keyed, so that an option that is scrolled into view still represents the same field. -->
+  {#each rows.rows as index (index)}
     {@const field = fields[index]}
     {#if field}
       {@const name = nameAt(index)}

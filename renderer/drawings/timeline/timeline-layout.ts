@@ -101,10 +101,10 @@ function eventsInView(
 export function rowLabel(row: TimelineRow, t: Translate): string {
   switch (row.kind) {
     case 'process': {
-const { id, workspace } = row.process;
-const label = toProcessLabel(id);
-return workspace === null ? label : `${label} (${t(`workspace.${workspace}`)})`;
-}
+      const { id, workspace } = row.process;
+      const label = toProcessLabel(id);
+      return workspace === null ? label : `${label} (${t(`workspace.${workspace}`)})`;
+    }
     case 'frames':
       return t('timeline.frames');
     case 'states':

@@ -12,7 +12,11 @@ interface LabResources extends OwnershipView {
  *
  * @param workspace The only workspace to include, or null for all workspaces and the internal topics.
  */
-export function scopeTimeline(items: readonly TimelineItem[], resources: LabResources, workspace: Workspace | null): readonly TimelineItem[] {
+export function scopeTimeline(
+  items: readonly TimelineItem[],
+  resources: LabResources,
+  workspace: Workspace | null,
+): readonly TimelineItem[] {
   const select = (owned: readonly OwnedName[]): ReadonlySet<string> =>
     new Set(owned.filter((one) => workspace === null || one.workspace === workspace).map(({ name }) => name));
   const processes = select(resources.processes.map((one) => ({ name: one.id, workspace: one.workspace })));

@@ -16,7 +16,9 @@
       ({ state, transactionalId, processes, startedAtMs }) =>
         state === 'Ongoing' &&
         ticker.nowMs - startedAtMs >= AGE_MIN_MS &&
-        theatre.ownership.value.transactionalIds.some(({ name, workspace }) => name === transactionalId && workspace === 'sandbox') &&
+        theatre.ownership.value.transactionalIds.some(
+          ({ name, workspace }) => name === transactionalId && workspace === 'sandbox',
+        ) &&
         !processes.some((id) => theatre.find(id)?.openTransaction),
     ),
   );
@@ -34,7 +36,11 @@
             ({text.t('inspector.pidEpoch', { pid, epoch })})
             {text.t(isFromEarlierLaunch ? 'sandbox.detached.earlierLaunch' : 'sandbox.detached.otherClient')}
           </p>
-          <TimeoutCountdown {transaction} nowMs={ticker.nowMs} onSkip={() => void labWindow.attempt(() => theatre.skipToTimeout(transactionalId))} />
+          <TimeoutCountdown
+            {transaction}
+            nowMs={ticker.nowMs}
+            onSkip={() => void labWindow.attempt(() => theatre.skipToTimeout(transactionalId))}
+          />
         </li>
       {/each}
     </ul>

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { BrokerSettings } from '#core/broker/broker-settings.ts';
 import { checkTopicOverrides, describeTopic, topicConfig } from '#core/broker/topic-settings.ts';
-import { ClusterFile } from '#core/log/cluster-file.ts';
+import { ClusterFile, readClusterState } from '#core/log/cluster-file.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 
 let directory: string;
@@ -14,7 +14,8 @@ beforeEach(() => {
 afterEach(() => fs.rmSync(directory, { recursive: true, force: true }));
 
 function settings(given: { readonly [key: string]: string } = {}): BrokerSettings {
-  return new BrokerSettings(new ClusterFile(new NodeDisk(), directory), given);
+  const disk = new NodeDisk();
+  return new BrokerSettings(new ClusterFile(disk, directory, readClusterState(disk, directory)), given);
 }
 
 function entry(name: string, overrides: { [key: string]: string }, given: { [key: string]: string } = {}) {

@@ -47,7 +47,7 @@ describe("the lab's evidence desk", () => {
   }
 
   async function opened<T>(path: string, use: (pack: PackView) => Promise<T>): Promise<T> {
-    const pack = await client.call('evidence.open', { job: `open ${path}`, path, upload: null });
+    const pack = await client.call('evidence.open', { job: 'open', path, upload: null });
     try {
       return await use(pack);
     } finally {
@@ -59,7 +59,7 @@ describe("the lab's evidence desk", () => {
     const own = join(running.lab.directory, 'orders-0', '00000000000000000000.log');
     const refused = async (path: string, part: EvidencePart, key: string): Promise<void> => {
       const before = existsSync(path) ? readFileSync(path) : null;
-      const asked = { topic: 'orders', partition: 0, part, path, job: path };
+      const asked = { topic: 'orders', partition: 0, part, path, job: 'save' };
       await expect(client.call('evidence.save', asked)).rejects.toMatchObject({
         failure: {
           code: 'TARGET_REFUSED',
