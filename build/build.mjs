@@ -1,4 +1,4 @@
-/** Builds everything into dist/: the window, the command line, Electron's main and preload, the producer process. */
+/** Builds the renderer, the CLI, Electron's main and preload scripts, and the child processes into dist/. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { installIfNeeded, ROOT, requireNode } from './lib/install.mjs';

@@ -1,6 +1,6 @@
 /**
- * `npm run dev`: the window from its sources, with hot reload, over a lab from its sources, which starts anew when something in
- * core/ changes. The window connects again by itself.
+ * `npm run dev`: serves the renderer with hot reload and runs the lab from source. The lab restarts when a file in
+ * core/ changes, and the window reconnects automatically.
  */
 import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
@@ -9,18 +9,18 @@ import { HOST, startLab } from './lib/dev-lab.mjs';
 import { installIfNeeded, ROOT, requireNode } from './lib/install.mjs';
 import { whenNpmEnds } from './lib/parent.mjs';
 
-const QUIET_MS = 300;
+const DEBOUNCE_MS = 300;
 requireNode();
 installIfNeeded();
 const { createServer } = await import('vite');
 const { default: config } = await import('./vite.renderer.config.mjs');
 
-// The lab serves no page here, yet wants one to be there.
+// Vite serves the page, but the lab still requires a built one to start.
 const page = path.join(ROOT, 'dist', 'renderer', 'index.html');
 if (!fs.existsSync(page)) await import('./build.mjs');
 
-/** The lab has another token after each start; the page keeps this one. */
-const key = randomBytes(24).toString('base64url');
+/** A stable token for the page. The proxy replaces it with the lab's token, which changes on every restart. */
+const pageToken = randomBytes(24).toString('base64url');
 let lab = await startLab(0);
 if (lab.token === '') process.exit(1);
 const { port } = lab.address;
@@ -36,23 +36,23 @@ const vite = await createServer({
         ws: true,
         changeOrigin: true,
         rewriteWsOrigin: true,
-        rewrite: (asked) => (asked === `/socket?token=${key}` ? `/socket?token=${lab.token}` : '/refused'),
+        rewrite: (url) => (url === `/socket?token=${pageToken}` ? `/socket?token=${lab.token}` : '/refused'),
       },
     },
   },
 });
 await vite.listen();
-console.log(`open ${vite.resolvedUrls.local[0]}#${key}`);
+console.log(`open ${vite.resolvedUrls.local[0]}#${pageToken}`);
 
 let timer;
 let restarted = Promise.resolve();
 fs.watch(path.join(ROOT, 'core'), { recursive: true }, (_event, file) => {
   if (!file?.endsWith('.ts')) return;
   clearTimeout(timer);
-  timer = setTimeout(() => (restarted = restarted.then(restart)), QUIET_MS);
+  timer = setTimeout(() => (restarted = restarted.then(restart)), DEBOUNCE_MS);
 });
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, end);
-whenNpmEnds(end);
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, shutDown);
+whenNpmEnds(shutDown);
 
 async function restart() {
   lab.child.kill('SIGTERM');
@@ -60,7 +60,7 @@ async function restart() {
   lab = await startLab(port);
 }
 
-async function end() {
+async function shutDown() {
   lab.child.kill('SIGTERM');
   await Promise.all([lab.ended, vite.close()]);
   process.exit(0);

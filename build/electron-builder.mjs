@@ -1,7 +1,14 @@
-/** What the system may hand to the application: packs are ours, files and folders of Kafka can be dropped on its icon. */
-const PACK = { ext: 'fence', name: 'Fencepost evidence pack', role: 'Viewer' };
+/**
+ * File association for log snapshots. On macOS, Kafka files and directories can also be dropped on the application
+ * icon.
+ */
+const SNAPSHOT_FILE_TYPE = { ext: 'fence', name: 'Fencepost evidence pack', role: 'Viewer' };
 const MAC_DOCUMENTS = [
-  { CFBundleTypeName: PACK.name, CFBundleTypeRole: 'Viewer', CFBundleTypeExtensions: [PACK.ext] },
+  {
+    CFBundleTypeName: SNAPSHOT_FILE_TYPE.name,
+    CFBundleTypeRole: 'Viewer',
+    CFBundleTypeExtensions: [SNAPSHOT_FILE_TYPE.ext],
+  },
   {
     CFBundleTypeName: 'Kafka log directory',
     CFBundleTypeRole: 'Viewer',
@@ -16,14 +23,14 @@ const MAC_DOCUMENTS = [
   },
 ];
 
-/** What goes into the desktop application. */
+/** The electron-builder configuration for the desktop application. */
 export default {
   appId: 'dev.fencepost.lab',
   productName: 'Fencepost',
   directories: { output: 'release', buildResources: 'build/resources' },
   files: ['dist/**/*', '!dist/**/*.map', '!dist/.built-from', 'package.json'],
   asar: true,
-  // Native addons, and what our child processes run, must be real files.
+  // Native addons and child process entry points must be outside the asar archive.
   asarUnpack: ['**/*.node', 'dist/producer.cjs', 'dist/watchdog.cjs', 'dist/scan.cjs', 'dist/cli.cjs'],
   npmRebuild: false,
   electronLanguages: ['en-US', 'ko'],
@@ -34,6 +41,6 @@ export default {
     category: 'public.app-category.developer-tools',
     extendInfo: { CFBundleDocumentTypes: MAC_DOCUMENTS },
   },
-  win: { target: ['nsis', 'zip'], fileAssociations: [PACK] },
+  win: { target: ['nsis', 'zip'], fileAssociations: [SNAPSHOT_FILE_TYPE] },
   nsis: { oneClick: false, allowToChangeInstallationDirectory: true },
 };

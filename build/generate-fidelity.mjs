@@ -1,4 +1,4 @@
-/** `npm run docs`: renews the generated part of docs/fidelity.md. */
+/** `npm run docs`: updates the generated part of docs/fidelity.md. */
 import fs from 'node:fs';
 import { FIDELITY, renderFidelity } from './lib/fidelity.mjs';
 

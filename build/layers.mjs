@@ -1,18 +1,18 @@
-/** Who may import whom: a folder sees itself and what stands on its right. */
-const protocolAndBelow = ['core/base', 'core/protocol', 'core/config', 'core/observe'];
+/** Layering rules: a folder may import only from itself and from the folders listed for it. */
+const protocolAndBelow = ['core/base', 'core/protocol', 'core/config', 'core/events'];
 
 export const LAYERS = {
   'core/base': [],
   'core/protocol': ['core/base'],
   'core/config': ['core/base'],
-  'core/observe': ['core/base'],
+  'core/events': ['core/base'],
   'core/log': protocolAndBelow,
   'core/inspect': ['core/base', 'core/protocol', 'core/lab-api'],
   'core/coordinator': protocolAndBelow,
-  'core/evidence': [...protocolAndBelow, 'core/log', 'core/coordinator', 'core/inspect', 'core/lab-api'],
+  'core/snapshot': [...protocolAndBelow, 'core/log', 'core/coordinator', 'core/inspect', 'core/lab-api'],
   'core/broker': [...protocolAndBelow, 'core/log', 'core/coordinator'],
   'core/client': protocolAndBelow,
-  'core/lab-api': ['core/base', 'core/observe'],
+  'core/lab-api': ['core/base', 'core/events'],
   'core/platform': ['core/base'],
   'core/lab': [
     ...protocolAndBelow,
@@ -21,12 +21,12 @@ export const LAYERS = {
     'core/broker',
     'core/client',
     'core/inspect',
-    'core/evidence',
+    'core/snapshot',
     'core/lab-api',
   ],
   'core/host': [
     'core/base',
-    'core/observe',
+    'core/events',
     'core/platform',
     'core/broker',
     'core/client',
@@ -42,7 +42,7 @@ export const LAYERS = {
     'core/broker',
     'core/client',
     'core/inspect',
-    'core/evidence',
+    'core/snapshot',
     'core/lab',
     'core/lab-api',
     'core/host',
@@ -51,5 +51,5 @@ export const LAYERS = {
   renderer: ['core/lab-api'],
 };
 
-/** Folders that may use Node's own modules. */
+/** Folders that may import Node's built-in modules. */
 export const NODE_FOLDERS = ['core/platform', 'core/host', 'core/cli', 'electron'];

@@ -1,6 +1,6 @@
 /**
- * `npm run package`: builds, then makes what this platform can. Linux: a folder and a tar.gz of it. The Electron binary is the
- * installed one, or the one in ELECTRON_OVERRIDE_DIST_PATH.
+ * `npm run package`: builds and packages the application for this platform (on Linux, a folder and a tar.gz). Uses the
+ * Electron binary in ELECTRON_OVERRIDE_DIST_PATH, or else the installed one.
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -40,15 +40,15 @@ run(process.execPath, [
 ]);
 
 if (process.platform === 'linux') {
-  const { version: ours } = JSON.parse(fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8'));
+  const { version: appVersion } = JSON.parse(fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8'));
   const folder = process.arch === 'x64' ? 'linux-unpacked' : `linux-${process.arch}-unpacked`;
-  const archive = `fencepost-${ours}-linux-${process.arch}.tar.gz`;
+  const archive = `fencepost-${appVersion}-linux-${process.arch}.tar.gz`;
   run('tar', [
     '-czf',
     path.join('release', archive),
     '-C',
     'release',
-    `--transform=s,^${folder},fencepost-${ours},`,
+    `--transform=s,^${folder},fencepost-${appVersion},`,
     folder,
   ]);
   console.log(`release/${folder}\nrelease/${archive}`);

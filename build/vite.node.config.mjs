@@ -1,4 +1,4 @@
-/** One entry for Node or for Electron's main process, as a single CommonJS file. */
+/** Bundles each Node and Electron entry point into a single CommonJS file. */
 import path from 'node:path';
 import { defineConfig } from 'vite';
 import { ROOT } from './lib/install.mjs';
@@ -15,7 +15,11 @@ export const NODE_ENTRIES = {
   scan: 'core/host/scan-process.ts',
 };
 
-/** @param {keyof typeof NODE_ENTRIES} name */
+/**
+ * Returns the Vite configuration for one entry point.
+ *
+ * @param {keyof typeof NODE_ENTRIES} name
+ */
 export function nodeConfig(name) {
   return defineConfig({
     configFile: false,
@@ -29,7 +33,7 @@ export function nodeConfig(name) {
       minify: false,
       sourcemap: true,
       rolldownOptions: {
-        // How long a plugin took is no news for whoever starts the lab.
+        // Keeps plugin timing warnings out of the `npm start` output.
         checks: { bundlerTimings: false },
         output: { format: 'cjs', entryFileNames: `${name}.cjs`, codeSplitting: false },
       },

@@ -1,4 +1,4 @@
-/** The window: static files, served by Electron or by the loopback host. */
+/** Builds the renderer as static files, served by Electron or by the loopback host. */
 import path from 'node:path';
 import { svelte, vitePreprocess } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
@@ -17,7 +17,7 @@ export default defineConfig({
     sourcemap: false,
     chunkSizeWarningLimit: 1500,
     assetsInlineLimit: 0,
-    // How long a plugin took is no news for whoever starts the lab.
+    // Keeps plugin timing warnings out of the `npm start` output.
     rolldownOptions: { checks: { bundlerTimings: false } },
   },
   plugins: [svelte({ configFile: false, preprocess: vitePreprocess() })],

@@ -1,4 +1,4 @@
-/** The lab of this application: it lives in the main process, and ends with it. */
+/** Runs the lab in Electron's main process and stops it before the application quits. */
 import { app, MessageChannelMain, type WebContents } from 'electron';
 import { serveWindow } from '#core/host/serve-window.ts';
 import type { RunningLab } from '#core/host/start-lab.ts';
@@ -6,8 +6,8 @@ import { getChosenDataDirectory, getDefaultDataDirectory, startUserLab } from '#
 import type { CommandLine } from './command-line.ts';
 import { showStartFailure } from './failure.ts';
 import { exitAfterDialog } from './launcher.ts';
-import { LabStart } from './patience.ts';
-import { portTransport } from './port-transport.ts';
+import { createPortTransport } from './port-transport.ts';
+import { StartupMonitor } from './startup-timeout.ts';
 
 export class LabHost {
   readonly #running: RunningLab;
@@ -17,9 +17,9 @@ export class LabHost {
   static async start({ data: dataOption, port }: CommandLine): Promise<LabHost | undefined> {
     const data = getChosenDataDirectory(dataOption);
     try {
-      const starting = new LabStart(data ?? getDefaultDataDirectory());
-      const lab = startUserLab({ data, port, onRecovering: (recovering) => starting.note(recovering) });
-      return new LabHost(await starting.askWhile(lab));
+      const monitor = new StartupMonitor(data ?? getDefaultDataDirectory());
+      const lab = startUserLab({ data, port, onRecovering: (recovering) => monitor.setProgress(recovering) });
+      return new LabHost(await monitor.waitFor(lab));
     } catch (error) {
       showStartFailure(error, { data, port });
       exitAfterDialog(1);
@@ -39,15 +39,15 @@ export class LabHost {
     });
   }
 
-  /** Gives the page of a window a port to the lab: a new one each time it has loaded. */
+  /** Connects a page to the lab through a new MessagePort on every load. */
   connect(contents: WebContents): void {
-    let end: () => void = () => undefined;
+    let disconnect: () => void = () => undefined;
     contents.on('did-finish-load', () => {
-      end();
+      disconnect();
       const { port1, port2 } = new MessageChannelMain();
-      end = serveWindow(this.#running, portTransport(port1));
+      disconnect = serveWindow(this.#running, createPortTransport(port1));
       contents.postMessage('fencepost:port', null, [port2]);
     });
-    contents.once('destroyed', () => end());
+    contents.once('destroyed', () => disconnect());
   }
 }

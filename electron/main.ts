@@ -1,84 +1,90 @@
-/** Fencepost as a desktop application: the main process hosts the broker, its coordinators and the lab; one window shows them. */
+/** Entry point of the desktop application. The main process runs the lab and its broker, and opens one window. */
 import { app, type BrowserWindow, ipcMain, Menu } from 'electron';
 import { parseCommandLine } from './command-line.ts';
 import { showStartFailure } from './failure.ts';
-import { choosePath, serveDialogs } from './file-dialogs.ts';
+import { choosePath, registerDialogHandlers } from './file-dialogs.ts';
 import { LabHost } from './lab-host.ts';
+import { type DesktopLabels, getLabels, resolveLanguage } from './labels.ts';
 import { exitAfterDialog, reportStarted } from './launcher.ts';
-import { applicationMenu } from './menu.ts';
+import { buildApplicationMenu } from './menu.ts';
 import { OpenRequests } from './open-requests.ts';
-import { pageInTime } from './patience.ts';
-import { languageOf, type Words, wordsOf } from './text.ts';
+import { waitForPageLoad } from './startup-timeout.ts';
 import { isFromPage, loadPage, openWindow, registerScheme, secureSession } from './window.ts';
 
 const EXIT_USAGE = 2;
 
 const commandLine = parseCommandLine(process.argv.slice(1), app.isPackaged ? undefined : app.getAppPath());
 const requests = new OpenRequests(commandLine.paths);
-let shown: BrowserWindow | undefined;
+let mainWindow: BrowserWindow | undefined;
 
-async function openByDialog(window: BrowserWindow, words: Words, kind: 'file' | 'directory'): Promise<void> {
-  const path = await choosePath(window, words, kind);
+async function openByDialog(
+  window: BrowserWindow,
+  labels: DesktopLabels,
+  kind: 'file' | 'directory',
+): Promise<void> {
+  const path = await choosePath(window, labels, kind);
   if (path !== null) requests.open([path]);
 }
 
-/** Menu and dialogs speak the language of the window, from the moment it says which. */
-function speak(window: BrowserWindow): () => Words {
-  let spoken = languageOf(app.getLocale());
-  let words = wordsOf(spoken);
+/** Installs the menu and keeps it in the renderer's language. Returns a getter for the current labels. */
+function installLocalizedMenu(window: BrowserWindow): () => DesktopLabels {
+  let currentLanguage = resolveLanguage(app.getLocale());
+  let labels = getLabels(currentLanguage);
   const showMenu = (): void => {
-    const open = (kind: 'file' | 'directory'): void => void openByDialog(window, words, kind);
-    Menu.setApplicationMenu(applicationMenu(words, { open }));
+    const open = (kind: 'file' | 'directory'): void => void openByDialog(window, labels, kind);
+    Menu.setApplicationMenu(buildApplicationMenu(labels, { open }));
   };
   showMenu();
   ipcMain.on('fencepost:language', (event, language: unknown) => {
     if (!isFromPage(event, window) || (language !== 'en' && language !== 'ko')) return;
-    if (language === spoken) return;
-    spoken = language;
-    words = wordsOf(language);
+    if (language === currentLanguage) return;
+    currentLanguage = language;
+    labels = getLabels(language);
     showMenu();
   });
-  return () => words;
+  return () => labels;
 }
 
 async function start(): Promise<void> {
   await app.whenReady();
   if (commandLine.invalidOption !== undefined) {
-    const words = wordsOf(languageOf(app.getLocale()));
-    showStartFailure(new Error(words.invalidOption[commandLine.invalidOption]));
+    const labels = getLabels(resolveLanguage(app.getLocale()));
+    showStartFailure(new Error(labels.invalidOption[commandLine.invalidOption]));
     exitAfterDialog(EXIT_USAGE);
     return;
   }
   const host = await LabHost.start(commandLine);
   if (host === undefined) return;
   secureSession();
-  shown = openWindow();
-  serveDialogs(shown, speak(shown));
-  requests.serve(shown);
-  host.connect(shown.webContents);
-  await pageInTime(loadPage(shown));
+  mainWindow = openWindow();
+  registerDialogHandlers(mainWindow, installLocalizedMenu(mainWindow));
+  requests.serve(mainWindow);
+  host.connect(mainWindow.webContents);
+  await waitForPageLoad(loadPage(mainWindow));
   reportStarted();
 }
 
-/** A second start shows the window of the first, with what it asks to open. */
-function showAgain(paths: readonly string[]): void {
-  if (shown?.isMinimized() === true) shown.restore();
-  shown?.show();
-  shown?.focus();
+/** Focuses the existing window and opens the paths passed to a second instance. */
+function handleSecondInstance(paths: readonly string[]): void {
+  if (mainWindow?.isMinimized() === true) mainWindow.restore();
+  mainWindow?.show();
+  mainWindow?.focus();
   requests.open(paths);
 }
 
-/** What another start of ours handed over. */
-function pathsOf(handed: unknown): readonly string[] {
-  const { paths } = (handed ?? {}) as { readonly paths?: unknown };
+/** Extracts the paths from a second instance's `additionalData`. */
+function extractPaths(additionalData: unknown): readonly string[] {
+  const { paths } = (additionalData ?? {}) as { readonly paths?: unknown };
   return Array.isArray(paths) ? paths.filter((path) => typeof path === 'string') : [];
 }
 
-// Each start reads its own command line: what the first one is told of another's is reordered by Chromium.
+// Each instance parses its own arguments, because Chromium reorders the argv that it forwards to the first instance.
 if (app.requestSingleInstanceLock({ paths: commandLine.paths })) {
   registerScheme();
-  app.on('second-instance', (_event, _argv, _directory, handed) => showAgain(pathsOf(handed)));
-  // What is dropped on the application's icon, or opened with it, on macOS.
+  app.on('second-instance', (_event, _argv, _directory, additionalData) =>
+    handleSecondInstance(extractPaths(additionalData)),
+  );
+  // On macOS, fires for files dropped on the application's icon or opened with it.
   app.on('open-file', (event, path) => {
     event.preventDefault();
     requests.open([path]);

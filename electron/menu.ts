@@ -1,85 +1,85 @@
 import { app, Menu, type MenuItemConstructorOptions } from 'electron';
-import type { Words } from './text.ts';
+import type { DesktopLabels } from './labels.ts';
 
-/** What the menu can do beyond Electron's own roles. */
+/** Menu actions that are not built-in Electron roles. */
 export interface MenuActions {
   readonly open: (kind: 'file' | 'directory') => void;
 }
 
-type Items = MenuItemConstructorOptions[];
+type MenuItems = MenuItemConstructorOptions[];
 
-/** The application menu: what a desktop expects; what belongs to the lab lives in its window. */
-export function applicationMenu(words: Words, { open }: MenuActions): Menu {
+/** Builds the standard desktop menu. Lab commands are in the window instead. */
+export function buildApplicationMenu(labels: DesktopLabels, { open }: MenuActions): Menu {
   const isMac = process.platform === 'darwin';
-  const file: Items = [
-    { id: 'open-file', label: words.openFile, accelerator: 'CmdOrCtrl+O', click: () => open('file') },
+  const file: MenuItems = [
+    { id: 'open-file', label: labels.openFile, accelerator: 'CmdOrCtrl+O', click: () => open('file') },
     {
       id: 'open-directory',
-      label: words.openDirectory,
+      label: labels.openDirectory,
       accelerator: 'CmdOrCtrl+Shift+O',
       click: () => open('directory'),
     },
     { type: 'separator' },
-    isMac ? { role: 'close', label: words.close } : { role: 'quit', label: words.quit },
+    isMac ? { role: 'close', label: labels.close } : { role: 'quit', label: labels.quit },
   ];
   return Menu.buildFromTemplate([
-    ...(isMac ? [{ label: app.name, submenu: macItems(words) }] : []),
-    { label: words.file, submenu: file },
-    { label: words.edit, submenu: editItems(words) },
-    { label: words.view, submenu: viewItems(words) },
-    { role: 'window', label: words.window, submenu: windowItems(words) },
-    { role: 'help', label: words.help, submenu: isMac ? [] : [{ role: 'about', label: words.about }] },
+    ...(isMac ? [{ label: app.name, submenu: buildMacItems(labels) }] : []),
+    { label: labels.file, submenu: file },
+    { label: labels.edit, submenu: buildEditItems(labels) },
+    { label: labels.view, submenu: buildViewItems(labels) },
+    { role: 'window', label: labels.window, submenu: buildWindowItems(labels) },
+    { role: 'help', label: labels.help, submenu: isMac ? [] : [{ role: 'about', label: labels.about }] },
   ]);
 }
 
-/** The application's own menu on macOS. */
-function macItems(words: Words): Items {
+/** Returns the items of the macOS application menu. */
+function buildMacItems(labels: DesktopLabels): MenuItems {
   return [
-    { role: 'about', label: words.about },
+    { role: 'about', label: labels.about },
     { type: 'separator' },
-    { role: 'services', label: words.services },
+    { role: 'services', label: labels.services },
     { type: 'separator' },
-    { role: 'hide', label: words.hide },
-    { role: 'hideOthers', label: words.hideOthers },
-    { role: 'unhide', label: words.unhide },
+    { role: 'hide', label: labels.hide },
+    { role: 'hideOthers', label: labels.hideOthers },
+    { role: 'unhide', label: labels.unhide },
     { type: 'separator' },
-    { role: 'quit', label: words.quit },
+    { role: 'quit', label: labels.quit },
   ];
 }
 
-function editItems(words: Words): Items {
+function buildEditItems(labels: DesktopLabels): MenuItems {
   return [
-    { role: 'undo', label: words.undo },
-    { role: 'redo', label: words.redo },
+    { role: 'undo', label: labels.undo },
+    { role: 'redo', label: labels.redo },
     { type: 'separator' },
-    { role: 'cut', label: words.cut },
-    { role: 'copy', label: words.copy },
-    { role: 'paste', label: words.paste },
-    { role: 'delete', label: words.delete },
+    { role: 'cut', label: labels.cut },
+    { role: 'copy', label: labels.copy },
+    { role: 'paste', label: labels.paste },
+    { role: 'delete', label: labels.delete },
     { type: 'separator' },
-    { role: 'selectAll', label: words.selectAll },
+    { role: 'selectAll', label: labels.selectAll },
   ];
 }
 
-function viewItems(words: Words): Items {
-  const forDevelopers: Items = [
+function buildViewItems(labels: DesktopLabels): MenuItems {
+  const developerItems: MenuItems = [
     { type: 'separator' },
-    { role: 'reload', label: words.reload },
-    { role: 'toggleDevTools', label: words.developerTools },
+    { role: 'reload', label: labels.reload },
+    { role: 'toggleDevTools', label: labels.developerTools },
   ];
   return [
-    { role: 'resetZoom', label: words.resetZoom },
-    { role: 'zoomIn', label: words.zoomIn },
-    { role: 'zoomOut', label: words.zoomOut },
+    { role: 'resetZoom', label: labels.resetZoom },
+    { role: 'zoomIn', label: labels.zoomIn },
+    { role: 'zoomOut', label: labels.zoomOut },
     { type: 'separator' },
-    { role: 'togglefullscreen', label: words.fullScreen },
-    ...(app.isPackaged ? [] : forDevelopers),
+    { role: 'togglefullscreen', label: labels.fullScreen },
+    ...(app.isPackaged ? [] : developerItems),
   ];
 }
 
-function windowItems(words: Words): Items {
+function buildWindowItems(labels: DesktopLabels): MenuItems {
   return [
-    { role: 'minimize', label: words.minimize },
-    { role: 'close', label: words.close },
+    { role: 'minimize', label: labels.minimize },
+    { role: 'close', label: labels.close },
   ];
 }

@@ -1,29 +1,29 @@
-/** What the command line, another start, the system or the menu wants opened: kept until the page takes it. */
+/** Queues paths from the command line, a second instance, the OS or the menu until the renderer collects them. */
 import { type BrowserWindow, ipcMain } from 'electron';
 import { isFromPage } from './window.ts';
 
 export class OpenRequests {
-  #waiting: readonly string[];
+  #pending: readonly string[];
   #window: BrowserWindow | undefined;
 
   constructor(paths: readonly string[]) {
-    this.#waiting = paths;
+    this.#pending = paths;
   }
 
-  /** Asks for absolute paths, one after the other. */
+  /** Queues absolute paths to open in order, and notifies the renderer. */
   open(paths: readonly string[]): void {
     if (paths.length === 0) return;
-    this.#waiting = [...this.#waiting, ...paths];
+    this.#pending = [...this.#pending, ...paths];
     this.#window?.webContents.send('fencepost:open');
   }
 
-  /** Lets the page of `window` take what waits: when it begins to listen, and whenever it hears of more. */
+  /** Registers the IPC handler that the renderer calls to drain the queue, at start-up and after each notification. */
   serve(window: BrowserWindow): void {
     this.#window = window;
     ipcMain.handle('fencepost:takePaths', (event) => {
       if (!isFromPage(event, window)) return [];
-      const taken = this.#waiting;
-      this.#waiting = [];
+      const taken = this.#pending;
+      this.#pending = [];
       return taken;
     });
   }

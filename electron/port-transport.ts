@@ -1,8 +1,8 @@
 import type { MessagePortMain } from 'electron';
 import type { LabTransport } from '#core/lab-api/transport.ts';
 
-/** The lab's end of a window's MessagePort. */
-export function portTransport(port: MessagePortMain): LabTransport {
+/** Creates the lab's transport over a window's MessagePort. */
+export function createPortTransport(port: MessagePortMain): LabTransport {
   return {
     send: (message) => port.postMessage(message),
     onMessage: (listener) => {

@@ -1,6 +1,6 @@
 /**
- * Hands the window its port to the lab, and what only the desktop can do: the path of a file that was dropped, the system's
- * dialogs, paths that the menu or another start wants opened, and the language of the menu. Nothing of Electron itself is exposed.
+ * Passes the lab's MessagePort to the page and exposes the desktop-only features: paths of dropped files, native
+ * dialogs, open requests and the menu language. No Electron API is exposed directly.
  */
 import { contextBridge, ipcRenderer, webUtils } from 'electron';
 
@@ -13,11 +13,11 @@ contextBridge.exposeInMainWorld('fencepost', {
   choosePath: (kind: string): Promise<unknown> => ipcRenderer.invoke('fencepost:choosePath', kind),
   chooseTarget: (name: string): Promise<unknown> => ipcRenderer.invoke('fencepost:chooseTarget', name),
   onOpen: (listener: (path: string) => void): void => {
-    const take = async (): Promise<void> => {
+    const drainPaths = async (): Promise<void> => {
       for (const path of await ipcRenderer.invoke('fencepost:takePaths')) listener(path);
     };
-    ipcRenderer.on('fencepost:open', () => void take());
-    void take();
+    ipcRenderer.on('fencepost:open', () => void drainPaths());
+    void drainPaths();
   },
   setLanguage: (language: string): void => ipcRenderer.send('fencepost:language', language),
 });

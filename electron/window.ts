@@ -1,6 +1,7 @@
 /**
- * The one window. Its page is served under a scheme of our own, runs in a sandbox without Node, and can go nowhere: no other
- * page, no new window, no network, no permission but to copy. (Electron's security checklist, all points.)
+ * The application window, configured according to Electron's security checklist. The page is served from a custom
+ * scheme and sandboxed without Node. Navigation, new windows, network access and all permissions except clipboard
+ * writes are denied.
  */
 import {
   BrowserWindow,
@@ -11,57 +12,60 @@ import {
   screen,
   session,
 } from 'electron';
-import { rendererDirectory } from '#core/host/entries.ts';
-import { readWindowFile } from '#core/host/static-files.ts';
-import { PRELOAD } from './paths.ts';
+import { getRendererDirectory } from '#core/host/entries.ts';
+import { readStaticFile } from '#core/host/static-files.ts';
+import { PRELOAD_PATH } from './paths.ts';
 import { fitWindowSize } from './window-size.ts';
 
 const SCHEME = 'fencepost';
 const ORIGIN = `${SCHEME}://window`;
 const BACKGROUND = '#14181d';
-/** The one permission of the page: to put text on the clipboard, when somebody presses a button that copies. */
-const COPYING = 'clipboard-sanitized-write';
+/** The only permission granted, needed by the copy buttons. */
+const CLIPBOARD_PERMISSION = 'clipboard-sanitized-write';
 
-/** True for a message of our own page in `window`: not of a frame in it, nor of anything else that may have been loaded. */
+/** Returns whether an IPC message came from the top-level frame of the application's page in `window`. */
 export function isFromPage(
   { sender, senderFrame }: IpcMainEvent | IpcMainInvokeEvent,
   window: BrowserWindow,
 ): boolean {
-  const isOurs = senderFrame?.url.startsWith(`${ORIGIN}/`) ?? false;
-  return isOurs && senderFrame?.parent === null && sender === window.webContents;
+  const isAppOrigin = senderFrame?.url.startsWith(`${ORIGIN}/`) ?? false;
+  return isAppOrigin && senderFrame?.parent === null && sender === window.webContents;
 }
 
-/** Before the application is ready: the scheme behaves like https, so that the page has an origin and a policy. */
+/**
+ * Registers the scheme as standard and secure, so that the page has an origin and a CSP. Call before the application is
+ * ready.
+ */
 export function registerScheme(): void {
   protocol.registerSchemesAsPrivileged([
     { scheme: SCHEME, privileges: { standard: true, secure: true, supportFetchAPI: false } },
   ]);
 }
 
-/** Serves the page, and closes every other door. Once, when the application is ready. */
+/** Serves the page and blocks all other requests and permissions. Call once, after the application is ready. */
 export function secureSession(): void {
   const { defaultSession } = session;
   servePage(defaultSession);
-  defaultSession.setPermissionRequestHandler((_contents, permission, decide) =>
-    decide(permission === COPYING),
+  defaultSession.setPermissionRequestHandler((_contents, permission, callback) =>
+    callback(permission === CLIPBOARD_PERMISSION),
   );
-  defaultSession.setPermissionCheckHandler((_contents, permission) => permission === COPYING);
-  defaultSession.webRequest.onBeforeRequest((details, decide) => {
-    decide({ cancel: !details.url.startsWith(`${ORIGIN}/`) && !details.url.startsWith('devtools:') });
+  defaultSession.setPermissionCheckHandler((_contents, permission) => permission === CLIPBOARD_PERMISSION);
+  defaultSession.webRequest.onBeforeRequest((details, callback) => {
+    callback({ cancel: !details.url.startsWith(`${ORIGIN}/`) && !details.url.startsWith('devtools:') });
   });
 }
 
 function servePage({ protocol: schemes }: Session): void {
-  const directory = rendererDirectory();
+  const directory = getRendererDirectory();
   schemes.handle(SCHEME, (request) => {
     const { pathname } = new URL(request.url);
-    const file = readWindowFile(directory, pathname, undefined);
+    const file = readStaticFile(directory, pathname, undefined);
     if (file === undefined) return new Response('Not found', { status: 404 });
     return new Response(new Uint8Array(file.bytes), { headers: { ...file.headers } });
   });
 }
 
-/** Opens the window; it shows itself when its first picture is drawn, or its page is loaded. */
+/** Creates the window, which stays hidden until its first paint or until the page has loaded. */
 export function openWindow(): BrowserWindow {
   const window = new BrowserWindow({
     ...fitWindowSize(screen.getPrimaryDisplay().workAreaSize),
@@ -69,7 +73,7 @@ export function openWindow(): BrowserWindow {
     title: 'Fencepost',
     backgroundColor: BACKGROUND,
     webPreferences: {
-      preload: PRELOAD,
+      preload: PRELOAD_PATH,
       sandbox: true,
       contextIsolation: true,
       nodeIntegration: false,
@@ -79,7 +83,7 @@ export function openWindow(): BrowserWindow {
     },
   });
   window.once('ready-to-show', () => window.show());
-  // A machine without a working GPU may never say that the first picture is drawn: a loaded page is shown in any case.
+  // Without a working GPU, `ready-to-show` may never fire.
   window.webContents.once('did-finish-load', () => window.show());
   const { webContents } = window;
   webContents.setWindowOpenHandler(() => ({ action: 'deny' }));
@@ -91,7 +95,7 @@ export function openWindow(): BrowserWindow {
   return window;
 }
 
-/** Loads the page; to be called when whoever waits for it to load is listening. */
+/** Loads the page. Register any `did-finish-load` listeners first. */
 export function loadPage(window: BrowserWindow): Promise<void> {
   return window.loadURL(`${ORIGIN}/index.html?host=electron`);
 }

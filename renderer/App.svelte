@@ -1,70 +1,70 @@
 <script lang="ts">
-  /** The frame: title bar, rail of areas, stage, inspector, timeline, and what floats above them. */
+  /** The application shell: title bar, navigation rail, main area, inspector, timeline and overlays. */
   import { Tooltip } from 'bits-ui';
   import { untrack } from 'svelte';
-  import { Keys } from './state/keys.svelte.ts';
-  import { type LabWindow, setLabWindow } from './state/lab-window.svelte.ts';
-  import { textOf } from './text/messages.svelte.ts';
-  import { setText } from './text/use-text.svelte.ts';
-  import { desktop } from './transport/desktop.ts';
-  import ToastRegion from './ui/ToastRegion.svelte';
-  import Doctor from './views/doctor/Doctor.svelte';
-  import Evidence from './views/evidence/Evidence.svelte';
-  import Experiments from './views/experiments/Experiments.svelte';
-  import AreaRail from './views/frame/AreaRail.svelte';
-  import DropTarget from './views/frame/DropTarget.svelte';
-  import KeyList from './views/frame/KeyList.svelte';
-  import LinkBar from './views/frame/LinkBar.svelte';
-  import LiveRegions from './views/frame/LiveRegions.svelte';
-  import OpenDialog from './views/frame/OpenDialog.svelte';
-  import PointerRing from './views/frame/PointerRing.svelte';
-  import ResetDialog from './views/frame/ResetDialog.svelte';
-  import ResizeEdge from './views/frame/ResizeEdge.svelte';
-  import StartScreen from './views/frame/StartScreen.svelte';
-  import TimelineDock from './views/frame/TimelineDock.svelte';
-  import TitleBar from './views/frame/TitleBar.svelte';
-  import Inspector from './views/inspector/Inspector.svelte';
-  import Logs from './views/logs/Logs.svelte';
-  import Palette from './views/palette/Palette.svelte';
-  import Scenarios from './views/scenarios/Scenarios.svelte';
-  import Theatre from './views/theatre/Theatre.svelte';
-  import Transactions from './views/transactions/Transactions.svelte';
-  import Xray from './views/xray/Xray.svelte';
+  import { desktop } from './app/connection/desktop.ts';
+  import StatusBanners from './app/connection/StatusBanners.svelte';
+  import Inspector from './app/inspector/Inspector.svelte';
+  import { KeyboardShortcuts } from './app/keyboard-shortcuts.svelte.ts';
+  import { type LabWindow, setLabWindow } from './app/lab-window.svelte.ts';
+  import CommandPalette from './app/palette/CommandPalette.svelte';
+  import LiveRegions from './app/shell/LiveRegions.svelte';
+  import NavigationRail from './app/shell/NavigationRail.svelte';
+  import PointerRing from './app/shell/PointerRing.svelte';
+  import ResetDialog from './app/shell/ResetDialog.svelte';
+  import ResizeHandle from './app/shell/ResizeHandle.svelte';
+  import ShortcutsDialog from './app/shell/ShortcutsDialog.svelte';
+  import StartScreen from './app/shell/StartScreen.svelte';
+  import TitleBar from './app/shell/TitleBar.svelte';
+  import DoctorScreen from './features/doctor/DoctorScreen.svelte';
+  import ExperimentsScreen from './features/experiments/ExperimentsScreen.svelte';
+  import LabScreen from './features/lab/LabScreen.svelte';
+  import LogsScreen from './features/logs/LogsScreen.svelte';
+  import DropTarget from './features/logs/opened/DropTarget.svelte';
+  import OpenDialog from './features/logs/opened/OpenDialog.svelte';
+  import ScenariosScreen from './features/scenarios/ScenariosScreen.svelte';
+  import SnapshotsScreen from './features/snapshots/SnapshotsScreen.svelte';
+  import TimelineDock from './features/timeline/TimelineDock.svelte';
+  import TraceScreen from './features/trace/TraceScreen.svelte';
+  import TransactionsScreen from './features/transactions/TransactionsScreen.svelte';
+  import { createTranslator } from './i18n/messages.svelte.ts';
+  import { setText } from './i18n/use-text.svelte.ts';
+  import ToastRegion from './ui/overlays/ToastRegion.svelte';
 
   interface Props {
     readonly labWindow: LabWindow;
   }
 
   const { labWindow }: Props = $props();
-  // The window is one object for as long as it is open.
+  // The LabWindow instance does not change while the page is open.
   // svelte-ignore state_referenced_locally
-  const { settings, session, frame, selection, inspected, toasts, panels } = labWindow;
+  const { settings, session, layout, selection, inspected, toasts, panels } = labWindow;
   // svelte-ignore state_referenced_locally
-  const keys = new Keys(labWindow);
+  const keys = new KeyboardShortcuts(labWindow);
   // svelte-ignore state_referenced_locally
   setLabWindow(labWindow);
-  const text = textOf(() => settings.language);
+  const text = createTranslator(() => settings.language);
   setText(text);
 
   const isReady = $derived(session.lab !== null && session.lab.broker.state !== 'starting');
-  const inspectorWidth = $derived(frame.inspectorWidth(labWindow.area));
-  const timelineHeight = $derived(frame.timelineHeight(labWindow.area));
-  const isInspectorOver = $derived(frame.isNarrow && selection.current !== null);
+  const inspectorWidth = $derived(layout.getInspectorWidth(labWindow.area));
+  const timelineHeight = $derived(layout.getTimelineHeight(labWindow.area));
+  const isInspectorOverlaid = $derived(layout.isNarrow && selection.current !== null);
   const isInspectorShown = $derived(
-    inspectorWidth > 0 && (selection.current !== null || !(frame.isNarrow || frame.isPresenting)),
+    inspectorWidth > 0 && (selection.current !== null || !(layout.isNarrow || layout.isPresenting)),
   );
 
   $effect(() => untrack(() => labWindow.start()));
-  $effect(() => frame.follow());
+  $effect(() => layout.trackWindowSize());
   $effect(() => labWindow.saveView());
   $effect(() => {
-    const { sought } = inspected;
-    if (sought !== null) untrack(() => void labWindow.attempt(() => inspected.fetch(sought.ref)));
+    const { batchToFetch } = inspected;
+    if (batchToFetch !== null) untrack(() => void labWindow.attempt(() => inspected.fetch(batchToFetch.ref)));
   });
   $effect(() => {
     const root = document.documentElement;
     root.dataset['theme'] = settings.shownTheme;
-    root.dataset['density'] = frame.density;
+    root.dataset['density'] = layout.density;
     root.lang = settings.language;
     desktop?.setLanguage(settings.language);
   });
@@ -77,46 +77,46 @@
 
 <Tooltip.Provider delayDuration={350}>
   <div
-    class={['app', { over: isInspectorOver, narrow: frame.isNarrow }]}
-    style:zoom={frame.zoom}
-    style:width="{frame.width / frame.zoom}px"
-    style:height="{frame.height / frame.zoom}px"
-    style:--w-rail="{frame.railWidth}px"
-    style:--w-inspector="{isInspectorShown && !frame.isNarrow ? inspectorWidth : 0}px"
+    class={['app', { over: isInspectorOverlaid, narrow: layout.isNarrow }]}
+    style:zoom={layout.zoom}
+    style:width="{layout.width / layout.zoom}px"
+    style:height="{layout.height / layout.zoom}px"
+    style:--w-rail="{layout.railWidth}px"
+    style:--w-inspector="{isInspectorShown && !layout.isNarrow ? inspectorWidth : 0}px"
     style:--h-timeline="{timelineHeight}px"
   >
     <header class="title" data-region><TitleBar /></header>
-    <AreaRail />
+    <NavigationRail />
     <main data-region tabindex="-1">
       <div class="stage">
-        <LinkBar />
+        <StatusBanners />
         {#if !isReady}
           <StartScreen />
-        {:else if labWindow.xray.isOpen}
-          <Xray />
+        {:else if labWindow.trace.isOpen}
+          <TraceScreen />
         {:else if labWindow.area === 'theatre'}
-          <Theatre />
+          <LabScreen />
         {:else if labWindow.area === 'logs'}
-          <Logs />
+          <LogsScreen />
         {:else if labWindow.area === 'transactions'}
-          <Transactions />
+          <TransactionsScreen />
         {:else if labWindow.area === 'scenarios'}
-          <Scenarios />
+          <ScenariosScreen />
         {:else if labWindow.area === 'experiments'}
-          <Experiments />
+          <ExperimentsScreen />
         {:else if labWindow.area === 'evidence'}
-          <Evidence />
+          <SnapshotsScreen />
         {:else}
-          <Doctor />
+          <DoctorScreen />
         {/if}
       </div>
-      {#if !frame.isTimelineFolded}
-        <ResizeEdge
+      {#if !layout.isTimelineFolded}
+        <ResizeHandle
           label={text.t('panel.resizeTimeline')}
           side="bottom"
           size={timelineHeight}
-          zoom={frame.zoom}
-          onResize={(height) => frame.dragTimeline(labWindow.area, height)}
+          zoom={layout.zoom}
+          onResize={(height) => layout.dragTimeline(labWindow.area, height)}
           onReset={() => settings.setTimelineHeight(labWindow.area, undefined)}
         />
       {/if}
@@ -131,33 +131,33 @@
         style:width="{inspectorWidth}px"
       >
         <Inspector />
-        <ResizeEdge
+        <ResizeHandle
           label={text.t('panel.resizeInspector')}
           side="left"
           size={inspectorWidth}
-          zoom={frame.zoom}
-          onResize={(width) => frame.dragInspector(labWindow.area, width)}
+          zoom={layout.zoom}
+          onResize={(width) => layout.dragInspector(labWindow.area, width)}
           onReset={() => settings.setInspectorWidth(labWindow.area, undefined)}
         />
       </aside>
     {/if}
     <div class="timeline" data-region>
-      {#if session.lab !== null && !frame.isPresenting}
+      {#if session.lab !== null && !layout.isPresenting}
         <TimelineDock />
       {/if}
     </div>
   </div>
-  <Palette />
+  <CommandPalette />
   {#if panels.isResetOpen}
     <ResetDialog />
   {/if}
-  {#if panels.isKeysOpen}
-    <KeyList />
+  {#if panels.isShortcutsOpen}
+    <ShortcutsDialog />
   {/if}
   <ToastRegion toasts={toasts.shown} onClose={(id) => toasts.close(id)} bottom="{timelineHeight}px" />
   <OpenDialog />
   <LiveRegions />
-  {#if frame.isPresenting}
+  {#if layout.isPresenting}
     <PointerRing />
   {/if}
 </Tooltip.Provider>

@@ -1,7 +1,4 @@
-/**
- * The typefaces, packaged with the window: Latin for words and machine text, and the Korean subsets by Unicode range. A face is
- * read from the package only when a character of its range is first drawn.
- */
+/** The bundled Latin and Korean fonts. Each subset loads when a character in its Unicode range is first rendered. */
 import koreanRanges from '@fontsource/ibm-plex-sans-kr/unicode.json';
 
 const LATIN =
@@ -22,7 +19,7 @@ const FAMILIES: readonly { readonly stem: string; readonly family: string }[] = 
   { stem: 'ibm-plex-mono', family: 'IBM Plex Mono' },
 ];
 
-function rangeOf(subset: string): string | undefined {
+function getUnicodeRange(subset: string): string | undefined {
   if (subset === 'latin') return LATIN;
   return (koreanRanges as { readonly [subset: string]: string })[`[${subset}]`];
 }
@@ -33,7 +30,7 @@ export function registerFonts(): void {
     const stem = path.slice(path.lastIndexOf('/') + 1);
     const family = FAMILIES.find((candidate) => stem.startsWith(`${candidate.stem}-`));
     const [subset, weight] = stem.slice((family?.stem.length ?? 0) + 1).split('-');
-    const unicodeRange = rangeOf(subset ?? '');
+    const unicodeRange = getUnicodeRange(subset ?? '');
     if (family === undefined || weight === undefined || unicodeRange === undefined) continue;
     document.fonts.add(new FontFace(family.family, `url(${url})`, { weight, unicodeRange, display: 'swap' }));
   }

@@ -1,12 +1,12 @@
-/** The window starts: fonts, the way to the lab, the frame. */
+/** Renderer entry point: registers the fonts and mounts the application. */
 import { mount } from 'svelte';
 import './tokens.css';
 import './base.css';
 import App from './App.svelte';
+import { createConnector } from './app/connection/connect.ts';
+import { LabWindow } from './app/lab-window.svelte.ts';
 import { registerFonts } from './fonts.ts';
-import { LabWindow } from './state/lab-window.svelte.ts';
-import { connectorFor } from './transport/connect.ts';
 
 registerFonts();
 const target = document.getElementById('app');
-if (target !== null) mount(App, { target, props: { labWindow: new LabWindow(connectorFor(location)) } });
+if (target !== null) mount(App, { target, props: { labWindow: new LabWindow(createConnector(location)) } });

@@ -1,4 +1,4 @@
-/** A lab from its sources, for `npm run dev`. */
+/** Runs the lab from source for `npm run dev`. */
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { ROOT } from './install.mjs';
@@ -7,7 +7,7 @@ export const HOST = '127.0.0.1';
 /** Keeps code under development away from the user's data folder. */
 const DATA_DIRECTORY = 'node_modules/.cache/fencepost-dev';
 
-/** Resolves when the lab serves windows; one that cannot start has no token, and is tried again at the next change. */
+/** Starts the lab and resolves once it accepts connections. If it fails to start, `token` is empty. */
 export async function startLab(uiPort) {
   const args = [
     '--import',

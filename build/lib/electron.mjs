@@ -6,21 +6,21 @@ import { ROOT } from './install.mjs';
 
 const PACKAGE = path.join(ROOT, 'node_modules', 'electron');
 
-function executableName() {
+function getExecutableName() {
   if (process.platform === 'darwin') return 'Electron.app/Contents/MacOS/Electron';
   return process.platform === 'win32' ? 'electron.exe' : 'electron';
 }
 
-/** True where a window can be shown. */
+/** Returns whether a graphical display is available. */
 export function hasDisplay() {
   return process.platform !== 'linux' || Boolean(process.env.DISPLAY || process.env.WAYLAND_DISPLAY);
 }
 
-/** The executable that is already here; undefined when there is none. Never downloads. */
+/** Returns the path of the installed Electron executable, or undefined. Never downloads. */
 export function installedElectron() {
   const override = process.env.ELECTRON_OVERRIDE_DIST_PATH;
   const folder = override ?? path.join(PACKAGE, 'dist');
-  const executable = path.join(folder, executableName());
+  const executable = path.join(folder, getExecutableName());
   return fs.existsSync(executable) ? executable : undefined;
 }
 
@@ -34,5 +34,5 @@ export async function findElectron() {
     };
   }
   const reason = await downloadElectron();
-  return reason === undefined ? { executable: path.join(PACKAGE, 'dist', executableName()) } : { reason };
+  return reason === undefined ? { executable: path.join(PACKAGE, 'dist', getExecutableName()) } : { reason };
 }

@@ -1,4 +1,4 @@
-/** Turns the headers of the broker's handlers into the generated part of docs/fidelity.md. */
+/** Generates part of docs/fidelity.md from the header comments of the broker's request handlers. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { ROOT } from './install.mjs';
@@ -8,7 +8,7 @@ export const FIDELITY = path.join(ROOT, 'docs', 'fidelity.md');
 const BEGIN = '<!-- generated from the headers of core/broker/handlers: npm run docs -->';
 const END = '<!-- end of the generated part -->';
 
-/** The paragraphs of a file's leading comment, each on one line. */
+/** Returns the paragraphs of a file's leading comment, each joined into one line. */
 function headerOf(source) {
   const comment = /^\/\*\*([\s\S]*?)\*\//.exec(source)?.[1] ?? '';
   const lines = comment.split('\n').map((line) => line.replace(/^\s*\* ?/, '').trim());
@@ -19,7 +19,7 @@ function headerOf(source) {
     .map((paragraph) => paragraph.replaceAll('\n', ' ').trim());
 }
 
-/** One section an API. Every handler must say what it does; what it leaves out begins with "Left out:". */
+/** Renders the section for one API. Throws unless the handler's header starts with the API's name and key. */
 function section(file) {
   const paragraphs = headerOf(fs.readFileSync(path.join(HANDLERS, file), 'utf8'));
   const [, title, rest] = /^(\w+ \(\d+\))[,:.]?\s*(.*)$/s.exec(paragraphs[0] ?? '') ?? [];
@@ -36,7 +36,7 @@ function generated() {
   return `${BEGIN}\n\n${files.map(section).join('\n\n')}\n\n${END}`;
 }
 
-/** docs/fidelity.md as it should be: the hand-written part as it is, the generated part renewed. */
+/** Returns the contents of docs/fidelity.md with the generated part updated. */
 export function renderFidelity() {
   const current = fs.readFileSync(FIDELITY, 'utf8');
   const begin = current.indexOf(BEGIN);

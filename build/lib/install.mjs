@@ -1,4 +1,4 @@
-/** Installs what package-lock.json names, when it is not there yet. Uses Node alone, so that it runs on a fresh checkout. */
+/** Installs missing dependencies. Uses only built-in modules, so it runs on a fresh checkout. */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -10,7 +10,7 @@ const LOCK = path.join(ROOT, 'package-lock.json');
 const STAMP = path.join(ROOT, 'node_modules', '.fencepost-installed');
 const OLDEST_NODE = [20, 19];
 
-/** Stops with one clear line on a Node that is too old. */
+/** Exits with an error message if the Node version is too old. */
 export function requireNode() {
   const [major, minor] = process.versions.node.split('.').map(Number);
   if (major > OLDEST_NODE[0] || (major === OLDEST_NODE[0] && minor >= OLDEST_NODE[1])) return;
@@ -20,7 +20,7 @@ export function requireNode() {
   process.exit(1);
 }
 
-/** Runs `npm ci` unless the installed tree belongs to this lock file and this Node. */
+/** Runs `npm ci` unless node_modules was installed from this lock file for this platform and architecture. */
 export function installIfNeeded() {
   const wanted = createHash('sha256')
     .update(fs.readFileSync(LOCK))

@@ -1,17 +1,16 @@
-/** What to do when whoever started us is gone. */
-const CHECK_MS = 500;
+const POLL_INTERVAL_MS = 500;
 
 /**
- * Calls `end` when npm has been killed: the shell that npm runs us in does not pass signals on. Without npm, whoever starts us
- * may leave us running.
+ * Calls `onExit` when the parent process exits, because the shell that runs npm scripts does not forward signals. Does
+ * nothing outside npm, where the caller may want this process to outlive it.
  */
-export function whenNpmEnds(end) {
+export function whenNpmEnds(onExit) {
   if (process.env.npm_lifecycle_event === undefined) return;
   const parent = process.ppid;
   const timer = setInterval(() => {
     if (process.ppid === parent) return;
     clearInterval(timer);
-    end();
-  }, CHECK_MS);
+    onExit();
+  }, POLL_INTERVAL_MS);
   timer.unref();
 }

@@ -1,4 +1,4 @@
-/** Is the build older than what it was made from? Compares contents, so that a fresh checkout's times do not matter. */
+/** Detects an outdated build. Compares content hashes, because modification times are meaningless after a checkout. */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -7,28 +7,30 @@ import { ROOT } from './install.mjs';
 const SOURCES = ['core', 'electron', 'renderer', 'build', 'package-lock.json', 'package.json'];
 const STAMP = path.join(ROOT, 'dist', '.built-from');
 
-function* filesBelow(entry) {
+function* walkFiles(entry) {
   const full = path.join(ROOT, entry);
   if (!fs.existsSync(full)) return;
   if (!fs.statSync(full).isDirectory()) {
     yield entry;
     return;
   }
-  for (const child of fs.readdirSync(full).sort()) yield* filesBelow(path.join(entry, child));
+  for (const child of fs.readdirSync(full).sort()) yield* walkFiles(path.join(entry, child));
 }
 
-function sourceDigest() {
+function hashSources() {
   const hash = createHash('sha256');
   for (const source of SOURCES) {
-    for (const file of filesBelow(source)) hash.update(file).update(fs.readFileSync(path.join(ROOT, file)));
+    for (const file of walkFiles(source)) hash.update(file).update(fs.readFileSync(path.join(ROOT, file)));
   }
   return hash.digest('hex');
 }
 
+/** Returns whether the sources have changed since the last build. */
 export function isBuildStale() {
-  return !fs.existsSync(STAMP) || fs.readFileSync(STAMP, 'utf8') !== sourceDigest();
+  return !fs.existsSync(STAMP) || fs.readFileSync(STAMP, 'utf8') !== hashSources();
 }
 
+/** Records the hash of the current sources in dist/. */
 export function markBuilt() {
-  fs.writeFileSync(STAMP, sourceDigest());
+  fs.writeFileSync(STAMP, hashSources());
 }

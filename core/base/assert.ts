@@ -1,20 +1,29 @@
-/** A mistake of ours, never of the user's: the lab stops and keeps the evidence. */
+/**
+ * A violated internal invariant: a bug in Fencepost, never a user error. The lab stops and keeps its data for
+ * diagnosis.
+ */
 export class AssertionError extends Error {
   override readonly name = 'AssertionError';
 }
 
-/** @throws {AssertionError} when `condition` does not hold. One condition a call, so that the message names it. */
+/**
+ * Checks an invariant. Pass one condition per call so that the message identifies it.
+ * @throws {AssertionError} If `condition` is false.
+ */
 export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new AssertionError(message);
 }
 
-/** The end of an exhaustive switch: compiles only when every case was handled. */
+/** Marks the default branch of an exhaustive switch. Compiles only if every case is handled. */
 export function unreachable(value: never): never {
   throw new AssertionError(`unreachable: ${JSON.stringify(value)}`);
 }
 
-/** The value, which must be there. `what` names it in the error. */
-export function present<T>(value: T | undefined | null, what: string): T {
-  if (value === undefined || value === null) throw new AssertionError(`${what} is missing`);
+/**
+ * Returns `value`, which must not be null or undefined.
+ * @throws {AssertionError} If it is. The message includes `description`.
+ */
+export function requireNonNull<T>(value: T | undefined | null, description: string): T {
+  if (value === undefined || value === null) throw new AssertionError(`${description} is missing`);
   return value;
 }

@@ -1,16 +1,15 @@
-/** Undoes a subscription or a scheduled call. Calling it twice is harmless. */
+/** Cancels a subscription or scheduled task. Idempotent. */
 export type Cancel = () => void;
 
 /**
- * Time as the lab sees it. Nothing else in core may ask the machine for the time.
+ * The source of time and timers. Other code in core must not read the system clock directly.
  *
- * Wall time and monotonic time are different numbers on purpose: record timestamps and expiries use the wall clock, which may
- * jump; timeouts and durations use the monotonic clock, which may not.
+ * Record timestamps and expiration use wall-clock time, which can jump. Timeouts and durations use monotonic time.
  */
 export interface Clock {
-  /** Milliseconds since the Unix epoch, whole. */
+  /** Returns the wall-clock time in integer milliseconds since the Unix epoch. */
   nowMs(): number;
-  /** Milliseconds since an arbitrary start, fractional, never going back. */
+  /** Returns the monotonic time in fractional milliseconds since an arbitrary origin. */
   monotonicMs(): number;
   /** Runs `task` once, in a later tick, when at least `delayMs` (0 or more) of monotonic time has elapsed. */
   schedule(delayMs: number, task: () => void): Cancel;

@@ -1,12 +1,12 @@
-/** Processor time that a process has used, in milliseconds, since its start. */
+/** CPU time used by a process since it started, in milliseconds. */
 export interface CpuTime {
-  /** In its own code. */
+  /** Time in user mode. */
   readonly userMs: number;
-  /** In the system on its behalf. */
+  /** Time in kernel mode. */
   readonly systemMs: number;
 }
 
-/** Asks the machine for the processor time of the process that runs this code. */
+/** Measures the CPU time of the current process. */
 export interface CpuMeter {
   usage(): CpuTime;
 }

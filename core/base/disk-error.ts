@@ -1,6 +1,6 @@
 /**
- * True for an error of the operating system: ENOSPC, EIO, EACCES and the like. Node's own errors, which are mistakes of ours, have
- * codes that begin with ERR_.
+ * Returns true for an operating system error such as ENOSPC, EIO or EACCES. Excludes Node's `ERR_*` codes, which
+ * indicate bugs.
  */
 export function isDiskError(error: unknown): error is Error & { readonly code: string } {
   return (

@@ -1,72 +1,80 @@
-/** What is known of a file or folder. */
+/** Metadata of a file or directory. */
 export interface DiskStat {
   /** In bytes. */
   readonly size: number;
   /** In ms since the Unix epoch. */
   readonly modifiedMs: number;
   readonly isDirectory: boolean;
-  /** False for a folder, a pipe, a socket and a device. */
+  /** True only for a regular file, not a directory, pipe, socket or device. */
   readonly isFile: boolean;
 }
 
-/** An open file. Positions and sizes are bytes. Every method throws the platform's error (with `code`, e.g. ENOSPC) on failure. */
+/**
+ * An open file. Positions and sizes are in bytes. On failure, methods throw a system error with a `code` such as
+ * ENOSPC.
+ */
 export interface DiskFile {
   readonly path: string;
-  /** Reads up to `length` bytes at `position` into `target` from `targetStart`; answers how many were there. */
+  /** Reads up to `length` bytes at `position` into `target` at `targetStart`. Returns the number of bytes read. */
   read(position: number, target: Uint8Array, targetStart: number, length: number): number;
   /** Writes all of `bytes` at `position`. */
   write(position: number, bytes: Uint8Array): void;
   size(): number;
   truncate(size: number): void;
-  /** Resolves when everything written so far has reached the device (fdatasync); does not hold the event loop. */
+  /** Flushes all writes to the device (fdatasync) without blocking the event loop. */
   sync(): Promise<void>;
-  /** As `sync`, but holds the caller: for shutdown and checkpoints. */
+  /** Blocking version of `sync`, for shutdown and checkpoints. */
   syncNow(): void;
   close(): void;
 }
 
-/** What is known of a name on disk. Links are followed. */
+/** A directory entry. Symbolic links are followed. */
 export interface DiskEntry {
   readonly name: string;
   readonly isDirectory: boolean;
-  /** False for a folder, a pipe, a socket, a device, and a link that leads to none or nowhere: as java.io.File.isFile. */
+  /** True only for a regular file or a link to one, like `java.io.File.isFile`. */
   readonly isFile: boolean;
 }
 
 /**
- * The file system as the log layer sees it.
+ * The file system interface of the log layer.
  *
- * Reads and appends are synchronous: at broker sizes a positioned call on an open file costs microseconds, the promise API ten
- * times that, and a synchronous append is what makes "check, then write" one indivisible step.
+ * Reads and appends are synchronous. A positioned call of typical size takes microseconds, a tenth of the cost of the
+ * promise API, and a synchronous append makes validation and write atomic.
  */
 export interface Disk {
-  /** `read`: must exist. `write`: created if missing, contents kept. */
+  /** Opens a file. `read` requires it to exist; `write` creates it if missing and does not truncate it. */
   open(path: string, mode: 'read' | 'write'): DiskFile;
-  readWhole(path: string): Buffer;
-  /** Replaces the file so that a crash leaves either the old or the new contents: temporary file, fsync, rename, fsync of the folder. */
+  readFile(path: string): Buffer;
+  /**
+   * Replaces a file atomically, even across a crash: writes a temporary file, fsyncs it, renames it and fsyncs the
+   * directory.
+   */
   replace(path: string, contents: string | Uint8Array): void;
   exists(path: string): boolean;
-  /** Undefined when there is no such file. Links are followed. */
+  /** Returns undefined if the path does not exist. Follows symbolic links. */
   stat(path: string): DiskStat | undefined;
-  /** The path with its links followed, absolute; of what does not exist, the part that does is followed. */
+  /**
+   * Returns the absolute path with symbolic links resolved. If the path does not exist, resolves its existing prefix.
+   */
   realPath(path: string): string;
-  /** Entries of a folder, in name order. */
+  /** Returns the entries of a directory, sorted by name. */
   list(path: string): readonly DiskEntry[];
   makeDirectory(path: string): void;
   rename(from: string, to: string): void;
-  /** Makes the file look as if last written then; ms since the Unix epoch. */
+  /** Sets the modification time, in ms since the Unix epoch. */
   setModified(path: string, modifiedMs: number): void;
-  /** Size of the volume that holds a folder, and what of it this process may still fill; bytes. */
-  volumeOf(path: string): { readonly totalBytes: number; readonly usableBytes: number };
+  /** Returns the total and usable space of the volume that contains a directory. */
+  statVolume(path: string): { readonly totalBytes: number; readonly usableBytes: number };
   /** Removes a file; a missing file is not an error. */
   remove(path: string): void;
-  /** Removes a folder and everything in it; a missing folder is not an error. */
+  /** Removes a directory recursively; a missing directory is not an error. */
   removeDirectory(path: string): void;
-  /** Process id of the live holder of a lock file; undefined when nobody has it. Looks only. */
+  /** Returns the ID of the live OS process that holds a lock file, if any. Does not acquire the lock. */
   lockHolder(path: string): number | undefined;
   /**
-   * Takes the exclusive lock file of a directory.
-   * @throws {Error} with `code` 'ELOCKED' and the holder's process id in `holder` when a live process holds it.
+   * Acquires the exclusive lock file of a directory.
+   * @throws {Error} If a live OS process holds the lock. `code` is 'ELOCKED' and `holder` is the process ID.
    */
   lock(path: string): { release(): void };
 }

@@ -1,4 +1,4 @@
-/** Java's String.hashCode: h = 31·h + c over UTF-16 code units, in 32 bits. */
+/** Computes Java's `String.hashCode`: h = 31·h + c over UTF-16 code units, in 32 bits. */
 export function javaStringHash(text: string): number {
   let hash = 0;
   for (let i = 0; i < text.length; i++) hash = (Math.imul(31, hash) + text.charCodeAt(i)) | 0;
@@ -6,68 +6,71 @@ export function javaStringHash(text: string): number {
 }
 
 /**
- * The partition of an internal topic that owns a transactional id or group id.
- * As Kafka's Utils.abs, the smallest int32 becomes 0, not itself.
+ * Returns the internal topic partition that owns a transactional ID or group ID. Like Kafka's `Utils.abs`, maps a hash
+ * of `Integer.MIN_VALUE` to 0.
  */
 export function coordinatorPartition(id: string, partitionCount: number): number {
   const hash = javaStringHash(id);
   return (hash === -2147483648 ? 0 : Math.abs(hash)) % partitionCount;
 }
 
-/** Hash of a Kafka uuid in its text form (base64url, 22 characters), as Kafka's Uuid has it. */
+/** Computes Kafka's `Uuid.hashCode` from the string form (base64url, 22 characters). */
 export function javaUuidHash(id: string): number {
   const bytes = Buffer.from(id, 'base64url');
   return bytes.readInt32BE(0) ^ bytes.readInt32BE(4) ^ bytes.readInt32BE(8) ^ bytes.readInt32BE(12);
 }
 
-/** Buckets of a HashMap that grew to `size` entries one by one. */
-export function grownCapacity(size: number): number {
+/** Returns the bucket count of a Java HashMap after `size` individual insertions. */
+export function hashMapCapacity(size: number): number {
   let capacity = 16;
   while (size > capacity * 0.75) capacity *= 2;
   return capacity;
 }
 
-/** Buckets of a HashSet that was made as a copy of `size` elements. */
-export function copiedCapacity(size: number): number {
-  const wanted = Math.max(Math.floor(size / 0.75) + 1, 16);
+/** Returns the bucket count of a Java HashSet constructed from a collection of `size` elements. */
+export function hashSetCopyCapacity(size: number): number {
+  const minCapacity = Math.max(Math.floor(size / 0.75) + 1, 16);
   let capacity = 16;
-  while (capacity < wanted) capacity *= 2;
+  while (capacity < minCapacity) capacity *= 2;
   return capacity;
 }
 
 /**
- * The items in the order in which a Java HashMap walks them. Some of Kafka's choices depend on it: which member keeps the odd
- * partition, for one. Items that share a bucket stay in the order given. `capacity`: buckets, a power of two.
+ * Sorts items into Java HashMap iteration order. Some Kafka behaviour depends on it, such as which member keeps an
+ * extra partition. Items in the same bucket keep their input order.
+ * @param capacity Bucket count, a power of two.
  */
-export function inHashOrder<T>(
+export function toHashMapOrder<T>(
   items: readonly T[],
-  hashOf: (item: T) => number,
-  capacity = grownCapacity(items.length),
+  hashCode: (item: T) => number,
+  capacity = hashMapCapacity(items.length),
 ): T[] {
-  const bucketOf = (item: T): number => {
-    const hash = hashOf(item);
+  const findBucket = (item: T): number => {
+    const hash = hashCode(item);
     return (hash ^ (hash >>> 16)) & (capacity - 1);
   };
   return items
-    .map((item) => ({ item, bucket: bucketOf(item) }))
+    .map((item) => ({ item, bucket: findBucket(item) }))
     .sort((a, b) => a.bucket - b.bucket)
     .map(({ item }) => item);
 }
 
-/** 2⁶⁴ over the golden ratio, as Kafka's own hash table multiplies with it. */
+/** The multiplier of Kafka's hash table: 2⁶⁴ divided by the golden ratio. */
 const FIBONACCI = 0x9e3779b97f4a7c15n;
 
 /**
- * The items, in the order in which they were put in, as Kafka's TimelineHashMap walks them. It spreads hashes by a multiplication
- * and walks those that share a slot backwards. (source: BaseHashTable.findSlot, SnapshottableHashTable)
+ * Sorts items, given in insertion order, into the iteration order of Kafka's TimelineHashMap. It uses multiplicative
+ * hashing and iterates over items in the same slot in reverse.
+ * @see Kafka's `BaseHashTable.findSlot`, `SnapshottableHashTable`
  */
-export function inTimelineOrder<T>(items: readonly T[], hashOf: (item: T) => number): T[] {
+export function toTimelineHashMapOrder<T>(items: readonly T[], hashCode: (item: T) => number): T[] {
   let bits = 1;
   while (items.length * 0.75 > 2 ** bits) bits++;
   const shift = BigInt(64 - bits);
-  const slotOf = (item: T): number => Number(BigInt.asUintN(64, BigInt(hashOf(item)) * FIBONACCI) >> shift);
+  const findSlot = (item: T): number =>
+    Number(BigInt.asUintN(64, BigInt(hashCode(item)) * FIBONACCI) >> shift);
   return items
-    .map((item, index) => ({ item, index, slot: slotOf(item) }))
+    .map((item, index) => ({ item, index, slot: findSlot(item) }))
     .sort((a, b) => a.slot - b.slot || b.index - a.index)
     .map(({ item }) => item);
 }

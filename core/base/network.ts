@@ -1,20 +1,20 @@
-/** One accepted or opened connection: bytes in, bytes out, closed once. */
-export interface Wire {
+/** An inbound or outbound TCP connection. */
+export interface NetworkSocket {
   /** e.g. `127.0.0.1:53412`. */
   readonly remoteAddress: string;
   readonly localAddress: string;
-  /** Called with each received chunk; the chunk belongs to the listener. */
+  /** Registers a listener for received chunks. The listener takes ownership of each chunk. */
   onBytes(listener: (chunk: Buffer) => void): void;
-  /** Called once, when the connection is over; `error` says why unless it ended in order. */
+  /** Registers a listener that is called once on close. `error` is undefined after a clean close. */
   onClose(listener: (error?: Error) => void): void;
-  /** Called whenever everything handed to `write` has left for the kernel. */
+  /** Registers a listener that is called whenever all pending writes have been passed to the kernel. */
   onDrain(listener: () => void): void;
-  /** Sends the chunks in order. False when the peer reads slower than we write: wait for `onDrain`. */
+  /** Sends the chunks in order. Returns false under backpressure; the caller should then wait for `onDrain`. */
   write(chunks: readonly Uint8Array[]): boolean;
-  /** Stops and resumes reading: back-pressure. */
+  /** Stops reading until `resume` is called, to apply backpressure. */
   pause(): void;
   resume(): void;
-  /** Closes at once; pending writes may be lost. */
+  /** Closes immediately; pending writes may be lost. */
   destroy(): void;
   /** Closes after pending writes. */
   end(): void;
@@ -26,13 +26,13 @@ export interface Listener {
   close(): Promise<void>;
 }
 
-/** Loopback TCP. There is deliberately no host parameter for listening: the lab never listens elsewhere than on 127.0.0.1. */
+/** TCP networking. `listen` deliberately has no host parameter: the lab binds only to 127.0.0.1. */
 export interface Network {
   /**
    * Listens on 127.0.0.1:`port` (0 picks a free one).
    * @throws {Error} with `code` 'EADDRINUSE' when the port is taken.
    */
-  listen(port: number, onConnection: (wire: Wire) => void): Promise<Listener>;
-  /** Opens a connection; rejects with the platform's error (e.g. `code` 'ECONNREFUSED'). */
-  connect(host: string, port: number): Promise<Wire>;
+  listen(port: number, onConnection: (socket: NetworkSocket) => void): Promise<Listener>;
+  /** Opens a connection. Rejects with a system error that has a `code` such as 'ECONNREFUSED'. */
+  connect(host: string, port: number): Promise<NetworkSocket>;
 }

@@ -3,7 +3,7 @@ import type { Disk } from './disk.ts';
 import type { Network } from './network.ts';
 import type { Random } from './random.ts';
 
-/** The four ways in which core meets the machine, together. */
+/** The host services that core depends on. */
 export interface Platform {
   readonly clock: Clock;
   readonly disk: Disk;

@@ -1,12 +1,12 @@
-/** How keys, values and header values are shown: text where it is text, else hexadecimal; cut to what fits a line. */
+/** Single-line previews of record keys, values and header values, as text or hexadecimal. */
 import { isUtf8 } from './utf8.ts';
 
 const TEXT_MAX = 64;
 const HEX_BYTES_MAX = 32;
-/** As far as a table looks: more than it shows. */
+/** Bytes that `tablePreview` scans for whitespace; more than it displays. */
 const WHITESPACE_BYTES_MAX = 512;
-/** What tells text from bytes: a value of many MiB is not gone through for one line. */
-const TOLD_BYTES_MAX = 16 * 1024;
+/** Bytes sampled to distinguish text from binary data, so that large values are not scanned in full. */
+const SAMPLE_BYTES_MAX = 16 * 1024;
 const CONTINUATION_MASK = 0xc0;
 const CONTINUATION = 0x80;
 
@@ -15,26 +15,27 @@ function hasControlCharacter(bytes: Buffer): boolean {
   return false;
 }
 
-/** As much of it as tells whether it is text; no character is cut. */
-function beginning(bytes: Buffer): Buffer {
-  let end = TOLD_BYTES_MAX;
+/** Returns the prefix used to detect text, without splitting a UTF-8 character. */
+function samplePrefix(bytes: Buffer): Buffer {
+  let end = SAMPLE_BYTES_MAX;
   if (bytes.length <= end) return bytes;
-  while (end > TOLD_BYTES_MAX - 4 && ((bytes[end] as number) & CONTINUATION_MASK) === CONTINUATION) end--;
+  while (end > SAMPLE_BYTES_MAX - 4 && ((bytes[end] as number) & CONTINUATION_MASK) === CONTINUATION) end--;
   return bytes.subarray(0, end);
 }
 
 /**
- * Null stays null. Valid UTF-8 without control characters, and not looking like `0x…`, is shown as text of at most 64 code points;
- * everything else as `0x` and at most 32 bytes of lower-case hexadecimal. `…` marks what was cut. The first 16 KiB tell.
+ * Formats bytes for display; null stays null. Valid UTF-8 that has no control characters and does not start with `0x`
+ * becomes up to 64 code points of text. Anything else becomes `0x` and up to 32 bytes of lower-case hexadecimal. `…`
+ * marks truncation. Only the first 16 KiB are examined.
  */
 export function preview(bytes: Buffer | null): string | null {
   if (bytes === null) return null;
-  const told = beginning(bytes);
-  if (isUtf8(told) && !hasControlCharacter(told)) {
-    const text = told.toString('utf8');
+  const sample = samplePrefix(bytes);
+  if (isUtf8(sample) && !hasControlCharacter(sample)) {
+    const text = sample.toString('utf8');
     if (!text.startsWith('0x')) {
       if (text.length <= TEXT_MAX) return text;
-      // A code point takes two units at most.
+      // A code point takes at most two UTF-16 code units.
       const points = [...text.slice(0, 2 * TEXT_MAX + 2)];
       return points.length > TEXT_MAX ? `${points.slice(0, TEXT_MAX).join('')}…` : text;
     }
@@ -44,10 +45,10 @@ export function preview(bytes: Buffer | null): string | null {
 }
 
 const WHITESPACE = /[\t\n\r]/g;
-/** U+2400 and on: pictures of control characters. */
-const PICTURES = 0x2400;
+/** Start of the Unicode Control Pictures block. */
+const CONTROL_PICTURES_BASE = 0x2400;
 
-/** As `preview`, for a table: text with tabs and line ends is text, these drawn as pictures. */
+/** Like `preview`, but treats tabs and line breaks as text and shows them as Unicode control pictures. */
 export function tablePreview(bytes: Buffer | null): string | null {
   const start = bytes?.subarray(0, WHITESPACE_BYTES_MAX);
   if (
@@ -56,13 +57,15 @@ export function tablePreview(bytes: Buffer | null): string | null {
     !start.some((byte) => byte === 0x09 || byte === 0x0a || byte === 0x0d)
   )
     return preview(bytes);
-  if (!isUtf8(beginning(bytes))) return preview(bytes);
+  if (!isUtf8(samplePrefix(bytes))) return preview(bytes);
   const text = start
     .toString('utf8')
-    .replaceAll(WHITESPACE, (one) => String.fromCharCode(PICTURES + one.charCodeAt(0)));
+    .replaceAll(WHITESPACE, (character) =>
+      String.fromCharCode(CONTROL_PICTURES_BASE + character.charCodeAt(0)),
+    );
   const points = [...text];
-  const drawn = preview(Buffer.from(points.slice(0, TEXT_MAX).join('')));
-  const isCut = points.length > TEXT_MAX || bytes.length > start.length;
-  if (drawn === null || drawn.startsWith('0x')) return preview(bytes);
-  return isCut && !drawn.endsWith('…') ? `${drawn}…` : drawn;
+  const formatted = preview(Buffer.from(points.slice(0, TEXT_MAX).join('')));
+  const isTruncated = points.length > TEXT_MAX || bytes.length > start.length;
+  if (formatted === null || formatted.startsWith('0x')) return preview(bytes);
+  return isTruncated && !formatted.endsWith('…') ? `${formatted}…` : formatted;
 }

@@ -1,9 +1,8 @@
-/** Where chance comes from, so that a run can be repeated from a seed. */
+/** A source of randomness, injected so that a run can be reproduced from a seed. */
 export interface Random {
-  /** A whole number from 0 to `bound` − 1. `bound` is 1 to 2^31. */
+  /** Returns an integer in [0, `bound`). `bound` must be between 1 and 2^31. */
   nextInt(bound: number): number;
-  /** A fraction in [0, 1). */
+  /** Returns a number in [0, 1). */
   nextFloat(): number;
-  /** `size` random bytes. */
   nextBytes(size: number): Buffer;
 }

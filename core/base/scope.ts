@@ -1,23 +1,23 @@
 import type { Cancel } from './clock.ts';
 
-/** Collects undo functions, so that everything which was started or subscribed is ended in one place, last first. */
+/** Collects cleanup functions and runs them in reverse order on close. */
 export class Scope {
-  readonly #undo: Cancel[] = [];
+  readonly #cleanups: Cancel[] = [];
   #closed = false;
 
-  /** Registers `undo`; runs it at once when the scope is already closed. */
-  add(undo: Cancel): void {
-    if (this.#closed) undo();
-    else this.#undo.push(undo);
+  /** Registers a cleanup function, or runs it immediately if the scope is closed. */
+  add(cleanup: Cancel): void {
+    if (this.#closed) cleanup();
+    else this.#cleanups.push(cleanup);
   }
 
-  /** Runs every undo function, also after one that throws. @throws the first that was thrown, when all have run. */
+  /** Runs every cleanup function, even if some throw, then rethrows the first error. */
   close(): void {
     this.#closed = true;
     const thrown: unknown[] = [];
-    for (let undo = this.#undo.pop(); undo !== undefined; undo = this.#undo.pop()) {
+    for (let cleanup = this.#cleanups.pop(); cleanup !== undefined; cleanup = this.#cleanups.pop()) {
       try {
-        undo();
+        cleanup();
       } catch (error) {
         thrown.push(error);
       }

@@ -1,15 +1,15 @@
-/** One partition of one topic. */
+/** A topic name and partition number. */
 export interface TopicPartition {
   readonly topic: string;
   readonly partition: number;
 }
 
-/** `orders-0`: how Kafka names the partition's directory, and our key for maps. */
+/** Formats a partition as Kafka names its log directory, e.g. `orders-0`. Also used as a map key. */
 export function partitionName({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
 
-/** Reads a partition name back; undefined when it is none. The last `-` separates topic from partition. */
+/** Parses a name such as `orders-0`, splitting at the last `-`. Returns undefined if it is malformed. */
 export function parsePartitionName(name: string): TopicPartition | undefined {
   const dash = name.lastIndexOf('-');
   const digits = name.slice(dash + 1);
@@ -17,7 +17,7 @@ export function parsePartitionName(name: string): TopicPartition | undefined {
   return { topic: name.slice(0, dash), partition: Number(digits) };
 }
 
-/** By topic, then by partition number. */
+/** Compares by topic, then by partition number. */
 export function comparePartitions(a: TopicPartition, b: TopicPartition): number {
   if (a.topic !== b.topic) return a.topic < b.topic ? -1 : 1;
   return a.partition - b.partition;

@@ -1,6 +1,6 @@
 const decoder = new TextDecoder('utf-8', { fatal: true });
 
-/** True when the bytes are valid UTF-8. */
+/** Returns true if the bytes are valid UTF-8. */
 export function isUtf8(bytes: Uint8Array): boolean {
   try {
     decoder.decode(bytes);
@@ -10,18 +10,18 @@ export function isUtf8(bytes: Uint8Array): boolean {
   }
 }
 
-/** With the flag u, halves of pairs that stand alone. */
+/** With the `u` flag, this matches only unpaired surrogates. */
 const LONE_SURROGATE = /\p{Surrogate}/gu;
 
 /**
- * `text` as it is after a Java program has encoded it: half a surrogate pair becomes `?`, where JavaScript would write U+FFFD.
- * (source: String.getBytes, as StringSerializer, record headers and the strings of requests use it)
+ * Replaces unpaired surrogates with `?`, as Java's `String.getBytes` does; JavaScript would write U+FFFD. Kafka encodes
+ * this way in `StringSerializer`, record headers and request strings.
  */
-export function asJavaEncodes(text: string): string {
+export function replaceLoneSurrogates(text: string): string {
   return text.isWellFormed() ? text : text.replace(LONE_SURROGATE, '?');
 }
 
-/** The bytes that Java's `getBytes(UTF_8)` gives. */
-export function javaUtf8(text: string): Buffer {
-  return Buffer.from(asJavaEncodes(text), 'utf8');
+/** Encodes text like Java's `String.getBytes(UTF_8)`. */
+export function encodeJavaUtf8(text: string): Buffer {
+  return Buffer.from(replaceLoneSurrogates(text), 'utf8');
 }

@@ -1,6 +1,7 @@
 /**
- * XXH3, 64 bits, seed 0, over bytes that are all there: the hash by which a group of the consumer protocol notices that a topic it
- * reads has changed. Written after the specification of xxHash; Kafka takes it from hash4j. (source: Utils.computeTopicHash)
+ * One-shot 64-bit XXH3 with seed 0, implemented from the xxHash specification (Kafka uses hash4j). Consumer groups use
+ * it to detect changes to subscribed topics.
+ * @see Kafka's `Utils.computeTopicHash`
  */
 
 const MASK = 0xffffffffffffffffn;
@@ -25,27 +26,27 @@ const SECRET = Buffer.from(
 );
 
 const STRIPE = 64;
-/** A stripe moves on by 8 bytes of the secret; a block ends when the secret does. */
+/** Each stripe advances 8 bytes in the secret; a block ends when the secret is exhausted. */
 const STRIPES_PER_BLOCK = (SECRET.length - STRIPE) / 8;
 const BLOCK = STRIPE * STRIPES_PER_BLOCK;
 
-/** The hash as Java's signed long. */
+/** Returns the XXH3 hash as a signed 64-bit integer, like a Java long. */
 export function xxh3(bytes: Buffer): bigint {
   const { length } = bytes;
-  if (length <= 16) return BigInt.asIntN(64, hashShort(bytes));
-  if (length <= 128) return BigInt.asIntN(64, hashMedium(bytes));
-  return BigInt.asIntN(64, length <= 240 ? hashLonger(bytes) : hashLong(bytes));
+  if (length <= 16) return BigInt.asIntN(64, hash0To16(bytes));
+  if (length <= 128) return BigInt.asIntN(64, hash17To128(bytes));
+  return BigInt.asIntN(64, length <= 240 ? hash129To240(bytes) : hashLong(bytes));
 }
 
 function u64(value: bigint): bigint {
   return value & MASK;
 }
 
-function word(bytes: Buffer, at: number): bigint {
-  return bytes.readBigUInt64LE(at);
+function readUint64(bytes: Buffer, position: number): bigint {
+  return bytes.readBigUInt64LE(position);
 }
 
-function foldedProduct(a: bigint, b: bigint): bigint {
+function multiplyAndFold(a: bigint, b: bigint): bigint {
   const product = a * b;
   return (product & MASK) ^ (product >> 64n);
 }
@@ -55,57 +56,57 @@ function avalanche(hash: bigint): bigint {
   return mixed ^ (mixed >> 32n);
 }
 
-/** The final mix of XXH64, which the shortest inputs get. */
-function avalancheOfXxh64(hash: bigint): bigint {
+/** Applies the final mix of XXH64, used for inputs of up to 3 bytes. */
+function xxh64Avalanche(hash: bigint): bigint {
   let mixed = u64((hash ^ (hash >> 33n)) * PRIME64[1]);
   mixed = u64((mixed ^ (mixed >> 29n)) * PRIME64[2]);
   return mixed ^ (mixed >> 32n);
 }
 
-function swapped(value: bigint): bigint {
+function swapBytes(value: bigint): bigint {
   const bytes = Buffer.alloc(8);
   bytes.writeBigUInt64LE(value);
   return bytes.readBigUInt64BE(0);
 }
 
-function hashShort(bytes: Buffer): bigint {
+function hash0To16(bytes: Buffer): bigint {
   const { length } = bytes;
   if (length > 8) {
-    const low = word(bytes, 0) ^ word(SECRET, 24) ^ word(SECRET, 32);
-    const high = word(bytes, length - 8) ^ word(SECRET, 40) ^ word(SECRET, 48);
-    return avalanche(u64(BigInt(length) + swapped(low) + high + foldedProduct(low, high)));
+    const low = readUint64(bytes, 0) ^ readUint64(SECRET, 24) ^ readUint64(SECRET, 32);
+    const high = readUint64(bytes, length - 8) ^ readUint64(SECRET, 40) ^ readUint64(SECRET, 48);
+    return avalanche(u64(BigInt(length) + swapBytes(low) + high + multiplyAndFold(low, high)));
   }
   if (length >= 4) {
     const first = BigInt(bytes.readUInt32LE(0));
     const last = BigInt(bytes.readUInt32LE(length - 4));
-    const keyed = (last + (first << 32n)) ^ word(SECRET, 8) ^ word(SECRET, 16);
+    const keyed = (last + (first << 32n)) ^ readUint64(SECRET, 8) ^ readUint64(SECRET, 16);
     return mixShort(keyed, BigInt(length));
   }
-  if (length === 0) return avalancheOfXxh64(word(SECRET, 56) ^ word(SECRET, 64));
+  if (length === 0) return xxh64Avalanche(readUint64(SECRET, 56) ^ readUint64(SECRET, 64));
   const first = bytes.readUInt8(0);
   const middle = bytes.readUInt8(length >> 1);
   const last = bytes.readUInt8(length - 1);
   const combined = BigInt(((first << 16) | (middle << 24) | last | (length << 8)) >>> 0);
-  return avalancheOfXxh64(combined ^ BigInt((SECRET.readUInt32LE(0) ^ SECRET.readUInt32LE(4)) >>> 0));
+  return xxh64Avalanche(combined ^ BigInt((SECRET.readUInt32LE(0) ^ SECRET.readUInt32LE(4)) >>> 0));
 }
 
 function mixShort(keyed: bigint, length: bigint): bigint {
-  const rotated = (by: bigint): bigint => u64(keyed << by) | (keyed >> (64n - by));
-  let hash = u64((keyed ^ rotated(49n) ^ rotated(24n)) * MIX_SHORT);
+  const rotateLeft = (by: bigint): bigint => u64(keyed << by) | (keyed >> (64n - by));
+  let hash = u64((keyed ^ rotateLeft(49n) ^ rotateLeft(24n)) * MIX_SHORT);
   hash = u64((hash ^ ((hash >> 35n) + length)) * MIX_SHORT);
   return hash ^ (hash >> 28n);
 }
 
-/** 16 bytes at `at`, keyed by the secret at `secretAt`. */
-function mix16(bytes: Buffer, at: number, secretAt: number): bigint {
-  return foldedProduct(
-    word(bytes, at) ^ word(SECRET, secretAt),
-    word(bytes, at + 8) ^ word(SECRET, secretAt + 8),
+/** Mixes the 16 bytes at `position` with the secret at `secretPosition`. */
+function mix16(bytes: Buffer, position: number, secretPosition: number): bigint {
+  return multiplyAndFold(
+    readUint64(bytes, position) ^ readUint64(SECRET, secretPosition),
+    readUint64(bytes, position + 8) ^ readUint64(SECRET, secretPosition + 8),
   );
 }
 
-/** From both ends inwards. */
-function hashMedium(bytes: Buffer): bigint {
+/** Mixes 16-byte chunks in pairs, one from each end of the input. */
+function hash17To128(bytes: Buffer): bigint {
   const { length } = bytes;
   let sum = BigInt(length) * PRIME64[0];
   for (let i = (length - 1) >> 5; i >= 0; i--) {
@@ -114,7 +115,7 @@ function hashMedium(bytes: Buffer): bigint {
   return avalanche(u64(sum));
 }
 
-function hashLonger(bytes: Buffer): bigint {
+function hash129To240(bytes: Buffer): bigint {
   const { length } = bytes;
   let sum = BigInt(length) * PRIME64[0];
   for (let i = 0; i < 8; i++) sum += mix16(bytes, 16 * i, 16 * i);
@@ -145,18 +146,18 @@ function hashLong(bytes: Buffer): bigint {
   addStripe(sums, bytes, length - STRIPE, SECRET.length - STRIPE - 7);
   let hash = BigInt(length) * PRIME64[0];
   for (let i = 0; i < 8; i += 2) {
-    hash += foldedProduct(
-      (sums[i] as bigint) ^ word(SECRET, 11 + 8 * i),
-      (sums[i + 1] as bigint) ^ word(SECRET, 11 + 8 * (i + 1)),
+    hash += multiplyAndFold(
+      (sums[i] as bigint) ^ readUint64(SECRET, 11 + 8 * i),
+      (sums[i + 1] as bigint) ^ readUint64(SECRET, 11 + 8 * (i + 1)),
     );
   }
   return avalanche(u64(hash));
 }
 
-function addStripe(sums: bigint[], bytes: Buffer, at: number, secretAt: number): void {
+function addStripe(sums: bigint[], bytes: Buffer, position: number, secretPosition: number): void {
   for (let i = 0; i < 8; i++) {
-    const value = word(bytes, at + 8 * i);
-    const keyed = value ^ word(SECRET, secretAt + 8 * i);
+    const value = readUint64(bytes, position + 8 * i);
+    const keyed = value ^ readUint64(SECRET, secretPosition + 8 * i);
     const neighbour = i ^ 1;
     sums[neighbour] = u64((sums[neighbour] as bigint) + value);
     sums[i] = u64((sums[i] as bigint) + (keyed & 0xffffffffn) * (keyed >> 32n));
@@ -166,6 +167,6 @@ function addStripe(sums: bigint[], bytes: Buffer, at: number, secretAt: number):
 function scramble(sums: bigint[]): void {
   for (let i = 0; i < 8; i++) {
     const sum = sums[i] as bigint;
-    sums[i] = u64((sum ^ (sum >> 47n) ^ word(SECRET, SECRET.length - STRIPE + 8 * i)) * PRIME32[0]);
+    sums[i] = u64((sum ^ (sum >> 47n) ^ readUint64(SECRET, SECRET.length - STRIPE + 8 * i)) * PRIME32[0]);
   }
 }

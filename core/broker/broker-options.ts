@@ -1,14 +1,13 @@
-/** What a broker is started with. */
 import type { Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import type { Network } from '#core/base/network.ts';
 import type { Random } from '#core/base/random.ts';
-import type { EventBus } from '#core/observe/event-bus.ts';
-import type { TransactionVersion } from './finalized-features.ts';
-import type { Interceptor } from './interceptor.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
+import type { Interceptor } from './network/interceptor.ts';
+import type { TransactionVersion } from './settings/finalized-features.ts';
 import type { ProfileName } from './version-profile.ts';
 
-/** The machine, as the broker sees it. */
+/** The platform services that the broker depends on. */
 export interface BrokerPlatform {
   readonly clock: Clock;
   readonly disk: Disk;
@@ -16,19 +15,22 @@ export interface BrokerPlatform {
   readonly random: Random;
 }
 
+/** Options for `Broker.start`. */
 export interface BrokerOptions {
   readonly platform: BrokerPlatform;
   readonly bus: EventBus;
-  /** Settings by Kafka's keys, as text; see BROKER_CONFIG. */
+  /** Raw config values by Kafka config name. See `BROKER_CONFIG`. */
   readonly config: { readonly [key: string]: string };
-  /** The data directory; made when missing. */
+  /** The data directory, created if missing. */
   readonly directory: string;
-  /** 0 picks a free one. */
+  /** The port to listen on, or 0 for any free port. */
   readonly port: number;
-  /** Finalized level of `transaction.version`, at most what the profile has; that of the directory, or the greatest for a new one,
-   * when absent. */
+  /**
+   * Finalized level of `transaction.version`, capped at the profile's maximum. Defaults to the stored level, or to the
+   * maximum for a new data directory.
+   */
   readonly transactionVersion?: TransactionVersion;
-  /** The release that the broker shows itself as; 4.x when absent. */
+  /** The Kafka release to emulate. Defaults to 4.x. */
   readonly profile?: ProfileName;
   readonly interceptor?: Interceptor;
 }

@@ -1,90 +1,90 @@
-/**
- * One Kafka broker, with the coordinators of transactions and groups, on a port of 127.0.0.1.
- *
- *   start: read fencepost.json → open the logs → lead every partition at its next epoch, which loads the coordinators
- *          → take the port → accept
- *   stop:  accept no more → end connections → stop the coordinators → close the logs
- *
- * The port is taken before anything is written when it is given, so that a start which cannot succeed leaves no trace.
- */
 import { repeat } from '#core/base/clock.ts';
-import type { Listener, Wire } from '#core/base/network.ts';
+import type { Listener, NetworkSocket } from '#core/base/network.ts';
 import { Scope } from '#core/base/scope.ts';
 import type { GroupCoordinator } from '#core/coordinator/group/group-coordinator.ts';
 import type { TransactionCoordinator } from '#core/coordinator/transaction/transaction-coordinator.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
-import type { EventBus } from '#core/observe/event-bus.ts';
 import type { BrokerOptions, BrokerPlatform } from './broker-options.ts';
-import type { BrokerParts } from './broker-parts.ts';
-import { openParts } from './broker-parts.ts';
-import { Connection } from './connection.ts';
-import { Dispatcher } from './dispatch.ts';
-import type { TransactionVersion } from './finalized-features.ts';
+import type { BrokerComponents } from './create-broker-components.ts';
+import { createBrokerComponents } from './create-broker-components.ts';
 import { GuardedClock } from './guarded-clock.ts';
-import { Interceptor } from './interceptor.ts';
-import type { TopicCatalog } from './topic-catalog.ts';
+import { Connection } from './network/connection.ts';
+import { Dispatcher } from './network/dispatcher.ts';
+import { Interceptor } from './network/interceptor.ts';
+import type { TransactionVersion } from './settings/finalized-features.ts';
+import type { TopicCatalog } from './topics/topic-catalog.ts';
 
 export const HOST = '127.0.0.1';
-/** How often idle connections are looked for, ms. */
-const IDLE_CHECK_MS = 10_000;
+/** Interval between checks for idle connections. */
+const IDLE_CHECK_INTERVAL_MS = 10_000;
 
+/**
+ * A single Kafka broker with its transaction and group coordinators, listening on 127.0.0.1.
+ *
+ * Startup binds the port, reads fencepost.json, opens the logs, becomes leader of every partition at its next leader
+ * epoch (which loads the coordinators) and then serves connections. The port is bound first so that a port conflict
+ * leaves the data directory untouched.
+ *
+ * Shutdown closes the listener, the connections, the coordinators and the logs, in that order.
+ */
 export class Broker {
   readonly #platform: BrokerPlatform;
   readonly #bus: EventBus;
-  readonly #parts: BrokerParts;
+  readonly #components: BrokerComponents;
   readonly #listener: Listener;
   readonly #dispatcher: Dispatcher;
   readonly #connections = new Set<Connection>();
   readonly #background = new Scope();
   readonly interceptor: Interceptor;
-  #connectionCount = 0;
+  #lastConnectionId = 0;
   #stopped: Promise<void> | undefined;
 
   /**
-   * Starts a broker; it accepts connections when the promise resolves.
-   * @throws {Error} with `code` 'EADDRINUSE' when the port is taken.
-   * @throws {LogDirectoryError} when the directory is locked, damaged, or not a log directory.
-   * @throws {ConfigException} for a setting that is not legal. In all three cases nothing was touched.
+   * Starts a broker and resolves once it accepts connections. None of the errors below modifies the data directory.
+   * @throws {Error} With code `EADDRINUSE` if the port is in use.
+   * @throws {LogDirectoryError} If the directory is locked, corrupt or not a log directory.
+   * @throws {ConfigException} If a config is invalid.
    */
-  static async start(given: BrokerOptions): Promise<Broker> {
-    const clock = new GuardedClock(given.platform.clock, given.bus);
-    const options = { ...given, platform: { ...given.platform, clock } };
-    const waiting: Wire[] = [];
-    let accept = (wire: Wire): void => {
-      waiting.push(wire);
+  static async start(brokerOptions: BrokerOptions): Promise<Broker> {
+    const clock = new GuardedClock(brokerOptions.platform.clock, brokerOptions.bus);
+    const options = { ...brokerOptions, platform: { ...brokerOptions.platform, clock } };
+    const pendingSockets: NetworkSocket[] = [];
+    let accept = (socket: NetworkSocket): void => {
+      pendingSockets.push(socket);
     };
-    const listener = await options.platform.network.listen(options.port, (wire) => accept(wire));
-    let parts: BrokerParts;
+    const listener = await options.platform.network.listen(options.port, (socket) => accept(socket));
+    let components: BrokerComponents;
     try {
-      parts = await openParts(options, { host: HOST, port: listener.port });
+      components = await createBrokerComponents(options, { host: HOST, port: listener.port });
     } catch (error) {
-      for (const wire of waiting) wire.destroy();
+      for (const socket of pendingSockets) socket.destroy();
       await listener.close();
       throw error;
     }
-    const broker = new Broker(options, listener, parts);
-    accept = (wire) => broker.#accept(wire);
-    for (const wire of waiting) broker.#accept(wire);
+    const broker = new Broker(options, listener, components);
+    accept = (socket) => broker.#accept(socket);
+    for (const socket of pendingSockets) broker.#accept(socket);
     return broker;
   }
 
-  private constructor(options: BrokerOptions, listener: Listener, parts: BrokerParts) {
+  private constructor(options: BrokerOptions, listener: Listener, components: BrokerComponents) {
     const { platform, bus } = options;
     this.#platform = platform;
     this.#bus = bus;
-    this.#parts = parts;
+    this.#components = components;
     this.#listener = listener;
     this.interceptor = options.interceptor ?? new Interceptor();
     this.#dispatcher = new Dispatcher({
       clock: platform.clock,
       bus,
       interceptor: this.interceptor,
-      services: parts.services,
-      apis: parts.apis,
+      services: components.services,
+      apis: components.apis,
     });
-    this.#background.add(repeat(platform.clock, IDLE_CHECK_MS, () => this.#closeIdle()));
+    this.#background.add(repeat(platform.clock, IDLE_CHECK_INTERVAL_MS, () => this.#closeIdleConnections()));
     bus.publish('broker.started', {
-      nodeId: parts.services.node.nodeId,
+      nodeId: components.services.node.nodeId,
       port: listener.port,
       transactionVersion: this.transactionVersion,
     });
@@ -95,56 +95,59 @@ export class Broker {
   }
 
   get nodeId(): number {
-    return this.#parts.services.node.nodeId;
+    return this.#components.services.node.nodeId;
   }
 
   get clusterId(): string {
-    return this.#parts.services.clusterId;
+    return this.#components.services.clusterId;
   }
 
   /** Start-up warnings about settings that could not be determined from the data directory. */
   get warnings(): readonly string[] {
-    return this.#parts.warnings;
+    return this.#components.warnings;
   }
 
   get logs(): LogManager {
-    return this.#parts.services.logs;
+    return this.#components.services.logs;
   }
 
   get topics(): TopicCatalog {
-    return this.#parts.services.topics;
+    return this.#components.services.topics;
   }
 
   /** Returns the error message that CreateTopics would return for this name, or undefined if the topic can be created. */
   validateNewTopic(name: string): string | undefined {
     const topic = { name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
-    const checked = this.#parts.services.topicCreation.check(topic);
+    const checked = this.#components.services.topicCreation.validate(topic);
     return 'error' in checked ? checked.message : undefined;
   }
 
   get transactions(): TransactionCoordinator {
-    return this.#parts.services.transactions;
+    return this.#components.services.transactions;
   }
 
   get groups(): GroupCoordinator {
-    return this.#parts.services.groups;
+    return this.#components.services.groups;
   }
 
-  /** Finalized level of `transaction.version`. Setting it takes effect at once; clients notice at their next ApiVersions. */
+  /**
+   * Finalized level of `transaction.version`. A change applies immediately; clients see it in their next ApiVersions
+   * response.
+   */
   get transactionVersion(): TransactionVersion {
-    return this.#parts.services.features.transactionVersion;
+    return this.#components.services.features.transactionVersion;
   }
 
   set transactionVersion(level: TransactionVersion) {
-    this.#parts.services.features.transactionVersion = level;
+    this.#components.services.features.transactionVersion = level;
   }
 
-  /** Open connections. */
+  /** The number of open connections. */
   get connectionCount(): number {
     return this.#connections.size;
   }
 
-  /** Clean shutdown. Calling it again gives the same promise. */
+  /** Shuts down cleanly. Repeated calls return the same promise. */
   stop(): Promise<void> {
     this.#stopped ??= this.#stop();
     return this.#stopped;
@@ -154,7 +157,7 @@ export class Broker {
     await this.#listener.close();
     this.#background.close();
     for (const connection of [...this.#connections]) connection.close();
-    const { topics, transactions, groups, logs } = this.#parts.services;
+    const { topics, transactions, groups, logs } = this.#components.services;
     topics.close();
     transactions.close();
     groups.close();
@@ -162,24 +165,24 @@ export class Broker {
     this.#bus.publish('broker.stopped', { clean: true });
   }
 
-  #accept(wire: Wire): void {
+  #accept(socket: NetworkSocket): void {
     if (this.#stopped !== undefined) {
-      wire.destroy();
+      socket.destroy();
       return;
     }
-    this.#connectionCount++;
+    this.#lastConnectionId++;
     const connection = new Connection(this.#platform.clock, this.#bus, {
-      id: this.#connectionCount,
-      wire,
-      maxRequestBytes: this.#parts.services.settings.values['socket.request.max.bytes'],
+      id: this.#lastConnectionId,
+      socket,
+      maxRequestBytes: this.#components.services.settings.values['socket.request.max.bytes'],
       handle: (frame, from) => this.#dispatcher.handle(frame, from),
     });
     this.#connections.add(connection);
     connection.onClose(() => this.#connections.delete(connection));
   }
 
-  #closeIdle(): void {
-    const limitMs = this.#parts.services.settings.values['connections.max.idle.ms'];
+  #closeIdleConnections(): void {
+    const limitMs = this.#components.services.settings.values['connections.max.idle.ms'];
     if (limitMs < 0) return;
     const nowMs = this.#platform.clock.monotonicMs();
     for (const connection of [...this.#connections]) {

@@ -1,9 +1,10 @@
 import type { Cancel, Clock } from '#core/base/clock.ts';
-import type { EventBus } from '#core/observe/event-bus.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
 
 /**
- * A clock whose tasks cannot take the broker down: what one throws is announced, and everything else goes on. A timer has no client
- * to answer, and a broker that ends over one group's rebalance would lose all the others. (source: SystemTimer does the same)
+ * A clock that catches exceptions from scheduled tasks and publishes them as `broker.handlerFailed` events, so that one
+ * failing timer, such as a group's rebalance timeout, cannot crash the broker.
+ * @see Kafka's `SystemTimer`
  */
 export class GuardedClock implements Clock {
   readonly #clock: Clock;

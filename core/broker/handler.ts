@@ -1,60 +1,65 @@
-/** What a handler is: a function from a decoded request to a response, and what it is given besides. */
+/** Types for API handlers, which map a decoded request to a response. */
 
-import type { ApiDefinition, RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
-import type { ProduceTrace } from './produce-trace.ts';
-import type { Services } from './services.ts';
+import type { ApiDefinition, EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
+import type { ProduceTrace } from './replica/produce-trace.ts';
+import type { BrokerServices } from './services.ts';
 
-/** What surrounds a request. */
+/** Request metadata and broker services passed to a handler. */
 export interface RequestContext {
   readonly version: number;
   readonly clientId: string | null;
-  /** Number of the connection. */
+  /** The connection ID. */
   readonly connection: number;
-  /** As group descriptions show it: `/127.0.0.1`. */
+  /** The client address in the format of group descriptions, such as `/127.0.0.1`. */
   readonly clientHost: string;
-  readonly services: Services;
+  readonly services: BrokerServices;
   /** Present for a Produce request while the event bus has subscribers. */
   readonly produceTrace?: ProduceTrace;
-  /** Calls `listener` once when the connection ends before the answer; gives back a way to stop listening. */
+  /** Registers a listener that is called once when the connection closes. Returns a function that removes it. */
   onDisconnect(listener: () => void): () => void;
 }
 
 /**
- * What a handler may answer instead of a response. `noResponse`: acks=0. `close`: acks=0 with an error. `never`: the client
- * waits in vain, as it does on Kafka when a request kills its handler there.
+ * Handler results that send no response.
+ * - `noResponse`: continue with the next request, as for acks=0.
+ * - `close`: close the connection, as for acks=0 with an error.
+ * - `never`: stall the connection, as Kafka does when a request crashes its handler.
  */
-export type WithoutResponse = 'noResponse' | 'close' | 'never';
+export type NoResponseAction = 'noResponse' | 'close' | 'never';
 
-export type Answer<A> = ResponseInit<A> | WithoutResponse;
+export type HandlerResult<A> = EncodableResponse<A> | NoResponseAction;
 
 /**
- * Handles one API. An outcome is an error code in the answer, never a throw; a throw is a mistake of the lab and becomes
- * UNKNOWN_SERVER_ERROR.
+ * Handles the requests of one API. Expected failures are returned as error codes. An exception indicates a bug and
+ * becomes UNKNOWN_SERVER_ERROR.
  */
-export type Handler<A> = (request: RequestOf<A>, context: RequestContext) => Answer<A> | Promise<Answer<A>>;
+export type ApiHandler<A> = (
+  request: RequestData<A>,
+  context: RequestContext,
+) => HandlerResult<A> | Promise<HandlerResult<A>>;
 
 type Message = { readonly [field: string]: unknown };
 type ErasedHandler = (
   request: Message,
   context: RequestContext,
-) => Message | WithoutResponse | Promise<Message | WithoutResponse>;
+) => Message | NoResponseAction | Promise<Message | NoResponseAction>;
 
-/** An API this broker serves. */
+/** A supported API and its handler. */
 export interface ServedApi {
   readonly api: ApiDefinition;
-  /** First and last version that is answered. */
+  /** The supported version range, inclusive. */
   readonly versions: readonly [min: number, max: number];
-  /** First version that ApiVersions names; lower than the first that is answered only for Produce. */
+  /** The minimum version listed in ApiVersions. Only Produce advertises a lower version than it supports. */
   readonly advertisedMin: number;
-  /** False: answered, but not named in ApiVersions. */
+  /** False if the API is handled but not listed in ApiVersions. */
   readonly isAdvertised: boolean;
   readonly handle: ErasedHandler;
 }
 
-/** Ties a handler to its API. Versions are those of the message table unless `options` narrows them. */
-export function serve<A extends ApiDefinition>(
+/** Binds a handler to its API. The version range is that of the message schema unless `options` narrows it. */
+export function defineHandler<A extends ApiDefinition>(
   api: A,
-  handle: Handler<A>,
+  handle: ApiHandler<A>,
   options: { readonly max?: number; readonly advertisedMin?: number; readonly isAdvertised?: boolean } = {},
 ): ServedApi {
   const [min, max] = api.versions;

@@ -3,20 +3,20 @@ import { SERVED_APIS } from './handlers/index.ts';
 import type { ApiVersionRange } from './services.ts';
 import type { VersionProfile } from './version-profile.ts';
 
-/** The APIs that the release of a profile had, each up to the newest version it had. */
-export function servedApis({ newest }: VersionProfile): readonly ServedApi[] {
-  if (newest === undefined) return SERVED_APIS;
+/** Returns the APIs and version ranges available in the profile's Kafka release. */
+export function getServedApis({ maxVersions }: VersionProfile): readonly ServedApi[] {
+  if (maxVersions === undefined) return SERVED_APIS;
   return SERVED_APIS.flatMap((served) => {
     const [min, max] = served.versions;
-    const cap = newest[served.api.key];
+    const cap = maxVersions[served.api.key];
     return cap === undefined || cap < min
       ? []
       : [{ ...served, versions: [min, Math.min(max, cap)] as const }];
   });
 }
 
-/** What ApiVersions says of them. */
-export function advertisedRanges(apis: readonly ServedApi[]): ApiVersionRange[] {
+/** Returns the version ranges to list in ApiVersions. */
+export function getAdvertisedRanges(apis: readonly ServedApi[]): ApiVersionRange[] {
   return apis
     .filter(({ isAdvertised }) => isAdvertised)
     .map(({ api, advertisedMin, versions }) => ({

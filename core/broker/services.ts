@@ -3,35 +3,35 @@ import type { Disk } from '#core/base/disk.ts';
 import type { Random } from '#core/base/random.ts';
 import type { GroupCoordinator } from '#core/coordinator/group/group-coordinator.ts';
 import type { TransactionCoordinator } from '#core/coordinator/transaction/transaction-coordinator.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
-import type { EventBus } from '#core/observe/event-bus.ts';
-import type { BrokerSettings } from './broker-settings.ts';
-import type { FetchSessions } from './fetch-session.ts';
-import type { FinalizedFeatures } from './finalized-features.ts';
-import type { GroupSettings } from './group-settings.ts';
-import type { MarkerWriter } from './marker-writer.ts';
-import type { Purgatory } from './purgatory.ts';
-import type { ReplicaManager } from './replica-manager.ts';
-import type { TopicCatalog } from './topic-catalog.ts';
-import type { TopicCreation } from './topic-creation.ts';
-import type { TransactionVerification } from './transaction-verification.ts';
+import type { FetchSessionCache } from './replica/fetch-session.ts';
+import type { Purgatory } from './replica/purgatory.ts';
+import type { ReplicaManager } from './replica/replica-manager.ts';
+import type { BrokerSettings } from './settings/broker-settings.ts';
+import type { FinalizedFeatures } from './settings/finalized-features.ts';
+import type { GroupSettings } from './settings/group-settings.ts';
+import type { TopicCatalog } from './topics/topic-catalog.ts';
+import type { TopicCreation } from './topics/topic-creation.ts';
+import type { MarkerWriter } from './transactions/marker-writer.ts';
+import type { TransactionVerification } from './transactions/transaction-verification.ts';
 
-/** How clients reach this node. */
+/** The advertised address of this broker. */
 export interface NodeAddress {
   readonly nodeId: number;
   readonly host: string;
   readonly port: number;
 }
 
-/** An API and the versions of it that are advertised. */
+/** The advertised version range of an API. */
 export interface ApiVersionRange {
   readonly apiKey: number;
   readonly minVersion: number;
   readonly maxVersion: number;
 }
 
-/** Everything a handler may use: the parts of one running broker. */
-export interface Services {
+/** The components of a running broker that are available to handlers. */
+export interface BrokerServices {
   readonly clock: Clock;
   readonly bus: EventBus;
   readonly random: Random;
@@ -46,11 +46,11 @@ export interface Services {
   readonly topicCreation: TopicCreation;
   readonly replicas: ReplicaManager;
   readonly purgatory: Purgatory;
-  readonly fetchSessions: FetchSessions;
+  readonly fetchSessions: FetchSessionCache;
   readonly transactions: TransactionCoordinator;
   readonly groups: GroupCoordinator;
   readonly verification: TransactionVerification;
   readonly markers: MarkerWriter;
-  /** What ApiVersions answers. */
+  /** The version ranges returned by ApiVersions. */
   readonly apiKeys: readonly ApiVersionRange[];
 }

@@ -1,32 +1,32 @@
 /**
- * What a broker of an older release would say of itself: the newest version of each API, the features, and the defaults and limits
- * that have changed since.
+ * Profiles that emulate a Kafka release: its maximum API versions, features, config defaults and config limits.
  *
- *   2.x  Kafka 2.8: no transaction verification, no features, producer ids kept for 7 days, clocks not compared
- *   3.x  Kafka 3.9: transactions are verified (KIP-890 part 1), clocks not compared
- *   4.x  Kafka 4.3
+ * - 2.x (Kafka 2.8): no transaction verification or features; producer IDs expire after 7 days; future timestamps are
+ *   accepted.
+ * - 3.x (Kafka 3.9): transaction verification (KIP-890 part 1); future timestamps are accepted.
+ * - 4.x (Kafka 4.3).
  *
- * Only the newest versions are cut: the oldest stay those of Kafka 4, because a version that was dropped since (KIP-896) is not in
- * the protocol table. Error codes follow the versions, as they do in Kafka: who is not offered InitProducerId v4 never sees
- * PRODUCER_FENCED there. (source: the message definitions of the releases, KIP-890, KIP-1030)
+ * Minimum API versions stay those of Kafka 4, because the versions removed by KIP-896 have no schema here. Error codes
+ * depend on the request version, as in Kafka: for example, InitProducerId returns PRODUCER_FENCED only from v4.
+ * @see Kafka's message definitions for each release, KIP-890, KIP-1030
  */
-import { BROKER_CONFIG } from '#core/config/broker-config.ts';
-import type { ConfigTable } from '#core/config/config-def.ts';
-import { messageFormatSettings } from '#core/config/message-format.ts';
-import { TOPIC_CONFIG } from '#core/config/topic-config.ts';
-import type { Feature, FeatureSet } from './finalized-features.ts';
+import { BROKER_CONFIG } from '#core/config/broker/broker-config.ts';
+import { defineMessageFormatConfig } from '#core/config/broker/message-format.ts';
+import { TOPIC_CONFIG } from '#core/config/broker/topic-config.ts';
+import type { ConfigTable } from '#core/config/definition/config-def.ts';
+import type { Feature, FeatureSet } from './settings/finalized-features.ts';
 
 export type ProfileName = '2.x' | '3.x' | '4.x';
 
 export interface VersionProfile extends FeatureSet {
-  /** Newest version by API key; what is missing did not exist. Undefined: all that this broker serves. */
-  readonly newest: { readonly [apiKey: number]: number } | undefined;
+  /** Maximum version by API key. APIs without an entry did not exist in the release. Undefined means no restriction. */
+  readonly maxVersions: { readonly [apiKey: number]: number } | undefined;
   readonly brokerConfig: ConfigTable;
   readonly topicConfig: ConfigTable;
 }
 
-/** Kafka 2.8, on ZooKeeper as most were. */
-const NEWEST_2_8: { readonly [apiKey: number]: number } = {
+/** Maximum API versions of Kafka 2.8 in ZooKeeper mode. */
+const MAX_VERSIONS_2_8: { readonly [apiKey: number]: number } = {
   0: 9,
   1: 12,
   2: 6,
@@ -74,9 +74,9 @@ const NEWEST_2_8: { readonly [apiKey: number]: number } = {
   61: 0,
 };
 
-/** Kafka 3.9. The consumer group protocol (68, 69) had to be switched on there, and is left out. */
-const NEWEST_3_9: { readonly [apiKey: number]: number } = {
-  ...NEWEST_2_8,
+/** Maximum API versions of Kafka 3.9. The consumer protocol APIs (68, 69) were opt-in and are omitted. */
+const MAX_VERSIONS_3_9: { readonly [apiKey: number]: number } = {
+  ...MAX_VERSIONS_2_8,
   0: 11,
   1: 17,
   2: 9,
@@ -107,35 +107,38 @@ const NEWEST_3_9: { readonly [apiKey: number]: number } = {
   75: 0,
 };
 
-/** The level that `metadata.version` names 4.3-IV0. */
+/** The `metadata.version` level of 4.3-IV0. */
 const METADATA_4_3 = 30;
-/** 3.9-IV0. */
+/** The `metadata.version` level of 3.9-IV0. */
 const METADATA_3_9 = 21;
 
 const LONG_MAX = '9223372036854775807';
-/** Least size of a segment before KIP-1030: one batch header. */
+/** The minimum `segment.bytes` before KIP-1030. */
 const SEGMENT_BYTES_MIN_BEFORE_4 = 14;
 
-type RowChange = { readonly default?: string; readonly min?: number };
+type DefinitionOverride = { readonly default?: string; readonly min?: number };
 
 /**
- * Before KIP-1030: small segments are allowed, and a record may lie in the future. Settings of message formats that KIP-724 took away
- * are there.
+ * Returns the topic config definitions before Kafka 4. They allow small segments and future timestamps (restricted by
+ * KIP-1030) and include the message format configs (removed by KIP-724).
  */
-function topicBefore4(newestFormat: string): ConfigTable {
-  const table = changed(TOPIC_CONFIG, {
+function createLegacyTopicTable(newestFormat: string): ConfigTable {
+  const table = overrideDefinitions(TOPIC_CONFIG, {
     'message.timestamp.after.max.ms': { default: LONG_MAX },
     'segment.bytes': { min: SEGMENT_BYTES_MIN_BEFORE_4 },
   });
-  const rows = Object.entries({ ...table, ...messageFormatSettings(newestFormat) });
+  const rows = Object.entries({ ...table, ...defineMessageFormatConfig(newestFormat) });
   return Object.fromEntries(rows.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
-const BROKER_3_9 = changed(BROKER_CONFIG, {
+const BROKER_3_9 = overrideDefinitions(BROKER_CONFIG, {
   'log.message.timestamp.after.max.ms': { default: LONG_MAX },
   'log.segment.bytes': { min: SEGMENT_BYTES_MIN_BEFORE_4 },
 });
-/** Before KIP-854 a producer id was forgotten when its transactional id would be; before KIP-890 nobody asked the coordinator. */
-const BROKER_2_8 = changed(BROKER_3_9, {
+/**
+ * Before KIP-854, producer IDs expired on the same timeout as transactional IDs. Before KIP-890, there was no
+ * verification.
+ */
+const BROKER_2_8 = overrideDefinitions(BROKER_3_9, {
   'producer.id.expiration.ms': { default: '604800000' },
   'transaction.partition.verification.enable': { default: 'false' },
 });
@@ -144,44 +147,47 @@ const BROKER_2_8 = changed(BROKER_3_9, {
 export const VERSION_PROFILES: { readonly [name in ProfileName]: VersionProfile } = {
   '2.x': {
     transactionVersionMax: 0,
-    newest: NEWEST_2_8,
+    maxVersions: MAX_VERSIONS_2_8,
     features: [],
     brokerConfig: BROKER_2_8,
-    topicConfig: topicBefore4('2.8-IV1'),
+    topicConfig: createLegacyTopicTable('2.8-IV1'),
   },
   '3.x': {
     transactionVersionMax: 0,
-    newest: NEWEST_3_9,
-    features: [feature('kraft.version', 0, 1, 0), feature('metadata.version', 1, METADATA_3_9)],
+    maxVersions: MAX_VERSIONS_3_9,
+    features: [defineFeature('kraft.version', 0, 1, 0), defineFeature('metadata.version', 1, METADATA_3_9)],
     brokerConfig: BROKER_3_9,
-    topicConfig: topicBefore4('3.0-IV1'),
+    topicConfig: createLegacyTopicTable('3.0-IV1'),
   },
   '4.x': {
     transactionVersionMax: 2,
-    newest: undefined,
+    maxVersions: undefined,
     features: [
-      feature('eligible.leader.replicas.version', 0, 1),
-      feature('group.version', 0, 1),
-      feature('kraft.version', 0, 1, 0),
-      feature('metadata.version', 7, METADATA_4_3),
-      feature('transaction.version', 0, 2),
+      defineFeature('eligible.leader.replicas.version', 0, 1),
+      defineFeature('group.version', 0, 1),
+      defineFeature('kraft.version', 0, 1, 0),
+      defineFeature('metadata.version', 7, METADATA_4_3),
+      defineFeature('transaction.version', 0, 2),
     ],
     brokerConfig: BROKER_CONFIG,
     topicConfig: TOPIC_CONFIG,
   },
 };
 
-/** Whether a profile has this name. */
+/** Returns whether the text names a version profile. */
 export function isProfileName(text: string): text is ProfileName {
   return Object.hasOwn(VERSION_PROFILES, text);
 }
 
-function feature(name: string, minVersion: number, maxVersion: number, level = maxVersion): Feature {
+function defineFeature(name: string, minVersion: number, maxVersion: number, level = maxVersion): Feature {
   return { name, minVersion, maxVersion, level };
 }
 
-/** The table with other defaults or limits for some of its keys. */
-function changed(table: ConfigTable, changes: { readonly [key: string]: RowChange }): ConfigTable {
+/** Returns a copy of the table with the given defaults and limits replaced. */
+function overrideDefinitions(
+  table: ConfigTable,
+  changes: { readonly [key: string]: DefinitionOverride },
+): ConfigTable {
   const rows = Object.entries(table).map(([key, row]) => [key, { ...row, ...changes[key] }] as const);
   return Object.fromEntries(rows);
 }

@@ -1,25 +1,25 @@
 /**
- * `fencepost bench lab [--only NAME] [--json]`: the experiments of the window without it. Every figure is a median with the smallest
- * and the largest of its runs behind it.
+ * `fencepost bench lab [--only NAME] [--json]`: runs the lab's experiments headless. Metrics are printed as the median
+ * of the runs, followed by the minimum and maximum.
  */
-import { startFailure } from '#core/host/start-failure.ts';
+import { formatStartFailure } from '#core/host/start-failure.ts';
 import { type RunningLab, startLab } from '#core/host/start-lab.ts';
 import { ExperimentCancelled } from '#core/lab/experiments/experiment-control.ts';
-import { measure } from '#core/lab/experiments/measures.ts';
+import { runExperiment } from '#core/lab/experiments/run-experiment.ts';
 import {
-  type ContenderView,
+  type BenchmarkVariantView,
   EXPERIMENTS,
-  type ExperimentMeasured,
   type ExperimentName,
   type ExperimentProgress,
-  type FigureName,
   type MachineView,
-  type Spread,
-} from '#core/lab-api/experiment-views.ts';
+  type MetricName,
+  type SummaryStats,
+  type TaggedExperimentResult,
+} from '#core/lab-api/views/experiment-views.ts';
 import { ProgressLine } from './progress-line.ts';
 
 export interface BenchLabOptions {
-  /** Every one when left out. */
+  /** The experiment to run. Defaults to all. */
   readonly only?: ExperimentName | undefined;
   readonly json: boolean;
 }
@@ -27,13 +27,13 @@ export interface BenchLabOptions {
 const BYTES_IN_GIB = 2 ** 30;
 const LABEL_WIDTH = 26;
 
-/** Measures and prints; answers the exit status. SIGINT ends it: what was measured until then has been printed. */
+/** Runs the experiments, printing each result as it completes. SIGINT cancels the rest. Returns the exit status. */
 export async function runBenchLab({ only, json }: BenchLabOptions): Promise<number> {
   let running: RunningLab;
   try {
     running = await startLab({ port: 0 });
   } catch (error) {
-    process.stderr.write(`bench lab: ${startFailure(error, { port: 0 })}\n`);
+    process.stderr.write(`bench lab: ${formatStartFailure(error, { port: 0 })}\n`);
     return 1;
   }
   const abort = new AbortController();
@@ -41,12 +41,12 @@ export async function runBenchLab({ only, json }: BenchLabOptions): Promise<numb
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => abort.abort());
   try {
     const { machine } = running.lab.experiments.describe();
-    say(json ? JSON.stringify({ machine }) : machineLine(machine));
+    printLine(json ? JSON.stringify({ machine }) : formatMachine(machine));
     for (const experiment of only === undefined ? EXPERIMENTS : [only]) {
-      const progress = (made: ExperimentProgress): void => line.show(describeProgress(experiment, made));
-      const measured = await measure(experiment, running.lab, { signal: abort.signal, progress });
+      const progress = (update: ExperimentProgress): void => line.show(describeProgress(experiment, update));
+      const measured = await runExperiment(experiment, running.lab, { signal: abort.signal, progress });
       line.clear();
-      say(json ? JSON.stringify(measured) : `\n${experiment}\n${tableOf(measured)}`);
+      printLine(json ? JSON.stringify(measured) : `\n${experiment}\n${formatResultTable(measured)}`);
     }
     return 0;
   } catch (error) {
@@ -64,103 +64,103 @@ function describeProgress(experiment: ExperimentName, { done, total, label }: Ex
   return `${experiment}: run ${done + 1} of ${total}, ${label}`;
 }
 
-function machineLine({ cpuModel, cores, memoryBytes, runtime, system }: MachineView): string {
+function formatMachine({ cpuModel, cores, memoryBytes, runtime, system }: MachineView): string {
   const memory = (memoryBytes / BYTES_IN_GIB).toFixed(1);
   return `${cores} × ${cpuModel}, ${memory} GiB, ${runtime}, ${system}; median (minimum to maximum)`;
 }
 
-function tableOf(measured: ExperimentMeasured): string {
+function formatResultTable(measured: TaggedExperimentResult): string {
   switch (measured.experiment) {
     case 'partitioner': {
       const { race, slowBroker } = measured.result;
       const shares = Object.entries(slowBroker.slowShare).map(([id, share]) =>
-        row(`${id}, share of the slow one`, percent(share)),
+        formatRow(`${id}, share of the slow one`, formatFractionAsPercent(share)),
       );
       return [
         `  ${race.partitions} partitions, ${race.brokers} brokers as producers see them`,
-        ...race.contenders.map(loadRow),
-        row('p50 lower than roundRobin', percents(race.p50LowerPercent)),
-        row('CPU lower than roundRobin', percents(race.cpuLowerPercent)),
+        ...race.contenders.map(formatVariantRow),
+        formatRow('p50 lower than roundRobin', formatPercentsById(race.p50LowerPercent)),
+        formatRow('CPU lower than roundRobin', formatPercentsById(race.cpuLowerPercent)),
         `  one of ${slowBroker.brokers} brokers answers ${slowBroker.delayMs} ms late`,
-        ...slowBroker.contenders.map(loadRow),
+        ...slowBroker.contenders.map(formatVariantRow),
         ...shares,
       ].join('\n');
     }
     case 'batching':
       return measured.result.cells
         .flatMap(({ batchSize, lingerMs, throughput, latency }) => [
-          row(
+          formatRow(
             `${batchSize} bytes, ${lingerMs} ms`,
-            `${figure(throughput, 'recordsPerSecond', 0)} records/s; p99 ${figure(latency, 'p99Ms', 2)} ms`,
+            `${formatMetric(throughput, 'recordsPerSecond', 0)} records/s; p99 ${formatMetric(latency, 'p99Ms', 2)} ms`,
           ),
         ])
         .join('\n');
     case 'codecs':
       return measured.result.codecs
         .map(({ codec, ratio, compressMicros, decompressMicros, producer }) =>
-          row(
+          formatRow(
             codec,
-            `ratio ${ratio.toFixed(2)}; compress ${median(compressMicros)} µs, decompress ${median(decompressMicros)} µs; ` +
-              `p50 ${figure(producer, 'p50Ms', 2)} ms`,
+            `ratio ${ratio.toFixed(2)}; compress ${formatMedian(compressMicros)} µs, decompress ${formatMedian(decompressMicros)} µs; ` +
+              `p50 ${formatMetric(producer, 'p50Ms', 2)} ms`,
           ),
         )
         .join('\n');
     case 'acks':
       return [
         '  as fast as it can',
-        ...measured.result.throughput.map(loadRow),
+        ...measured.result.throughput.map(formatVariantRow),
         '  at a rate',
-        ...measured.result.latency.map(loadRow),
+        ...measured.result.latency.map(formatVariantRow),
       ].join('\n');
     case 'idempotence': {
       const { idempotent, plain, costPercent, cpuPercent } = measured.result;
       return [
-        loadRow(idempotent),
-        loadRow(plain),
-        row('throughput lost', tenths(costPercent)),
-        row('CPU added to the producer', tenths(cpuPercent)),
+        formatVariantRow(idempotent),
+        formatVariantRow(plain),
+        formatRow('throughput lost', formatPrecisePercent(costPercent)),
+        formatRow('CPU added to the producer', formatPrecisePercent(cpuPercent)),
       ].join('\n');
     }
   }
 }
 
-function loadRow(contender: ContenderView): string {
-  const figures =
-    `${figure(contender, 'recordsPerSecond', 0)} records/s; p50 ${figure(contender, 'p50Ms', 2)} ms; ` +
-    `p99 ${figure(contender, 'p99Ms', 2)} ms; CPU ${figure(contender, 'cpuMs', 0)} ms; ` +
-    `${figure(contender, 'requests', 0)} requests; ${figure(contender, 'recordsPerBatch', 1)} records a batch`;
-  return row(contender.id, figures);
+function formatVariantRow(variant: BenchmarkVariantView): string {
+  const metrics =
+    `${formatMetric(variant, 'recordsPerSecond', 0)} records/s; p50 ${formatMetric(variant, 'p50Ms', 2)} ms; ` +
+    `p99 ${formatMetric(variant, 'p99Ms', 2)} ms; CPU ${formatMetric(variant, 'cpuMs', 0)} ms; ` +
+    `${formatMetric(variant, 'requests', 0)} requests; ${formatMetric(variant, 'recordsPerBatch', 1)} records a batch`;
+  return formatRow(variant.id, metrics);
 }
 
-function row(label: string, text: string): string {
+function formatRow(label: string, text: string): string {
   return `  ${label.padEnd(LABEL_WIDTH)} ${text}`;
 }
 
-function figure({ summary }: ContenderView, name: FigureName, digits: number): string {
+function formatMetric({ summary }: BenchmarkVariantView, name: MetricName, digits: number): string {
   const { median: middle, min, max } = summary[name];
   return `${middle.toFixed(digits)} (${min.toFixed(digits)} to ${max.toFixed(digits)})`;
 }
 
-function median({ median: middle }: Spread): string {
+function formatMedian({ median: middle }: SummaryStats): string {
   return middle.toFixed(0);
 }
 
-function percent({ median: middle, min, max }: Spread): string {
-  const each = [middle, min, max].map((share) => (share * 100).toFixed(0));
-  return `${each[0]} % (${each[1]} to ${each[2]})`;
+function formatFractionAsPercent({ median: middle, min, max }: SummaryStats): string {
+  const percentages = [middle, min, max].map((share) => (share * 100).toFixed(0));
+  return `${percentages[0]} % (${percentages[1]} to ${percentages[2]})`;
 }
 
-/** For differences too small for whole percents. */
-function tenths({ median: middle, min, max }: Spread): string {
+/** Formats a percentage with one decimal place, for small differences. */
+function formatPrecisePercent({ median: middle, min, max }: SummaryStats): string {
   return `${middle.toFixed(1)} % (${min.toFixed(1)} to ${max.toFixed(1)})`;
 }
 
-function percents(values: { readonly [id: string]: number }): string {
+function formatPercentsById(values: { readonly [id: string]: number }): string {
   return Object.entries(values)
     .map(([id, value]) => `${id} ${value.toFixed(0)} %`)
     .join(', ');
 }
 
-function say(text: string): void {
+function printLine(text: string): void {
   process.stdout.write(`${text}\n`);
 }

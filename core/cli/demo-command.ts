@@ -1,12 +1,12 @@
 /** `fencepost demo`: runs the fencing demo on a temporary broker and prints its narration and the producers' output. */
-import { startFailure } from '#core/host/start-failure.ts';
+import { formatStartFailure } from '#core/host/start-failure.ts';
 import { type RunningLab, startLab } from '#core/host/start-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { DEMO_TEXT } from '#core/lab-api/demo-text.ts';
-import { chooseAction, type DemoPath, type DemoView, toTextParams } from '#core/lab-api/demo-views.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
-import { withFacts } from '#core/lab-api/scenario-text/with-facts.ts';
-import { collectFacts } from './demo-facts.ts';
+import { fillPlaceholders } from '#core/lab-api/scenario-text/fill-placeholders.ts';
+import { chooseAction, type DemoPath, type DemoView, toTextParams } from '#core/lab-api/views/demo-views.ts';
+import { collectJsonFields } from './demo-json-fields.ts';
 
 /** Bounds a run whose producers keep exiting. An undisturbed run takes at most six actions. */
 const ACTIONS_MAX = 12;
@@ -24,7 +24,7 @@ export async function runDemo(args: DemoArguments): Promise<number> {
   try {
     running = await startLab({ port: 0, transactionVersion: args.transactionVersion });
   } catch (error) {
-    process.stderr.write(`demo: ${startFailure(error, { port: 0 })}\n`);
+    process.stderr.write(`demo: ${formatStartFailure(error, { port: 0 })}\n`);
     return 1;
   }
   const stop = (): void => {
@@ -62,8 +62,8 @@ async function play(lab: Lab, { transactionVersion, path, json }: DemoArguments)
   ) {
     view = await lab.demo.act(action);
     if (lab.isStopped) return 1;
-    Object.assign(facts, collectFacts(lab, view));
-    report(withFacts(DEMO_TEXT[`demo.action.${action.kind}`], action), formatNarration(view));
+    Object.assign(facts, collectJsonFields(lab, view));
+    report(fillPlaceholders(DEMO_TEXT[`demo.action.${action.kind}`], action), formatNarration(view));
   }
   const ok = view.situation === (path === 'kill' ? 'recovered' : 'rejected');
   const offsets = lab.delivery(view.values.topic, 0, 'read_committed')?.offsets;
@@ -90,12 +90,12 @@ function formatNarration({ situation, sentences, values }: DemoView): readonly s
     DEMO_TEXT[`demo.headline.${situation}`],
     ...sentences.map((id) => DEMO_TEXT[`demo.sentence.${id}`]),
   ];
-  return templates.map((template) => withFacts(template, toTextParams(values)));
+  return templates.map((template) => fillPlaceholders(template, toTextParams(values)));
 }
 
 /** Returns the lines that the processes have printed since the last step, as `A 4711  acked orders-0 @5..6`. */
 function takeOutput(lab: Lab, printed: Map<string, number>): readonly string[] {
-  return lab.stage
+  return lab.processes
     .all()
     .flatMap((process) => {
       const from = printed.get(process.id) ?? 0;

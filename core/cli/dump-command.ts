@@ -1,17 +1,18 @@
 /**
- * `fencepost dump FILE… [options]`: segments, indexes and snapshots as text, equal to that of Apache's `kafka-dump-log
- * --deep-iteration --print-data-log`. Exit status 1 where that tool ends with an exception, and the reason on stderr.
+ * `fencepost dump FILE… [options]`: prints segments, indexes and producer snapshots exactly as `kafka-dump-log
+ * --deep-iteration --print-data-log` does. Where that tool throws, this command prints the reason to stderr and exits
+ * with 1.
  */
 import path from 'node:path';
 import { dump } from '#core/inspect/dump/dump.ts';
 import type { DumpDecoder, DumpFile, DumpOptions } from '#core/inspect/dump/dump-options.ts';
 import { DUMP_DEFAULTS, DumpFailure } from '#core/inspect/dump/dump-options.ts';
-import { nodePlatform } from '#core/platform/node/node-platform.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { StandardOutput } from './standard-output.ts';
 
-/** Apache's option names. `deepIteration` and `printDataLog` are always on here, and accepted. */
+/** The options of `kafka-dump-log`. `deepIteration` and `printDataLog` are accepted but always on. */
 export interface DumpArguments {
-  /** More files, separated by commas, as Apache's tool takes them. */
+  /** Comma-separated list of additional files. */
   readonly files?: string | undefined;
   readonly offsetsDecoder?: boolean | undefined;
   readonly transactionLogDecoder?: boolean | undefined;
@@ -26,7 +27,7 @@ export interface DumpArguments {
   readonly maxBytes?: string | undefined;
 }
 
-const EXIT_GOOD = 0;
+const EXIT_OK = 0;
 const EXIT_FAILED = 1;
 const EXIT_USAGE = 2;
 
@@ -34,7 +35,7 @@ class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
-/** Prints the files; answers the exit status. */
+/** Dumps the files and returns the exit status. */
 export async function runDump(files: readonly string[], args: DumpArguments): Promise<number> {
   const output = new StandardOutput();
   try {
@@ -43,18 +44,23 @@ export async function runDump(files: readonly string[], args: DumpArguments): Pr
       throw new UsageError(
         'no files given; name at least one .log, .index, .timeindex, .snapshot or .txnindex',
       );
-    const isWhole = await dump(nodePlatform().disk, targets.map(fileOf), optionsOf(args), output);
-    await output.taken();
-    return isWhole ? EXIT_GOOD : EXIT_FAILED;
+    const isComplete = await dump(
+      createNodePlatform().disk,
+      targets.map(toDumpFile),
+      toDumpOptions(args),
+      output,
+    );
+    await output.drain();
+    return isComplete ? EXIT_OK : EXIT_FAILED;
   } catch (error) {
     if (!(error instanceof UsageError || error instanceof DumpFailure)) throw error;
-    output.complain(`dump: ${error.message.replaceAll('\n', ' ')}`);
+    output.printError(`dump: ${error.message.replaceAll('\n', ' ')}`);
     return error instanceof UsageError ? EXIT_USAGE : EXIT_FAILED;
   }
 }
 
-/** Names the file as java.io.File does: no doubled and no trailing separators, but `.` and `..` stay. */
-function fileOf(argument: string): DumpFile {
+/** Normalises a path as `java.io.File` does: removes duplicate and trailing separators but keeps `.` and `..`. */
+function toDumpFile(argument: string): DumpFile {
   const native = path.sep === '/' ? argument : argument.replaceAll('/', path.sep);
   const doubled = path.sep === '/' ? /\/{2,}/g : /(?!^)\\{2,}/g;
   const single = native.replace(doubled, path.sep);
@@ -63,24 +69,24 @@ function fileOf(argument: string): DumpFile {
   return { shown, absolute, directory: path.dirname(absolute), name: path.basename(absolute) };
 }
 
-function optionsOf(args: DumpArguments): DumpOptions {
+function toDumpOptions(args: DumpArguments): DumpOptions {
   return {
-    decoder: decoderOf(args),
+    decoder: selectDecoder(args),
     skipRecordMetadata: args.skipRecordMetadata ?? DUMP_DEFAULTS.skipRecordMetadata,
     indexSanityCheck: args.indexSanityCheck ?? DUMP_DEFAULTS.indexSanityCheck,
     verifyIndexOnly: args.verifyIndexOnly ?? DUMP_DEFAULTS.verifyIndexOnly,
-    maxMessageSize: sizeOf('--max-message-size', args.maxMessageSize) ?? DUMP_DEFAULTS.maxMessageSize,
-    maxBytes: sizeOf('--max-bytes', args.maxBytes) ?? DUMP_DEFAULTS.maxBytes,
+    maxMessageSize: parseSize('--max-message-size', args.maxMessageSize) ?? DUMP_DEFAULTS.maxMessageSize,
+    maxBytes: parseSize('--max-bytes', args.maxBytes) ?? DUMP_DEFAULTS.maxBytes,
   };
 }
 
-/** Given both, Apache's tool takes the decoder of offsets. */
-function decoderOf({ offsetsDecoder, transactionLogDecoder }: DumpArguments): DumpDecoder {
+/** Selects the record decoder. As in `kafka-dump-log`, the offsets decoder wins if both are set. */
+function selectDecoder({ offsetsDecoder, transactionLogDecoder }: DumpArguments): DumpDecoder {
   if (offsetsDecoder === true) return 'offsets';
   return transactionLogDecoder === true ? 'transaction-log' : 'text';
 }
 
-function sizeOf(option: string, text: string | undefined): number | undefined {
+function parseSize(option: string, text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   const size = Number(text);
   if (!/^[0-9]+$/.test(text) || size > 2147483647) {

@@ -1,46 +1,49 @@
 /**
- * `fencepost export DIR --out FILE.fence`: an evidence pack of a log directory that nobody has open; or of one partition the
- * records as CSV or JSON, or one segment's `.log`. Nothing is written to the directory.
+ * `fencepost export DIR --out FILE.fence`: exports a log directory that is not in use as a log snapshot. It can also
+ * export one partition's records as CSV or JSON, or a single `.log` segment. The source directory is never modified.
  */
 
 import path from 'node:path';
-import { counted } from '#core/base/counted.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
-import { printable } from '#core/base/printable.ts';
+import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { pluralize } from '#core/base/pluralize.ts';
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
-import { type WrittenPack, writePack } from '#core/evidence/pack/write-pack.ts';
-import { recordLines } from '#core/evidence/save/record-lines.ts';
-import { isWithin, refuseTarget, TargetRefused } from '#core/evidence/save/refuse-target.ts';
-import { writeFile } from '#core/evidence/save/write-file.ts';
-import { readDirectory } from '#core/evidence/source/directory-source.ts';
-import { isInternalTopic, readPrefix, SnapshotChangedError } from '#core/evidence/source/log-snapshot.ts';
-import { refuseUnreadable } from '#core/evidence/source/refuse-unreadable.ts';
-import { resolveSelection } from '#core/evidence/source/select.ts';
-import { topicsOfTransactions } from '#core/evidence/source/transaction-topics.ts';
-import { Work, WorkCancelled } from '#core/evidence/work.ts';
-import { findTime } from '#core/inspect/browse/locate.ts';
-import { findPartitions, NotALogError, statGiven } from '#core/inspect/read/partition-files.ts';
-import { refusalOf } from '#core/inspect/read/unreadable.ts';
+import { findOffsetByTimestamp } from '#core/inspect/pages/index-lookup.ts';
+import { describeIoError } from '#core/inspect/read/file-access.ts';
+import { findPartitions, NotALogError, statUserPath } from '#core/inspect/read/partition-files.ts';
 import { ScanControl } from '#core/inspect/scan/scan-control.ts';
-import type { EvidencePackPart } from '#core/lab-api/evidence-views.ts';
+import type { SnapshotArchivePart } from '#core/lab-api/views/snapshot-views.ts';
 import { NodePacking } from '#core/platform/node/node-packing.ts';
-import { nodePlatform } from '#core/platform/node/node-platform.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { type WrittenArchive, writeArchive } from '#core/snapshot/archive/write-archive.ts';
+import { CancellableTask, TaskCancelledError } from '#core/snapshot/cancellable-task.ts';
+import { exportRecords } from '#core/snapshot/save/export-records.ts';
+import { assertSafeOutputPath, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
+import { writeFile } from '#core/snapshot/save/write-file.ts';
+import { assertPartitionReadable } from '#core/snapshot/source/assert-readable.ts';
+import { isInternalTopic, readPrefix, SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
+import { resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
+import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
+import { findTransactionTopics } from '#core/snapshot/source/transaction-topics.ts';
 import packageJson from '../../package.json' with { type: 'json' };
-import { evidenceCheckText } from './evidence-text.ts';
-import { EXIT_INTERRUPTED, interruptible } from './interruptible.ts';
+import { formatSnapshotCheck } from './format-snapshot-check.ts';
 import { ReadProgress } from './read-progress.ts';
-import { rejectSnapshotFile } from './snapshot-hint.ts';
+import { rejectSnapshotFile } from './reject-snapshot-file.ts';
+import { EXIT_INTERRUPTED, runInterruptibly } from './run-interruptibly.ts';
 
 export interface ExportArguments {
   readonly data: string;
   readonly out: string;
   readonly topic: readonly string[];
   readonly transactionalId: readonly string[];
-  /** `orders-0`; only with `format` or `segment`. */
+  /** Partition name such as `orders-0`. Requires `format` or `segment`. */
   readonly partition?: string | undefined;
-  /** Of a pack; none: every part there is. */
-  readonly part: readonly EvidencePackPart[];
-  /** Times in ms. Of a pack: topics whose first record from `from` on is not newer than `to`, whole. Else the records in between. */
+  /** Parts of the snapshot to include. Empty means all. */
+  readonly part: readonly SnapshotArchivePart[];
+  /**
+   * Time range in epoch ms. A snapshot includes each whole topic whose first record at or after `from` is not newer
+   * than `to`. CSV and JSON include only the records in the range.
+   */
   readonly from?: number | undefined;
   readonly to?: number | undefined;
   readonly format: 'fence' | 'csv' | 'json';
@@ -50,64 +53,64 @@ export interface ExportArguments {
   readonly json: boolean;
 }
 
-const EXIT_GOOD = 0;
+const EXIT_OK = 0;
 const EXIT_FAILED = 1;
 const EXIT_USAGE = 2;
 
-/** Answers the exit status: 1 when nothing was written. */
+/** Runs the export. Returns a non-zero exit status if nothing was written. */
 export async function runExport(args: ExportArguments): Promise<number> {
-  const fault = usageFault(args);
-  if (fault !== undefined) {
-    say(fault);
+  const usageError = findUsageError(args);
+  if (usageError !== undefined) {
+    printError(usageError);
     return EXIT_USAGE;
   }
   const directory = path.resolve(args.data).replaceAll(path.sep, '/');
   const out = path.resolve(args.out).replaceAll(path.sep, '/');
-  const { clock } = nodePlatform();
+  const { clock } = createNodePlatform();
   const progress = new ReadProgress('export', { stream: process.stderr, nowMs: () => clock.monotonicMs() });
-  const work = new Work(clock, progress.show);
+  const work = new CancellableTask(clock, progress.show);
   try {
-    refuseOwnPlace(args, out);
+    assertOutputOutsideSource(args, out);
     checkOutputFile(args, out);
-    return await interruptible(work, () => {
-      const task = { directory, out, work, progress };
-      return args.partition === undefined ? exportPack(args, task) : exportPart(args, task);
+    return await runInterruptibly(work, () => {
+      const context = { directory, out, work, progress };
+      return args.partition === undefined ? exportSnapshot(args, context) : exportPartition(args, context);
     });
   } catch (error) {
     progress.clear();
-    if (error instanceof WorkCancelled) {
-      say(`${args.out} was not written: it was interrupted`);
+    if (error instanceof TaskCancelledError) {
+      printError(`${args.out} was not written: it was interrupted`);
       return EXIT_INTERRUPTED;
     }
-    const sentence = failureOf(error, args);
-    if (sentence === undefined) throw error;
-    say(`${args.out} was not written: ${sentence}`);
+    const reason = formatExportError(error, args);
+    if (reason === undefined) throw error;
+    printError(`${args.out} was not written: ${reason}`);
     return EXIT_FAILED;
   }
 }
 
-/** Nothing is written to what is exported, nor to a folder that a link in it leads to. */
-function refuseOwnPlace({ data }: ExportArguments, out: string): void {
-  const { disk } = nodePlatform();
+/** Rejects an output path inside the source directory, including its symlinked partition directories. */
+function assertOutputOutsideSource({ data }: ExportArguments, out: string): void {
+  const { disk } = createNodePlatform();
   const directory = path.resolve(data).replaceAll(path.sep, '/');
-  const stat = statGiven(disk, directory);
+  const stat = statUserPath(disk, directory);
   rejectSnapshotFile(disk, data);
-  const own = stat.isDirectory
+  const sourceDirectories = stat.isDirectory
     ? [directory, ...findPartitions(disk, directory).map((files) => files.directory)]
     : [];
-  if (own.some((folder) => isWithin(disk, out, folder)))
-    throw new TargetRefused(`it would lie in --data ${data}, which is only read`);
+  if (sourceDirectories.some((folder) => isWithin(disk, out, folder)))
+    throw new UnsafeOutputPathError(`it would lie in --data ${data}, which is only read`);
 }
 
 function checkOutputFile({ force, format, segment }: ExportArguments, out: string): void {
-  const { disk } = nodePlatform();
+  const { disk } = createNodePlatform();
   // First, so that --force is not suggested for a file that it would not replace.
-  refuseTarget(disk, out, segment === undefined ? format : 'log');
+  assertSafeOutputPath(disk, out, segment === undefined ? format : 'log');
   if (!force && (disk.stat(out)?.size ?? 0) > 0)
-    throw new TargetRefused('it already exists (--force replaces it)');
+    throw new UnsafeOutputPathError('it already exists (--force replaces it)');
 }
 
-function usageFault({
+function findUsageError({
   data,
   out,
   partition,
@@ -121,18 +124,19 @@ function usageFault({
 }: ExportArguments): string | undefined {
   if (data === '' || out === '') return `${data === '' ? '--data' : '--out'} is empty; name a path`;
   if (from !== undefined && to !== undefined && from > to) return '--from is behind --to';
-  // What happened around the logs is known to the lab that ran them only.
+  // Only a running lab has a timeline, frames and scenario results.
   if (part.length > 0 && !part.includes('logs'))
     return `--part ${part.join(', ')}: a directory has no timeline, no frames and no scenario; only logs`;
   if (segment !== undefined && (from !== undefined || to !== undefined))
     return '--segment is written whole; --from and --to are for records and packs';
-  const isPart = format !== 'fence' || segment !== undefined;
-  if (isPart && partition === undefined)
+  const isPartitionExport = format !== 'fence' || segment !== undefined;
+  if (isPartitionExport && partition === undefined)
     return '--format csv, json and --segment want --partition, like orders-0';
   if (partition === undefined) return undefined;
   if (parsePartitionName(partition) === undefined)
     return `--partition ${partition}: it is a topic and a number, like orders-0`;
-  if (!isPart) return '--partition wants --format csv, --format json or --segment; a pack takes --topic';
+  if (!isPartitionExport)
+    return '--partition wants --format csv, --format json or --segment; a pack takes --topic';
   if (segment !== undefined && !/^[0-9]{1,20}$/.test(segment))
     return `--segment ${segment}: it is the base offset of one`;
   if (segment !== undefined && format !== 'fence') return '--segment and --format are two things';
@@ -141,18 +145,17 @@ function usageFault({
   return undefined;
 }
 
-/** What an export works with. */
-interface ExportTask {
+interface ExportContext {
   readonly directory: string;
   readonly out: string;
-  readonly work: Work;
+  readonly work: CancellableTask;
   readonly progress: ReadProgress;
 }
 
-async function exportPack(args: ExportArguments, task: ExportTask): Promise<number> {
-  const { directory, out, work, progress } = task;
-  const { disk, clock } = nodePlatform();
-  if (statGiven(disk, directory).isFile)
+async function exportSnapshot(args: ExportArguments, context: ExportContext): Promise<number> {
+  const { directory, out, work, progress } = context;
+  const { disk, clock } = createNodePlatform();
+  if (statUserPath(disk, directory).isFile)
     throw new NotALogError(`--data ${args.data} is a file; give the log directory that it lies in`);
   const packing = new NodePacking();
   const selected = await resolveSelection(
@@ -165,56 +168,60 @@ async function exportPack(args: ExportArguments, task: ExportTask): Promise<numb
     },
     {
       topics: new Set(findPartitions(disk, directory).map(({ topic }) => topic)),
-      topicsOf: (id) => topicsOfTransactions(disk, directory, id),
+      findTopics: (id) => findTransactionTopics(disk, directory, id),
     },
   );
   const missing = selected.checks.find(({ outcome }) => outcome === 'bad');
-  if (missing !== undefined) throw new NotALogError(evidenceCheckText(missing));
-  const inTime = await topicsInTime(directory, args);
-  const snapshot = await readDirectory({
+  if (missing !== undefined) throw new NotALogError(formatSnapshotCheck(missing));
+  const isInTimeRange = await createTimeRangeFilter(directory, args);
+  const snapshot = await snapshotDirectory({
     disk,
     packing,
     directory,
-    selects: (place) => selected.selects(place) && (isInternalTopic(place.topic) || inTime(place.topic)),
+    selects: (location) =>
+      selected.selects(location) && (isInternalTopic(location.topic) || isInTimeRange(location.topic)),
     nowMs: clock.nowMs(),
     work,
   });
-  const written = await writePack(
+  const written = await writeArchive(
     { disk, clock, packing, path: out, work },
     {
       snapshot,
       selection: selected.selection,
-      story: null,
+      history: null,
       scenario: null,
       checks: [{ check: 'onlyLogs', outcome: 'note', params: {} }],
       writtenBy: `Fencepost ${packageJson.version}`,
     },
   );
   progress.clear();
-  printWritten(args, written);
-  return EXIT_GOOD;
+  printExportResult(args, written);
+  return EXIT_OK;
 }
 
-/** Which topics have a record between the two times. */
-async function topicsInTime(
+/** Returns a predicate that matches the topics with a record in the time range. */
+async function createTimeRangeFilter(
   directory: string,
   { from, to }: Pick<ExportArguments, 'from' | 'to'>,
 ): Promise<(topic: string) => boolean> {
   if (from === undefined && to === undefined) return () => true;
-  const { disk, clock } = nodePlatform();
+  const { disk, clock } = createNodePlatform();
   const control = new ScanControl({ clock });
   const topics = new Set<string>();
   for (const files of findPartitions(disk, directory)) {
     if (topics.has(files.topic) || isInternalTopic(files.topic)) continue;
-    refuseUnreadable(disk, files);
-    const wanted = { timestamp: from ?? -1, fromOffset: files.checkpointedLogStart };
-    const found = await findTime({ disk, files }, wanted, control);
+    assertPartitionReadable(disk, files);
+    const target = { timestamp: from ?? -1, fromOffset: files.checkpointedLogStart };
+    const found = await findOffsetByTimestamp({ disk, files }, target, control);
     if (found !== undefined && found.timestampMs <= (to ?? Number.POSITIVE_INFINITY)) topics.add(files.topic);
   }
   return (topic) => topics.has(topic);
 }
 
-function printWritten({ out, json }: ExportArguments, { sizeBytes, files, facts }: WrittenPack): void {
+function printExportResult(
+  { out, json }: ExportArguments,
+  { sizeBytes, files, facts }: WrittenArchive,
+): void {
   if (json) {
     const { point, partitions, checks, decided } = facts;
     process.stdout.write(
@@ -225,20 +232,22 @@ function printWritten({ out, json }: ExportArguments, { sizeBytes, files, facts 
   const hasProblems = facts.checks.some(({ check, outcome }) => outcome === 'bad' || check === 'cutTail');
   const findings = hasProblems ? '; the source logs have problems, listed below' : '';
   const lines = [
-    `${out}: ${counted(sizeBytes, 'byte')}, ${counted(facts.partitions.length, 'partition')}, ${counted(files, 'file')}; archive verified${findings}`,
-    ...facts.checks.map((check) => `  ${evidenceCheckText(check)}`),
+    `${out}: ${pluralize(sizeBytes, 'byte')}, ${pluralize(facts.partitions.length, 'partition')}, ${pluralize(files, 'file')}; archive verified${findings}`,
+    ...facts.checks.map((check) => `  ${formatSnapshotCheck(check)}`),
   ];
-  process.stdout.write(`${lines.map(printable).join('\n')}\n`);
+  process.stdout.write(`${lines.map(escapeUnprintable).join('\n')}\n`);
 }
 
-async function exportPart(
+async function exportPartition(
   args: ExportArguments,
-  { directory, out, work, progress }: ExportTask,
+  { directory, out, work, progress }: ExportContext,
 ): Promise<number> {
-  const { disk } = nodePlatform();
-  const files = findPartitions(disk, directory).find((one) => partitionName(one) === args.partition);
+  const { disk } = createNodePlatform();
+  const files = findPartitions(disk, directory).find(
+    (candidate) => partitionName(candidate) === args.partition,
+  );
   if (files === undefined) throw new NotALogError(`${args.data} has no partition ${args.partition}`);
-  if (args.segment === undefined) refuseUnreadable(disk, files);
+  if (args.segment === undefined) assertPartitionReadable(disk, files);
   const segment = files.segments.find(
     ({ baseOffset }) => String(baseOffset) === String(Number(args.segment)),
   );
@@ -249,7 +258,7 @@ async function exportPart(
   const format = args.format === 'csv' ? 'csv' : 'json';
   const pieces =
     segment === undefined
-      ? recordLines({
+      ? exportRecords({
           disk,
           files,
           format,
@@ -258,7 +267,7 @@ async function exportPart(
           fromMs: args.from ?? null,
           toMs: args.to ?? null,
           work,
-          onDamage: ({ file, position, reason }) => {
+          onCorruption: ({ file, position, reason }) => {
             damage = `${file}: byte ${position}: ${reason}`;
           },
         })
@@ -266,38 +275,39 @@ async function exportPart(
   const kind = segment === undefined ? format : 'log';
   const sizeBytes = await writeFile(disk, out, { pieces, kind, work });
   progress.clear();
-  const said = damage === null ? '' : `\n  records end where the log is damaged: ${damage}`;
+  const warning = damage === null ? '' : `\n  records end where the log is damaged: ${damage}`;
   process.stdout.write(
     args.json
       ? `${JSON.stringify({ file: args.out, sizeBytes, ...(damage === null ? {} : { damage }) })}\n`
-      : `${printable(`${args.out}: ${sizeBytes} bytes`)}${said.split('\n').map(printable).join('\n')}\n`,
+      : `${escapeUnprintable(`${args.out}: ${sizeBytes} bytes`)}${warning.split('\n').map(escapeUnprintable).join('\n')}\n`,
   );
-  return EXIT_GOOD;
+  return EXIT_OK;
 }
 
-/** One clause about what was thrown; undefined for what nobody expected. */
-function failureOf(error: unknown, { out, partition }: ExportArguments): string | undefined {
+/** Returns a user-facing reason for an export error, or undefined if the error is unexpected. */
+function formatExportError(error: unknown, { out, partition }: ExportArguments): string | undefined {
   if (error instanceof NotALogError || error instanceof SnapshotChangedError) {
-    // The coordinators' topics go into every pack.
-    const isOfTopic = /\/(?!__)[^/]+-[0-9]+(\/[^/]+)? cannot be read: /.test(error.message);
-    const hint = isOfTopic && partition === undefined ? '; or name the other topics with --topic' : '';
-    return printable(error.message + hint);
+    // Suggest --topic only for user topics: internal topics are included in every snapshot.
+    const isUserTopicError = /\/(?!__)[^/]+-[0-9]+(\/[^/]+)? cannot be read: /.test(error.message);
+    const hint = isUserTopicError && partition === undefined ? '; or name the other topics with --topic' : '';
+    return escapeUnprintable(error.message + hint);
   }
-  if (error instanceof TargetRefused) return printable(`${error.message}; choose another --out`);
+  if (error instanceof UnsafeOutputPathError)
+    return escapeUnprintable(`${error.message}; choose another --out`);
   if (!isDiskError(error)) return undefined;
-  const place = 'path' in error && typeof error.path === 'string' ? error.path : undefined;
-  if (place === undefined || place.startsWith(path.resolve(out))) return writeFailure(error, out);
-  return printable(`${place} cannot be read: ${refusalOf(error)}`);
+  const location = 'path' in error && typeof error.path === 'string' ? error.path : undefined;
+  if (location === undefined || location.startsWith(path.resolve(out))) return formatWriteError(error, out);
+  return escapeUnprintable(`${location} cannot be read: ${describeIoError(error)}`);
 }
 
-function writeFailure(error: Error & { readonly code: string }, out: string): string {
+function formatWriteError(error: Error & { readonly code: string }, out: string): string {
   const folder = path.dirname(path.resolve(out));
   switch (error.code) {
     case 'ENOSPC':
     case 'EDQUOT':
       return 'the disk is full; make room, or choose another --out';
     case 'ENOENT':
-      return printable(`there is no folder ${folder}; make it, or choose another --out`);
+      return escapeUnprintable(`there is no folder ${folder}; make it, or choose another --out`);
     case 'EISDIR':
       return 'it is a folder; choose another --out';
     case 'EEXIST':
@@ -305,12 +315,12 @@ function writeFailure(error: Error & { readonly code: string }, out: string): st
     case 'EACCES':
     case 'EPERM':
     case 'EROFS':
-      return printable(`${folder} may not be written to; choose another --out`);
+      return escapeUnprintable(`${folder} may not be written to; choose another --out`);
     default:
-      return printable(`${error.message}; check ${out} and --data`);
+      return escapeUnprintable(`${error.message}; check ${out} and --data`);
   }
 }
 
-function say(line: string): void {
-  process.stderr.write(`export: ${printable(line)}\n`);
+function printError(line: string): void {
+  process.stderr.write(`export: ${escapeUnprintable(line)}\n`);
 }

@@ -1,33 +1,34 @@
 /**
- * `fencepost inspect PATH [--json] [--census]`: what lies in a log directory, a partition or a `.log`, with a verdict for each record; or the
- * entries of one of the files beside a log. With `--census`, every offset counted once instead, and every hole with its cause.
+ * `fencepost inspect PATH [--json] [--summary]`: prints each record of a log directory, partition or `.log` file with
+ * its transaction status, or the entries of an index, producer snapshot or checkpoint file. `--summary` prints offset
+ * counts and the cause of each gap instead.
  */
 
 import path from 'node:path';
 import { isDiskError } from '#core/base/disk-error.ts';
-import { printable } from '#core/base/printable.ts';
+import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { takeCensus } from '#core/inspect/census/census.ts';
-import { inspect } from '#core/inspect/inspect.ts';
-import { baseName, NotALogError, statGiven } from '#core/inspect/read/partition-files.ts';
-import { refusalOf, statOf } from '#core/inspect/read/unreadable.ts';
-import { renderCensusTotal, renderPartitionCensus } from '#core/inspect/render-census.ts';
-import { renderEntry, renderPartition, renderSideFileDamage } from '#core/inspect/render-text.ts';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
-import type { SideEntries } from '#core/inspect/side/entry.ts';
+import type { AuxiliaryEntries } from '#core/inspect/auxiliary/auxiliary-entry.ts';
 import {
-  type SideFile,
-  sideFileAt,
-  sideFileDamage,
-  sideFileEntries,
-  unreadableSide,
-} from '#core/inspect/side/side-file.ts';
-import { nodePlatform } from '#core/platform/node/node-platform.ts';
+  type AuxiliaryFile,
+  describeAuxiliaryReadError,
+  findCorruptAuxiliaryFiles,
+  identifyAuxiliaryFile,
+  readAuxiliaryEntries,
+} from '#core/inspect/auxiliary/auxiliary-file.ts';
+import { inspect } from '#core/inspect/inspect.ts';
+import { describeIoError, tryStat } from '#core/inspect/read/file-access.ts';
+import { baseName, NotALogError, statUserPath } from '#core/inspect/read/partition-files.ts';
+import { renderPartitionSummary, renderSummaryTotals } from '#core/inspect/render-offset-summary.ts';
+import { renderAuxiliaryFileCorruption, renderEntry, renderPartition } from '#core/inspect/render-text.ts';
+import { ScanControl } from '#core/inspect/scan/scan-control.ts';
+import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { ReadProgress } from './read-progress.ts';
-import { rejectSnapshotFile } from './snapshot-hint.ts';
+import { rejectSnapshotFile } from './reject-snapshot-file.ts';
 import { StandardOutput } from './standard-output.ts';
 
-/** Nobody else waits for this thread; a terminal wants to hear a few times a second. */
+/** A long time slice is fine: the CLI yields only to update its progress line. */
 const SLICE_MS = 50;
 
 export interface InspectOptions {
@@ -37,22 +38,24 @@ export interface InspectOptions {
   readonly census: boolean;
 }
 
-/** What a verb of this kind works with. */
-interface Printing extends InspectOptions {
+interface PrintContext extends InspectOptions {
   readonly output: StandardOutput;
   readonly progress: ReadProgress;
   readonly control: ScanControl;
 }
 
-/** Prints the report; answers the exit status: 1 when there is nothing to read. Damage is a finding, not a failure. */
+/**
+ * Prints the report and returns the exit status, which is 1 if there is nothing to read. Corruption is reported but
+ * does not fail the command.
+ */
 export async function runInspect(target: string, options: InspectOptions): Promise<number> {
-  const { disk, clock } = nodePlatform();
+  const { disk, clock } = createNodePlatform();
   const output = new StandardOutput();
   const progress = new ReadProgress('inspect', { stream: process.stderr, nowMs: () => clock.monotonicMs() });
   const control = new ScanControl({ clock, sliceMs: SLICE_MS, onProgress: progress.show });
-  const printing = { ...options, output, progress, control };
+  const context = { ...options, output, progress, control };
   if (target === '') {
-    output.complain(
+    output.printError(
       'inspect: the path is empty; name a log directory, a partition directory or a file of one',
     );
     return 2;
@@ -60,23 +63,27 @@ export async function runInspect(target: string, options: InspectOptions): Promi
   const resolved = path.resolve(target).replaceAll(path.sep, '/');
   try {
     rejectSnapshotFile(disk, target);
-    const side = options.census ? undefined : sideFileAt(resolved);
-    if (options.census) await printCensus(resolved, printing);
-    else if (side !== undefined && statGiven(disk, resolved).isFile) await printSideFile(side, printing);
-    else await printPartitions(resolved, printing);
+    const auxiliaryFile = options.census ? undefined : identifyAuxiliaryFile(resolved);
+    if (options.census) await printOffsetSummary(resolved, context);
+    else if (auxiliaryFile !== undefined && statUserPath(disk, resolved).isFile)
+      await printAuxiliaryFile(auxiliaryFile, context);
+    else await printPartitions(resolved, context);
     progress.clear();
-    await output.taken();
+    await output.drain();
   } catch (error) {
     progress.clear();
     if (!(error instanceof NotALogError)) throw error;
-    output.complain(`inspect: ${printable(error.message)}`);
+    output.printError(`inspect: ${escapeUnprintable(error.message)}`);
     return 1;
   }
   return 0;
 }
 
-async function printPartitions(target: string, { json, output, progress, control }: Printing): Promise<void> {
-  const { disk } = nodePlatform();
+async function printPartitions(
+  target: string,
+  { json, output, progress, control }: PrintContext,
+): Promise<void> {
+  const { disk } = createNodePlatform();
   let count = 0;
   let isPartition = false;
   for await (const report of inspect(disk, target, control)) {
@@ -85,65 +92,73 @@ async function printPartitions(target: string, { json, output, progress, control
     if (json) output.print(`${count === 0 ? '{"partitions":[\n' : ',\n'}${JSON.stringify(report)}`);
     else output.print(`${count === 0 ? '' : '\n'}${renderPartition(report)}\n`);
     count++;
-    await output.taken();
+    await output.drain();
   }
-  // The checkpoints of a log directory; a partition's own files stand with it.
-  const isLogDirectory = !isPartition && statOf(disk, target)?.isDirectory === true;
-  const damaged = isLogDirectory ? sideFileDamage(disk, target) : [];
-  if (json) output.print(`\n]${damaged.length === 0 ? '' : `,"sideFiles":${JSON.stringify(damaged)}`}}\n`);
-  else for (const sideFile of damaged) output.print(`\n${renderSideFileDamage(sideFile)}\n`);
+  // Validate the log directory's checkpoints. Each partition report already covers that partition's files.
+  const isLogDirectory = !isPartition && tryStat(disk, target)?.isDirectory === true;
+  const corruptFiles = isLogDirectory ? findCorruptAuxiliaryFiles(disk, target) : [];
+  if (json)
+    output.print(`\n]${corruptFiles.length === 0 ? '' : `,"sideFiles":${JSON.stringify(corruptFiles)}`}}\n`);
+  else
+    for (const corruptFile of corruptFiles) output.print(`\n${renderAuxiliaryFileCorruption(corruptFile)}\n`);
 }
 
-/** Memory stays small however large the logs are. */
-async function printCensus(target: string, { json, output, progress, control }: Printing): Promise<void> {
-  const { disk, clock } = nodePlatform();
+/** Prints the offset summary. Memory use is bounded regardless of log size. */
+async function printOffsetSummary(
+  target: string,
+  { json, output, progress, control }: PrintContext,
+): Promise<void> {
+  const { disk, clock } = createNodePlatform();
   const options = { path: target, topic: null, partition: 0, depth: 'records' } as const;
-  const census = await takeCensus({ disk, clock }, options, control);
+  const summary = await computeOffsetSummary({ disk, clock }, options, control);
   progress.clear();
   if (json) {
-    output.print(`${JSON.stringify(census)}\n`);
+    output.print(`${JSON.stringify(summary)}\n`);
     return;
   }
-  for (const partition of census.partitions) {
-    output.print(`${renderPartitionCensus(partition)}\n\n`);
-    await output.taken();
+  for (const partition of summary.partitions) {
+    output.print(`${renderPartitionSummary(partition)}\n\n`);
+    await output.drain();
   }
-  output.print(`${renderCensusTotal(census)}\n`);
+  output.print(`${renderSummaryTotals(summary)}\n`);
 }
 
-async function printSideFile(side: SideFile, { json, output }: Printing): Promise<void> {
-  const { name: file, kind } = side;
-  const entries = sideFileEntries(nodePlatform().disk, side);
-  const next = (): ReturnType<SideEntries['next']> => {
+async function printAuxiliaryFile(
+  auxiliaryFile: AuxiliaryFile,
+  { json, output }: PrintContext,
+): Promise<void> {
+  const { name: file, kind } = auxiliaryFile;
+  const entries = readAuxiliaryEntries(createNodePlatform().disk, auxiliaryFile);
+  const next = (): ReturnType<AuxiliaryEntries['next']> => {
     try {
       return entries.next();
     } catch (error) {
-      return { done: true, value: unreadableSide(error) };
+      return { done: true, value: describeAuxiliaryReadError(error) };
     }
   };
-  // Nothing is printed of what cannot be opened.
-  let step = openedEntry(side.path, () => entries.next());
+  // Read the first entry before printing the header, so that an unreadable file produces no output.
+  let step = readFirstEntry(auxiliaryFile.path, () => entries.next());
   if (json) output.print(`{"file":${JSON.stringify(file)},"kind":${JSON.stringify(kind)},"entries":[`);
   else output.print(`${file}: ${kind}\n`);
   for (let count = 0; ; count++, step = next()) {
     const { done, value } = step;
     if (done === true) {
       if (json) output.print(`],"damage":${JSON.stringify(value)}}\n`);
-      else if (value !== null) output.print(`  damage: ${printable(value)}\n`);
+      else if (value !== null) output.print(`  damage: ${escapeUnprintable(value)}\n`);
       else if (count === 0) output.print('  no entries\n');
       return;
     }
     output.print(json ? `${count === 0 ? '' : ','}${JSON.stringify(value)}` : `${renderEntry(value)}\n`);
-    if (output.isFull) await output.taken();
+    if (output.isFull) await output.drain();
   }
 }
 
-/** @throws {NotALogError} when the file cannot be read. */
-function openedEntry<T>(file: string, first: () => T): T {
+/** @throws {NotALogError} If the file cannot be read. */
+function readFirstEntry<T>(file: string, first: () => T): T {
   try {
     return first();
   } catch (error) {
-    if (isDiskError(error)) throw new NotALogError(`${file} cannot be read: ${refusalOf(error)}`);
+    if (isDiskError(error)) throw new NotALogError(`${file} cannot be read: ${describeIoError(error)}`);
     throw error;
   }
 }

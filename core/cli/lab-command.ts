@@ -1,19 +1,19 @@
-/** `fencepost lab`: the whole lab, with its window in a browser. */
+/** `fencepost lab`: runs the lab and serves its UI to a browser. */
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { printable } from '#core/base/printable.ts';
-import { rendererDirectory } from '#core/host/entries.ts';
+import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { getRendererDirectory } from '#core/host/entries.ts';
 import { type LoopbackHost, openLoopbackHost } from '#core/host/loopback-host.ts';
 import { parsePort } from '#core/host/parse-port.ts';
 import { serveWindow } from '#core/host/serve-window.ts';
-import { startFailure } from '#core/host/start-failure.ts';
-import type { RecoveringLog, RunningLab } from '#core/host/start-lab.ts';
+import { formatStartFailure } from '#core/host/start-failure.ts';
+import type { LogRecoveryEvent, RunningLab } from '#core/host/start-lab.ts';
 import { getChosenDataDirectory, startUserLab } from '#core/host/user-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import { ProgressLine } from './progress-line.ts';
-import { recoveringLine } from './start-report.ts';
+import { formatRecoveryProgress } from './startup-reporter.ts';
 
 export interface LabArguments {
   readonly port?: string | undefined;
@@ -21,38 +21,39 @@ export interface LabArguments {
   readonly data?: string | undefined;
   readonly open: boolean;
   readonly json: boolean;
-  /** What is opened in the lab, read only. */
+  /** Log snapshots, directories or files to open read-only at startup. */
   readonly paths: readonly string[];
 }
 
-const PACK = /\.fence$/i;
+const SNAPSHOT_EXTENSION = /\.fence$/i;
 
-/** Runs a lab until a signal ends it; answers the exit status. */
+/** Runs a lab until a termination signal arrives. Returns the exit status. */
 export async function runLab(args: LabArguments): Promise<number> {
   const port = args.port === undefined ? undefined : parsePort(args.port);
   const uiPort = parsePort(args.uiPort);
   if (Number.isNaN(port) || uiPort === undefined || Number.isNaN(uiPort)) {
-    return complain('a port is a number from 0 (any free one) to 65535', 2);
+    return reportError('a port is a number from 0 (any free one) to 65535', 2);
   }
-  const directory = rendererDirectory();
+  const directory = getRendererDirectory();
   if (!existsSync(join(directory, 'index.html'))) {
-    return complain(`the window is not built (${directory} has no index.html); run npm run build`, 1);
+    return reportError(`the window is not built (${directory} has no index.html); run npm run build`, 1);
   }
   const chosenData = getChosenDataDirectory(args.data);
   let running: RunningLab;
   const progress = new ProgressLine(process.stderr);
   try {
-    const onRecovering = (recovering: RecoveringLog): void => progress.show(recoveringLine(recovering));
+    const onRecovering = (recovering: LogRecoveryEvent): void =>
+      progress.show(formatRecoveryProgress(recovering));
     running = await startUserLab({ port, data: chosenData, onRecovering }).finally(() => progress.clear());
   } catch (error) {
-    return complain(startFailure(error, { port, data: chosenData }), 1);
+    return reportError(formatStartFailure(error, { port, data: chosenData }), 1);
   }
   let host: LoopbackHost;
   try {
     await openPaths(running.lab, args.paths);
   } catch (error) {
     await running.stop();
-    return complain(notOpened(error), 1);
+    return reportError(formatOpenError(error), 1);
   }
   try {
     host = await openLoopbackHost({
@@ -62,12 +63,12 @@ export async function runLab(args: LabArguments): Promise<number> {
     });
   } catch (error) {
     await running.stop();
-    return complain(startFailure(error, { port: args.uiPort }), 1);
+    return reportError(formatStartFailure(error, { port: args.uiPort }), 1);
   }
   for (const warning of running.lab.broker.warnings)
-    process.stderr.write(`lab: warning: ${printable(warning)}\n`);
+    process.stderr.write(`lab: warning: ${escapeUnprintable(warning)}\n`);
   // Installs the signal handlers first: a script may send a signal as soon as it has read the address.
-  const exitStatus = ended();
+  const exitStatus = waitForTermination();
   warnIfTemporary(running.lab);
   const { bootstrap, directory: data } = running.lab;
   process.stdout.write(
@@ -83,18 +84,18 @@ export async function runLab(args: LabArguments): Promise<number> {
 }
 
 /**
- * Opens packs, files and directories one after the other: windows begin with the first, and find all. Relative paths count from where the command was
- * given. Rejects with LabError, which says what cannot be opened and why.
+ * Opens the paths in order, relative to the working directory. The UI initially shows the first one.
+ * @throws {LabError} If a path cannot be opened.
  */
 async function openPaths(lab: Lab, paths: readonly string[]): Promise<void> {
-  for (const path of paths.map((given) => resolve(given))) {
-    const given = await openPath(lab, path);
-    lab.given ??= given;
+  for (const path of paths.map((source) => resolve(source))) {
+    const source = await openPath(lab, path);
+    lab.launchTarget ??= source;
   }
 }
 
-async function openPath({ opened, evidence }: Lab, path: string): Promise<Lab['given']> {
-  if (!PACK.test(path)) return { kind: 'opened', id: (await opened.open(path)).id };
+async function openPath({ opened, snapshots: evidence }: Lab, path: string): Promise<Lab['launchTarget']> {
+  if (!SNAPSHOT_EXTENSION.test(path)) return { kind: 'opened', id: (await opened.open(path)).id };
   const view = await evidence?.open({ job: path, path, upload: null });
   return view === undefined ? null : { kind: 'pack', id: view.pack };
 }
@@ -102,34 +103,35 @@ async function openPath({ opened, evidence }: Lab, path: string): Promise<Lab['g
 function warnIfTemporary({ dataFallback }: Lab): void {
   if (dataFallback === null) return;
   const { directory, reason, detail } = dataFallback;
-  const remedy = reason === 'locked' ? 'Stop the other lab' : `Repair or rename ${printable(directory)}`;
+  const remedy =
+    reason === 'locked' ? 'Stop the other lab' : `Repair or rename ${escapeUnprintable(directory)}`;
   process.stderr.write(
     `lab: this lab is temporary and its data is deleted on exit: ${detail}. ${remedy} and start again, or use --data DIR.\n`,
   );
 }
 
-function notOpened(error: unknown): string {
+function formatOpenError(error: unknown): string {
   if (!(error instanceof LabError)) throw error;
   const { message, hint } = error.failure;
-  return printable(hint === null ? message : `${message} ${hint}`);
+  return escapeUnprintable(hint === null ? message : `${message} ${hint}`);
 }
 
 /**
- * Resolves with the exit status when a signal, or a mistake of ours, ends the lab. Signals stay caught: Ctrl-C sends two, one from
- * the terminal and one through npm, and the second must not cut the end short.
+ * Resolves with the exit status on a termination signal or an uncaught exception. The handlers stay installed because
+ * Ctrl+C delivers two signals, from the terminal and from npm, and the second must not interrupt the shutdown.
  */
-function ended(): Promise<number> {
+function waitForTermination(): Promise<number> {
   return new Promise((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => resolve(0));
     process.once('uncaughtException', (error) => {
-      const [first = '', place = ''] = (error.stack ?? error.message).split('\n');
-      resolve(complain(`the lab has a bug and ends: ${first} ${place.trim()}`, 1));
+      const [first = '', topFrame = ''] = (error.stack ?? error.message).split('\n');
+      resolve(reportError(`the lab has a bug and ends: ${first} ${topFrame.trim()}`, 1));
       if (process.env['FENCEPOST_DEBUG'] !== undefined) process.stderr.write(`${error.stack}\n`);
     });
   });
 }
 
-/** Where no browser can be opened, the printed address is enough. */
+/** Opens the default browser. Errors are ignored because the address has already been printed. */
 function openBrowser(address: string): void {
   const [command, ...args] =
     process.platform === 'darwin'
@@ -142,7 +144,7 @@ function openBrowser(address: string): void {
     .unref();
 }
 
-function complain(sentence: string, status: number): number {
-  process.stderr.write(`lab: ${sentence}\n`);
+function reportError(message: string, status: number): number {
+  process.stderr.write(`lab: ${message}\n`);
   return status;
 }

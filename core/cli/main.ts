@@ -1,45 +1,45 @@
 /**
- * `fencepost VERB …`: the lab without a window. What each verb prints and with which status it ends is a contract with scripts:
- * errors are one line on stderr (what, why, what to do); 0 good, 1 it did not hold or failed, 2 wrong usage.
+ * Entry point of the `fencepost` CLI. Output and exit statuses are a stable interface for scripts: 0 for success, 1 for
+ * an error or a failed check, 2 for a usage error. Errors are a single line on stderr.
  *
- * A verb's code is loaded when it is called: `broker` has to be ready in a moment.
+ * Commands are imported lazily so that `broker` starts quickly.
  */
 
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
-import { printable } from '#core/base/printable.ts';
-import { EVIDENCE_PACK_PARTS } from '#core/lab-api/evidence-views.ts';
-import { EXPERIMENTS, type ExperimentName } from '#core/lab-api/experiment-views.ts';
+import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { EXPERIMENTS, type ExperimentName } from '#core/lab-api/views/experiment-views.ts';
+import { SNAPSHOT_ARCHIVE_PARTS } from '#core/lab-api/views/snapshot-views.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { DumpArguments } from './dump-command.ts';
 import type { ExportArguments } from './export-command.ts';
 import { addExamples } from './help-examples.ts';
-import { withoutHelpOfUnknown } from './known-commands.ts';
 import type { OpenArguments } from './open-command.ts';
+import { stripHelpForUnknownCommand } from './unknown-command-help.ts';
 
 const EXIT_FAILED = 1;
 const EXIT_USAGE = 2;
 
-/** Gathers `--set` options. */
-function gather(value: string, before: readonly string[]): readonly string[] {
-  return [...before, value];
+/** Collects the values of a repeatable option. */
+function collectValues(value: string, previous: readonly string[]): readonly string[] {
+  return [...previous, value];
 }
 
-function transactionVersionOption(choices: readonly string[]): Option {
+function createTransactionVersionOption(choices: readonly string[]): Option {
   return new Option('--transaction-version <version>', 'level of the feature transaction.version').choices(
     choices,
   );
 }
 
-/** Is told the status with which the process ends. */
-type End = (status: number) => void;
+/** Receives the exit status of a command. */
+type ExitCallback = (status: number) => void;
 
-function program(end: End): Command {
+function createProgram(exit: ExitCallback): Command {
   const fencepost = new Command('fencepost')
     .description("A lab for Kafka's delivery guarantees: a real broker, real producer processes.")
     .version(packageJson.version)
     .exitOverride()
     .configureOutput({
-      // What commander says in several lines is one line here.
+      // Collapse Commander's multi-line errors into one line.
       outputError: (text, write) =>
         write(
           `fencepost: ${text
@@ -59,18 +59,18 @@ function program(end: End): Command {
     addScenario,
     addBench,
   ])
-    add(fencepost, end);
+    add(fencepost, exit);
   addExamples(fencepost);
   return fencepost;
 }
 
-function addBroker(fencepost: Command, end: End): void {
+function addBroker(fencepost: Command, exit: ExitCallback): void {
   fencepost
     .command('broker')
     .description('a headless broker; prints "ready 127.0.0.1:PORT" when it accepts connections')
     .option('--port <port>', 'port on 127.0.0.1, 0 for any', '9092')
     .requiredOption('--data <dir>', "data directory, in Kafka's layout")
-    .addOption(transactionVersionOption(['0', '1', '2']))
+    .addOption(createTransactionVersionOption(['0', '1', '2']))
     .addOption(
       new Option('--profile <release>', 'show API versions and defaults of this release').choices([
         '2.x',
@@ -78,7 +78,7 @@ function addBroker(fencepost: Command, end: End): void {
         '4.x',
       ]),
     )
-    .option('--set <key=value>', 'a broker setting; can be repeated', gather, [])
+    .option('--set <key=value>', 'a broker setting; can be repeated', collectValues, [])
     .action(
       async (options: {
         port: string;
@@ -88,12 +88,12 @@ function addBroker(fencepost: Command, end: End): void {
         set: readonly string[];
       }) => {
         const { runBroker } = await import('./broker-command.ts');
-        end(await runBroker(options));
+        exit(await runBroker(options));
       },
     );
 }
 
-function addLab(fencepost: Command, end: End): void {
+function addLab(fencepost: Command, exit: ExitCallback): void {
   fencepost
     .command('lab')
     .description('the whole lab, its window served to a browser; opens what PATHs name in it, read only')
@@ -109,17 +109,17 @@ function addLab(fencepost: Command, end: End): void {
         options: { port?: string; uiPort: string; data?: string; open: boolean; json: boolean },
       ) => {
         const { runLab } = await import('./lab-command.ts');
-        end(await runLab({ ...options, paths }));
+        exit(await runLab({ ...options, paths }));
       },
     );
 }
 
-function addDemo(fencepost: Command, end: End): void {
+function addDemo(fencepost: Command, exit: ExitCallback): void {
   fencepost
     .command('demo')
     .description('run the fencing demo in the terminal, with real producer processes')
     .option('--kill', 'kill the producer mid-transaction and restart it, instead of pausing it', false)
-    .addOption(transactionVersionOption(['1', '2']).default('2'))
+    .addOption(createTransactionVersionOption(['1', '2']).default('2'))
     .option('--json', 'print one JSON object a step instead of text', false)
     .action(
       async ({
@@ -132,7 +132,7 @@ function addDemo(fencepost: Command, end: End): void {
         kill: boolean;
       }) => {
         const { runDemo } = await import('./demo-command.ts');
-        end(
+        exit(
           await runDemo({
             transactionVersion: transactionVersion === '1' ? 1 : 2,
             json,
@@ -143,7 +143,7 @@ function addDemo(fencepost: Command, end: End): void {
     );
 }
 
-function addInspect(fencepost: Command, end: End): void {
+function addInspect(fencepost: Command, exit: ExitCallback): void {
   fencepost
     .command('inspect')
     .description(
@@ -158,12 +158,12 @@ function addInspect(fencepost: Command, end: End): void {
     )
     .action(async (target: string, options: { json: boolean; census: boolean }) => {
       const { runInspect } = await import('./inspect-command.ts');
-      end(await runInspect(target, options));
+      exit(await runInspect(target, options));
     });
 }
 
-/** Apache's own option names, so that existing scripts keep working. */
-function addDump(fencepost: Command, end: End): void {
+/** Registers `dump` with the option names of `kafka-dump-log`, so that existing scripts keep working. */
+function addDump(fencepost: Command, exit: ExitCallback): void {
   fencepost
     .command('dump')
     .description("what Apache's kafka-dump-log --deep-iteration --print-data-log prints")
@@ -180,24 +180,24 @@ function addDump(fencepost: Command, end: End): void {
     .option('--max-bytes <bytes>', 'most bytes read of a file')
     .action(async (files: readonly string[], options: DumpArguments) => {
       const { runDump } = await import('./dump-command.ts');
-      end(await runDump(files, options));
+      exit(await runDump(files, options));
     });
 }
 
-function language(): Option {
+function createLanguageOption(): Option {
   return new Option('--language <language>', 'of sentences').choices(['en', 'ko']).default('en');
 }
 
-function addScenario(fencepost: Command, end: End): void {
+function addScenario(fencepost: Command, exit: ExitCallback): void {
   const scenario = fencepost.command('scenario').description("guided scenarios: the course's sentences, run");
   scenario
     .command('list')
     .description('every scenario and its claims')
     .option('--json', 'print one JSON object a scenario', false)
-    .addOption(language())
+    .addOption(createLanguageOption())
     .action(async (options: { json: boolean; language: 'en' | 'ko' }) => {
       const { runScenarioList } = await import('./scenario-command.ts');
-      end(runScenarioList(options));
+      exit(runScenarioList(options));
     });
   scenario
     .command('run')
@@ -206,34 +206,34 @@ function addScenario(fencepost: Command, end: End): void {
     .option('--all', 'every scenario under all its rules', false)
     .option('--json', 'print one JSON object a claim', false)
     .option('--evidence <folder>', 'keep each run as an evidence pack in this folder')
-    .addOption(language())
+    .addOption(createLanguageOption())
     .action(
       async (
         ids: readonly string[],
         options: { all: boolean; json: boolean; evidence?: string; language: 'en' | 'ko' },
       ) => {
         const { runScenarios } = await import('./scenario-command.ts');
-        end(await runScenarios(ids, options));
+        exit(await runScenarios(ids, options));
       },
     );
 }
 
-function gatherPart(value: string, before: readonly string[]): readonly string[] {
-  if (!(EVIDENCE_PACK_PARTS as readonly string[]).includes(value)) {
-    throw new InvalidArgumentError(`It is one of ${EVIDENCE_PACK_PARTS.join(', ')}.`);
+function collectParts(value: string, previous: readonly string[]): readonly string[] {
+  if (!(SNAPSHOT_ARCHIVE_PARTS as readonly string[]).includes(value)) {
+    throw new InvalidArgumentError(`It is one of ${SNAPSHOT_ARCHIVE_PARTS.join(', ')}.`);
   }
-  return [...before, value];
+  return [...previous, value];
 }
 
-/** A time of the command line, in ms. */
-function timeOf(text: string): number {
+/** Parses a date string or a number of milliseconds into epoch ms. */
+function parseTime(text: string): number {
   const ms = /^[0-9]{1,15}$/.test(text) ? Number(text) : Date.parse(text);
   if (Number.isNaN(ms))
     throw new InvalidArgumentError('It is a time like 2026-11-30T20:50:01Z, or milliseconds.');
   return ms;
 }
 
-function addExport(fencepost: Command, end: End): void {
+function addExport(fencepost: Command, exit: ExitCallback): void {
   fencepost
     .command('export')
     .description(
@@ -243,25 +243,25 @@ function addExport(fencepost: Command, end: End): void {
     .option('--data <dir>', 'the same as [dir]')
     .requiredOption('--out <file>', 'file to write')
     .option('--force', 'replace the output file if it exists', false)
-    .option('--topic <topic>', 'only this topic; can be repeated', gather, [])
+    .option('--topic <topic>', 'only this topic; can be repeated', collectValues, [])
     .option(
       '--transactional-id <id>',
       'only topics that its transactions wrote to; can be repeated',
-      gather,
+      collectValues,
       [],
     )
     .addOption(
       new Option('--part <part>', 'only this part of a pack; can be repeated')
-        .choices(EVIDENCE_PACK_PARTS)
-        .argParser(gatherPart)
+        .choices(SNAPSHOT_ARCHIVE_PARTS)
+        .argParser(collectParts)
         .default([]),
     )
     .option(
       '--from <time>',
       'of a pack: whole topics, those with a record from then on, the first of which is not newer than --to; of --partition: records that are not older. 2026-11-30T20:50:01Z, or ms',
-      timeOf,
+      parseTime,
     )
-    .option('--to <time>', 'of a pack: see --from; of --partition: records that are not newer', timeOf)
+    .option('--to <time>', 'of a pack: see --from; of --partition: records that are not newer', parseTime)
     .option('--partition <name>', 'only this partition, like orders-0: with --format or --segment')
     .addOption(
       new Option('--format <format>', 'csv, json: the records of --partition')
@@ -276,11 +276,11 @@ function addExport(fencepost: Command, end: End): void {
         return fencepost.error('export needs exactly one log directory: pass DIR or --data DIR');
       }
       const { runExport } = await import('./export-command.ts');
-      end(await runExport({ ...options, data }));
+      exit(await runExport({ ...options, data }));
     });
 }
 
-function addOpen(fencepost: Command, end: End): void {
+function addOpen(fencepost: Command, exit: ExitCallback): void {
   fencepost
     .command('open')
     .description('checks an evidence pack and says what it holds')
@@ -288,29 +288,29 @@ function addOpen(fencepost: Command, end: End): void {
     .option('--extract <dir>', 'keep its files in a new folder')
     .option('--max-size <bytes>', 'most bytes that may come out of it (default: by its size)')
     .option('--json', 'print one JSON object instead of text', false)
-    .addOption(language())
+    .addOption(createLanguageOption())
     .action(async (file: string, options: OpenArguments) => {
       const { runOpen } = await import('./open-command.ts');
-      end(await runOpen(file, options));
+      exit(await runOpen(file, options));
     });
 }
 
-function roundsOf(text: string): number {
+function parseRounds(text: string): number {
   const rounds = Number(text);
   if (/^[0-9]+$/.test(text) && rounds >= 1 && rounds <= 100) return rounds;
   throw new InvalidArgumentError('It is a number from 1 to 100.');
 }
 
-function addBench(fencepost: Command, end: End): void {
+function addBench(fencepost: Command, exit: ExitCallback): void {
   const bench = fencepost.command('bench').description('measures this machine');
   bench
     .command('start')
     .description("a broker's time from process start to ready, and its memory at rest")
-    .option('--rounds <count>', 'how many brokers to start, 1 to 100', roundsOf, 5)
+    .option('--rounds <count>', 'how many brokers to start, 1 to 100', parseRounds, 5)
     .option('--json', 'print one JSON object instead of text', false)
     .action(async (options: { rounds: number; json: boolean }) => {
-      const { runBenchStart } = await import('./bench-command.ts');
-      end(await runBenchStart(options));
+      const { runBenchStart } = await import('./bench-start-command.ts');
+      exit(await runBenchStart(options));
     });
   bench
     .command('lab')
@@ -319,57 +319,57 @@ function addBench(fencepost: Command, end: End): void {
     .option('--json', 'print one JSON object an experiment, with every run', false)
     .action(async (options: { only?: ExperimentName; json: boolean }) => {
       const { runBenchLab } = await import('./bench-lab-command.ts');
-      end(await runBenchLab(options));
+      exit(await runBenchLab(options));
     });
 }
 
-/** Ends the process when everything printed has been taken; output that is lost is a failure of every verb. */
-function endWith(status: number): void {
+/** Exits after stdout has been flushed. Any command fails if its output cannot be written. */
+function flushAndExit(status: number): void {
   process.stdout.write('', (error) => {
-    if (error) endWithoutOutput(error);
+    if (error) handleStdoutError(error);
     else process.exit(status);
   });
 }
 
 let isOutputLost = false;
 
-function endWithoutOutput(error: NodeJS.ErrnoException): void {
-  // Whoever reads our output may stop reading: `fencepost inspect DIR | head`.
+function handleStdoutError(error: NodeJS.ErrnoException): void {
+  // A closed pipe is not an error, as in `fencepost inspect DIR | head`.
   if (error.code === 'EPIPE') process.exit(0);
   if (isOutputLost) return;
   isOutputLost = true;
-  const why = error.code === 'ENOSPC' ? 'its disk is full; make room' : printable(error.message);
-  process.stderr.write(`fencepost: standard output cannot be written: ${why}\n`, () =>
+  const reason = error.code === 'ENOSPC' ? 'its disk is full; make room' : escapeUnprintable(error.message);
+  process.stderr.write(`fencepost: standard output cannot be written: ${reason}\n`, () =>
     process.exit(EXIT_FAILED),
   );
 }
 
-// A terminal that is gone takes no complaints either.
+// If stderr fails, there is nowhere left to report it.
 process.stderr.on('error', () => undefined);
-process.stdout.on('error', endWithoutOutput);
+process.stdout.on('error', handleStdoutError);
 
 /**
- * `npm run fencepost` starts us in the folder of the package, wherever it was called: paths count from there. A script of another
- * package that calls us means its own folder.
+ * Changes to the directory where `npm run fencepost` was invoked, because npm runs scripts in the package root. Does
+ * nothing when called from another package's script.
  */
-function goWhereNpmWasCalled(): void {
-  const { npm_package_name: name, npm_lifecycle_event: script, INIT_CWD: called } = process.env;
-  if (called === undefined || name !== packageJson.name) return;
-  if (script === 'fencepost') process.chdir(called);
+function restoreWorkingDirectory(): void {
+  const { npm_package_name: name, npm_lifecycle_event: script, INIT_CWD: initialDirectory } = process.env;
+  if (initialDirectory === undefined || name !== packageJson.name) return;
+  if (script === 'fencepost') process.chdir(initialDirectory);
 }
 
-goWhereNpmWasCalled();
-const fencepost = program(endWith);
+restoreWorkingDirectory();
+const fencepost = createProgram(flushAndExit);
 fencepost
-  .parseAsync(withoutHelpOfUnknown(fencepost, process.argv.slice(2)), { from: 'user' })
+  .parseAsync(stripHelpForUnknownCommand(fencepost, process.argv.slice(2)), { from: 'user' })
   .catch((error: unknown) => {
     if (error instanceof CommanderError) {
-      // Help that was asked for is not a mistake.
-      endWith(error.exitCode === 0 ? 0 : EXIT_USAGE);
+      // Commander also throws after printing `--help`, which is not an error.
+      flushAndExit(error.exitCode === 0 ? 0 : EXIT_USAGE);
       return;
     }
     const { message, stack } = error instanceof Error ? error : new Error(String(error));
-    process.stderr.write(`fencepost: ${printable(message.replaceAll('\n', ' '))}\n`);
+    process.stderr.write(`fencepost: ${escapeUnprintable(message.replaceAll('\n', ' '))}\n`);
     if (process.env['FENCEPOST_DEBUG'] !== undefined) process.stderr.write(`${stack}\n`);
-    endWith(EXIT_FAILED);
+    flushAndExit(EXIT_FAILED);
   });

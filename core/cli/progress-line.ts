@@ -1,17 +1,15 @@
-/** One line at the end of a terminal that says what is under way, and gives way to whatever is printed. */
-
-/** Where a terminal does not know its width, and says 0 or nothing. */
-const COLUMNS = 80;
+/** Used when the terminal reports no width, or a width of 0. */
+const DEFAULT_COLUMNS = 80;
 const CLEAR_LINE = '\r\u001b[K';
 
-/** The part of a stream that is needed; process.stderr is one. */
+/** The subset of `process.stderr` that progress output needs. */
 export interface TerminalStream {
   readonly isTTY?: boolean | undefined;
   readonly columns?: number | undefined;
   write(text: string): unknown;
 }
 
-/** Where the stream is no terminal, nothing is ever written. */
+/** A terminal status line that is overwritten in place. Writes nothing if the stream is not a TTY. */
 export class ProgressLine {
   readonly #stream: TerminalStream;
   #isShown = false;
@@ -20,15 +18,15 @@ export class ProgressLine {
     this.#stream = stream;
   }
 
-  /** Shows `text` instead of what was shown; cut to the width of the terminal, or it could not be taken back. */
+  /** Replaces the line with `text`, truncated to the terminal width because a wrapped line cannot be erased. */
   show(text: string): void {
     if (this.#stream.isTTY !== true) return;
-    const width = Math.max(1, (this.#stream.columns || COLUMNS) - 1);
+    const width = Math.max(1, (this.#stream.columns || DEFAULT_COLUMNS) - 1);
     this.#stream.write(CLEAR_LINE + text.slice(0, width));
     this.#isShown = true;
   }
 
-  /** Takes the line back. */
+  /** Erases the line. */
   clear(): void {
     if (!this.#isShown) return;
     this.#stream.write(CLEAR_LINE);

@@ -1,48 +1,48 @@
-/** Says at the end of a terminal how much of what is read was read: `inspect: 1.3 of 20.0 GiB (6 %)`. */
 import { ProgressLine, type TerminalStream } from './progress-line.ts';
 
 const GIB = 1 << 30;
 const MIB = 1 << 20;
-/** What is over sooner needs no progress. */
-const SHOWN_AFTER_MS = 500;
+/** Operations that finish sooner show no progress. */
+const DISPLAY_DELAY_MS = 500;
 
-/** How far it is; `totalBytes` 0 or less: not known. */
-interface ReadSoFar {
+/** Bytes read so far. A `totalBytes` of 0 or less means unknown. */
+interface ByteProgress {
   readonly doneBytes: number;
   readonly totalBytes: number;
 }
 
+/** Shows read progress in the terminal, for example `inspect: 1.3 of 20.0 GiB (6 %)`. */
 export class ReadProgress {
-  readonly #verb: string;
+  readonly #command: string;
   readonly #line: ProgressLine;
   readonly #nowMs: () => number;
   readonly #startedMs: number;
 
-  /** `nowMs` counts from anywhere. */
-  constructor(verb: string, options: { readonly stream: TerminalStream; readonly nowMs: () => number }) {
-    this.#verb = verb;
+  /** @param options.nowMs Monotonic clock with an arbitrary origin. */
+  constructor(command: string, options: { readonly stream: TerminalStream; readonly nowMs: () => number }) {
+    this.#command = command;
     this.#line = new ProgressLine(options.stream);
     this.#nowMs = options.nowMs;
     this.#startedMs = options.nowMs();
   }
 
-  /** To be called as often as one likes a few times a second. */
-  readonly show = (soFar: ReadSoFar): void => {
-    if (this.#nowMs() - this.#startedMs < SHOWN_AFTER_MS) return;
-    this.#line.show(`${this.#verb}: ${amounts(soFar)}`);
+  /** Updates the progress line. Intended to be called a few times per second. */
+  readonly show = (progress: ByteProgress): void => {
+    if (this.#nowMs() - this.#startedMs < DISPLAY_DELAY_MS) return;
+    this.#line.show(`${this.#command}: ${formatProgress(progress)}`);
   };
 
-  /** Takes the line back: something else is to be printed. */
+  /** Erases the progress line. Call it before printing anything else. */
   clear(): void {
     this.#line.clear();
   }
 }
 
-function amounts({ doneBytes, totalBytes }: ReadSoFar): string {
+function formatProgress({ doneBytes, totalBytes }: ByteProgress): string {
   const [unit, name] = Math.max(doneBytes, totalBytes) >= GIB ? [GIB, 'GiB'] : [MIB, 'MiB'];
   const done = (doneBytes / unit).toFixed(1);
   if (totalBytes <= 0) return `${done} ${name} read`;
-  // Damage is read twice: once as what it should be, once in search of what follows.
-  const share = Math.min(100, Math.floor((doneBytes / totalBytes) * 100));
-  return `${done} of ${(totalBytes / unit).toFixed(1)} ${name} (${share} %)`;
+  // Cap at 100 %: corrupt regions are read twice, the second time to search for the next valid batch.
+  const percent = Math.min(100, Math.floor((doneBytes / totalBytes) * 100));
+  return `${done} of ${(totalBytes / unit).toFixed(1)} ${name} (${percent} %)`;
 }

@@ -3,24 +3,24 @@
  * failed or a run did not finish. Timing never affects the exit status.
  */
 import { resolve, sep } from 'node:path';
-import { printable } from '#core/base/printable.ts';
-import { refuseKafkaPlace, TargetRefused } from '#core/evidence/save/refuse-target.ts';
-import { startFailure } from '#core/host/start-failure.ts';
+import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { formatStartFailure } from '#core/host/start-failure.ts';
 import { type RunningLab, startLab } from '#core/host/start-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
-import type { Scenario } from '#core/lab/scenarios/scenario.ts';
-import { type ScenarioLanguage, scenarioText } from '#core/lab-api/scenario-text/languages.ts';
-import { missingCheckTexts } from '#core/lab-api/scenario-text/missing-texts.ts';
+import type { Scenario } from '#core/lab/scenarios/runner/scenario.ts';
+import { findScenarioText, type ScenarioLanguage } from '#core/lab-api/scenario-text/languages.ts';
+import { findMissingCheckTexts } from '#core/lab-api/scenario-text/missing-texts.ts';
 import {
   type ClaimOutcome,
   SCENARIO_RESULTS,
   type ScenarioRunView,
   type ScenarioVariant,
-} from '#core/lab-api/scenario-views.ts';
+} from '#core/lab-api/views/scenario-views.ts';
 import { makeDirectory } from '#core/platform/node/make-directory.ts';
-import { nodePlatform } from '#core/platform/node/node-platform.ts';
-import { claimLines, sideOf, verdictText } from './claim-lines.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { assertOutsideKafkaDirectory, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
+import { formatCheckValues, formatClaim, formatClaimResult } from './format-claim.ts';
 import { ProgressLine } from './progress-line.ts';
 
 export interface ScenarioListArguments {
@@ -30,16 +30,16 @@ export interface ScenarioListArguments {
 
 export interface ScenarioRunArguments extends ScenarioListArguments {
   readonly all: boolean;
-  /** A folder for one evidence pack a run. */
+  /** Directory in which to save a log snapshot of each run. */
   readonly evidence?: string;
 }
 
-interface EachArguments extends ScenarioRunArguments {
-  /** Aborted when somebody interrupts. */
+interface RunContext extends ScenarioRunArguments {
+  /** Aborted on SIGINT or SIGTERM. */
   readonly signal: AbortSignal;
 }
 
-/** An interrupt is answered within a second. */
+/** Ensures that the process exits within a second of an interrupt. */
 const STOP_WAIT_MS = 900;
 
 /** One line of `--json`. */
@@ -59,114 +59,117 @@ interface ClaimLine extends Omit<ClaimOutcome, 'verdict'> {
 /** Prints every scenario with its claims. */
 export function runScenarioList({ json, language }: ScenarioListArguments): number {
   for (const { id, chapter, claims, variants } of CATALOGUE) {
-    const title = scenarioText(language, id)?.title ?? id;
-    if (json) say(JSON.stringify({ scenario: id, chapter, title, claims, variants }));
-    else say(`${id.padEnd(28)} ${claims.join(' ').padEnd(16)} ${title}`);
+    const title = findScenarioText(language, id)?.title ?? id;
+    if (json) printLine(JSON.stringify({ scenario: id, chapter, title, claims, variants }));
+    else printLine(`${id.padEnd(28)} ${claims.join(' ').padEnd(16)} ${title}`);
   }
   return 0;
 }
 
-/** Runs scenarios by their ids or claims, or all; answers the exit status: 2 when an id is unknown. */
+/**
+ * Runs the scenarios selected by scenario ID, claim ID or `--all`. Returns the exit status, which is 2 for an unknown
+ * ID.
+ */
 export async function runScenarios(ids: readonly string[], args: ScenarioRunArguments): Promise<number> {
-  const unknown = ids.find((id) => !CATALOGUE.some((scenario) => isNamed(scenario, id)));
+  const unknown = ids.find((id) => !CATALOGUE.some((scenario) => matchesId(scenario, id)));
   if (unknown !== undefined || args.all === ids.length > 0) {
-    const why =
+    const reason =
       unknown === undefined
         ? 'name scenarios, or say --all'
         : `there is no scenario ${JSON.stringify(unknown)}; "fencepost scenario list" shows all`;
-    process.stderr.write(`scenario run: ${why}\n`);
+    process.stderr.write(`scenario run: ${reason}\n`);
     return 2;
   }
   try {
-    if (args.evidence !== undefined) makeEvidenceFolder(resolve(args.evidence));
+    if (args.evidence !== undefined) createSnapshotDirectory(resolve(args.evidence));
   } catch (error) {
-    const why =
-      error instanceof TargetRefused
+    const reason =
+      error instanceof UnsafeOutputPathError
         ? `--evidence ${args.evidence}: ${error.message}; choose another folder`
-        : startFailure(error, { data: args.evidence });
-    process.stderr.write(`scenario run: ${printable(why)}\n`);
+        : formatStartFailure(error, { data: args.evidence });
+    process.stderr.write(`scenario run: ${escapeUnprintable(reason)}\n`);
     return 1;
   }
   let running: RunningLab;
   try {
     running = await startLab({ port: 0 });
   } catch (error) {
-    process.stderr.write(`scenario run: ${startFailure(error, { port: 0 })}\n`);
+    process.stderr.write(`scenario run: ${formatStartFailure(error, { port: 0 })}\n`);
     return 1;
   }
   const interrupt = new AbortController();
   const stop = (): void => {
     interrupt.abort();
-    // Whatever still hangs: our own exit kills the processes.
+    // Force an exit if the shutdown hangs. Exiting also kills the child processes.
     setTimeout(() => process.exit(1), STOP_WAIT_MS);
     void running.stop().then(() => process.exit(1));
   };
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, stop);
   try {
-    const chosen = args.all
+    const selected = args.all
       ? CATALOGUE
-      : CATALOGUE.filter((scenario) => ids.some((id) => isNamed(scenario, id)));
-    return await runEach(running.lab, chosen, { ...args, signal: interrupt.signal });
+      : CATALOGUE.filter((scenario) => ids.some((id) => matchesId(scenario, id)));
+    return await runEach(running.lab, selected, { ...args, signal: interrupt.signal });
   } finally {
     await running.stop();
   }
 }
 
-/** @throws {TargetRefused} in a directory of Kafka. */
-function makeEvidenceFolder(folder: string): void {
-  refuseKafkaPlace(nodePlatform().disk, `${folder.replaceAll(sep, '/')}/pack.fence`);
+/** @throws {UnsafeOutputPathError} If the directory is inside a Kafka log directory. */
+function createSnapshotDirectory(folder: string): void {
+  assertOutsideKafkaDirectory(createNodePlatform().disk, `${folder.replaceAll(sep, '/')}/pack.fence`);
   makeDirectory(folder);
 }
 
-/** By its own id, or by a claim of it: `C39`. */
-function isNamed({ id, claims }: Scenario, name: string): boolean {
+/** Returns true if `name` is the scenario's ID or the ID of one of its claims, such as `C39`. */
+function matchesId({ id, claims }: Scenario, name: string): boolean {
   return name === id || claims.some((claim) => claim === name.toUpperCase());
 }
 
-async function runEach(lab: Lab, chosen: readonly Scenario[], args: EachArguments): Promise<number> {
+async function runEach(lab: Lab, selected: readonly Scenario[], args: RunContext): Promise<number> {
   const progress = new ProgressLine(process.stderr);
-  const runs = chosen.flatMap((scenario) => scenario.variants.map((variant) => ({ scenario, variant })));
+  const runs = selected.flatMap((scenario) => scenario.variants.map((variant) => ({ scenario, variant })));
   const outcomes: ClaimOutcome[] = [];
-  let textless = 0;
+  let missingMessageCount = 0;
   for (const [index, { scenario, variant }] of runs.entries()) {
     const { id } = scenario;
     progress.show(`${index + 1}/${runs.length} ${id} (${variant.profile}, TV${variant.transactionVersion})`);
     const startedMs = performance.now();
-    const view = await lab.scenarios.start({ scenario: id, variant, hasPerson: false }).ended;
+    const view = await lab.scenarios.start({ scenario: id, variant, isInteractive: false }).ended;
     progress.clear();
     if (args.signal.aborted) return 1;
     const ms = Math.round(performance.now() - startedMs);
     if (view.failure !== null) process.stderr.write(`scenario run: ${id}: ${view.failure}\n`);
-    if (args.evidence !== undefined) await keepEvidence(lab, view, args.evidence);
-    for (const text of missingCheckTexts(view)) {
-      textless++;
+    if (args.evidence !== undefined) await saveSnapshot(lab, view, args.evidence);
+    for (const text of findMissingCheckTexts(view)) {
+      missingMessageCount++;
       process.stderr.write(`scenario run: there is no text ${text}\n`);
     }
     for (const outcome of view.outcomes) {
       outcomes.push(outcome);
-      tell(lineOf(view, outcome, ms), outcome, variant, args);
+      printClaim(toClaimLine(view, outcome, ms), outcome, variant, args);
     }
   }
   const totals = SCENARIO_RESULTS.map(
     (kind) => `${outcomes.filter(({ result }) => result === kind).length} ${kind}`,
   );
-  if (!args.json) say(totals.join(', '));
-  return textless === 0 && outcomes.every(({ ok }) => ok) ? 0 : 1;
+  if (!args.json) printLine(totals.join(', '));
+  return missingMessageCount === 0 && outcomes.every(({ ok }) => ok) ? 0 : 1;
 }
 
-/** `FOLDER/zombie-is-fenced-4.x-tv2.fence`: the run's logs, timeline, frames and verdicts. */
-async function keepEvidence(lab: Lab, view: ScenarioRunView, folder: string): Promise<void> {
-  if (lab.evidence === undefined || view.state === 'cancelled') return;
+/** Saves the run's logs, timeline, frames and results, for example as `FOLDER/zombie-is-fenced-4.x-tv2.fence`. */
+async function saveSnapshot(lab: Lab, view: ScenarioRunView, folder: string): Promise<void> {
+  if (lab.snapshots === undefined || view.state === 'cancelled') return;
   const name = `${view.scenario}-${view.profile}-tv${view.transactionVersion}`;
-  const { selection, scenario } = lab.scenarios.evidenceOf(view.run);
+  const { selection, scenario } = lab.scenarios.getExport(view.run);
   // Snapshots of earlier runs are kept.
   let path = resolve(folder, `${name}.fence`);
   for (let n = 2; lab.platform.disk.exists(path); n++) path = resolve(folder, `${name}-${n}.fence`);
-  await lab.evidence.export(selection, { path, job: name, scenario });
+  await lab.snapshots.export(selection, { path, job: name, scenario });
 }
 
-/** `ms`: by this machine's clock; the lab's own may have been advanced in the run. */
-function lineOf(
+/** @param ms Real elapsed time. The run may have advanced the lab's clock. */
+function toClaimLine(
   view: ScenarioRunView,
   { claim, ok, result, sources, verdict }: ClaimOutcome,
   ms: number,
@@ -179,9 +182,9 @@ function lineOf(
     result,
     sources,
     failure: view.failure,
-    verdict: verdictText(verdict),
-    expected: sideOf(checks, 'expected'),
-    observed: checks.length > 0 ? sideOf(checks, 'observed') : (view.failure ?? ''),
+    verdict: formatClaimResult(verdict),
+    expected: formatCheckValues(checks, 'expected'),
+    observed: checks.length > 0 ? formatCheckValues(checks, 'observed') : (view.failure ?? ''),
     profile: view.profile,
     release: view.release,
     transactionVersion: view.transactionVersion,
@@ -189,16 +192,16 @@ function lineOf(
   };
 }
 
-function tell(
+function printClaim(
   { expected, observed, ...line }: ClaimLine,
   outcome: ClaimOutcome,
   rules: ScenarioVariant,
   { json, language }: ScenarioRunArguments,
 ): void {
-  if (json) say(JSON.stringify({ ...line, expected, observed }));
-  else for (const text of claimLines(outcome, { rules, expected, observed, language })) say(text);
+  if (json) printLine(JSON.stringify({ ...line, expected, observed }));
+  else for (const text of formatClaim(outcome, { rules, expected, observed, language })) printLine(text);
 }
 
-function say(line: string): void {
+function printLine(line: string): void {
   process.stdout.write(`${line}\n`);
 }

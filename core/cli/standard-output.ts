@@ -1,22 +1,22 @@
-/** Standard output and standard error of a verb that prints much: collected into large writes, at the pace of whoever reads. */
-import { printable } from '#core/base/printable.ts';
+import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import type { DumpOutput } from '#core/inspect/dump/dump-options.ts';
 
-const WAITING_MAX = 1 << 16;
+const FLUSH_THRESHOLD = 1 << 16;
 
-/** A piece of output for a terminal: what stands in files must not steer it. Line ends stay; a file or a pipe gets every byte. */
-export function forTerminal(text: string): string {
-  return text.split('\n').map(printable).join('\n');
+/** Escapes control characters other than newlines, so that file contents cannot inject terminal escape sequences. */
+export function escapeForTerminal(text: string): string {
+  return text.split('\n').map(escapeUnprintable).join('\n');
 }
 
+/** Output for commands that print large amounts of text. Buffers stdout into large writes and respects backpressure. */
 export class StandardOutput implements DumpOutput {
-  #waiting: string[] = [];
+  #buffered: string[] = [];
   #size = 0;
   #isMidLine = false;
 
   print(text: string): void {
     if (text === '') return;
-    this.#waiting.push(process.stdout.isTTY ? forTerminal(text) : text);
+    this.#buffered.push(process.stdout.isTTY ? escapeForTerminal(text) : text);
     this.#size += text.length;
     this.#isMidLine = !text.endsWith('\n');
   }
@@ -25,27 +25,28 @@ export class StandardOutput implements DumpOutput {
     if (this.#isMidLine) this.print('\n');
   }
 
-  complain(line: string): void {
+  printError(line: string): void {
     this.#flush();
-    process.stderr.write(`${process.stderr.isTTY ? forTerminal(line) : line}\n`);
+    process.stderr.write(`${process.stderr.isTTY ? escapeForTerminal(line) : line}\n`);
   }
 
   get isFull(): boolean {
-    return this.#size >= WAITING_MAX;
+    return this.#size >= FLUSH_THRESHOLD;
   }
 
-  async taken(): Promise<void> {
+  async drain(): Promise<void> {
     if (!this.#flush()) await new Promise<void>((resolve) => process.stdout.once('drain', resolve));
   }
 
-  /** Writes what waits; true when more may be written at once. */
+  /** Writes the buffered text. Returns false if the caller must wait for `drain`. */
   #flush(): boolean {
-    const waiting = this.#waiting;
-    if (waiting.length === 0) return true;
-    this.#waiting = [];
+    const buffered = this.#buffered;
+    if (buffered.length === 0) return true;
+    this.#buffered = [];
     this.#size = 0;
-    // A record can be hundreds of megabytes of text: joined, it would be one string too many.
-    if (!waiting.some((text) => text.length > WAITING_MAX)) return process.stdout.write(waiting.join(''));
-    return waiting.map((text) => process.stdout.write(text)).every((hasRoom) => hasRoom);
+    // A record can be hundreds of megabytes of text, so write large strings separately instead of joining them.
+    if (!buffered.some((text) => text.length > FLUSH_THRESHOLD))
+      return process.stdout.write(buffered.join(''));
+    return buffered.map((text) => process.stdout.write(text)).every((hasRoom) => hasRoom);
   }
 }

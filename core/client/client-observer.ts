@@ -1,7 +1,3 @@
-/**
- * How a program watches a client from inside its own process: what it sends, what it is answered, what it believes. A lab
- * producer prints its lines from this. Calls are synchronous, in order, and must not throw.
- */
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type {
   BatchClosedNotice,
@@ -12,56 +8,61 @@ import type {
   BatchSplitNotice,
   BufferMemoryNotice,
   CallbackFailedNotice,
-  RecordPlacedNotice,
+  RecordAppendedNotice,
   SenderIdleNotice,
 } from './producer-notices.ts';
 
-/** An error code in an answer, and which part of the answer it is about. */
-export interface AnsweredError {
+/** An error code in a response, with the topic and partition it applies to. */
+export interface ResponseError {
   readonly error: ErrorName;
   readonly code: number;
   readonly topic?: string;
   readonly partition?: number;
 }
 
-/** A request on its way. */
+/** Reports a sent request. */
 export interface RequestNotice {
   readonly api: string;
   readonly apiKey: number;
   readonly version: number;
   readonly correlationId: number;
-  /** The node asked; negative for a bootstrap address. */
+  /** The destination node. Negative for a bootstrap address. */
   readonly nodeId: number;
   readonly sizeBytes: number;
 }
 
-/** An answer, or the end of the wait for one. */
+/** Reports a response, or a request that failed without one. */
 export interface ResponseNotice extends Omit<RequestNotice, 'sizeBytes'> {
-  /** 0 when the connection ended first. */
+  /** 0 if the connection closed before a response arrived. */
   readonly sizeBytes: number;
   readonly tookMs: number;
-  /** Every code of the answer that is not NONE; NETWORK_EXCEPTION or REQUEST_TIMED_OUT when there was none. */
-  readonly errors: readonly AnsweredError[];
+  /** All error codes in the response except NONE. NETWORK_EXCEPTION or REQUEST_TIMED_OUT if no response arrived. */
+  readonly errors: readonly ResponseError[];
 }
 
-/** What a producer believes about itself. */
+/** Reports a producer's client-side transaction state. */
 export interface ProducerStateNotice {
   /** A state of the transaction manager, e.g. IN_TRANSACTION. */
   readonly state: string;
-  /** −1 while it has none. */
+  /** -1 until a producer ID is assigned. */
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** Why it is in ABORTABLE_ERROR or FATAL_ERROR. */
+  /** The cause of ABORTABLE_ERROR or FATAL_ERROR. */
   readonly error: Error | undefined;
 }
 
-/** What is left out is not watched, and costs nothing. From `onStateChange` on only producers call. */
+/**
+ * In-process hooks for a client's requests, responses and state. Lab producers use them to log their activity.
+ *
+ * Hooks are called synchronously and in order, and must not throw. All except `onRequest` and `onResponse` are
+ * producer-only.
+ */
 export interface ClientObserver {
   onRequest?(notice: RequestNotice): void;
   onResponse?(notice: ResponseNotice): void;
-  /** After each change of state, producer id or epoch. */
+  /** Called after the state, producer ID or epoch changes. */
   onStateChange?(notice: ProducerStateNotice): void;
-  onRecordPlaced?(notice: RecordPlacedNotice): void;
+  onRecordAppended?(notice: RecordAppendedNotice): void;
   onBatchCreated?(notice: BatchCreatedNotice): void;
   onBatchClosed?(notice: BatchClosedNotice): void;
   onBatchSent?(notice: BatchSentNotice): void;

@@ -1,11 +1,11 @@
 import type { Clock } from '#core/base/clock.ts';
 
-/** A point in monotonic time up to which a call may wait. */
+/** A deadline on the monotonic clock. */
 export class Deadline {
   readonly #clock: Clock;
   readonly #atMs: number;
 
-  /** `timeoutMs` from now; Infinity for ever. */
+  /** @param timeoutMs Time from now, or Infinity for no deadline. */
   constructor(clock: Clock, timeoutMs: number) {
     this.#clock = clock;
     this.#atMs = clock.monotonicMs() + timeoutMs;
@@ -14,12 +14,12 @@ export class Deadline {
   get remainingMs(): number {
     return Math.max(0, this.#atMs - this.#clock.monotonicMs());
   }
-  get isOver(): boolean {
+  get isExpired(): boolean {
     return this.remainingMs === 0;
   }
 
-  /** Resolves true when the promise is settled first, false when the time is over; rejects as the promise does. */
-  settles(promise: Promise<unknown>): Promise<boolean> {
+  /** Resolves to true if the promise fulfils before the deadline, or false on timeout. Propagates its rejection. */
+  waitFor(promise: Promise<unknown>): Promise<boolean> {
     return new Promise((resolve, reject) => {
       const cancel = this.#clock.schedule(this.remainingMs, () => resolve(false));
       promise.then(
@@ -35,8 +35,8 @@ export class Deadline {
     });
   }
 
-  /** Waits `delayMs`, or what is left. */
-  pause(delayMs: number): Promise<void> {
+  /** Sleeps for `delayMs` or until the deadline, whichever comes first. */
+  sleep(delayMs: number): Promise<void> {
     return new Promise((resolve) => {
       this.#clock.schedule(Math.min(delayMs, this.remainingMs), resolve);
     });

@@ -1,24 +1,27 @@
-/** What producers and consumers say to each other about offsets. (source: OffsetAndMetadata, ConsumerGroupMetadata) */
+/**
+ * Offset commit types shared by the producer and consumer.
+ * @see Kafka's `OffsetAndMetadata`, `ConsumerGroupMetadata`
+ */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 
 /** A committed offset: the next one to read. */
 export interface OffsetAndMetadata {
   readonly offset: number;
-  /** Of the record before `offset`, when known. */
+  /** Leader epoch of the record before `offset`, if known. */
   readonly leaderEpoch?: number | undefined;
-  /** A note of the committer. */
+  /** An application-defined string stored with the offset. */
   readonly metadata?: string | undefined;
 }
 
 /** The committed offset of a partition. */
 export interface PartitionOffset extends TopicPartition, OffsetAndMetadata {}
 
-/** Who commits: what a transactional commit of offsets is fenced by (KIP-447). */
+/** A consumer's group identity, used to fence transactional offset commits (KIP-447). */
 export interface ConsumerGroupMetadata {
   readonly groupId: string;
-  /** −1 outside a group with members. */
+  /** -1 if the consumer is not a group member. */
   readonly generationId: number;
-  /** '' outside a group with members. */
+  /** Empty if the consumer has no member ID. */
   readonly memberId: string;
   readonly groupInstanceId: string | null;
 }

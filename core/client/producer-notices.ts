@@ -1,134 +1,136 @@
-/** What a producer lets be watched of its batches, its memory and its sender: see `client-observer.ts`. */
+/** The notices that a producer passes to its `ClientObserver`. */
 import type { ErrorName } from '#core/protocol/errors.ts';
 
-/** Which batch a notice is about. */
-export interface BatchName {
+/** Identifies a producer batch. */
+export interface ProducerBatchId {
   readonly topic: string;
   readonly partition: number;
-  /** The batches of one producer are counted from 1, in the order of their creation. */
+  /** The batch number within the producer, starting at 1 in creation order. */
   readonly batch: number;
 }
 
-/** A record went into a batch. */
-export interface RecordPlacedNotice extends BatchName {
+/** Reports that a record was appended to a batch. */
+export interface RecordAppendedNotice extends ProducerBatchId {
   /** Position in the batch, from 0. */
   readonly recordIndex: number;
-  /** Size of the batch with this record: an estimate for a compressed one. */
+  /** Batch size including this record. Estimated if the batch is compressed. */
   readonly batchSizeBytes: number;
 }
 
-/** A batch was begun. */
-export interface BatchCreatedNotice extends BatchName {
-  /** What it takes from buffer.memory: batch.size, or more for a larger record; 0 for a part of a split batch. */
+/** Reports a new batch. */
+export interface BatchCreatedNotice extends ProducerBatchId {
+  /**
+   * Bytes reserved from `buffer.memory`: `batch.size`, or more for a larger record. 0 for a batch created by a split.
+   */
   readonly reservedBytes: number;
-  /** The batch that it is a part of, after the broker found that one too large. */
+  /** The number of the oversized batch that this one was split from. */
   readonly partOf: number | undefined;
 }
 
-/** Why a batch takes no further record. */
+/** The reason why a batch was closed for appends. */
 export type BatchCloseReason =
-  /** It has reached batch.size. */
+  /** The batch reached `batch.size`. */
   | 'full'
   /** The next record did not fit. */
   | 'noRoom'
-  /** It has waited for linger.ms. */
+  /** `linger.ms` elapsed. */
   | 'linger'
-  /** flush() waits for it. */
+  /** A flush is in progress. */
   | 'flush'
-  /** Its transaction is about to end. */
+  /** The transaction is committing or aborting. */
   | 'transactionEnd'
-  /** Somebody waits for buffer memory. */
+  /** A send is waiting for buffer memory. */
   | 'memory'
-  /** The producer closes. */
+  /** The producer is closing. */
   | 'closing'
-  /** A request to its broker was due for another partition, and it went along. */
+  /** The batch was drained along with another partition's ready batch for the same broker. */
   | 'nodeReady'
-  /** It is a part of a batch that was split. */
+  /** The batch was created by a split. */
   | 'split';
 
-/** A batch takes no further record. */
-export interface BatchClosedNotice extends BatchName {
+/** Reports that a batch was closed for appends. */
+export interface BatchClosedNotice extends ProducerBatchId {
   readonly reason: BatchCloseReason;
   readonly recordCount: number;
-  /** Uncompressed, header included. */
+  /** Includes the batch header. */
   readonly uncompressedBytes: number;
-  /** What it was expected to come to when it was closed. */
+  /** Estimated size after compression, at the time of closing. */
   readonly estimatedBytes: number;
-  /** Since it was created. */
+  /** Time since the batch was created. */
   readonly waitedMs: number;
 }
 
-/** A batch is on its way. */
-export interface BatchSentNotice extends BatchName {
-  /** 1 for the first time. */
+/** Reports that a batch was sent. */
+export interface BatchSentNotice extends ProducerBatchId {
+  /** Starts at 1. */
   readonly attempt: number;
-  /** Correlation id of the Produce request: batches with the same one went together. */
+  /** Correlation ID of the Produce request that carried the batch. */
   readonly correlationId: number;
   readonly nodeId: number;
   readonly recordCount: number;
-  /** As sent. */
+  /** Size on the wire. */
   readonly sizeBytes: number;
   /** Compressed over uncompressed size of the records; 1 without compression. */
   readonly compressionRatio: number;
-  /** −1 for a producer that is not idempotent, as the next two. */
+  /** The producer ID, epoch and base sequence are -1 without idempotence. */
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly baseSequence: number;
   readonly isTransactional: boolean;
 }
 
-/** A batch was refused, or its answer got lost, and it will be sent again. */
-export interface BatchRetriedNotice extends BatchName {
+/** Reports that a batch will be retried after an error or a lost response. */
+export interface BatchRetriedNotice extends ProducerBatchId {
   readonly error: ErrorName;
-  /** Of the attempt that failed, from 1. */
+  /** The number of the failed attempt, starting at 1. */
   readonly attempt: number;
-  /** Not before so many milliseconds from now. */
+  /** The backoff before the retry. */
   readonly delayMs: number;
 }
 
-/** A batch was too large for the broker and is sent in parts. */
-export interface BatchSplitNotice extends BatchName {
+/** Reports that a batch was split after MESSAGE_TOO_LARGE. */
+export interface BatchSplitNotice extends ProducerBatchId {
   readonly parts: readonly number[];
 }
 
-/** Every record of a batch has its outcome. */
-export interface BatchCompletedNotice extends BatchName {
-  /** NONE: written. What the client itself decided has the code that is closest. */
+/** Reports that a batch succeeded or failed permanently. */
+export interface BatchCompletedNotice extends ProducerBatchId {
+  /** NONE on success. A client-side failure uses the closest error code. */
   readonly error: ErrorName;
-  /** Of the batch as a whole; undefined when it was written. */
+  /** The batch-level error, or `undefined` on success. */
   readonly exception: Error | undefined;
-  /** −1 when the broker did not say. */
+  /** -1 if the broker returned no offset. */
   readonly baseOffset: number;
   readonly recordCount: number;
-  /** How often it was sent; 0 when it never left. */
+  /** Number of send attempts. 0 if the batch was never sent. */
   readonly attempts: number;
 }
 
-/** Something about buffer.memory. */
+/** Reports a change in buffer memory usage. */
 export interface BufferMemoryNotice {
   /**
-   * `waiting`: send() has to wait for `bytes`; `granted`: it got them; `exhausted`: it did not within max.block.ms; `freed`: a batch
-   * that is complete gave them back.
+   * `waiting`: a send is blocked on `bytes`. `granted`: the bytes were reserved. `exhausted`: `max.block.ms` expired.
+   * `freed`: the bytes were released.
    */
   readonly what: 'waiting' | 'granted' | 'exhausted' | 'freed';
   readonly bytes: number;
-  /** How long it took until it was granted, or given up; 0 of the others. */
+  /** Time spent blocked, for `granted` and `exhausted`. Otherwise 0. */
   readonly waitedMs: number;
   readonly availableBytes: number;
   readonly totalBytes: number;
-  /** How many records wait. */
+  /** Number of sends blocked on buffer memory. */
   readonly waitingCount: number;
 }
 
-/** The sender has done everything that can be done now. */
+/** Reports that the sender has no more work for now. */
 export interface SenderIdleNotice {
-  /** When it looks again by itself, in milliseconds from now; null: only when something happens. */
+  /** Delay until the next scheduled sender iteration, or null if none is scheduled. */
   readonly nextMs: number | null;
-  /** Batches that wait for an answer. */
+  /** Number of batches awaiting a response. */
   readonly inFlightCount: number;
 }
 
-/** A callback or an interceptor threw; Java writes this to its log and goes on. */
+/** Reports an exception from a callback or interceptor. The Java client logs these and continues. */
 export interface CallbackFailedNotice {
   readonly where: 'callback' | 'onSend' | 'onAcknowledgement' | 'close';
   readonly error: unknown;

@@ -1,53 +1,55 @@
-/**
- * Brokers as processes of their own, on temporary directories: the built command line with the verb `broker`. As with producers,
- * none survives the lab: `close` and our own exit kill them, and the watchdog does when we were killed.
- */
 import { type ChildProcess, spawn } from 'node:child_process';
-import type { BrokerHome, BrokerLauncher, LaunchedBroker } from '#core/lab/brokers/broker-launcher.ts';
-import type { TransactionVersion } from '#core/lab-api/views.ts';
+import type { BrokerDirectory, BrokerLauncher, LaunchedBroker } from '#core/lab/brokers/broker-launcher.ts';
+import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import {
   createTemporaryDirectory,
   removeTemporaryDirectory,
 } from '#core/platform/node/temporary-directory.ts';
-import { type ChildProgram, childProgram } from './entries.ts';
+import { type ChildProgram, resolveChildProgram } from './entries.ts';
 import { splitLines } from './line-splitter.ts';
 import type { Watchdog } from './watchdog.ts';
 
-const READY = /^ready 127\.0\.0\.1:(\d+)$/;
-const READY_WAIT_MS = 30_000;
+const READY_LINE = /^ready 127\.0\.0\.1:(\d+)$/;
+const READY_TIMEOUT_MS = 30_000;
 
 interface StartOptions {
   readonly port: number;
   readonly transactionVersion: TransactionVersion;
 }
 
+/**
+ * Runs `fencepost broker` child processes on temporary data directories. They never outlive the lab: they are killed on
+ * `close`, on exit, or by the watchdog if the lab itself is killed.
+ */
 export class BrokerHost implements BrokerLauncher {
   readonly #watchdog: Watchdog;
   readonly #program: ChildProgram;
-  readonly #homes = new Set<TemporaryHome>();
+  readonly #directories = new Set<TemporaryBrokerDirectory>();
 
-  constructor(watchdog: Watchdog, program: ChildProgram = childProgram('cli')) {
+  constructor(watchdog: Watchdog, program: ChildProgram = resolveChildProgram('cli')) {
     this.#watchdog = watchdog;
     this.#program = program;
   }
 
-  home(): BrokerHome {
-    const home = new TemporaryHome(this.#watchdog, this.#program, () => this.#homes.delete(home));
-    this.#homes.add(home);
-    return home;
+  createDirectory(): BrokerDirectory {
+    const directory = new TemporaryBrokerDirectory(this.#watchdog, this.#program, () =>
+      this.#directories.delete(directory),
+    );
+    this.#directories.add(directory);
+    return directory;
   }
 
   async close(): Promise<void> {
-    await Promise.all([...this.#homes].map((home) => home.remove()));
+    await Promise.all([...this.#directories].map((directory) => directory.remove()));
   }
 
-  /** For our own exit, when nothing can be waited for. */
+  /** Kills all brokers without waiting, for use in an `exit` handler. */
   killAll(): void {
-    for (const home of this.#homes) home.killNow();
+    for (const directory of this.#directories) directory.killNow();
   }
 }
 
-class TemporaryHome implements BrokerHome {
+class TemporaryBrokerDirectory implements BrokerDirectory {
   readonly directory = createTemporaryDirectory('broker');
   readonly #watchdog: Watchdog;
   readonly #program: ChildProgram;
@@ -67,8 +69,8 @@ class TemporaryHome implements BrokerHome {
     this.#running = running;
     const { osPid } = running;
     this.#watchdog.watch(osPid);
-    void running.ended.then(() => this.#watchdog.forget(osPid));
-    const port = await readyPort(child, running);
+    void running.ended.then(() => this.#watchdog.unwatch(osPid));
+    const port = await waitForPort(child, running);
     return { osPid, port, kill: () => running.kill() };
   }
 
@@ -115,29 +117,29 @@ class BrokerProcess {
   }
 }
 
-/** The port it listens on, as soon as it says so; its last words when it ends instead. */
-function readyPort(child: ChildProcess, running: BrokerProcess): Promise<number> {
+/** Resolves with the port from the broker's `ready` line. Rejects with its last error output if it exits first. */
+function waitForPort(child: ChildProcess, running: BrokerProcess): Promise<number> {
   return new Promise((resolve, reject) => {
-    let lastWords = 'it said nothing';
+    let failureReason = 'it said nothing';
     const timeout = setTimeout(() => {
       void running.kill();
-      lastWords = `it was not ready within ${READY_WAIT_MS / 1000} s`;
-    }, READY_WAIT_MS);
+      failureReason = `it was not ready within ${READY_TIMEOUT_MS / 1000} s`;
+    }, READY_TIMEOUT_MS);
     splitLines(child.stderr, (line) => {
-      lastWords = line;
+      failureReason = line;
     });
     splitLines(child.stdout, (line) => {
-      const port = READY.exec(line)?.[1];
+      const port = READY_LINE.exec(line)?.[1];
       if (port === undefined) return;
       clearTimeout(timeout);
       resolve(Number(port));
     });
     child.once('error', (error) => {
-      lastWords = error.message;
+      failureReason = error.message;
     });
     void running.ended.then(() => {
       clearTimeout(timeout);
-      reject(new Error(`The broker process did not start: ${lastWords}`));
+      reject(new Error(`The broker process did not start: ${failureReason}`));
     });
   });
 }

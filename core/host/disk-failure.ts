@@ -1,45 +1,50 @@
-/** Errors of the disk, and the same as one clause of English: what happened where, and what to do. */
+/** Classifies file system errors and formats them for the user. */
 import { isDiskError } from '#core/base/disk-error.ts';
-import { printable } from '#core/base/printable.ts';
+import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 
-/** What a disk refused. All texts are printable. */
+/** A classified file system error. All strings are safe to print. */
 export interface DiskProblem {
   readonly kind: 'readOnly' | 'full' | 'quota' | 'denied' | 'cannotMake' | 'tooManyFiles' | 'device';
-  /** The file or folder it was about. */
-  readonly place: string;
-  /** The directory that was used. */
+  /** The file or directory that the failed operation accessed. */
+  readonly path: string;
+  /** The directory in use, which identifies the volume. */
   readonly volume: string;
-  /** The operating system's words. */
+  /** The operating system's error message. */
   readonly reason: string;
 }
 
-/** The operating system's error in a chain of causes; undefined without one. */
-function systemError(error: unknown): NodeJS.ErrnoException | undefined {
-  for (let at: unknown = error, depth = 0; at instanceof Error && depth < 8; at = at.cause, depth++) {
-    if (isDiskError(at)) return at;
+/** Returns the first file system error in a `cause` chain, if any. */
+function findSystemError(error: unknown): NodeJS.ErrnoException | undefined {
+  for (
+    let current: unknown = error, depth = 0;
+    current instanceof Error && depth < 8;
+    current = current.cause, depth++
+  ) {
+    if (isDiskError(current)) return current;
   }
   return undefined;
 }
 
 /**
- * What a disk refused while `directory` was used; also when the error is only the cause of another. Undefined for every other error.
+ * Classifies a file system error, possibly wrapped, that occurred while using `directory`. Returns undefined for other
+ * errors.
  */
-export function diskProblem(error: unknown, directory: string): DiskProblem | undefined {
-  const cause = systemError(error);
+export function classifyDiskError(error: unknown, directory: string): DiskProblem | undefined {
+  const cause = findSystemError(error);
   if (cause === undefined || cause.syscall === 'listen') return undefined;
-  const kind = kindOf(cause);
+  const kind = classifyErrorCode(cause);
   if (kind === undefined) return undefined;
-  const place = printable(cause.path ?? directory);
-  return { kind, place, volume: printable(directory), reason: printable(cause.message) };
+  const path = escapeUnprintable(cause.path ?? directory);
+  return { kind, path, volume: escapeUnprintable(directory), reason: escapeUnprintable(cause.message) };
 }
 
-/** The same as one clause of English. */
-export function diskFailure(error: unknown, directory: string): string | undefined {
-  const problem = diskProblem(error, directory);
-  return problem === undefined ? undefined : diskClause(problem);
+/** Classifies and formats a file system error. Returns undefined for other errors. */
+export function formatDiskError(error: unknown, directory: string): string | undefined {
+  const problem = classifyDiskError(error, directory);
+  return problem === undefined ? undefined : formatDiskProblem(problem);
 }
 
-function kindOf({ code, syscall }: NodeJS.ErrnoException): DiskProblem['kind'] | undefined {
+function classifyErrorCode({ code, syscall }: NodeJS.ErrnoException): DiskProblem['kind'] | undefined {
   switch (code) {
     case 'EROFS':
       return 'readOnly';
@@ -51,7 +56,7 @@ function kindOf({ code, syscall }: NodeJS.ErrnoException): DiskProblem['kind'] |
     case 'EPERM':
       return 'denied';
     case 'ENOENT':
-      // What Node says of a folder, parents included, that a read-only volume refuses.
+      // A recursive mkdir on a read-only volume fails with ENOENT.
       return syscall === 'mkdir' ? 'cannotMake' : undefined;
     case 'EMFILE':
     case 'ENFILE':
@@ -63,8 +68,8 @@ function kindOf({ code, syscall }: NodeJS.ErrnoException): DiskProblem['kind'] |
   }
 }
 
-/** What a disk refused, as one clause of English: what happened where, and what to do. */
-export function diskClause({ kind, place, volume, reason }: DiskProblem): string {
+/** Formats a file system error as an English clause that gives the problem and a remedy. */
+export function formatDiskProblem({ kind, path, volume, reason }: DiskProblem): string {
   switch (kind) {
     case 'readOnly':
       return `${volume} is on a read-only volume; make it writable, or choose another directory`;
@@ -73,9 +78,9 @@ export function diskClause({ kind, place, volume, reason }: DiskProblem): string
     case 'quota':
       return `the quota on the volume of ${volume} is used up; make room, then start again`;
     case 'denied':
-      return `not allowed to use ${place}; change its owner or permissions, or choose another directory`;
+      return `not allowed to use ${path}; change its owner or permissions, or choose another directory`;
     case 'cannotMake':
-      return `${place} cannot be made, its volume may be read-only; make it writable, or choose another directory`;
+      return `${path} cannot be made, its volume may be read-only; make it writable, or choose another directory`;
     case 'tooManyFiles':
       return `too many files are open for ${volume}; raise the limit (ulimit -n), then start again`;
     case 'device':

@@ -1,4 +1,4 @@
-/** Where the programs of our child processes are: beside the bundle in dist/, or beside the sources during development. */
+/** Locates child process entry points: in dist/ when bundled, or in the source tree during development. */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,11 +9,11 @@ export interface ChildProgram {
   readonly execArgv: readonly string[];
 }
 
-/** Folder of the running code: dist/ in a bundle, core/host/ from sources. */
-const here = dirname(fileURLToPath(import.meta.url));
-const isBundle = !existsSync(join(here, 'entries.ts'));
+/** Directory of this module: dist/ when bundled, otherwise core/host/. */
+const moduleDirectory = dirname(fileURLToPath(import.meta.url));
+const isBundle = !existsSync(join(moduleDirectory, 'entries.ts'));
 
-/** Where each program's source is, from this folder. */
+/** Source file of each entry point, relative to this directory. */
 const SOURCES = {
   producer: 'producer-process.ts',
   watchdog: 'watchdog-process.ts',
@@ -25,13 +25,13 @@ const SOURCES = {
  * Returns the program to start for a child process. When running from sources, `FENCEPOST_BUNDLES` may name a directory of
  * current bundles, which start much faster than the TypeScript sources.
  */
-export function childProgram(name: keyof typeof SOURCES): ChildProgram {
-  const bundles = isBundle ? here : process.env['FENCEPOST_BUNDLES'];
+export function resolveChildProgram(name: keyof typeof SOURCES): ChildProgram {
+  const bundles = isBundle ? moduleDirectory : process.env['FENCEPOST_BUNDLES'];
   if (bundles !== undefined) return { path: join(bundles, `${name}.cjs`), execArgv: [] };
-  return { path: join(here, SOURCES[name]), execArgv: ['--import', 'tsx'] };
+  return { path: join(moduleDirectory, SOURCES[name]), execArgv: ['--import', 'tsx'] };
 }
 
-/** The built window. */
-export function rendererDirectory(): string {
-  return isBundle ? join(here, 'renderer') : join(here, '..', '..', 'dist', 'renderer');
+/** Returns the directory of the built renderer. */
+export function getRendererDirectory(): string {
+  return isBundle ? join(moduleDirectory, 'renderer') : join(moduleDirectory, '..', '..', 'dist', 'renderer');
 }

@@ -1,8 +1,8 @@
 /**
- * The window for a browser on this machine: the built files, and one WebSocket a window.
+ * Serves the UI to a local browser: static files over HTTP, and one WebSocket per window.
  *
- * Whoever wants to drive the lab needs the token of this run, which only the printed address has. Host and Origin are checked, so
- * that a page from elsewhere can reach it neither through a name that points here nor with the person's browser.
+ * A WebSocket connection requires the random token in the printed URL. The Host and Origin headers are checked to
+ * prevent DNS rebinding and cross-site WebSocket hijacking.
  */
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server } from 'node:http';
@@ -10,18 +10,18 @@ import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
 import type { LabTransport } from '#core/lab-api/transport.ts';
-import { socketTransport } from './socket-transport.ts';
-import { readWindowFile } from './static-files.ts';
+import { createSocketTransport } from './socket-transport.ts';
+import { readStaticFile } from './static-files.ts';
 
 const LOOPBACK = '127.0.0.1';
 const TOKEN_BYTES = 24;
-/** The largest message of a window: a call with its input. */
+/** Maximum size of an incoming WebSocket message. */
 const MESSAGE_BYTES_MAX = 1024 * 1024;
 
 export interface LoopbackHostOptions {
-  /** 0 picks a free one. */
+  /** The port to listen on, or 0 for any free port. */
   readonly port: number;
-  /** The built window. */
+  /** Directory of the built renderer. */
   readonly directory: string;
   readonly onWindow: (transport: LabTransport) => void;
 }
@@ -29,34 +29,38 @@ export interface LoopbackHostOptions {
 export interface LoopbackHost {
   readonly port: number;
   readonly token: string;
-  /** What a person opens. */
+  /** The URL to open in a browser, including the token. */
   readonly address: string;
   close(): Promise<void>;
 }
 
-/** @throws {Error} with `code` 'EADDRINUSE' when the port is taken. */
+/**
+ * Starts the HTTP and WebSocket server on 127.0.0.1.
+ *
+ * @throws {Error} With code `EADDRINUSE` if the port is in use.
+ */
 export async function openLoopbackHost(options: LoopbackHostOptions): Promise<LoopbackHost> {
   const token = randomBytes(TOKEN_BYTES).toString('base64url');
   const sockets = new WebSocketServer({ noServer: true, maxPayload: MESSAGE_BYTES_MAX });
   const server = createServer((request, response) => {
-    const url = ownUrl(request, server);
+    const url = parseLocalUrl(request, server);
     const isRead = request.method === 'GET' || request.method === 'HEAD';
     if (url === undefined || !isRead) {
       response.writeHead(url === undefined ? 403 : 405).end();
       return;
     }
-    const file = readWindowFile(options.directory, url.pathname, `ws://${url.host}`);
+    const file = readStaticFile(options.directory, url.pathname, `ws://${url.host}`);
     if (file === undefined) response.writeHead(404, { 'content-type': 'text/plain' }).end('Not found\n');
     else response.writeHead(200, file.headers).end(file.bytes);
   });
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
-    // Node hands the socket over bare: a reset without a listener would end the lab.
+    // An upgraded socket has no error listener, so a connection reset would crash the lab.
     socket.on('error', () => socket.destroy());
-    if (!mayDrive(request, server, token)) {
+    if (!isAuthorized(request, server, token)) {
       socket.end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\n\r\n');
       return;
     }
-    sockets.handleUpgrade(request, socket, head, (window) => options.onWindow(socketTransport(window)));
+    sockets.handleUpgrade(request, socket, head, (window) => options.onWindow(createSocketTransport(window)));
   });
   await listen(server, options.port);
   const { port } = server.address() as AddressInfo;
@@ -68,8 +72,8 @@ export async function openLoopbackHost(options: LoopbackHostOptions): Promise<Lo
   };
 }
 
-/** The address that was asked for, when it is our own; a name that somebody else pointed here is not. */
-function ownUrl(request: IncomingMessage, server: Server): URL | undefined {
+/** Returns the request URL, or undefined if it is malformed or the Host header does not name this server. */
+function parseLocalUrl(request: IncomingMessage, server: Server): URL | undefined {
   const { port } = server.address() as AddressInfo;
   const { host } = request.headers;
   if (host !== `${LOOPBACK}:${port}` && host !== `localhost:${port}`) return undefined;
@@ -80,15 +84,15 @@ function ownUrl(request: IncomingMessage, server: Server): URL | undefined {
   }
 }
 
-function mayDrive(request: IncomingMessage, server: Server, token: string): boolean {
-  const url = ownUrl(request, server);
+function isAuthorized(request: IncomingMessage, server: Server, token: string): boolean {
+  const url = parseLocalUrl(request, server);
   if (url?.pathname !== '/socket') return false;
-  // A browser always sends its page's origin; a program on this machine that has the token need not.
+  // Browsers always send Origin. Other local clients that have the token may omit it.
   const { origin } = request.headers;
   if (origin !== undefined && origin !== url.origin) return false;
-  const given = Buffer.from(url.searchParams.get('token') ?? '');
-  const wanted = Buffer.from(token);
-  return given.length === wanted.length && timingSafeEqual(given, wanted);
+  const actual = Buffer.from(url.searchParams.get('token') ?? '');
+  const expected = Buffer.from(token);
+  return actual.length === expected.length && timingSafeEqual(actual, expected);
 }
 
 function listen(server: Server, port: number): Promise<void> {

@@ -1,7 +1,7 @@
 import { arch, cpus, platform, totalmem } from 'node:os';
-import type { MachineView } from '#core/lab-api/experiment-views.ts';
+import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 
-/** This machine, as measurements name it. */
+/** Returns the hardware and runtime details that are shown with benchmark results. */
 export function describeMachine(): MachineView {
   const processors = cpus();
   return {

@@ -1,13 +1,13 @@
 import { readProcessState } from '#core/platform/node/process-info.ts';
 
 const POLL_MS = 2;
-const WAIT_MS = 1_000;
+const TIMEOUT_MS = 1_000;
 
-/** Resolves when the state is as wanted, when it cannot be read, or after a second. */
-export async function waitForProcessState(pid: number, isWanted: (state: string) => boolean): Promise<void> {
-  for (let waitedMs = 0; waitedMs < WAIT_MS; waitedMs += POLL_MS) {
+/** Polls until the OS process state matches the predicate or cannot be read. Gives up after about a second. */
+export async function waitForProcessState(pid: number, predicate: (state: string) => boolean): Promise<void> {
+  for (let waitedMs = 0; waitedMs < TIMEOUT_MS; waitedMs += POLL_MS) {
     const state = readProcessState(pid);
-    if (state === null || isWanted(state)) return;
+    if (state === null || predicate(state)) return;
     await new Promise((resolve) => {
       setTimeout(resolve, POLL_MS);
     });

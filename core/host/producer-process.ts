@@ -1,6 +1,6 @@
 /**
- * The program of a producer process: a KafkaProducer that takes its orders from the lab over the process's channel, and prints on
- * its own standard output. It ends when the lab does.
+ * Entry point of a producer process. Runs a `KafkaProducer` that receives commands from the lab over IPC and logs to
+ * stdout. Exits when the lab does.
  */
 import { readSync } from 'node:fs';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
@@ -16,10 +16,10 @@ import { NodeCpuMeter } from '#core/platform/node/node-cpu-meter.ts';
 import { NodeNetwork } from '#core/platform/node/node-network.ts';
 import { NodeRandom } from '#core/platform/node/node-random.ts';
 
-/** How finely the process notices that it was stopped. */
-const PULSE_MS = 20;
-/** The lab's end of this pipe thaws a process that was frozen without signals. */
-const FREEZE_FD = 3;
+/** Interval of the timer that measures how long the process was paused. */
+const TICK_MS = 20;
+/** Without signals, the lab resumes a paused process by writing to this pipe. */
+const PAUSE_FD = 3;
 
 const platform = { clock: new NodeClock(), network: new NodeNetwork(), random: new NodeRandom() };
 let printedLines = 0;
@@ -27,7 +27,7 @@ const print = (line: string): void => {
   printedLines++;
   process.stdout.write(`${line}\n`);
 };
-/** A report says how much was printed before it: the two pipes are read in no particular order. */
+/** Sends a report with the number of lines printed so far, so that the lab can order it relative to stdout. */
 const report = (reported: ProducerReport, onSent?: () => void): void => {
   process.send?.({ report: reported, printedLines } satisfies ReportMessage, undefined, undefined, onSent);
 };
@@ -37,40 +37,43 @@ const worker = new ProducerWorker({
   cpu: new NodeCpuMeter(),
   connect: (config, observer, clientVersion) => {
     const producer = new KafkaProducer({ platform, config, observer, clientVersion });
-    // Java writes them to the application's log.
+    // The Java client logs these too.
     for (const note of producer.configNotes) print(`note: ${note}`);
     return producer;
   },
-  consume: (config) => new KafkaConsumer({ platform, config }),
+  createConsumer: (config) => new KafkaConsumer({ platform, config }),
   print,
   report,
-  // Output and reports that are still in the pipes go first.
-  exit: (code) => setTimeout(() => process.exit(code), PULSE_MS),
+  // Delay the exit so that pending output and reports are flushed.
+  exit: (code) => setTimeout(() => process.exit(code), TICK_MS),
 });
 
-let lastPulseMs = platform.clock.monotonicMs();
-/** The longest silence between two pulses since the last thaw: after a thaw the pulse may come before the signal. */
+let lastTickMs = platform.clock.monotonicMs();
+/**
+ * Longest gap between ticks since the last resume. The latest gap is not enough: the timer may fire before the SIGCONT
+ * handler.
+ */
 let longestGapMs = 0;
-setInterval(pulse, PULSE_MS);
+setInterval(tick, TICK_MS);
 
-function pulse(): void {
+function tick(): void {
   const nowMs = platform.clock.monotonicMs();
-  longestGapMs = Math.max(longestGapMs, nowMs - lastPulseMs);
-  lastPulseMs = nowMs;
+  longestGapMs = Math.max(longestGapMs, nowMs - lastTickMs);
+  lastTickMs = nowMs;
 }
 
-function awake(by: string): void {
-  pulse();
-  print(`${by}: awake after ${(longestGapMs / 1000).toFixed(2)} s`);
+function reportResumed(trigger: string): void {
+  tick();
+  print(`${trigger}: awake after ${(longestGapMs / 1000).toFixed(2)} s`);
   report({ kind: 'awake', pausedMs: longestGapMs });
   longestGapMs = 0;
 }
 
-/** Holds the whole event loop until the lab writes a byte, or is gone. */
+/** Blocks the event loop until the lab writes a byte or exits. */
 function waitOnPipe(): void {
-  pulse();
-  readSync(FREEZE_FD, Buffer.alloc(1));
-  awake('resume');
+  tick();
+  readSync(PAUSE_FD, Buffer.alloc(1));
+  reportResumed('resume');
 }
 
 process.on('message', (message: ProducerCommand | { readonly kind: 'freeze' }) => {
@@ -80,7 +83,7 @@ process.on('message', (message: ProducerCommand | { readonly kind: 'freeze' }) =
   }
   worker.receive(message);
 });
-if (process.platform !== 'win32') process.on('SIGCONT', () => awake('SIGCONT'));
+if (process.platform !== 'win32') process.on('SIGCONT', () => reportResumed('SIGCONT'));
 process.on('disconnect', () => process.exit(0));
-// A terminal sends this to the lab's whole group; the lab decides what becomes of its producers.
+// Ctrl-C reaches the whole process group. Ignore it, because the lab stops its own producers.
 process.on('SIGINT', () => undefined);

@@ -1,14 +1,14 @@
-import type { CensusOptions } from '#core/inspect/census/census.ts';
 import type { ScanProgress } from '#core/inspect/scan/scan-worker.ts';
-import type { CensusView } from '#core/lab-api/opened-views.ts';
+import type { OffsetSummaryOptions } from '#core/inspect/summary/offset-summary.ts';
+import type { OffsetSummaryView } from '#core/lab-api/views/log-source-views.ts';
 
-/** To the process that scans. */
-export type ScanOrder =
-  | { readonly kind: 'census'; readonly id: number; readonly options: CensusOptions }
+/** An IPC message to the scan process. */
+export type ScanProcessRequest =
+  | { readonly kind: 'census'; readonly id: number; readonly options: OffsetSummaryOptions }
   | { readonly kind: 'cancel'; readonly id: number };
 
-/** From it. */
+/** An IPC message from the scan process. */
 export type ScanReport =
   | { readonly kind: 'progress'; readonly id: number; readonly progress: ScanProgress }
-  | { readonly kind: 'done'; readonly id: number; readonly census: CensusView }
+  | { readonly kind: 'done'; readonly id: number; readonly census: OffsetSummaryView }
   | { readonly kind: 'failed'; readonly id: number; readonly name: string; readonly message: string };

@@ -1,11 +1,12 @@
-/** The program of the process that scans log files: it takes orders from ProcessScanWorker, and ends when the lab does. */
-import { takeCensus } from '#core/inspect/census/census.ts';
+/** Entry point of the log scan process. Handles requests from `ProcessScanWorker` and exits when the lab does. */
+
 import { ScanControl } from '#core/inspect/scan/scan-control.ts';
+import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import type { ScanOrder, ScanReport } from './scan-messages.ts';
+import type { ScanProcessRequest, ScanReport } from './scan-messages.ts';
 
-/** Nobody else waits for this process: it only has to hear of a cancellation, or of the end of the lab. */
+/** Time slices can be long here: the event loop only handles cancellation and disconnection. */
 const SLICE_MS = 20;
 
 const platform = { clock: new NodeClock(), disk: new NodeDisk() };
@@ -15,7 +16,7 @@ function report(message: ScanReport): void {
   process.send?.(message);
 }
 
-async function run({ id, options }: Extract<ScanOrder, { kind: 'census' }>): Promise<void> {
+async function run({ id, options }: Extract<ScanProcessRequest, { kind: 'census' }>): Promise<void> {
   const control = new ScanControl({
     clock: platform.clock,
     sliceMs: SLICE_MS,
@@ -23,7 +24,7 @@ async function run({ id, options }: Extract<ScanOrder, { kind: 'census' }>): Pro
   });
   running.set(id, control);
   try {
-    report({ kind: 'done', id, census: await takeCensus(platform, options, control) });
+    report({ kind: 'done', id, census: await computeOffsetSummary(platform, options, control) });
   } catch (error) {
     const { name, message } = error instanceof Error ? error : new Error(String(error));
     report({ kind: 'failed', id, name, message });
@@ -33,8 +34,8 @@ async function run({ id, options }: Extract<ScanOrder, { kind: 'census' }>): Pro
 }
 
 process.on('message', (message) => {
-  const order = message as ScanOrder;
-  if (order.kind === 'cancel') running.get(order.id)?.cancel();
-  else void run(order);
+  const request = message as ScanProcessRequest;
+  if (request.kind === 'cancel') running.get(request.id)?.cancel();
+  else void run(request);
 });
 process.on('disconnect', () => process.exit(0));

@@ -1,13 +1,12 @@
-import { printable } from '#core/base/printable.ts';
-import { diskProblem } from './disk-failure.ts';
-import { portOwner } from './port-owner.ts';
-import { START_FAILURE_WORDS, type StartFailureLanguage } from './start-failure-words.ts';
+import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { classifyDiskError } from './disk-failure.ts';
+import { findPortOwner } from './port-owner.ts';
+import { START_FAILURE_MESSAGES, type StartFailureLanguage } from './start-failure-messages.ts';
 
-/** The port that is meant when none is named. */
-const PORT = 9092;
+const DEFAULT_PORT = 9092;
 
-/** Why a lab could not start, in one sentence with what to do; in English when no language is asked for. */
-export function startFailure(
+/** Formats a start-up error with its cause and a remedy. The language defaults to English. */
+export function formatStartFailure(
   error: unknown,
   args: {
     readonly port?: string | number | undefined;
@@ -15,20 +14,23 @@ export function startFailure(
     readonly language?: StartFailureLanguage | undefined;
   },
 ): string {
-  const words = START_FAILURE_WORDS[args.language ?? 'en'];
+  const messages = START_FAILURE_MESSAGES[args.language ?? 'en'];
   const { code, message, problem } = error as NodeJS.ErrnoException & { readonly problem?: string };
-  if (problem === 'locked') return words.locked(message);
-  if (problem === 'notALogDirectory') return words.notALogDirectory(message);
-  const refused = diskProblem(error, args.data ?? words.temporary);
-  if (refused !== undefined) return words.disk(refused);
-  if (problem === 'unreadable') return words.unreadable(printable(message));
+  if (problem === 'locked') return messages.locked(message);
+  if (problem === 'notALogDirectory') return messages.notALogDirectory(message);
+  const diskError = classifyDiskError(error, args.data ?? messages.temporary);
+  if (diskError !== undefined) return messages.disk(diskError);
+  if (problem === 'unreadable') return messages.unreadable(escapeUnprintable(message));
   switch (code) {
     case 'EADDRINUSE':
-      return words.portTaken(String(args.port ?? PORT), portOwner(Number(args.port ?? PORT)));
+      return messages.portTaken(
+        String(args.port ?? DEFAULT_PORT),
+        findPortOwner(Number(args.port ?? DEFAULT_PORT)),
+      );
     case 'EACCES':
     case 'EPERM':
-      return words.portRefused(String(args.port ?? PORT));
+      return messages.portDenied(String(args.port ?? DEFAULT_PORT));
     default:
-      return printable(message.replaceAll('\n', ' '));
+      return escapeUnprintable(message.replaceAll('\n', ' '));
   }
 }

@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
+import type { EventPayload } from '#core/events/events.ts';
 import { Lab } from '#core/lab/lab.ts';
-import type { TransactionVersion } from '#core/lab-api/views.ts';
-import type { EventOf } from '#core/observe/events.ts';
+import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { NodePacking } from '#core/platform/node/node-packing.ts';
-import { nodePlatform } from '#core/platform/node/node-platform.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import {
   createTemporaryDirectory,
   removeStaleTemporaryDirectories,
@@ -18,7 +18,7 @@ import { ProcessScanWorker } from './process-scan-worker.ts';
 const DEFAULT_PORT = 9092;
 
 /** Progress of log recovery. */
-export type RecoveringLog = EventOf<'log.recovering'>;
+export type LogRecoveryEvent = EventPayload<'log.recovering'>;
 
 export interface StartLabOptions {
   /** The data directory. Defaults to a temporary one that is removed when the lab stops. */
@@ -27,7 +27,7 @@ export interface StartLabOptions {
   readonly port?: number | undefined;
   readonly transactionVersion?: TransactionVersion | undefined;
   /** Receives the progress of log recovery after an unclean shutdown. */
-  readonly onRecovering?: (recovering: RecoveringLog) => void;
+  readonly onRecovering?: (recovering: LogRecoveryEvent) => void;
 }
 
 /** A lab on this machine. */
@@ -53,14 +53,14 @@ export async function startLab(options: StartLabOptions = {}): Promise<RunningLa
   try {
     const lab = await startOnPort(options.port, (port) =>
       Lab.start({
-        platform: nodePlatform(),
+        platform: createNodePlatform(),
         launcher,
         scans,
         brokers: launcher.brokers,
         machine: describeMachine(),
         directory,
         port,
-        desk: {
+        snapshotPlatform: {
           packing: new NodePacking(),
           makeFolder: () => createTemporaryDirectory('pack').replaceAll('\\', '/'),
           writtenBy: `Fencepost ${packageJson.version}`,

@@ -1,8 +1,8 @@
-/** The built window, file by file. Only what lies in its folder, and only kinds of files it consists of. */
+/** Serves the built renderer. Only files inside its directory and with a known extension are served. */
 import { readFileSync, statSync } from 'node:fs';
 import { extname, join, normalize, sep } from 'node:path';
 
-const TYPES: { readonly [extension: string]: string } = {
+const CONTENT_TYPES: { readonly [extension: string]: string } = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -13,22 +13,23 @@ const TYPES: { readonly [extension: string]: string } = {
   '.json': 'application/json; charset=utf-8',
 };
 
-export interface WindowFile {
+export interface StaticFile {
   readonly bytes: Buffer;
   readonly headers: { readonly [name: string]: string };
 }
 
 /**
- * The file that a path names, with the headers it is served under; undefined when there is none. `connectTo`: where the page may
- * open connections besides its own origin, for the content security policy.
+ * Returns the contents and response headers for a URL path, or undefined if there is no such file.
+ *
+ * @param connectTo The origin to allow in the Content Security Policy's `connect-src`. Undefined allows none.
  */
-export function readWindowFile(
+export function readStaticFile(
   directory: string,
   pathname: string,
   connectTo: string | undefined,
-): WindowFile | undefined {
-  const relative = pathname === '/' ? 'index.html' : safePath(pathname);
-  const type = relative === undefined ? undefined : TYPES[extname(relative)];
+): StaticFile | undefined {
+  const relative = pathname === '/' ? 'index.html' : toSafePath(pathname);
+  const type = relative === undefined ? undefined : CONTENT_TYPES[extname(relative)];
   if (relative === undefined || type === undefined) return undefined;
   const bytes = readIfFile(join(directory, relative));
   if (bytes === undefined) return undefined;
@@ -37,7 +38,7 @@ export function readWindowFile(
     headers: {
       'content-type': type,
       'cache-control': 'no-store',
-      'content-security-policy': securityPolicy(connectTo),
+      'content-security-policy': buildSecurityPolicy(connectTo),
       'x-content-type-options': 'nosniff',
       'referrer-policy': 'no-referrer',
       'cross-origin-opener-policy': 'same-origin',
@@ -46,7 +47,7 @@ export function readWindowFile(
   };
 }
 
-/** Whatever the reason that a name cannot be read (not there, below a file, too long), there is no such file for the asker. */
+/** Reads a regular file. Any error, such as ENOENT, ENOTDIR or ENAMETOOLONG, is treated as "not found". */
 function readIfFile(path: string): Buffer | undefined {
   try {
     return statSync(path).isFile() ? readFileSync(path) : undefined;
@@ -55,8 +56,10 @@ function readIfFile(path: string): Buffer | undefined {
   }
 }
 
-/** Nothing but what we serve ourselves. The one style attribute that is let through, by its hash, is `display: contents;` of bits-ui. */
-function securityPolicy(connectTo: string | undefined): string {
+/**
+ * Builds a same-origin Content Security Policy. The hash allows one style attribute, bits-ui's `display: contents;`.
+ */
+function buildSecurityPolicy(connectTo: string | undefined): string {
   return [
     "default-src 'none'",
     "script-src 'self'",
@@ -71,8 +74,8 @@ function securityPolicy(connectTo: string | undefined): string {
   ].join('; ');
 }
 
-/** The path below the folder; undefined when it would lead out of it. */
-function safePath(pathname: string): string | undefined {
+/** Converts a URL path to a relative file path. Returns undefined if it is malformed or escapes the directory. */
+function toSafePath(pathname: string): string | undefined {
   let decoded: string;
   try {
     decoded = decodeURIComponent(pathname);

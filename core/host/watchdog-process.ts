@@ -1,15 +1,17 @@
 /**
- * Outlives the lab by a moment, so that no producer does. The lab holds the other end of standard input and writes `+PID` and
- * `-PID` lines; when it is gone, however it went, the pipe ends, and every process still on the list is killed. A frozen process
- * could not notice by itself that its parent is gone.
+ * Entry point of the watchdog, which kills orphaned child processes. A paused process cannot detect its parent's exit
+ * itself.
+ *
+ * The lab writes `+<pid>` and `-<pid>` lines to stdin to add and remove OS processes. When the lab exits for any
+ * reason, stdin closes and every listed process is killed.
  */
 const pids = new Set<number>();
-let rest = '';
+let partialLine = '';
 
 process.stdin.setEncoding('utf8');
 process.stdin.on('data', (text: string) => {
-  const lines = (rest + text).split('\n');
-  rest = lines.pop() ?? '';
+  const lines = (partialLine + text).split('\n');
+  partialLine = lines.pop() ?? '';
   for (const line of lines) {
     const pid = Number(line.slice(1));
     if (line.startsWith('+')) pids.add(pid);
@@ -21,14 +23,14 @@ process.stdin.on('close', () => {
     try {
       process.kill(pid, 'SIGKILL');
     } catch {
-      // Already gone: that is what we are here for.
+      // The process has already exited.
     }
   }
   process.exit(0);
 });
 process.stdin.on('error', () => process.stdin.destroy());
 
-// A terminal sends these to the whole group; the lab decides what they mean, and the pipe tells us.
+// Ignore termination signals. The watchdog must run until the lab exits and stdin closes.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
 
 // If the lab died while this process was starting, the write fails with EPIPE. Its processes must still be killed.

@@ -1,11 +1,11 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
-import { type ChildProgram, childProgram } from './entries.ts';
+import { type ChildProgram, resolveChildProgram } from './entries.ts';
 
-const RESTART_MS = 500;
-const READY_WAIT_MS = 5_000;
+const RESTART_DELAY_MS = 500;
+const READY_TIMEOUT_MS = 5_000;
 
-/** The lab's end of the watchdog process: keeps its list of producers up to date, and the watchdog alive. */
+/** Manages the watchdog process: sends it the child processes to watch, and restarts it if it exits. */
 export class Watchdog {
   readonly #program: ChildProgram;
   readonly #pids = new Set<number>();
@@ -13,39 +13,39 @@ export class Watchdog {
   #ready: Promise<void> = Promise.resolve();
   #isClosed = false;
 
-  constructor(program: ChildProgram = childProgram('watchdog')) {
+  constructor(program: ChildProgram = resolveChildProgram('watchdog')) {
     this.#program = program;
     this.#start();
   }
 
-  /** Process id of the watchdog itself. */
+  /** OS process ID of the watchdog. */
   get osPid(): number | undefined {
     return this.#process?.pid;
   }
 
-  /** Resolves when the watchdog stands, or was waited for long enough. */
+  /** Resolves when the watchdog is ready, has failed to start or has timed out. */
   get ready(): Promise<void> {
     return this.#ready;
   }
 
   watch(pid: number): void {
     this.#pids.add(pid);
-    this.#tell(`+${pid}`);
+    this.#writeLine(`+${pid}`);
   }
 
-  forget(pid: number): void {
+  unwatch(pid: number): void {
     this.#pids.delete(pid);
-    this.#tell(`-${pid}`);
+    this.#writeLine(`-${pid}`);
   }
 
-  /** Lets it go; what is still on its list dies. */
+  /** Stops the watchdog, which first kills all processes that it still watches. */
   close(): void {
     this.#isClosed = true;
     this.#process?.stdin?.end();
   }
 
   #start(): void {
-    // A session of its own: a signal to the lab's whole process group must not take the watchdog with it.
+    // Detached, so that a signal to the lab's process group does not kill the watchdog.
     const child = spawn(process.execPath, [...this.#program.execArgv, this.#program.path], {
       stdio: ['pipe', 'pipe', 'ignore'],
       env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
@@ -56,10 +56,10 @@ export class Watchdog {
     child.unref();
     unref(child.stdin);
     child.stdin?.on('error', () => undefined);
-    this.#ready = firstBytes(child);
+    this.#ready = waitUntilReady(child);
     child.once('error', () => this.#restart(child));
     child.once('exit', () => this.#restart(child));
-    for (const pid of this.#pids) this.#tell(`+${pid}`);
+    for (const pid of this.#pids) this.#writeLine(`+${pid}`);
   }
 
   #restart(ended: ChildProcess): void {
@@ -67,30 +67,30 @@ export class Watchdog {
     this.#process = undefined;
     setTimeout(() => {
       if (!this.#isClosed) this.#start();
-    }, RESTART_MS).unref();
+    }, RESTART_DELAY_MS).unref();
   }
 
-  #tell(line: string): void {
+  #writeLine(line: string): void {
     this.#process?.stdin?.write(`${line}\n`);
   }
 }
 
-/** Until then the lab waits, afterwards the pipe does not keep it running. */
-function firstBytes(child: ChildProcess): Promise<void> {
+/** Waits for the child's first output, then unrefs the pipe so that it does not keep the lab alive. */
+function waitUntilReady(child: ChildProcess): Promise<void> {
   return new Promise((resolve) => {
     const done = (): void => {
       clearTimeout(timeout);
       unref(child.stdout);
       resolve();
     };
-    const timeout = setTimeout(done, READY_WAIT_MS);
+    const timeout = setTimeout(done, READY_TIMEOUT_MS);
     child.stdout?.once('data', done);
     child.once('error', done);
     child.once('exit', done);
   });
 }
 
-/** The pipes of a child are sockets; their types do not say so. */
+/** Unrefs a child's stdio pipe, which is a socket although it is typed as a stream. */
 function unref(pipe: unknown): void {
   (pipe as Socket | null)?.unref();
 }

@@ -1,50 +1,53 @@
 /**
- * The inspector: any Kafka's log directory, partition directory or single file. Logs record by record, with a verdict for each; the
- * files beside them entry by entry.
+ * Inspects a Kafka log directory, partition directory or segment, reporting each record with its transaction status.
  */
 import type { Disk } from '#core/base/disk.ts';
-import type { PartitionReport } from './judge/partition-report.ts';
-import { reportPartition } from './judge/partition-report.ts';
+import { type AuxiliaryFileCorruption, findCorruptAuxiliaryFiles } from './auxiliary/auxiliary-file.ts';
 import { baseName, findPartitions, type PartitionFiles } from './read/partition-files.ts';
 import type { ScanControl } from './scan/scan-control.ts';
-import { type SideFileDamage, sideFileDamage } from './side/side-file.ts';
+import type { PartitionReport } from './transactions/partition-report.ts';
+import { reportPartition } from './transactions/partition-report.ts';
 
-/** Whoever follows the reading; a ScanControl is one. */
-export interface ReadControl extends Pick<ScanControl, 'pulse'> {
+/** The progress and cancellation hooks of `ScanControl` that `inspect` uses. */
+export interface ReadControl extends Pick<ScanControl, 'yieldIfDue'> {
   /** Set as soon as it is known. */
   totalBytes: number;
 }
 
-const UNWATCHED: ReadControl = { pulse: () => undefined, totalBytes: 0 };
+const NO_OP_CONTROL: ReadControl = { yieldIfDue: () => undefined, totalBytes: 0 };
 
 /**
- * Reports the partitions at `path`, one after the other; nothing is written and nothing is locked. Of a folder, the files beside the
- * logs are checked as well. What cannot be read is told in the report of its partition, and everything else is read.
- * @throws {NotALogError} when there is nothing of Kafka's at `path`, or it cannot be read. @throws {ScanCancelled}
+ * Yields a report for each partition at `path`, without writing or locking anything. For a directory, auxiliary files
+ * are validated too. An unreadable file is noted in its partition's report.
+ * @throws {NotALogError} If the path is unreadable or contains no Kafka files.
+ * @throws {ScanCancelled}
  */
 export async function* inspect(
   disk: Disk,
   path: string,
-  control: ReadControl = UNWATCHED,
+  control: ReadControl = NO_OP_CONTROL,
 ): AsyncGenerator<PartitionReport, void> {
   const partitions = findPartitions(disk, path);
   control.totalBytes = partitions
     .flatMap(({ segments }) => segments)
     .reduce((bytes, { size }) => bytes + size, 0);
-  const checksSideFiles = disk.stat(path)?.isDirectory === true;
+  const checksAuxiliaryFiles = disk.stat(path)?.isDirectory === true;
   for (const files of partitions) {
     const report = await reportPartition(disk, files, control);
-    const sideFiles = checksSideFiles
-      ? [...refusedBehind(files, report.damage), ...sideFileDamage(disk, files.directory)]
+    const sideFiles = checksAuxiliaryFiles
+      ? [...findUnreadableSegments(files, report.damage), ...findCorruptAuxiliaryFiles(disk, files.directory)]
       : [];
     yield sideFiles.length === 0 ? report : { ...report, sideFiles };
   }
 }
 
-/** Segments that cannot be opened, but for the one where reading stopped. */
-function refusedBehind({ segments }: PartitionFiles, damage: string | null): readonly SideFileDamage[] {
+/** Returns the segments that cannot be opened, except the one already reported as the first corruption. */
+function findUnreadableSegments(
+  { segments }: PartitionFiles,
+  corruption: string | null,
+): readonly AuxiliaryFileCorruption[] {
   return segments.flatMap(({ path, refusal }) => {
-    if (refusal === undefined || damage?.startsWith(`${path}: `) === true) return [];
+    if (refusal === undefined || corruption?.startsWith(`${path}: `) === true) return [];
     return [{ file: baseName(path), damage: `it cannot be read: ${refusal}` }];
   });
 }

@@ -1,62 +1,64 @@
 import { tablePreview } from '#core/base/preview.ts';
-import type { BatchView, RecordSlice, RecordView } from '#core/lab-api/views.ts';
+import type { BatchView, RecordSlice, RecordView } from '#core/lab-api/views/lab-views.ts';
 import { openRecordsAsync, recordSequence, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
 import { type LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
-import { storedRecords } from './stored/stored-record.ts';
-import { storedWords } from './stored/stored-words.ts';
+import { findRecordSchemas } from './stored/decode-coordinator-record.ts';
+import { summarizeCoordinatorRecord } from './stored/summarize-coordinator-record.ts';
 
-/** Batches of more records come in slices. */
-const WHOLE_RECORDS_MAX = 500;
-/** Of a record with more headers, or longer keys of them, these tell enough in a list. */
+/** Batches with more records are returned in slices. */
+const UNSLICED_RECORDS_MAX = 500;
+/** Limits on the header count and header key length shown in a record list. */
 const HEADERS_MAX = 16;
 const HEADER_KEY_MAX = 256;
-/** Records between two looks at the clock: of those shown, and of those passed over. */
-const RECORDS_A_LOOK = 64;
-const PASSED_A_LOOK = 4096;
+/** Numbers of displayed and of skipped records between checks for yielding to the event loop. */
+const SHOWN_PER_YIELD = 64;
+const SKIPPED_PER_YIELD = 4096;
 
-/** Which records of a large batch are asked for: those of an offset range, at most so many. */
-export interface RecordsAsked {
-  /** Both included; they may lie outside the batch. */
+/** The offset range and maximum number of records to return from a large batch. */
+export interface RecordSliceRequest {
+  /** Inclusive offset range, which may extend beyond the batch. */
   readonly fromOffset: number;
   readonly untilOffset: number;
   /** At least 1. */
   readonly recordsMax: number;
-  /** The last ones of the range when it has more; else the first. */
+  /** If the range exceeds `recordsMax`, return its last records instead of its first. */
   readonly isDown: boolean;
 }
 
-export interface RecordReading {
-  /** Keys and values of an internal topic are told in words besides. */
+export interface RecordViewOptions {
+  /** Keys and values of an internal topic also get a decoded summary. */
   readonly topic: string | null;
-  /** Asked again and again; what it answers is awaited. */
-  readonly breathe: () => Promise<void> | undefined;
+  /** Called periodically to yield to the event loop. */
+  readonly yieldIfDue: () => Promise<void> | undefined;
 }
 
-/** The records of a batch that are shown, and which they are. */
+/** The displayed records of a batch and, for a large batch, the slice that they cover. */
 export type ShownRecords = Pick<BatchView, 'records' | 'slice'>;
 
-type OffsetsOfBatch = Pick<BatchView, 'baseOffset' | 'lastOffset' | 'recordCount'>;
+type BatchOffsets = Pick<BatchView, 'baseOffset' | 'lastOffset' | 'recordCount'>;
 
-/** As many rows a stretch has of a batch, at most; one without records takes one too. */
-export function rowsOfBatch(
-  { baseOffset, lastOffset, recordCount }: OffsetsOfBatch,
-  { fromOffset, untilOffset }: Pick<RecordsAsked, 'fromOffset' | 'untilOffset'>,
+/**
+ * Returns the maximum number of table rows that a batch occupies within an offset range. An empty batch occupies one.
+ */
+export function countBatchRows(
+  { baseOffset, lastOffset, recordCount }: BatchOffsets,
+  { fromOffset, untilOffset }: Pick<RecordSliceRequest, 'fromOffset' | 'untilOffset'>,
 ): number {
-  if (recordCount <= WHOLE_RECORDS_MAX) return Math.max(1, recordCount);
+  if (recordCount <= UNSLICED_RECORDS_MAX) return Math.max(1, recordCount);
   const offsets = Math.min(lastOffset, untilOffset) - Math.max(baseOffset, fromOffset) + 1;
   return Math.max(1, Math.min(recordCount, offsets));
 }
 
-/** A key and a value as a table has them; of an internal `topic` in words besides. */
-type Wording = Pick<RecordView, 'key' | 'value' | 'stored'>;
+/** The key and value previews of a table row, with a decoded summary for internal topics. */
+type RecordPreview = Pick<RecordView, 'key' | 'value' | 'stored'>;
 
-function wordingOf(topic: string | null): (record: KeyAndValue) => Wording {
-  const known = storedRecords(topic);
+function createPreviewFormatter(topic: string | null): (record: KeyAndValue) => RecordPreview {
+  const schemas = findRecordSchemas(topic);
   return ({ key, value }) => {
     const plain = { key: tablePreview(key), value: tablePreview(value) };
-    const stored = known === undefined ? null : storedWords(known, { key, value });
+    const stored = schemas === undefined ? null : summarizeCoordinatorRecord(schemas, { key, value });
     return stored === null ? plain : { ...plain, stored };
   };
 }
@@ -67,49 +69,49 @@ interface KeyAndValue {
 }
 
 /**
- * The records of a batch as a person reads them, of a large one a slice: it may hold hundreds of thousands. Damaged contents show as
- * no records, wherever the damage lies: the byte ruler says where and why. The batch must stay what it is meanwhile.
+ * Returns display views of a batch's records, or of a slice if the batch is large. Returns no records if any is
+ * corrupt; the hex view shows the error. The batch's buffer must not change until the promise settles.
  */
-export async function recordViews(
+export async function readRecordViews(
   batch: RecordBatch,
-  asked: RecordsAsked,
-  { topic, breathe }: RecordReading,
+  request: RecordSliceRequest,
+  { topic, yieldIfDue }: RecordViewOptions,
 ): Promise<ShownRecords> {
-  const wording = wordingOf(topic);
+  const formatPreview = createPreviewFormatter(topic);
   const views: RecordView[] = [];
   try {
     const counting = await openRecordsAsync(batch);
-    const range = new SliceRange(batch, asked);
+    const range = new SliceRange(batch, request);
     while (counting.next()) {
       range.count(batch.baseOffset + counting.offsetDelta);
-      const pause = counting.index % PASSED_A_LOOK === PASSED_A_LOOK - 1 ? breathe() : undefined;
+      const pause = counting.index % SKIPPED_PER_YIELD === SKIPPED_PER_YIELD - 1 ? yieldIfDue() : undefined;
       if (pause !== undefined) await pause;
     }
     const cursor = new RecordCursor(counting.bytes, batch.recordCount);
     while (cursor.index + 1 < range.end && cursor.next()) {
       const isShown = cursor.index >= range.first;
-      if (isShown) views.push(recordView(batch, cursor, wording));
+      if (isShown) views.push(toRecordView(batch, cursor, formatPreview));
       const pause =
-        (cursor.index + 1) % (isShown ? RECORDS_A_LOOK : PASSED_A_LOOK) === 0 ? breathe() : undefined;
+        (cursor.index + 1) % (isShown ? SHOWN_PER_YIELD : SKIPPED_PER_YIELD) === 0 ? yieldIfDue() : undefined;
       if (pause !== undefined) await pause;
     }
-    return range.shown(views);
+    return range.toShownRecords(views);
   } catch (error) {
     if (error instanceof RangeError) return { records: [] };
     throw error;
   }
 }
 
-function recordView(
+function toRecordView(
   batch: RecordBatch,
   cursor: RecordCursor,
-  wording: (record: KeyAndValue) => Wording,
+  formatPreview: (record: KeyAndValue) => RecordPreview,
 ): RecordView {
   const record = cursor.record();
   return {
     offset: batch.baseOffset + record.offsetDelta,
     timestampMs: recordTimestamp(batch, record),
-    ...wording(record),
+    ...formatPreview(record),
     keySize: record.key?.length ?? -1,
     valueSize: record.value?.length ?? -1,
     headers: record.headers
@@ -119,84 +121,84 @@ function recordView(
   };
 }
 
-/** The records of a message of an old format, or of those it wraps; none when they are damaged. */
-export function legacyRecordViews(
+/** Returns display views of a legacy message or its inner messages, or no records if they are corrupt. */
+export function readLegacyRecordViews(
   message: LegacyMessage,
-  asked: RecordsAsked,
+  request: RecordSliceRequest,
   topic: string | null,
 ): ShownRecords {
-  const wording = wordingOf(topic);
+  const formatPreview = createPreviewFormatter(topic);
   try {
     const records = readLegacyRecords(message);
     const baseOffset = records[0]?.offset ?? message.offset;
     const range = new SliceRange(
       { baseOffset, lastOffset: message.offset, recordCount: records.length },
-      asked,
+      request,
     );
     for (const { offset } of records) range.count(offset);
     const views = records.slice(range.first, range.end).map((record) => ({
       offset: record.offset,
       timestampMs: record.timestamp,
-      ...wording(record),
+      ...formatPreview(record),
       keySize: record.key?.length ?? -1,
       valueSize: record.value?.length ?? -1,
       headers: [],
       sequence: -1,
     }));
-    return range.shown(views);
+    return range.toShownRecords(views);
   } catch (error) {
     if (error instanceof RangeError) return { records: [] };
     throw error;
   }
 }
 
-/** Which records of a batch are shown, by their places in it: known when all were counted. */
+/** Computes the index range of the records to display. Valid once `count` has been called for every record. */
 class SliceRange {
-  readonly #batch: OffsetsOfBatch;
-  readonly #asked: RecordsAsked;
-  /** Records that lie before the range, and records up to its end. */
+  readonly #batch: BatchOffsets;
+  readonly #request: RecordSliceRequest;
+  /** Numbers of records before the requested range and up to its end. */
   #before = 0;
   #upTo = 0;
 
-  constructor(batch: OffsetsOfBatch, asked: RecordsAsked) {
+  constructor(batch: BatchOffsets, request: RecordSliceRequest) {
     this.#batch = batch;
-    this.#asked = asked;
+    this.#request = request;
   }
 
-  get #isWhole(): boolean {
-    return this.#batch.recordCount <= WHOLE_RECORDS_MAX;
+  get #isUnsliced(): boolean {
+    return this.#batch.recordCount <= UNSLICED_RECORDS_MAX;
   }
 
   count(offset: number): void {
-    if (offset < this.#asked.fromOffset) this.#before++;
-    if (offset <= this.#asked.untilOffset) this.#upTo++;
+    if (offset < this.#request.fromOffset) this.#before++;
+    if (offset <= this.#request.untilOffset) this.#upTo++;
   }
 
   get first(): number {
-    const { isDown, recordsMax } = this.#asked;
-    if (this.#isWhole) return 0;
+    const { isDown, recordsMax } = this.#request;
+    if (this.#isUnsliced) return 0;
     return isDown ? Math.max(this.#before, this.#upTo - recordsMax) : this.#before;
   }
 
   /** Exclusive. */
   get end(): number {
-    const { isDown, recordsMax } = this.#asked;
-    if (this.#isWhole) return this.#batch.recordCount;
+    const { isDown, recordsMax } = this.#request;
+    if (this.#isUnsliced) return this.#batch.recordCount;
     return isDown ? this.#upTo : Math.min(this.#upTo, this.#before + recordsMax);
   }
 
-  shown(records: readonly RecordView[]): ShownRecords {
-    return this.#isWhole ? { records } : { records, slice: this.#sliceOf(records) };
+  toShownRecords(records: readonly RecordView[]): ShownRecords {
+    return this.#isUnsliced ? { records } : { records, slice: this.#computeSlice(records) };
   }
 
-  #sliceOf(records: readonly RecordView[]): RecordSlice {
+  #computeSlice(records: readonly RecordView[]): RecordSlice {
     const { baseOffset, lastOffset } = this.#batch;
-    const low = Math.max(baseOffset, this.#asked.fromOffset);
-    const high = Math.min(lastOffset, this.#asked.untilOffset);
-    // Damaged contents may claim any offset: the slice stays inside what was asked for.
-    const inside = (offset: number) => Math.max(low, Math.min(high, offset));
-    const from = this.first > this.#before ? inside(records[0]?.offset ?? low) : low;
-    const to = this.end < this.#upTo ? Math.max(from, inside(records.at(-1)?.offset ?? high)) : high;
+    const low = Math.max(baseOffset, this.#request.fromOffset);
+    const high = Math.min(lastOffset, this.#request.untilOffset);
+    // Corrupt records can have arbitrary offsets, so clamp the slice to the requested range.
+    const clamp = (offset: number) => Math.max(low, Math.min(high, offset));
+    const from = this.first > this.#before ? clamp(records[0]?.offset ?? low) : low;
+    const to = this.end < this.#upTo ? Math.max(from, clamp(records.at(-1)?.offset ?? high)) : high;
     return { from, to, index: this.first };
   }
 }

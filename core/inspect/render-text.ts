@@ -1,23 +1,23 @@
-/** The inspector's report as text, a line a record or entry. What files say is printed without what could steer a terminal. */
-import { printable } from '#core/base/printable.ts';
-import type { PartitionReport, RecordReport } from './judge/partition-report.ts';
-import type { SideEntry } from './side/entry.ts';
-import type { SideFileDamage } from './side/side-file.ts';
+/** Renders inspection reports as text, one line per record or entry. Terminal control characters are escaped. */
+import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import type { AuxiliaryEntry } from './auxiliary/auxiliary-entry.ts';
+import type { AuxiliaryFileCorruption } from './auxiliary/auxiliary-file.ts';
+import type { PartitionReport, RecordReport } from './transactions/partition-report.ts';
 
 function renderRecord(record: RecordReport): string {
-  const who = record.producerId < 0 ? '' : ` pid ${record.producerId} epoch ${record.epoch}`;
+  const producer = record.producerId < 0 ? '' : ` pid ${record.producerId} epoch ${record.epoch}`;
   const sequence = record.sequence < 0 ? '' : ` seq ${record.sequence}`;
   const transaction = record.txnFirstOffset === null ? '' : ` txn from ${record.txnFirstOffset}`;
-  const decided =
+  const marker =
     record.kind === 'control' || record.markerOffset === null ? '' : ` marker at ${record.markerOffset}`;
   const content =
     record.kind === 'control'
       ? ` coordinator epoch ${record.coordinatorEpoch ?? '?'}`
       : ` key ${record.key ?? 'null'} value ${record.value ?? 'null'}`;
-  return `  ${String(record.offset).padStart(8)}  ${record.verdict.padEnd(13)}${who}${sequence}${transaction}${decided}${content}`;
+  return `  ${String(record.offset).padStart(8)}  ${record.verdict.padEnd(13)}${producer}${sequence}${transaction}${marker}${content}`;
 }
 
-/** One partition: a head, then its records. */
+/** Renders a partition's header line, records and corruption. */
 export function renderPartition(report: PartitionReport): string {
   const { topic, partition, logStartOffset, lastStableOffset, logEndOffset, segments, damage, records } =
     report;
@@ -26,15 +26,15 @@ export function renderPartition(report: PartitionReport): string {
     head,
     ...records.map(renderRecord),
     ...(damage === null ? [] : [`  damage: ${damage}`]),
-    ...behindLines(report),
-    ...(report.sideFiles ?? []).map((sideFile) => `  ${damageLine(sideFile)}`),
+    ...renderAfterCorruption(report),
+    ...(report.sideFiles ?? []).map((corruptFile) => `  ${formatCorruption(corruptFile)}`),
   ]
-    .map(printable)
+    .map(escapeUnprintable)
     .join('\n');
 }
 
-/** Where reading goes on behind the damage, and what is there. */
-function behindLines({ damage, segments, behindDamage }: PartitionReport): readonly string[] {
+/** Renders the position of the first valid batch after a corruption, and the records from there on. */
+function renderAfterCorruption({ damage, segments, behindDamage }: PartitionReport): readonly string[] {
   if (damage === null || segments.length === 0) return [];
   if (behindDamage === undefined) return ['  no batch that can be trusted follows'];
   const { segment, position, offset, records } = behindDamage;
@@ -42,18 +42,18 @@ function behindLines({ damage, segments, behindDamage }: PartitionReport): reado
   return [`  reading goes on at offset ${offset}: ${file}, byte ${position}`, ...records.map(renderRecord)];
 }
 
-function damageLine({ file, damage }: SideFileDamage): string {
+function formatCorruption({ file, damage }: AuxiliaryFileCorruption): string {
   return `damage: ${file}: ${damage}`;
 }
 
-/** A damaged file that belongs to no partition. */
-export function renderSideFileDamage(sideFile: SideFileDamage): string {
-  return printable(damageLine(sideFile));
+/** Renders the corruption of a top-level file of a log directory. */
+export function renderAuxiliaryFileCorruption(corruptFile: AuxiliaryFileCorruption): string {
+  return escapeUnprintable(formatCorruption(corruptFile));
 }
 
-/** One entry of a file beside a log. */
-export function renderEntry(entry: SideEntry): string {
-  return printable(
+/** Renders one entry of an auxiliary file. */
+export function renderEntry(entry: AuxiliaryEntry): string {
+  return escapeUnprintable(
     `  ${Object.entries(entry)
       .map(([field, value]) => `${field}: ${value}`)
       .join(' ')}`,

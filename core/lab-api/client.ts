@@ -1,29 +1,29 @@
-/** The window's half of the contract: typed calls, and batches of events that are acknowledged when they have been drawn. */
 import type { Cancel } from '#core/base/clock.ts';
-import type { EventBatch } from '#core/observe/event-feed.ts';
+import type { EventBatch } from '#core/events/event-feed.ts';
 import type { CallName, InputOf, OutputOf } from './contract.ts';
 import { LabError, labError } from './lab-error.ts';
-import type { LabMessage, LabTransport, WindowMessage } from './transport.ts';
+import type { LabTransport, ServerMessage, WindowMessage } from './transport.ts';
 
-interface Waiting {
+interface PendingCall {
   readonly resolve: (value: never) => void;
   readonly reject: (error: LabError) => void;
 }
 
-/** Called with each batch; the next but one comes only after the promise has settled. */
-export type BatchListener = (batch: EventBatch) => void | Promise<void>;
+/** Handles an event batch, which is acknowledged when the promise settles. At most two batches are unacknowledged. */
+export type EventBatchListener = (batch: EventBatch) => void | Promise<void>;
 
+/** The renderer's RPC client. Makes typed calls and receives event batches, acknowledging each once it is processed. */
 export class LabClient {
   readonly #transport: LabTransport;
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #pending = new Map<number, PendingCall>();
   readonly #closeListeners = new Set<() => void>();
-  #listener: BatchListener | undefined;
+  #listener: EventBatchListener | undefined;
   #nextId = 1;
   #isClosed = false;
 
   constructor(transport: LabTransport) {
     this.#transport = transport;
-    transport.onMessage((message) => this.#receive(message as unknown as LabMessage));
+    transport.onMessage((message) => this.#receive(message as unknown as ServerMessage));
     transport.onClose(() => this.#onClosed());
   }
 
@@ -31,19 +31,25 @@ export class LabClient {
     return this.#isClosed;
   }
 
-  /** @throws {LabError} (as rejection) when the lab could not do it, or is gone: code 'DISCONNECTED'. */
+  /**
+   * Makes a call and resolves with its result.
+   *
+   * @throws {LabError} If the call fails. The code is `DISCONNECTED` if the connection is closed.
+   */
   call<N extends CallName>(name: N, input: InputOf<N>): Promise<OutputOf<N>> {
-    if (this.#isClosed) return Promise.reject(disconnected());
+    if (this.#isClosed) return Promise.reject(createDisconnectedError());
     const id = this.#nextId++;
     return new Promise((resolve, reject) => {
-      this.#waiting.set(id, { resolve, reject });
+      this.#pending.set(id, { resolve, reject });
       this.#send({ kind: 'call', id, name, input });
     });
   }
 
-  /** Asks for events after `sinceSeq` (as of a snapshot). One subscription at a time: a new one replaces the old. */
-  subscribe(options: { readonly sinceSeq: number; readonly onBatch: BatchListener }): Cancel {
-    const listener: BatchListener = (batch) => options.onBatch(batch);
+  /**
+   * Subscribes to the events after `sinceSeq`, usually the `seq` of a query result. Replaces any earlier subscription.
+   */
+  subscribe(options: { readonly sinceSeq: number; readonly onBatch: EventBatchListener }): Cancel {
+    const listener: EventBatchListener = (batch) => options.onBatch(batch);
     this.#listener = listener;
     if (!this.#isClosed) this.#send({ kind: 'subscribe', sinceSeq: options.sinceSeq });
     return () => {
@@ -53,7 +59,7 @@ export class LabClient {
     };
   }
 
-  /** Called once, when the lab is gone. */
+  /** Registers a listener that is called once when the connection closes. */
   onClose(listener: () => void): Cancel {
     this.#closeListeners.add(listener);
     return () => this.#closeListeners.delete(listener);
@@ -67,18 +73,18 @@ export class LabClient {
     this.#transport.send(message);
   }
 
-  #receive(message: LabMessage): void {
+  #receive(message: ServerMessage): void {
     if (message.kind === 'events') {
       void this.#deliver(message.batch);
       return;
     }
-    const waiting = this.#waiting.get(message.id);
-    this.#waiting.delete(message.id);
-    if (message.ok) waiting?.resolve(message.value as never);
-    else waiting?.reject(new LabError(message.failure));
+    const pending = this.#pending.get(message.id);
+    this.#pending.delete(message.id);
+    if (message.ok) pending?.resolve(message.value as never);
+    else pending?.reject(new LabError(message.failure));
   }
 
-  /** A listener that throws must not stop the flow: its error goes to whoever watches unhandled rejections. */
+  /** Delivers a batch and acknowledges it even if the listener throws. The error becomes an unhandled rejection. */
   async #deliver(batch: EventBatch): Promise<void> {
     try {
       await this.#listener?.(batch);
@@ -89,12 +95,12 @@ export class LabClient {
 
   #onClosed(): void {
     this.#isClosed = true;
-    for (const { reject } of this.#waiting.values()) reject(disconnected());
-    this.#waiting.clear();
+    for (const { reject } of this.#pending.values()) reject(createDisconnectedError());
+    this.#pending.clear();
     for (const listener of this.#closeListeners) listener();
   }
 }
 
-function disconnected(): LabError {
+function createDisconnectedError(): LabError {
   return labError('DISCONNECTED', 'The lab is gone.', 'Start Fencepost again.');
 }

@@ -1,30 +1,20 @@
 /**
- * Every call between the window and the lab, declared once. `LabHandlers` makes each an obligation of the server;
- * `LabClient.call` is typed by it. Names are `area.verb`; only what is declared here can be called.
+ * The RPC contract between the renderer and the lab. `LabHandlers` and `LabClient.call` derive their types from it.
+ * Calls are named `area.verb`, and undeclared calls are rejected.
  */
 
-import type { Json } from '#core/observe/events.ts';
+import type { Json } from '#core/events/events.ts';
 import { type Call, command, query } from './call.ts';
+import { snapshotContract } from './snapshot-contract.ts';
 import type {
   ConfigExaminationView,
-  ExamineInput,
-  KeyPlacesView,
-  PlaceInput,
+  ExamineConfigInput,
+  KeyPartitionsView,
+  PartitionKeysInput,
   ProducerValidationView,
-} from './config-views.ts';
-import type { DemoAction, DemoCheckpoint, DemoView } from './demo-views.ts';
-import { evidenceContract } from './evidence-contract.ts';
-import type { EvidenceScenario, EvidenceSelection } from './evidence-views.ts';
-import type { ExperimentName, ExperimentsView } from './experiment-views.ts';
-import type {
-  BatchPlaceView,
-  CensusView,
-  KnownHolesView,
-  OpenedPartitionView,
-  OpenedView,
-} from './opened-views.ts';
-import type { RecordContentsView } from './record-views.ts';
-import type { ScenarioRunView, ScenariosView, ScenarioVariant } from './scenario-views.ts';
+} from './views/config-views.ts';
+import type { DemoAction, DemoCheckpoint, DemoView } from './views/demo-views.ts';
+import type { ExperimentName, ExperimentsView } from './views/experiment-views.ts';
 import type {
   BatchView,
   ByteView,
@@ -36,29 +26,39 @@ import type {
   ProducerSettings,
   RejectedWriteDetails,
   RejectedWriteView,
-  Snapshot,
+  Sequenced,
   TimelineItem,
   TransactionRecordView,
   TransactionVersion,
   TransactionView,
-} from './views.ts';
+} from './views/lab-views.ts';
+import type {
+  BatchPositionView,
+  KnownGapsView,
+  LogSourceView,
+  OffsetSummaryView,
+  SourcePartitionView,
+} from './views/log-source-views.ts';
+import type { RecordContentsView } from './views/record-views.ts';
+import type { ScenarioRunView, ScenariosView, ScenarioVariant } from './views/scenario-views.ts';
+import type { SnapshotScenario, SnapshotSelection } from './views/snapshot-views.ts';
 import type { WindowSettings } from './window-settings.ts';
 import type { OwnershipView } from './workspace.ts';
 
 type ProcessRef = { readonly process: string };
 type PartitionRef = { readonly topic: string; readonly partition: number };
-/** One partition, or none in particular: `topic` null. */
+/** A topic partition, or no specific partition if `topic` is null. */
 type MaybePartitionRef = { readonly topic: string | null; readonly partition: number };
-type OpenedRef = { readonly id: string };
-/** What the size of a stretch of a log is counted in. */
-type StretchUnit = 'records' | 'batches';
+type LogSourceRef = { readonly id: string };
+/** The unit of a page's size limit. */
+type PageUnit = 'records' | 'batches';
 /** A segment's base offset, and a byte position in its `.log`. */
-type BatchPlace = { readonly segment: number; readonly position: number };
+type BatchPosition = { readonly segment: number; readonly position: number };
 
-type RecordPlace = { readonly offset: number; readonly bytesMax: number };
+type RecordQuery = { readonly offset: number; readonly bytesMax: number };
 
 export const labContract = {
-  ...evidenceContract,
+  ...snapshotContract,
   'lab.describe': query<null, LabView>(),
   'lab.ownership': query<null, OwnershipView>(),
   /** Deletes all of the lab's data, including the user's. The caller must have obtained confirmation. */
@@ -67,10 +67,10 @@ export const labContract = {
   'lab.updateWindowSettings': command<WindowSettings, null>(),
   'lab.setTransactionVersion': command<{ readonly transactionVersion: TransactionVersion }, LabView>(),
 
-  /** Lets time pass in the lab; answers when everything that fell due has run. */
+  /** Advances the lab's clock and responds once all timers that became due have run. */
   'clock.advance': command<{ readonly byMs: number }, { readonly nowMs: number }>(),
 
-  'demo.describe': query<null, Snapshot<DemoView>>(),
+  'demo.describe': query<null, Sequenced<DemoView>>(),
   /** Returns the screen at an index into `DemoView.steps`; null if there is no such step. */
   'demo.checkpoint': query<{ readonly step: number }, DemoCheckpoint | null>(),
   /** Performs one of `DemoView.actions` and responds when it has settled. Any other action is ignored. */
@@ -78,30 +78,30 @@ export const labContract = {
   /** Removes the current run and starts a new one. */
   'demo.reset': command<null, DemoView>(),
 
-  'scenarios.list': query<null, Snapshot<ScenariosView>>(),
-  /** Starts one run; `variant` null is the scenario's first. It goes on by itself, but for its question. */
+  'scenarios.list': query<null, Sequenced<ScenariosView>>(),
+  /** Starts a run, which pauses only for its quiz question. A null `variant` selects the first one. */
   'scenarios.run': command<
     { readonly scenario: string; readonly variant: ScenarioVariant | null },
     ScenarioRunView
   >(),
   /** Runs every variant of every scenario, without questions. */
   'scenarios.runAll': command<null, null>(),
-  /** Answers the question that is asked; null skips it. */
+  /** Submits the user's choice for the current quiz question. Null skips it. */
   'scenarios.answer': command<{ readonly option: string | null }, null>(),
-  /** What `evidence.export` takes to keep a finished run. */
+  /** Returns the `evidence.export` input that saves a finished run as a log snapshot. */
   'scenarios.evidence': query<
     { readonly run: number },
-    { readonly selection: EvidenceSelection; readonly scenario: EvidenceScenario }
+    { readonly selection: SnapshotSelection; readonly scenario: SnapshotScenario }
   >(),
-  /** Ends the run under way and those that wait. */
+  /** Cancels the current run and all queued runs. */
   'scenarios.cancel': command<null, null>(),
 
-  'experiments.describe': query<null, Snapshot<ExperimentsView>>(),
-  /** Starts one; it goes on by itself. */
+  'experiments.describe': query<null, Sequenced<ExperimentsView>>(),
+  /** Starts an experiment in the background. */
   'experiments.run': command<{ readonly experiment: ExperimentName }, null>(),
   'experiments.cancel': command<null, null>(),
 
-  'producers.list': query<null, Snapshot<readonly ProcessView[]>>(),
+  'producers.list': query<null, Sequenced<readonly ProcessView[]>>(),
   /** Validates the input of `producers.start` without side effects. */
   'producers.validate': query<ProducerSettings, ProducerValidationView>(),
   'producers.start': command<ProducerSettings, ProcessView>(),
@@ -116,115 +116,129 @@ export const labContract = {
   'producers.commit': command<ProcessRef, ProcessView>(),
   'producers.abort': command<ProcessRef, ProcessView>(),
   'producers.close': command<ProcessRef, ProcessView>(),
-  /** Auto mode: a transaction every so often; 0 turns it off. */
+  /** Makes the producer run transactions automatically at a fixed rate. 0 stops them. */
   'producers.setRate': command<ProcessRef & { readonly transactionsPerSecond: number }, ProcessView>(),
-  /** Takes an ended process off the stage. */
+  /** Removes an exited process from the list. */
   'producers.dismiss': command<ProcessRef, null>(),
 
   'topics.create': command<{ readonly topic: string; readonly partitions: number }, null>(),
 
-  'log.partitions': query<null, Snapshot<readonly PartitionView[]>>(),
-  /** The newest `recordsMax` records of each partition of `topics` (all that are not internal when empty), with readers. */
+  'log.partitions': query<null, Sequenced<readonly PartitionView[]>>(),
+  /**
+   * Returns the latest `recordsMax` records and the consumers of each partition. Empty `topics` selects all
+   * non-internal topics.
+   */
   'log.lanes': query<
     { readonly topics: readonly string[]; readonly recordsMax: number },
-    Snapshot<readonly LaneView[]>
+    Sequenced<readonly LaneView[]>
   >(),
   /**
-   * Batches from `fromOffset` on (or up to it, newest first): whole ones, until they hold `recordsMax` records; of one with more than
-   * 500 records a slice, which begins (or ends) at `fromOffset` and fits into `recordsMax`. With the unit `batches` they are
-   * `recordsMax` batches without their records. Downwards, something is answered as long as something is there.
+   * Returns a page of batches from `fromOffset`, in ascending (`up`) or descending (`down`) offset order.
+   *
+   * Whole batches are added until the page has `recordsMax` records. A batch of more than 500 records is sliced at
+   * `fromOffset` to fit. With the unit `batches`, the page has `recordsMax` batches without their records. A descending
+   * page is empty only if no earlier batch exists.
    */
   'log.batches': query<
     PartitionRef & {
       readonly fromOffset: number;
       readonly direction: 'up' | 'down';
       readonly recordsMax: number;
-      readonly unit?: StretchUnit | undefined;
+      readonly unit?: PageUnit | undefined;
     },
-    Snapshot<readonly BatchView[]>
+    Sequenced<readonly BatchView[]>
   >(),
   /** A rejected write with its recorded checks; null if it is no longer retained. */
   'log.rejectedWrite': query<{ readonly id: number }, RejectedWriteDetails | null>(),
   /** The latest rejected write of each partition that has no lane because it is internal or does not exist. */
   'log.rejectedWithoutLane': query<null, readonly RejectedWriteView[]>(),
-  /** The bytes of the batch at `baseOffset`, annotated. */
+  /** Returns the annotated bytes of the batch at `baseOffset`. */
   'log.batchBytes': query<PartitionRef & { readonly baseOffset: number }, ByteView>(),
-  /** Key, value and headers of a record, of each at most `bytesMax` bytes. */
-  'log.record': query<PartitionRef & RecordPlace, RecordContentsView>(),
-  /** A file of a segment, or of the partition, annotated; at most 64 KiB from `position`. */
+  /** Returns a record's key, value and headers, each truncated to `bytesMax` bytes. */
+  'log.record': query<PartitionRef & RecordQuery, RecordContentsView>(),
+  /** Returns up to 64 KiB of annotated bytes from a segment or partition file, starting at `position`. */
   'log.fileBytes': query<
     PartitionRef & { readonly segment: number; readonly kind: FileKind; readonly position: number },
     ByteView
   >(),
 
-  /** Offset of the first record whose timestamp is not before `timestampMs`; null when there is none. */
+  /** Returns the offset of the first record with a timestamp at or after `timestampMs`, or null. */
   'log.offsetForTime': query<
     PartitionRef & { readonly timestampMs: number },
     { readonly offset: number | null; readonly timestampMs: number }
   >(),
 
-  /** What was opened from elsewhere, read only: log directories, partition directories, single files. */
-  'opened.list': query<null, Snapshot<readonly OpenedView[]>>(),
-  /** Opens an absolute path. Opening it again answers what is open already. */
-  'opened.open': command<{ readonly path: string }, OpenedView>(),
-  'opened.close': command<OpenedRef, null>(),
-  /** Looks whether its files have changed; the lab does so by itself every few seconds. */
-  'opened.refresh': command<OpenedRef, OpenedView>(),
-  /** Waits a moment for the ends of the partitions; those that take longer come with the event `opened.changed`. */
-  'opened.partitions': query<OpenedRef, Snapshot<readonly OpenedPartitionView[]>>(),
-  /** Counts every offset of a partition, or of all when `topic` is null. Says how far it is by `inspect.progress`. */
-  'opened.census': query<OpenedRef & MaybePartitionRef, Snapshot<CensusView>>(),
-  /** Ends its census; the call that waits for it fails with CANCELLED. */
-  'opened.cancel': command<OpenedRef, null>(),
-  /** As log.batches. Damaged places are passed over. */
+  /** Lists the log sources: external log directories, partition directories and files that are open read-only. */
+  'opened.list': query<null, Sequenced<readonly LogSourceView[]>>(),
+  /** Opens an absolute path as a log source. Returns the existing source if the path is already open. */
+  'opened.open': command<{ readonly path: string }, LogSourceView>(),
+  'opened.close': command<LogSourceRef, null>(),
+  /** Checks a source for changed files. The lab also does this every few seconds. */
+  'opened.refresh': command<LogSourceRef, LogSourceView>(),
+  /**
+   * Lists a source's partitions, waiting briefly for their end offsets. `opened.changed` announces those that load
+   * later.
+   */
+  'opened.partitions': query<LogSourceRef, Sequenced<readonly SourcePartitionView[]>>(),
+  /** Computes the offset summary of a partition, or of all partitions if `topic` is null. Emits `inspect.progress`. */
+  'opened.census': query<LogSourceRef & MaybePartitionRef, Sequenced<OffsetSummaryView>>(),
+  /** Cancels a source's offset summary. The pending call fails with `CANCELLED`. */
+  'opened.cancel': command<LogSourceRef, null>(),
+  /** Like `log.batches`, for a log source. Skips corrupt regions. */
   'opened.records': query<
-    OpenedRef &
+    LogSourceRef &
       PartitionRef & {
         readonly fromOffset: number;
         readonly direction: 'up' | 'down';
         readonly recordsMax: number;
-        readonly unit?: StretchUnit | undefined;
+        readonly unit?: PageUnit | undefined;
       },
-    Snapshot<readonly BatchView[]>
+    Sequenced<readonly BatchView[]>
   >(),
-  /** Offset of the first record whose timestamp is not before `timestampMs`; null when there is none. */
+  /** Like `log.findOffsetForTime`, for a log source. */
   'opened.offsetForTime': query<
-    OpenedRef & PartitionRef & { readonly timestampMs: number },
+    LogSourceRef & PartitionRef & { readonly timestampMs: number },
     { readonly offset: number | null; readonly timestampMs: number }
   >(),
-  /** A file by its name, annotated; at most 64 KiB from `position`. `topic` null: a file of the opened folder itself. */
+  /**
+   * Returns up to 64 KiB of annotated bytes from a file. If `topic` is null, the file is in the opened directory
+   * itself.
+   */
   'opened.fileBytes': query<
-    OpenedRef & MaybePartitionRef & { readonly file: string; readonly position: number },
+    LogSourceRef & MaybePartitionRef & { readonly file: string; readonly position: number },
     ByteView
   >(),
-  /** The batch at a byte position of a segment, annotated; also a damaged one. */
-  'opened.batchBytes': query<OpenedRef & PartitionRef & BatchPlace, ByteView>(),
-  /** As log.record, of the batch at a byte position. */
-  'opened.record': query<OpenedRef & PartitionRef & BatchPlace & RecordPlace, RecordContentsView>(),
-  /** Null while not all batches were read unasked, and where there is too much to keep: a census tells then. */
-  'opened.holes': query<OpenedRef & PartitionRef, Snapshot<KnownHolesView | null>>(),
-  /** The next batch behind a byte position that can be trusted, be it in a later segment; null when there is none. */
-  'opened.nextBatch': query<OpenedRef & PartitionRef & BatchPlace, BatchPlaceView | null>(),
-  /** As opened.census, of the lab's own broker; its `inspect.progress` names `lab`. */
-  'census.read': query<MaybePartitionRef, Snapshot<CensusView>>(),
+  /** Returns the annotated bytes of the batch at a segment position, even if it is corrupt. */
+  'opened.batchBytes': query<LogSourceRef & PartitionRef & BatchPosition, ByteView>(),
+  /** Like `log.record`, for the batch at a segment position. */
+  'opened.record': query<LogSourceRef & PartitionRef & BatchPosition & RecordQuery, RecordContentsView>(),
+  /**
+   * Returns the offset gaps found by the background check. Null if the check is incomplete or its result is too large
+   * to keep; use the offset summary instead.
+   */
+  'opened.holes': query<LogSourceRef & PartitionRef, Sequenced<KnownGapsView | null>>(),
+  /** Returns the next valid batch after a position, possibly in a later segment, or null. */
+  'opened.nextBatch': query<LogSourceRef & PartitionRef & BatchPosition, BatchPositionView | null>(),
+  /** Computes the offset summary for the lab's broker. Its `inspect.progress` events use the ID `lab`. */
+  'census.read': query<MaybePartitionRef, Sequenced<OffsetSummaryView>>(),
   'census.cancel': command<null, null>(),
-  'transactions.list': query<null, Snapshot<readonly TransactionView[]>>(),
+  'transactions.list': query<null, Sequenced<readonly TransactionView[]>>(),
   /** Times out one open transaction now. The clock and other transactions are unaffected. */
   'transactions.skipToTimeout': command<{ readonly transactionalId: string }, null>(),
-  /** Records of `__transaction_state` about one id, oldest first. */
+  /** Returns the `__transaction_state` records of a transactional ID, oldest first. */
   'transactions.records': query<
     { readonly transactionalId: string },
-    Snapshot<readonly TransactionRecordView[]>
+    Sequenced<readonly TransactionRecordView[]>
   >(),
 
-  /** What a producer makes of a .properties file, under one generation of the Java client. */
-  'config.examine': query<ExamineInput, ConfigExaminationView>(),
-  /** Partitions of up to 1,000 keys under the rules of several clients. */
-  'keys.place': query<PlaceInput, KeyPlacesView>(),
+  /** Evaluates a `.properties` file as the given Java client version would. */
+  'config.examine': query<ExamineConfigInput, ConfigExaminationView>(),
+  /** Returns the partitions that several client libraries choose for up to 1,000 keys. */
+  'keys.place': query<PartitionKeysInput, KeyPartitionsView>(),
 
-  /** Everything on the timeline after event `sinceSeq`, oldest first, at most 5,000 items. */
-  'timeline.read': query<{ readonly sinceSeq: number }, Snapshot<readonly TimelineItem[]>>(),
-  /** A frame of the wire: the request's or the response's bytes, annotated. */
+  /** Returns up to 5,000 timeline items after event `sinceSeq`, oldest first. */
+  'timeline.read': query<{ readonly sinceSeq: number }, Sequenced<readonly TimelineItem[]>>(),
+  /** Returns the annotated bytes of a captured request or response. */
   'wire.frameBytes': query<{ readonly frame: number; readonly side: 'request' | 'response' }, ByteView>(),
 } as const;
 
@@ -233,7 +247,7 @@ export type CallName = keyof LabContract;
 export type InputOf<N extends CallName> = LabContract[N] extends Call<infer I, Json> ? I : never;
 export type OutputOf<N extends CallName> = LabContract[N] extends Call<Json, infer O> ? O : never;
 
-/** What the lab's side implements: every call, nothing else. */
+/** The server's implementation of the contract: one handler per call. */
 export type LabHandlers = {
   readonly [N in CallName]: (input: InputOf<N>) => Promise<OutputOf<N>> | OutputOf<N>;
 };

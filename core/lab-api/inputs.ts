@@ -1,4 +1,4 @@
-/** What each call accepts, checked at the border: a window of another version, or a stranger with the token, gets a sentence. */
+/** Input schemas for all calls. The server validates every input, because a client may be outdated or untrusted. */
 import {
   array,
   boolean,
@@ -21,18 +21,18 @@ import {
   union,
   variant,
 } from 'valibot';
+import { integerBetween, OFFSET_MAX, partitionNumber, topic, transactionalId } from './common-schemas.ts';
 import type { CallName, InputOf } from './contract.ts';
-import { DEMO_ACTION_KINDS } from './demo-views.ts';
-import { EVIDENCE_INPUTS } from './evidence-inputs.ts';
-import { EXPERIMENTS } from './experiment-views.ts';
-import { OFFSET_MAX, partitionNumber, topic, transactionalId, whole } from './input-shapes.ts';
+import { SNAPSHOT_INPUTS } from './snapshot-inputs.ts';
+import { DEMO_ACTION_KINDS } from './views/demo-views.ts';
+import { EXPERIMENTS } from './views/experiment-views.ts';
 import { WINDOW_SETTINGS } from './window-settings.ts';
 
-/** Ten years: nothing in Kafka takes longer. */
+/** Ten years, which exceeds any practical Kafka timeout. */
 const ADVANCE_MS_MAX = 10 * 366 * 86_400_000;
 const PARTITIONS_MAX = 100_000;
 
-const nothing = null_();
+const noInput = null_();
 const processRef = object({ process: pipe(string(), minLength(1), maxLength(16)) });
 const partition = { topic, partition: partitionNumber };
 const transactionVersion = object({ transactionVersion: union([literal(0), literal(1), literal(2)]) });
@@ -41,9 +41,9 @@ const producerSettings = object({
   name: pipe(string(), maxLength(200)),
   transactionalId: nullable(transactionalId),
   topic,
-  recordsPerTransaction: whole(1, 10_000),
+  recordsPerTransaction: integerBetween(1, 10_000),
   transactionsPerSecond: pipe(number(), minValue(0), maxValue(1000)),
-  transactionTimeoutMs: whole(1, 900_000),
+  transactionTimeoutMs: integerBetween(1, 900_000),
   config: record(string(), string()),
   profile: optional(picklist(['2.x', '3.x', '4.x'])),
 });
@@ -71,46 +71,46 @@ const keyInput = variant('kind', [
   object({ kind: literal('null') }),
 ]);
 
-/** Something opened. Its folders may be named as nobody's topics are. */
-const opened = { id: pipe(string(), regex(/^o[1-9][0-9]{0,9}$/, 'is not the id of anything opened')) };
-const openedPartition = {
-  ...opened,
+/** A log source ID. Its directory names need not be legal topic names. */
+const sourceRef = { id: pipe(string(), regex(/^o[1-9][0-9]{0,9}$/, 'is not the id of anything opened')) };
+const sourcePartition = {
+  ...sourceRef,
   topic: pipe(string(), minLength(1), maxLength(255)),
   partition: partition.partition,
 };
-const maybePartition = { topic: nullable(openedPartition.topic), partition: partition.partition };
-const batchPlace = object({
-  ...openedPartition,
-  segment: whole(0, OFFSET_MAX),
-  position: whole(0, OFFSET_MAX),
+const maybePartition = { topic: nullable(sourcePartition.topic), partition: partition.partition };
+const batchPosition = object({
+  ...sourcePartition,
+  segment: integerBetween(0, OFFSET_MAX),
+  position: integerBetween(0, OFFSET_MAX),
 });
 
-/** 16 MiB: what a person scrolls through. */
+/** The most that is displayed of a key, value or header. */
 const CONTENT_BYTES_MAX = 16 * 1024 * 1024;
-const recordPlace = { offset: whole(0, OFFSET_MAX), bytesMax: whole(1, CONTENT_BYTES_MAX) };
+const recordQuery = { offset: integerBetween(0, OFFSET_MAX), bytesMax: integerBetween(1, CONTENT_BYTES_MAX) };
 
 export const INPUTS: { readonly [N in CallName]: GenericSchema<unknown, InputOf<N>> } = {
-  ...EVIDENCE_INPUTS,
-  'lab.describe': nothing,
-  'lab.ownership': nothing,
+  ...SNAPSHOT_INPUTS,
+  'lab.describe': noInput,
+  'lab.ownership': noInput,
   'lab.reset': object({ includeProgress: boolean() }),
   'lab.updateWindowSettings': WINDOW_SETTINGS,
   'lab.setTransactionVersion': transactionVersion,
-  'clock.advance': object({ byMs: whole(0, ADVANCE_MS_MAX) }),
-  'demo.describe': nothing,
-  'demo.checkpoint': object({ step: whole(0, OFFSET_MAX) }),
+  'clock.advance': object({ byMs: integerBetween(0, ADVANCE_MS_MAX) }),
+  'demo.describe': noInput,
+  'demo.checkpoint': object({ step: integerBetween(0, OFFSET_MAX) }),
   'demo.act': object({ kind: picklist(DEMO_ACTION_KINDS), producer: picklist(['A', 'B']) }),
-  'demo.reset': nothing,
-  'scenarios.list': nothing,
+  'demo.reset': noInput,
+  'scenarios.list': noInput,
   'scenarios.run': object({ scenario: scenarioId, variant: nullable(scenarioVariant) }),
-  'scenarios.runAll': nothing,
+  'scenarios.runAll': noInput,
   'scenarios.answer': object({ option: nullable(pipe(string(), maxLength(100))) }),
-  'scenarios.evidence': object({ run: whole(1, OFFSET_MAX) }),
-  'scenarios.cancel': nothing,
-  'experiments.describe': nothing,
+  'scenarios.evidence': object({ run: integerBetween(1, OFFSET_MAX) }),
+  'scenarios.cancel': noInput,
+  'experiments.describe': noInput,
   'experiments.run': object({ experiment: picklist(EXPERIMENTS) }),
-  'experiments.cancel': nothing,
-  'producers.list': nothing,
+  'experiments.cancel': noInput,
+  'producers.list': noInput,
   'producers.validate': producerSettings,
   'producers.start': producerSettings,
   'producers.twin': processRef,
@@ -119,7 +119,7 @@ export const INPUTS: { readonly [N in CallName]: GenericSchema<unknown, InputOf<
   'producers.kill': processRef,
   'producers.restart': processRef,
   'producers.begin': processRef,
-  'producers.send': object({ ...processRef.entries, count: whole(1, 10_000) }),
+  'producers.send': object({ ...processRef.entries, count: integerBetween(1, 10_000) }),
   'producers.commit': processRef,
   'producers.abort': processRef,
   'producers.close': processRef,
@@ -128,55 +128,55 @@ export const INPUTS: { readonly [N in CallName]: GenericSchema<unknown, InputOf<
     transactionsPerSecond: pipe(number(), minValue(0), maxValue(1000)),
   }),
   'producers.dismiss': processRef,
-  'topics.create': object({ topic, partitions: whole(1, 1000) }),
-  'log.partitions': nothing,
-  'log.lanes': object({ topics: array(topic), recordsMax: whole(1, 5000) }),
+  'topics.create': object({ topic, partitions: integerBetween(1, 1000) }),
+  'log.partitions': noInput,
+  'log.lanes': object({ topics: array(topic), recordsMax: integerBetween(1, 5000) }),
   'log.batches': object({
     ...partition,
-    fromOffset: whole(0, OFFSET_MAX),
+    fromOffset: integerBetween(0, OFFSET_MAX),
     direction: picklist(['up', 'down']),
-    recordsMax: whole(1, 5000),
+    recordsMax: integerBetween(1, 5000),
     unit: optional(picklist(['records', 'batches'])),
   }),
-  'log.record': object({ ...partition, ...recordPlace }),
-  'log.rejectedWrite': object({ id: whole(0, OFFSET_MAX) }),
-  'log.rejectedWithoutLane': nothing,
-  'log.batchBytes': object({ ...partition, baseOffset: whole(0, OFFSET_MAX) }),
+  'log.record': object({ ...partition, ...recordQuery }),
+  'log.rejectedWrite': object({ id: integerBetween(0, OFFSET_MAX) }),
+  'log.rejectedWithoutLane': noInput,
+  'log.batchBytes': object({ ...partition, baseOffset: integerBetween(0, OFFSET_MAX) }),
   'log.fileBytes': object({
     ...partition,
-    segment: whole(0, OFFSET_MAX),
+    segment: integerBetween(0, OFFSET_MAX),
     kind: fileKind,
-    position: whole(0, OFFSET_MAX),
+    position: integerBetween(0, OFFSET_MAX),
   }),
-  'log.offsetForTime': object({ ...partition, timestampMs: whole(0, OFFSET_MAX) }),
-  'opened.list': nothing,
+  'log.offsetForTime': object({ ...partition, timestampMs: integerBetween(0, OFFSET_MAX) }),
+  'opened.list': noInput,
   'opened.open': object({ path: pipe(string(), minLength(1), maxLength(4096)) }),
-  'opened.close': object(opened),
-  'opened.refresh': object(opened),
-  'opened.partitions': object(opened),
-  'opened.census': object({ ...opened, ...maybePartition }),
-  'opened.cancel': object(opened),
+  'opened.close': object(sourceRef),
+  'opened.refresh': object(sourceRef),
+  'opened.partitions': object(sourceRef),
+  'opened.census': object({ ...sourceRef, ...maybePartition }),
+  'opened.cancel': object(sourceRef),
   'opened.records': object({
-    ...openedPartition,
-    fromOffset: whole(0, OFFSET_MAX),
+    ...sourcePartition,
+    fromOffset: integerBetween(0, OFFSET_MAX),
     direction: picklist(['up', 'down']),
-    recordsMax: whole(1, 5000),
+    recordsMax: integerBetween(1, 5000),
     unit: optional(picklist(['records', 'batches'])),
   }),
-  'opened.offsetForTime': object({ ...openedPartition, timestampMs: whole(0, OFFSET_MAX) }),
+  'opened.offsetForTime': object({ ...sourcePartition, timestampMs: integerBetween(0, OFFSET_MAX) }),
   'opened.fileBytes': object({
-    ...opened,
+    ...sourceRef,
     ...maybePartition,
     file: pipe(string(), regex(/^[A-Za-z0-9._-]{1,255}$/, 'is not the name of a file')),
-    position: whole(0, OFFSET_MAX),
+    position: integerBetween(0, OFFSET_MAX),
   }),
-  'opened.record': object({ ...batchPlace.entries, ...recordPlace }),
-  'opened.holes': object(openedPartition),
-  'opened.batchBytes': batchPlace,
-  'opened.nextBatch': batchPlace,
+  'opened.record': object({ ...batchPosition.entries, ...recordQuery }),
+  'opened.holes': object(sourcePartition),
+  'opened.batchBytes': batchPosition,
+  'opened.nextBatch': batchPosition,
   'census.read': object(maybePartition),
-  'census.cancel': nothing,
-  'transactions.list': nothing,
+  'census.cancel': noInput,
+  'transactions.list': noInput,
   'transactions.skipToTimeout': object({ transactionalId }),
   'transactions.records': object({ transactionalId }),
   'config.examine': object({
@@ -186,9 +186,12 @@ export const INPUTS: { readonly [N in CallName]: GenericSchema<unknown, InputOf<
   }),
   'keys.place': object({
     keys: pipe(array(keyInput), maxLength(1000)),
-    partitions: whole(1, PARTITIONS_MAX),
-    partitionsAfter: nullable(whole(1, PARTITIONS_MAX)),
+    partitions: integerBetween(1, PARTITIONS_MAX),
+    partitionsAfter: nullable(integerBetween(1, PARTITIONS_MAX)),
   }),
-  'timeline.read': object({ sinceSeq: whole(0, OFFSET_MAX) }),
-  'wire.frameBytes': object({ frame: whole(1, OFFSET_MAX), side: picklist(['request', 'response']) }),
+  'timeline.read': object({ sinceSeq: integerBetween(0, OFFSET_MAX) }),
+  'wire.frameBytes': object({
+    frame: integerBetween(1, OFFSET_MAX),
+    side: picklist(['request', 'response']),
+  }),
 };

@@ -1,7 +1,7 @@
-import { saidOf } from './said.ts';
-import type { LabFailure } from './views.ts';
+import { parseMessage } from './message.ts';
+import type { LabFailure } from './views/lab-views.ts';
 
-/** A call that could not be done, with what a person is told: what happened, and what to do. */
+/** A failed lab call, with a message and a hint for the user. */
 export class LabError extends Error {
   override readonly name = 'LabError';
   readonly failure: LabFailure;
@@ -12,14 +12,23 @@ export class LabError extends Error {
   }
 }
 
-/** A refusal by the lab itself. `code` is in UPPER_SNAKE_CASE; `hint` says what to do. Both sentences stand in `sentences/`. */
+/**
+ * Creates an error that originates in the lab. `message` and `hint` must match English templates in
+ * core/lab-api/messages to be translated.
+ *
+ * @param code An error code in UPPER_SNAKE_CASE.
+ * @param hint The suggested remedy.
+ */
 export function labError(code: string, message: string, hint: string | null = null): LabError {
-  return new LabError(failureOf({ code, exception: null, message, hint }));
+  return new LabError(createLabFailure({ code, exception: null, message, hint }));
 }
 
-/** What a person is told, with the sentences that the window has words for. */
-export function failureOf(failure: Omit<LabFailure, 'says'>): LabFailure {
+/** Adds the translatable forms of a failure's message and hint. */
+export function createLabFailure(failure: Omit<LabFailure, 'says'>): LabFailure {
   const { message, hint } = failure;
-  const says = { message: saidOf(message, 'failure'), hint: hint === null ? null : saidOf(hint, 'hint') };
-  return { ...failure, says };
+  const messages = {
+    message: parseMessage(message, 'failure'),
+    hint: hint === null ? null : parseMessage(hint, 'hint'),
+  };
+  return { ...failure, says: messages };
 }

@@ -1,18 +1,18 @@
 /**
- * The lab's half of the contract. An allow-list: only what the contract declares can be called, with inputs of the declared
- * shape. Handlers start in the order in which their calls arrived.
+ * The lab's RPC server. Accepts only calls declared in the contract, validates their inputs and starts handlers in
+ * arrival order.
  */
 import { type GenericSchema, literal, number, object, safeParse, string, unknown, variant } from 'valibot';
 import type { Cancel } from '#core/base/clock.ts';
-import type { EventBatch, EventFeed } from '#core/observe/event-feed.ts';
-import type { Json } from '#core/observe/events.ts';
+import type { EventBatch, EventFeed } from '#core/events/event-feed.ts';
+import type { Json } from '#core/events/events.ts';
 import { type CallName, type LabHandlers, labContract } from './contract.ts';
 import { INPUTS } from './inputs.ts';
 import { LabError, labError } from './lab-error.ts';
-import type { LabMessage, LabTransport } from './transport.ts';
-import type { LabFailure } from './views.ts';
+import type { LabTransport, ServerMessage } from './transport.ts';
+import type { LabFailure } from './views/lab-views.ts';
 
-/** What a window may say. */
+/** Schema of incoming messages. */
 const windowMessage = variant('kind', [
   object({ kind: literal('call'), id: number(), name: string(), input: unknown() }),
   object({ kind: literal('subscribe'), sinceSeq: number() }),
@@ -23,19 +23,19 @@ const windowMessage = variant('kind', [
 export interface ServeOptions {
   readonly transport: LabTransport;
   readonly handlers: LabHandlers;
-  /** Makes the feed of this window; it starts when the window subscribes. */
+  /** Creates the window's event feed, which starts when the window subscribes. */
   readonly openFeed: (send: (batch: EventBatch) => void) => EventFeed;
-  /** Turns what a handler threw into what a person is told. */
+  /** Converts an error thrown by a handler to a user-facing failure. */
   readonly describeFailure: (error: unknown) => LabFailure;
 }
 
-/** Answers one window until it goes away, or until the returned function is called. */
+/** Serves one window's calls until it disconnects or the returned function is called. */
 export function serveLab(options: ServeOptions): Cancel {
   const { transport, handlers } = options;
-  const send = (message: LabMessage): void => transport.send(message as Json);
+  const send = (message: ServerMessage): void => transport.send(message as Json);
   const feed = options.openFeed((batch) => send({ kind: 'events', batch }));
 
-  const answer = async (id: number, name: string, input: unknown): Promise<void> => {
+  const handleCall = async (id: number, name: string, input: unknown): Promise<void> => {
     try {
       const value = await dispatch(handlers, name, input);
       send({ kind: 'answer', id, ok: true, value });
@@ -47,10 +47,10 @@ export function serveLab(options: ServeOptions): Cancel {
 
   transport.onMessage((received) => {
     const parsed = safeParse(windowMessage, received);
-    // Whoever does not speak the protocol is not our window.
+    // Disconnect clients that violate the protocol.
     if (!parsed.success) return transport.close();
     const message = parsed.output;
-    if (message.kind === 'call') void answer(message.id, message.name, message.input);
+    if (message.kind === 'call') void handleCall(message.id, message.name, message.input);
     else if (message.kind === 'subscribe') feed.start(message.sinceSeq);
     else if (message.kind === 'unsubscribe') feed.stop();
     else feed.acknowledge();

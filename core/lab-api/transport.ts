@@ -1,30 +1,30 @@
 /**
- * What the window and the lab say to each other, and what carries it. The carriers (a MessagePort in Electron, a WebSocket on
- * loopback, a pair of arrays in tests) know nothing of the messages.
+ * RPC messages and the transport interface. Transports treat messages as opaque: a MessagePort in Electron, a loopback
+ * WebSocket in a browser, and in-memory queues in tests.
  */
-import type { EventBatch } from '#core/observe/event-feed.ts';
-import type { Json } from '#core/observe/events.ts';
-import type { LabFailure } from './views.ts';
+import type { EventBatch } from '#core/events/event-feed.ts';
+import type { Json } from '#core/events/events.ts';
+import type { LabFailure } from './views/lab-views.ts';
 
-/** A two-way carrier of messages, in order, once each. */
+/** A bidirectional channel that delivers each message once and in order. */
 export type LabTransport = {
   send(message: Json): void;
-  /** Takes the one listener. Messages that came before are handed to it first. */
+  /** Sets the only message listener. Messages received earlier are delivered to it first. */
   onMessage(listener: (message: Json) => void): void;
-  /** Takes one listener; called once, when the other side is gone or `close` was called. */
+  /** Sets a listener that is called once, when either side closes the transport. */
   onClose(listener: () => void): void;
   close(): void;
 };
 
-/** From the window. `subscribe` replaces an earlier one; `ack` says that one batch was drawn. */
+/** A message from the renderer. `subscribe` replaces any earlier subscription; `ack` acknowledges one event batch. */
 export type WindowMessage =
   | { readonly kind: 'call'; readonly id: number; readonly name: string; readonly input: Json }
   | { readonly kind: 'subscribe'; readonly sinceSeq: number }
   | { readonly kind: 'unsubscribe' }
   | { readonly kind: 'ack' };
 
-/** From the lab. */
-export type LabMessage =
+/** A message from the lab: a response or an event batch. */
+export type ServerMessage =
   | { readonly kind: 'answer'; readonly id: number; readonly ok: true; readonly value: Json }
   | { readonly kind: 'answer'; readonly id: number; readonly ok: false; readonly failure: LabFailure }
   | { readonly kind: 'events'; readonly batch: EventBatch };

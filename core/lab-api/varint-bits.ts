@@ -1,8 +1,10 @@
-/** The bits of a varint, found where they are shown: a ruler has thousands of varints, and one of them is looked at. */
-import type { VarintBits } from './byte-views.ts';
+/**
+ * Splits varints into bits on demand, because a hex view has thousands of them and only the selected one is expanded.
+ */
+import type { VarintBits } from './views/byte-views.ts';
 
-/** Types of fields that are varints, and whether they are zig-zag. */
-const VARINTS: { readonly [type: string]: boolean } = {
+/** Maps each varint field type to whether it uses zig-zag encoding. */
+const IS_ZIGZAG_BY_TYPE: { readonly [type: string]: boolean } = {
   varint: true,
   varlong: true,
   'unsigned varint': false,
@@ -10,13 +12,16 @@ const VARINTS: { readonly [type: string]: boolean } = {
 /** A varlong has ten bytes at most. */
 const BYTES_MAX = 10;
 
-/** The bits of a field of this type (`varint`, `varlong`, `unsigned varint`) with these bytes in hex; undefined when it is no varint. */
-export function varintBits(type: string, hex: string): VarintBits | undefined {
-  const isZigZag = VARINTS[type];
+/**
+ * Splits a hex-encoded `varint`, `varlong` or `unsigned varint` into bit groups. Returns undefined for other types or
+ * invalid bytes.
+ */
+export function parseVarintBits(type: string, hex: string): VarintBits | undefined {
+  const isZigZag = IS_ZIGZAG_BY_TYPE[type];
   const size = hex.length / 2;
   if (isZigZag === undefined || size === 0 || size > BYTES_MAX) return undefined;
   const bytes = Array.from({ length: size }, (_, i) => Number.parseInt(hex.slice(i * 2, i * 2 + 2), 16));
-  // The last byte of a number ends it: a field of more than a varint is none.
+  // In a single varint, every byte except the last has the continuation bit set.
   if (bytes.some((byte, i) => byte < 0x80 !== (i === size - 1))) return undefined;
   const groups = bytes.map((byte) => (byte & 0x7f).toString(2).padStart(7, '0'));
   return { groups, raw: String(BigInt(`0b${groups.toReversed().join('')}`)), isZigZag };

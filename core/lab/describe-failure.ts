@@ -1,26 +1,30 @@
 import { AssertionError } from '#core/base/assert.ts';
-import { ConfigException } from '#core/config/config-exception.ts';
-import { failureOf, LabError } from '#core/lab-api/lab-error.ts';
-import { saidOf } from '#core/lab-api/said.ts';
-import type { LabFailure } from '#core/lab-api/views.ts';
+import { ConfigException } from '#core/config/definition/config-exception.ts';
+import { createLabFailure, LabError } from '#core/lab-api/lab-error.ts';
+import { parseMessage } from '#core/lab-api/message.ts';
+import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import { IllegalStateError, KafkaError } from '#core/protocol/kafka-error.ts';
 
-/** What a person is told about anything that was thrown. */
+/** Converts any thrown value to a user-facing failure. */
 export function describeFailure(error: unknown): LabFailure {
   if (error instanceof LabError) return error.failure;
-  return error instanceof KafkaError ? kafkaFailure(error) : failureOf(described(error));
+  return error instanceof KafkaError
+    ? describeKafkaError(error)
+    : createLabFailure(describeOtherError(error));
 }
 
-/** An error of Kafka: its meaning, unless something more telling was said with it. */
-function kafkaFailure({ error, exception, message }: KafkaError): LabFailure {
-  const { code, says, hint } = ERRORS[error];
-  const isPlain = message === error;
-  const reason = isPlain ? ({ key: `lab.kafka.${error}`, params: {} } as const) : saidOf(message, 'failure');
+/** Describes a Kafka error by its own message if it has one, otherwise by the error code's standard description. */
+function describeKafkaError({ error, exception, message }: KafkaError): LabFailure {
+  const { code, description, hint } = ERRORS[error];
+  const hasDefaultMessage = message === error;
+  const reason = hasDefaultMessage
+    ? ({ key: `lab.kafka.${error}`, params: {} } as const)
+    : parseMessage(message, 'failure');
   return {
     code: error,
     exception,
-    message: `${code} ${error}: ${isPlain ? says : message}`,
+    message: `${code} ${error}: ${hasDefaultMessage ? description : message}`,
     hint,
     says: {
       message: { key: 'lab.kafka', params: { code: String(code), name: error, reason } },
@@ -29,7 +33,7 @@ function kafkaFailure({ error, exception, message }: KafkaError): LabFailure {
   };
 }
 
-function described(error: unknown): Omit<LabFailure, 'says'> {
+function describeOtherError(error: unknown): Omit<LabFailure, 'says'> {
   if (error instanceof ConfigException) {
     return { code: 'CONFIG', exception: 'ConfigException', message: error.message, hint: null };
   }
@@ -37,11 +41,11 @@ function described(error: unknown): Omit<LabFailure, 'says'> {
     return { code: 'ILLEGAL_STATE', exception: error.exception, message: error.message, hint: null };
   }
   const message = error instanceof Error ? error.message : String(error);
-  const isOurs = error instanceof AssertionError || error instanceof TypeError;
+  const isBug = error instanceof AssertionError || error instanceof TypeError;
   return {
-    code: isOurs ? 'LAB_BUG' : 'FAILED',
+    code: isBug ? 'LAB_BUG' : 'FAILED',
     exception: null,
-    message: isOurs ? `The lab has a bug: ${message}` : message,
-    hint: isOurs ? 'Start the lab again; what is in the logs is safe.' : null,
+    message: isBug ? `The lab has a bug: ${message}` : message,
+    hint: isBug ? 'Start the lab again; what is in the logs is safe.' : null,
   };
 }

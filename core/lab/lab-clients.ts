@@ -1,11 +1,11 @@
-/** What the lab itself does as a client: it creates topics and writes plain records over the wire, as anybody would. */
+/** Operations that the lab performs on its own broker as an ordinary Kafka client. */
 
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 
 /** A record with an explicit partition. */
-export interface PlacedRecord {
+export interface PartitionedRecord {
   readonly partition: number;
   readonly key: string;
   readonly value: string;
@@ -16,6 +16,7 @@ export interface LabClientOptions {
   readonly bootstrap: string;
 }
 
+/** Creates a topic with replication factor 1 through the admin client. */
 export async function createTopic(
   { platform, bootstrap }: LabClientOptions,
   topic: string,
@@ -32,11 +33,11 @@ export async function createTopic(
   }
 }
 
-/** Records that no transaction owns, from a producer that has no id. */
+/** Writes records with a non-idempotent, non-transactional producer and waits for their acknowledgement. */
 export async function writePlain(
   { platform, bootstrap }: LabClientOptions,
   topic: string,
-  records: readonly PlacedRecord[],
+  records: readonly PartitionedRecord[],
 ): Promise<void> {
   const producer = new KafkaProducer({
     platform,

@@ -1,15 +1,6 @@
-/**
- * The lab's clock: another clock, set forward by hand, so that what takes Kafka a week is seen in a second.
- *
- * `advance` lets time pass in hops. A hop goes to the next timer that is due, but never less than a thousandth of the way: then all
- * that have become due run, in the order of their times, and see the time at the end of the hop. So a short way is exact, and a week
- * costs a thousand hops however often something repeats.
- *
- * Both times move, wall and monotonic: it is time that passes, not a clock that is corrected. Processes outside keep their own.
- */
 import type { Cancel, Clock } from '#core/base/clock.ts';
 
-const HOPS_MAX = 1000;
+const STEPS_MAX = 1000;
 
 interface Timer {
   readonly atMs: number;
@@ -18,6 +9,15 @@ interface Timer {
   cancel: Cancel;
 }
 
+/**
+ * A clock that can be fast-forwarded, so that behaviour that takes Kafka a week can be shown in a second.
+ *
+ * `advance` moves in steps. Each step goes to the next timer but covers at least 1/1000 of the interval. All due timers
+ * then run in deadline order and see the time at the end of the step. Short advances are therefore exact, and long ones
+ * take at most 1,000 steps.
+ *
+ * Both wall-clock and monotonic time advance. Other processes are unaffected.
+ */
 export class LabClock implements Clock {
   readonly #clock: Clock;
   readonly #timers = new Set<Timer>();
@@ -37,7 +37,7 @@ export class LabClock implements Clock {
     return this.#clock.monotonicMs() + this.#shiftMs;
   }
 
-  /** How far this clock is ahead of the one below, ms. */
+  /** The offset from the underlying clock. */
   get shiftMs(): number {
     return this.#shiftMs;
   }
@@ -57,22 +57,22 @@ export class LabClock implements Clock {
     };
   }
 
-  /** Lets `byMs` (0 or more) pass and runs what falls due on the way; one advance at a time. */
+  /** Advances time by `byMs` (non-negative) and runs the timers that become due. Concurrent calls are queued. */
   advance(byMs: number): Promise<void> {
     const advanced = this.#advancing.then(() => this.#advance(byMs));
-    // What a timer throws is told to whoever asked for this advance; the next one is not hindered.
+    // The caller receives any error that a timer throws; later advances still run.
     this.#advancing = advanced.catch(() => undefined);
     return advanced;
   }
 
   async #advance(byMs: number): Promise<void> {
     const finalShiftMs = this.#shiftMs + byMs;
-    const hopMsMin = byMs / HOPS_MAX;
+    const stepMsMin = byMs / STEPS_MAX;
     while (this.#shiftMs < finalShiftMs) {
       const nextMs = this.#nextAtMs() - this.monotonicMs();
-      this.#shiftMs = Math.min(finalShiftMs, this.#shiftMs + Math.max(nextMs, hopMsMin));
+      this.#shiftMs = Math.min(finalShiftMs, this.#shiftMs + Math.max(nextMs, stepMsMin));
       this.#runDue();
-      // What the timers have set going gets its turn before the next hop.
+      // Yield, so that work started by the timers runs before the next step.
       await new Promise<void>((resolve) => this.#clock.schedule(0, resolve));
     }
   }
@@ -90,7 +90,10 @@ export class LabClock implements Clock {
     for (const timer of due) this.#run(timer);
   }
 
-  /** Once: the clock below and an advance may both find it due, and one timer may cancel another. */
+  /**
+   * Runs a timer at most once. Both the underlying clock and `advance` can trigger it, and another timer may have
+   * cancelled it.
+   */
   #run(timer: Timer): void {
     if (!this.#timers.delete(timer)) return;
     timer.cancel();

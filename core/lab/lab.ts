@@ -1,41 +1,36 @@
-/**
- * The lab: one broker, the processes and readers around it, and what is remembered of them. Windows reach it through the calls of
- * the contract (see serve-window.ts), the command line and the tests also directly.
- */
-
 import type { Platform } from '#core/base/platform.ts';
 import { Scope } from '#core/base/scope.ts';
 import { Broker } from '#core/broker/broker.ts';
-import { Interceptor } from '#core/broker/interceptor.ts';
+import { Interceptor } from '#core/broker/network/interceptor.ts';
 import type { TransactionDescription } from '#core/coordinator/transaction/list-transactions.ts';
+import { EventBus } from '#core/events/event-bus.ts';
+import type { EventPayload } from '#core/events/events.ts';
+import { Journal } from '#core/events/journal.ts';
 import { InlineScanWorker, type ScanWorker } from '#core/inspect/scan/scan-worker.ts';
-import type { MachineView } from '#core/lab-api/experiment-views.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import type { LabView, TransactionVersion } from '#core/lab-api/views.ts';
+import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
+import type { LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
-import { EventBus } from '#core/observe/event-bus.ts';
-import type { EventOf } from '#core/observe/events.ts';
-import { Journal } from '#core/observe/journal.ts';
 import type { BrokerLauncher } from './brokers/broker-launcher.ts';
+import { isUserVisibleEvent } from './consumers/consumer-client-id.ts';
+import { ConsumerPool } from './consumers/consumer-pool.ts';
+import type { Delivery, Isolation } from './consumers/lab-consumer.ts';
 import { Demo } from './demo/demo.ts';
-import { type DeskMachine, EvidenceDesk } from './evidence/evidence-desk.ts';
-import { Experiments } from './experiments/experiments.ts';
+import { ExperimentRunner } from './experiments/experiment-runner.ts';
 import { FrameStore } from './frames/frame-store.ts';
-import { EpochLadders } from './history/epoch-ladders.ts';
+import { EpochHistory } from './history/epoch-history.ts';
 import { ProducerHistory } from './history/producer-history.ts';
-import type { PlacedRecord } from './lab-clients.ts';
+import type { PartitionedRecord } from './lab-clients.ts';
 import { createTopic, type LabClientOptions, writePlain } from './lab-clients.ts';
 import { LabClock } from './lab-clock.ts';
 import { RejectedWrites } from './logs/rejected-writes.ts';
-import { OpenedThings } from './opened/opened-things.ts';
+import { LogSourceRegistry } from './opened/log-source-registry.ts';
 import type { ProcessLauncher } from './producers/launcher.ts';
-import { apiOf } from './producers/output-tone.ts';
-import { ProcessStage } from './producers/process-stage.ts';
-import type { Delivery, Isolation } from './readers/lab-consumer.ts';
-import { isOfInterest } from './readers/reader-client-id.ts';
-import { ReaderPool } from './readers/reader-pool.ts';
-import type { ScenarioWorld } from './scenarios/scenario-world.ts';
-import { Scenarios } from './scenarios/scenarios.ts';
+import { parseResponseLine } from './producers/output-tone.ts';
+import { ProcessManager } from './producers/process-manager.ts';
+import type { LabContext } from './scenarios/runner/lab-context.ts';
+import { ScenarioRunner } from './scenarios/runner/scenario-runner.ts';
+import { type SnapshotPlatform, SnapshotService } from './snapshots/snapshot-service.ts';
 import { StateStore } from './state-store.ts';
 import { LaneViews } from './views/lane-views.ts';
 import { Workspaces } from './workspaces.ts';
@@ -43,26 +38,30 @@ import { Workspaces } from './workspaces.ts';
 export interface LabOptions {
   readonly platform: Platform;
   readonly launcher: ProcessLauncher;
-  /** Starts brokers beside the lab's own. */
+  /** Launches additional broker processes. */
   readonly brokers: BrokerLauncher;
-  /** The data directory; Kafka's layout. */
+  /** The data directory, in Kafka's layout. */
   readonly directory: string;
   /** The broker's port; 0 picks a free one. */
   readonly port: number;
   readonly transactionVersion?: TransactionVersion;
-  /** Hears how far the check of logs is that were not closed in order, before there is a lab to ask. */
-  readonly onRecovering?: (recovering: EventOf<'log.recovering'>) => void;
-  /** What evidence packs need of the machine; without it there are none. */
-  readonly desk?: DeskMachine;
-  /** Where long scans run; in slices of this thread when left out. */
+  /** Reports the progress of log recovery after an unclean shutdown, before `start` resolves. */
+  readonly onRecovering?: (recovering: EventPayload<'log.recovering'>) => void;
+  /** Host support for log snapshots, which are unavailable if this is omitted. */
+  readonly snapshotPlatform?: SnapshotPlatform;
+  /** Runs long scans. If omitted, they run on this thread and yield periodically. */
   readonly scans?: ScanWorker;
-  /** Where the lab runs, for measurements. */
+  /** A description of the host, reported with experiment results. */
   readonly machine: MachineView;
 }
 
-export class Lab implements ScenarioWorld {
+/**
+ * The composition root of the lab: one broker, its producer processes and consumers, and their recorded history.
+ * Windows use it through the lab API (see `serveWindow`); the CLI and tests also call it directly.
+ */
+export class Lab implements LabContext {
   readonly platform: Platform;
-  /** The time of the broker and of everything in the lab; can be advanced. */
+  /** The clock shared by the broker and the lab. Can be fast-forwarded. */
   readonly clock: LabClock;
   readonly directory: string;
   /** Lab state that survives a restart. */
@@ -72,40 +71,43 @@ export class Lab implements ScenarioWorld {
   readonly bus: EventBus;
   readonly journal: Journal;
   readonly frames: FrameStore;
-  readonly evidence: EvidenceDesk | undefined;
+  readonly snapshots: SnapshotService | undefined;
   readonly rejectedWrites: RejectedWrites;
   readonly history: ProducerHistory;
-  readonly ladders: EpochLadders;
-  readonly stage: ProcessStage;
+  readonly epochHistory: EpochHistory;
+  readonly processes: ProcessManager;
   readonly workspaces: Workspaces;
-  readonly readers: ReaderPool;
+  readonly consumers: ConsumerPool;
   readonly lanes: LaneViews;
-  /** What was opened from elsewhere. */
-  readonly opened: OpenedThings;
+  /** The opened external log directories. */
+  readonly opened: LogSourceRegistry;
   readonly demo: Demo;
-  readonly scenarios: Scenarios;
-  readonly experiments: Experiments;
+  readonly scenarios: ScenarioRunner;
+  readonly experiments: ExperimentRunner;
   /** Time of the start or of the last reset. */
   startedAtMs: number;
-  /** What whoever started the lab wants to see first. */
-  given: LabView['given'] = null;
+  /** The item to show first, if one was specified at launch. */
+  launchTarget: LabView['given'] = null;
   /** Set by the host if this lab is temporary because the user's data directory could not be opened. */
   dataFallback: LabView['dataFallback'] = null;
   readonly #launcher: ProcessLauncher;
-  /** What ends with the lab: its windows, and what listens to the bus. */
+  /** Cleanup actions that run when the lab stops: window connections and event subscriptions. */
   readonly scope = new Scope();
   #stopped: Promise<void> | undefined;
 
-  /** @throws what Broker.start throws, when the port is taken or the directory cannot be used. */
-  static async start(given: LabOptions): Promise<Lab> {
-    const clock = new LabClock(given.platform.clock);
-    const options = { ...given, platform: { ...given.platform, clock } };
+  /**
+   * Starts the broker and the lab.
+   * @throws The error of `Broker.start` if the port is in use or the directory is unusable.
+   */
+  static async start(baseOptions: LabOptions): Promise<Lab> {
+    const clock = new LabClock(baseOptions.platform.clock);
+    const options = { ...baseOptions, platform: { ...baseOptions.platform, clock } };
     const { platform, directory, port, transactionVersion } = options;
     const bus = new EventBus(platform.clock);
-    const journal = new Journal(bus, { accepts: isOfInterest });
+    const journal = new Journal(bus, { accepts: isUserVisibleEvent });
     const interceptor = new Interceptor();
-    const endHearing = bus.subscribe(({ type, data }) => {
-      if (type === 'log.recovering') given.onRecovering?.(data);
+    const unsubscribe = bus.subscribe(({ type, data }) => {
+      if (type === 'log.recovering') baseOptions.onRecovering?.(data);
     });
     const broker = await Broker.start({
       platform,
@@ -115,7 +117,7 @@ export class Lab implements ScenarioWorld {
       interceptor,
       config: {},
       ...(transactionVersion === undefined ? {} : { transactionVersion }),
-    }).finally(endHearing);
+    }).finally(unsubscribe);
     const lab = new Lab(options, { clock, bus, journal, broker });
     // The coordinator may have resumed writing markers while the broker was starting.
     for (const event of journal.since(0)) lab.history.markerCauses.record(event);
@@ -141,7 +143,7 @@ export class Lab implements ScenarioWorld {
     const { platform, launcher, directory } = options;
     const { clock, bus, broker } = parts;
     const { disk } = platform;
-    const processOf = (clientId: string | null): string | null => this.stage.processOf(clientId);
+    const findProcessId = (clientId: string | null): string | null => this.processes.findProcessId(clientId);
     this.platform = platform;
     this.clock = clock;
     this.directory = directory;
@@ -153,39 +155,44 @@ export class Lab implements ScenarioWorld {
     this.startedAtMs = clock.nowMs();
     this.#launcher = launcher;
     this.frames = new FrameStore();
-    this.evidence = options.desk === undefined ? undefined : new EvidenceDesk(this, options.desk);
-    this.history = new ProducerHistory(bus, processOf, (id) => broker.transactions.transactionalIdOf(id));
-    this.ladders = new EpochLadders(bus, processOf);
-    this.rejectedWrites = new RejectedWrites(bus, processOf);
-    this.stage = new ProcessStage({
+    this.snapshots =
+      options.snapshotPlatform === undefined
+        ? undefined
+        : new SnapshotService(this, options.snapshotPlatform);
+    this.history = new ProducerHistory(bus, findProcessId, (id) =>
+      broker.transactions.findTransactionalId(id),
+    );
+    this.epochHistory = new EpochHistory(bus, findProcessId);
+    this.rejectedWrites = new RejectedWrites(bus, findProcessId);
+    this.processes = new ProcessManager({
       clock,
       bus,
       launcher,
       bootstrap: () => this.bootstrap,
-      frameOf: (clientId, line) => this.#frameOf(clientId, line),
+      findFrame: (clientId, line) => this.#findFrame(clientId, line),
       admit: (workspace, settings) => this.workspaces.admit(workspace, settings),
     });
-    this.workspaces = new Workspaces({ clock, broker, stage: this.stage, state: this.state });
-    this.readers = new ReaderPool({ platform, bus, bootstrap: () => this.bootstrap });
+    this.workspaces = new Workspaces({ clock, broker, processes: this.processes, state: this.state });
+    this.consumers = new ConsumerPool({ platform, bus, bootstrap: () => this.bootstrap });
     this.lanes = new LaneViews({
       clock: platform.clock,
       history: this.history,
       rejectedWrites: this.rejectedWrites,
-      readers: this.readers,
-      sizeOf: (path) => disk.stat(path)?.size,
+      consumers: this.consumers,
+      getFileSize: (path) => disk.stat(path)?.size,
     });
-    broker.interceptor.observe((exchange) => this.frames.keep(exchange));
+    broker.interceptor.observe((exchange) => this.frames.add(exchange));
     const scans = options.scans ?? new InlineScanWorker(platform);
-    this.opened = new OpenedThings({ disk, clock, bus, scans });
+    this.opened = new LogSourceRegistry({ disk, clock, bus, scans });
     this.demo = new Demo(this);
-    this.scenarios = new Scenarios(this);
-    this.experiments = new Experiments(this, options.machine);
-    for (const listener of [this.journal, this.history, this.rejectedWrites, this.ladders])
+    this.scenarios = new ScenarioRunner(this);
+    this.experiments = new ExperimentRunner(this, options.machine);
+    for (const listener of [this.journal, this.history, this.rejectedWrites, this.epochHistory])
       this.scope.add(() => listener.close());
     this.scope.add(
       bus.subscribe((event) => {
         if (event.type !== 'topic.deleted') return;
-        this.readers.forget(event.data.topic);
+        this.consumers.forget(event.data.topic);
       }),
     );
   }
@@ -194,13 +201,13 @@ export class Lab implements ScenarioWorld {
     return this.#stopped !== undefined;
   }
 
-  /** Where clients connect. */
+  /** The value of `bootstrap.servers` for the lab's broker. */
   get bootstrap(): string {
     return `127.0.0.1:${this.broker.port}`;
   }
 
-  get freezesBy(): 'signal' | 'pipe' {
-    return this.#launcher.freezesBy;
+  get pauseMethod(): 'signal' | 'pipe' {
+    return this.#launcher.pauseMethod;
   }
 
   get transactionVersion(): TransactionVersion {
@@ -211,18 +218,18 @@ export class Lab implements ScenarioWorld {
     this.broker.transactionVersion = version;
   }
 
-  /** Kills the processes, then stops the broker in order. Calling it again gives the same promise. */
+  /** Kills the processes, then shuts the broker down cleanly. Repeated calls return the same promise. */
   stop(): Promise<void> {
     this.#stopped ??= this.#stop();
     return this.#stopped;
   }
 
   async #stop(): Promise<void> {
-    await this.evidence?.close();
+    await this.snapshots?.close();
     await this.experiments.cancel();
     await this.scenarios.close();
     await this.#launcher.close();
-    await this.readers.close();
+    await this.consumers.close();
     await this.opened.closeAll();
     await this.broker.stop();
     this.scope.close();
@@ -232,14 +239,14 @@ export class Lab implements ScenarioWorld {
   async reset({ includeProgress }: { readonly includeProgress: boolean }): Promise<void> {
     await Promise.all([this.scenarios.reset({ includeProgress }), this.experiments.reset()]);
     await this.workspaces.clearAll();
-    for (const store of [this.journal, this.frames, this.ladders, this.rejectedWrites]) store.clear();
-    this.given = null;
+    for (const store of [this.journal, this.frames, this.epochHistory, this.rejectedWrites]) store.clear();
+    this.launchTarget = null;
     this.startedAtMs = this.clock.nowMs();
     await this.demo.reset();
     this.bus.publish('lab.reset', { startedAtMs: this.startedAtMs });
   }
 
-  /** Topics that are not internal, by name. */
+  /** Returns the sorted names of all non-internal topics. */
   topicNames(): readonly string[] {
     return [...this.broker.topics.all()]
       .filter((topic) => !topic.isInternal)
@@ -248,7 +255,7 @@ export class Lab implements ScenarioWorld {
   }
 
   /** Returns the partitions of a topic in order, without those that are still being created. */
-  logsOf(topic: string): readonly PartitionLog[] {
+  getLogs(topic: string): readonly PartitionLog[] {
     const count = this.broker.topics.get(topic)?.partitionCount ?? 0;
     return Array.from(
       { length: count },
@@ -287,24 +294,26 @@ export class Lab implements ScenarioWorld {
     return createTopic(this.#client, topic, partitions);
   }
 
-  writePlain(topic: string, records: readonly PlacedRecord[]): Promise<void> {
+  writePlain(topic: string, records: readonly PartitionedRecord[]): Promise<void> {
     return writePlain(this.#client, topic, records);
   }
 
   watch(topic: string): void {
-    this.readers.watch(this.logsOf(topic));
+    this.consumers.watch(this.getLogs(topic));
   }
 
   delivery(topic: string, partition: number, isolation: Isolation): Delivery | undefined {
-    return this.readers.delivery(topic, partition, isolation);
+    return this.consumers.delivery(topic, partition, isolation);
   }
 
   get #client(): LabClientOptions {
     return { platform: this.platform, bootstrap: this.bootstrap };
   }
 
-  #frameOf(clientId: string, line: string): number | null {
-    const spoken = apiOf(line);
-    return spoken === undefined ? null : this.history.lastFrame(clientId, spoken.api, spoken.errorCode);
+  #findFrame(clientId: string, line: string): number | null {
+    const response = parseResponseLine(line);
+    return response === undefined
+      ? null
+      : this.history.findLastFrame(clientId, response.api, response.errorCode);
   }
 }

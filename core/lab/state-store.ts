@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Disk } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
-import type { Json } from '#core/observe/events.ts';
+import type { Json } from '#core/events/events.ts';
 
 /** A file rather than a folder: Kafka ignores unknown files in a log directory but fails on unknown folders. */
 const FILE_NAME = 'fencepost-lab.json';
@@ -39,7 +39,7 @@ export class StateStore {
 
 function loadEntries(disk: Disk, path: string): ReadonlyMap<string, unknown> {
   try {
-    const contents: unknown = JSON.parse(disk.readWhole(path).toString('utf8'));
+    const contents: unknown = JSON.parse(disk.readFile(path).toString('utf8'));
     return new Map(v.is(v.record(v.string(), v.unknown()), contents) ? Object.entries(contents) : []);
   } catch (error) {
     if (error instanceof SyntaxError || isDiskError(error)) return new Map();

@@ -1,13 +1,13 @@
 import * as v from 'valibot';
 import { type Clock, sleep } from '#core/base/clock.ts';
 import type { Broker } from '#core/broker/broker.ts';
-import type { Topic, TopicInit } from '#core/broker/topic-catalog.ts';
-import { namesCollide } from '#core/broker/topic-names.ts';
+import type { Topic, TopicInit } from '#core/broker/topics/topic-catalog.ts';
+import { namesCollide } from '#core/broker/topics/topic-names.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import type { ProducerSettings } from '#core/lab-api/views.ts';
+import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { OwnershipView, Workspace } from '#core/lab-api/workspace.ts';
 import { findFreeName } from './free-name.ts';
-import type { ProcessStage } from './producers/process-stage.ts';
+import type { ProcessManager } from './producers/process-manager.ts';
 import type { StateStore } from './state-store.ts';
 
 const TEMPORARY_WORKSPACES = ['demo', 'scenario', 'experiment'] as const;
@@ -28,7 +28,7 @@ type ProducerResources = Pick<ProducerSettings, 'topic' | 'transactionalId'>;
 interface WorkspacesOptions {
   readonly clock: Clock;
   readonly broker: Broker;
-  readonly stage: ProcessStage;
+  readonly processes: ProcessManager;
   readonly state: StateStore;
 }
 
@@ -95,7 +95,7 @@ export class Workspaces {
     if (claim !== undefined) return claim.workspace;
     const isUsed =
       this.#hasTransactionalId(id) ||
-      this.#options.stage
+      this.#options.processes
         .all()
         .some(({ workspace, settings }) => workspace === 'sandbox' && settings.transactionalId === id);
     return isUsed ? 'sandbox' : undefined;
@@ -108,12 +108,10 @@ export class Workspaces {
       topics: [...topics.all()]
         .filter(({ isInternal }) => !isInternal)
         .map(({ name }) => ({ name, workspace: this.findOwner(name) })),
-      transactionalIds: transactions
-        .transactions()
-        .map(({ transactionalId: name }) => ({
-          name,
-          workspace: this.findTransactionalIdOwner(name) ?? 'sandbox',
-        })),
+      transactionalIds: transactions.transactions().map(({ transactionalId: name }) => ({
+        name,
+        workspace: this.findTransactionalIdOwner(name) ?? 'sandbox',
+      })),
     };
   }
 
@@ -150,8 +148,8 @@ export class Workspaces {
    * A resource that cannot be deleted yet, such as a group with members, stays claimed until the next call.
    */
   async clear(workspace: TemporaryWorkspace): Promise<void> {
-    const { broker, stage } = this.#options;
-    await stage.clear(workspace);
+    const { broker, processes } = this.#options;
+    await processes.clear(workspace);
     const claims = this.#claims.filter((claim) => claim.workspace === workspace);
     if (claims.length === 0) return;
     const listIds = (kind: Claim['kind']): string[] =>
@@ -172,9 +170,9 @@ export class Workspaces {
    * transactional IDs and groups, even those in use by external clients. The broker recreates these topics on demand.
    */
   async clearAll(): Promise<void> {
-    const { broker, stage } = this.#options;
+    const { broker, processes } = this.#options;
     await Promise.all(
-      [...TEMPORARY_WORKSPACES, 'sandbox' as const].map((workspace) => stage.clear(workspace)),
+      [...TEMPORARY_WORKSPACES, 'sandbox' as const].map((workspace) => processes.clear(workspace)),
     );
     const claims = this.#claims;
     await this.#deleteTopics([...broker.topics.all()]);

@@ -1,7 +1,9 @@
-/** Names of the files in a log directory. (source: LogFileUtils, LocalLog) */
+/**
+ * File names in a log directory.
+ * @see Kafka's `LogFileUtils`, `LocalLog`
+ */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 
-/** What a file of a segment is, by its suffix. */
 const SEGMENT_SUFFIXES = {
   log: '.log',
   index: '.index',
@@ -11,11 +13,11 @@ const SEGMENT_SUFFIXES = {
 } as const;
 export type SegmentFileKind = keyof typeof SEGMENT_SUFFIXES;
 
-/** Waits for its removal. */
+/** Suffix of a file that is scheduled for deletion. */
 export const DELETED_SUFFIX = '.deleted';
-/** Output of a cleaner that has not finished. */
+/** Suffix of cleaner output that is still being written. */
 export const CLEANED_SUFFIX = '.cleaned';
-/** Finished output of a cleaner that has not replaced the originals yet. */
+/** Suffix of complete cleaner output that has not replaced the originals yet. */
 export const SWAP_SUFFIX = '.swap';
 
 export const LEADER_EPOCH_FILE = 'leader-epoch-checkpoint';
@@ -24,25 +26,26 @@ export const PARTITION_METADATA_FILE = 'partition.metadata';
 const TEMPORARY_SUFFIXES = [DELETED_SUFFIX, CLEANED_SUFFIX, SWAP_SUFFIX] as const;
 type TemporarySuffix = '' | (typeof TEMPORARY_SUFFIXES)[number];
 
-const FILE_NAME = /^([0-9]{20})\.(log|index|timeindex|txnindex|snapshot)(\.deleted|\.cleaned|\.swap)?$/;
-const LONGEST_NAME = 255;
+const FILE_NAME_PATTERN =
+  /^([0-9]{20})\.(log|index|timeindex|txnindex|snapshot)(\.deleted|\.cleaned|\.swap)?$/;
+const FILE_NAME_LENGTH_MAX = 255;
 
-/** `00000000000000000042.index`: the base offset in twenty digits. */
+/** Formats a file name with the base offset padded to 20 digits, such as `00000000000000000042.index`. */
 export function segmentFileName(baseOffset: number, kind: SegmentFileKind): string {
   return `${String(baseOffset).padStart(20, '0')}${SEGMENT_SUFFIXES[kind]}`;
 }
 
-/** What the name of a segment's file says. */
+/** A parsed segment file name. */
 export interface SegmentFileName {
-  /** Of the segment; for a snapshot, the offset it was taken at. */
+  /** The segment's base offset, or the offset at which a producer snapshot was taken. */
   readonly baseOffset: number;
   readonly kind: SegmentFileKind;
   readonly temporary: TemporarySuffix;
 }
 
-/** Undefined for a name that is none of a segment's. */
+/** Parses a segment file name. Returns undefined for any other name. */
 export function parseSegmentFileName(name: string): SegmentFileName | undefined {
-  const match = FILE_NAME.exec(name);
+  const match = FILE_NAME_PATTERN.exec(name);
   if (match === null) return undefined;
   return {
     baseOffset: Number(match[1]),
@@ -51,10 +54,10 @@ export function parseSegmentFileName(name: string): SegmentFileName | undefined 
   };
 }
 
-/** The name of a partition's directory while it waits for its removal; at most 255 characters, the topic is cut to fit. */
-export function deletedDirectoryName({ topic, partition }: TopicPartition, unique: Buffer): string {
-  const suffix = `-${partition}.${unique.toString('hex')}-delete`;
-  return `${topic.slice(0, LONGEST_NAME - suffix.length)}${suffix}`;
+/** Returns the `…-delete` name for a deleted partition's directory, truncating the topic to fit 255 characters. */
+export function deletedDirectoryName({ topic, partition }: TopicPartition, uniqueId: Buffer): string {
+  const suffix = `-${partition}.${uniqueId.toString('hex')}-delete`;
+  return `${topic.slice(0, FILE_NAME_LENGTH_MAX - suffix.length)}${suffix}`;
 }
 
 /** True for the directory of a partition that was deleted. */

@@ -1,14 +1,6 @@
-/**
- * Which leader epoch wrote from which offset on: `leader-epoch-checkpoint`, one line `epoch startOffset` an epoch, both rising.
- *
- * The file of a new log is written when its first epoch begins, as in Kafka. What changes later waits for `store`: after a crash it
- * is found again in the batches, which carry their epoch, and a start with thousands of logs does not wait for as many files.
- * (source: LeaderEpochFileCache)
- */
-
 import type { Disk } from '#core/base/disk.ts';
 import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';
-import { checkpointText, readCheckpoint } from './checkpoint-file.ts';
+import { formatCheckpoint, readCheckpoint } from './directory/checkpoint-file.ts';
 import { LEADER_EPOCH_FILE } from './file-names.ts';
 import type { EpochEndOffset } from './log-types.ts';
 import { syncFile } from './sync-file.ts';
@@ -18,8 +10,15 @@ export interface EpochEntry {
   readonly startOffset: number;
 }
 
-const UNKNOWN: EpochEndOffset = { leaderEpoch: -1, endOffset: -1 };
+const UNDEFINED_EPOCH_END: EpochEndOffset = { leaderEpoch: -1, endOffset: -1 };
 
+/**
+ * The start offset of each leader epoch, stored in `leader-epoch-checkpoint` as ascending `epoch startOffset` lines.
+ *
+ * As in Kafka, the file is created when the first epoch is assigned. Later changes are deferred until `store`, which
+ * keeps startup fast with thousands of logs. After a crash, they are recovered from the batch headers.
+ * @see Kafka's `LeaderEpochFileCache`
+ */
 export class LeaderEpochCache {
   readonly #disk: Disk;
   readonly #path: string;
@@ -27,7 +26,7 @@ export class LeaderEpochCache {
   #isStored = true;
   /** False for a new log, until its first epoch begins. */
   #hasFile = false;
-  /** Stored since the last sync. */
+  /** True if the file was written since the last fsync. */
   #isDirty = false;
 
   /** @throws {CheckpointError} when the file is malformed. */
@@ -50,7 +49,10 @@ export class LeaderEpochCache {
     return this.#entries.at(-1)?.epoch ?? -1;
   }
 
-  /** Notes that `epoch` writes from `startOffset` on. Entries that contradict it go. @throws the platform's error. */
+  /**
+   * Records the start offset of an epoch, removing conflicting entries.
+   * @throws On an I/O error.
+   */
   assign(epoch: number, startOffset: number): void {
     const latest = this.#entries.at(-1);
     if (latest !== undefined && epoch === latest.epoch && startOffset >= latest.startOffset) return;
@@ -58,17 +60,19 @@ export class LeaderEpochCache {
     if (!this.#hasFile) this.store();
   }
 
-  /** The epoch that wrote `offset`; −1 when unknown. */
+  /** Returns the epoch in which `offset` was written, or −1 if unknown. */
   epochAt(offset: number): number {
     return this.#entries.findLast((entry) => entry.startOffset <= offset)?.epoch ?? -1;
   }
 
-  /** Where the greatest known epoch that is `epoch` or less ends; the newest one ends at `logEndOffset`. */
+  /**
+   * Returns the largest known epoch at or below `epoch` and its end offset. The latest epoch ends at `logEndOffset`.
+   */
   endOffsetFor(epoch: number, logEndOffset: number): EpochEndOffset {
-    if (epoch < 0) return UNKNOWN;
+    if (epoch < 0) return UNDEFINED_EPOCH_END;
     if (epoch === this.latestEpoch) return { leaderEpoch: epoch, endOffset: logEndOffset };
     const next = this.#entries.find((entry) => entry.epoch > epoch);
-    if (next === undefined) return UNKNOWN;
+    if (next === undefined) return UNDEFINED_EPOCH_END;
     const floor = this.#entries.findLast((entry) => entry.epoch <= epoch);
     return { leaderEpoch: floor?.epoch ?? epoch, endOffset: next.startOffset };
   }
@@ -81,7 +85,7 @@ export class LeaderEpochCache {
     }
   }
 
-  /** Drops epochs that end before `startOffset`; the one that holds it starts there from now on. */
+  /** Drops epochs that end before `startOffset` and moves the start of the epoch that contains it to `startOffset`. */
   truncateFromStart(startOffset: number): void {
     let covered: EpochEntry | undefined;
     while ((this.#entries[0]?.startOffset ?? Number.POSITIVE_INFINITY) <= startOffset) {
@@ -97,10 +101,10 @@ export class LeaderEpochCache {
     this.#isStored = false;
   }
 
-  /** Writes the file, if it does not say the same already. A crash of the machine, not of the process, may undo that: see `sync`. */
+  /** Writes the file if it is out of date. It survives an OS crash only after `sync`. */
   store(): void {
     if (this.#isStored) return;
-    const text = checkpointText(this.#entries.map(({ epoch, startOffset }) => `${epoch} ${startOffset}`));
+    const text = formatCheckpoint(this.#entries.map(({ epoch, startOffset }) => `${epoch} ${startOffset}`));
     const temporary = `${this.#path}.tmp`;
     const file = this.#disk.open(temporary, 'write');
     try {
@@ -115,7 +119,7 @@ export class LeaderEpochCache {
     this.#isDirty = true;
   }
 
-  /** Resolves when what was stored is on the device. */
+  /** Fsyncs the file if it has changed. */
   async sync(): Promise<void> {
     if (!this.#isDirty) return;
     this.#isDirty = false;

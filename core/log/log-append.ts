@@ -1,6 +1,7 @@
 /**
- * Appending one batch: validate, roll if needed, ask the producer state, write, take over. Everything that changes the log lies
- * between the last check and the end of one turn of the event loop. (source: UnifiedLog.append)
+ * The append path: validate the batch, roll if needed, check the producer state, write, and update the state.
+ * Everything after record validation is synchronous, so appends cannot interleave.
+ * @see Kafka's `UnifiedLog.append`
  */
 import { isDiskError } from '#core/base/disk-error.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
@@ -9,17 +10,17 @@ import type { Marker } from '#core/protocol/records/control-record.ts';
 import { readMarker } from '#core/protocol/records/control-record.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { roll } from './log-roll.ts';
-import type { LogSegment } from './log-segment.ts';
 import type { LogState } from './log-state.ts';
 import type { AppendOptions, AppendResult } from './log-types.ts';
 import type { ValidBatch } from './log-validator.ts';
 import { checkStructure, validateBatch } from './log-validator.ts';
-import type { ProducerVerdict } from './producer-append.ts';
-import { checkDataBatch, checkMarker } from './producer-append.ts';
-import type { Refusal, ValidationRules } from './record-checks.ts';
+import type { ProducerValidationResult } from './producer-state/producer-append.ts';
+import { checkDataBatch, checkMarker } from './producer-state/producer-append.ts';
+import type { AppendRejection, BatchValidationContext } from './record-validation.ts';
+import type { LogSegment } from './segment/log-segment.ts';
 
-/** Errors after which Kafka does not say where the log starts. */
-const WITHOUT_LOG_START: readonly ErrorName[] = [
+/** Errors for which Kafka returns −1 as the log start offset. */
+const ERRORS_WITHOUT_LOG_START_OFFSET: readonly ErrorName[] = [
   'MESSAGE_TOO_LARGE',
   'RECORD_LIST_TOO_LARGE',
   'CORRUPT_MESSAGE',
@@ -27,71 +28,75 @@ const WITHOUT_LOG_START: readonly ErrorName[] = [
   'NOT_LEADER_OR_FOLLOWER',
 ];
 
-/** See PartitionLog.append. */
+/** Implements `PartitionLog.append`. */
 export function appendBatch(
   state: LogState,
   records: Buffer,
   options: AppendOptions,
 ): AppendResult | Promise<AppendResult> {
   const { config, environment } = state;
-  const rules: ValidationRules = {
+  const context: BatchValidationContext = {
     config,
     origin: options.origin,
     nowMs: environment.clock.nowMs(),
-    place: state.topicPartition,
+    topicPartition: state.topicPartition,
     checks: options.checks,
   };
-  const batch = checkStructure(records, rules);
-  if (!(batch instanceof RecordBatch)) return refuse(state, undefined, batch);
-  if (options.origin === 'replication') return commit(state, { batch, logAppendTimeMs: -1 }, options);
-  const finish = (checked: ValidBatch | Refusal): AppendResult => {
+  const batch = checkStructure(records, context);
+  if (!(batch instanceof RecordBatch)) return rejectAppend(state, undefined, batch);
+  if (options.origin === 'replication')
+    return appendValidated(state, { batch, logAppendTimeMs: -1 }, options);
+  const finish = (checked: ValidBatch | AppendRejection): AppendResult => {
     const isValid = !('error' in checked);
     options.checks?.record('records', isValid, {
       recordCount: batch.recordCount,
       error: isValid ? undefined : checked.message,
     });
-    return isValid ? commit(state, checked, options) : refuse(state, batch, checked);
+    return isValid ? appendValidated(state, checked, options) : rejectAppend(state, batch, checked);
   };
-  const checked = validateBatch(batch, rules);
+  const checked = validateBatch(batch, context);
   return checked instanceof Promise ? checked.then(finish) : finish(checked);
 }
 
-function commit(state: LogState, valid: ValidBatch, options: AppendOptions): AppendResult {
+function appendValidated(state: LogState, valid: ValidBatch, options: AppendOptions): AppendResult {
   const { batch } = valid;
-  const failAppend = (failure: Refusal): AppendResult => {
+  const failAppend = (failure: AppendRejection): AppendResult => {
     options.checks?.record('append', false, { error: failure.message });
-    return refuse(state, batch, failure);
+    return rejectAppend(state, batch, failure);
   };
   if (state.isClosed) return failAppend({ error: 'NOT_LEADER_OR_FOLLOWER', message: 'the log is closed' });
   if (options.origin !== 'replication') assignOffsets(state, batch, options.leaderEpoch);
   else if (batch.baseOffset < state.logEndOffset) {
-    return refuse(state, batch, { error: 'INVALID_RECORD', message: 'its offsets lie below the log end' });
+    return rejectAppend(state, batch, {
+      error: 'INVALID_RECORD',
+      message: 'its offsets lie below the log end',
+    });
   }
   const segmentBytes = state.config['segment.bytes'];
   const fits = batch.size <= segmentBytes;
   options.checks?.record('segmentSize', fits, { sizeInBytes: batch.size, 'segment.bytes': segmentBytes });
   if (!fits) {
-    return refuse(state, batch, {
+    return rejectAppend(state, batch, {
       error: 'RECORD_LIST_TOO_LARGE',
       message: `Message batch size is ${batch.size} bytes, which exceeds the maximum configured segment size of ${segmentBytes}`,
     });
   }
   try {
-    return commitChecked(state, valid, options);
+    return appendToSegment(state, valid, options);
   } catch (error) {
-    return failAppend(storageRefusal(error));
+    return failAppend(toStorageError(error));
   }
 }
 
-function commitChecked(state: LogState, valid: ValidBatch, options: AppendOptions): AppendResult {
+function appendToSegment(state: LogState, valid: ValidBatch, options: AppendOptions): AppendResult {
   const { batch } = valid;
   if (batch.partitionLeaderEpoch >= 0) state.epochs.assign(batch.partitionLeaderEpoch, batch.baseOffset);
-  const segment = segmentFor(state, batch);
+  const segment = maybeRoll(state, batch);
   const marker = readMarker(batch);
-  const verdict = batch.hasProducerId ? checkProducer(state, { batch, marker, options }) : ACCEPTED;
-  if (verdict.kind === 'refused') return refuse(state, batch, verdict);
-  if (verdict.kind === 'duplicate') return duplicate(state, batch, verdict.batch);
-  write(state, { segment, batch, marker });
+  const result = batch.hasProducerId ? checkProducer(state, { batch, marker, options }) : ACCEPTED;
+  if (result.kind === 'refused') return rejectAppend(state, batch, result);
+  if (result.kind === 'duplicate') return handleDuplicate(state, batch, result.batch);
+  writeBatch(state, { segment, batch, marker });
   return {
     error: 'NONE',
     baseOffset: batch.baseOffset,
@@ -102,14 +107,14 @@ function commitChecked(state: LogState, valid: ValidBatch, options: AppendOption
   };
 }
 
-const ACCEPTED: ProducerVerdict = { kind: 'accepted' };
+const ACCEPTED: ProducerValidationResult = { kind: 'accepted' };
 
 function assignOffsets(state: LogState, batch: RecordBatch, leaderEpoch: number): void {
   batch.baseOffset = state.logEndOffset + batch.recordCount - 1 - batch.lastOffsetDelta;
   batch.partitionLeaderEpoch = leaderEpoch;
 }
 
-function segmentFor(state: LogState, batch: RecordBatch): LogSegment {
+function maybeRoll(state: LogState, batch: RecordBatch): LogSegment {
   const { active } = state.segments;
   const mustRoll = active.shouldRoll({
     config: state.config,
@@ -128,60 +133,60 @@ function checkProducer(
     readonly marker: Marker | undefined;
     readonly options: AppendOptions;
   },
-): ProducerVerdict {
+): ProducerValidationResult {
   const { batch, marker, options } = request;
   const { producerId } = batch;
   const { verification, environment } = state;
   const check = {
-    entry: state.producers.entry(producerId),
+    entry: state.producers.lastEntry(producerId),
     origin: options.origin,
     isUnverified:
       environment.settings.isVerificationEnabled &&
-      !verification.isGuardedBy(producerId, options.verificationGuard),
-    verification: verification.pending(producerId),
+      !verification.matchesGuard(producerId, options.verificationGuard),
+    verification: verification.findPending(producerId),
     transactionVersion: options.transactionVersion ?? 0,
     checks: options.checks,
   };
-  const verdict = marker === undefined ? checkDataBatch(batch, check) : checkMarker(batch, marker, check);
-  if (verdict.kind === 'accepted' && batch.isTransactional) verification.settle(batch);
-  return verdict;
+  const result = marker === undefined ? checkDataBatch(batch, check) : checkMarker(batch, marker, check);
+  if (result.kind === 'accepted' && batch.isTransactional) verification.maybeClear(batch);
+  return result;
 }
 
-function write(
+function writeBatch(
   state: LogState,
-  what: { readonly segment: LogSegment; readonly batch: RecordBatch; readonly marker: Marker | undefined },
+  params: { readonly segment: LogSegment; readonly batch: RecordBatch; readonly marker: Marker | undefined },
 ): void {
-  const { segment, batch, marker } = what;
+  const { segment, batch, marker } = params;
   const { producers } = state;
-  const ended = marker === undefined ? undefined : producers.transactionEndedBy(batch, marker);
+  const completedTxn = marker === undefined ? undefined : producers.findTransactionEndedBy(batch, marker);
   const position = segment.size;
   segment.append(batch, {
     intervalBytes: state.config['index.interval.bytes'],
     aborted:
-      ended?.isAborted === true
-        ? { ...ended, lastStableOffset: producers.lastStableOffsetAfter(ended) }
+      completedTxn?.isAborted === true
+        ? { ...completedTxn, lastStableOffset: producers.lastStableOffsetAfter(completedTxn) }
         : undefined,
   });
   producers.apply(batch);
-  if (ended !== undefined) producers.complete(ended);
-  state.setLogEnd(batch.nextOffset);
-  if (state.environment.bus.isObserved) announce(state, { segment, batch, marker, position });
+  if (completedTxn !== undefined) producers.completeTxn(completedTxn);
+  state.updateLogEndOffset(batch.nextOffset);
+  if (state.environment.bus.isObserved) publishAppended(state, { segment, batch, marker, position });
 }
 
-function announce(
+function publishAppended(
   state: LogState,
-  what: {
+  params: {
     readonly segment: LogSegment;
     readonly batch: RecordBatch;
     readonly marker: Marker | undefined;
     readonly position: number;
   },
 ): void {
-  const { batch, marker } = what;
+  const { batch, marker } = params;
   state.environment.bus.publish('log.appended', {
     ...state.topicPartition,
-    segment: what.segment.baseOffset,
-    position: what.position,
+    segment: params.segment.baseOffset,
+    position: params.position,
     size: batch.size,
     baseOffset: batch.baseOffset,
     lastOffset: batch.lastOffset,
@@ -199,13 +204,13 @@ function announce(
   });
 }
 
-/** A retry is told what it would have been told the first time; its log append time is the stored batch's own time. */
-function duplicate(
+/** Returns the original offsets for a duplicate batch, with the original batch's timestamp as the log append time. */
+function handleDuplicate(
   state: LogState,
   batch: RecordBatch,
-  first: { readonly lastOffset: number; readonly offsetDelta: number; readonly timestamp: number },
+  original: { readonly lastOffset: number; readonly offsetDelta: number; readonly timestamp: number },
 ): AppendResult {
-  const baseOffset = first.lastOffset - first.offsetDelta;
+  const baseOffset = original.lastOffset - original.offsetDelta;
   state.environment.bus.publish('log.duplicate', {
     ...state.topicPartition,
     producerId: batch.producerId,
@@ -216,38 +221,45 @@ function duplicate(
   return {
     error: 'NONE',
     baseOffset,
-    lastOffset: first.lastOffset,
-    logAppendTimeMs: first.timestamp,
+    lastOffset: original.lastOffset,
+    logAppendTimeMs: original.timestamp,
     logStartOffset: state.logStartOffset,
     isDuplicate: true,
   };
 }
 
-/** The sentence is for those who watch. Kafka's own answer has one only when single records are to blame. */
-function refuse(state: LogState, batch: RecordBatch | undefined, refusal: Refusal): AppendResult {
-  const { message, recordErrors } = refusal;
+/**
+ * Publishes a rejection and returns its result. As in Kafka, the result includes the message only if there are record
+ * errors.
+ */
+function rejectAppend(
+  state: LogState,
+  batch: RecordBatch | undefined,
+  rejection: AppendRejection,
+): AppendResult {
+  const { message, recordErrors } = rejection;
   state.environment.bus.publish('log.refused', {
     ...state.topicPartition,
     producerId: batch?.producerId ?? -1,
     producerEpoch: batch?.producerEpoch ?? -1,
     baseSequence: batch?.baseSequence ?? -1,
     recordCount: batch?.recordCount ?? 0,
-    errorCode: ERRORS[refusal.error].code,
+    errorCode: ERRORS[rejection.error].code,
     message,
   });
   return {
-    error: refusal.error,
+    error: rejection.error,
     ...(recordErrors === undefined ? {} : { message, recordErrors }),
     baseOffset: -1,
     lastOffset: -1,
     logAppendTimeMs: -1,
-    logStartOffset: WITHOUT_LOG_START.includes(refusal.error) ? -1 : state.logStartOffset,
+    logStartOffset: ERRORS_WITHOUT_LOG_START_OFFSET.includes(rejection.error) ? -1 : state.logStartOffset,
     isDuplicate: false,
   };
 }
 
-/** What the platform said, unless it was a mistake of ours. */
-function storageRefusal(error: unknown): Refusal {
+/** Maps an I/O error to KAFKA_STORAGE_ERROR and rethrows any other error. */
+function toStorageError(error: unknown): AppendRejection {
   if (!isDiskError(error)) throw error;
   return { error: 'KAFKA_STORAGE_ERROR', message: error.message };
 }

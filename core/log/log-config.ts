@@ -1,9 +1,12 @@
-/** What the log layer reads of topic and broker settings. (source: LogConfig, ProducerStateManagerConfig) */
-import type { BROKER_CONFIG } from '#core/config/broker-config.ts';
-import type { ConfigValues } from '#core/config/config-def.ts';
-import type { TOPIC_CONFIG } from '#core/config/topic-config.ts';
+/**
+ * The topic and broker configs that the log layer uses.
+ * @see Kafka's `LogConfig`, `ProducerStateManagerConfig`
+ */
+import type { BROKER_CONFIG } from '#core/config/broker/broker-config.ts';
+import type { TOPIC_CONFIG } from '#core/config/broker/topic-config.ts';
+import type { ConfigValues } from '#core/config/definition/config-def.ts';
 
-/** Settings of one topic. */
+/** Topic-level log configs. */
 export type LogConfig = Pick<
   ConfigValues<typeof TOPIC_CONFIG>,
   | 'segment.bytes'
@@ -28,13 +31,13 @@ export type LogConfig = Pick<
   | 'delete.retention.ms'
 >;
 
-/** Settings of the broker that concern all of its logs and can be changed while it runs. */
-export type LiveLogConfig = Pick<
+/** Broker-level log configs that can be updated dynamically. */
+export type DynamicLogConfig = Pick<
   ConfigValues<typeof BROKER_CONFIG>,
   'producer.id.expiration.ms' | 'transaction.partition.verification.enable' | 'log.cleaner.backoff.ms'
 >;
 
-/** Settings of the broker that concern all of its logs. */
+/** Broker-level log configs. */
 export type LogManagerConfig = Pick<
   ConfigValues<typeof BROKER_CONFIG>,
   | 'node.id'
@@ -45,9 +48,9 @@ export type LogManagerConfig = Pick<
   | 'producer.id.expiration.check.interval.ms'
   | 'log.cleaner.enable'
 > &
-  LiveLogConfig;
+  DynamicLogConfig;
 
-/** Broker settings that change while it runs. */
+/** The current values of the dynamic broker configs, shared by all logs and updated in place. */
 export interface LogSettings {
   producerIdExpirationMs: number;
   isVerificationEnabled: boolean;

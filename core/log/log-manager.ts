@@ -1,9 +1,3 @@
-/**
- * All logs of one data directory: opens them, gives them their background work, closes them in Kafka's order. (source: LogManager)
- *
- * A directory of a stranger's is served as it is: every `topic-partition` folder becomes a log; folders of deleted partitions are
- * removed; the cluster metadata log of KRaft and everything else is left alone.
- */
 import { assert } from '#core/base/assert.ts';
 import type { Cancel, Clock } from '#core/base/clock.ts';
 import { repeat } from '#core/base/clock.ts';
@@ -13,41 +7,48 @@ import type { Random } from '#core/base/random.ts';
 import { Scope } from '#core/base/scope.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import type { EventBus } from '#core/observe/event-bus.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
-import { CheckpointWriter } from './checkpoints.ts';
 import { LogCleaner } from './cleaner/log-cleaner.ts';
-import { DelayedTasks, ignoringDisk } from './delayed-tasks.ts';
-import { DirectoryDeleter } from './directory-deleter.ts';
-import { loadLogs } from './directory-loader.ts';
-import { FileHolds } from './file-holds.ts';
-import type { LiveLogConfig, LogConfig, LogManagerConfig, LogSettings } from './log-config.ts';
-import type { OpenedDirectory } from './log-directory.ts';
-import { markCleanShutdown, openDirectory } from './log-directory.ts';
+import { CheckpointWriter } from './directory/checkpoint-writer.ts';
+import { DirectoryDeleter } from './directory/directory-deleter.ts';
+import { FileHolds } from './directory/file-holds.ts';
+import type { OpenedDirectory } from './directory/log-directory.ts';
+import { markCleanShutdown, openDirectory } from './directory/log-directory.ts';
+import { META_PROPERTIES_FILE, type MetaProperties } from './directory/meta-properties.ts';
+import { writeTopicId } from './directory/partition-metadata.ts';
+import type { DynamicLogConfig, LogConfig, LogManagerConfig, LogSettings } from './log-config.ts';
 import type { LogEnvironment } from './log-state.ts';
-import { logWalk } from './log-walk.ts';
-import { META_PROPERTIES_FILE, type MetaProperties } from './meta-properties.ts';
-import { OpenFiles } from './open-files.ts';
 import { PartitionLog } from './partition-log.ts';
-import { writeTopicId } from './partition-metadata.ts';
-import { createLog } from './recovery.ts';
+import { loadLogs } from './recovery/directory-loader.ts';
+import { createLog } from './recovery/log-loader.ts';
+import { DelayedTasks, ignoreDiskErrors } from './scheduling/delayed-tasks.ts';
+import { createLogSweep } from './scheduling/log-sweep.ts';
+import { OpenFileCache } from './segment/open-file-cache.ts';
 
-/** Segments that keep files and indexes at hand; each may have one file open. */
+/** Maximum number of segments with an open file and loaded indexes. */
 const OPEN_SEGMENTS_MAX = 256;
-const CLOSED_AT_ONCE = 32;
+const CLOSE_CONCURRENCY = 32;
 
 export interface LogManagerOptions {
   readonly disk: Disk;
   readonly clock: Clock;
   readonly bus: EventBus;
   readonly random: Random;
-  /** Made, with fresh ids, when it is missing or empty. */
+  /** The data directory. A missing or empty one is initialized with new IDs. */
   readonly directory: string;
   readonly config: LogManagerConfig;
-  /** Settings for a topic found on disk. */
+  /** Returns the config of a topic found on disk. */
   readonly topicConfig: (topic: string) => LogConfig;
 }
 
+/**
+ * Loads the logs of a data directory, runs their background tasks and shuts them down in the same order as Kafka.
+ *
+ * A directory written by another broker needs no conversion: every `topic-partition` directory is loaded, directories
+ * of deleted partitions are removed, and the KRaft metadata log and other files are left untouched.
+ * @see Kafka's `LogManager`
+ */
 export class LogManager {
   readonly directory: string;
   /** True if the file system treats names that differ only in case as the same file. */
@@ -58,17 +59,20 @@ export class LogManager {
   readonly #hadCleanShutdown: boolean;
   readonly #environment: LogEnvironment;
   readonly #checkpoints: CheckpointWriter;
-  /** By topic, then by partition. */
+  /** Logs by topic, then by partition. */
   readonly #logs = new Map<string, Map<number, PartitionLog>>();
   readonly #topicIds = new Map<string, string>();
   readonly #timers = new Scope();
   readonly #cleaner: LogCleaner;
-  /** Removals of files; those that are not due when the manager closes happen at the next start. */
+  /** Scheduled file deletions. Those still pending at shutdown are completed at the next startup. */
   readonly #removals: DelayedTasks;
   readonly #deleter: DirectoryDeleter;
   #closing: Promise<void> | undefined;
 
-  /** @throws {LogDirectoryError} when the directory cannot be served; nothing in it was changed then. */
+  /**
+   * Opens a data directory, loads its logs and starts the background tasks.
+   * @throws {LogDirectoryError} If the directory is locked, unreadable or not a log directory.
+   */
   static async open(options: LogManagerOptions): Promise<LogManager> {
     const { disk, directory, random, config } = options;
     const opened = openDirectory(disk, directory, { random, nodeId: config['node.id'] });
@@ -80,11 +84,11 @@ export class LogManager {
         checkpoints: opened.checkpoints,
         hadCleanShutdown: opened.hadCleanShutdown,
         topicConfig: options.topicConfig,
-        topicIdOf: (topic) => manager.topicIdOf(topic),
-        add: (log) => manager.#add(log),
+        findTopicId: (topic) => manager.findTopicId(topic),
+        onLoaded: (log) => manager.#add(log),
       });
     } catch (error) {
-      manager.#giveUp();
+      manager.#abortOpen();
       throw error;
     }
     manager.#startTimers();
@@ -107,11 +111,11 @@ export class LogManager {
       clock,
       bus,
       random,
-      openFiles: new OpenFiles(OPEN_SEGMENTS_MAX),
+      openFiles: new OpenFileCache(OPEN_SEGMENTS_MAX),
       holds: new FileHolds(),
-      settings: liveSettings(config),
+      settings: toLogSettings(config),
       removeLater: (paths, delayMs) =>
-        this.#removals.after(delayMs, () => {
+        this.#removals.schedule(delayMs, () => {
           for (const path of paths) disk.remove(path);
         }),
     };
@@ -119,7 +123,7 @@ export class LogManager {
     this.#cleaner = new LogCleaner({
       environment: this.#environment,
       directory: options.directory,
-      cleanedTo: opened.checkpoints.cleanerOffsets,
+      firstDirtyOffsets: opened.checkpoints.cleanerOffsets,
       logs: () => this.partitions(),
     });
   }
@@ -133,15 +137,15 @@ export class LogManager {
   get directoryId(): string | undefined {
     return this.#meta.directoryId;
   }
-  /** The directory had been closed in order. */
+  /** True if the previous shutdown was clean. */
   get wasCleanlyShutDown(): boolean {
     return this.#hadCleanShutdown;
   }
-  /** Settings of the broker were changed while it runs: they count from now on. */
-  reconfigureAll(config: LiveLogConfig): void {
+  /** Applies updated dynamic broker configs to all logs. */
+  reconfigureAll(config: DynamicLogConfig): void {
     const { settings } = this.#environment;
     const before = settings.cleanerBackoffMs;
-    Object.assign(settings, liveSettings(config));
+    Object.assign(settings, toLogSettings(config));
     if (settings.cleanerBackoffMs !== before) this.#cleaner.reconfigure();
   }
 
@@ -153,12 +157,12 @@ export class LogManager {
     return this.#logs.get(topic)?.get(partition);
   }
 
-  /** Topics that have a partition here, with their ids. */
+  /** Returns the topic IDs by name for all topics with a local partition. */
   topics(): ReadonlyMap<string, string> {
     return this.#topicIds;
   }
 
-  topicIdOf(topic: string): string | undefined {
+  findTopicId(topic: string): string | undefined {
     return this.#topicIds.get(topic);
   }
 
@@ -169,7 +173,7 @@ export class LogManager {
   ): PartitionLog {
     assert(this.get(topicPartition) === undefined, `${partitionName(topicPartition)} exists`);
     const { disk } = this.#environment;
-    const directory = this.#pathOf(topicPartition);
+    const directory = this.#getPartitionPath(topicPartition);
     if (disk.exists(directory)) throw new KafkaError('KAFKA_STORAGE_ERROR', `${directory} already exists`);
     try {
       disk.makeDirectory(directory);
@@ -180,7 +184,7 @@ export class LogManager {
       return log;
     } catch (error) {
       if (!isDiskError(error)) throw error;
-      // No half of a partition is to be found at the next start. Removing asks for no space; if it fails too, so did the disk.
+      // Do not leave a partial partition for the next startup. Removal works even if the disk is full.
       disk.removeDirectory(directory);
       throw new KafkaError('KAFKA_STORAGE_ERROR', error.message, { cause: error });
     }
@@ -194,48 +198,56 @@ export class LogManager {
     const { topic, partition } = topicPartition;
     const log = this.get(topicPartition);
     if (log === undefined) return undefined;
-    log.abandon();
+    log.closeWithoutFlush();
     const logs = this.#logs.get(topic);
     logs?.delete(partition);
     if (logs?.size === 0) {
       this.#logs.delete(topic);
       this.#topicIds.delete(topic);
     }
-    this.#cleaner.forget(topicPartition);
+    this.#cleaner.removeCheckpoint(topicPartition);
     return this.#deleter.delete(log);
   }
 
   /**
-   * From now until the answer is called, neither retention nor the log cleaner takes files away: logs can be copied up to a `cut`.
-   * Resolves when a round of the cleaner that is under way has ended. A topic can still be deleted.
+   * Suspends retention and compaction so that logs can be copied (see `PartitionLog.capture`). Topics can still be
+   * deleted.
+   * @returns A function that releases the hold, once any running cleaning round has finished.
    */
   async hold(): Promise<Cancel> {
     const release = this.#environment.holds.hold();
-    await this.#cleaner.idle();
+    await this.#cleaner.whenIdle();
     return release;
   }
 
-  /** Gives all partitions of a topic new settings. */
+  /** Applies a new config to all partitions of a topic. */
   reconfigure(topic: string, config: LogConfig): void {
     for (const log of this.#logs.get(topic)?.values() ?? []) log.reconfigure(config);
   }
 
-  /** Writes all checkpoint files, and what the logs hold only in memory. @throws the platform's error. */
+  /**
+   * Writes pending index entries, leader epochs and the offset checkpoint files.
+   * @throws On an I/O error.
+   */
   checkpoint(): void {
     for (const log of this.partitions()) log.storeQuietly();
     this.#checkpoints.writeRecoveryPoints(this.partitions());
-    this.#checkpoints.writeLogStarts(this.partitions());
+    this.#checkpoints.writeLogStartOffsets(this.partitions());
     this.#checkpoints.writeHighWatermarks(this.partitions());
   }
 
-  /** Deletes what retention allows, as the timer does. @throws the platform's error. */
+  /**
+   * Applies retention to all logs immediately.
+   * @throws On an I/O error.
+   */
   applyRetention(): void {
     for (const log of this.partitions()) log.applyRetention();
   }
 
   /**
-   * Clean shutdown: logs flushed and closed, producer snapshots at their ends, checkpoints, then the mark that says so. Calling it
-   * twice is harmless. Rejects with the platform's error when the disk refuses; the next start then checks everything.
+   * Shuts down cleanly: takes producer snapshots, flushes and closes the logs, then writes the checkpoints and the
+   * clean shutdown file. Idempotent.
+   * @throws On an I/O error. The next startup then runs recovery.
    */
   close(): Promise<void> {
     this.#closing ??= this.#close();
@@ -249,22 +261,22 @@ export class LogManager {
       this.checkpoint();
       markCleanShutdown(this.#environment.disk, this.directory);
     } finally {
-      for (const log of this.partitions()) log.abandon();
+      for (const log of this.partitions()) log.closeWithoutFlush();
       this.#lock.release();
     }
   }
 
-  /** Several at a time: the device writes them together. */
+  /** Closes the logs in concurrent groups so that their fsyncs overlap. */
   async #closeLogs(): Promise<void> {
     const logs = [...this.partitions()];
-    for (let from = 0; from < logs.length; from += CLOSED_AT_ONCE) {
-      await Promise.all(logs.slice(from, from + CLOSED_AT_ONCE).map((log) => log.close()));
+    for (let from = 0; from < logs.length; from += CLOSE_CONCURRENCY) {
+      await Promise.all(logs.slice(from, from + CLOSE_CONCURRENCY).map((log) => log.close()));
     }
   }
 
-  /** Leaves the directory as it was found, as far as an untouched one goes. */
-  #giveUp(): void {
-    for (const log of this.partitions()) log.abandon();
+  /** Releases all resources after a failed load and restores the clean shutdown file if there was one. */
+  #abortOpen(): void {
+    for (const log of this.partitions()) log.closeWithoutFlush();
     this.#stopTimers();
     if (this.#hadCleanShutdown) markCleanShutdown(this.#environment.disk, this.directory);
     this.#lock.release();
@@ -281,7 +293,7 @@ export class LogManager {
     logs.set(partition, log);
   }
 
-  #pathOf(topicPartition: TopicPartition): string {
+  #getPartitionPath(topicPartition: TopicPartition): string {
     return `${this.directory}/${partitionName(topicPartition)}`;
   }
 
@@ -295,10 +307,10 @@ export class LogManager {
     const { config } = this.#options;
     if (config['log.cleaner.enable']) this.#cleaner.start();
     const every = (intervalMs: number, task: () => void): void =>
-      this.#timers.add(repeat(this.#environment.clock, intervalMs, () => ignoringDisk(task)));
+      this.#timers.add(repeat(this.#environment.clock, intervalMs, () => ignoreDiskErrors(task)));
     every(
       config['replica.high.watermark.checkpoint.interval.ms'],
-      this.#walk(
+      this.#createSweep(
         (log) => log.storeQuietly(),
         () => this.#checkpoints.writeHighWatermarks(this.partitions()),
       ),
@@ -307,32 +319,32 @@ export class LogManager {
       this.#checkpoints.writeRecoveryPoints(this.partitions()),
     );
     every(config['log.flush.start.offset.checkpoint.interval.ms'], () =>
-      this.#checkpoints.writeLogStarts(this.partitions()),
+      this.#checkpoints.writeLogStartOffsets(this.partitions()),
     );
     every(
       config['log.retention.check.interval.ms'],
-      this.#walk((log) => log.applyRetention()),
+      this.#createSweep((log) => log.applyRetention()),
     );
     every(
       config['producer.id.expiration.check.interval.ms'],
-      this.#walk((log) => log.expireProducers()),
+      this.#createSweep((log) => log.expireProducers()),
     );
   }
 
-  #walk(visit: (log: PartitionLog) => void, rest?: () => void): () => void {
-    return logWalk(this.#environment.clock, {
+  #createSweep(visit: (log: PartitionLog) => void, onComplete?: () => void): () => void {
+    return createLogSweep(this.#environment.clock, {
       logs: () => this.partitions(),
-      // Deleted, or everything closed, while others had their turn.
+      // The log may have been deleted, or the manager closed, while the task yielded.
       isServed: (log) => this.#closing === undefined && this.get(log.topicPartition) === log,
       visit,
       rest: () => {
-        if (this.#closing === undefined) rest?.();
+        if (this.#closing === undefined) onComplete?.();
       },
     });
   }
 }
 
-function liveSettings(config: LiveLogConfig): LogSettings {
+function toLogSettings(config: DynamicLogConfig): LogSettings {
   return {
     producerIdExpirationMs: config['producer.id.expiration.ms'],
     isVerificationEnabled: config['transaction.partition.verification.enable'],

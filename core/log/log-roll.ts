@@ -1,25 +1,27 @@
 /**
- * Beginning a new segment. The old one gets its final index entries and goes to the device in the background; the producer state
- * is kept as a snapshot named after the new segment, so that a recovery can begin there. (source: LocalLog.roll, UnifiedLog.roll)
+ * Segment rolling and flushing. A roll finalizes the old segment's indexes, flushes it in the background and takes a
+ * producer snapshot at the new base offset, from which recovery can start.
+ * @see Kafka's `LocalLog.roll`, `UnifiedLog.roll`
  */
-import type { LogSegment } from './log-segment.ts';
+
 import type { LogState } from './log-state.ts';
+import type { LogSegment } from './segment/log-segment.ts';
 
 /**
- * The new active segment, which begins at the log end; the present one when that is empty and begins there.
- * @throws the platform's error; the log is then as it was.
+ * Rolls a new active segment at the log end offset and returns it. Returns the current one if it already starts there.
+ * @throws On an I/O error. The log is unchanged in that case.
  */
 export function roll(state: LogState): LogSegment {
   const { segments, producers } = state;
   const baseOffset = state.logEndOffset;
-  const old = segments.active;
-  if (old.baseOffset === baseOffset) return old;
-  // First what is harmless without the segment: a snapshot at the log end is true in any case.
+  const previous = segments.active;
+  if (previous.baseOffset === baseOffset) return previous;
+  // Take the producer snapshot first, because it stays valid even if creating the segment fails.
   producers.mapEndOffset = baseOffset;
   producers.takeSnapshot();
-  const segment = state.segmentAt(baseOffset);
+  const segment = state.openSegment(baseOffset);
   segment.createFiles();
-  sealQuietly(old);
+  sealQuietly(previous);
   segments.add(segment);
   const { topic, partition } = state.topicPartition;
   state.environment.bus.publish('log.rolled', { topic, partition, baseOffset });
@@ -31,11 +33,11 @@ function sealQuietly(segment: LogSegment): void {
   try {
     segment.indexes.seal();
   } catch {
-    // Entries that could not be stored stay in memory and are tried again with the next checkpoint.
+    // Unwritten entries stay in memory and are retried at the next checkpoint.
   }
 }
 
-/** Brings everything below `offset` to the device, then raises the recovery point. */
+/** Queues a flush of all data below `offset`. */
 function flushInBackground(state: LogState, offset: number): void {
   state.flushing = state.flushing.then(async () => {
     // The path of a deleted log may already belong to a new topic. A clean shutdown does its own flush.
@@ -43,12 +45,15 @@ function flushInBackground(state: LogState, offset: number): void {
     try {
       await flush(state, offset);
     } catch {
-      // The recovery point stays, so a restart checks what could not be flushed; the next flush includes it.
+      // The recovery point does not advance, so the next flush or recovery covers this data.
     }
   });
 }
 
-/** Resolves when everything below `offset` is on the device. Rejects with the platform's error. */
+/**
+ * Fsyncs all data below `offset` and advances the recovery point.
+ * @throws On an I/O error.
+ */
 export async function flush(state: LogState, offset: number): Promise<void> {
   const segments = state.segments.from(state.recoveryPoint).filter((segment) => segment.baseOffset < offset);
   state.epochs.store();

@@ -1,32 +1,28 @@
-/**
- * The state of one partition's log, shared by the modules that append to it, read it, roll it, recover it and cut it: they are
- * functions over this object, PartitionLog is its face to everybody else.
- */
 import type { Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import type { Random } from '#core/base/random.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { EventBus } from '#core/observe/event-bus.ts';
-import type { FileHolds } from './file-holds.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
+import type { FileHolds } from './directory/file-holds.ts';
 import type { LeaderEpochCache } from './leader-epoch-cache.ts';
 import type { LogConfig, LogSettings } from './log-config.ts';
-import { LogSegment } from './log-segment.ts';
-import type { OpenFiles } from './open-files.ts';
-import type { ProducerState } from './producer-state.ts';
-import { Segments } from './segments.ts';
-import type { SnapshotFiles } from './snapshot-files.ts';
-import { VerificationState } from './verification-state.ts';
+import type { ProducerSnapshotFiles } from './producer-state/producer-snapshot-files.ts';
+import type { ProducerStateManager } from './producer-state/producer-state-manager.ts';
+import { VerificationState } from './producer-state/verification-state.ts';
+import { LogSegment } from './segment/log-segment.ts';
+import { LogSegments } from './segment/log-segments.ts';
+import type { OpenFileCache } from './segment/open-file-cache.ts';
 
-/** What all logs of a data directory have in common. */
+/** The dependencies shared by all logs of a data directory. */
 export interface LogEnvironment {
   readonly disk: Disk;
   readonly clock: Clock;
   readonly bus: EventBus;
   readonly random: Random;
-  readonly openFiles: OpenFiles;
+  readonly openFiles: OpenFileCache;
   readonly settings: LogSettings;
   readonly holds: FileHolds;
-  /** Removes files some time from now; files that are left when the lab ends go when it starts again. */
+  /** Deletes files after a delay. Files still pending at shutdown are deleted at the next startup. */
   removeLater(paths: readonly string[], delayMs: number): void;
 }
 
@@ -36,33 +32,37 @@ export interface LogStateInit {
   readonly directory: string;
   readonly topicId: string;
   readonly config: LogConfig;
-  readonly snapshots: SnapshotFiles;
-  readonly producers: ProducerState;
+  readonly snapshots: ProducerSnapshotFiles;
+  readonly producers: ProducerStateManager;
   readonly epochs: LeaderEpochCache;
 }
 
+/**
+ * The mutable state of one partition's log, shared by the append, read, roll, recovery and retention functions. Other
+ * layers use `PartitionLog`.
+ */
 export class LogState {
   readonly environment: LogEnvironment;
   readonly topicPartition: TopicPartition;
   readonly directory: string;
   readonly topicId: string;
-  readonly segments = new Segments();
-  readonly snapshots: SnapshotFiles;
-  readonly producers: ProducerState;
+  readonly segments = new LogSegments();
+  readonly snapshots: ProducerSnapshotFiles;
+  readonly producers: ProducerStateManager;
   readonly verification = new VerificationState();
   readonly epochs: LeaderEpochCache;
   config: LogConfig;
   logStartOffset = 0;
   highWatermark = 0;
   logEndOffset = 0;
-  /** Everything below is on the device, and indexed. */
+  /** All data below this offset is indexed and flushed to disk. */
   recoveryPoint = 0;
-  /** Of the current leader; −1 before there is one. */
+  /** The current leader epoch, or −1 if none. */
   leaderEpoch = -1;
-  /** The flush of rolled segments that is under way; settled when there is none. Never rejects. */
+  /** Resolves when all queued background flushes have finished. Never rejects. */
   flushing: Promise<void> = Promise.resolve();
   isClosed = false;
-  /** The log cleaner is rewriting segments: nobody else may take any away. */
+  /** True while the log cleaner is rewriting segments, which suspends retention. */
   isBeingCleaned = false;
 
   constructor(init: LogStateInit) {
@@ -83,15 +83,15 @@ export class LogState {
     return Math.min(Math.max(unstable, this.logStartOffset), this.highWatermark);
   }
 
-  /** The log ends at `offset` now. On a single node, whatever is written is replicated. */
-  setLogEnd(offset: number): void {
+  /** Sets the log end offset and, because there is only one replica, the high watermark. */
+  updateLogEndOffset(offset: number): void {
     this.logEndOffset = offset;
     this.highWatermark = offset;
     this.producers.onHighWatermarkUpdated(offset);
   }
 
-  /** A segment object over the files at `baseOffset`, which are neither created nor looked at. */
-  segmentAt(baseOffset: number): LogSegment {
+  /** Creates a `LogSegment` for `baseOffset` without creating or validating its files. */
+  openSegment(baseOffset: number): LogSegment {
     const { disk, openFiles, clock, random } = this.environment;
     const jitterMs = Math.min(this.config['segment.jitter.ms'], this.config['segment.ms']);
     return new LogSegment(

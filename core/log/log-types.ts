@@ -1,11 +1,14 @@
-/** What goes into a partition's log and what comes out of it: arguments and answers of PartitionLog. */
-import type { CheckRecorder } from '#core/observe/produce-checks.ts';
+/** Parameter and result types of `PartitionLog`. */
+import type { CheckRecorder } from '#core/events/produce-checks.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { SegmentFileKind } from './file-names.ts';
 
 /**
- * Who appends (source: AppendOrigin). `client`: every check. `coordinator`: a group or transaction coordinator, markers
- * included; no sequence check. `replication`: batches that already have their offsets; no checks.
+ * The source of an append, which determines its validation.
+ * - `client`: full validation.
+ * - `coordinator`: coordinator records and markers; no sequence validation.
+ * - `replication`: offsets are already assigned; no record or producer validation.
+ * @see Kafka's `AppendOrigin`
  */
 export type AppendOrigin = 'client' | 'coordinator' | 'replication';
 
@@ -13,15 +16,18 @@ export interface AppendOptions {
   readonly origin: AppendOrigin;
   /** Written into the batch. Not used for `replication`. */
   readonly leaderEpoch: number;
-  /** What `startVerification` answered, once the coordinator has confirmed the transaction. */
+  /** The guard from `startVerification`, passed once the coordinator has verified the transaction. */
   readonly verificationGuard?: object | undefined;
-  /** Of the transaction that a marker ends; 2 or more demands a strictly greater epoch. 0 when absent. */
+  /**
+   * The transaction version of a marker, 0 by default. From version 2, ending an open transaction requires a higher
+   * epoch.
+   */
   readonly transactionVersion?: number;
   /** Receives the checks as they run. */
   readonly checks?: CheckRecorder | undefined;
 }
 
-/** Why one record of a batch was refused. */
+/** The reason why one record of a batch was rejected. */
 export interface RecordError {
   /** Index of the record within its batch. */
   readonly batchIndex: number;
@@ -30,34 +36,34 @@ export interface RecordError {
 
 export interface AppendResult {
   readonly error: ErrorName;
-  /** What the answer to a client says beyond the error; absent where Kafka says nothing more. */
+  /** The error message for the client. Absent where Kafka sends none. */
   readonly message?: string;
   readonly recordErrors?: readonly RecordError[];
-  /** Offset of the first record; of the first time for a duplicate; −1 when refused. */
+  /** Offset of the first record: the original offset for a duplicate, or −1 on error. */
   readonly baseOffset: number;
   readonly lastOffset: number;
-  /** ms since the Unix epoch; −1 unless the log stamped the batch (or it is a duplicate: its greatest timestamp). */
+  /** The log append time, or −1 if the topic uses CreateTime. For a duplicate, the original batch's max timestamp. */
   readonly logAppendTimeMs: number;
   readonly logStartOffset: number;
-  /** The batch had been appended before; nothing was written this time. */
+  /** True if the batch was a duplicate and was not appended again. */
   readonly isDuplicate: boolean;
 }
 
-/** How far a read may go: to the log end, to the high watermark, or to the last stable offset. */
+/** The upper limit of a read: the log end offset, the high watermark or the last stable offset. */
 export type FetchIsolation = 'log-end' | 'high-watermark' | 'committed';
 
 export interface ReadOptions {
   readonly offset: number;
-  /** Bytes; complete batches up to that many. */
+  /** Maximum total size of the returned batches. */
   readonly maxBytes: number;
   readonly isolation: FetchIsolation;
-  /** Answer the first batch even when it is larger than `maxBytes`. */
+  /** Whether to return the first batch even if it exceeds `maxBytes`. */
   readonly minOneBatch: boolean;
-  /** The bytes may end inside a batch, at exactly `maxBytes`, as Kafka answers a Fetch; readers leave the rest for next time. */
-  readonly mayCutLastBatch?: boolean;
+  /** Whether the result may end with a partial batch at `maxBytes`, as Kafka's Fetch responses do. */
+  readonly allowsPartialBatch?: boolean;
 }
 
-/** A transaction that a read_committed reader leaves out, from its first offset on. */
+/** An aborted transaction, whose records a read_committed consumer skips. */
 export interface AbortedTransaction {
   readonly producerId: number;
   readonly firstOffset: number;
@@ -65,7 +71,7 @@ export interface AbortedTransaction {
 
 export interface ReadResult {
   readonly error: ErrorName;
-  /** Complete batches; the first one holds `offset` or is the next after it. Empty when there are none. See `mayCutLastBatch`. */
+  /** The batches starting with the one that contains or follows the requested offset. See `allowsPartialBatch`. */
   readonly records: Buffer;
   /** Null unless the isolation is `committed`. */
   readonly abortedTransactions: readonly AbortedTransaction[] | null;
@@ -81,13 +87,13 @@ export interface TimestampAndOffset {
   readonly leaderEpoch: number;
 }
 
-/** Where a leader epoch ends (OffsetForLeaderEpoch); both −1 when unknown. */
+/** A leader epoch and its end offset, as in OffsetForLeaderEpoch. Both are −1 if unknown. */
 export interface EpochEndOffset {
   readonly leaderEpoch: number;
   readonly endOffset: number;
 }
 
-/** What DescribeProducers says of one producer id; −1 is "none". */
+/** The state of one producer as returned by DescribeProducers. Absent values are −1. */
 export interface ActiveProducer {
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -95,26 +101,26 @@ export interface ActiveProducer {
   /** ms since the Unix epoch. */
   readonly lastTimestamp: number;
   readonly coordinatorEpoch: number;
-  /** First offset of its open transaction. */
+  /** First offset of the producer's open transaction. */
   readonly currentTxnStartOffset: number;
 }
 
-/** What a verification is asked for (KIP-890). */
-export interface VerificationRequest {
+/** The parameters for starting a transaction verification (KIP-890). */
+export interface StartVerificationOptions {
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** Of the batch that waits for it. */
+  /** Base sequence of the batch being verified. */
   readonly baseSequence: number;
-  /** The client speaks transaction version 2, whose epochs rise with every transaction. */
+  /** True if the client uses transaction version 2, which bumps the epoch on every transaction. */
   readonly supportsEpochBump: boolean;
 }
 
-/** One segment, for views. */
+/** A summary of one segment for display. */
 export interface SegmentDescription {
   readonly baseOffset: number;
-  /** First offset behind it. */
+  /** The segment's end offset, exclusive. */
   readonly nextOffset: number;
-  /** Of its `.log`. */
+  /** Size of the `.log` file. */
   readonly sizeBytes: number;
   readonly isActive: boolean;
   readonly files: readonly {

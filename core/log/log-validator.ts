@@ -1,27 +1,28 @@
 /**
- * What a produced batch must satisfy before it gets offsets, and what the leader changes in it: timestamps always, the codec when
- * the topic prescribes one. In place wherever the format allows. (source: UnifiedLog.analyzeAndValidateRecords, LogValidator)
+ * Validates a produced batch before offsets are assigned, sets its timestamps and recompresses it if the topic requires
+ * another codec. Modifies the batch in place where possible.
+ * @see Kafka's `UnifiedLog.analyzeAndValidateRecords`, `LogValidator`
  */
-import { DecodeError } from '#core/protocol/reader.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import type { CodecName } from '#core/protocol/compression/compression.ts';
+import { CODEC, canCompressSync } from '#core/protocol/compression/compression.ts';
+import { CompressionError } from '#core/protocol/compression/compression-error.ts';
 import type { BatchInit } from '#core/protocol/records/batch-builder.ts';
 import { buildBatch, buildBatchAsync } from '#core/protocol/records/batch-builder.ts';
 import {
   canReadSync,
-  recordBytes,
-  recordBytesAsync,
+  readRecordBytes,
+  readRecordBytesAsync,
   recordTimestamp,
 } from '#core/protocol/records/batch-reader.ts';
 import { nextBatchSize } from '#core/protocol/records/batch-scanner.ts';
-import type { CodecName } from '#core/protocol/records/compression.ts';
-import { CODEC, canCompressSync } from '#core/protocol/records/compression.ts';
-import { CompressionError } from '#core/protocol/records/compression-error.ts';
 import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import type { LogConfig } from './log-config.ts';
-import type { RecordScan, Refusal, ValidationRules } from './record-checks.ts';
-import { refusalOf, scanRecords } from './record-checks.ts';
+import type { AppendRejection, BatchValidationContext, RecordScan } from './record-validation.ts';
+import { processRecordErrors, scanRecords } from './record-validation.ts';
 
-/** A batch that may be appended: stamped, in its final codec, without offsets yet. */
+/** A validated batch with its final timestamps and codec, but no offsets yet. */
 export interface ValidBatch {
   readonly batch: RecordBatch;
   /** −1 unless the topic uses LogAppendTime. */
@@ -29,28 +30,28 @@ export interface ValidBatch {
 }
 
 const CORRUPT = 'CORRUPT_MESSAGE';
-const BAD_CHECKSUM: Refusal = {
+const BAD_CHECKSUM: AppendRejection = {
   error: CORRUPT,
   message: 'Record is corrupt: its checksum does not fit its contents',
 };
 
-/** The one batch in `records`, whose structure, size and checksum are right; a refusal otherwise. */
+/** Returns the single batch in `records`, or a rejection if its structure, size or CRC is invalid. */
 export function checkStructure(
   records: Buffer,
-  { config, origin, checks }: ValidationRules,
-): RecordBatch | Refusal {
-  const batch = soleBatch(records);
+  { config, origin, checks }: BatchValidationContext,
+): RecordBatch | AppendRejection {
+  const batch = readSingleBatch(records);
   if (!(batch instanceof RecordBatch)) return batch;
   const { baseOffset, size: sizeInBytes } = batch;
   if (origin === 'client') {
     checks?.record('baseOffset', baseOffset === 0, { baseOffset });
     if (baseOffset !== 0)
-      return invalid(`The baseOffset of the record batch should be 0, but it is ${baseOffset}`);
+      return invalidRecord(`The baseOffset of the record batch should be 0, but it is ${baseOffset}`);
   }
   if (origin !== 'replication') {
     const fits = sizeInBytes <= config['max.message.bytes'];
     checks?.record('batchSize', fits, { sizeInBytes, 'max.message.bytes': config['max.message.bytes'] });
-    if (!fits) return tooLarge(batch, config);
+    if (!fits) return messageTooLarge(batch, config);
   }
   const hasHeader = sizeInBytes >= BATCH_HEADER_SIZE;
   checks?.record('headerSize', hasHeader, { sizeInBytes });
@@ -61,66 +62,70 @@ export function checkStructure(
   return crc === computedCrc ? batch : BAD_CHECKSUM;
 }
 
-function soleBatch(records: Buffer): RecordBatch | Refusal {
+function readSingleBatch(records: Buffer): RecordBatch | AppendRejection {
   try {
     const size = nextBatchSize(records, 0, records.length);
-    if (size === 0) return invalid('there is no complete record batch');
+    if (size === 0) return invalidRecord('there is no complete record batch');
     if (nextBatchSize(records, size, records.length) !== 0)
-      return invalid('there is more than one record batch');
+      return invalidRecord('there is more than one record batch');
   } catch (error) {
     if (error instanceof DecodeError) return { error: CORRUPT, message: error.message };
     throw error;
   }
   const batch = new RecordBatch(records);
-  return batch.magic === 2 ? batch : invalid(`message format ${batch.magic} is not accepted`);
+  return batch.magic === 2 ? batch : invalidRecord(`message format ${batch.magic} is not accepted`);
 }
 
 /**
- * Checks header and records, and stamps the batch. A promise when records have to be (de)compressed that are too large to do
- * it within the turn.
+ * Validates the header and records and sets the batch's timestamps. Returns a promise if the batch is too large to
+ * compress or decompress synchronously.
  */
 export function validateBatch(
   batch: RecordBatch,
-  rules: ValidationRules,
-): ValidBatch | Refusal | Promise<ValidBatch | Refusal> {
-  const refusal = rules.origin === 'client' ? checkHeader(batch) : undefined;
-  if (refusal !== undefined) return refusal;
-  if (!canReadSync(batch)) return validateLater(batch, rules);
+  context: BatchValidationContext,
+): ValidBatch | AppendRejection | Promise<ValidBatch | AppendRejection> {
+  const rejection = context.origin === 'client' ? checkHeader(batch) : undefined;
+  if (rejection !== undefined) return rejection;
+  if (!canReadSync(batch)) return validateAsync(batch, context);
   try {
-    return validateRecords(batch, recordBytes(batch), rules);
+    return validateRecords(batch, readRecordBytes(batch), context);
   } catch (error) {
-    return refusalFrom(error);
+    return toRejection(error);
   }
 }
 
-async function validateLater(batch: RecordBatch, rules: ValidationRules): Promise<ValidBatch | Refusal> {
+async function validateAsync(
+  batch: RecordBatch,
+  context: BatchValidationContext,
+): Promise<ValidBatch | AppendRejection> {
   try {
-    return await validateRecords(batch, await recordBytesAsync(batch), rules);
+    return await validateRecords(batch, await readRecordBytesAsync(batch), context);
   } catch (error) {
-    return refusalFrom(error);
+    return toRejection(error);
   }
 }
 
-/** Kafka's decompressors fail with an exception that has no code of its own; malformed records have one. */
-function refusalFrom(error: unknown): Refusal {
+/** Maps a decompression failure to UNKNOWN_SERVER_ERROR and malformed records to INVALID_RECORD, as Kafka does. */
+function toRejection(error: unknown): AppendRejection {
   if (error instanceof CompressionError) return { error: 'UNKNOWN_SERVER_ERROR', message: error.message };
-  if (error instanceof DecodeError) return invalid(error.message);
+  if (error instanceof DecodeError) return invalidRecord(error.message);
   throw error;
 }
 
-/** What only a client can get wrong. */
-function checkHeader(batch: RecordBatch): Refusal | undefined {
+/** Validates the header fields of a client batch. */
+function checkHeader(batch: RecordBatch): AppendRejection | undefined {
   const { lastOffsetDelta, recordCount } = batch;
-  if (lastOffsetDelta + 1 <= 0) return invalid(`Batch has an invalid offset range: [0, ${lastOffsetDelta}]`);
-  if (recordCount <= 0) return invalid(`Invalid reported count for record batch: ${recordCount}`);
+  if (lastOffsetDelta + 1 <= 0)
+    return invalidRecord(`Batch has an invalid offset range: [0, ${lastOffsetDelta}]`);
+  if (recordCount <= 0) return invalidRecord(`Invalid reported count for record batch: ${recordCount}`);
   if (recordCount !== lastOffsetDelta + 1) {
-    return invalid(
+    return invalidRecord(
       `Inconsistent batch offset range [0, ${lastOffsetDelta}] and count of records ${recordCount}`,
     );
   }
-  if (batch.isControl) return invalid('Clients are not allowed to write control records');
+  if (batch.isControl) return invalidRecord('Clients are not allowed to write control records');
   if (batch.hasProducerId && batch.baseSequence < 0) {
-    return invalid(
+    return invalidRecord(
       `Invalid sequence number ${batch.baseSequence} in record batch with producerId ${batch.producerId}`,
     );
   }
@@ -130,16 +135,16 @@ function checkHeader(batch: RecordBatch): Refusal | undefined {
 function validateRecords(
   batch: RecordBatch,
   bytes: Buffer,
-  rules: ValidationRules,
-): ValidBatch | Refusal | Promise<ValidBatch | Refusal> {
-  const { config, nowMs, origin } = rules;
-  const scan = scanRecords(new RecordCursor(bytes, batch.recordCount), batch, rules);
-  if (scan.errors.length > 0) return refusalOf(scan);
+  context: BatchValidationContext,
+): ValidBatch | AppendRejection | Promise<ValidBatch | AppendRejection> {
+  const { config, nowMs, origin } = context;
+  const scan = scanRecords(new RecordCursor(bytes, batch.recordCount), batch, context);
+  if (scan.errors.length > 0) return processRecordErrors(scan);
   const isLogAppendTime = config['message.timestamp.type'] === 'LogAppendTime';
-  const codec = targetCodec(batch, config);
-  // What a coordinator writes is stored as it comes: it has to be done within the turn.
-  if (codec !== batch.codec && origin === 'client') return recompress(batch, { bytes, codec, scan, rules });
-  if (batch.codec !== CODEC.none && !scan.isDense) {
+  const codec = getTargetCodec(batch, config);
+  // Coordinator batches are never recompressed, because their appends must be synchronous.
+  if (codec !== batch.codec && origin === 'client') return recompress(batch, { bytes, codec, scan, context });
+  if (batch.codec !== CODEC.none && !scan.hasConsecutiveOffsets) {
     return {
       error: 'UNKNOWN_SERVER_ERROR',
       message: 'offsets within the compressed batch are not 0, 1, 2, …',
@@ -149,46 +154,46 @@ function validateRecords(
   return { batch, logAppendTimeMs: isLogAppendTime ? nowMs : -1 };
 }
 
-function targetCodec(batch: RecordBatch, config: LogConfig): number {
+function getTargetCodec(batch: RecordBatch, config: LogConfig): number {
   const type = config['compression.type'];
   if (type === 'producer') return batch.codec;
   return type === 'uncompressed' ? CODEC.none : CODEC[type as CodecName];
 }
 
-/** Builds the batch again in another codec; producer id, epoch, sequence and the transactional bit stay. */
+/** Rebuilds the batch with another codec, preserving the producer ID, epoch, sequence and transactional flag. */
 function recompress(
   batch: RecordBatch,
   source: {
     readonly bytes: Buffer;
     readonly codec: number;
     readonly scan: RecordScan;
-    readonly rules: ValidationRules;
+    readonly context: BatchValidationContext;
   },
-): ValidBatch | Refusal | Promise<ValidBatch | Refusal> {
-  const { bytes, codec, rules } = source;
-  const isLogAppendTime = rules.config['message.timestamp.type'] === 'LogAppendTime';
-  const logAppendTimeMs = isLogAppendTime ? rules.nowMs : -1;
+): ValidBatch | AppendRejection | Promise<ValidBatch | AppendRejection> {
+  const { bytes, codec, context } = source;
+  const isLogAppendTime = context.config['message.timestamp.type'] === 'LogAppendTime';
+  const logAppendTimeMs = isLogAppendTime ? context.nowMs : -1;
   const init: BatchInit = {
-    records: recordsOf(batch, bytes),
+    records: collectRecords(batch, bytes),
     codec,
-    level: levelOf(codec, rules.config),
+    level: getCompressionLevel(codec, context.config),
     producerState: {
       producerId: batch.producerId,
       producerEpoch: batch.producerEpoch,
       baseSequence: batch.baseSequence,
       isTransactional: batch.isTransactional,
     },
-    logAppendTime: isLogAppendTime ? rules.nowMs : undefined,
+    logAppendTime: isLogAppendTime ? context.nowMs : undefined,
   };
-  const finish = (rebuilt: Buffer): ValidBatch | Refusal => {
+  const finish = (rebuilt: Buffer): ValidBatch | AppendRejection => {
     const result = new RecordBatch(rebuilt);
-    if (result.size > rules.config['max.message.bytes']) return tooLarge(result, rules.config);
+    if (result.size > context.config['max.message.bytes']) return messageTooLarge(result, context.config);
     return { batch: result, logAppendTimeMs };
   };
   return canCompressSync(codec, bytes.length) ? finish(buildBatch(init)) : buildBatchAsync(init).then(finish);
 }
 
-function recordsOf(batch: RecordBatch, bytes: Buffer): BatchInit['records'] {
+function collectRecords(batch: RecordBatch, bytes: Buffer): BatchInit['records'] {
   const cursor = new RecordCursor(bytes, batch.recordCount);
   const records = [];
   while (cursor.next()) {
@@ -198,16 +203,16 @@ function recordsOf(batch: RecordBatch, bytes: Buffer): BatchInit['records'] {
   return records;
 }
 
-function levelOf(codec: number, config: LogConfig): number | undefined {
+function getCompressionLevel(codec: number, config: LogConfig): number | undefined {
   if (codec === CODEC.gzip) return config['compression.gzip.level'];
   return codec === CODEC.zstd ? config['compression.zstd.level'] : undefined;
 }
 
-function invalid(message: string): Refusal {
+function invalidRecord(message: string): AppendRejection {
   return { error: 'INVALID_RECORD', message };
 }
 
-function tooLarge(batch: RecordBatch, config: LogConfig): Refusal {
+function messageTooLarge(batch: RecordBatch, config: LogConfig): AppendRejection {
   return {
     error: 'MESSAGE_TOO_LARGE',
     message: `Message batch size is ${batch.size} bytes, which exceeds the maximum configured size of ${config['max.message.bytes']}`,

@@ -1,30 +1,18 @@
-/**
- * The log of one partition: batches in, batches out, four offsets in between.
- *
- *   log start ≤ last stable ≤ high watermark ≤ log end
- *
- * The last stable offset is the first offset of the oldest open transaction, or the high watermark when none is open; a
- * read_committed fetch never goes past it. Offsets are handed out here and nowhere else. (source: UnifiedLog)
- *
- * Appends and reads are synchronous, so "check, then write" is one step within a turn of the event loop. An append answers a disk
- * that refuses with KAFKA_STORAGE_ERROR; reads throw the platform's error.
- */
-
 import { isDiskError } from '#core/base/disk-error.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { CleanableRange } from './cleaner/cleanable-range.ts';
-import { cleanableRange } from './cleaner/cleanable-range.ts';
-import type { CleaningResult, RoundOptions } from './cleaner/cleaning-round.ts';
+import { computeCleanableRange } from './cleaner/cleanable-range.ts';
+import type { CleaningOptions, CleaningResult } from './cleaner/cleaning-round.ts';
 import { cleanLog } from './cleaner/cleaning-round.ts';
 import { segmentFileName } from './file-names.ts';
+import type { AbortedTxn } from './indexes/transaction-index.ts';
 import { appendBatch } from './log-append.ts';
+import type { LogCapture } from './log-capture.ts';
+import { captureLog } from './log-capture.ts';
 import type { LogConfig } from './log-config.ts';
-import type { LogCut } from './log-cut.ts';
-import { cutLog } from './log-cut.ts';
-import { batchesFrom, collectAborted, locate, readLog, upperBound } from './log-read.ts';
+import { batchesFrom, collectAborted, getUpperBoundOffset, locate, readLog } from './log-read.ts';
 import { flush } from './log-roll.ts';
-import type { LogSegment } from './log-segment.ts';
 import type { LogState } from './log-state.ts';
 import type {
   ActiveProducer,
@@ -35,18 +23,30 @@ import type {
   ReadOptions,
   ReadResult,
   SegmentDescription,
+  StartVerificationOptions,
   TimestampAndOffset,
-  VerificationRequest,
 } from './log-types.ts';
-import { isOpen } from './producer-append.ts';
-import { applyRetention, raiseLogStart } from './retention.ts';
+import { hasOngoingTransaction } from './producer-state/producer-append.ts';
+import { applyRetention, maybeIncrementLogStartOffset } from './retention.ts';
+import type { LogSegment } from './segment/log-segment.ts';
 import { findByTimestamp, findMaxTimestamp } from './timestamp-lookup.ts';
-import type { AbortedTxn } from './transaction-index.ts';
 
+/**
+ * The log of one partition. It assigns offsets and maintains this invariant:
+ *
+ *   log start offset ≤ last stable offset ≤ high watermark ≤ log end offset
+ *
+ * The last stable offset is the first offset of the oldest open transaction, or the high watermark if none is open. A
+ * read_committed fetch never passes it.
+ *
+ * File I/O is synchronous, so checking the producer state and writing a batch are one atomic step. On an I/O error,
+ * appends return KAFKA_STORAGE_ERROR and reads throw.
+ * @see Kafka's `UnifiedLog`
+ */
 export class PartitionLog {
   readonly #state: LogState;
 
-  /** Over a log that was loaded or created: see recovery.ts. */
+  /** @param state The result of `loadLog` or `createLog`. */
   constructor(state: LogState) {
     this.#state = state;
   }
@@ -54,7 +54,7 @@ export class PartitionLog {
   get topicPartition(): TopicPartition {
     return this.#state.topicPartition;
   }
-  /** In Kafka's text form. */
+  /** The topic ID in Kafka's base64 format. */
   get topicId(): string {
     return this.#state.topicId;
   }
@@ -78,43 +78,43 @@ export class PartitionLog {
   get logEndOffset(): number {
     return this.#state.logEndOffset;
   }
-  /** The epoch of the current leader; before `becomeLeader` the greatest epoch of the log; −1 when there is none. */
+  /** The current leader epoch. Before `becomeLeader`, the latest epoch in the log, or −1 if none. */
   get leaderEpoch(): number {
     return Math.max(this.#state.leaderEpoch, this.#state.epochs.latestEpoch);
   }
-  /** Bytes of all `.log` files. */
+  /** Total size of the `.log` files. */
   get sizeBytes(): number {
     return this.#state.segments.sizeBytes;
   }
-  /** Everything below is on the device, and indexed. */
+  /** All data below this offset is indexed and flushed to disk. */
   get recoveryPoint(): number {
     return this.#state.recoveryPoint;
   }
-  /** Base offset of the oldest segment; the log start may lie above it. */
+  /** Base offset of the oldest segment. The log start offset may be higher. */
   get firstSegmentOffset(): number {
     return this.#state.segments.first.baseOffset;
   }
 
-  /** Later appends and checks follow `config`. */
+  /** Replaces the config for subsequent operations. */
   reconfigure(config: LogConfig): void {
     this.#state.config = config;
   }
 
   /**
-   * Takes note that a new leader epoch starts at the log end; a smaller or equal one changes nothing. As the only replica, the
-   * leader's log end is the high watermark.
+   * Starts a leader epoch at the log end offset if it is newer than the current one. Also advances the high watermark
+   * to the log end offset, because the leader is the only replica.
    */
   becomeLeader(epoch: number): void {
     const state = this.#state;
     if (epoch > this.leaderEpoch) state.epochs.assign(epoch, state.logEndOffset);
     state.leaderEpoch = Math.max(epoch, state.leaderEpoch);
-    state.setLogEnd(state.logEndOffset);
+    state.updateLogEndOffset(state.logEndOffset);
   }
 
   /**
-   * Appends one batch. The buffer becomes the log's: offsets, leader epoch and timestamps are set in place.
-   * Answers at once, unless the batch is compressed and large: then a promise, and nothing is decided before it settles.
-   * Kafka sends `message` to a client only together with record errors.
+   * Appends one batch, taking ownership of the buffer: offsets, leader epoch and timestamps are set in place. Returns a
+   * promise only if a large batch needs compression or decompression; the producer checks and the write then follow
+   * that step. As in Kafka, the result has a `message` only with record errors.
    */
   append(records: Buffer, options: AppendOptions): AppendResult | Promise<AppendResult> {
     return appendBatch(this.#state, records, options);
@@ -124,39 +124,46 @@ export class PartitionLog {
     return readLog(this.#state, options);
   }
 
-  /** The first record whose timestamp is `timestamp` (ms) or greater, below the isolation's bound. */
+  /** Finds the first record with a timestamp at or after `timestamp` (ms), if it is visible at this isolation. */
   async offsetForTimestamp(
     timestamp: number,
     isolation: FetchIsolation,
   ): Promise<TimestampAndOffset | undefined> {
-    return this.#within(isolation, await findByTimestamp(this.#state, timestamp));
+    return this.#filterVisible(isolation, await findByTimestamp(this.#state, timestamp));
   }
 
-  /** The first record that has the greatest timestamp of the log (ListOffsets −3), below the isolation's bound. */
+  /** Finds the first record with the log's largest timestamp (ListOffsets −3), if it is visible at this isolation. */
   async maxTimestampOffset(isolation: FetchIsolation): Promise<TimestampAndOffset | undefined> {
-    return this.#within(isolation, await findMaxTimestamp(this.#state));
+    return this.#filterVisible(isolation, await findMaxTimestamp(this.#state));
   }
 
-  #within(isolation: FetchIsolation, found: TimestampAndOffset | undefined): TimestampAndOffset | undefined {
-    return found !== undefined && found.offset < upperBound(this.#state, isolation) ? found : undefined;
+  #filterVisible(
+    isolation: FetchIsolation,
+    found: TimestampAndOffset | undefined,
+  ): TimestampAndOffset | undefined {
+    return found !== undefined && found.offset < getUpperBoundOffset(this.#state, isolation)
+      ? found
+      : undefined;
   }
 
-  /** The end of the greatest known epoch that is `epoch` or less. */
+  /** Returns the largest known leader epoch at or below `epoch` and its end offset. */
   endOffsetForEpoch(epoch: number): EpochEndOffset {
     return this.#state.epochs.endOffsetFor(epoch, this.#state.logEndOffset);
   }
 
-  /** The leader epoch that wrote `offset`; −1 when unknown. */
+  /** Returns the leader epoch in which `offset` was written, or −1 if unknown. */
   epochAt(offset: number): number {
     return this.#state.epochs.epochAt(offset);
   }
 
-  /** Raises the log start (DeleteRecords). −1 means the high watermark; above that is OFFSET_OUT_OF_RANGE. */
+  /**
+   * Advances the log start offset for DeleteRecords. −1 means the high watermark; an offset above it is out of range.
+   */
   deleteRecordsBefore(offset: number): 'NONE' | 'OFFSET_OUT_OF_RANGE' {
     const state = this.#state;
     const target = offset === -1 ? state.highWatermark : offset;
     if (target < 0 || target > state.highWatermark) return 'OFFSET_OUT_OF_RANGE';
-    raiseLogStart(state, target);
+    maybeIncrementLogStartOffset(state, target);
     return 'NONE';
   }
 
@@ -169,46 +176,46 @@ export class PartitionLog {
     return this.#state.producers.activeProducers();
   }
 
-  /** True when the producer id has a transaction open here, at this very epoch. */
+  /** Returns whether the producer has an open transaction in this partition at exactly this epoch. */
   hasOpenTransaction(producerId: number, producerEpoch: number): boolean {
-    return isOpen(this.#state.producers.entry(producerId), producerEpoch);
+    return hasOngoingTransaction(this.#state.producers.lastEntry(producerId), producerEpoch);
   }
 
   /** Returns the producer ID's latest epoch in this partition, or undefined if the partition has no state for it. */
   findProducerEpoch(producerId: number): number | undefined {
-    return this.#state.producers.entry(producerId)?.producerEpoch;
+    return this.#state.producers.lastEntry(producerId)?.producerEpoch;
   }
 
   /**
-   * A guard to pass to `append` once the coordinator has confirmed the transaction. Undefined when there is nothing to ask: the
-   * transaction is open at this epoch. The caller rejects older epochs first (`findProducerEpoch`).
+   * Returns a guard to pass to `append` once the coordinator has verified the transaction, or undefined if it is
+   * already open at this epoch. The caller must reject older epochs first (see `findProducerEpoch`).
    */
-  startVerification(request: VerificationRequest): object | undefined {
+  startVerification(request: StartVerificationOptions): object | undefined {
     const { producers, verification, environment } = this.#state;
-    const entry = producers.entry(request.producerId);
-    if (isOpen(entry, request.producerEpoch)) return undefined;
+    const entry = producers.lastEntry(request.producerId);
+    if (hasOngoingTransaction(entry, request.producerEpoch)) return undefined;
     return verification.start(request, environment.clock.nowMs());
   }
 
-  /** Forgets producer ids and verifications that were idle for too long. */
+  /** Removes expired producer state and verification state. */
   expireProducers(): void {
     const { producers, verification, environment } = this.#state;
     const nowMs = environment.clock.nowMs();
-    producers.expire(nowMs);
+    producers.removeExpiredProducers(nowMs);
     verification.expire(nowMs, environment.settings.producerIdExpirationMs);
   }
 
-  /** Every batch from the one that holds `offset` on, read in pieces. Batches stay valid after the iteration. */
+  /** Lazily reads all batches, starting with the one that contains `offset`. They stay valid after the iteration. */
   batchesFrom(offset: number): Iterable<RecordBatch> {
     return batchesFrom(this.#state, offset);
   }
 
-  /** Where the batch that `batchesFrom(offset)` begins with lies; undefined when there is none. For views. */
+  /** Returns the segment and position of the first batch of `batchesFrom(offset)`, or undefined if there is none. */
   locate(offset: number): { readonly segment: number; readonly position: number } | undefined {
     return locate(this.#state, offset);
   }
 
-  /** The segments as they are on disk; what was only in memory is stored first. */
+  /** Writes pending index entries, then describes the segments and their files. */
   segments(): readonly SegmentDescription[] {
     this.storeQuietly();
     const { segments, logEndOffset } = this.#state;
@@ -219,12 +226,12 @@ export class PartitionLog {
         nextOffset: next?.baseOffset ?? logEndOffset,
         sizeBytes: segment.size,
         isActive: next === undefined,
-        files: this.#filesOf(segment),
+        files: this.#listFiles(segment),
       };
     });
   }
 
-  #filesOf({ baseOffset }: LogSegment): SegmentDescription['files'] {
+  #listFiles({ baseOffset }: LogSegment): SegmentDescription['files'] {
     const { environment, directory } = this.#state;
     return (['log', 'index', 'timeindex', 'txnindex', 'snapshot'] as const).flatMap((kind) => {
       const name = segmentFileName(baseOffset, kind);
@@ -233,27 +240,30 @@ export class PartitionLog {
     });
   }
 
-  /** A point of this log that can be copied afterwards, as long as the directory's files are held: see `LogManager.hold`. */
-  cut(): LogCut {
-    return cutLog(this.#state);
+  /** Captures the log's current state for copying. The result is valid while a `LogManager.hold` is active. */
+  capture(): LogCapture {
+    return captureLog(this.#state);
   }
 
-  /** Deletes whatever the topic's settings allow. @throws the platform's error. */
+  /**
+   * Deletes segments according to the topic's retention config.
+   * @throws On an I/O error.
+   */
   applyRetention(): void {
     applyRetention(this.#state);
   }
 
-  /** What the log cleaner could do here; `checkpointed` is where its last round ended. */
+  /** Returns the range that can be compacted. `checkpointed` is the end offset of the previous cleaning round. */
   cleanableRange(checkpointed: number | undefined): CleanableRange {
-    return cleanableRange(this.#state, checkpointed);
+    return computeCleanableRange(this.#state, checkpointed);
   }
 
-  /** Removes records that newer ones of the same key have made superfluous: see `cleanLog`. One round at a time. */
-  clean(options: RoundOptions): Promise<CleaningResult | undefined> {
+  /** Runs one round of compaction (see `cleanLog`). Rounds must not overlap. */
+  clean(options: CleaningOptions): Promise<CleaningResult | undefined> {
     return cleanLog(this.#state, options);
   }
 
-  /** Writes index entries and leader epochs that are only in memory; what the disk refuses is tried again the next time. */
+  /** Writes pending index entries and leader epochs. I/O errors are ignored, and the next call retries. */
   storeQuietly(): void {
     try {
       for (const segment of this.#state.segments.all()) segment.indexes.store();
@@ -264,8 +274,8 @@ export class PartitionLog {
   }
 
   /**
-   * Leaves a producer snapshot at the log end, brings everything to the device, and closes the files.
-   * @throws the platform's error: the log was then not closed in order.
+   * Takes a producer snapshot at the log end offset, flushes the log and closes its files.
+   * @throws On an I/O error. The shutdown is unclean in that case.
    */
   async close(): Promise<void> {
     const state = this.#state;
@@ -278,11 +288,11 @@ export class PartitionLog {
     }
     state.producers.takeSnapshot();
     await flush(state, state.logEndOffset);
-    // `flush` leaves the active segment out when it begins at the log end: there is nothing in it.
+    // `flush` skips an empty active segment.
   }
 
-  /** Closes the files and writes nothing more: the partition is deleted, or its directory given up. */
-  abandon(): void {
+  /** Closes the files without flushing, for a deleted partition or a directory that is being released. */
+  closeWithoutFlush(): void {
     this.#state.isClosed = true;
     for (const segment of this.#state.segments.all()) segment.close();
   }

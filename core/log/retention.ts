@@ -1,70 +1,79 @@
 /**
- * Making the log shorter at its beginning: what is too old, too much, or below the log start goes, a whole segment at a time.
- * (source: UnifiedLog.deleteOldSegments, maybeIncrementLogStartOffset)
+ * Deletes the oldest segments by retention time, retention size and log start offset.
+ * @see Kafka's `UnifiedLog.deleteOldSegments`, `UnifiedLog.maybeIncrementLogStartOffset`
  */
 import { roll } from './log-roll.ts';
-import type { LogSegment } from './log-segment.ts';
 import type { LogState } from './log-state.ts';
+import type { LogSegment } from './segment/log-segment.ts';
 
-/** Whether the oldest segment may go; `next` is the one behind it. */
-type Expired = (segment: LogSegment, next: LogSegment | undefined) => boolean;
+/** Returns whether a segment can be deleted. `next` is the segment that follows it. */
+type DeletionPredicate = (segment: LogSegment, next: LogSegment | undefined) => boolean;
 
-/** Deletes whatever the topic's settings allow. Only `delete` in the policy makes records expire; the log start always counts. */
+/**
+ * Deletes segments below the log start offset and, if `cleanup.policy` includes `delete`, those beyond the retention
+ * limits.
+ */
 export function applyRetention(state: LogState): void {
   if (state.isBeingCleaned || state.environment.holds.areHeld) return;
-  deleteWhile(state, (_, next) => next !== undefined && next.baseOffset <= state.logStartOffset);
+  deleteOldSegments(state, (_, next) => next !== undefined && next.baseOffset <= state.logStartOffset);
   if (!state.config['cleanup.policy'].includes('delete')) return;
-  deleteWhile(state, isSuperfluous(state));
+  deleteOldSegments(state, createRetentionSizePredicate(state));
   const retentionMs = state.config['retention.ms'];
   const nowMs = state.environment.clock.nowMs();
-  if (retentionMs >= 0) deleteWhile(state, (segment) => nowMs - segment.largestTimestamp > retentionMs);
+  if (retentionMs >= 0) deleteOldSegments(state, (segment) => nowMs - segment.largestTimestamp > retentionMs);
 }
 
-function isSuperfluous(state: LogState): Expired {
+function createRetentionSizePredicate(state: LogState): DeletionPredicate {
   const retentionBytes = state.config['retention.bytes'];
-  let surplus = retentionBytes < 0 ? -1 : state.segments.sizeBytes - retentionBytes;
+  let excessBytes = retentionBytes < 0 ? -1 : state.segments.sizeBytes - retentionBytes;
   return (segment) => {
-    if (surplus < segment.size) return false;
-    surplus -= segment.size;
+    if (excessBytes < segment.size) return false;
+    excessBytes -= segment.size;
     return true;
   };
 }
 
-/** Raises the log start; lower offsets are out of range from now on. The caller made sure it is not above the high watermark. */
-export function raiseLogStart(state: LogState, offset: number): void {
+/**
+ * Advances the log start offset if `offset` is higher. The caller must ensure that it does not exceed the high
+ * watermark.
+ */
+export function maybeIncrementLogStartOffset(state: LogState, offset: number): void {
   if (offset <= state.logStartOffset) return;
   state.logStartOffset = offset;
   state.recoveryPoint = Math.max(state.recoveryPoint, offset);
   state.epochs.truncateFromStart(offset);
-  state.producers.onLogStartRaised(offset);
+  state.producers.onLogStartOffsetIncremented(offset);
   state.environment.bus.publish('log.startRaised', { ...state.topicPartition, logStartOffset: offset });
 }
 
-function deleteWhile(state: LogState, isExpired: Expired): void {
-  const expired = expiredSegments(state, isExpired);
-  const last = expired.at(-1);
+function deleteOldSegments(state: LogState, shouldDelete: DeletionPredicate): void {
+  const deletable = findDeletableSegments(state, shouldDelete);
+  const last = deletable.at(-1);
   if (last === undefined) return;
-  // There is always a segment: when all go, an empty one takes their place first.
+  // A log always has at least one segment, so roll before deleting the last one.
   if (last === state.segments.active) roll(state);
   const next = state.segments.after(last);
-  if (next !== undefined) raiseLogStart(state, next.baseOffset);
-  const marked = expired.flatMap((segment) => {
+  if (next !== undefined) maybeIncrementLogStartOffset(state, next.baseOffset);
+  const deletedPaths = deletable.flatMap((segment) => {
     state.segments.remove(segment);
     const snapshot = state.snapshots.markDeleted(segment.baseOffset);
     return [...segment.markDeleted(), ...(snapshot === undefined ? [] : [snapshot])];
   });
-  state.environment.removeLater(marked, state.config['file.delete.delay.ms']);
+  state.environment.removeLater(deletedPaths, state.config['file.delete.delay.ms']);
 }
 
-/** From the oldest on; never an empty active segment, never one that is not replicated in full. */
-function expiredSegments(state: LogState, isExpired: Expired): LogSegment[] {
-  const expired: LogSegment[] = [];
+/**
+ * Returns the oldest segments that match, stopping at an empty active segment or one that extends above the high
+ * watermark.
+ */
+function findDeletableSegments(state: LogState, shouldDelete: DeletionPredicate): LogSegment[] {
+  const deletable: LogSegment[] = [];
   for (const segment of state.segments.all()) {
     const next = state.segments.after(segment);
     const isEmptyActive = next === undefined && segment.size === 0;
     const end = next?.baseOffset ?? state.logEndOffset;
-    if (isEmptyActive || state.highWatermark < end || !isExpired(segment, next)) break;
-    expired.push(segment);
+    if (isEmptyActive || state.highWatermark < end || !shouldDelete(segment, next)) break;
+    deletable.push(segment);
   }
-  return expired;
+  return deletable;
 }

@@ -1,8 +1,7 @@
 import type { Disk } from '#core/base/disk.ts';
 
 /**
- * Brings a file to the device, through a handle of its own that nobody else closes while the kernel writes. A file that was deleted
- * meanwhile is left alone.
+ * Fsyncs a file through a dedicated handle, which other code cannot close during the call. A missing file is ignored.
  */
 export async function syncFile(disk: Disk, path: string): Promise<void> {
   if (!disk.exists(path)) return;

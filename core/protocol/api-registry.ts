@@ -1,4 +1,4 @@
-/** Every API the lab has a table for, by key. */
+/** All APIs with a schema definition, ordered by API key. */
 import { Produce } from './messages/00-produce.ts';
 import { Fetch } from './messages/01-fetch.ts';
 import { ListOffsets } from './messages/02-list-offsets.ts';
@@ -114,7 +114,7 @@ export const APIS: readonly ApiDefinition[] = [
 
 const byKey = new Map(APIS.map((api) => [api.key, api]));
 
-/** The API with this key, if the lab has a table for it. */
-export function apiByKey(key: number): ApiDefinition | undefined {
+/** Returns the definition for an API key, or undefined if there is none. */
+export function findApiByKey(key: number): ApiDefinition | undefined {
   return byKey.get(key);
 }

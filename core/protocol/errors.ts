@@ -1,18 +1,17 @@
 /**
- * Kafka's error codes (source: Errors and the exception classes of kafka-clients 4.3).
- *
- * `retriable` and `refreshesMetadata` are what Java's client does by default; single APIs may decide otherwise.
+ * Kafka's error codes. `retriable` and `refreshesMetadata` are the Java client's defaults; individual APIs may differ.
+ * @see Kafka's `Errors` and the exception classes of kafka-clients 4.3
  */
-interface ErrorRow {
+interface ErrorDefinition {
   readonly code: number;
   readonly retriable: boolean;
-  /** Also asks for fresh metadata before the retry. */
+  /** True if the client refreshes its metadata before retrying. */
   readonly refreshesMetadata: boolean;
-  /** Java's class of the exception; '' for NONE. */
+  /** Name of the Java exception class; '' for NONE. */
   readonly exception: string;
-  /** What it means: one sentence. */
-  readonly says: string;
-  /** What to do about it: one sentence. */
+  /** One-sentence description of the error. */
+  readonly description: string;
+  /** One-sentence suggested action. */
   readonly hint: string;
 }
 
@@ -22,7 +21,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'UnknownServerException',
-    says: 'The broker failed in a way it has no code for.',
+    description: 'The broker failed in a way it has no code for.',
     hint: 'Look into the log of the broker that answered.',
   },
   NONE: {
@@ -30,7 +29,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: '',
-    says: 'Nothing went wrong.',
+    description: 'Nothing went wrong.',
     hint: 'Nothing to do.',
   },
   OFFSET_OUT_OF_RANGE: {
@@ -38,7 +37,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'OffsetOutOfRangeException',
-    says: 'The requested offset lies before the log start offset or behind the log end offset.',
+    description: 'The requested offset lies before the log start offset or behind the log end offset.',
     hint: 'Let auto.offset.reset choose a new position, or seek to an offset that exists.',
   },
   CORRUPT_MESSAGE: {
@@ -46,7 +45,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'CorruptRecordException',
-    says: 'A batch failed its checksum, is too short, or has a size that makes no sense.',
+    description: 'A batch failed its checksum, is too short, or has a size that makes no sense.',
     hint: 'Send it again; if it comes back, something between producer and broker damages bytes.',
   },
   UNKNOWN_TOPIC_OR_PARTITION: {
@@ -54,7 +53,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: true,
     exception: 'UnknownTopicOrPartitionException',
-    says: 'This broker does not know the topic or partition.',
+    description: 'This broker does not know the topic or partition.',
     hint: 'Check the spelling and the partition count; a topic that was just created takes a moment to be known.',
   },
   INVALID_FETCH_SIZE: {
@@ -62,7 +61,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidFetchSizeException',
-    says: 'The number of bytes asked for is not allowed.',
+    description: 'The number of bytes asked for is not allowed.',
     hint: 'Set fetch.max.bytes and max.partition.fetch.bytes to positive values.',
   },
   LEADER_NOT_AVAILABLE: {
@@ -70,7 +69,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: true,
     exception: 'LeaderNotAvailableException',
-    says: 'The partition has no leader at the moment.',
+    description: 'The partition has no leader at the moment.',
     hint: 'Wait and ask for metadata again; clients do so by themselves.',
   },
   NOT_LEADER_OR_FOLLOWER: {
@@ -78,7 +77,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: true,
     exception: 'NotLeaderOrFollowerException',
-    says: 'The broker asked is not the leader of the partition, or not a replica of it.',
+    description: 'The broker asked is not the leader of the partition, or not a replica of it.',
     hint: 'Refresh metadata and ask the leader.',
   },
   REQUEST_TIMED_OUT: {
@@ -86,7 +85,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'TimeoutException',
-    says: 'The request was not finished within its time limit.',
+    description: 'The request was not finished within its time limit.',
     hint: 'Retry; if it persists, look at the load of the broker and at request.timeout.ms.',
   },
   BROKER_NOT_AVAILABLE: {
@@ -94,7 +93,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'BrokerNotAvailableException',
-    says: 'The broker is not available.',
+    description: 'The broker is not available.',
     hint: 'Wait until it is back.',
   },
   REPLICA_NOT_AVAILABLE: {
@@ -102,7 +101,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: true,
     exception: 'ReplicaNotAvailableException',
-    says: 'The replica that was asked is not available.',
+    description: 'The replica that was asked is not available.',
     hint: 'Refresh metadata and try again.',
   },
   MESSAGE_TOO_LARGE: {
@@ -110,7 +109,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'RecordTooLargeException',
-    says: 'The batch or record is larger than the broker or the producer accepts.',
+    description: 'The batch or record is larger than the broker or the producer accepts.',
     hint: 'Send smaller records, or raise max.message.bytes of the topic and max.request.size of the producer.',
   },
   STALE_CONTROLLER_EPOCH: {
@@ -118,7 +117,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'ControllerMovedException',
-    says: 'The request comes from a controller that is no longer the controller.',
+    description: 'The request comes from a controller that is no longer the controller.',
     hint: 'Nothing for a client to do; brokers settle it among themselves.',
   },
   OFFSET_METADATA_TOO_LARGE: {
@@ -126,7 +125,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'OffsetMetadataTooLarge',
-    says: 'The text stored with a committed offset is too long.',
+    description: 'The text stored with a committed offset is too long.',
     hint: 'Keep it below offset.metadata.max.bytes.',
   },
   NETWORK_EXCEPTION: {
@@ -134,7 +133,8 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: true,
     exception: 'NetworkException',
-    says: 'The connection was lost before an answer came; whether the request was carried out is unknown.',
+    description:
+      'The connection was lost before an answer came; whether the request was carried out is unknown.',
     hint: 'Retry; an idempotent producer may do so without writing twice.',
   },
   COORDINATOR_LOAD_IN_PROGRESS: {
@@ -142,7 +142,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'CoordinatorLoadInProgressException',
-    says: 'The coordinator is still reading its partition.',
+    description: 'The coordinator is still reading its partition.',
     hint: 'Retry after a moment.',
   },
   COORDINATOR_NOT_AVAILABLE: {
@@ -150,7 +150,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'CoordinatorNotAvailableException',
-    says: 'No broker coordinates this group or transactional id at the moment.',
+    description: 'No broker coordinates this group or transactional id at the moment.',
     hint: 'Look for the coordinator again.',
   },
   NOT_COORDINATOR: {
@@ -158,7 +158,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'NotCoordinatorException',
-    says: 'The broker asked is not the coordinator of this group or transactional id.',
+    description: 'The broker asked is not the coordinator of this group or transactional id.',
     hint: 'Look for the coordinator again.',
   },
   INVALID_TOPIC_EXCEPTION: {
@@ -166,7 +166,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidTopicException',
-    says: 'The topic name is not legal, or the topic is internal and must not be written to.',
+    description: 'The topic name is not legal, or the topic is internal and must not be written to.',
     hint: 'Use 1 to 249 characters of letters, digits, dot, underscore and hyphen.',
   },
   RECORD_LIST_TOO_LARGE: {
@@ -174,7 +174,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'RecordBatchTooLargeException',
-    says: 'The batch is larger than a segment of the log.',
+    description: 'The batch is larger than a segment of the log.',
     hint: 'Send smaller batches, or raise segment.bytes of the topic.',
   },
   NOT_ENOUGH_REPLICAS: {
@@ -182,7 +182,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'NotEnoughReplicasException',
-    says: 'Fewer replicas are in sync than min.insync.replicas demands; nothing was written.',
+    description: 'Fewer replicas are in sync than min.insync.replicas demands; nothing was written.',
     hint: 'Bring replicas back, or wait until they have caught up.',
   },
   NOT_ENOUGH_REPLICAS_AFTER_APPEND: {
@@ -190,7 +190,8 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'NotEnoughReplicasAfterAppendException',
-    says: 'The batch was written, but then fewer replicas were in sync than min.insync.replicas demands.',
+    description:
+      'The batch was written, but then fewer replicas were in sync than min.insync.replicas demands.',
     hint: 'Retry; without idempotence the records may then be there twice.',
   },
   INVALID_REQUIRED_ACKS: {
@@ -198,7 +199,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidRequiredAcksException',
-    says: 'acks is none of -1, 0 and 1.',
+    description: 'acks is none of -1, 0 and 1.',
     hint: 'Set acks to all, 1 or 0.',
   },
   ILLEGAL_GENERATION: {
@@ -206,7 +207,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'IllegalGenerationException',
-    says: 'The member speaks of a generation of the group that is over.',
+    description: 'The member speaks of a generation of the group that is over.',
     hint: 'Rejoin the group; what was being committed belongs to another member now.',
   },
   INCONSISTENT_GROUP_PROTOCOL: {
@@ -214,7 +215,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InconsistentGroupProtocolException',
-    says: 'The member shares no assignment protocol with the others of its group.',
+    description: 'The member shares no assignment protocol with the others of its group.',
     hint: 'Give all members of a group the same partition.assignment.strategy.',
   },
   INVALID_GROUP_ID: {
@@ -222,7 +223,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidGroupIdException',
-    says: 'The group id is empty or not legal.',
+    description: 'The group id is empty or not legal.',
     hint: 'Set group.id.',
   },
   UNKNOWN_MEMBER_ID: {
@@ -230,7 +231,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'UnknownMemberIdException',
-    says: 'The coordinator does not know this member, or has removed it.',
+    description: 'The coordinator does not know this member, or has removed it.',
     hint: 'Rejoin; check session.timeout.ms and the time between two polls.',
   },
   INVALID_SESSION_TIMEOUT: {
@@ -238,7 +239,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidSessionTimeoutException',
-    says: 'The session timeout is not within the limits of the broker.',
+    description: 'The session timeout is not within the limits of the broker.',
     hint: 'Choose session.timeout.ms between group.min.session.timeout.ms and group.max.session.timeout.ms.',
   },
   REBALANCE_IN_PROGRESS: {
@@ -246,7 +247,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'RebalanceInProgressException',
-    says: 'The group is being rebalanced.',
+    description: 'The group is being rebalanced.',
     hint: 'Rejoin by calling poll.',
   },
   INVALID_COMMIT_OFFSET_SIZE: {
@@ -254,7 +255,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidCommitOffsetSizeException',
-    says: 'The record about the committed offset would be larger than a batch may be.',
+    description: 'The record about the committed offset would be larger than a batch may be.',
     hint: 'Commit fewer partitions at once, or with shorter metadata.',
   },
   TOPIC_AUTHORIZATION_FAILED: {
@@ -262,7 +263,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'TopicAuthorizationException',
-    says: 'The client may not do this with the topic.',
+    description: 'The client may not do this with the topic.',
     hint: 'Grant the operation on the topic.',
   },
   GROUP_AUTHORIZATION_FAILED: {
@@ -270,7 +271,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'GroupAuthorizationException',
-    says: 'The client may not use the group.',
+    description: 'The client may not use the group.',
     hint: 'Grant READ on the group.',
   },
   CLUSTER_AUTHORIZATION_FAILED: {
@@ -278,7 +279,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'ClusterAuthorizationException',
-    says: 'The client may not do this with the cluster.',
+    description: 'The client may not do this with the cluster.',
     hint: 'Grant the operation on the cluster.',
   },
   INVALID_TIMESTAMP: {
@@ -286,7 +287,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidTimestampException',
-    says: "A record's timestamp is further from the broker's clock than the topic allows.",
+    description: "A record's timestamp is further from the broker's clock than the topic allows.",
     hint: 'Set the clock right, or widen message.timestamp.before.max.ms and message.timestamp.after.max.ms.',
   },
   UNSUPPORTED_SASL_MECHANISM: {
@@ -294,7 +295,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'UnsupportedSaslMechanismException',
-    says: 'The broker does not offer this SASL mechanism.',
+    description: 'The broker does not offer this SASL mechanism.',
     hint: 'Choose one that it offers.',
   },
   ILLEGAL_SASL_STATE: {
@@ -302,7 +303,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'IllegalSaslStateException',
-    says: 'A SASL request came when none was due.',
+    description: 'A SASL request came when none was due.',
     hint: 'Connect to a listener that speaks SASL.',
   },
   UNSUPPORTED_VERSION: {
@@ -310,7 +311,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'UnsupportedVersionException',
-    says: 'The broker does not speak this version of the request.',
+    description: 'The broker does not speak this version of the request.',
     hint: 'Use a client and a broker whose versions overlap.',
   },
   TOPIC_ALREADY_EXISTS: {
@@ -318,7 +319,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'TopicExistsException',
-    says: 'A topic of this name exists.',
+    description: 'A topic of this name exists.',
     hint: 'Choose another name, or use the one there is.',
   },
   INVALID_PARTITIONS: {
@@ -326,7 +327,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidPartitionsException',
-    says: 'The number of partitions is not legal.',
+    description: 'The number of partitions is not legal.',
     hint: 'Use 1 or more; the number of an existing topic can only grow.',
   },
   INVALID_REPLICATION_FACTOR: {
@@ -334,7 +335,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidReplicationFactorException',
-    says: 'There are fewer brokers than replicas asked for, or fewer than one was asked for.',
+    description: 'There are fewer brokers than replicas asked for, or fewer than one was asked for.',
     hint: 'Use a replication factor between 1 and the number of brokers.',
   },
   INVALID_REPLICA_ASSIGNMENT: {
@@ -342,7 +343,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidReplicaAssignmentException',
-    says: 'The assignment of replicas to brokers is not legal.',
+    description: 'The assignment of replicas to brokers is not legal.',
     hint: 'Name existing brokers, each once a partition.',
   },
   INVALID_CONFIG: {
@@ -350,7 +351,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidConfigurationException',
-    says: 'A setting has a value that is not legal.',
+    description: 'A setting has a value that is not legal.',
     hint: 'Correct the value that the message names.',
   },
   NOT_CONTROLLER: {
@@ -358,7 +359,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'NotControllerException',
-    says: 'The broker asked is not the controller.',
+    description: 'The broker asked is not the controller.',
     hint: 'Refresh metadata and ask the controller.',
   },
   INVALID_REQUEST: {
@@ -366,7 +367,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidRequestException',
-    says: 'The request contradicts itself or the protocol.',
+    description: 'The request contradicts itself or the protocol.',
     hint: 'Correct the client; retrying does not help.',
   },
   UNSUPPORTED_FOR_MESSAGE_FORMAT: {
@@ -374,7 +375,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'UnsupportedForMessageFormatException',
-    says: "The log's record format is too old for this request.",
+    description: "The log's record format is too old for this request.",
     hint: 'Raise the record format of the topic.',
   },
   POLICY_VIOLATION: {
@@ -382,7 +383,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'PolicyViolationException',
-    says: 'A rule of this cluster forbids the request.',
+    description: 'A rule of this cluster forbids the request.',
     hint: "Read the message; the rule is the cluster's own.",
   },
   OUT_OF_ORDER_SEQUENCE_NUMBER: {
@@ -390,7 +391,8 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'OutOfOrderSequenceException',
-    says: "The batch does not continue the producer's sequence on this partition: something before it is missing.",
+    description:
+      "The batch does not continue the producer's sequence on this partition: something before it is missing.",
     hint: 'An earlier batch was lost or its state was removed; abort the transaction, or let the producer raise its epoch.',
   },
   DUPLICATE_SEQUENCE_NUMBER: {
@@ -398,7 +400,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'DuplicateSequenceException',
-    says: 'The batch was written before.',
+    description: 'The batch was written before.',
     hint: 'Nothing; the records are in the log.',
   },
   INVALID_PRODUCER_EPOCH: {
@@ -406,7 +408,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidProducerEpochException',
-    says: "The producer's epoch is not the current one at the partition or the coordinator.",
+    description: "The producer's epoch is not the current one at the partition or the coordinator.",
     hint: 'Abort the transaction; if another producer took over the transactional.id, close this one.',
   },
   INVALID_TXN_STATE: {
@@ -414,7 +416,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidTxnStateException',
-    says: 'The transaction is not in a state in which this can be done.',
+    description: 'The transaction is not in a state in which this can be done.',
     hint: 'Check whether the transaction timed out, or was completed by an earlier attempt.',
   },
   INVALID_PRODUCER_ID_MAPPING: {
@@ -422,7 +424,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidPidMappingException',
-    says: 'The producer id is not the one that belongs to the transactional.id.',
+    description: 'The producer id is not the one that belongs to the transactional.id.',
     hint: 'Close this producer; the transactional.id has expired or has a newer producer id.',
   },
   INVALID_TRANSACTION_TIMEOUT: {
@@ -430,7 +432,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidTxnTimeoutException',
-    says: 'The transaction timeout is longer than the broker allows.',
+    description: 'The transaction timeout is longer than the broker allows.',
     hint: 'Keep transaction.timeout.ms at or below transaction.max.timeout.ms of the broker.',
   },
   CONCURRENT_TRANSACTIONS: {
@@ -438,7 +440,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'ConcurrentTransactionsException',
-    says: 'The previous transaction of this transactional.id is still being completed.',
+    description: 'The previous transaction of this transactional.id is still being completed.',
     hint: 'Retry after a moment; its markers are being written.',
   },
   TRANSACTION_COORDINATOR_FENCED: {
@@ -446,7 +448,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'TransactionCoordinatorFencedException',
-    says: 'The marker comes from a coordinator that a newer one has replaced.',
+    description: 'The marker comes from a coordinator that a newer one has replaced.',
     hint: 'Nothing for a client to do.',
   },
   TRANSACTIONAL_ID_AUTHORIZATION_FAILED: {
@@ -454,7 +456,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'TransactionalIdAuthorizationException',
-    says: 'The client may not use this transactional.id, or sent a transactional batch without one.',
+    description: 'The client may not use this transactional.id, or sent a transactional batch without one.',
     hint: 'Grant WRITE on the transactional.id, and send it with every transactional batch.',
   },
   SECURITY_DISABLED: {
@@ -462,7 +464,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'SecurityDisabledException',
-    says: 'Access control is not switched on.',
+    description: 'Access control is not switched on.',
     hint: 'Configure an authorizer on the broker.',
   },
   OPERATION_NOT_ATTEMPTED: {
@@ -470,7 +472,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'OperationNotAttemptedException',
-    says: 'This part of the request was not tried because another part failed.',
+    description: 'This part of the request was not tried because another part failed.',
     hint: 'Correct the other part and send all again.',
   },
   KAFKA_STORAGE_ERROR: {
@@ -478,7 +480,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: true,
     exception: 'KafkaStorageException',
-    says: 'The broker could not read or write its log on disk.',
+    description: 'The broker could not read or write its log on disk.',
     hint: "Look at the broker's disk.",
   },
   LOG_DIR_NOT_FOUND: {
@@ -486,7 +488,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'LogDirNotFoundException',
-    says: "The log directory is not one of the broker's.",
+    description: "The log directory is not one of the broker's.",
     hint: 'Use one of log.dirs.',
   },
   SASL_AUTHENTICATION_FAILED: {
@@ -494,7 +496,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'SaslAuthenticationException',
-    says: 'The broker did not accept the credentials.',
+    description: 'The broker did not accept the credentials.',
     hint: 'Correct the user name or password.',
   },
   UNKNOWN_PRODUCER_ID: {
@@ -502,7 +504,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'UnknownProducerIdException',
-    says: 'The broker has no state of this producer id on the partition.',
+    description: 'The broker has no state of this producer id on the partition.',
     hint: 'Its records were removed by retention or the id expired; abort and go on with a raised epoch.',
   },
   REASSIGNMENT_IN_PROGRESS: {
@@ -510,7 +512,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'ReassignmentInProgressException',
-    says: "The partition's replicas are being moved.",
+    description: "The partition's replicas are being moved.",
     hint: 'Wait until the reassignment is done.',
   },
   DELEGATION_TOKEN_AUTH_DISABLED: {
@@ -518,7 +520,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'DelegationTokenDisabledException',
-    says: 'Delegation tokens are not switched on.',
+    description: 'Delegation tokens are not switched on.',
     hint: 'Configure delegation.token.secret.key on the broker.',
   },
   DELEGATION_TOKEN_NOT_FOUND: {
@@ -526,7 +528,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'DelegationTokenNotFoundException',
-    says: 'There is no such delegation token.',
+    description: 'There is no such delegation token.',
     hint: 'Create one.',
   },
   DELEGATION_TOKEN_OWNER_MISMATCH: {
@@ -534,7 +536,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'DelegationTokenOwnerMismatchException',
-    says: 'The principal is neither owner nor renewer of the token.',
+    description: 'The principal is neither owner nor renewer of the token.',
     hint: 'Use the principal that it was made for.',
   },
   DELEGATION_TOKEN_REQUEST_NOT_ALLOWED: {
@@ -542,7 +544,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'UnsupportedByAuthenticationException',
-    says: 'Delegation tokens cannot be asked for over this connection.',
+    description: 'Delegation tokens cannot be asked for over this connection.',
     hint: 'Connect with TLS or SASL, and not with a token.',
   },
   DELEGATION_TOKEN_AUTHORIZATION_FAILED: {
@@ -550,7 +552,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'DelegationTokenAuthorizationException',
-    says: 'The client may not use the delegation token.',
+    description: 'The client may not use the delegation token.',
     hint: 'Grant DESCRIBE on the token.',
   },
   DELEGATION_TOKEN_EXPIRED: {
@@ -558,7 +560,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'DelegationTokenExpiredException',
-    says: 'The delegation token has expired.',
+    description: 'The delegation token has expired.',
     hint: 'Create a new one.',
   },
   INVALID_PRINCIPAL_TYPE: {
@@ -566,7 +568,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidPrincipalTypeException',
-    says: 'The type of principal is not known.',
+    description: 'The type of principal is not known.',
     hint: 'Use a type that the broker supports.',
   },
   NON_EMPTY_GROUP: {
@@ -574,7 +576,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'GroupNotEmptyException',
-    says: 'The group has members.',
+    description: 'The group has members.',
     hint: 'Stop its consumers first.',
   },
   GROUP_ID_NOT_FOUND: {
@@ -582,7 +584,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'GroupIdNotFoundException',
-    says: 'There is no such group.',
+    description: 'There is no such group.',
     hint: 'Check the group id.',
   },
   FETCH_SESSION_ID_NOT_FOUND: {
@@ -590,7 +592,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'FetchSessionIdNotFoundException',
-    says: 'The broker does not remember this fetch session.',
+    description: 'The broker does not remember this fetch session.',
     hint: 'Start a new session with a full fetch; clients do so by themselves.',
   },
   INVALID_FETCH_SESSION_EPOCH: {
@@ -598,7 +600,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'InvalidFetchSessionEpochException',
-    says: 'The fetch is not the next one of its session.',
+    description: 'The fetch is not the next one of its session.',
     hint: 'Start a new session with a full fetch; clients do so by themselves.',
   },
   LISTENER_NOT_FOUND: {
@@ -606,7 +608,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: true,
     exception: 'ListenerNotFoundException',
-    says: 'The leader has no listener of the name that the client came through.',
+    description: 'The leader has no listener of the name that the client came through.',
     hint: 'Give all brokers the same listeners.',
   },
   TOPIC_DELETION_DISABLED: {
@@ -614,7 +616,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'TopicDeletionDisabledException',
-    says: 'Topics cannot be deleted on this cluster.',
+    description: 'Topics cannot be deleted on this cluster.',
     hint: 'Set delete.topic.enable on the brokers.',
   },
   FENCED_LEADER_EPOCH: {
@@ -622,7 +624,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: true,
     exception: 'FencedLeaderEpochException',
-    says: "The client's leader epoch is older than the broker's.",
+    description: "The client's leader epoch is older than the broker's.",
     hint: 'Refresh metadata.',
   },
   UNKNOWN_LEADER_EPOCH: {
@@ -630,7 +632,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'UnknownLeaderEpochException',
-    says: "The client's leader epoch is newer than the broker's.",
+    description: "The client's leader epoch is newer than the broker's.",
     hint: 'Retry; the broker learns of it in a moment.',
   },
   UNSUPPORTED_COMPRESSION_TYPE: {
@@ -638,7 +640,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'UnsupportedCompressionTypeException',
-    says: 'The requesting side does not know the codec of the batch.',
+    description: 'The requesting side does not know the codec of the batch.',
     hint: 'Use a newer client, or another compression.type.',
   },
   STALE_BROKER_EPOCH: {
@@ -646,7 +648,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'StaleBrokerEpochException',
-    says: 'The broker has been registered anew since.',
+    description: 'The broker has been registered anew since.',
     hint: 'Nothing for a client to do.',
   },
   OFFSET_NOT_AVAILABLE: {
@@ -654,7 +656,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'OffsetNotAvailableException',
-    says: 'The new leader does not know its high watermark yet.',
+    description: 'The new leader does not know its high watermark yet.',
     hint: 'Retry after a moment.',
   },
   MEMBER_ID_REQUIRED: {
@@ -662,7 +664,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'MemberIdRequiredException',
-    says: 'The coordinator has chosen a member id; the member has to join with it.',
+    description: 'The coordinator has chosen a member id; the member has to join with it.',
     hint: 'Join again with the id of the answer; clients do so by themselves.',
   },
   PREFERRED_LEADER_NOT_AVAILABLE: {
@@ -670,7 +672,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: true,
     exception: 'PreferredLeaderNotAvailableException',
-    says: 'The preferred replica cannot become leader.',
+    description: 'The preferred replica cannot become leader.',
     hint: 'Bring that broker back first.',
   },
   GROUP_MAX_SIZE_REACHED: {
@@ -678,7 +680,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'GroupMaxSizeReachedException',
-    says: 'The group has as many members as it may have.',
+    description: 'The group has as many members as it may have.',
     hint: 'Stop a member, or raise group.max.size on the broker.',
   },
   FENCED_INSTANCE_ID: {
@@ -686,7 +688,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'FencedInstanceIdException',
-    says: 'Another member has taken over this group.instance.id.',
+    description: 'Another member has taken over this group.instance.id.',
     hint: 'Close this consumer; give every instance its own group.instance.id.',
   },
   ELIGIBLE_LEADERS_NOT_AVAILABLE: {
@@ -694,7 +696,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: true,
     exception: 'EligibleLeadersNotAvailableException',
-    says: 'No replica that may become leader is alive.',
+    description: 'No replica that may become leader is alive.',
     hint: 'Bring a replica of the in-sync set back.',
   },
   ELECTION_NOT_NEEDED: {
@@ -702,7 +704,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: true,
     exception: 'ElectionNotNeededException',
-    says: 'The partition has the leader it should have.',
+    description: 'The partition has the leader it should have.',
     hint: 'Nothing to do.',
   },
   NO_REASSIGNMENT_IN_PROGRESS: {
@@ -710,7 +712,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'NoReassignmentInProgressException',
-    says: "The partition's replicas are not being moved.",
+    description: "The partition's replicas are not being moved.",
     hint: 'Nothing to cancel.',
   },
   GROUP_SUBSCRIBED_TO_TOPIC: {
@@ -718,7 +720,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'GroupSubscribedToTopicException',
-    says: 'The group is subscribed to the topic whose offsets should be deleted.',
+    description: 'The group is subscribed to the topic whose offsets should be deleted.',
     hint: 'Unsubscribe or stop the consumers first.',
   },
   INVALID_RECORD: {
@@ -726,7 +728,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidRecordException',
-    says: 'A record or batch breaks a rule of the log, such as a missing key on a compacted topic.',
+    description: 'A record or batch breaks a rule of the log, such as a missing key on a compacted topic.',
     hint: 'Correct the record that the message names.',
   },
   UNSTABLE_OFFSET_COMMIT: {
@@ -734,7 +736,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'UnstableOffsetCommitException',
-    says: 'The offset is part of a transaction that is still open.',
+    description: 'The offset is part of a transaction that is still open.',
     hint: 'Retry until that transaction is committed or aborted.',
   },
   THROTTLING_QUOTA_EXCEEDED: {
@@ -742,7 +744,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'ThrottlingQuotaExceededException',
-    says: 'The client has used up its quota.',
+    description: 'The client has used up its quota.',
     hint: 'Retry later, or raise the quota.',
   },
   PRODUCER_FENCED: {
@@ -750,7 +752,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'ProducerFencedException',
-    says: 'A newer producer with the same transactional.id took over, or the transaction timed out.',
+    description: 'A newer producer with the same transactional.id took over, or the transaction timed out.',
     hint: 'Close this producer; its epoch can never be used again.',
   },
   RESOURCE_NOT_FOUND: {
@@ -758,7 +760,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'ResourceNotFoundException',
-    says: 'There is no such resource.',
+    description: 'There is no such resource.',
     hint: 'Check its name.',
   },
   DUPLICATE_RESOURCE: {
@@ -766,7 +768,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'DuplicateResourceException',
-    says: 'The request names the same resource twice.',
+    description: 'The request names the same resource twice.',
     hint: 'Name it once.',
   },
   UNACCEPTABLE_CREDENTIAL: {
@@ -774,7 +776,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'UnacceptableCredentialException',
-    says: 'The credential does not meet the requirements.',
+    description: 'The credential does not meet the requirements.',
     hint: 'Use one that does; the message says what is wrong.',
   },
   INCONSISTENT_VOTER_SET: {
@@ -782,7 +784,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InconsistentVoterSetException',
-    says: 'The two sides know different sets of voters.',
+    description: 'The two sides know different sets of voters.',
     hint: 'Give all controllers the same voters.',
   },
   INVALID_UPDATE_VERSION: {
@@ -790,7 +792,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidUpdateVersionException',
-    says: 'The update is older than what it should replace.',
+    description: 'The update is older than what it should replace.',
     hint: 'Read the current state and try again.',
   },
   FEATURE_UPDATE_FAILED: {
@@ -798,7 +800,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'FeatureUpdateFailedException',
-    says: 'A finalized feature could not be changed.',
+    description: 'A finalized feature could not be changed.',
     hint: 'Read the message; not every broker may support the level.',
   },
   PRINCIPAL_DESERIALIZATION_FAILURE: {
@@ -806,7 +808,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'PrincipalDeserializationException',
-    says: 'A forwarded request carries a principal that cannot be read.',
+    description: 'A forwarded request carries a principal that cannot be read.',
     hint: 'Use the same principal builder on all brokers.',
   },
   SNAPSHOT_NOT_FOUND: {
@@ -814,7 +816,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'SnapshotNotFoundException',
-    says: 'There is no such snapshot.',
+    description: 'There is no such snapshot.',
     hint: 'Ask for a newer one.',
   },
   POSITION_OUT_OF_RANGE: {
@@ -822,7 +824,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'PositionOutOfRangeException',
-    says: 'The position lies outside the snapshot.',
+    description: 'The position lies outside the snapshot.',
     hint: 'Start reading it from the beginning.',
   },
   UNKNOWN_TOPIC_ID: {
@@ -830,7 +832,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: true,
     exception: 'UnknownTopicIdException',
-    says: 'No topic has this id; it may have been deleted and created again.',
+    description: 'No topic has this id; it may have been deleted and created again.',
     hint: 'Refresh metadata.',
   },
   DUPLICATE_BROKER_REGISTRATION: {
@@ -838,7 +840,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'DuplicateBrokerRegistrationException',
-    says: 'A broker with this id is registered and alive.',
+    description: 'A broker with this id is registered and alive.',
     hint: 'Give every broker its own node.id.',
   },
   BROKER_ID_NOT_REGISTERED: {
@@ -846,7 +848,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'BrokerIdNotRegisteredException',
-    says: 'No broker with this id is registered.',
+    description: 'No broker with this id is registered.',
     hint: 'Check the id.',
   },
   INCONSISTENT_TOPIC_ID: {
@@ -854,7 +856,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: true,
     exception: 'InconsistentTopicIdException',
-    says: "The topic's id in the log is not the one in the request.",
+    description: "The topic's id in the log is not the one in the request.",
     hint: 'Refresh metadata.',
   },
   INCONSISTENT_CLUSTER_ID: {
@@ -862,7 +864,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InconsistentClusterIdException',
-    says: 'The request is meant for another cluster.',
+    description: 'The request is meant for another cluster.',
     hint: 'Check the bootstrap addresses.',
   },
   TRANSACTIONAL_ID_NOT_FOUND: {
@@ -870,7 +872,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'TransactionalIdNotFoundException',
-    says: 'The coordinator does not know this transactional.id.',
+    description: 'The coordinator does not know this transactional.id.',
     hint: 'It was never used, or it has expired.',
   },
   FETCH_SESSION_TOPIC_ID_ERROR: {
@@ -878,7 +880,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'FetchSessionTopicIdException',
-    says: 'A fetch session cannot change between topic names and topic ids.',
+    description: 'A fetch session cannot change between topic names and topic ids.',
     hint: 'Start a new session with a full fetch; clients do so by themselves.',
   },
   INELIGIBLE_REPLICA: {
@@ -886,7 +888,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'IneligibleReplicaException',
-    says: 'The replica may not join the in-sync set.',
+    description: 'The replica may not join the in-sync set.',
     hint: 'Wait until its broker is alive and not shutting down.',
   },
   NEW_LEADER_ELECTED: {
@@ -894,7 +896,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'NewLeaderElectedException',
-    says: 'The change has made another broker the leader.',
+    description: 'The change has made another broker the leader.',
     hint: 'Nothing for a client to do.',
   },
   OFFSET_MOVED_TO_TIERED_STORAGE: {
@@ -902,7 +904,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'OffsetMovedToTieredStorageException',
-    says: 'The offset is only in tiered storage.',
+    description: 'The offset is only in tiered storage.',
     hint: 'Read it from there.',
   },
   FENCED_MEMBER_EPOCH: {
@@ -910,7 +912,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'FencedMemberEpochException',
-    says: "The member's epoch is not the one that the coordinator knows; it was fenced.",
+    description: "The member's epoch is not the one that the coordinator knows; it was fenced.",
     hint: 'Give up all partitions and rejoin.',
   },
   UNRELEASED_INSTANCE_ID: {
@@ -918,7 +920,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'UnreleasedInstanceIdException',
-    says: 'Another member still holds this group.instance.id.',
+    description: 'Another member still holds this group.instance.id.',
     hint: 'Wait until it has left, or choose another id.',
   },
   UNSUPPORTED_ASSIGNOR: {
@@ -926,7 +928,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'UnsupportedAssignorException',
-    says: 'The group coordinator has no assignor of this name.',
+    description: 'The group coordinator has no assignor of this name.',
     hint: 'Choose one of group.consumer.assignors.',
   },
   STALE_MEMBER_EPOCH: {
@@ -934,7 +936,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'StaleMemberEpochException',
-    says: "The member's epoch is older than the one that the coordinator knows.",
+    description: "The member's epoch is older than the one that the coordinator knows.",
     hint: 'Retry with the epoch of the last heartbeat.',
   },
   MISMATCHED_ENDPOINT_TYPE: {
@@ -942,7 +944,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'MismatchedEndpointTypeException',
-    says: 'The request was sent to a broker but is meant for a controller, or the other way round.',
+    description: 'The request was sent to a broker but is meant for a controller, or the other way round.',
     hint: 'Use the right bootstrap address.',
   },
   UNSUPPORTED_ENDPOINT_TYPE: {
@@ -950,7 +952,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'UnsupportedEndpointTypeException',
-    says: 'This kind of endpoint is not known here.',
+    description: 'This kind of endpoint is not known here.',
     hint: 'Use a newer broker.',
   },
   UNKNOWN_CONTROLLER_ID: {
@@ -958,7 +960,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'UnknownControllerIdException',
-    says: 'There is no controller with this id.',
+    description: 'There is no controller with this id.',
     hint: 'Check the id.',
   },
   UNKNOWN_SUBSCRIPTION_ID: {
@@ -966,7 +968,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'UnknownSubscriptionIdException',
-    says: 'The telemetry subscription is out of date.',
+    description: 'The telemetry subscription is out of date.',
     hint: 'Ask for the subscription again.',
   },
   TELEMETRY_TOO_LARGE: {
@@ -974,7 +976,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'TelemetryTooLargeException',
-    says: 'The telemetry is larger than the broker accepts.',
+    description: 'The telemetry is larger than the broker accepts.',
     hint: 'Send less at once.',
   },
   INVALID_REGISTRATION: {
@@ -982,7 +984,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidRegistrationException',
-    says: 'The registration of the broker is not legal.',
+    description: 'The registration of the broker is not legal.',
     hint: 'Read the log of the controller.',
   },
   TRANSACTION_ABORTABLE: {
@@ -990,7 +992,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'TransactionAbortableException',
-    says: 'The transaction cannot be completed, but aborting it is safe.',
+    description: 'The transaction cannot be completed, but aborting it is safe.',
     hint: 'Abort the transaction and begin a new one.',
   },
   INVALID_RECORD_STATE: {
@@ -998,7 +1000,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidRecordStateException',
-    says: 'The record is not in a state in which it can be acknowledged.',
+    description: 'The record is not in a state in which it can be acknowledged.',
     hint: 'It was acknowledged, released or archived before.',
   },
   SHARE_SESSION_NOT_FOUND: {
@@ -1006,7 +1008,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'ShareSessionNotFoundException',
-    says: 'The broker does not remember this share session.',
+    description: 'The broker does not remember this share session.',
     hint: 'Start a new session.',
   },
   INVALID_SHARE_SESSION_EPOCH: {
@@ -1014,7 +1016,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'InvalidShareSessionEpochException',
-    says: 'The request is not the next one of its share session.',
+    description: 'The request is not the next one of its share session.',
     hint: 'Start a new session.',
   },
   FENCED_STATE_EPOCH: {
@@ -1022,7 +1024,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'FencedStateEpochException',
-    says: 'The state of the share partition has a newer epoch.',
+    description: 'The state of the share partition has a newer epoch.',
     hint: 'Nothing for a client to do.',
   },
   INVALID_VOTER_KEY: {
@@ -1030,7 +1032,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidVoterKeyException',
-    says: "The voter's id and directory id do not match the receiver's.",
+    description: "The voter's id and directory id do not match the receiver's.",
     hint: 'Check them.',
   },
   DUPLICATE_VOTER: {
@@ -1038,7 +1040,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'DuplicateVoterException',
-    says: 'The voter is part of the set.',
+    description: 'The voter is part of the set.',
     hint: 'Nothing to add.',
   },
   VOTER_NOT_FOUND: {
@@ -1046,7 +1048,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'VoterNotFoundException',
-    says: 'The voter is not part of the set.',
+    description: 'The voter is not part of the set.',
     hint: 'Nothing to remove.',
   },
   INVALID_REGULAR_EXPRESSION: {
@@ -1054,7 +1056,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidRegularExpression',
-    says: 'The pattern is not a legal regular expression.',
+    description: 'The pattern is not a legal regular expression.',
     hint: 'Correct the pattern.',
   },
   REBOOTSTRAP_REQUIRED: {
@@ -1062,7 +1064,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'RebootstrapRequiredException',
-    says: 'The client should start over from its bootstrap addresses.',
+    description: 'The client should start over from its bootstrap addresses.',
     hint: 'Nothing; clients do so by themselves.',
   },
   STREAMS_INVALID_TOPOLOGY: {
@@ -1070,7 +1072,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'StreamsInvalidTopologyException',
-    says: 'The topology of the streams application is not legal.',
+    description: 'The topology of the streams application is not legal.',
     hint: 'Correct the topology.',
   },
   STREAMS_INVALID_TOPOLOGY_EPOCH: {
@@ -1078,7 +1080,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'StreamsInvalidTopologyEpochException',
-    says: "The topology's epoch is not legal.",
+    description: "The topology's epoch is not legal.",
     hint: 'Use the epoch of the group.',
   },
   STREAMS_TOPOLOGY_FENCED: {
@@ -1086,7 +1088,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'StreamsTopologyFencedException',
-    says: "The topology's epoch is out of date.",
+    description: "The topology's epoch is out of date.",
     hint: 'Restart the application with the newer topology.',
   },
   SHARE_SESSION_LIMIT_REACHED: {
@@ -1094,7 +1096,7 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'ShareSessionLimitReachedException',
-    says: 'The broker has as many share sessions as it may have.',
+    description: 'The broker has as many share sessions as it may have.',
     hint: 'Retry later.',
   },
   GROUP_DELETION_FAILED: {
@@ -1102,7 +1104,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'GroupDeletionFailedException',
-    says: 'The group could not be deleted.',
+    description: 'The group could not be deleted.',
     hint: 'Read the message and retry.',
   },
   STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED: {
@@ -1110,7 +1112,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'StreamsTopologyDescriptionUpdateFailedException',
-    says: 'The description of the topology could not be stored.',
+    description: 'The description of the topology could not be stored.',
     hint: 'Retry later.',
   },
   CONTROLLER_ID_NOT_REGISTERED: {
@@ -1118,24 +1120,24 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'ControllerIdNotRegisteredException',
-    says: 'No controller with this id is registered.',
+    description: 'No controller with this id is registered.',
     hint: 'Check the id.',
   },
-} as const satisfies { readonly [name: string]: ErrorRow };
+} as const satisfies { readonly [name: string]: ErrorDefinition };
 
-/** An error by Kafka's name. */
+/** The name of a constant in Kafka's `Errors` enum. */
 export type ErrorName = keyof typeof ERRORS;
 
 const byCode = new Map<number, ErrorName>(
   Object.entries(ERRORS).map(([name, row]): [number, ErrorName] => [row.code, name as ErrorName]),
 );
 
-/** The name of a code; codes of newer brokers are UNKNOWN_SERVER_ERROR, as in Java. */
+/** Returns the name of an error code. As in the Java client, unknown codes map to UNKNOWN_SERVER_ERROR. */
 export function errorName(code: number): ErrorName {
   return byCode.get(code) ?? 'UNKNOWN_SERVER_ERROR';
 }
 
-/** The code of a name. */
+/** Returns the numeric code of an error. */
 export function errorCode(name: ErrorName): number {
   return ERRORS[name].code;
 }

@@ -1,31 +1,31 @@
-/** Frames: an int32 size, then that many bytes. */
+/** Kafka protocol framing: an int32 size followed by that many bytes. */
 
-/** What the peer sent is not a frame: negative or larger than allowed. The connection must be closed. */
+/** Thrown for a negative or oversized frame size. The connection must be closed. */
 export class FrameError extends Error {
   override readonly name = 'FrameError';
 }
 
-const PREFIX = 4;
+const SIZE_PREFIX_BYTES = 4;
 
 /**
- * Chunks in, whole frames out. Chunks are kept as a list and joined once a frame, never per chunk; memory is bounded by
- * `maxSize` plus one chunk.
+ * Reassembles frames from received chunks, concatenating at most once per frame. Memory use is bounded by `maxSize`
+ * plus one chunk.
  */
 export class FrameSplitter {
   readonly #maxSize: number;
   #chunks: Buffer[] = [];
   #buffered = 0;
-  #needed = PREFIX;
+  #needed = SIZE_PREFIX_BYTES;
   #size = -1;
 
-  /** `maxSize` in bytes: Kafka's socket.request.max.bytes. */
+  /** @param maxSize Maximum frame size in bytes, like Kafka's `socket.request.max.bytes`. */
   constructor(maxSize: number) {
     this.#maxSize = maxSize;
   }
 
   /**
-   * Adds a chunk and hands every completed frame (without its prefix) to `onFrame`, in order.
-   * @throws {FrameError} on a size that is negative or above the limit.
+   * Adds a chunk and calls `onFrame` with each completed frame, excluding its size prefix.
+   * @throws {FrameError} If a frame size is negative or above the limit.
    */
   push(chunk: Buffer, onFrame: (frame: Buffer) => void): void {
     this.#chunks.push(chunk);
@@ -41,13 +41,13 @@ export class FrameSplitter {
         this.#needed = size;
       } else {
         this.#size = -1;
-        this.#needed = PREFIX;
+        this.#needed = SIZE_PREFIX_BYTES;
         onFrame(bytes);
       }
     }
   }
 
-  /** The next `size` buffered bytes: a view when one chunk holds them, a joined copy otherwise. */
+  /** Consumes `size` buffered bytes. Copies only if they span several chunks. */
   #take(size: number): Buffer {
     this.#buffered -= size;
     const first = this.#chunks[0];
@@ -58,29 +58,29 @@ export class FrameSplitter {
       return first.subarray(0, size);
     }
     const joined = Buffer.allocUnsafe(size);
-    let at = 0;
+    let position = 0;
     let used = 0;
     for (const chunk of this.#chunks) {
-      const part = Math.min(chunk.length, size - at);
-      chunk.copy(joined, at, 0, part);
-      at += part;
+      const part = Math.min(chunk.length, size - position);
+      chunk.copy(joined, position, 0, part);
+      position += part;
       if (part < chunk.length) {
         this.#chunks[used] = chunk.subarray(part);
         break;
       }
       used++;
-      if (at === size) break;
+      if (position === size) break;
     }
     this.#chunks.splice(0, used);
     return joined;
   }
 }
 
-/** The chunks of a message with its size prefix in front. */
-export function frameOf(chunks: readonly Buffer[]): Buffer[] {
+/** Prepends the size prefix to the chunks of a message. */
+export function toFrame(chunks: readonly Buffer[]): Buffer[] {
   let size = 0;
   for (const chunk of chunks) size += chunk.length;
-  const prefix = Buffer.allocUnsafe(PREFIX);
+  const prefix = Buffer.allocUnsafe(SIZE_PREFIX_BYTES);
   prefix.writeInt32BE(size);
   return [prefix, ...chunks];
 }

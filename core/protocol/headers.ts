@@ -1,15 +1,15 @@
 /**
  * Request and response headers.
  *
- * Request v1: apiKey, apiVersion, correlationId, clientId. v2 adds tagged fields; it belongs to flexible versions.
- * Response v0: correlationId. v1 adds tagged fields; flexible versions have it, except ApiVersions, which always has v0 so that
- * a client can read it before it knows anything.
+ * Request v1: apiKey, apiVersion, correlationId, clientId. Flexible versions use v2, which adds tagged fields.
+ * Response v0: correlationId. Flexible versions use v1, which adds tagged fields. ApiVersions always uses v0, so that a
+ * client can parse it before version negotiation.
  */
-import { asJavaEncodes } from '#core/base/utf8.ts';
-import type { ByteReader } from './reader.ts';
+import { replaceLoneSurrogates } from '#core/base/utf8.ts';
+import type { ByteReader } from './byte-reader.ts';
+import type { ByteWriter } from './byte-writer.ts';
 import type { ApiDefinition } from './schema/api.ts';
 import { isFlexible } from './schema/codec.ts';
-import type { ByteWriter } from './writer.ts';
 
 const API_VERSIONS_KEY = 18;
 
@@ -20,17 +20,17 @@ export interface RequestHeader {
   readonly clientId: string | null;
 }
 
-/** Reads what every header version shares; `readHeaderTags` must follow for flexible versions. */
+/** Reads the fields common to all request header versions. For flexible versions, call `readHeaderTags` next. */
 export function readRequestHeader(reader: ByteReader): RequestHeader {
   const apiKey = reader.int16();
   const apiVersion = reader.int16();
   const correlationId = reader.int32();
   const length = reader.int16();
-  // Any negative length is a null, as Kafka reads it.
+  // Kafka treats any negative length as null.
   return { apiKey, apiVersion, correlationId, clientId: length < 0 ? null : reader.text(length) };
 }
 
-/** Skips the tag section of a header; none is defined. */
+/** Skips a header's tagged fields. Kafka does not define any. */
 export function readHeaderTags(reader: ByteReader): void {
   for (let count = reader.unsignedVarint(); count > 0; count--) {
     reader.unsignedVarint();
@@ -38,6 +38,7 @@ export function readHeaderTags(reader: ByteReader): void {
   }
 }
 
+/** Writes a request header in the version that the API version requires. */
 export function writeRequestHeader(
   writer: ByteWriter,
   api: ApiDefinition,
@@ -49,7 +50,7 @@ export function writeRequestHeader(
   if (header.clientId === null) {
     writer.int16(-1);
   } else {
-    const clientId = asJavaEncodes(header.clientId);
+    const clientId = replaceLoneSurrogates(header.clientId);
     const size = Buffer.byteLength(clientId);
     writer.int16(size);
     writer.text(clientId, size);
@@ -57,11 +58,12 @@ export function writeRequestHeader(
   if (isFlexible(api, header.apiVersion)) writer.unsignedVarint(0);
 }
 
-/** True when the response to this version carries a tag section in its header. */
+/** Returns true if the response header of this API version has tagged fields. */
 export function hasFlexibleResponseHeader(api: ApiDefinition, version: number): boolean {
   return api.key !== API_VERSIONS_KEY && isFlexible(api, version);
 }
 
+/** Writes a response header in the version that the API version requires. */
 export function writeResponseHeader(
   writer: ByteWriter,
   api: ApiDefinition,

@@ -1,7 +1,7 @@
 import type { ErrorName } from './errors.ts';
 import { ERRORS } from './errors.ts';
 
-/** A protocol outcome that is not NONE: thrown by client code, and inside the broker where a check fails deep down. */
+/** An exception with a Kafka error code. Thrown by the client and by nested validation in the broker. */
 export class KafkaError extends Error {
   override readonly name = 'KafkaError';
   readonly error: ErrorName;
@@ -19,13 +19,16 @@ export class KafkaError extends Error {
     return ERRORS[this.error].retriable;
   }
 
-  /** Java's class of the exception. */
+  /** Name of the corresponding Java exception class. */
   get exception(): string {
     return ERRORS[this.error].exception;
   }
 }
 
-/** A call that the state of the client does not allow. The state is unchanged. (source: IllegalStateException) */
+/**
+ * Thrown for a call that is invalid in the client's current state, like Java's `IllegalStateException`. The state is
+ * unchanged.
+ */
 export class IllegalStateError extends Error {
   override readonly name = 'IllegalStateError';
   readonly exception = 'IllegalStateException';

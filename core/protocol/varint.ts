@@ -1,7 +1,7 @@
-/** Zig-zag varints of records (section "Record" of the message format): small magnitudes of either sign take few bytes. */
-import type { ByteReader } from './reader.ts';
+/** Zig-zag varints, as used in the record format. Values close to zero take the fewest bytes. */
+import type { ByteReader } from './byte-reader.ts';
 
-/** Bytes that `value` (int32) takes as a zig-zag varint. */
+/** Returns the size in bytes of an int32 encoded as a zig-zag varint. */
 export function varintSize(value: number): number {
   let rest = ((value << 1) ^ (value >> 31)) >>> 0;
   let size = 1;
@@ -12,19 +12,19 @@ export function varintSize(value: number): number {
   return size;
 }
 
-/** Writes `value` (int32) at `offset`; answers the offset behind it. */
+/** Writes an int32 as a zig-zag varint. Returns the position after it. */
 export function writeVarint(target: Buffer, offset: number, value: number): number {
   let rest = ((value << 1) ^ (value >> 31)) >>> 0;
-  let at = offset;
+  let position = offset;
   while (rest >= 0x80) {
-    target[at++] = (rest & 0x7f) | 0x80;
+    target[position++] = (rest & 0x7f) | 0x80;
     rest >>>= 7;
   }
-  target[at++] = rest;
-  return at;
+  target[position++] = rest;
+  return position;
 }
 
-/** An int32. */
+/** Reads a zig-zag varint as an int32. */
 export function readVarint(reader: ByteReader): number {
   let raw = 0;
   for (let shift = 0; shift < 35; shift += 7) {
@@ -35,7 +35,7 @@ export function readVarint(reader: ByteReader): number {
   return reader.fail('varint longer than 5 bytes');
 }
 
-/** Bytes that `value` (a whole number within ±2^53) takes as a zig-zag varlong. */
+/** Returns the size in bytes of an integer within ±2^53 encoded as a zig-zag varlong. */
 export function varlongSize(value: number): number {
   if (value >= -1073741824 && value <= 1073741823) return varintSize(value);
   let rest = zigZag(value);
@@ -47,24 +47,24 @@ export function varlongSize(value: number): number {
   return size;
 }
 
-/** Writes `value` (a whole number within ±2^53) at `offset`; answers the offset behind it. */
+/** Writes an integer within ±2^53 as a zig-zag varlong. Returns the position after it. */
 export function writeVarlong(target: Buffer, offset: number, value: number): number {
   if (value >= -1073741824 && value <= 1073741823) return writeVarint(target, offset, value);
   let rest = zigZag(value);
-  let at = offset;
+  let position = offset;
   while (rest >= 128n) {
-    target[at++] = Number(rest & 127n) | 0x80;
+    target[position++] = Number(rest & 127n) | 0x80;
     rest >>= 7n;
   }
-  target[at++] = Number(rest);
-  return at;
+  target[position++] = Number(rest);
+  return position;
 }
 
-/** A 64-bit value as a number; beyond ±2^53 it is rounded, as only timestamps of strangers can be. */
+/** Reads a zig-zag varlong. Values beyond ±2^53, which only external timestamps reach, are rounded. */
 export function readVarlong(reader: ByteReader): number {
   let low = 0;
   let shift = 0;
-  // Up to four bytes stay within plain 32-bit arithmetic; that is every ordinary timestamp delta.
+  // Fast path: up to four bytes fit 32-bit arithmetic, which covers typical timestamp deltas.
   for (; shift < 28; shift += 7) {
     const byte = reader.uint8();
     low |= (byte & 0x7f) << shift;

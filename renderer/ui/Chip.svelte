@@ -1,45 +1,48 @@
 <script lang="ts">
-  /** Glyph and word of a verdict, a state or a count. As a link its word is underlined on hover. */
+  /** A pill with a glyph and label for a status or count. It is a button if `onOpen` is set. */
   import Glyph from '../drawings/glyphs/Glyph.svelte';
-  import { GLYPH_COLOURS, GLYPH_WASHES, type GlyphName } from '../drawings/glyphs/glyph-name.ts';
-  import { useText } from '../text/use-text.svelte.ts';
+  import { GLYPH_BACKGROUNDS, GLYPH_COLOURS, type GlyphName } from '../drawings/glyphs/glyph-name.ts';
+  import { useText } from '../i18n/use-text.svelte.ts';
 
   interface Props {
-    /** None makes a neutral chip, for counts. */
+    /** Omit it for a neutral chip. */
     readonly glyph?: GlyphName | null;
-    /** The glyph's own word when left out. */
+    /** Defaults to the glyph's name. */
     readonly label?: string | undefined;
-    /** Without the pill: for tables. */
+    /** Omits the background, for use in tables. */
     readonly isFlat?: boolean;
     readonly isMono?: boolean;
-    /** A long label takes several lines. */
+    /** Allows a long label to wrap. */
     readonly wraps?: boolean;
     readonly onOpen?: (() => void) | undefined;
   }
 
   const { glyph = null, label, isFlat = false, isMono = false, wraps = false, onOpen }: Props = $props();
   const text = useText();
-  const word = $derived(label ?? (glyph ? text.t(`glyph.${glyph}`) : ''));
+  const displayLabel = $derived(label ?? (glyph ? text.t(`glyph.${glyph}`) : ''));
   const colour = $derived(glyph ? `var(--${GLYPH_COLOURS[glyph]})` : undefined);
-  const wash = $derived(
-    isFlat || glyph === 'open' ? 'transparent' : glyph ? `var(--${GLYPH_WASHES[glyph]})` : undefined,
+  const background = $derived(
+    isFlat || glyph === 'open' ? 'transparent' : glyph ? `var(--${GLYPH_BACKGROUNDS[glyph]})` : undefined,
   );
-  const look = $derived(['chip', { flat: isFlat, open: glyph === 'open' && !isFlat, mono: isMono, wraps }]);
+  const classes = $derived([
+    'chip',
+    { flat: isFlat, open: glyph === 'open' && !isFlat, mono: isMono, wraps },
+  ]);
 </script>
 
-{#snippet inside()}
+{#snippet content()}
   {#if glyph}
     <Glyph name={glyph} />
   {/if}
-  <span class="word">{word}</span>
+  <span class="word">{displayLabel}</span>
 {/snippet}
 
 {#if onOpen}
-  <button type="button" class={look} style:color={colour} style:background={wash} onclick={onOpen}>
-    {@render inside()}
+  <button type="button" class={classes} style:color={colour} style:background={background} onclick={onOpen}>
+    {@render content()}
   </button>
 {:else}
-  <span class={look} style:color={colour} style:background={wash}>{@render inside()}</span>
+  <span class={classes} style:color={colour} style:background={background}>{@render content()}</span>
 {/if}
 
 <style>

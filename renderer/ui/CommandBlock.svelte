@@ -1,15 +1,15 @@
 <script lang="ts">
-  /** A command to run at work. A word the person must change is underlined; the copy button says when it is done. */
+  /** A shell command with a copy button. Values that the user must replace are underlined. */
   import Check from '@lucide/svelte/icons/check';
   import Copy from '@lucide/svelte/icons/copy';
-  import { useText } from '../text/use-text.svelte.ts';
+  import { useText } from '../i18n/use-text.svelte.ts';
   import { splitCommand } from './command-parts.ts';
+  import IconButton from './controls/IconButton.svelte';
   import { Copier } from './copier.svelte.ts';
-  import IconButton from './IconButton.svelte';
 
   interface Props {
     readonly command: string;
-    /** Words of the command that differ at work, as `localhost:9092`. */
+    /** Substrings to replace for another cluster, such as `localhost:9092`. */
     readonly changeable?: readonly string[];
   }
 

@@ -1,15 +1,15 @@
 <script lang="ts">
-  /** Nothing here yet, why, and the one thing to do about it. */
+  /** A placeholder for empty content, with an optional explanation and action. */
   import type { Snippet } from 'svelte';
-  import Button from './Button.svelte';
+  import Button from './controls/Button.svelte';
   import type { Icon } from './icon.ts';
 
   interface Props {
     readonly title: string;
     readonly text?: string | undefined;
-    /** Machine text, as a filter that matched nothing. */
+    /** Monospaced text, such as a filter that matched nothing. */
     readonly code?: string | undefined;
-    /** An empty fence when left out. */
+    /** Defaults to an outline of the logo. */
     readonly icon?: Icon | undefined;
     readonly action?:
       | { readonly label: string; readonly icon?: Icon; readonly onSelect: () => void }
@@ -18,12 +18,12 @@
   }
 
   const { title, text, code, icon, action, children }: Props = $props();
-  const IconPart = $derived(icon);
+  const IconComponent = $derived(icon);
 </script>
 
 <div class="empty">
-  {#if IconPart}
-    <IconPart size={24} strokeWidth={1.5} aria-hidden="true" />
+  {#if IconComponent}
+    <IconComponent size={24} strokeWidth={1.5} aria-hidden="true" />
   {:else}
     <svg width="76" height="40" viewBox="0 0 76 40" aria-hidden="true">
       <path class="rail" d="M0 14h76M0 22h76" />

@@ -1,28 +1,28 @@
 <script lang="ts">
-  /** What went wrong, where, and what to do: two sentences at most, one primary action at most. */
+  /** An error message with an optional cause, hint and actions. Keep it to two sentences and one primary action. */
   import X from '@lucide/svelte/icons/x';
   import type { Snippet } from 'svelte';
   import Glyph from '../drawings/glyphs/Glyph.svelte';
   import type { GlyphName } from '../drawings/glyphs/glyph-name.ts';
-  import { useText } from '../text/use-text.svelte.ts';
-  import IconButton from './IconButton.svelte';
+  import { useText } from '../i18n/use-text.svelte.ts';
+  import IconButton from './controls/IconButton.svelte';
 
   interface Props {
     readonly title: string;
-    /** What to do; or all there is to say. */
+    /** A hint or further explanation. */
     readonly text?: string | undefined;
-    /** The reason, in a machine's own words; it comes before what to do. */
+    /** The underlying error, shown monospaced before `text`. */
     readonly machineText?: string | undefined;
     readonly glyph?: GlyphName;
-    /** A bar with the sentence in it, instead of a block in the middle. */
+    /** Renders a banner instead of a centred block. */
     readonly isBar?: boolean;
     readonly actions?: Snippet | undefined;
-    /** Takes it away; without it, it stays as long as it is true. */
+    /** Adds a dismiss button. */
     readonly onClose?: (() => void) | undefined;
   }
 
   const { title, text, machineText, glyph = 'fails', isBar = false, actions, onClose }: Props = $props();
-  const words = useText();
+  const translator = useText();
 </script>
 
 <div class={['error', { bar: isBar }]} role="alert">
@@ -40,7 +40,7 @@
     <div class="actions">{@render actions()}</div>
   {/if}
   {#if onClose}
-    <IconButton size="small" icon={X} label={words.t('ui.close')} onclick={onClose} />
+    <IconButton size="small" icon={X} label={translator.t('ui.close')} onclick={onClose} />
   {/if}
 </div>
 

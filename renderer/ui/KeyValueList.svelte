@@ -1,8 +1,8 @@
 <script lang="ts">
-  /** Names and values. A value is copied with the button that shows on hover; what is not known says why. */
+  /** A list of labelled values, with optional links and copy buttons. */
   import Check from '@lucide/svelte/icons/check';
   import Copy from '@lucide/svelte/icons/copy';
-  import { useText } from '../text/use-text.svelte.ts';
+  import { useText } from '../i18n/use-text.svelte.ts';
   import { Copier } from './copier.svelte.ts';
   import type { KeyValueRow } from './key-value-row.ts';
 

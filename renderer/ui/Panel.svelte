@@ -1,7 +1,7 @@
 <script lang="ts">
-  /** A titled part of the stage: a section with a heading, tools on the right, a body that may scroll. */
+  /** A titled section with a toolbar and a scrollable body. */
   import type { Snippet } from 'svelte';
-  import { useText } from '../text/use-text.svelte.ts';
+  import { useText } from '../i18n/use-text.svelte.ts';
   import ErrorBlock from './ErrorBlock.svelte';
   import type { Icon } from './icon.ts';
 
@@ -12,9 +12,8 @@
     readonly icon?: Icon | undefined;
     readonly tools?: Snippet | undefined;
     readonly children: Snippet;
-    /** Grows with the column it stands in; its body scrolls. */
+    /** Whether the panel fills the available height and scrolls its body. */
     readonly isFilled?: boolean;
-    /** The body has the panel's padding. */
     readonly isPadded?: boolean;
     readonly isLoading?: boolean;
     readonly error?: { readonly title: string; readonly text?: string } | null;
@@ -35,37 +34,37 @@
 
   const text = useText();
   const id = $props.id();
-  const IconPart = $derived(icon);
+  const IconComponent = $derived(icon);
   const FOCUSABLE = 'button, a[href], input, select, textarea, [tabindex="0"]';
   let scrollTop = $state(0);
   let body: HTMLElement | undefined = $state();
-  /** It scrolls, and nothing in it would let the keyboard do so. */
+  /** Whether the body overflows with no focusable child, and so needs focus itself for keyboard scrolling. */
   let needsFocus = $state(false);
-  const reach = $derived(needsFocus ? { tabindex: 0, role: 'group', 'aria-labelledby': id } : {});
+  const focusAttributes = $derived(needsFocus ? { tabindex: 0, role: 'group', 'aria-labelledby': id } : {});
 
   $effect(() => {
     const watched = body;
     if (watched === undefined) return;
-    const look = (): void => {
+    const updateNeedsFocus = (): void => {
       needsFocus =
         watched.scrollHeight > watched.clientHeight + 1 && watched.querySelector(FOCUSABLE) === null;
     };
-    const sizes = new ResizeObserver(look);
-    sizes.observe(watched);
-    const contents = new MutationObserver(look);
-    contents.observe(watched, { childList: true, subtree: true });
-    look();
+    const resizeObserver = new ResizeObserver(updateNeedsFocus);
+    resizeObserver.observe(watched);
+    const mutationObserver = new MutationObserver(updateNeedsFocus);
+    mutationObserver.observe(watched, { childList: true, subtree: true });
+    updateNeedsFocus();
     return () => {
-      sizes.disconnect();
-      contents.disconnect();
+      resizeObserver.disconnect();
+      mutationObserver.disconnect();
     };
   });
 </script>
 
 <section class={['panel', { filled: isFilled }]} aria-labelledby={id} aria-busy={isLoading || undefined}>
   <header class={{ scrolled: scrollTop > 0 }}>
-    {#if IconPart}
-      <IconPart size={14} strokeWidth={1.5} aria-hidden="true" />
+    {#if IconComponent}
+      <IconComponent size={14} strokeWidth={1.5} aria-hidden="true" />
     {/if}
     <h2 {id} {title}>{title}</h2>
     {#if count !== undefined}
@@ -82,7 +81,7 @@
   <div
     bind:this={body}
     class={['body', { padded: isPadded }]}
-    {...reach}
+    {...focusAttributes}
     onscroll={(event) => (scrollTop = event.currentTarget.scrollTop)}
   >
     {#if error}

@@ -1,24 +1,24 @@
 <script lang="ts">
-  /** Fourteen pickets on two rails. Unknown length: three pickets walk, or the number where motion is off. */
-  import { useText } from '../text/use-text.svelte.ts';
+  /** A progress bar of 14 segments. */
+  import { useText } from '../i18n/use-text.svelte.ts';
 
   interface Props {
     readonly label: string;
-    /** 0 to 1; null when the length is not known. */
+    /** Progress from 0 to 1, or null if indeterminate. */
     readonly value: number | null;
     readonly state?: 'running' | 'cancelled' | 'done';
   }
 
   const { label, value, state = 'running' }: Props = $props();
-  const PICKETS = 14;
+  const SEGMENT_COUNT = 14;
   const text = useText();
-  const filled = $derived(state === 'done' ? PICKETS : Math.round((value ?? 0) * PICKETS));
+  const filled = $derived(state === 'done' ? SEGMENT_COUNT : Math.round((value ?? 0) * SEGMENT_COUNT));
   const percent = $derived(value === null ? undefined : Math.round(value * 100));
-  const isUnknown = $derived(state === 'running' && value === null);
+  const isIndeterminate = $derived(state === 'running' && value === null);
 </script>
 
 <div
-  class={['progress', state, { unknown: isUnknown }]}
+  class={['progress', state, { unknown: isIndeterminate }]}
   role="progressbar"
   aria-label={label}
   aria-valuemin="0"
@@ -27,8 +27,8 @@
   aria-valuetext={state === 'running' ? undefined : text.t(state === 'done' ? 'ui.done' : 'ui.cancelled')}
 >
   <span class="fence">
-    {#each Array.from({ length: PICKETS }, (_, index) => index) as index (index)}
-      <i class={{ on: isUnknown ? index < 3 : index < filled }}></i>
+    {#each Array.from({ length: SEGMENT_COUNT }, (_, index) => index) as index (index)}
+      <i class={{ on: isIndeterminate ? index < 3 : index < filled }}></i>
     {/each}
   </span>
   {#if percent !== undefined}

@@ -1,16 +1,16 @@
-/** A stretch of a command, and whether the person has to change it. */
+/** A substring of a command, and whether the user must replace it. */
 export interface CommandPart {
   readonly at: number;
   readonly text: string;
   readonly isChangeable: boolean;
 }
 
-/** Splits a command at every occurrence of the changeable words. The parts joined are the command. */
+/** Splits a command around each changeable substring. Concatenating the parts gives the original command. */
 export function splitCommand(command: string, changeable: readonly string[]): CommandPart[] {
   const parts: CommandPart[] = [];
   let at = 0;
   while (at < command.length) {
-    const next = nearest(command, at, changeable);
+    const next = findFirstMatch(command, at, changeable);
     if (next === undefined) {
       parts.push({ at, text: command.slice(at), isChangeable: false });
       break;
@@ -24,7 +24,7 @@ export function splitCommand(command: string, changeable: readonly string[]): Co
   return parts;
 }
 
-function nearest(
+function findFirstMatch(
   command: string,
   from: number,
   words: readonly string[],

@@ -1,11 +1,11 @@
-/** Puts text on the clipboard and remembers for 1.2 s which of several things was copied. */
-const SHOWN_MS = 1200;
+const CONFIRMATION_MS = 1200;
 
+/** Copies text to the clipboard and retains the source's key for 1.2 s, so that its button can show a confirmation. */
 export class Copier {
   #key = $state<string | null>(null);
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** Whether the thing named `key` was copied just now. */
+  /** Returns whether the item with this key was just copied. */
   isCopied(key: string): boolean {
     return this.#key === key;
   }
@@ -16,6 +16,6 @@ export class Copier {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => {
       this.#key = null;
-    }, SHOWN_MS);
+    }, CONFIRMATION_MS);
   }
 }

@@ -2,11 +2,11 @@
 export interface KeyValueRow {
   readonly key: string;
   readonly label: string;
-  /** Null: not known; then `reason` says why. */
+  /** Null if unknown, in which case `reason` is shown. */
   readonly value: string | null;
   readonly reason?: string | undefined;
   readonly isMono?: boolean;
   readonly isCopied?: boolean;
-  /** Makes the value a link to the thing it names. */
+  /** Renders the value as a link. */
   readonly onOpen?: (() => void) | undefined;
 }

@@ -1,56 +1,55 @@
-/** A list of buttons as one stop for the keyboard. */
-import { rowForKey } from './table-keys.ts';
+import { findRowForKey } from './table/table-keys.ts';
 
-/** Rows of a page: what is seen of the list is not measured. */
+/** Fixed step for Page Up and Page Down. */
 const PAGE = 10;
 
 /**
- * An attachment for the element around the buttons. Tab leads to the one that is shown (`aria-current`), or else the first; arrows,
- * Page Up and Down, Home and End go on from there. What becomes the current one is scrolled to, and when the button that has the
- * keyboard goes away, the one that takes its place gets it.
+ * A Svelte attachment that gives a list of buttons a roving tabindex. Tab focuses the `aria-current` button, or the
+ * first; arrow keys, Page Up, Page Down, Home and End move the focus. The current button is scrolled into view. If the
+ * focused button is removed, its successor gets the focus.
  */
-export function rovingButtons(list: HTMLElement): () => void {
+export function attachRovingTabindex(list: HTMLElement): () => void {
   let focused: HTMLElement | undefined;
   let focusedIndex = 0;
   let current: HTMLElement | undefined;
 
-  const buttons = () => [...list.querySelectorAll<HTMLElement>('button')];
-  const currentOf = (all: readonly HTMLElement[]) => all.find((one) => one.ariaCurrent === 'true');
+  const listButtons = () => [...list.querySelectorAll<HTMLElement>('button')];
+  const findCurrent = (all: readonly HTMLElement[]) => all.find((button) => button.ariaCurrent === 'true');
 
-  function settle(all: readonly HTMLElement[]): void {
-    const stop = focused ?? currentOf(all) ?? all[0];
-    for (const one of all) one.tabIndex = one === stop ? 0 : -1;
+  function updateTabStops(all: readonly HTMLElement[]): void {
+    const stop = focused ?? findCurrent(all) ?? all[0];
+    for (const button of all) button.tabIndex = button === stop ? 0 : -1;
   }
 
   function onFocus({ target }: FocusEvent): void {
-    const all = buttons();
+    const all = listButtons();
     const index = target instanceof HTMLElement ? all.indexOf(target) : -1;
     if (index < 0) return;
     focused = all[index];
     focusedIndex = index;
-    settle(all);
+    updateTabStops(all);
   }
 
-  /** Whether the button is only left, or taken away, is known a moment later. */
+  /** Waits one microtask to distinguish a normal blur from the button's removal. */
   async function onBlur({ relatedTarget }: FocusEvent): Promise<void> {
     if (relatedTarget instanceof Node && list.contains(relatedTarget)) return;
-    const left = focused;
+    const blurred = focused;
     await Promise.resolve();
-    if (focused !== left) return;
+    if (focused !== blurred) return;
     focused = undefined;
-    const all = buttons();
-    const hasGone = left?.isConnected === false && list.isConnected;
-    if (hasGone && document.activeElement === document.body) {
+    const all = listButtons();
+    const wasRemoved = blurred?.isConnected === false && list.isConnected;
+    if (wasRemoved && document.activeElement === document.body) {
       all[Math.min(focusedIndex, all.length - 1)]?.focus();
-    } else settle(all);
+    } else updateTabStops(all);
   }
 
   function onKeyDown(event: KeyboardEvent): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const all = buttons();
+    const all = listButtons();
     const from = event.target instanceof HTMLElement ? all.indexOf(event.target) : -1;
     const next =
-      from < 0 ? undefined : rowForKey(event.key, { current: from, count: all.length, page: PAGE });
+      from < 0 ? undefined : findRowForKey(event.key, { current: from, count: all.length, page: PAGE });
     if (next === undefined) return;
     event.preventDefault();
     event.stopPropagation();
@@ -58,9 +57,9 @@ export function rovingButtons(list: HTMLElement): () => void {
   }
 
   function onChange(): void {
-    const all = buttons();
-    settle(all);
-    const now = currentOf(all);
+    const all = listButtons();
+    updateTabStops(all);
+    const now = findCurrent(all);
     if (now !== current) now?.scrollIntoView({ block: 'nearest' });
     current = now;
   }

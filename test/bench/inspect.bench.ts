@@ -1,60 +1,60 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import { afterAll, bench, describe } from 'vitest';
-import { browse } from '#core/inspect/browse/browse-window.ts';
-import { listPath } from '#core/inspect/browse/listing.ts';
-import { findTime } from '#core/inspect/browse/locate.ts';
-import { surveyPartition, viewOfEnd } from '#core/inspect/browse/survey.ts';
-import { takeCensus } from '#core/inspect/census/census.ts';
+import { findOffsetByTimestamp } from '#core/inspect/pages/index-lookup.ts';
+import { listPath } from '#core/inspect/pages/listing.ts';
+import { readLogEnd, readPartitionState } from '#core/inspect/pages/partition-state.ts';
+import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
-import { nodePlatform } from '#core/platform/node/node-platform.ts';
-import { SeededRandom } from '../support/seeded-random.ts';
+import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { SeededRandom } from '../support/fakes/seeded-random.ts';
 import { writeLargeSegment } from './large-segment.ts';
 
-/** Check 6 of the inspector: 1 GiB of batches of 16 KiB. */
+/** Size of the benchmark segment, which consists of 16 KiB batches. */
 const SIZE_MB = Number(process.env['BENCH_SEGMENT_MB'] ?? 1024);
-const ONCE = { iterations: 3, time: 0, warmupIterations: 1, warmupTime: 0 };
+const FEW_ITERATIONS = { iterations: 3, time: 0, warmupIterations: 1, warmupTime: 0 };
 
 const parent = fs.mkdtempSync(`${os.tmpdir()}/fencepost-bench-`);
 const segment = writeLargeSegment(parent, SIZE_MB * 1024 * 1024);
 afterAll(() => fs.rmSync(parent, { recursive: true, force: true }));
 
-const { disk, clock } = nodePlatform();
+const { disk, clock } = createNodePlatform();
 const random = new SeededRandom(7);
-const control = (): ScanControl => new ScanControl({ clock });
+const createControl = (): ScanControl => new ScanControl({ clock });
 
-async function firstScreen() {
-  const [listed] = (await listPath(disk, segment.directory, control())).partitions;
+async function loadFirstPage() {
+  const [listed] = (await listPath(disk, segment.directory, createControl())).partitions;
   if (listed === undefined) throw new Error('nothing is listed');
   const { files } = listed;
-  const end = await viewOfEnd(disk, listed, control());
+  const end = await readLogEnd(disk, listed, createControl());
   const openTransactions = async () =>
-    (await surveyPartition(disk, { files, end }, control())).openTransactions;
+    (await readPartitionState(disk, { files, end }, createControl())).openTransactions;
   const partition = { disk, files, logStartOffset: end.logStartOffset, openTransactions };
   const newest = { fromOffset: end.logEndOffset - 1, direction: 'down', recordsMax: 200 } as const;
-  await browse(partition, newest, control());
+  await readBatchPage(partition, newest, createControl());
   return { partition, files };
 }
 
-const { partition, files } = await firstScreen();
+const { partition, files } = await loadFirstPage();
 
-function jump(fromOffset: number) {
-  return browse(partition, { fromOffset, direction: 'up', recordsMax: 200 }, control());
+function seek(fromOffset: number) {
+  return readBatchPage(partition, { fromOffset, direction: 'up', recordsMax: 200 }, createControl());
 }
 
 describe(`a segment of ${SIZE_MB} MiB, ${segment.records} records`, () => {
-  bench('opened, up to the first screen', async () => {
-    await firstScreen();
+  bench('open and load the first page', async () => {
+    await loadFirstPage();
   });
-  bench('a jump to an offset', async () => {
-    await jump(random.nextInt(segment.nextOffset));
+  bench('seek to an offset', async () => {
+    await seek(random.nextInt(segment.nextOffset));
   });
-  bench('a jump to a time', async () => {
+  bench('seek to a timestamp', async () => {
     const { firstTimestamp, lastTimestamp } = segment;
     const timestamp = firstTimestamp + random.nextInt(lastTimestamp - firstTimestamp);
-    const found = await findTime({ disk, files }, { timestamp, fromOffset: 0 }, control());
-    await jump(found?.offset ?? 0);
+    const found = await findOffsetByTimestamp({ disk, files }, { timestamp, fromOffset: 0 }, createControl());
+    await seek(found?.offset ?? 0);
   });
 });
 
@@ -65,9 +65,9 @@ function scan(depth: 'headers' | 'contents', onBatch: (scanner: SegmentScanner) 
   file.close();
 }
 
-describe(`all of ${SIZE_MB} MiB`, () => {
-  bench('headers', () => scan('headers', () => undefined), ONCE);
-  bench('checksums', () => scan('contents', () => undefined), ONCE);
+describe(`full scan of ${SIZE_MB} MiB`, () => {
+  bench('headers', () => scan('headers', () => undefined), FEW_ITERATIONS);
+  bench('checksums', () => scan('contents', () => undefined), FEW_ITERATIONS);
   bench(
     'every record decoded',
     () =>
@@ -76,12 +76,12 @@ describe(`all of ${SIZE_MB} MiB`, () => {
         if (cursor instanceof Promise) throw new Error('these batches are not compressed');
         while (cursor.next());
       }),
-    ONCE,
+    FEW_ITERATIONS,
   );
-  const census = (depth: 'contents' | 'records') => async () => {
+  const summarize = (depth: 'contents' | 'records') => async () => {
     const options = { path: segment.directory, topic: null, partition: 0, depth };
-    await takeCensus({ disk, clock }, options, control());
+    await computeOffsetSummary({ disk, clock }, options, createControl());
   };
-  bench('census', census('contents'), ONCE);
-  bench('census with every record decoded', census('records'), ONCE);
+  bench('offset summary', summarize('contents'), FEW_ITERATIONS);
+  bench('offset summary with every record decoded', summarize('records'), FEW_ITERATIONS);
 });

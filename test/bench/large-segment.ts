@@ -1,11 +1,11 @@
-/** Makes a partition with one large segment: batches of about 16 KiB, transactions among them, with both indexes. */
+/** Generates a partition with one large, indexed segment of roughly 16 KiB batches, some of them transactional. */
 import fs from 'node:fs';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { aBatch, aMarker } from '../support/log-world.ts';
+import { buildTestBatch, buildTestMarker } from '../support/log-harness.ts';
 
-const RECORDS_A_BATCH = 130;
+const RECORDS_PER_BATCH = 130;
 const VALUE_SIZE = 100;
-/** Of eight batches one is transactional; every eighth of those is followed by its marker. */
+/** Every 8th batch is transactional, and every 64th is a COMMIT marker. */
 const TRANSACTIONAL_EVERY = 8;
 const MARKER_EVERY = 64;
 const PRODUCER_ID = 7;
@@ -30,11 +30,16 @@ export function writeLargeSegment(parent: string, sizeBytes: number): LargeSegme
   const directory = `${parent}/big-0`;
   fs.mkdirSync(directory, { recursive: true });
   const log = `${directory}/00000000000000000000.log`;
-  const plain = new RecordBatch(aBatch({ count: RECORDS_A_BATCH, valueSize: VALUE_SIZE }));
+  const plain = new RecordBatch(buildTestBatch({ count: RECORDS_PER_BATCH, valueSize: VALUE_SIZE }));
   const transactional = new RecordBatch(
-    aBatch({ count: RECORDS_A_BATCH, valueSize: VALUE_SIZE, producerId: PRODUCER_ID, isTransactional: true }),
+    buildTestBatch({
+      count: RECORDS_PER_BATCH,
+      valueSize: VALUE_SIZE,
+      producerId: PRODUCER_ID,
+      isTransactional: true,
+    }),
   );
-  const marker = new RecordBatch(aMarker('COMMIT', { producerId: PRODUCER_ID }));
+  const marker = new RecordBatch(buildTestMarker('COMMIT', { producerId: PRODUCER_ID }));
   const firstTimestamp = plain.baseTimestamp;
   const offsets: number[] = [];
   const times: number[] = [];
@@ -52,10 +57,10 @@ export function writeLargeSegment(parent: string, sizeBytes: number): LargeSegme
     const isMarker = batches % MARKER_EVERY === MARKER_EVERY - 1;
     const batch = isMarker ? marker : batches % TRANSACTIONAL_EVERY === 0 ? transactional : plain;
     batch.baseOffset = offset;
-    const timestamp = firstTimestamp + batches * RECORDS_A_BATCH;
-    stamp(batch, timestamp);
+    const timestamp = firstTimestamp + batches * RECORDS_PER_BATCH;
+    shiftTimestamps(batch, timestamp);
     if (filled + batch.size > WRITE_SIZE) flush();
-    batch.whole.copy(buffer, filled);
+    batch.batchBytes.copy(buffer, filled);
     filled += batch.size;
     offsets.push(batch.lastOffset, bytes);
     times.push(batch.maxTimestamp, batch.lastOffset);
@@ -63,7 +68,7 @@ export function writeLargeSegment(parent: string, sizeBytes: number): LargeSegme
     offset = batch.lastOffset + 1;
   }
   flush();
-  // What is measured next shall not wait for the disk.
+  // Flush now, so that write-back does not affect the measurement.
   fs.fsyncSync(file);
   fs.closeSync(file);
   writeIndexes(directory, offsets, times);
@@ -72,19 +77,19 @@ export function writeLargeSegment(parent: string, sizeBytes: number): LargeSegme
     log,
     bytes,
     batches,
-    records: batches * RECORDS_A_BATCH,
+    records: batches * RECORDS_PER_BATCH,
     nextOffset: offset,
     firstTimestamp,
     lastTimestamp: times.at(-2) ?? firstTimestamp,
   };
 }
 
-/** Moves all records of a batch in time. */
-function stamp(batch: RecordBatch, timestamp: number): void {
+/** Shifts a batch's timestamps to start at `timestamp` and updates its CRC. */
+function shiftTimestamps(batch: RecordBatch, timestamp: number): void {
   const length = batch.maxTimestamp - batch.baseTimestamp;
   batch.bytes.writeBigInt64BE(BigInt(timestamp), BASE_TIMESTAMP_AT);
   batch.bytes.writeBigInt64BE(BigInt(timestamp + length), MAX_TIMESTAMP_AT);
-  batch.renewCrc();
+  batch.updateCrc();
 }
 
 function writeIndexes(directory: string, offsets: readonly number[], times: readonly number[]): void {

@@ -1,11 +1,11 @@
 import { afterAll, bench, describe } from 'vitest';
 import type { Disk, DiskFile } from '#core/base/disk.ts';
-import { EventBus } from '#core/observe/event-bus.ts';
+import { EventBus } from '#core/events/event-bus.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { aBatch, append, createOrders, LogWorld } from '../support/log-world.ts';
+import { append, buildTestBatch, createOrders, LogHarness } from '../support/log-harness.ts';
 
-/** The real disk without its write calls: what is left is ours. */
+/** A real disk that skips writes, to measure the log's own overhead. */
 class WritelessDisk extends NodeDisk implements Disk {
   override open(path: string, mode: 'read' | 'write'): DiskFile {
     const file = super.open(path, mode);
@@ -15,42 +15,42 @@ class WritelessDisk extends NodeDisk implements Disk {
 }
 
 async function openLog(disk: Disk) {
-  const world = new LogWorld();
-  world.disk = disk;
-  const unobserved = new EventBus(world.clock);
-  const manager = await world.open({}, unobserved);
+  const harness = new LogHarness();
+  harness.disk = disk;
+  const unobserved = new EventBus(harness.clock);
+  const manager = await harness.open({}, unobserved);
   afterAll(async () => {
     await manager.close();
-    world.remove();
+    harness.remove();
   });
   return createOrders(manager);
 }
 
-const thinking = await openLog(new WritelessDisk());
-const writing = await openLog(new NodeDisk());
-const batch = aBatch({ count: 100, valueSize: 145 });
+const logWithoutWrites = await openLog(new WritelessDisk());
+const logWithWrites = await openLog(new NodeDisk());
+const batch = buildTestBatch({ count: 100, valueSize: 145 });
 
-/** The same memory again: only the base offset has to be what a producer sends. */
-function sent(): Buffer {
+/** Returns the reused batch buffer with its base offset reset to 0, as a producer sends it. */
+function resetBatch(): Buffer {
   new RecordBatch(batch).baseOffset = 0;
   return batch;
 }
 
 describe(`append of ${batch.length} bytes, 100 records`, () => {
   bench('without the write call', () => {
-    append(thinking, sent());
+    append(logWithoutWrites, resetBatch());
   });
   bench('with the write call', () => {
-    append(writing, sent());
+    append(logWithWrites, resetBatch());
   });
 });
 
 describe('read', () => {
   bench('1 MiB from the beginning', () => {
-    writing.read({ offset: 0, maxBytes: 1048576, isolation: 'high-watermark', minOneBatch: true });
+    logWithWrites.read({ offset: 0, maxBytes: 1048576, isolation: 'high-watermark', minOneBatch: true });
   });
   bench('the newest batch', () => {
-    const offset = writing.logEndOffset - 100;
-    writing.read({ offset, maxBytes: 1048576, isolation: 'committed', minOneBatch: true });
+    const offset = logWithWrites.logEndOffset - 100;
+    logWithWrites.read({ offset, maxBytes: 1048576, isolation: 'committed', minOneBatch: true });
   });
 });

@@ -1,10 +1,10 @@
 /**
- * How many records of 100 bytes a second one process writes to our own broker, in batches of 16 KB: our producer, kafkajs and
- * @platformatic/kafka in turn, several times; medians and the machine's load.
+ * Compares the throughput of Fencepost's producer, KafkaJS and @platformatic/kafka against the Fencepost broker, with
+ * 100-byte records in 16 KB batches. Prints medians over several runs and the load average.
  *
  *   npx tsx test/bench/producer-throughput.ts [--records N] [--runs N] [--clients a,b] [--bootstrap HOST:PORT]
  *
- * The other two are no dependencies of ours: they are installed into the user's cache on first use.
+ * The other two clients are not project dependencies; they are installed into the user's cache on first use.
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -13,12 +13,12 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
-import { nodePlatform } from '#core/platform/node/node-platform.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 
-/** The newest that run on Node 20. */
+/** The latest versions that support Node 20. */
 const PINNED = ['kafkajs@2.2.4', '@platformatic/kafka@1.35.0'];
 const CLI = fileURLToPath(new URL('../../dist/cli.cjs', import.meta.url));
-const PROCESS = fileURLToPath(new URL('./throughput/load-process.ts', import.meta.url));
+const LOAD_PROCESS = fileURLToPath(new URL('./throughput/load-process.ts', import.meta.url));
 
 interface Result {
   readonly perSecond: number;
@@ -39,23 +39,23 @@ function print(text: string): void {
   process.stdout.write(`${text}\n`);
 }
 
-/** Installs the other clients where they are not; the folder they are in. */
-function libraries(): string {
+/** Installs the third-party clients if necessary and returns their directory. */
+function installLibraries(): string {
   const cache = process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache');
   const directory = join(cache, 'fencepost-bench', PINNED.join('+').replaceAll('/', '-'));
-  const isInstalled = join(directory, 'installed');
-  if (existsSync(isInstalled)) return directory;
+  const stampFile = join(directory, 'installed');
+  if (existsSync(stampFile)) return directory;
   mkdirSync(directory, { recursive: true });
   writeFileSync(join(directory, 'package.json'), '{ "private": true }\n');
   execFileSync('npm', ['install', '--no-audit', '--no-fund', '--silent', ...PINNED], {
     cwd: directory,
     stdio: ['ignore', 'ignore', 'inherit'],
   });
-  writeFileSync(isInstalled, '');
+  writeFileSync(stampFile, '');
   return directory;
 }
 
-/** Our broker in a process of its own; its address, and how to end it. */
+/** Starts the Fencepost broker as a child process. */
 async function startBroker(): Promise<{ readonly bootstrap: string; end(): Promise<void> }> {
   const data = mkdtempSync(join(tmpdir(), 'fencepost-bench-'));
   const broker = spawn(process.execPath, [CLI, 'broker', '--port', '0', '--data', data], {
@@ -83,16 +83,16 @@ async function startBroker(): Promise<{ readonly bootstrap: string; end(): Promi
 function run(client: string, bootstrap: string, topic: string, directory: string): Promise<Result> {
   const child = spawn(
     process.execPath,
-    ['--import', 'tsx', PROCESS, client, bootstrap, topic, args.records, directory],
+    ['--import', 'tsx', LOAD_PROCESS, client, bootstrap, topic, args.records, directory],
     { stdio: ['ignore', 'pipe', 'inherit'] },
   );
-  let said = '';
+  let stdout = '';
   child.stdout.on('data', (chunk: Buffer) => {
-    said += chunk.toString();
+    stdout += chunk.toString();
   });
   return new Promise((resolve, reject) => {
     child.once('exit', (code) => {
-      if (code === 0) resolve(JSON.parse(said) as Result);
+      if (code === 0) resolve(JSON.parse(stdout) as Result);
       else reject(new Error(`${client} ended with ${code}`));
     });
   });
@@ -104,10 +104,13 @@ function median(values: readonly number[]): number {
 
 async function main(): Promise<void> {
   const clients = args.clients.split(',');
-  const directory = clients.some((client) => client !== 'fencepost') ? libraries() : '';
+  const directory = clients.some((client) => client !== 'fencepost') ? installLibraries() : '';
   const broker = args.bootstrap === undefined ? await startBroker() : undefined;
   const bootstrap = args.bootstrap ?? broker?.bootstrap ?? '';
-  const admin = new KafkaAdmin({ platform: nodePlatform(), config: { 'bootstrap.servers': bootstrap } });
+  const admin = new KafkaAdmin({
+    platform: createNodePlatform(),
+    config: { 'bootstrap.servers': bootstrap },
+  });
   const results = new Map<string, Result[]>(clients.map((client) => [client, []]));
   print(
     `${args.records} records of 100 bytes, ${cpus().length} processors, load ${loadavg()

@@ -1,20 +1,20 @@
 import { afterAll, bench, describe } from 'vitest';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { nodePlatform } from '#core/platform/node/node-platform.ts';
-import { producedWith, ScriptedBroker } from '../support/scripted-broker.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { buildProduceResponse, ScriptedBroker } from '../support/client/scripted-broker.ts';
 
 const RECORDS = 20_000;
 const VALUE = Buffer.alloc(100, 'x');
 
-/** A broker that answers at once and keeps nothing: what is left is the producer. */
-function producerOf(config: { readonly [key: string]: string }): KafkaProducer {
+/** Creates a producer whose stub broker responds immediately and stores nothing, so only the producer is measured. */
+function createProducer(config: { readonly [key: string]: string }): KafkaProducer {
   const broker = new ScriptedBroker({ topics: { t: 1 } });
   broker.on('Produce', (request) => {
     broker.requests.length = 0;
-    return producedWith(request, () => ({ errorCode: 0, baseOffset: 0 }));
+    return buildProduceResponse(request, () => ({ errorCode: 0, baseOffset: 0 }));
   });
   const producer = new KafkaProducer({
-    platform: { ...nodePlatform(), network: broker },
+    platform: { ...createNodePlatform(), network: broker },
     config: { 'bootstrap.servers': '127.0.0.1:9092', ...config },
   });
   afterAll(() => producer.close());
@@ -26,9 +26,9 @@ async function sendAll(producer: KafkaProducer): Promise<void> {
   await producer.flush();
 }
 
-const idempotent = producerOf({});
-const plain = producerOf({ 'enable.idempotence': 'false' });
-const compressed = producerOf({ 'compression.type': 'lz4' });
+const idempotent = createProducer({});
+const plain = createProducer({ 'enable.idempotence': 'false' });
+const compressed = createProducer({ 'compression.type': 'lz4' });
 
 describe(`${RECORDS} records of 100 bytes, batches of 16 KiB`, () => {
   bench('idempotent', () => sendAll(idempotent));

@@ -1,6 +1,6 @@
 /**
- * Checks 6 and 7 of the inspector, in the window: a partition of 1,000,000 records scrolled and jumped through, and the census of a
- * segment of 1 GiB; how long the window's thread and the lab's were held, and how much memory the lab took. After `npm run build`:
+ * Benchmarks the log inspector's UI: scrolls and seeks through 1,000,000 records, then computes the offset summary of a
+ * 1 GiB segment. Reports how long the renderer and the lab block, and the lab's peak memory. Run after `npm run build`:
  *
  *   npx tsx test/bench/window-at-scale.ts [--records-mb 123] [--segment-mb 1024] [--jumps 30]
  */
@@ -12,12 +12,12 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { chromium, type Locator, type Page } from '@playwright/test';
-import { addressPrintedBy } from '../e2e/lab-fixture.ts';
-import { browserExecutable } from '../support/browser.ts';
-import { SeededRandom } from '../support/seeded-random.ts';
+import { waitForUrl } from '../e2e/lab-fixture.ts';
+import { SeededRandom } from '../support/fakes/seeded-random.ts';
+import { browserExecutable } from '../support/system/browser.ts';
 import { type LargeSegment, writeLargeSegment } from './large-segment.ts';
 import { watchMemory } from './window/memory-watch.ts';
-import { jumpTook, startWatching, type Watched, watched } from './window/page-watch.ts';
+import { measurePage, measureSeek, type PageMetrics, startWatching } from './window/page-watch.ts';
 
 const CLI = fileURLToPath(new URL('../../dist/cli.cjs', import.meta.url));
 const PINGER = fileURLToPath(new URL('./window/pinger.ts', import.meta.url));
@@ -44,29 +44,30 @@ function quantile(values: readonly number[], share: number): number {
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
 }
 
-function load(): string {
+function formatLoadAverage(): string {
   return os.loadavg()[0]?.toFixed(2) ?? '';
 }
 
-/** How long answers took since the last time. */
-async function pings(pinger: ChildProcess): Promise<string> {
-  const answer = once(pinger, 'message') as Promise<[readonly number[]]>;
+/** Formats the lab's response latencies since the previous call. */
+async function collectLatencies(pinger: ChildProcess): Promise<string> {
+  const response = once(pinger, 'message') as Promise<[readonly number[]]>;
   pinger.send('take');
-  const [took] = await answer;
-  return `lab answers p50 ${ms(quantile(took, 0.5))}, p99 ${ms(quantile(took, 0.99))}, slowest ${ms(Math.max(0, ...took))} (${took.length})`;
+  const [latencies] = await response;
+  return `lab answers p50 ${ms(quantile(latencies, 0.5))}, p99 ${ms(quantile(latencies, 0.99))}, slowest ${ms(Math.max(0, ...latencies))} (${latencies.length})`;
 }
 
 function report(
-  what: string,
-  { frames, longestFrameMs, lateFrames, longTasksMs, longestTaskCpuMs }: Watched,
+  label: string,
+  { frames, longestFrameMs, lateFrames, longTasksMs, longestTaskCpuMs }: PageMetrics,
 ): void {
-  const tasks = longTasksMs.length === 0 ? 'none' : longTasksMs.map((one) => one.toFixed(0)).join(' ');
+  const tasks =
+    longTasksMs.length === 0 ? 'none' : longTasksMs.map((durationMs) => durationMs.toFixed(0)).join(' ');
   print(
-    `${what}: longest frame ${ms(longestFrameMs)} of ${frames}, ${lateFrames} above 50 ms; tasks above 50 ms: ${tasks}; longest task ${ms(longestTaskCpuMs)} of processor time; load ${load()}`,
+    `${label}: longest frame ${ms(longestFrameMs)} of ${frames}, ${lateFrames} above 50 ms; tasks above 50 ms: ${tasks}; longest task ${ms(longestTaskCpuMs)} of processor time; load ${formatLoadAverage()}`,
   );
 }
 
-async function openIn(page: Page, folder: string, { nextOffset }: LargeSegment): Promise<number> {
+async function measureOpen(page: Page, folder: string, { nextOffset }: LargeSegment): Promise<number> {
   await page.keyboard.press('2');
   await page.getByRole('button', { name: 'Open a directory or file' }).click();
   const field = page.getByRole('textbox', { name: 'path on this machine' });
@@ -81,16 +82,16 @@ async function scrollThrough(page: Page, grid: Locator, records: number): Promis
   const box = await grid.boundingBox();
   if (box === null) throw new Error('the table is not drawn');
   await page.mouse.move(box.x + 300, box.y + 100);
-  const turn = async (px: number, turns: number): Promise<void> => {
-    for (let i = 0; i < turns; i++) await page.mouse.wheel(0, px);
+  const scrollWheel = async (px: number, steps: number): Promise<void> => {
+    for (let i = 0; i < steps; i++) await page.mouse.wheel(0, px);
   };
-  report('the wheel, 30,000 records', await watched(page, () => turn(840, 1000)));
+  report('the wheel, 30,000 records', await measurePage(page, () => scrollWheel(840, 1000)));
   const px = 84_000;
-  const turns = Math.ceil((records * 28) / px);
-  report('the wheel, all records', await watched(page, () => turn(px, turns)));
+  const steps = Math.ceil((records * 28) / px);
+  report('the wheel, all records', await measurePage(page, () => scrollWheel(px, steps)));
   report(
     'the bar, dragged up and down again',
-    await watched(page, async () => {
+    await measurePage(page, async () => {
       const panel = await grid.evaluate((table) => {
         let at: HTMLElement = table as HTMLElement;
         while (at.scrollHeight <= at.clientHeight * 2 && at.parentElement !== null) at = at.parentElement;
@@ -106,31 +107,32 @@ async function scrollThrough(page: Page, grid: Locator, records: number): Promis
   );
 }
 
-async function jumpAround(page: Page, { nextOffset, firstTimestamp }: LargeSegment): Promise<void> {
+async function measureSeeks(page: Page, { nextOffset, firstTimestamp }: LargeSegment): Promise<void> {
   const byOffset: number[] = [];
   const byTime: number[] = [];
-  const seen = await watched(page, async () => {
+  const seen = await measurePage(page, async () => {
     for (let i = 0; i < Number(args.jumps); i++) {
       const offset = random.nextInt(nextOffset - 1);
-      byOffset.push(await jumpTook(page, String(offset), offset));
+      byOffset.push(await measureSeek(page, String(offset), offset));
     }
   });
   report(`jumps by offset, p50 ${ms(quantile(byOffset, 0.5))}, slowest ${ms(Math.max(...byOffset))}`, seen);
-  const seenByTime = await watched(page, async () => {
+  const seenByTime = await measurePage(page, async () => {
     for (let i = 0; i < Number(args.jumps); i++) {
-      // 63 batches of 130 ms and a marker after each: the first record at a time that a block of them begins with.
+      // A block is 63 batches of 130 records plus one marker, and spans 64 × 130 ms. Seek to the start of a random
+      // block.
       const block = random.nextInt(Math.floor(nextOffset / (63 * 130 + 1)));
       const offset = block * (63 * 130 + 1);
-      byTime.push(await jumpTook(page, `@${firstTimestamp + block * 64 * 130}`, offset));
+      byTime.push(await measureSeek(page, `@${firstTimestamp + block * 64 * 130}`, offset));
     }
   });
   report(`jumps by time, p50 ${ms(quantile(byTime, 0.5))}, slowest ${ms(Math.max(...byTime))}`, seenByTime);
 }
 
-async function count(page: Page): Promise<void> {
+async function measureOffsetSummary(page: Page): Promise<void> {
   await page.getByRole('radio', { name: 'Census' }).click();
   const start = performance.now();
-  const seen = await watched(page, async () => {
+  const seen = await measurePage(page, async () => {
     await page.getByRole('button', { name: 'Count every offset' }).click();
     await page.getByText(/each counted once/).waitFor({ timeout: 600_000 });
   });
@@ -138,52 +140,54 @@ async function count(page: Page): Promise<void> {
 }
 
 const parent = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-scale-'));
-const folderOf = (name: string): string => path.join(parent, name);
-const records = writeLargeSegment(folderOf('records'), Number(args['records-mb']) * MB);
-const segment = writeLargeSegment(folderOf('segment'), Number(args['segment-mb']) * MB);
-const data = ['--data', folderOf('lab')];
+const resolveFolder = (name: string): string => path.join(parent, name);
+const records = writeLargeSegment(resolveFolder('records'), Number(args['records-mb']) * MB);
+const segment = writeLargeSegment(resolveFolder('segment'), Number(args['segment-mb']) * MB);
+const data = ['--data', resolveFolder('lab')];
 const lab = spawn(process.execPath, [CLI, 'lab', '--no-open', '--port', '0', '--ui-port', '0', ...data], {
   stdio: ['ignore', 'pipe', 'pipe'],
 });
-const url = await addressPrintedBy(lab, 30_000);
+const url = await waitForUrl(lab, 30_000);
 const { host, hash } = new URL(url);
 const pinger = fork(PINGER, [`ws://${host}/socket?token=${encodeURIComponent(hash.slice(1))}`]);
 const executablePath = await browserExecutable();
 const browser = await chromium.launch({
   args: ['--no-sandbox'],
-  // The bar is dragged.
+  // The benchmark drags the scrollbar.
   ignoreDefaultArgs: ['--hide-scrollbars'],
   ...(executablePath === undefined ? {} : { executablePath }),
 });
 try {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en' });
-  // What the compiler makes of functions with names asks for it in the page.
+  // tsx wraps named functions in `__name`, so code evaluated in the page needs it.
   await page.addInitScript('globalThis.__name = (fn) => fn');
   await page.goto(url);
   await page.getByRole('button', { name: 'Start producer A' }).waitFor();
   await page.waitForTimeout(2_000);
   const endMemory = watchMemory(lab.pid ?? 0);
-  print(`node ${process.version}, ${os.cpus().length} CPUs, load ${load()}; before: ${await pings(pinger)}`);
+  print(
+    `node ${process.version}, ${os.cpus().length} CPUs, load ${formatLoadAverage()}; before: ${await collectLatencies(pinger)}`,
+  );
   const grid = page.getByRole('grid', { name: 'Records of big-0' });
   print(
-    `${records.nextOffset} offsets: first screen after ${ms(await openIn(page, folderOf('records'), records))}`,
+    `${records.nextOffset} offsets: first screen after ${ms(await measureOpen(page, resolveFolder('records'), records))}`,
   );
   await startWatching(page);
   await page.waitForTimeout(1_000);
-  await pings(pinger);
+  await collectLatencies(pinger);
   await scrollThrough(page, grid, records.nextOffset);
-  print(`  meanwhile ${await pings(pinger)}`);
-  await jumpAround(page, records);
-  print(`  meanwhile ${await pings(pinger)}`);
+  print(`  meanwhile ${await collectLatencies(pinger)}`);
+  await measureSeeks(page, records);
+  print(`  meanwhile ${await collectLatencies(pinger)}`);
   print(
-    `${args['segment-mb']} MiB: first screen after ${ms(await openIn(page, folderOf('segment'), segment))}`,
+    `${args['segment-mb']} MiB: first screen after ${ms(await measureOpen(page, resolveFolder('segment'), segment))}`,
   );
-  print(`  meanwhile ${await pings(pinger)}`);
-  await count(page);
-  print(`  meanwhile ${await pings(pinger)}`);
+  print(`  meanwhile ${await collectLatencies(pinger)}`);
+  await measureOffsetSummary(page);
+  print(`  meanwhile ${await collectLatencies(pinger)}`);
   const { ownMb, treeMb } = endMemory();
   print(
-    `memory of the lab at most ${ownMb.toFixed(0)} MB, with its processes ${treeMb.toFixed(0)} MB; load ${load()}`,
+    `memory of the lab at most ${ownMb.toFixed(0)} MB, with its processes ${treeMb.toFixed(0)} MB; load ${formatLoadAverage()}`,
   );
 } finally {
   await browser.close();

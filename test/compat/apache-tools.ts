@@ -1,23 +1,24 @@
 /**
- * Apache's own command-line tools, the same steps against an Apache Kafka and against this broker: exit codes and what is printed
- * have to be the same. One line a step that differs and is not allowed to, and a table at the end; exit 1 when there is one.
+ * Runs Apache Kafka's CLI tools against both Apache Kafka and Fencepost, and compares exit codes and output. Prints
+ * each difference and a summary table. Exits with 1 on an unexpected difference.
  *
- *   KAFKA_ORACLE=COMMAND npx tsx test/compat/apache-tools.ts [--area NAME] [--only PATTERN] [--port 19260] [--broker 'node dist/cli.cjs']
+ *   KAFKA_ORACLE=COMMAND npx tsx test/compat/apache-tools.ts [--area NAME] [--only PATTERN] [--port 19260]
+ *     [--broker 'node dist/cli.cjs']
  *
- * COMMAND knows `start DIR PORT [key=value…]`, `stop DIR` and `java ARGS…` with Kafka's jars on the class path. Without it, there
- * is nothing to compare with, and the run says so. Steps of an area (topics, groups, group-settings, transactions) build on each
- * other, areas do not need each other: --only leaves out what is shown, not what is done.
+ * COMMAND must support `start DIR PORT [key=value…]`, `stop DIR` and `java ARGS…` (with Kafka's jars on the class
+ * path). Without it, the run is skipped. The areas (topics, groups, group-settings, transactions) are independent, but
+ * steps within one are not, so `--only` filters just the report.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { allow } from './apache-tools/allowed.ts';
+import { filterAllowedDifferences } from './apache-tools/allowed-differences.ts';
 import type { Cluster } from './apache-tools/clusters.ts';
 import { startBroker, startKafka } from './apache-tools/clusters.ts';
 import { GROUP_SETTING_STEPS } from './apache-tools/group-setting-steps.ts';
 import { GROUP_STEPS } from './apache-tools/group-steps.ts';
-import { linesOf } from './apache-tools/normalise.ts';
+import { toComparableLines } from './apache-tools/normalise.ts';
 import type { Step } from './apache-tools/step.ts';
 import { ToolRunner } from './apache-tools/tool-runner.ts';
 import { TOPIC_STEPS } from './apache-tools/topic-steps.ts';
@@ -45,14 +46,14 @@ function print(text: string): void {
   process.stdout.write(`${text}\n`);
 }
 
-/** How a step went: lines that only one of the two has. */
+/** A step's normalised output on each broker. */
 interface Comparison {
   readonly kafka: readonly string[];
   readonly here: readonly string[];
 }
 
-/** The lines of one that the other does not have, or not so often. */
-function without(lines: readonly string[], others: readonly string[]): string[] {
+/** Returns the multiset difference of `lines` and `others`. */
+function subtractLines(lines: readonly string[], others: readonly string[]): string[] {
   const left = [...others];
   return lines.filter((line) => {
     const at = left.indexOf(line);
@@ -61,17 +62,17 @@ function without(lines: readonly string[], others: readonly string[]): string[] 
   });
 }
 
-function differing({ isSubset }: Step, kafka: readonly string[], here: readonly string[]): string[] {
+function diffOutputs({ isSubset }: Step, kafka: readonly string[], here: readonly string[]): string[] {
   if (kafka.includes('exit -1') || here.includes('exit -1')) return ['    was not over in time'];
   if (isSubset) return here.filter((line) => !kafka.includes(line)).map((line) => `    here  ${line}`);
-  const [onlyKafka, onlyHere] = [without(kafka, here), without(here, kafka)];
+  const [onlyKafka, onlyHere] = [subtractLines(kafka, here), subtractLines(here, kafka)];
   if (onlyKafka.length + onlyHere.length === 0 && kafka.join('\n') !== here.join('\n')) {
     return ['    kafka in this order:', ...kafka, '    here in this order:', ...here];
   }
   return [...onlyKafka.map((line) => `    kafka ${line}`), ...onlyHere.map((line) => `    here  ${line}`)];
 }
 
-class Comparer {
+class StepComparer {
   readonly #runner: ToolRunner;
   readonly #scratch = mkdtempSync(join(tmpdir(), 'compat-files-'));
   #files = 0;
@@ -80,12 +81,15 @@ class Comparer {
     this.#runner = runner;
   }
 
-  /** `{broker}`, `{broker-after}`, `{brief}` (a client that gives up soon) and `{file:CONTENT}` become what they stand for. */
-  #argument(word: string, bootstrap: string): string[] {
+  /**
+   * Expands the placeholders `{broker}`, `{broker-after}`, `{brief}` (a client config with short timeouts) and
+   * `{file:CONTENT}`.
+   */
+  #expandArgument(word: string, bootstrap: string): string[] {
     if (word === '{broker}') return [bootstrap];
     if (word === '{broker-after}') return ['--bootstrap-server', bootstrap];
     if (word === '{brief}')
-      return this.#argument('{file:default.api.timeout.ms=3000\nrequest.timeout.ms=2000}', bootstrap);
+      return this.#expandArgument('{file:default.api.timeout.ms=3000\nrequest.timeout.ms=2000}', bootstrap);
     const content = /^\{file:(.*)\}$/s.exec(word)?.[1];
     if (content === undefined) return [word];
     const file = join(this.#scratch, `${this.#files++}`);
@@ -100,10 +104,10 @@ class Comparer {
     }
     const isLater = step.args.includes('{broker-after}');
     const [tool = '', ...words] = isLater ? step.args.toSpliced(1, 2) : step.args;
-    const given = words.flatMap((word) => this.#argument(word, cluster.bootstrap));
-    const outcome = await this.#runner.run(tool, given, step.input);
-    return linesOf(outcome, cluster.bootstrap, (text) =>
-      step.also(text.replaceAll(this.#scratch, '<dir>').replace(/<dir>\/\d+/g, '<file>')),
+    const toolArgs = words.flatMap((word) => this.#expandArgument(word, cluster.bootstrap));
+    const outcome = await this.#runner.run(tool, toolArgs, step.input);
+    return toComparableLines(outcome, cluster.bootstrap, (text) =>
+      step.transform(text.replaceAll(this.#scratch, '<dir>').replace(/<dir>\/\d+/g, '<file>')),
     );
   }
 
@@ -123,7 +127,7 @@ interface Tally {
   allowed: number;
 }
 
-async function compareAll(comparer: Comparer, clusters: readonly [Cluster, Cluster]): Promise<number> {
+async function compareAll(comparer: StepComparer, clusters: readonly [Cluster, Cluster]): Promise<number> {
   const table = new Map<string, Tally>();
   for (const step of STEPS) {
     const { kafka, here } = await comparer.compare(step, clusters);
@@ -131,8 +135,8 @@ async function compareAll(comparer: Comparer, clusters: readonly [Cluster, Clust
     const tally = table.get(tool) ?? { steps: 0, same: 0, allowed: 0 };
     table.set(tool, tally);
     tally.steps++;
-    const shown = differing(step, kafka, here);
-    const { left, reasons } = allow(step.line, shown);
+    const shown = diffOutputs(step, kafka, here);
+    const { left, reasons } = filterAllowedDifferences(step.line, shown);
     if (shown.length === 0) tally.same++;
     else if (left.length === 0) tally.allowed++;
     if (!step.line.includes(args.only)) continue;
@@ -157,7 +161,7 @@ async function run(oracle: string): Promise<number> {
   try {
     const here = await startBroker(args.broker.split(' '), port + 2);
     clusters.push(here);
-    const comparer = new Comparer(await ToolRunner.start(oracle));
+    const comparer = new StepComparer(await ToolRunner.start(oracle));
     try {
       return await compareAll(comparer, [kafka, here]);
     } finally {

@@ -1,49 +1,55 @@
 /**
- * `frames.pcap` of an evidence pack, decoded by tshark: every exchange of the timeline has to come out as Kafka with the same API key
- * and correlation id, in the packets that the timeline names, and nothing may be out of order. Exit 1 when something differs.
+ * Checks a snapshot's `frames.pcap` with tshark. Each request and response in the timeline must decode with the same
+ * API key and correlation ID in the recorded packet, without TCP errors. Exits with 1 on a difference.
  *
- *   npx tsx test/compat/frames-in-tshark.ts [PACK]
+ *   npx tsx test/compat/frames-in-tshark.ts [SNAPSHOT]
  *
- * Without PACK one is made of a small lab. Without tshark this is skipped.
+ * Without SNAPSHOT, one is exported from a small lab. Skipped if tshark is not installed.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readTimeline } from '#core/evidence/pack/pack-timeline.ts';
-import { extractPack } from '#core/evidence/pack/read-pack.ts';
-import { Work } from '#core/evidence/work.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import { NodePacking } from '#core/platform/node/node-packing.ts';
-import { nodePlatform } from '#core/platform/node/node-platform.ts';
-import { WireProducer } from '../support/wire-producer.ts';
-import { leaveOpen, produceSurely, subjectAt, writeOn, writeSome } from './evidence/subjects.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
+import { readTimeline } from '#core/snapshot/archive/timeline.ts';
+import { CancellableTask } from '#core/snapshot/cancellable-task.ts';
+import { WireProducer } from '../support/protocol/wire-producer.ts';
+import {
+  attachToBroker,
+  leaveTransactionOpen,
+  produceWithRetry,
+  startProducers,
+  writeSampleData,
+} from './snapshots/workloads.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'fencepost-tshark-'));
-const { disk, clock } = nodePlatform();
+const { disk, clock } = createNodePlatform();
 
 function print(text: string): void {
   process.stdout.write(`${text}\n`);
 }
 
-async function makePack(path: string): Promise<void> {
+async function createSnapshot(path: string): Promise<void> {
   const running = await startLab({ port: 0 });
   try {
-    const subject = subjectAt(running.lab.broker.port);
-    await writeSome(subject, 'orders');
-    await leaveOpen(subject, 'orders');
-    const writing = writeOn(subject, 'orders');
-    const large = await WireProducer.ready(subject, null);
-    await produceSurely(large, 'orders', ['x'.repeat(300_000)]);
+    const subject = attachToBroker(running.lab.broker.port);
+    await writeSampleData(subject, 'orders');
+    await leaveTransactionOpen(subject, 'orders');
+    const writing = startProducers(subject, 'orders');
+    const large = await WireProducer.openAndInit(subject, null);
+    await produceWithRetry(large, 'orders', ['x'.repeat(300_000)]);
     await writing.stop();
-    const nothing = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
-    await running.lab.evidence?.export(nothing, { path, job: 'pack', scenario: null });
+    const selectAll = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
+    await running.lab.snapshots?.export(selectAll, { path, job: 'pack', scenario: null });
   } finally {
     await running.stop();
   }
 }
 
-/** tshark's own words. It then cannot tell of the response which API it answers. */
+/** Printed by tshark for an API version that it does not support. The matching response then has no API key. */
 const UNKNOWN_VERSION = '[Unsupported API version]';
 
 interface Decoded {
@@ -52,7 +58,7 @@ interface Decoded {
   readonly hasKnownVersion: boolean;
 }
 
-/** By packet number, what tshark makes of it; `|` separates several frames of one packet. */
+/** Returns the Kafka headers that tshark decodes, by packet number. `|` separates several frames in one packet. */
 function decode(capture: string, port: number): ReadonlyMap<number, Decoded> {
   const fields = ['frame.number', 'kafka.api_key', 'kafka.correlation_id', '_ws.col.Info'];
   const text = execFileSync(
@@ -74,8 +80,8 @@ function decode(capture: string, port: number): ReadonlyMap<number, Decoded> {
   );
 }
 
-/** What Wireshark complains about, but for API versions that its release does not know. */
-function complaints(capture: string, port: number): readonly string[] {
+/** Returns the packets that tshark flags as invalid, ignoring unsupported API versions. */
+function findInvalidPackets(capture: string, port: number): readonly string[] {
   const filter =
     'tcp.analysis.flags || _ws.malformed || tcp.checksum.status == "Bad" || ip.checksum.status == "Bad"';
   const checks = ['-o', 'tcp.check_checksum:TRUE', '-o', 'ip.check_checksum:TRUE'];
@@ -91,15 +97,15 @@ function complaints(capture: string, port: number): readonly string[] {
 }
 
 async function run(): Promise<number> {
-  const pack = process.argv[2] ?? join(folder, 'made.fence');
-  if (process.argv[2] === undefined) await makePack(pack);
+  const archivePath = process.argv[2] ?? join(folder, 'made.fence');
+  if (process.argv[2] === undefined) await createSnapshot(archivePath);
   const out = join(folder, 'out');
-  const facts = await extractPack(
-    { disk, packing: new NodePacking(), path: pack, work: new Work(clock) },
+  const metadata = await extractArchive(
+    { disk, packing: new NodePacking(), path: archivePath, work: new CancellableTask(clock) },
     out,
   );
   const capture = join(out, 'frames.pcap');
-  const { brokerPort } = facts.frames;
+  const { brokerPort } = metadata.frames;
   const decoded = decode(capture, brokerPort);
   let failures = 0;
   let count = 0;
@@ -117,21 +123,24 @@ async function run(): Promise<number> {
       const mayLackKey = side === 'response' && unknown.has(`${api} v${version}`) && seen?.apiKey === '';
       if (seen?.correlationId !== String(correlationId) || (seen.apiKey !== String(apiKey) && !mayLackKey)) {
         failures++;
-        const was =
+        const actual =
           seen === undefined ? 'nothing' : `api key ${seen.apiKey}, correlation id ${seen.correlationId}`;
         undecoded.set(
-          `${api} v${version} ${side}: ${was}`,
-          (undecoded.get(`${api} v${version} ${side}: ${was}`) ?? 0) + 1,
+          `${api} v${version} ${side}: ${actual}`,
+          (undecoded.get(`${api} v${version} ${side}: ${actual}`) ?? 0) + 1,
         );
       }
     }
   }
-  for (const [what, times] of [...undecoded].slice(0, 20)) print(`FAIL  ${what} (${times} times)`);
-  const said = complaints(capture, brokerPort);
-  for (const line of said.slice(0, 10)) print(`FAIL  tshark: ${line}`);
+  for (const [description, times] of [...undecoded].slice(0, 20))
+    print(`FAIL  ${description} (${times} times)`);
+  const invalidPackets = findInvalidPackets(capture, brokerPort);
+  for (const line of invalidPackets.slice(0, 10)) print(`FAIL  tshark: ${line}`);
   if (unknown.size > 0) print(`      this tshark does not know ${[...unknown].join(', ')}: header only`);
-  print(`${count} exchanges in ${facts.frames.packets} packets, ${decoded.size} decoded; ${failures} differ`);
-  return failures === 0 && said.length === 0 ? 0 : 1;
+  print(
+    `${count} exchanges in ${metadata.frames.packets} packets, ${decoded.size} decoded; ${failures} differ`,
+  );
+  return failures === 0 && invalidPackets.length === 0 ? 0 : 1;
 }
 
 if (spawnSync('tshark', ['--version']).status !== 0) {

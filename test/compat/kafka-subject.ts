@@ -1,25 +1,25 @@
-/** A Kafka that listens already, as the subject of a scenario: real time, real sockets, commands to stop and start it. */
 import { execFileSync } from 'node:child_process';
 import type { Clock } from '#core/base/clock.ts';
 import { sleep } from '#core/base/clock.ts';
-import { nodePlatform } from '#core/platform/node/node-platform.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
-import { TestClient } from '../support/broker-world.ts';
-import type { WireSubject } from '../support/wire-subject.ts';
+import { TestClient } from '../support/broker/broker-harness.ts';
+import type { BrokerUnderTest } from '../support/protocol/broker-under-test.ts';
 
-/** Requests sent before the first answer is read. */
-const WINDOW = 200;
+/** Maximum number of pipelined requests. */
+const PIPELINE_DEPTH = 200;
 
-/** How the broker is handled; each a command line, run to its end. */
+/** Shell commands that stop, kill and start the broker. Each must block until it is done. */
 export interface KafkaCommands {
   readonly stop: string;
   readonly kill: string;
   readonly boot: string;
 }
 
-export class KafkaSubject implements WireSubject {
+/** Runs wire scenarios against an external broker, using real time, real sockets and shell commands for restarts. */
+export class KafkaSubject implements BrokerUnderTest {
   readonly clock: Clock;
-  readonly #platform = nodePlatform();
+  readonly #platform = createNodePlatform();
   readonly #port: number;
   readonly #commands: KafkaCommands;
   readonly #run: string;
@@ -39,7 +39,7 @@ export class KafkaSubject implements WireSubject {
     return promise;
   }
 
-  pass(ms: number): Promise<void> {
+  advance(ms: number): Promise<void> {
     return sleep(this.clock, ms);
   }
 
@@ -57,12 +57,12 @@ export class KafkaSubject implements WireSubject {
     return `${base}-${this.#run}`;
   }
 
-  /** Asks for a producer id so often that the epoch is reached. */
-  async climb(transactionalId: string, epoch: number): Promise<void> {
+  /** Sends InitProducerId until the transactional ID reaches `epoch`. */
+  async forceEpoch(transactionalId: string, epoch: number): Promise<void> {
     const client = await this.connect();
     const body = { transactionalId, transactionTimeoutMs: 60_000 };
     for (let reached = -1; reached < epoch; ) {
-      const count = Math.min(WINDOW, epoch - reached);
+      const count = Math.min(PIPELINE_DEPTH, epoch - reached);
       for (let i = 0; i < count; i++) client.send(InitProducerId, 1, body);
       for (let i = 0; i < count; i++) {
         const { errorCode, producerEpoch } = await client.receive(InitProducerId, 1);

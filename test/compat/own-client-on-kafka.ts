@@ -1,18 +1,18 @@
 /**
- * The lab's own client against any Kafka, over the wire: one line a check, exit 1 when one does not hold.
+ * Tests Fencepost's client against a running Kafka cluster. Prints one line per check and exits with 1 if any fails.
  *
  *   npx tsx test/compat/own-client-on-kafka.ts --bootstrap 127.0.0.1:9092 [--only PATTERN]
  *
- * What differs between the two transaction protocols is expected by what the cluster says it speaks.
+ * Expectations follow the transaction version that the cluster advertises.
  */
 import { parseArgs } from 'node:util';
 import { ADMIN_CHECKS } from './own-client/admin-checks.ts';
+import { CheckFailed, CompatHarness } from './own-client/compat-harness.ts';
 import { CONSUMER_CHECKS } from './own-client/consumer-checks.ts';
+import { EXACTLY_ONCE_CHECKS } from './own-client/exactly-once-checks.ts';
 import { GROUP_CHECKS } from './own-client/group-checks.ts';
-import { LEDGER_CHECKS } from './own-client/ledger-checks.ts';
-import { PLAIN_CHECKS } from './own-client/plain-checks.ts';
+import { PRODUCE_CHECKS } from './own-client/produce-checks.ts';
 import { TRANSACTION_CHECKS } from './own-client/transaction-checks.ts';
-import { CheckFailed, CompatWorld } from './own-client/world.ts';
 
 const { values: args } = parseArgs({
   options: { bootstrap: { type: 'string' }, only: { type: 'string', default: '' } },
@@ -23,14 +23,14 @@ function print(text: string): void {
 }
 
 async function run(bootstrap: string, only: string): Promise<number> {
-  const world = new CompatWorld(bootstrap);
-  const { p } = await world.transactional();
+  const harness = new CompatHarness(bootstrap);
+  const { p } = await harness.transactional();
   print(`own client on ${bootstrap}, transaction protocol ${p.isTransactionV2 ? 'TV2' : 'TV1'}`);
-  await world.closeAll();
+  await harness.closeAll();
   const checks = {
-    ...PLAIN_CHECKS,
+    ...PRODUCE_CHECKS,
     ...TRANSACTION_CHECKS,
-    ...LEDGER_CHECKS,
+    ...EXACTLY_ONCE_CHECKS,
     ...CONSUMER_CHECKS,
     ...GROUP_CHECKS,
     ...ADMIN_CHECKS,
@@ -38,17 +38,17 @@ async function run(bootstrap: string, only: string): Promise<number> {
   let failures = 0;
   for (const [name, check] of Object.entries(checks)) {
     if (!name.includes(only)) continue;
-    const startMs = world.clock.monotonicMs();
+    const startMs = harness.clock.monotonicMs();
     let line: string;
     try {
-      const note = await check(world);
+      const note = await check(harness);
       line = `pass  ${name}${note === undefined ? '' : ` (${note})`}`;
     } catch (error) {
       failures++;
       line = `FAIL  ${name}: ${error instanceof CheckFailed ? error.message : (error as Error).stack}`;
     }
-    await world.closeAll();
-    print(`${line}  ${Math.round(world.clock.monotonicMs() - startMs)} ms`);
+    await harness.closeAll();
+    print(`${line}  ${Math.round(harness.clock.monotonicMs() - startMs)} ms`);
   }
   print(failures === 0 ? 'all hold' : `${failures} do not hold`);
   return failures;

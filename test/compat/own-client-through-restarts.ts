@@ -1,6 +1,6 @@
 /**
- * The lab's own client through kill -9 of the lab's own broker: nothing acknowledged is lost, nothing is there twice, order is
- * kept, and every committed transaction is whole. Exit 1 when that does not hold.
+ * Produces with Fencepost's client while its broker is killed and restarted. Checks that no acknowledged record is
+ * lost, duplicated or reordered, and that committed transactions are complete. Exits with 1 on failure.
  *
  *   npx tsx test/compat/own-client-through-restarts.ts [--port 19199] [--restarts 3]
  */
@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { sleep } from '#core/base/clock.ts';
-import { CompatWorld } from './own-client/world.ts';
+import { CompatHarness } from './own-client/compat-harness.ts';
 
 const { values: args } = parseArgs({
   options: { port: { type: 'string', default: '19199' }, restarts: { type: 'string', default: '3' } },
@@ -32,68 +32,68 @@ interface Tally {
   failures: string[];
 }
 
-/** Sends until told to stop: records of an idempotent producer, and transactions of three. */
-async function produce(world: CompatWorld, topic: string, isOver: () => boolean): Promise<Tally> {
+/** Sends idempotent records and three-record transactions until stopped. */
+async function produce(harness: CompatHarness, topic: string, isStopped: () => boolean): Promise<Tally> {
   const tally: Tally = { sent: 0, transactions: 0, failures: [] };
-  const idempotent = world.producer({ 'max.block.ms': '60000' });
-  const { p: transactional } = await world.transactional({ 'max.block.ms': '60000' });
+  const idempotent = harness.producer({ 'max.block.ms': '60000' });
+  const { p: transactional } = await harness.transactional({ 'max.block.ms': '60000' });
   const failed = (error: unknown): void => void tally.failures.push(String(error));
-  const plainly = (async () => {
-    while (!isOver()) {
+  const idempotentLoop = (async () => {
+    while (!isStopped()) {
       for (let i = 0; i < 20; i++) {
         idempotent.send({ topic, partition: 0, value: `${tally.sent++}` }).catch(failed);
       }
-      await sleep(world.clock, 20);
+      await sleep(harness.clock, 20);
     }
     await idempotent.flush();
   })();
-  while (!isOver()) {
+  while (!isStopped()) {
     transactional.beginTransaction();
     for (let i = 0; i < 3; i++)
       void transactional.send({ topic, partition: 1, value: `${tally.transactions}` });
     await transactional.commitTransaction();
     tally.transactions++;
   }
-  await plainly;
+  await idempotentLoop;
   return tally;
 }
 
 async function run(directory: string): Promise<boolean> {
   let broker = await startBroker(directory);
-  const world = new CompatWorld(`127.0.0.1:${args.port}`);
-  const topic = await world.newTopic(2);
-  let isOver = false;
-  const producing = produce(world, topic, () => isOver);
+  const harness = new CompatHarness(`127.0.0.1:${args.port}`);
+  const topic = await harness.newTopic(2);
+  let isStopped = false;
+  const producing = produce(harness, topic, () => isStopped);
   for (let i = 0; i < Number(args.restarts); i++) {
-    await sleep(world.clock, 1500);
+    await sleep(harness.clock, 1500);
     broker.removeAllListeners('exit');
     broker.kill('SIGKILL');
-    await sleep(world.clock, 800);
+    await sleep(harness.clock, 800);
     broker = await startBroker(directory);
   }
-  await sleep(world.clock, 1500);
-  isOver = true;
+  await sleep(harness.clock, 1500);
+  isStopped = true;
   const { sent, transactions, failures } = await producing;
   const expected = [
     Array.from({ length: sent }, (_, i) => `${i}`),
     Array.from({ length: transactions * 3 }, (_, i) => `${Math.floor(i / 3)}`),
   ];
-  await sleep(world.clock, 500);
+  await sleep(harness.clock, 500);
   const read = [
-    await world.valuesOf(topic, 'read_committed', 0),
-    await world.valuesOf(topic, 'read_committed', 1),
+    await harness.readValues(topic, 'read_committed', 0),
+    await harness.readValues(topic, 'read_committed', 1),
   ];
-  await world.closeAll();
+  await harness.closeAll();
   broker.removeAllListeners('exit');
   const ended = new Promise((resolve) => broker.once('exit', resolve));
   broker.kill('SIGTERM');
   await ended;
-  const isWhole = JSON.stringify(read) === JSON.stringify(expected);
+  const isComplete = JSON.stringify(read) === JSON.stringify(expected);
   process.stdout.write(
-    `${isWhole ? 'pass' : 'FAIL'}  ${args.restarts} restarts: ${read[0]?.length} of ${sent} records, ` +
+    `${isComplete ? 'pass' : 'FAIL'}  ${args.restarts} restarts: ${read[0]?.length} of ${sent} records, ` +
       `${read[1]?.length} of ${transactions * 3} in ${transactions} transactions, ${failures.length} failures\n`,
   );
-  return isWhole && failures.length === 0;
+  return isComplete && failures.length === 0;
 }
 
 const directory = mkdtempSync(join(tmpdir(), 'fencepost-restarts-'));

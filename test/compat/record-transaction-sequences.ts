@@ -1,11 +1,12 @@
 /**
- * Records what Java's producer asks, and what a real Kafka answers, in the scripts of test/support/transaction-scripts.ts; also plays
- * them with our own producer on the same Kafka, and says where the two differ (exit 1).
+ * Records the Java producer's requests and Apache Kafka's responses for the scripts in
+ * test/support/client/transaction-scripts.ts, then repeats them with Fencepost's producer. Prints any differences and exits
+ * with 1.
  *
  *   npx tsx test/compat/record-transaction-sequences.ts --oracle CMD --port P --transaction-version 1|2 [--write]
  *
- * `CMD java ARGS…` runs Java with Kafka's jars. A Kafka listens on P and calls itself P + 2, where this program listens and passes on;
- * transaction.abort.timed.out.transaction.cleanup.interval.ms is 200. With --write the fixture is renewed.
+ * `CMD java ARGS…` must run Java with Kafka's jars. Kafka must listen on P, advertise P + 2 (this program's proxy) and
+ * set `transaction.abort.timed.out.transaction.cleanup.interval.ms=200`. `--write` updates the fixture.
  */
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -13,11 +14,11 @@ import { connect, createServer } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { parseArgs, promisify } from 'node:util';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
-import { nodePlatform } from '#core/platform/node/node-platform.ts';
-import { ExchangeTap } from '../support/exchange-tap.ts';
-import { playScript } from '../support/script-player.ts';
-import type { TransactionSequence } from '../support/transaction-scripts.ts';
-import { TRANSACTION_SCRIPTS } from '../support/transaction-scripts.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { playScript } from '../support/client/script-player.ts';
+import type { TransactionSequence } from '../support/client/transaction-scripts.ts';
+import { TRANSACTION_SCRIPTS } from '../support/client/transaction-scripts.ts';
+import { ExchangeTap } from '../support/protocol/exchange-tap.ts';
 
 const SOURCE = fileURLToPath(new URL('./java/TransactionSequences.java', import.meta.url));
 const FIXTURE = fileURLToPath(
@@ -36,8 +37,8 @@ const port = Number(args.port);
 
 type Sequences = { [script: string]: TransactionSequence };
 
-/** Listens where Kafka says it does, and passes everything on. */
-async function listen(tap: { current: ExchangeTap }): Promise<() => void> {
+/** Starts a recording proxy on Kafka's advertised port. */
+async function startProxy(tap: { current: ExchangeTap }): Promise<() => void> {
   const server = createServer((client) => {
     const broker = connect(port, '127.0.0.1');
     const tapped = tap.current.connection();
@@ -61,19 +62,22 @@ async function listen(tap: { current: ExchangeTap }): Promise<() => void> {
   return () => server.close();
 }
 
-function sequences(tap: ExchangeTap, outcomes: { readonly [script: string]: readonly string[] }): Sequences {
+function collectSequences(
+  tap: ExchangeTap,
+  outcomes: { readonly [script: string]: readonly string[] },
+): Sequences {
   const found: Sequences = {};
   for (const script of Object.keys(TRANSACTION_SCRIPTS)) {
     const ids = tap.clientIds.filter((id) => id.startsWith(`${script}/`)).sort();
     found[script] = {
-      requests: Object.fromEntries(ids.map((id) => [id.slice(script.length + 1), tap.linesOf(id)])),
+      requests: Object.fromEntries(ids.map((id) => [id.slice(script.length + 1), tap.getLines(id)])),
       outcomes: outcomes[script] ?? [],
     };
   }
   return found;
 }
 
-async function playedByJava(topic: string): Promise<{ [script: string]: string[] }> {
+async function runJavaProducer(topic: string): Promise<{ [script: string]: string[] }> {
   const scripts = Object.entries(TRANSACTION_SCRIPTS).map(([name, calls]) => `${name}=${calls}`);
   const command = ['java', SOURCE, `127.0.0.1:${port + 2}`, topic, ...scripts];
   const { stdout } = await promisify(execFile)(args.oracle, command);
@@ -87,8 +91,8 @@ async function playedByJava(topic: string): Promise<{ [script: string]: string[]
 
 async function main(): Promise<void> {
   const tap = { current: new ExchangeTap() };
-  const stop = await listen(tap);
-  const platform = nodePlatform();
+  const stop = await startProxy(tap);
+  const platform = createNodePlatform();
   const bootstrap = `127.0.0.1:${port + 2}`;
   const admin = new KafkaAdmin({
     platform,
@@ -97,21 +101,21 @@ async function main(): Promise<void> {
   const topic = `parity-${Date.now()}`;
   await admin.createTopics([{ name: topic, partitions: 2, replicationFactor: 1 }]);
   await admin.close();
-  // Kafka makes its internal topics when they are first needed; meanwhile it has no coordinators.
+  // Warm up: coordinators are unavailable until Kafka has created its internal topics on first use.
   await playScript({ platform, bootstrap, topic, name: 'first', calls: 'A.init,A.begin,A.offsets,A.commit' });
-  const byJava = sequences(tap.current, await playedByJava(topic));
+  const byJava = collectSequences(tap.current, await runJavaProducer(topic));
   const version = `tv${args['transaction-version']}`;
   if (args.write) {
     const fixture = existsSync(FIXTURE) ? JSON.parse(readFileSync(FIXTURE, 'utf8')) : {};
     writeFileSync(FIXTURE, `${JSON.stringify({ ...fixture, [version]: byJava }, null, 1)}\n`);
   }
-  // The same names again, under other transactional ids.
+  // Repeat the scripts with different transactional IDs.
   tap.current = new ExchangeTap();
   const outcomes: { [script: string]: readonly string[] } = {};
   for (const [name, calls] of Object.entries(TRANSACTION_SCRIPTS)) {
     outcomes[name] = await playScript({ platform, bootstrap, topic, name, calls, idSuffix: '-own' });
   }
-  const byOurs = sequences(tap.current, outcomes);
+  const byOurs = collectSequences(tap.current, outcomes);
   let differences = 0;
   for (const script of Object.keys(TRANSACTION_SCRIPTS)) {
     const expected = JSON.stringify(byJava[script], null, 1);

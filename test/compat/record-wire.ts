@@ -1,15 +1,15 @@
 /**
- * Plays the scenarios of test/wire against a Kafka and keeps what it answers in test/fixtures/wire. Twice each: a scenario that
- * is answered in two ways is wrong.
+ * Runs the scenarios in test/wire against Apache Kafka and records the responses in test/fixtures/wire. Each runs twice
+ * and is recorded only if both runs agree.
  *
  *   npx tsx test/compat/record-wire.ts --port 9092 --transaction-version 2 [--only PATTERN]
  *       --stop 'COMMAND' --kill 'COMMAND' --boot 'COMMAND'
  *
- * The three commands end, kill and start that broker, and return when it is done. It needs the settings which the scenarios name.
+ * The commands stop, kill and start the broker, and must block until done. The broker needs each scenario's `config`.
  */
 import fs from 'node:fs';
 import { parseArgs } from 'node:util';
-import { Transcript } from '../support/wire-subject.ts';
+import { Transcript } from '../support/protocol/broker-under-test.ts';
 import { SCENARIOS } from '../wire/scenarios/index.ts';
 import { KafkaSubject } from './kafka-subject.ts';
 
@@ -27,7 +27,7 @@ const { values: args } = parseArgs({
 async function record(name: string): Promise<string> {
   const transactionVersion = args['transaction-version'] === '1' ? 1 : 2;
   const lines: string[] = [];
-  for (let turn = 0; turn < 2; turn++) {
+  for (let attempt = 0; attempt < 2; attempt++) {
     const transcript = new Transcript();
     const subject = new KafkaSubject(Number(args.port), args);
     await SCENARIOS[name]?.run(subject, transcript, transactionVersion);
@@ -38,8 +38,8 @@ async function record(name: string): Promise<string> {
   return 'recorded';
 }
 
-for (const [name, { answersOf }] of Object.entries(SCENARIOS)) {
-  if (answersOf !== undefined || !name.includes(args.only)) continue;
+for (const [name, { fixtureName }] of Object.entries(SCENARIOS)) {
+  if (fixtureName !== undefined || !name.includes(args.only)) continue;
   process.stdout.write(`${name}: ${await record(name)}\n`);
 }
 process.exit();

@@ -1,11 +1,14 @@
 import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
-import { TheatrePage } from './pages/theatre-page.ts';
+import { LabPage } from './pages/lab-page.ts';
 
-test('the config doctor says whether a producer would start, and as what', async ({ page, lab }) => {
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
-  await theatre.area('Doctor').click();
+test('the config doctor reports disabled idempotence, misspelled keys and an invalid producer config', async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.area('Doctor').click();
 
   const properties = page.getByRole('textbox', { name: 'producer.properties' });
   await properties.fill('bootstrap.servers=localhost:9092\nacks=1\nlinger=5\n');
@@ -18,10 +21,13 @@ test('the config doctor says whether a producer would start, and as what', async
   ).toBeVisible();
 });
 
-test('the config doctor examines a consumer, too, and keeps both texts', async ({ page, lab }) => {
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
-  await theatre.area('Doctor').click();
+test('the config doctor checks a consumer config and keeps both inputs when switching client type', async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.area('Doctor').click();
 
   await page.getByRole('radio', { name: 'Consumer' }).click();
   const properties = page.getByRole('textbox', { name: 'consumer.properties' });

@@ -1,11 +1,11 @@
 import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
-import { TheatrePage } from './pages/theatre-page.ts';
+import { LabPage } from './pages/lab-page.ts';
 
-test('the key tester places a key as each client does', async ({ page, lab }) => {
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
-  await theatre.area('Experiments').click();
+test('the key tester shows the partition that the Java client chooses for a key', async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.area('Experiments').click();
   await page.getByRole('radio', { name: 'Keys' }).click();
   const row = page.getByRole('row', { name: /^Java / });
   await expect(row.getByRole('cell').first()).toContainText('1');

@@ -6,29 +6,29 @@ import { fileURLToPath } from 'node:url';
 import { test as base } from '@playwright/test';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const READY_WITHIN_MS = 60_000;
+const STARTUP_TIMEOUT_MS = 60_000;
 
 /** A running lab in browser mode. */
-export interface RunningLab {
-  /** The address with its token. */
+export interface LabFixture {
+  /** The URL of the UI, including the access token. */
   readonly url: string;
   readonly process: ChildProcess;
   readonly dataDirectory: string;
 }
 
-/** Starts `command` and resolves with the first `open http…` address it prints. */
-export function addressPrintedBy(child: ChildProcess, withinMs: number): Promise<string> {
+/** Resolves with the URL in the first `open http…` line that `child` prints. Rejects on timeout or exit. */
+export function waitForUrl(child: ChildProcess, timeoutMs: number): Promise<string> {
   return new Promise((resolve, reject) => {
     let output = '';
-    const give = setTimeout(
-      () => reject(new Error(`no address within ${withinMs} ms:\n${output}`)),
-      withinMs,
+    const timer = setTimeout(
+      () => reject(new Error(`no address within ${timeoutMs} ms:\n${output}`)),
+      timeoutMs,
     );
     const read = (chunk: Buffer): void => {
       output += chunk.toString();
       const address = /^open (http:\/\/127\.0\.0\.1:\S+)$/m.exec(output)?.[1];
       if (address === undefined) return;
-      clearTimeout(give);
+      clearTimeout(timer);
       resolve(address);
     };
     child.stdout?.on('data', read);
@@ -37,16 +37,16 @@ export function addressPrintedBy(child: ChildProcess, withinMs: number): Promise
   });
 }
 
-function ended(child: ChildProcess): Promise<void> {
+function waitForExit(child: ChildProcess): Promise<void> {
   return new Promise((resolve) => {
     if (child.exitCode !== null || child.signalCode !== null) resolve();
     else child.once('exit', () => resolve());
   });
 }
 
-/** `lab`: a lab of its own for each test, ended with it. */
-export const test = base.extend<{ lab: RunningLab; paths: readonly string[] }>({
-  /** What the lab is told to open. */
+/** Playwright's `test` with a `lab` fixture that starts and stops a separate lab for each test. */
+export const test = base.extend<{ lab: LabFixture; paths: readonly string[] }>({
+  /** Paths passed on the command line for the lab to open. */
   paths: [[], { option: true }],
   lab: async ({ paths }, use) => {
     const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-e2e-'));
@@ -66,10 +66,10 @@ export const test = base.extend<{ lab: RunningLab; paths: readonly string[] }>({
       ],
       { stdio: ['ignore', 'pipe', 'pipe'] },
     );
-    const url = await addressPrintedBy(child, READY_WITHIN_MS);
+    const url = await waitForUrl(child, STARTUP_TIMEOUT_MS);
     await use({ url, process: child, dataDirectory });
     child.kill('SIGTERM');
-    await ended(child);
+    await waitForExit(child);
     fs.rmSync(dataDirectory, { recursive: true, force: true });
   },
 });

@@ -1,18 +1,21 @@
 import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
-import { TheatrePage } from './pages/theatre-page.ts';
+import { LabPage } from './pages/lab-page.ts';
 
-test('Logs shows what the demo left on disk, from the partition to the byte', async ({ page, lab }) => {
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
-  await theatre.playByButtons();
-  await theatre.area('Logs').click();
+test('the Logs area shows the records, markers and index entries written by the demo', async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.playDemo();
+  await ui.area('Logs').click();
   await page.getByRole('button', { name: 'orders-0', exact: true }).click();
   const records = page.getByRole('grid', { name: 'Records of orders-0' });
   const rows = records.getByRole('row');
   await expect(rows).toHaveCount(1 + 11);
 
-  await test.step('the marker, field by field', async () => {
+  await test.step('inspect the fields of a COMMIT marker', async () => {
     await records
       .getByRole('row', { name: /COMMIT marker/ })
       .first()
@@ -21,21 +24,21 @@ test('Logs shows what the demo left on disk, from the partition to the byte', as
     await field.click();
     await expect(field).toContainText('51–52');
     await expect(page.getByText(/^The marker carries epoch 4\./)).toBeVisible();
-    // Only the fields in sight are drawn; the pointer, left where it was, must not move them.
+    // Only visible fields are rendered. The stationary pointer must not scroll the list.
     await field.press('End');
     await expect(page.getByRole('option', { selected: true, name: /^77/ })).toBeInViewport({ ratio: 1 });
     await page.getByRole('option', { name: /key\.type/ }).click();
     await expect(page.getByText(/^Type 1, COMMIT:/)).toBeVisible();
-    await expect(theatre.inspector).toContainText('COMMIT marker');
+    await expect(ui.inspector).toContainText('COMMIT marker');
   });
 
-  await test.step('the entry of the aborted transaction in .txnindex', async () => {
+  await test.step('inspect the aborted transaction in .txnindex', async () => {
     await page.getByRole('tab', { name: '.txnindex' }).click();
     await page.getByRole('option', { name: /lastOffset/ }).click();
     await expect(page.getByText('Its ABORT marker lies at offset 7.')).toBeVisible();
   });
 
-  await test.step('only the aborted records', async () => {
+  await test.step('filter for aborted records', async () => {
     await page.keyboard.press('Escape');
     await page.locator('h1').click();
     await page.keyboard.press('/');
@@ -50,7 +53,7 @@ test('Logs shows what the demo left on disk, from the partition to the byte', as
     await expect(rows).toHaveCount(1 + 11);
   });
 
-  await test.step('by keyboard', async () => {
+  await test.step('select and sort with the keyboard', async () => {
     await rows.nth(1).click();
     await page.keyboard.press('ArrowDown');
     await expect(rows.nth(2)).toBeFocused();
@@ -60,17 +63,17 @@ test('Logs shows what the demo left on disk, from the partition to the byte', as
   });
 });
 
-test('a lane of the Theatre leads to its record table and to the bytes of a record', {
+test('a record in a lane links to the record table and the hex view', {
   tag: '@long',
 }, async ({ page, lab }) => {
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
-  const lane = theatre.lane('orders-1');
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  const lane = ui.lane('orders-1');
   const record = lane.getByRole('gridcell', { name: /orders-1, offset 0, plain, key o-14/ });
   await record.click();
   await page.keyboard.press('l');
   await expect(page.getByRole('grid', { name: 'Records of orders-1' })).toContainText('o-14');
-  await theatre.area('Lab').click();
+  await ui.area('Lab').click();
   await record.dblclick();
   await expect(page.getByRole('listbox', { name: /^Fields of / })).toContainText('baseOffset');
 });

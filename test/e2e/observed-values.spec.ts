@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import kafkajs from 'kafkajs';
 import { test } from './lab-fixture.ts';
-import { TheatrePage } from './pages/theatre-page.ts';
+import { LabPage } from './pages/lab-page.ts';
 
 async function connectProducer(page: Page, clientId: string, transactionalId?: string) {
   const bootstrap = await page
@@ -20,9 +20,9 @@ async function connectProducer(page: Page, clientId: string, transactionalId?: s
 const RECORD = { topic: 'pay', messages: [{ key: 'k', value: 'v', partition: 0 }] };
 
 test('explains a blocked record and a fenced write of an external client', async ({ page, lab }) => {
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
-  await theatre.openFreeLab();
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.openSandbox();
   const zombie = await connectProducer(page, 'pay-old', 'pay-1');
   const transaction = await zombie.transaction();
   await transaction.send(RECORD);
@@ -30,20 +30,18 @@ test('explains a blocked record and a fenced write of an external client', async
   await plain.send(RECORD);
   const consumer = page.getByRole('img', { name: 'pay-0, lab consumer read_committed' });
   await expect(consumer).toHaveAccessibleName(/received 0, waits at LSO 0$/);
-  await theatre.lane('pay-0').getByRole('gridcell', { name: 'offset 1,' }).click();
-  await expect(theatre.inspector).toContainText('an open transaction (pay-1) holds the LSO at 0');
+  await ui.lane('pay-0').getByRole('gridcell', { name: 'offset 1,' }).click();
+  await expect(ui.inspector).toContainText('an open transaction (pay-1) holds the LSO at 0');
 
   const successor = await connectProducer(page, 'pay-new', 'pay-1');
   await successor.transaction();
-  await expect(theatre.inspector).toContainText('consumers both receive it');
+  await expect(ui.inspector).toContainText('consumers both receive it');
   await expect(consumer).toHaveAccessibleName(/received 1$/);
 
   await expect(transaction.send(RECORD)).rejects.toMatchObject({ code: 47 });
-  await theatre.refusedCell('pay-0').click();
-  await expect(theatre.inspector).toContainText(
-    /pay-old.*pay-1.*\(failed\) producerEpoch=0, currentEpoch=1/s,
-  );
-  await expect(theatre.inspector).not.toContainText('CRC');
+  await ui.rejectedCell('pay-0').click();
+  await expect(ui.inspector).toContainText(/pay-old.*pay-1.*\(failed\) producerEpoch=0, currentEpoch=1/s);
+  await expect(ui.inspector).not.toContainText('CRC');
   await Promise.all([zombie, plain, successor].map((producer) => producer.disconnect()));
 });
 
@@ -55,8 +53,8 @@ test('shows a failed refresh with a retry button, and a lost connection', async 
       server.send(isFailing ? String(message).replace('"log.lanes"', '"log.unknown"') : message),
     );
   });
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
   const alert = page.getByRole('alert').filter({ hasText: 'A refresh failed' });
   await expect(alert).toBeVisible();
   // Clicked through a handle: a late event may refresh the view first and remove the button.

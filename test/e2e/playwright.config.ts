@@ -1,5 +1,5 @@
 import { defineConfig } from '@playwright/test';
-import { browserExecutable } from '../support/browser.ts';
+import { browserExecutable } from '../support/system/browser.ts';
 
 const executablePath = await browserExecutable();
 

@@ -1,15 +1,15 @@
 import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
-import { TheatrePage } from './pages/theatre-page.ts';
+import { LabPage } from './pages/lab-page.ts';
 
 /** Returns the OS process ID shown on a card. */
-async function pidOn(text: string | null): Promise<number> {
+async function parseOsPid(text: string | null): Promise<number> {
   return Number(/OS process (\d+)/.exec(text ?? '')?.[1]);
 }
 
-function isAlive(pid: number): boolean {
+function isAlive(osPid: number): boolean {
   try {
-    process.kill(pid, 0);
+    process.kill(osPid, 0);
     return true;
   } catch {
     return false;
@@ -21,22 +21,22 @@ test.describe('the sandbox', () => {
     page,
     lab,
   }) => {
-    const theatre = new TheatrePage(page);
-    await theatre.open(lab.url);
-    await theatre.openFreeLab();
-    const first = await theatre.addProducer({ name: 'billing', transactionalId: 'billing-1' });
+    const ui = new LabPage(page);
+    await ui.open(lab.url);
+    await ui.openSandbox();
+    const first = await ui.addProducer({ name: 'billing', transactionalId: 'billing-1' });
     await first.press('Begin');
     await first.press('Send');
-    const lane = theatre.lane('payments-0');
+    const lane = ui.lane('payments-0');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ }).first()).toBeVisible();
 
     await first.press('Pause');
     await first.expectState('paused');
-    const twin = await theatre.twinOf(first);
+    const second = await ui.startSecondInstance(first);
     await expect(lane.getByRole('gridcell', { name: /offset \d+, aborted/ }).first()).toBeVisible();
-    await twin.press('Begin');
-    await twin.press('Send');
-    await twin.press('Commit');
+    await second.press('Begin');
+    await second.press('Send');
+    await second.press('Commit');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, committed/ }).first()).toBeVisible();
 
     await first.press('Resume');
@@ -44,27 +44,27 @@ test.describe('the sandbox', () => {
     await first.press('Commit');
     await first.expectState('fenced');
     await expect(first.region).toContainText('PRODUCER_FENCED');
-    await twin.expectState('running');
+    await second.expectState('running');
   });
 
-  test('kills a producer in the middle of its transaction, which the next one with its id aborts', async ({
+  test('aborts the open transaction of a killed producer when the producer restarts', async ({
     page,
     lab,
   }) => {
-    const theatre = new TheatrePage(page);
-    await theatre.open(lab.url);
-    await theatre.openFreeLab();
-    const card = await theatre.addProducer({ transactionalId: 'billing-1' });
+    const ui = new LabPage(page);
+    await ui.open(lab.url);
+    await ui.openSandbox();
+    const card = await ui.addProducer({ transactionalId: 'billing-1' });
     await card.press('Begin');
     await card.press('Send');
-    const pid = await pidOn(await card.region.textContent());
-    expect(isAlive(pid)).toBe(true);
+    const osPid = await parseOsPid(await card.region.textContent());
+    expect(isAlive(osPid)).toBe(true);
 
     await card.press('Kill');
     await card.expectState('dead');
     await expect(card.region).toContainText('ended by SIGKILL');
-    expect(isAlive(pid)).toBe(false);
-    const lane = theatre.lane('payments-0');
+    expect(isAlive(osPid)).toBe(false);
+    const lane = ui.lane('payments-0');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ }).first()).toBeVisible();
 
     await expect(card.region.getByRole('timer')).toContainText('Times out in');
@@ -73,32 +73,32 @@ test.describe('the sandbox', () => {
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ })).toHaveCount(0);
     await expect(card.region).toContainText('PID 0 transactional.id=billing-1');
     await lane.getByRole('gridcell', { name: /ABORT marker/ }).click();
-    await expect(theatre.inspector).toContainText('fenced by a new instance');
+    await expect(ui.inspector).toContainText('fenced by a new instance');
   });
 
   test('times out the transaction of a removed producer, survives a reload and resets after confirmation', async ({
     page,
     lab,
   }) => {
-    const theatre = new TheatrePage(page);
-    await theatre.open(lab.url);
-    await theatre.openFreeLab();
+    const ui = new LabPage(page);
+    await ui.open(lab.url);
+    await ui.openSandbox();
     await expect(page.getByText('No topics yet')).toBeVisible();
-    const card = await theatre.addProducer();
+    const card = await ui.addProducer();
     for (const action of ['Begin', 'Send', 'Kill', 'Remove']) await card.press(action);
     await page.reload();
-    await theatre.button('Skip to the timeout').click();
-    const marker = theatre.lane('payments-0').getByRole('gridcell', { name: /ABORT marker/ });
+    await ui.button('Skip to the timeout').click();
+    const marker = ui.lane('payments-0').getByRole('gridcell', { name: /ABORT marker/ });
     await marker.click();
-    await expect(theatre.inspector).toContainText('transaction timeout');
+    await expect(ui.inspector).toContainText('transaction timeout');
 
-    await theatre.button('Reset lab').click();
+    await ui.button('Reset lab').click();
     await expect(page.getByRole('dialog')).toContainText('payments');
-    await theatre.button('Cancel').click();
+    await ui.button('Cancel').click();
     await expect(marker).toBeVisible();
-    await theatre.button('Reset lab').click();
-    await theatre.button('Delete and reset').click();
-    await theatre.openFreeLab();
+    await ui.button('Reset lab').click();
+    await ui.button('Delete and reset').click();
+    await ui.openSandbox();
     await expect(page.getByText('No topics yet')).toBeVisible();
   });
 
@@ -106,7 +106,7 @@ test.describe('the sandbox', () => {
     page,
     lab,
   }) => {
-    await new TheatrePage(page).open(lab.url);
+    await new LabPage(page).open(lab.url);
     const query = page.getByRole('combobox');
     await page.keyboard.press('ControlOrMeta+k');
     await query.fill('reset lab');
@@ -118,10 +118,10 @@ test.describe('the sandbox', () => {
   });
 
   test('validates the settings before a producer is started', async ({ page, lab }) => {
-    const theatre = new TheatrePage(page);
-    await theatre.open(lab.url);
-    await theatre.openFreeLab();
-    await theatre.button('Add producer').click();
+    const ui = new LabPage(page);
+    await ui.open(lab.url);
+    await ui.openSandbox();
+    await ui.button('Add producer').click();
     const form = page.getByRole('dialog');
     await expect(form).toContainText('The configuration is valid.');
     await form.getByLabel('more producer.properties').fill('acks=1');

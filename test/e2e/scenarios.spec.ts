@@ -3,17 +3,20 @@ import os from 'node:os';
 import path from 'node:path';
 import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
-import { TheatrePage } from './pages/theatre-page.ts';
+import { LabPage } from './pages/lab-page.ts';
 
-test('a claim is predicted, run, seen and run again under the other protocol', async ({ page, lab }) => {
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
-  await theatre.area('Scenarios').click();
+test('runs a scenario with a prediction, reruns it under TV1 and exports the result', async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.area('Scenarios').click();
 
   const claim = page.getByRole('option', { name: /C32/ });
   await claim.click();
-  await expect(theatre.inspector).toContainText('beginTransaction is local');
-  await expect(theatre.inspector).toContainText('not run');
+  await expect(ui.inspector).toContainText('beginTransaction is local');
+  await expect(ui.inspector).toContainText('not run');
   await page.keyboard.press('Enter');
 
   // The decisive step waits for the prediction.
@@ -38,31 +41,31 @@ test('a claim is predicted, run, seen and run again under the other protocol', a
 
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Keep as evidence' }).click();
-  const pack = await download;
-  expect(pack.suggestedFilename()).toBe('begin-is-local.fence');
+  const archive = await download;
+  expect(archive.suggestedFilename()).toBe('begin-is-local.fence');
 
-  // The frame behind the check, then back to the list, where the claim stands as shown.
+  // Open the request that the check refers to, then return to the list, which shows the claim's result.
   await checks.getByRole('button', { name: /^Open: .*first record goes/ }).click();
-  await expect(theatre.inspector).toContainText('AddPartitionsToTxn');
-  await theatre.area('Scenarios').click();
+  await expect(ui.inspector).toContainText('AddPartitionsToTxn');
+  await ui.area('Scenarios').click();
   await page.getByRole('button', { name: 'Back to all scenarios' }).click();
   await expect(claim).toContainText('holds');
 
-  // Whoever opens the pack is told the same.
+  // The exported snapshot contains the same results.
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-kept-'));
   const file = path.join(folder, 'begin-is-local.fence');
-  await pack.saveAs(file);
-  await theatre.area('Evidence').click();
+  await archive.saveAs(file);
+  await ui.area('Evidence').click();
   await page.locator('input[type="file"]').setInputFiles(file);
-  await expect(theatre.inspector).toContainText('(4.3.1 TV1)');
-  await expect(theatre.inspector).toContainText('AddPartitionsToTxn Produce');
+  await expect(ui.inspector).toContainText('(4.3.1 TV1)');
+  await expect(ui.inspector).toContainText('AddPartitionsToTxn Produce');
   fs.rmSync(folder, { recursive: true, force: true });
 });
 
-test('a run is cancelled while it asks', async ({ page, lab }) => {
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
-  await theatre.area('Scenarios').click();
+test('cancels a scenario that is waiting for a prediction', async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.area('Scenarios').click();
   await page.getByRole('option', { name: /C32/ }).dblclick();
   await expect(page.getByRole('button', { name: 'Skip' })).toBeVisible();
   await page.getByRole('button', { name: 'Cancel' }).click();
@@ -74,17 +77,17 @@ test("search runs a claim's second scenario, and Next continues the course", { t
   page,
   lab,
 }) => {
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
-  await theatre.area('Scenarios').click();
-  await expect(theatre.inspector.getByRole('button', { name: 'Start with C01' })).toBeEnabled();
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.area('Scenarios').click();
+  await expect(ui.inspector.getByRole('button', { name: 'Start with C01' })).toBeEnabled();
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox').fill('killed');
   await page.getByRole('option', { name: /Killed in the middle/ }).click();
   await expect(page.getByRole('list', { name: 'Result' })).toContainText('holds');
   await expect(page.getByRole('row', { name: /How the process ended/ })).toContainText('SIGKILL');
-  await expect(theatre.inspector.getByRole('button', { name: /^Run C39/ })).toHaveCount(4);
+  await expect(ui.inspector.getByRole('button', { name: /^Run C39/ })).toHaveCount(4);
   await page.getByRole('button', { name: 'Next scenario' }).click();
   await expect(page.getByText('What happens to the epoch?')).toBeVisible();
-  await expect(theatre.inspector).toContainText('after you answer');
+  await expect(ui.inspector).toContainText('after you answer');
 });

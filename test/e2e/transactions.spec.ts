@@ -1,23 +1,23 @@
 import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
-import { TheatrePage } from './pages/theatre-page.ts';
+import { LabPage } from './pages/lab-page.ts';
 
-test('Transactions shows the state of an id, and how its records on disk came to it', async ({
+test('the Transactions area shows the state of a transactional ID and its __transaction_state records', async ({
   page,
   lab,
 }) => {
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
-  await theatre.playByButtons();
-  await theatre.area('Transactions').click();
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.playDemo();
+  await ui.area('Transactions').click();
 
   const id = page
     .getByRole('grid', { name: 'Transactional ids' })
     .getByRole('row', { name: /order-service-1/ });
   await expect(id).toContainText('CompleteCommit');
   await id.click();
-  await expect(theatre.inspector).toContainText('fence, abort');
-  await expect(theatre.inspector).toContainText('kafka-transactions.sh');
+  await expect(ui.inspector).toContainText('fence, abort');
+  await expect(ui.inspector).toContainText('kafka-transactions.sh');
 
   const records = page.getByRole('grid', { name: /^__transaction_state-\d+$/ }).getByRole('row');
   await expect(records).toHaveCount(1 + 11);

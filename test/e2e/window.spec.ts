@@ -2,23 +2,23 @@ import net from 'node:net';
 import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
-import { AREAS } from '../../renderer/state/areas.ts';
-import { en } from '../../renderer/text/en.ts';
-import { ko } from '../../renderer/text/ko.ts';
+import { AREAS } from '../../renderer/app/areas.ts';
+import { en } from '../../renderer/i18n/en.ts';
+import { ko } from '../../renderer/i18n/ko.ts';
 import { test } from './lab-fixture.ts';
-import { DEMO_BUTTONS, TheatrePage } from './pages/theatre-page.ts';
+import { DEMO_BUTTONS, LabPage } from './pages/lab-page.ts';
 
 const AXE_TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
-/** English sentences without values that Korean says otherwise. */
+/** Multi-word English messages that have no placeholders and differ from their Korean translation. */
 const ENGLISH = new Set(
   (Object.keys(en) as (keyof typeof en)[])
     .filter((key) => en[key] !== ko[key] && !en[key].includes('{') && en[key].includes(' '))
     .map((key) => en[key] as string),
 );
 
-/** Every piece of text and every name in the document. */
-function textsOf(page: Page): Promise<string[]> {
+/** Returns every text node, `aria-label` and `title` in the document. */
+function collectTexts(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const texts: string[] = [];
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -32,22 +32,22 @@ function textsOf(page: Page): Promise<string[]> {
   });
 }
 
-async function expectNoViolations(page: Page, place: string): Promise<void> {
+async function expectNoViolations(page: Page, label: string): Promise<void> {
   const { violations } = await new AxeBuilder({ page }).withTags(AXE_TAGS).analyze();
   const found = violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(' | ')}`);
-  expect(found, place).toEqual([]);
+  expect(found, label).toEqual([]);
 }
 
 test('Space starts the demo from the first screen', async ({ page, lab }) => {
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
-  await expect(theatre.step(DEMO_BUTTONS[0])).toBeEnabled();
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await expect(ui.step(DEMO_BUTTONS[0])).toBeEnabled();
   await page.keyboard.press('Space');
-  await expect(theatre.step(DEMO_BUTTONS[1])).toBeEnabled();
+  await expect(ui.step(DEMO_BUTTONS[1])).toBeEnabled();
 });
 
-test('the bar says where the broker listens, and it does', async ({ page, lab }) => {
-  await new TheatrePage(page).open(lab.url);
+test('the top bar shows a broker address that accepts connections', async ({ page, lab }) => {
+  await new LabPage(page).open(lab.url);
   const address = page.getByRole('banner').getByText(/^127\.0\.0\.1:\d+$/);
   const [host = '', port = ''] = ((await address.textContent()) ?? '').split(':');
   await new Promise<void>((resolve, reject) => {
@@ -59,7 +59,7 @@ test('the bar says where the broker listens, and it does', async ({ page, lab })
   });
 });
 
-test('an address without the key, or with another, says what to do', async ({ page, lab }) => {
+test('shows instructions if the access token is missing or wrong (INV-13)', async ({ page, lab }) => {
   const [address = ''] = lab.url.split('#');
   await page.goto(address);
   await expect(page.getByText('The address has no key')).toBeVisible();
@@ -70,54 +70,54 @@ test('an address without the key, or with another, says what to do', async ({ pa
 });
 
 test('a second window shows the same demo', { tag: '@long' }, async ({ page, context, lab }) => {
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
-  const second = new TheatrePage(await context.newPage());
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  const second = new LabPage(await context.newPage());
   await second.open(lab.url);
-  await theatre.step(DEMO_BUTTONS[0]).click();
-  await expect(theatre.step(DEMO_BUTTONS[1])).toBeEnabled();
+  await ui.step(DEMO_BUTTONS[0]).click();
+  await expect(ui.step(DEMO_BUTTONS[1])).toBeEnabled();
   await expect(second.step(DEMO_BUTTONS[1])).toBeEnabled();
   await second.step(DEMO_BUTTONS[1]).click();
-  await expect(theatre.step(DEMO_BUTTONS[2])).toBeEnabled();
+  await expect(ui.step(DEMO_BUTTONS[2])).toBeEnabled();
 });
 
-/** Kinds of the animations that ran while the demo did its first step. */
-async function motionOfFirstStep(page: Page, url: string): Promise<string[]> {
-  const theatre = new TheatrePage(page);
-  await theatre.open(url);
-  await expect(theatre.step(DEMO_BUTTONS[0])).toBeEnabled();
+/** Runs the first demo step and returns the types of animation that played. */
+async function recordFirstStepAnimations(page: Page, url: string): Promise<string[]> {
+  const ui = new LabPage(page);
+  await ui.open(url);
+  await expect(ui.step(DEMO_BUTTONS[0])).toBeEnabled();
   await page.evaluate(() => {
     const seen = new Set<string>();
     Object.assign(window, { seen });
     const look = (): void => {
       for (const animation of document.getAnimations()) {
-        const lasts = Number(animation.effect?.getComputedTiming().activeDuration);
-        if (lasts > 1) seen.add(animation.constructor.name);
+        const durationMs = Number(animation.effect?.getComputedTiming().activeDuration);
+        if (durationMs > 1) seen.add(animation.constructor.name);
       }
       requestAnimationFrame(look);
     };
     look();
   });
-  await theatre.step(DEMO_BUTTONS[0]).click();
-  await expect(theatre.step(DEMO_BUTTONS[1])).toBeEnabled();
+  await ui.step(DEMO_BUTTONS[0]).click();
+  await expect(ui.step(DEMO_BUTTONS[1])).toBeEnabled();
   return page.evaluate(() => [...(window as unknown as { seen: Set<string> }).seen]);
 }
 
-test('with reduced motion nothing moves that moves without', { tag: '@long' }, async ({ page, lab }) => {
+test('disables animations when reduced motion is preferred', { tag: '@long' }, async ({ page, lab }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  expect(await motionOfFirstStep(page, lab.url)).toEqual([]);
+  expect(await recordFirstStepAnimations(page, lab.url)).toEqual([]);
   await page.getByRole('button', { name: 'Start over' }).click();
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  expect(await motionOfFirstStep(page, lab.url)).not.toEqual([]);
+  expect(await recordFirstStepAnimations(page, lab.url)).not.toEqual([]);
 });
 
-const OPEN = either('open.action');
-const CENSUS = either('census.mode');
-const COUNT = either('census.start');
-const COUNT_AGAIN = either('census.again');
-const RECORDS = either('logs.records');
+const OPEN = matchEitherLanguage('open.action');
+const OFFSET_SUMMARY = matchEitherLanguage('census.mode');
+const COUNT = matchEitherLanguage('census.start');
+const COUNT_AGAIN = matchEitherLanguage('census.again');
+const RECORDS = matchEitherLanguage('logs.records');
 
-/** Places of the window, and how a keyboard gets there from its area. */
+/** Panels to check, each with the shortcut of its area and a function that opens it. */
 const PANELS: readonly {
   readonly name: string;
   readonly area: string;
@@ -135,7 +135,7 @@ const PANELS: readonly {
     name: 'Census',
     area: '2',
     go: async (page) => {
-      await page.getByRole('radio', { name: CENSUS }).click();
+      await page.getByRole('radio', { name: OFFSET_SUMMARY }).click();
       await page.getByRole('button', { name: COUNT }).click();
       await expect(page.getByRole('button', { name: COUNT_AGAIN })).toBeVisible();
     },
@@ -155,8 +155,8 @@ const PANELS: readonly {
     },
   },
 ];
-/** A sentence in either language. */
-function either(key: keyof typeof en): RegExp {
+/** Returns a pattern that matches a message in English or Korean. */
+function matchEitherLanguage(key: keyof typeof en): RegExp {
   return new RegExp(`^(${en[key]}|${ko[key]})$`);
 }
 
@@ -167,15 +167,15 @@ async function goTo(page: Page, area: string): Promise<void> {
 }
 
 async function look(page: Page, theme: 'dark' | 'light', language: 'en' | 'ko'): Promise<void> {
-  const chosen = { theme, language };
-  await page.evaluate((one) => localStorage.setItem('fencepost.window', JSON.stringify(one)), chosen);
+  const settings = { theme, language };
+  await page.evaluate((value) => localStorage.setItem('fencepost.window', JSON.stringify(value)), settings);
   await page.reload();
   await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
   await expect(page.locator('html')).toHaveAttribute('lang', language);
 }
 
-/** Words that are cut although nothing says so, and controls that lie outside of what is to be seen. */
-function clippedIn(page: Page): Promise<readonly string[]> {
+/** Returns text that is clipped without an ellipsis, and controls outside the viewport. */
+function findClippedElements(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const scrolls = (element: Element): boolean => /auto|scroll/.test(getComputedStyle(element).overflow);
     const found: string[] = [];
@@ -183,30 +183,31 @@ function clippedIn(page: Page): Promise<readonly string[]> {
       const box = element.getBoundingClientRect();
       if (box.width === 0 || box.height === 0) continue;
       const style = getComputedStyle(element);
-      const isCut = element.scrollWidth > element.clientWidth + 1 && style.overflow !== 'visible';
-      if (isCut && style.textOverflow !== 'ellipsis') found.push(`cut: ${element.textContent?.trim()}`);
-      let around = element.parentElement;
-      while (around !== null && !scrolls(around) && around !== document.body) around = around.parentElement;
-      const isFree = around === null || around === document.body;
-      if (isFree && (box.right > innerWidth + 1 || box.bottom > innerHeight + 1 || box.left < -1))
+      const isClipped = element.scrollWidth > element.clientWidth + 1 && style.overflow !== 'visible';
+      if (isClipped && style.textOverflow !== 'ellipsis') found.push(`cut: ${element.textContent?.trim()}`);
+      let scrollParent = element.parentElement;
+      while (scrollParent !== null && !scrolls(scrollParent) && scrollParent !== document.body)
+        scrollParent = scrollParent.parentElement;
+      const hasNoScrollParent = scrollParent === null || scrollParent === document.body;
+      if (hasNoScrollParent && (box.right > innerWidth + 1 || box.bottom > innerHeight + 1 || box.left < -1))
         found.push(`outside: ${element.textContent?.trim()}`);
     }
     return found;
   });
 }
 
-test('every area passes the accessibility rules in both themes, and speaks Korean alone in Korean', {
+test('every area passes the axe WCAG checks in both themes and is fully translated into Korean', {
   tag: '@long',
 }, async ({ page, lab }) => {
   test.slow();
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
-  await theatre.playByButtons();
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.playDemo();
   for (const theme of ['dark', 'light'] as const) {
     await look(page, theme, 'en');
     for (const [i, area] of AREAS.entries()) {
       await goTo(page, String(i + 1));
-      await expect(theatre.area(en[`area.${area}`])).toHaveAttribute('aria-current', /page|true/);
+      await expect(ui.area(en[`area.${area}`])).toHaveAttribute('aria-current', /page|true/);
       await expectNoViolations(page, `${area}, ${theme}`);
     }
     for (const { name, area, go } of PANELS) {
@@ -219,37 +220,37 @@ test('every area passes the accessibility rules in both themes, and speaks Korea
   await look(page, 'dark', 'ko');
   for (const [i, area] of AREAS.entries()) {
     await goTo(page, String(i + 1));
-    const english = (await textsOf(page)).filter((text) => ENGLISH.has(text));
+    const english = (await collectTexts(page)).filter((text) => ENGLISH.has(text));
     expect(english, area).toEqual([]);
   }
 });
 
-test('nothing is cut at 1280 by 800 in either language, and the focus is always seen', {
+test('nothing is clipped at 1280x800 in either language, and focus is always visible', {
   tag: '@long',
 }, async ({ page, lab }) => {
   test.slow();
   await page.setViewportSize({ width: 1280, height: 800 });
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
-  await theatre.playByButtons();
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.playDemo();
   for (const language of ['en', 'ko'] as const) {
     await look(page, 'dark', language);
     for (const [i, area] of AREAS.entries()) {
       await goTo(page, String(i + 1));
-      expect(await clippedIn(page), `${area}, ${language}`).toEqual([]);
+      expect(await findClippedElements(page), `${area}, ${language}`).toEqual([]);
       await page.keyboard.press('Tab');
       for (let step = 0; step < 12; step++) {
         const seen = await page.evaluate(() => {
           const at = document.activeElement;
           if (at === null || at === document.body) return 'the page';
-          // A field shows it at its frame, which is around it.
+          // A text field draws its focus outline on a wrapper element.
           const frames = [at, at.parentElement, at.parentElement?.parentElement ?? null];
-          const isSeen = frames.some((one) => {
-            if (one === null) return false;
-            const { outlineStyle, outlineWidth } = getComputedStyle(one);
+          const hasOutline = frames.some((value) => {
+            if (value === null) return false;
+            const { outlineStyle, outlineWidth } = getComputedStyle(value);
             return outlineStyle !== 'none' && Number.parseFloat(outlineWidth) >= 1;
           });
-          return isSeen ? '' : at.outerHTML.slice(0, 160);
+          return hasOutline ? '' : at.outerHTML.slice(0, 160);
         });
         expect(['', 'the page'], `${area}, ${language}: ${seen}`).toContain(seen);
         await page.keyboard.press('Tab');

@@ -4,9 +4,9 @@ import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { _electron, test as base, type ElectronApplication, expect, type Page } from '@playwright/test';
-import { TheatrePage } from '../e2e/pages/theatre-page.ts';
-import { createUserEnvironment } from '../support/user-environment.ts';
-import { electronExecutable, reasonToSkip } from './electron-binary.ts';
+import { LabPage } from '../e2e/pages/lab-page.ts';
+import { createUserEnvironment } from '../support/system/user-environment.ts';
+import { findElectronExecutable, getSkipReason } from './electron-binary.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const OLD_ELECTRON = fileURLToPath(new URL('old-electron.cjs', import.meta.url));
@@ -16,76 +16,74 @@ const WAIT_FOR_PLAYWRIGHT = fileURLToPath(new URL('wait-for-playwright.cjs', imp
 const XAUTHORITY = process.env['XAUTHORITY'] ?? path.join(os.homedir(), '.Xauthority');
 
 export const FIXTURES = path.join(ROOT, 'test/fixtures');
-/** A log directory of Apache Kafka. */
+/** A log directory written by Apache Kafka. */
 export const LOG_DIRECTORY = path.join(FIXTURES, 'log-dirs/txn-basic/data');
 
 export interface StartOptions {
-  /** What stands behind the application on the command line. */
+  /** The application's command-line arguments. */
   readonly args?: readonly string[];
   /** The value of FENCEPOST_DATA. If empty, the lab uses the per-user folder, which is inside the test's folder. */
   readonly data?: string;
-  /** Whose user data; starts with the same are one application. */
+  /** Name of the user data directory. Instances with the same one share a single-instance lock. */
   readonly user?: string;
 }
 
-/** How a start of the application ended that nobody drove. */
-export interface EndedStart {
+/** The result of running the application without Playwright. */
+export interface AppExit {
   readonly status: number | null;
   readonly output: string;
 }
 
-/**
- * The application as a person at a desktop meets it. Only the system's dialogs are stood in for: nobody is there to use them.
- */
+/** Page object for the desktop application. Only the native dialogs are stubbed. */
 export class DesktopWindow {
   readonly app: ElectronApplication;
   readonly page: Page;
-  readonly theatre: TheatrePage;
+  readonly labPage: LabPage;
 
   constructor(app: ElectronApplication, page: Page) {
     this.app = app;
     this.page = page;
-    this.theatre = new TheatrePage(page);
+    this.labPage = new LabPage(page);
   }
 
-  /** The person chooses `file` in the next dialogs that ask what to open; null: closes them. */
-  async chooseToOpen(file: string | null): Promise<void> {
+  /** Stubs the open dialog to return `file`, or to be cancelled if null. */
+  async stubOpenDialog(file: string | null): Promise<void> {
     await this.app.evaluate(({ dialog }, chosen) => {
-      const answer = { canceled: chosen === null, filePaths: chosen === null ? [] : [chosen] };
+      const result = { canceled: chosen === null, filePaths: chosen === null ? [] : [chosen] };
       Object.assign(globalThis, { asked: null });
       dialog.showOpenDialog = ((_window: unknown, options: unknown) => {
         Object.assign(globalThis, { asked: options });
-        return Promise.resolve(answer);
+        return Promise.resolve(result);
       }) as unknown as typeof dialog.showOpenDialog;
     }, file);
   }
 
-  /** The person chooses `file` in the next dialogs that ask where a file goes; null: closes them. */
-  async chooseToSave(file: string | null): Promise<void> {
+  /** Stubs the save dialog to return `file`, or to be cancelled if null. */
+  async stubSaveDialog(file: string | null): Promise<void> {
     await this.app.evaluate(({ dialog }, chosen) => {
-      const answer = { canceled: chosen === null, filePath: chosen ?? '' };
+      const result = { canceled: chosen === null, filePath: chosen ?? '' };
       Object.assign(globalThis, { asked: null });
       dialog.showSaveDialog = ((_window: unknown, options: unknown) => {
         Object.assign(globalThis, { asked: options });
-        return Promise.resolve(answer);
+        return Promise.resolve(result);
       }) as unknown as typeof dialog.showSaveDialog;
     }, file);
   }
 
-  /** What the last dialog was asked for; null when there was none since the last choice. */
+  /** Returns the options of the last dialog, or null if none has opened since it was stubbed. */
   asked(): Promise<{ readonly [option: string]: unknown } | null> {
     return this.app.evaluate(() => (globalThis as { asked?: never }).asked ?? null);
   }
 
-  /** Chooses an item of the application's menu. */
-  async chooseMenu(id: string): Promise<void> {
+  /** Clicks an item in the application menu. */
+  async clickMenuItem(id: string): Promise<void> {
     await this.app.evaluate(({ Menu, BrowserWindow }, wanted) => {
       const [window] = BrowserWindow.getAllWindows();
       Menu.getApplicationMenu()?.getMenuItemById(wanted)?.click(undefined, window, window?.webContents);
     }, id);
   }
 
-  /** Presses keys as the system hands them to the window: what the page leaves goes on to the menu. */
+  /** Sends native key events, which reach the menu's accelerators unless the page handles them. */
   async pressKeys(keyCode: string, modifiers: readonly ('control' | 'shift' | 'meta')[]): Promise<void> {
     await this.app.evaluate(
       ({ BrowserWindow }, keys) => {
@@ -97,34 +95,34 @@ export class DesktopWindow {
     );
   }
 
-  /** Drops files of this machine on the window, as the system does: the page is given real files, with their paths. */
+  /** Drops real files, with their paths, on the window. */
   async drop(...files: readonly string[]): Promise<void> {
     const debug = await this.page.context().newCDPSession(this.page);
     const data = { items: [], files: [...files], dragOperationsMask: 1 };
     const send = (type: 'dragEnter' | 'drop') =>
       debug.send('Input.dispatchDragEvent', { type, x: 600, y: 400, data });
-    const invitation = this.page.getByText(/^(Opened read only\.|읽기 전용으로 엽니다\.)/);
+    const dropOverlay = this.page.getByText(/^(Opened read only\.|읽기 전용으로 엽니다\.)/);
     await send('dragEnter');
-    await expect(invitation).toBeVisible();
+    await expect(dropOverlay).toBeVisible();
     await send('drop');
-    await expect(invitation).toBeHidden();
+    await expect(dropOverlay).toBeHidden();
     await debug.detach();
   }
 
-  /** What is listed as opened in Logs. */
-  opened(name: string): ReturnType<Page['getByRole']> {
+  /** Locates the close button of an open log source. */
+  logSource(name: string): ReturnType<Page['getByRole']> {
     return this.page
       .getByRole('region', { name: 'Partitions' })
       .getByRole('button', { name: `Close ${name}`, exact: true });
   }
 
-  /** The file whose bytes are on the ruler. */
-  ruler(name: string | RegExp): ReturnType<Page['getByRole']> {
+  /** Locates the selected file tab of the hex view. */
+  hexViewTab(name: string | RegExp): ReturnType<Page['getByRole']> {
     return this.page.getByRole('tab', { name, selected: true });
   }
 }
 
-/** Starts of the application that share their user data, as those of one person do. */
+/** Launches instances of the application that share a temporary user profile. */
 export class Desktop {
   readonly folder: string;
   readonly #apps: ElectronApplication[] = [];
@@ -133,14 +131,14 @@ export class Desktop {
     this.folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-electron-'));
   }
 
-  /** A path in the folder of this test. */
+  /** Returns a path in this test's temporary directory. */
   path(...parts: readonly string[]): string {
     return path.join(this.folder, ...parts);
   }
 
   async start(options: StartOptions = {}): Promise<DesktopWindow> {
     const app = await _electron.launch({
-      executablePath: electronExecutable() as string,
+      executablePath: findElectronExecutable() as string,
       args: ['-r', WAIT_FOR_PLAYWRIGHT, '-r', OLD_ELECTRON, ...this.#arguments(options)],
       env: this.#environment(options),
     });
@@ -150,13 +148,13 @@ export class Desktop {
     return new DesktopWindow(app, page);
   }
 
-  /** Starts the application without driving it; resolves when it has ended. */
+  /** Runs the application without Playwright and resolves when it exits. */
   run(
     options: StartOptions & { readonly before?: readonly string[]; readonly cwd?: string } = {},
-  ): Promise<EndedStart> {
+  ): Promise<AppExit> {
     const sandbox = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
     const args = [...(options.before ?? []), ...sandbox, ...this.#arguments(options)];
-    const child = spawn(electronExecutable() as string, args, {
+    const child = spawn(findElectronExecutable() as string, args, {
       env: this.#environment(options),
       cwd: options.cwd,
     });
@@ -188,11 +186,11 @@ export class Desktop {
   }
 }
 
-/** `desktop`: ends with the test, and everything it started too. Skipped, with the reason, where there is no Electron. */
+/** Adds the `desktop` fixture, which closes its instances after the test. Skips the test if Electron cannot run. */
 export const test = base.extend<{ desktop: Desktop }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the fixture's dependencies from this pattern
   desktop: async ({}, use) => {
-    test.skip(reasonToSkip() !== undefined, reasonToSkip() ?? '');
+    test.skip(getSkipReason() !== undefined, getSkipReason() ?? '');
     const desktop = new Desktop();
     await use(desktop);
     await desktop.end();

@@ -4,24 +4,24 @@ import path from 'node:path';
 import { crc32c } from '#core/protocol/records/checksum.ts';
 import { LOG_DIRECTORY } from './desktop-window.ts';
 
-/** A signed number as records have it: seven bits a byte, the sign in the last bit. */
-function varint(value: number): Buffer {
+/** Encodes a zig-zag varint. */
+function encodeVarint(value: number): Buffer {
   const bytes: number[] = [];
   let rest = value < 0 ? -value * 2 - 1 : value * 2;
   for (; rest >= 0x80; rest >>>= 7) bytes.push((rest & 0x7f) | 0x80);
   return Buffer.from([...bytes, rest]);
 }
 
-/** A batch of Kafka's newest format with one record of so many bytes, at offset 0. */
-function batchOf(valueBytes: number): Buffer {
+/** Builds a v2 batch at offset 0 with one record of `valueBytes` random bytes. */
+function buildBatch(valueBytes: number): Buffer {
   const body = Buffer.concat([
     Buffer.from([0]),
-    ...[0, 0, -1, valueBytes].map(varint),
+    ...[0, 0, -1, valueBytes].map(encodeVarint),
     randomBytes(valueBytes),
-    varint(0),
+    encodeVarint(0),
   ]);
   const head = Buffer.alloc(61);
-  const records = Buffer.concat([varint(body.length), body]);
+  const records = Buffer.concat([encodeVarint(body.length), body]);
   head.writeInt32BE(head.length + records.length - 12, 8);
   head.writeInt8(2, 16);
   head.writeBigInt64BE(1_764_500_000_000n, 27);
@@ -34,8 +34,8 @@ function batchOf(valueBytes: number): Buffer {
   return batch;
 }
 
-/** Makes a data directory of which partition `orders-0` is about `bytes` large: one batch, again and again. */
-export function makeLargeLab(
+/** Creates a data directory whose partition `orders-0` repeats one batch to reach about `bytes` bytes. */
+export function createLargeDataDirectory(
   directory: string,
   { bytes, valueBytes }: { readonly bytes: number; readonly valueBytes: number },
 ): void {
@@ -44,7 +44,7 @@ export function makeLargeLab(
   for (const name of fs.readdirSync(folder)) {
     if (/^\d+\./.test(name)) fs.rmSync(path.join(folder, name));
   }
-  const batch = batchOf(valueBytes);
+  const batch = buildBatch(valueBytes);
   const count = Math.ceil(bytes / batch.length);
   const large = Buffer.alloc(count * batch.length, batch);
   // The checksum does not cover the base offset.

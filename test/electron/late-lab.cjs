@@ -1,4 +1,7 @@
-/** Loaded before the application: no server of it ever listens, so the lab never starts, and patience is over at once. */
+/**
+ * Preloaded into the main process: servers never start listening, so the lab hangs, and the start-up timeout fires
+ * immediately.
+ */
 const { Server } = require('node:net');
 
 Server.prototype.listen = function listen() {

@@ -3,23 +3,23 @@ import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
 import { isProcessAlive } from '#core/platform/node/process-info.ts';
 import { type DesktopWindow, test } from './desktop-window.ts';
-import { makeLargeLab } from './large-lab.ts';
+import { createLargeDataDirectory } from './large-lab.ts';
 
 const LATE_PAGE = fileURLToPath(new URL('late-page.cjs', import.meta.url));
 const LATE_LAB = fileURLToPath(new URL('late-lab.cjs', import.meta.url));
 const DIALOGS = fileURLToPath(new URL('say-dialogs.cjs', import.meta.url));
 
-test('closing the window ends the broker in order, and every producer, frozen ones too', {
+test('closing the window shuts the broker down cleanly and kills all producers, including paused ones', {
   tag: '@long',
 }, async ({ desktop }) => {
   test.skip(process.platform !== 'linux', 'processes are found in /proc');
-  const { app, theatre } = await desktop.start();
-  await theatre.step('Start producer A').click();
-  await expect(theatre.step('Pause A')).toBeEnabled();
-  await theatre.step('Pause A').click();
-  await expect(theatre.step('Start producer B')).toBeEnabled();
+  const { app, labPage } = await desktop.start();
+  await labPage.step('Start producer A').click();
+  await expect(labPage.step('Pause A')).toBeEnabled();
+  await labPage.step('Pause A').click();
+  await expect(labPage.step('Start producer B')).toBeEnabled();
   const main = app.process().pid as number;
-  const producers = childrenOf(main, 'producer.cjs');
+  const producers = findChildProcesses(main, 'producer.cjs');
   expect(producers.length).toBeGreaterThan(0);
 
   const closed = app.waitForEvent('close');
@@ -30,14 +30,16 @@ test('closing the window ends the broker in order, and every producer, frozen on
 });
 
 test('Reset lab reloads the window and returns to the demo', { tag: '@long' }, async ({ desktop }) => {
-  const { theatre } = await desktop.start();
-  await theatre.openFreeLab();
-  await theatre.button('Reset lab').click();
-  await theatre.button('Delete and reset').click();
-  await expect(theatre.step('Start producer A')).toBeEnabled();
+  const { labPage } = await desktop.start();
+  await labPage.openSandbox();
+  await labPage.button('Reset lab').click();
+  await labPage.button('Delete and reset').click();
+  await expect(labPage.step('Start producer A')).toBeEnabled();
 });
 
-test('a second start shows the window of the first, and ends', { tag: '@long' }, async ({ desktop }) => {
+test("a second instance shows the first instance's window and exits", { tag: '@long' }, async ({
+  desktop,
+}) => {
   const { app } = await desktop.start();
   await app.evaluate(({ app: first, BrowserWindow }) => {
     const [window] = BrowserWindow.getAllWindows();
@@ -53,7 +55,7 @@ test('a second start shows the window of the first, and ends', { tag: '@long' },
   await expect.poll(readState).toEqual({ wasStartedAgain: true, windows: [true] });
 });
 
-test('a lab that cannot start says why in a dialog, and touches nothing', { tag: '@long' }, async ({
+test('shows an error dialog for an invalid data directory and leaves it unchanged', { tag: '@long' }, async ({
   desktop,
 }) => {
   fs.mkdirSync(desktop.path('data'));
@@ -66,7 +68,7 @@ test('a lab that cannot start says why in a dialog, and touches nothing', { tag:
   expect(fs.readdirSync(desktop.path('data'))).toEqual(['letter.txt']);
 });
 
-test('a page that does not load, and a lab that does not start, are said, and the application can be left', {
+test('shows a dialog and exits when the page or the lab times out during start-up', {
   tag: '@long',
 }, async ({ desktop }) => {
   const page = await desktop.run({ before: ['-r', DIALOGS, '-r', LATE_PAGE] });
@@ -81,23 +83,23 @@ test('a page that does not load, and a lab that does not start, are said, and th
 /** Runs an action that quits the application and waits until all of its processes have exited. */
 async function expectQuit({ app }: DesktopWindow, action: () => Promise<void>): Promise<void> {
   const main = app.process().pid as number;
-  const processes = [main, ...childrenOf(main)];
+  const processes = [main, ...findChildProcesses(main)];
   const closed = app.waitForEvent('close');
   await action();
   await closed;
   await expect.poll(() => processes.filter(isProcessAlive)).toEqual([]);
 }
 
-test('quitting while a pack is written leaves nothing of it, and the broker stops in order', {
+test('quitting during a snapshot export removes the partial file and shuts the broker down cleanly', {
   tag: '@long',
 }, async ({ desktop }) => {
   test.skip(process.platform !== 'linux', 'processes are found in /proc');
-  makeLargeLab(desktop.path('data'), { bytes: 32 << 20, valueBytes: 512 << 10 });
+  createLargeDataDirectory(desktop.path('data'), { bytes: 32 << 20, valueBytes: 512 << 10 });
   const window = await desktop.start();
-  const pack = desktop.path('out', 'large.fence');
+  const archivePath = desktop.path('out', 'large.fence');
   fs.mkdirSync(desktop.path('out'));
-  await window.theatre.area('Evidence').click();
-  await window.chooseToSave(pack);
+  await window.labPage.area('Evidence').click();
+  await window.stubSaveDialog(archivePath);
   // The main process quits as soon as it opens the file, so the export cannot finish first.
   await window.app.evaluate(({ app }, partial) => {
     const mainFs = process.mainModule?.require('node:fs') as typeof fs;
@@ -107,7 +109,7 @@ test('quitting while a pack is written leaves nothing of it, and the broker stop
       if (file === partial) setImmediate(() => app.quit());
       return fd;
     };
-  }, `${pack}.partial`);
+  }, `${archivePath}.partial`);
   const button = window.page.getByRole('button', { name: 'Export this run' });
   await expect(button).toBeEnabled();
   // Deferred, so that the call returns before the page closes.
@@ -118,9 +120,9 @@ test('quitting while a pack is written leaves nothing of it, and the broker stop
   expect(fs.readdirSync(desktop.path('data'))).toContain('.kafka_cleanshutdown');
 });
 
-test('quitting while a census counts ends the process that counts', { tag: '@long' }, async ({ desktop }) => {
+test('quitting during an offset summary kills the scan process', { tag: '@long' }, async ({ desktop }) => {
   test.skip(process.platform !== 'linux', 'processes are found in /proc');
-  makeLargeLab(desktop.path('opened'), { bytes: 1 << 20, valueBytes: 40 });
+  createLargeDataDirectory(desktop.path('opened'), { bytes: 1 << 20, valueBytes: 40 });
   const window = await desktop.start();
   const { page, app } = window;
   // The scan process is paused from the start, so the scan is still in progress when the application quits.
@@ -139,20 +141,21 @@ test('quitting while a census counts ends the process that counts', { tag: '@lon
   await expect(page.getByRole('grid', { name: 'Records of orders-0' })).toBeVisible();
   await page.getByRole('radio', { name: 'Census' }).click();
   await page.getByRole('button', { name: 'Count every offset' }).click();
-  const counting = (): readonly number[] => childrenOf(app.process().pid as number, 'scan.cjs');
-  await expect.poll(() => counting().length).toBe(1);
-  const [scan] = counting();
+  const findScanProcesses = (): readonly number[] =>
+    findChildProcesses(app.process().pid as number, 'scan.cjs');
+  await expect.poll(() => findScanProcesses().length).toBe(1);
+  const [scan] = findScanProcesses();
   await expect(page.getByRole('progressbar').last()).toBeVisible();
   await expectQuit(window, () => app.evaluate(({ app: electron }) => electron.quit()));
   expect(isProcessAlive(scan as number)).toBe(false);
 });
 
-test('a port and a data directory that are taken', { tag: '@long' }, async ({ desktop }) => {
+test('handles a data directory or port that is already in use', { tag: '@long' }, async ({ desktop }) => {
   const first = await desktop.start();
   const port = async ({ page }: DesktopWindow): Promise<string | undefined> =>
     /127\.0\.0\.1:(\d+)/.exec((await page.getByRole('banner').textContent()) ?? '')?.[1];
 
-  await test.step('the data directory: a dialog says who has it', async () => {
+  await test.step('names the process that locks the data directory', async () => {
     const { status, output } = await desktop.run({
       before: ['-r', DIALOGS],
       user: 'other',
@@ -164,7 +167,7 @@ test('a port and a data directory that are taken', { tag: '@long' }, async ({ de
     expect(status).toBe(1);
   });
 
-  await test.step('the port: another one, which the window shows', async () => {
+  await test.step('falls back to another port and displays it', async () => {
     const second = await desktop.start({ user: 'other', data: desktop.path('data-2') });
     expect(await port(second)).toMatch(/^\d+$/);
     expect(await port(second)).not.toBe(await port(first));
@@ -186,8 +189,8 @@ test('uses the per-user data folder, a temporary one while that is locked, or --
   expect(fs.readdirSync(desktop.path('chosen'))).toContain('.kafka_cleanshutdown');
 });
 
-/** The child processes that run one of our programs. */
-function childrenOf(parent: number, program = '.cjs'): readonly number[] {
+/** Returns the IDs of the child processes whose command line contains `program`. */
+function findChildProcesses(parent: number, program = '.cjs'): readonly number[] {
   return fs
     .readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))

@@ -1,2 +1,2 @@
-/** What `webUtils.getPathForFile` answers was a property of the file itself before Electron 32. */
+/** Polyfills `webUtils.getPathForFile` with `File.path`, which existed before Electron 32. */
 require('electron').webUtils ??= { getPathForFile: (file) => file.path };

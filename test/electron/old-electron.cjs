@@ -1,4 +1,4 @@
-/** Loaded before the application: gives an Electron older than 29, as the tests may have to use, the `webUtils` it lacks. */
+/** Preloaded into the main process: polyfills `webUtils` if the tests run on an Electron older than 29. */
 const path = require('node:path');
 const { app, session } = require('electron');
 

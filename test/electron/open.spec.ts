@@ -4,35 +4,38 @@ import { expect } from '@playwright/test';
 import { FIXTURES, LOG_DIRECTORY, test } from './desktop-window.ts';
 
 const PARTITION = path.join(LOG_DIRECTORY, 'orders-0');
-const DAMAGED = path.join(FIXTURES, 'damaged/cut-last-batch/data/cut-last-batch-0/00000000000000000027.log');
+const CORRUPT_SEGMENT = path.join(
+  FIXTURES,
+  'damaged/cut-last-batch/data/cut-last-batch-0/00000000000000000027.log',
+);
 
-/** Names, sizes and times of everything below a directory. */
-function listing(directory: string): readonly string[] {
+/** Lists a directory recursively, with sizes and modification times. */
+function listFiles(directory: string): readonly string[] {
   return fs.readdirSync(directory, { recursive: true, encoding: 'utf8' }).map((name) => {
     const { size, mtimeMs } = fs.statSync(path.join(directory, name));
     return `${name} ${size} ${mtimeMs}`;
   });
 }
 
-test('the menu opens a log directory, a partition directory and every kind of file, and changes none', {
+test('opens directories and every file type from the menu without modifying them', {
   tag: '@long',
 }, async ({ desktop }) => {
-  const before = listing(LOG_DIRECTORY);
+  const before = listFiles(LOG_DIRECTORY);
   const window = await desktop.start();
   const { page } = window;
 
-  await test.step('a log directory', async () => {
-    await window.chooseToOpen(LOG_DIRECTORY);
-    await window.chooseMenu('open-directory');
-    await expect(window.opened('data')).toBeVisible();
+  await test.step('opens a log directory', async () => {
+    await window.stubOpenDialog(LOG_DIRECTORY);
+    await window.clickMenuItem('open-directory');
+    await expect(window.logSource('data')).toBeVisible();
     expect(await window.asked()).toMatchObject({ properties: ['openDirectory'] });
     await expect(page.getByRole('grid', { name: 'Records of orders-0' })).toBeVisible();
   });
 
-  await test.step('a partition directory', async () => {
-    await window.chooseToOpen(PARTITION);
-    await window.chooseMenu('open-directory');
-    await expect(window.opened('orders-0')).toBeVisible();
+  await test.step('opens a partition directory', async () => {
+    await window.stubOpenDialog(PARTITION);
+    await window.clickMenuItem('open-directory');
+    await expect(window.logSource('orders-0')).toBeVisible();
   });
 
   const files = [
@@ -46,9 +49,9 @@ test('the menu opens a log directory, a partition directory and every kind of fi
   for (const file of files) {
     await test.step(file, async () => {
       const name = path.basename(file);
-      await window.chooseToOpen(path.join(LOG_DIRECTORY, file));
-      await window.chooseMenu('open-file');
-      await expect(window.opened(name)).toBeVisible();
+      await window.stubOpenDialog(path.join(LOG_DIRECTORY, file));
+      await window.clickMenuItem('open-file');
+      await expect(window.logSource(name)).toBeVisible();
       expect(await window.asked()).toMatchObject({ properties: ['openFile', 'showHiddenFiles'] });
       if (name.endsWith('.log'))
         await expect(page.getByRole('grid', { name: 'Records of orders-0' })).toBeVisible();
@@ -56,83 +59,81 @@ test('the menu opens a log directory, a partition directory and every kind of fi
     });
   }
 
-  await test.step('a dialog that is closed opens nothing', async () => {
-    await window.chooseToOpen(null);
-    await window.chooseMenu('open-file');
+  await test.step('opens nothing if the dialog is cancelled', async () => {
+    await window.stubOpenDialog(null);
+    await window.clickMenuItem('open-file');
     await expect.poll(() => window.asked()).not.toBeNull();
     await expect(page.getByRole('dialog')).toHaveCount(0);
     await expect(page.getByRole('button', { name: /^Close / })).toHaveCount(2 + files.length);
   });
-  expect(listing(LOG_DIRECTORY)).toEqual(before);
+  expect(listFiles(LOG_DIRECTORY)).toEqual(before);
 });
 
-test('keys of the menu open, and so do the buttons of the dialog in the window', { tag: '@long' }, async ({
+test('opens paths with keyboard shortcuts and from the in-window dialog', { tag: '@long' }, async ({
   desktop,
 }) => {
   const window = await desktop.start();
-  await window.chooseToOpen(PARTITION);
+  await window.stubOpenDialog(PARTITION);
   await window.pressKeys('O', ['control', 'shift']);
-  await expect(window.opened('orders-0')).toBeVisible();
-  await window.chooseToOpen(DAMAGED);
+  await expect(window.logSource('orders-0')).toBeVisible();
+  await window.stubOpenDialog(CORRUPT_SEGMENT);
   await window.pressKeys('O', ['control']);
-  await expect(window.opened(path.basename(DAMAGED))).toBeVisible();
+  await expect(window.logSource(path.basename(CORRUPT_SEGMENT))).toBeVisible();
   await window.page.getByRole('button', { name: 'Open a directory or file' }).click();
-  await window.chooseToOpen(LOG_DIRECTORY);
+  await window.stubOpenDialog(LOG_DIRECTORY);
   await window.page.getByRole('button', { name: 'Choose a directory' }).click();
-  await expect(window.opened('data')).toBeVisible();
+  await expect(window.logSource('data')).toBeVisible();
   await expect(window.page.getByRole('dialog')).toHaveCount(0);
 });
 
-test('what stands on the command line is open when the window is there; a second start adds its own', {
+test('opens paths from the command line and from a second instance', {
   tag: '@long',
 }, async ({ desktop }) => {
   const window = await desktop.start({ args: [LOG_DIRECTORY] });
-  await expect(window.opened('data')).toBeVisible();
+  await expect(window.logSource('data')).toBeVisible();
 
-  await test.step('a relative path of another start, in the folder of that one', async () => {
+  await test.step("resolves a relative path against the second instance's working directory", async () => {
     const { status } = await desktop.run({ args: ['orders-1'], cwd: LOG_DIRECTORY });
     expect(status).toBe(0);
-    await expect(window.opened('orders-1')).toBeVisible();
+    await expect(window.logSource('orders-1')).toBeVisible();
   });
 
-  await test.step('several at once', async () => {
+  await test.step('opens several paths at once', async () => {
     await desktop.run({ args: ['orders-2', 'out-0', 'meta.properties'], cwd: LOG_DIRECTORY });
     for (const name of ['orders-2', 'out-0', 'meta.properties'])
-      await expect(window.opened(name)).toBeVisible();
+      await expect(window.logSource(name)).toBeVisible();
   });
 
-  await test.step('what the system wants opened, on macOS', async () => {
+  await test.step('handles the macOS open-file event', async () => {
     await window.app.evaluate(({ app }, file) => {
       app.emit('open-file', { preventDefault: () => undefined }, file);
-    }, DAMAGED);
-    await expect(window.opened(path.basename(DAMAGED))).toBeVisible();
+    }, CORRUPT_SEGMENT);
+    await expect(window.logSource(path.basename(CORRUPT_SEGMENT))).toBeVisible();
   });
 
-  await test.step('also when the page was loaded again, which keeps what is open', async () => {
+  await test.step('keeps open sources and accepts new paths after a reload', async () => {
     await window.page.reload();
-    await expect(window.theatre.area('Logs')).toBeVisible();
+    await expect(window.labPage.area('Logs')).toBeVisible();
     await window.app.evaluate(({ app }, file) => {
       app.emit('open-file', { preventDefault: () => undefined }, file);
     }, PARTITION);
-    await expect(window.opened('orders-0')).toBeVisible();
-    await expect(window.opened('data')).toBeVisible();
+    await expect(window.logSource('orders-0')).toBeVisible();
+    await expect(window.logSource('data')).toBeVisible();
   });
 });
 
-test('files and directories that are dropped on the window open where they lie', { tag: '@long' }, async ({
-  desktop,
-}) => {
+test('opens dropped files and directories in place', { tag: '@long' }, async ({ desktop }) => {
   const window = await desktop.start();
-  await window.drop(DAMAGED);
-  await expect(window.opened(path.basename(DAMAGED))).toBeVisible();
+  await window.drop(CORRUPT_SEGMENT);
+  await expect(window.logSource(path.basename(CORRUPT_SEGMENT))).toBeVisible();
   await expect(
     window.page.getByRole('alert').filter({ hasText: 'Parsing stopped at byte 175' }),
   ).toBeVisible();
   await window.drop(LOG_DIRECTORY);
-  await expect(window.opened('data')).toBeVisible();
-  await test.step('several', async () => {
+  await expect(window.logSource('data')).toBeVisible();
+  await test.step('opens several dropped paths', async () => {
     await window.drop(path.join(LOG_DIRECTORY, 'orders-1'), path.join(LOG_DIRECTORY, 'meta.properties'));
-    await expect(window.opened('orders-1')).toBeVisible();
-    await expect(window.opened('meta.properties')).toBeVisible();
+    await expect(window.logSource('orders-1')).toBeVisible();
+    await expect(window.logSource('meta.properties')).toBeVisible();
   });
 });

@@ -3,30 +3,30 @@ import path from 'node:path';
 import { expect } from '@playwright/test';
 import { LOG_DIRECTORY, test } from './desktop-window.ts';
 
-/** A place where even root may not make a file, and one where nobody else may. */
-function forbiddenFolder(folder: string): string {
+/** Returns a directory that the current user cannot write to, even as root. */
+function getUnwritableDirectory(folder: string): string {
   if (process.getuid?.() === 0) return '/sys/kernel';
   fs.mkdirSync(folder, { mode: 0o500 });
   return folder;
 }
 
-test('a pack is written where the dialog says, opens again, and nothing is written when it is closed', {
+test('exports a snapshot to the chosen path and reopens it', {
   tag: '@long',
 }, async ({ desktop }) => {
   test.skip(process.platform === 'win32', 'folders are forbidden in another way there');
   const window = await desktop.start();
-  const { page, theatre } = window;
-  const pack = desktop.path('zombie.fence');
+  const { page, labPage } = window;
+  const archivePath = desktop.path('zombie.fence');
   const exportTo = async (file: string | null): Promise<void> => {
-    await window.chooseToSave(file);
+    await window.stubSaveDialog(file);
     await page.getByRole('button', { name: 'Export this run' }).click();
     await expect.poll(() => window.asked()).not.toBeNull();
   };
-  await theatre.step('Start producer A').click();
-  await expect(theatre.step('Pause A')).toBeEnabled();
-  await theatre.area('Evidence').click();
+  await labPage.step('Start producer A').click();
+  await expect(labPage.step('Pause A')).toBeEnabled();
+  await labPage.area('Evidence').click();
 
-  await test.step('closed', async () => {
+  await test.step('writes nothing if the dialog is cancelled', async () => {
     const before = fs.readdirSync(desktop.folder);
     await exportTo(null);
     expect(await window.asked()).toMatchObject({
@@ -37,22 +37,22 @@ test('a pack is written where the dialog says, opens again, and nothing is writt
     expect(fs.readdirSync(desktop.folder)).toEqual(before);
   });
 
-  await test.step('written', async () => {
-    await exportTo(pack);
+  await test.step('writes the archive', async () => {
+    await exportTo(archivePath);
     await expect(page.getByText(/^zombie\.fence was written/)).toBeVisible();
-    await expect(page.getByText(`to ${pack}`)).toBeVisible();
-    expect(fs.readFileSync(pack).subarray(0, 2).toString()).toBe('PK');
+    await expect(page.getByText(`to ${archivePath}`)).toBeVisible();
+    expect(fs.readFileSync(archivePath).subarray(0, 2).toString()).toBe('PK');
   });
 
-  await test.step('over a file that is there: the person has agreed in the dialog', async () => {
-    fs.writeFileSync(pack, 'something else, and longer than nothing');
-    await exportTo(pack);
+  await test.step('overwrites an existing file that the user confirmed', async () => {
+    fs.writeFileSync(archivePath, 'something else, and longer than nothing');
+    await exportTo(archivePath);
     await expect(page.getByText(/^zombie\.fence was written/)).toBeVisible();
-    expect(fs.readFileSync(pack).subarray(0, 2).toString()).toBe('PK');
+    expect(fs.readFileSync(archivePath).subarray(0, 2).toString()).toBe('PK');
   });
 
-  await test.step('where it cannot be written', async () => {
-    const forbidden = forbiddenFolder(desktop.path('forbidden'));
+  await test.step('reports an unwritable path and leaves no partial file', async () => {
+    const forbidden = getUnwritableDirectory(desktop.path('forbidden'));
     await exportTo(path.join(forbidden, 'zombie.fence'));
     const alert = page.getByRole('alert');
     await expect(alert).toContainText('zombie.fence was not written: not allowed there');
@@ -69,11 +69,11 @@ test('a pack is written where the dialog says, opens again, and nothing is writt
     expect(fs.existsSync(path.join(forbidden, 'zombie.fence.partial'))).toBe(false);
   });
 
-  await test.step('opened as an argument of another start, and by the button', async () => {
-    await desktop.run({ args: [pack] });
+  await test.step('opens the archive from a second instance and with the button', async () => {
+    await desktop.run({ args: [archivePath] });
     await expect(page.getByRole('row', { name: /zombie\.fence/ })).toHaveCount(1);
-    await expect(theatre.inspector).toContainText('a running lab, in one step');
-    await window.chooseToOpen(pack);
+    await expect(labPage.inspector).toContainText('a running lab, in one step');
+    await window.stubOpenDialog(archivePath);
     await page.getByRole('button', { name: 'Open a pack' }).click();
     await expect(page.getByRole('row', { name: /zombie\.fence/ })).toHaveCount(2);
     await page.getByRole('button', { name: 'Compare', exact: true }).click();
@@ -83,43 +83,43 @@ test('a pack is written where the dialog says, opens again, and nothing is writt
   });
 });
 
-test('records, a segment and a partition are saved where the dialog says', { tag: '@long' }, async ({
+test('saves records, a segment and a partition to the chosen paths', { tag: '@long' }, async ({
   desktop,
 }) => {
   const data = desktop.path('data');
   fs.cpSync(LOG_DIRECTORY, data, { recursive: true });
   const window = await desktop.start({ data });
-  const { page, theatre } = window;
-  await theatre.area('Logs').click();
+  const { page, labPage } = window;
+  await labPage.area('Logs').click();
   await page.getByRole('region', { name: 'Partitions' }).getByRole('button', { name: 'orders-0' }).click();
   const log = '00000000000000000000.log';
   const before = fs.readFileSync(path.join(data, 'orders-0', log));
   const save = async (choice: string | RegExp, file: string | null): Promise<void> => {
-    await window.chooseToSave(file);
+    await window.stubSaveDialog(file);
     await page.getByRole('button', { name: 'Save as a file' }).click();
     await page.getByRole('button', { name: choice }).click();
     await expect.poll(() => window.asked()).not.toBeNull();
   };
-  const saved = async (choice: string | RegExp, name: string): Promise<Buffer> => {
+  const saveAndRead = async (choice: string | RegExp, name: string): Promise<Buffer> => {
     const file = desktop.path(name);
     await save(choice, file);
     await expect(page.getByText(new RegExp(`^${name} was saved`))).toBeVisible();
     return fs.readFileSync(file);
   };
 
-  const csv = (await saved('Records as CSV', 'r.csv')).toString().trim().split('\r\n');
+  const csv = (await saveAndRead('Records as CSV', 'r.csv')).toString().trim().split('\r\n');
   expect(csv).toHaveLength(1 + 24);
   expect(csv[0]).toMatch(/^offset,timestamp,verdict,/);
-  const json = JSON.parse((await saved('Records as JSON', 'r.json')).toString());
+  const json = JSON.parse((await saveAndRead('Records as JSON', 'r.json')).toString());
   expect(json).toHaveLength(24);
-  expect((await saved(/^Segment /, 's.log')).equals(before)).toBe(true);
-  expect((await saved('The partition, as its folder', 'p.zip')).subarray(0, 2).toString()).toBe('PK');
+  expect((await saveAndRead(/^Segment /, 's.log')).equals(before)).toBe(true);
+  expect((await saveAndRead('The partition, as its folder', 'p.zip')).subarray(0, 2).toString()).toBe('PK');
 
-  await test.step('closed: nothing', async () => {
+  await test.step('shows no error if the dialog is cancelled', async () => {
     await save('Records as CSV', null);
     await expect(page.getByText(/was not written/)).toHaveCount(0);
   });
-  await test.step('forbidden: said at the edge', async () => {
+  await test.step('reports a missing target directory', async () => {
     await save('Records as CSV', desktop.path('gone', 'r.csv'));
     await expect(page.getByText('r.csv was not written: there is no such file or folder')).toBeVisible();
   });

@@ -1,9 +1,9 @@
-/** Loaded before the application: dialogs are printed, for nobody is there to close them. */
+/** Preloaded into the main process: prints dialogs to stdout, because they would block the test. */
 const { dialog } = require('electron');
 
 dialog.showErrorBox = (title, content) => process.stdout.write(`dialog ${title}: ${content}\n`);
 
-/** Answers with the last button. */
+/** Chooses the last button. */
 dialog.showMessageBox = async ({ message, buttons }) => {
   process.stdout.write(`dialog ${message}: ${buttons.join(' | ')}\n`);
   return { response: buttons.length - 1, checkboxChecked: false };

@@ -1,13 +1,13 @@
 import path from 'node:path';
 import { expect } from '@playwright/test';
-// What the preload adds to the page’s window.
-import type {} from '../../renderer/transport/desktop.ts';
+// Types for the API that the preload script adds to `window`.
+import type {} from '../../renderer/app/connection/desktop.ts';
 import { LOG_DIRECTORY, test } from './desktop-window.ts';
 
-test('the page is in a sandbox, sees five functions of ours, and can go nowhere', async ({ desktop }) => {
+test('sandboxes the page, exposes only the preload API and blocks navigation', async ({ desktop }) => {
   const { app, page } = await desktop.start();
 
-  await test.step('no Node, no Electron', async () => {
+  await test.step('exposes neither Node nor Electron', async () => {
     const preferences = await app.evaluate(({ BrowserWindow }) => {
       const [window] = BrowserWindow.getAllWindows();
       const contents = window?.webContents as unknown as { getLastWebPreferences(): Record<string, unknown> };
@@ -34,7 +34,7 @@ test('the page is in a sandbox, sees five functions of ours, and can go nowhere'
     });
   });
 
-  await test.step('no script, frame or connection from elsewhere', async () => {
+  await test.step('blocks inline scripts, frames and connections', async () => {
     const outcome = await page.evaluate(async () => {
       const violated: string[] = [];
       document.addEventListener('securitypolicyviolation', (event) =>
@@ -66,17 +66,17 @@ test('the page is in a sandbox, sees five functions of ours, and can go nowhere'
     });
   });
 
-  await test.step('no permission but to copy', async () => {
+  await test.step('denies device, notification and clipboard-read permissions', async () => {
     const states = await page.evaluate(async () => {
       const names = ['geolocation', 'notifications', 'camera', 'microphone', 'midi', 'clipboard-read'];
-      const asked = names.map((name) => navigator.permissions.query({ name: name as PermissionName }));
-      return (await Promise.all(asked)).map(({ state }) => state);
+      const queries = names.map((name) => navigator.permissions.query({ name: name as PermissionName }));
+      return (await Promise.all(queries)).map(({ state }) => state);
     });
     expect(new Set(states)).toEqual(new Set(['denied']));
   });
 
-  await test.step('paths outside the window’s own files are not served', async () => {
-    const answers = await page.evaluate(async () => {
+  await test.step('does not serve paths outside the renderer directory', async () => {
+    const results = await page.evaluate(async () => {
       const load = (address: string): Promise<boolean> =>
         new Promise((resolve) => {
           const link = document.createElement('link');
@@ -90,11 +90,11 @@ test('the page is in a sandbox, sees five functions of ours, and can go nowhere'
         ['/../main.cjs', '/..%2fmain.cjs', '/%2e%2e/package.json', '//etc/hostname'].map(load),
       );
     });
-    expect(answers).toEqual([false, false, false, false]);
+    expect(results).toEqual([false, false, false, false]);
   });
 
-  await test.step('no new window, and no other page in this one', async () => {
-    // Asked of the window itself: Playwright would wait for a page that never comes.
+  await test.step('blocks new windows and navigation', async () => {
+    // Use webContents directly, because Playwright would wait for the blocked navigation.
     const outcome = await app.evaluate(async ({ BrowserWindow }) => {
       const [own] = BrowserWindow.getAllWindows();
       const contents = own?.webContents;
@@ -129,56 +129,58 @@ test('the page is in a sandbox, sees five functions of ours, and can go nowhere'
   });
 });
 
-test('main answers no other page, and tells no path that nobody chose', async ({ desktop }) => {
-  const shown = await desktop.start();
-  const { app } = shown;
-  await shown.chooseToOpen(LOG_DIRECTORY);
-  await shown.chooseToSave(LOG_DIRECTORY);
+test('the main process ignores IPC from other windows and reveals only paths that the user chose', async ({
+  desktop,
+}) => {
+  const desktopWindow = await desktop.start();
+  const { app } = desktopWindow;
+  await desktopWindow.stubOpenDialog(LOG_DIRECTORY);
+  await desktopWindow.stubSaveDialog(LOG_DIRECTORY);
 
-  await test.step('a window that is not ours has the same preload, and gets nothing', async () => {
-    const answers = await app.evaluate(async ({ app: electron, BrowserWindow }) => {
+  await test.step('ignores another window with the same preload script', async () => {
+    const results = await app.evaluate(async ({ app: electron, BrowserWindow }) => {
       const preload = `${electron.getAppPath()}/dist/preload.cjs`;
       const other = new BrowserWindow({ show: false, webPreferences: { preload, sandbox: true } });
       await other.loadURL('fencepost://window/index.html');
       // IPC is ordered, so a response to choosePath proves that the preceding message was handled.
-      const ask = `(async () => [
+      const script = `(async () => [
         await window.fencepost.choosePath('file'),
         await window.fencepost.chooseTarget('x'),
         await new Promise((resolve) => { window.fencepost.onOpen(resolve); window.fencepost.choosePath('file').then(resolve); }),
       ])()`;
-      const said: unknown = await other.webContents.executeJavaScript(ask);
+      const responses: unknown = await other.webContents.executeJavaScript(script);
       await other.webContents.executeJavaScript(
         `window.fencepost.setLanguage('ko'); window.fencepost.choosePath('file')`,
       );
       other.destroy();
-      return said;
+      return responses;
     });
-    expect(answers).toEqual([null, null, null]);
-    expect(await shown.asked()).toBeNull();
+    expect(results).toEqual([null, null, null]);
+    expect(await desktopWindow.asked()).toBeNull();
     expect(await app.evaluate(({ Menu }) => Menu.getApplicationMenu()?.items.at(-1)?.label)).toBe('Help');
   });
 
-  await test.step('our own page: anything but a plain question is not answered', async () => {
-    const answers = await shown.page.evaluate(() => {
-      const ours = window.fencepost as unknown as { [name: string]: (value: unknown) => Promise<unknown> };
+  await test.step("ignores invalid arguments from the application's page", async () => {
+    const results = await desktopWindow.page.evaluate(() => {
+      const api = window.fencepost as unknown as { [name: string]: (value: unknown) => Promise<unknown> };
       return Promise.all([
-        ours['choosePath']?.({ kind: 'file' }),
-        ours['choosePath']?.('/etc'),
-        ours['chooseTarget']?.(['/etc/passwd']),
+        api['choosePath']?.({ kind: 'file' }),
+        api['choosePath']?.('/etc'),
+        api['chooseTarget']?.(['/etc/passwd']),
       ]);
     });
-    expect(answers).toEqual([null, null, null]);
-    expect(await shown.asked()).toBeNull();
+    expect(results).toEqual([null, null, null]);
+    expect(await desktopWindow.asked()).toBeNull();
   });
 
-  await test.step('a name with folders in it becomes a plain one in the documents', async () => {
+  await test.step('strips directories from the suggested file name', async () => {
     const documents = await app.evaluate(({ app: electron }) => electron.getPath('documents'));
-    await shown.page.evaluate(() => window.fencepost?.chooseTarget('../../../etc/passwd.fence'));
-    expect(await shown.asked()).toMatchObject({ defaultPath: path.join(documents, 'passwd.fence') });
+    await desktopWindow.page.evaluate(() => window.fencepost?.chooseTarget('../../../etc/passwd.fence'));
+    expect(await desktopWindow.asked()).toMatchObject({ defaultPath: path.join(documents, 'passwd.fence') });
   });
 
-  await test.step('only a file that was dropped or chosen has a path', async () => {
-    const paths = await shown.page.evaluate(() => [
+  await test.step('returns no path for a File constructed by the page', async () => {
+    const paths = await desktopWindow.page.evaluate(() => [
       window.fencepost?.pathOf(new File(['x'], '/etc/passwd')),
       window.fencepost?.pathOf(new File(['x'], 'passwd')),
     ]);
@@ -208,7 +210,7 @@ test('the broker listens on loopback only, and the desktop window needs no port 
       .filter((row) => row[3] === '0A' && inodes.includes(row[9] ?? ''))
       .map((row) => row[1]?.split(':')[0]);
   });
-  // Besides the broker's: the inspector and the debugger of this test.
+  // Up to three sockets: the broker, plus the Node inspector and the DevTools port that Playwright uses.
   expect(new Set(listening)).toEqual(new Set(['0100007F']));
   expect(listening.length).toBeLessThanOrEqual(3);
 });

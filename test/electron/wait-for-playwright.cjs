@@ -1,7 +1,7 @@
 /**
- * Loaded before the application, as Playwright's own loader is where it chooses the binary itself: the application is not ready before
- * Playwright is connected, and says so by calling `__playwright_run`. A Playwright that connects just while the page is loaded may miss
- * that it was, and then waits for that for ever.
+ * Preloaded into the main process: delays `app.whenReady` until Playwright connects and calls `__playwright_run`.
+ * Otherwise Playwright can miss the page load and hang. Its own loader does the same, but is not used with a custom
+ * executable.
  */
 const { app } = require('electron');
 

@@ -1,11 +1,9 @@
 import { expect } from '@playwright/test';
 import { test } from './desktop-window.ts';
 
-test('the desktop window opens over a lab in the main process, and the demo runs in it', async ({
-  desktop,
-}) => {
-  const { theatre } = await desktop.start();
-  await theatre.playByButtons();
-  await expect(theatre.refusedCell('orders-0')).toBeVisible();
-  await expect(theatre.inspector).toContainText('47 INVALID_PRODUCER_EPOCH');
+test('opens the desktop window and runs the fencing demo', async ({ desktop }) => {
+  const { labPage } = await desktop.start();
+  await labPage.playDemo();
+  await expect(labPage.rejectedCell('orders-0')).toBeVisible();
+  await expect(labPage.inspector).toContainText('47 INVALID_PRODUCER_EPOCH');
 });

@@ -6,28 +6,28 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { dump } from '#core/inspect/dump/dump.ts';
 import type { DumpDecoder } from '#core/inspect/dump/dump-options.ts';
 import { DUMP_DEFAULTS, DumpFailure } from '#core/inspect/dump/dump-options.ts';
-import { nodePlatform } from '#core/platform/node/node-platform.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 
 const LOG_DIRS = fileURLToPath(new URL('../fixtures/log-dirs', import.meta.url));
 const directory = fs.mkdtempSync(`${os.tmpdir()}/fencepost-dump-`);
 
 afterAll(() => fs.rmSync(directory, { recursive: true }));
 
-/** The text of one file; whatever else is thrown than a DumpFailure fails the test. */
-async function dumped(name: string, decoder: DumpDecoder = 'text'): Promise<string> {
+/** Returns the dump output for a file. Ignores expected dump failures and rethrows any other error. */
+async function dumpFile(name: string, decoder: DumpDecoder = 'text'): Promise<string> {
   let text = '';
   const output = {
     print: (piece: string) => {
       text += piece;
     },
     endLine: () => {},
-    complain: () => {},
+    printError: () => {},
     isFull: false,
-    taken: async () => {},
+    drain: async () => {},
   };
   try {
     await dump(
-      nodePlatform().disk,
+      createNodePlatform().disk,
       [{ shown: name, absolute: name, directory, name }],
       { ...DUMP_DEFAULTS, decoder },
       output,
@@ -38,9 +38,9 @@ async function dumped(name: string, decoder: DumpDecoder = 'text'): Promise<stri
   return text;
 }
 
-type Damage = { readonly kind: 'flip' | 'cut'; readonly at: number; readonly bit: number };
+type Corruption = { readonly kind: 'flip' | 'cut'; readonly at: number; readonly bit: number };
 
-function damages(size: number): fc.Arbitrary<Damage> {
+function arbitraryCorruption(size: number): fc.Arbitrary<Corruption> {
   return fc.record({
     kind: fc.constantFrom('flip' as const, 'flip' as const, 'flip' as const, 'cut' as const),
     at: fc.nat(size - 1),
@@ -48,7 +48,7 @@ function damages(size: number): fc.Arbitrary<Damage> {
   });
 }
 
-function damaged(bytes: Buffer, { kind, at, bit }: Damage): Buffer {
+function corrupt(bytes: Buffer, { kind, at, bit }: Corruption): Buffer {
   if (kind === 'cut') return bytes.subarray(0, at);
   const copy = Buffer.from(bytes);
   copy[at] = (copy[at] as number) ^ (1 << bit);
@@ -64,13 +64,13 @@ const LOGS: readonly (readonly [string, string, DumpDecoder])[] = [
 ];
 
 test.each(LOGS)(
-  'a damaged log (%s) is dumped up to its damage, and never breaks the dump',
+  'dumps a corrupt log (%s) up to the corruption without crashing',
   async (_, source, decoder) => {
     const name = '00000000000000000000.log';
     const original = fs.readFileSync(`${LOG_DIRS}/${source}`);
     fs.writeFileSync(`${directory}/${name}`, original);
-    const lines = (await dumped(name, decoder)).split(/(?<=\n)/);
-    /** The text of the batches that end at or before `at`. */
+    const lines = (await dumpFile(name, decoder)).split(/(?<=\n)/);
+    /** Returns the output for the batches that end at or before byte `at`. */
     const textBefore = (at: number): string => {
       let end = lines.length;
       for (const [i, line] of lines.entries()) {
@@ -83,32 +83,32 @@ test.each(LOGS)(
       return lines.slice(0, end).join('');
     };
     await fc.assert(
-      fc.asyncProperty(damages(original.length), async (damage) => {
-        fs.writeFileSync(`${directory}/${name}`, damaged(original, damage));
-        expect((await dumped(name, decoder)).startsWith(textBefore(damage.at))).toBe(true);
+      fc.asyncProperty(arbitraryCorruption(original.length), async (corruption) => {
+        fs.writeFileSync(`${directory}/${name}`, corrupt(original, corruption));
+        expect((await dumpFile(name, decoder)).startsWith(textBefore(corruption.at))).toBe(true);
       }),
       { numRuns: 150 },
     );
   },
 );
 
-describe('files beside a log', () => {
+describe('dumping index and producer snapshot files', () => {
   const source = `${LOG_DIRS}/rolled/data/rolled-0`;
   const stem = '00000000000000000000';
   test.each(['index', 'timeindex', 'snapshot', 'txnindex'])(
-    'a damaged .%s never breaks the dump',
+    'does not crash on a corrupt .%s file',
     async (suffix) => {
-      for (const beside of ['log', 'index', 'timeindex']) {
-        fs.copyFileSync(`${source}/${stem}.${beside}`, `${directory}/${stem}.${beside}`);
+      for (const extension of ['log', 'index', 'timeindex']) {
+        fs.copyFileSync(`${source}/${stem}.${extension}`, `${directory}/${stem}.${extension}`);
       }
       const found = fs
         .readdirSync(source)
         .find((file) => file.endsWith(`.${suffix}`) && fs.statSync(`${source}/${file}`).size > 0);
       const original = fs.readFileSync(`${source}/${found}`);
       await fc.assert(
-        fc.asyncProperty(damages(original.length), async (damage) => {
-          fs.writeFileSync(`${directory}/${stem}.${suffix}`, damaged(original, damage));
-          expect(await dumped(`${stem}.${suffix}`)).toContain('Dumping ');
+        fc.asyncProperty(arbitraryCorruption(original.length), async (corruption) => {
+          fs.writeFileSync(`${directory}/${stem}.${suffix}`, corrupt(original, corruption));
+          expect(await dumpFile(`${stem}.${suffix}`)).toContain('Dumping ');
         }),
         { numRuns: 150 },
       );

@@ -1,6 +1,6 @@
 /**
- * A group coordinator that restarts after every request, beside one that never does: both must answer the same, and remember the same.
- * On the way nobody may ever share a partition, and in the end all that is read must be assigned.
+ * Compares a group coordinator that restarts after every request with one that never restarts. Responses and state must
+ * match (INV-10), no partition may have two owners, and every subscribed partition must eventually be assigned.
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -8,32 +8,32 @@ import type { ConsumerHeartbeatRequest } from '#core/coordinator/group/consumer/
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { encodeStored } from '#core/protocol/schema/codec.ts';
 import { ConsumerProtocolSubscription } from '#core/protocol/stored/consumer-protocol.ts';
-import { consumerConfig, GroupWorld } from '../support/group-world.ts';
+import { createConsumerGroupConfig, GroupHarness } from '../support/coordinator/group-harness.ts';
 
 const HOUR_MS = 3_600_000;
-/** Nothing expires while commands run: what a new coordinator gives everybody more time for would differ. */
-const PATIENCE_MS = 1_000_000;
+/** Long enough never to expire. A restart resets timers, so an expiry would make the coordinators diverge. */
+const REBALANCE_TIMEOUT_MS = 1_000_000;
 const CONFIG = {
   maxSize: 10,
-  // The way back to a classic group rebalances in memory, which no coordinator remembers.
-  consumer: consumerConfig({
+  // A downgrade to a classic group starts an in-memory rebalance, which does not survive a restart.
+  consumer: createConsumerGroupConfig({
     maxSize: 10,
     migrationPolicy: 'upgrade',
-    timesOf: () => ({ sessionTimeoutMs: HOUR_MS, heartbeatIntervalMs: 5000, assignmentIntervalMs: 1000 }),
+    getTimings: () => ({ sessionTimeoutMs: HOUR_MS, heartbeatIntervalMs: 5000, assignmentIntervalMs: 1000 }),
   }),
 };
 const TOPICS = ['t', 'u', 'v'];
-const PLACES = TOPICS.flatMap((topic) => [0, 1].map((partition) => ({ topic, partition })));
+const PARTITIONS = TOPICS.flatMap((topic) => [0, 1].map((partition) => ({ topic, partition })));
 
-/** After these a member gives everything up and joins anew. */
+/** Errors after which a member revokes all partitions and rejoins. */
 const MUST_REJOIN: readonly string[] = ['FENCED_MEMBER_EPOCH', 'UNKNOWN_MEMBER_ID'];
 
-/** Patterns are looked up ten seconds after the last time. */
-const REST_ROUNDS = 25;
+/** One-second rounds. Must cover the 10 s interval between regex resolutions. */
+const CONVERGENCE_ROUNDS = 25;
 
-type Given = Partial<ConsumerHeartbeatRequest>;
+type HeartbeatOverrides = Partial<ConsumerHeartbeatRequest>;
 type Command =
-  | { readonly do: 'beat'; readonly memberId: string; readonly given: Given }
+  | { readonly do: 'beat'; readonly memberId: string; readonly given: HeartbeatOverrides }
   | { readonly do: 'classic round'; readonly hasNew: boolean; readonly topics: string[] }
   | { readonly do: 'classic beat' | 'classic leave' }
   | { readonly do: 'commit'; readonly who: string; readonly place: number; readonly producerId: number }
@@ -45,8 +45,8 @@ type Command =
 
 const memberId = fc.constantFrom('a', 'b', 'c');
 const topics = fc.subarray(TOPICS, { minLength: 1 });
-const place = fc.nat(PLACES.length - 1);
-const dynamic: fc.Arbitrary<Given> = fc.oneof(
+const place = fc.nat(PARTITIONS.length - 1);
+const dynamic: fc.Arbitrary<HeartbeatOverrides> = fc.oneof(
   { weight: 6, arbitrary: fc.constant({}) },
   { weight: 3, arbitrary: topics.map((subscribedTopicNames) => ({ subscribedTopicNames })) },
   {
@@ -56,10 +56,10 @@ const dynamic: fc.Arbitrary<Given> = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom('range', 'uniform').map((serverAssignor) => ({ serverAssignor })) },
   { weight: 1, arbitrary: fc.constantFrom(-1, 1, 3).map((memberEpoch) => ({ memberEpoch })) },
 );
-/** Whoever it is comes under the same instance id. */
-const ofInstance = fc
+/** Heartbeat fields for static members, which all share one instance ID. */
+const staticOverrides = fc
   .constantFrom({}, {}, { memberEpoch: -2 }, { memberEpoch: -1 })
-  .map((given): Given => ({ instanceId: 'i', ...given }));
+  .map((given): HeartbeatOverrides => ({ instanceId: 'i', ...given }));
 
 const command: fc.Arbitrary<Command> = fc.oneof(
   { weight: 9, arbitrary: fc.record({ do: fc.constant('beat' as const), memberId, given: dynamic }) },
@@ -68,7 +68,7 @@ const command: fc.Arbitrary<Command> = fc.oneof(
     arbitrary: fc.record({
       do: fc.constant('beat' as const),
       memberId: fc.constantFrom('s1', 's2'),
-      given: ofInstance,
+      given: staticOverrides,
     }),
   },
   {
@@ -114,19 +114,19 @@ const command: fc.Arbitrary<Command> = fc.oneof(
 
 interface Client {
   epoch: number;
-  /** `t[0,1]`, as it was told. */
+  /** Last assignment received, such as `t[0,1]`. */
   has: string;
 }
 
-/** A coordinator, and what the members remember of what it told them. */
-class Side {
-  readonly world: GroupWorld;
+/** A coordinator and the client-side state of its members. */
+class GroupDriver {
+  readonly world: GroupHarness;
   readonly members = new Map<string, Client>();
-  /** Members of the classic protocol with their generation. */
+  /** Generation of each classic member, by member ID. */
   readonly classic = new Map<string, number>();
   #leader = '';
 
-  constructor(world: GroupWorld) {
+  constructor(world: GroupHarness) {
     this.world = world;
   }
 
@@ -134,18 +134,18 @@ class Side {
     const { world } = this;
     switch (command.do) {
       case 'beat':
-        return this.beat(command.memberId, command.given);
+        return this.heartbeat(command.memberId, command.given);
       case 'classic round':
         return this.#classicRound(command);
       case 'classic beat':
       case 'classic leave':
-        return this.#classicBeat(command.do === 'classic leave');
+        return this.#classicHeartbeat(command.do === 'classic leave');
       case 'commit':
         return this.#commit(command);
       case 'end':
         return this.#end(command);
       case 'delete offset':
-        return world.groups.deleteOffsets('g', PLACES.slice(command.place, command.place + 1));
+        return world.groups.deleteOffsets('g', PARTITIONS.slice(command.place, command.place + 1));
       case 'delete group':
         return world.groups.delete('g');
       case 'topic':
@@ -155,17 +155,22 @@ class Side {
     }
   }
 
-  /** Says what the member has, as it was told. */
-  beat(memberId: string, given: Given = {}) {
+  /** Sends a heartbeat that reports the last received assignment as owned. */
+  heartbeat(memberId: string, given: HeartbeatOverrides = {}) {
     const { epoch, has } = this.members.get(memberId) ?? { epoch: 0, has: '' };
-    const first = { subscribedTopicNames: ['t'], rebalanceTimeoutMs: PATIENCE_MS, topicPartitions: [] };
-    const says = epoch === 0 ? first : { topicPartitions: this.#partitions(has) };
-    const answer = this.world.beat(memberId, given.memberEpoch ?? epoch, { ...says, ...given });
-    if (MUST_REJOIN.includes(answer.error)) this.members.set(memberId, { epoch: 0, has: '' });
-    else if (answer.error === 'NONE' && answer.epoch >= 0)
-      this.members.set(memberId, { epoch: answer.epoch, has: answer.has ?? has });
-    else if (answer.error === 'NONE' || answer.error === 'FENCED_INSTANCE_ID') this.members.delete(memberId);
-    return answer;
+    const first = {
+      subscribedTopicNames: ['t'],
+      rebalanceTimeoutMs: REBALANCE_TIMEOUT_MS,
+      topicPartitions: [],
+    };
+    const fields = epoch === 0 ? first : { topicPartitions: this.#partitions(has) };
+    const response = this.world.heartbeat(memberId, given.memberEpoch ?? epoch, { ...fields, ...given });
+    if (MUST_REJOIN.includes(response.error)) this.members.set(memberId, { epoch: 0, has: '' });
+    else if (response.error === 'NONE' && response.epoch >= 0)
+      this.members.set(memberId, { epoch: response.epoch, has: response.has ?? has });
+    else if (response.error === 'NONE' || response.error === 'FENCED_INSTANCE_ID')
+      this.members.delete(memberId);
+    return response;
   }
 
   #partitions(text: string) {
@@ -175,7 +180,7 @@ class Side {
     }));
   }
 
-  /** All members of the classic protocol rejoin, perhaps with a new one, and are assigned. */
+  /** Runs JoinGroup and SyncGroup for all classic members, optionally adding one. */
   async #classicRound({ hasNew, topics: reads }: Command & { do: 'classic round' }): Promise<unknown> {
     const { world, classic } = this;
     const metadata = encodeStored(ConsumerProtocolSubscription, 1, { topics: reads });
@@ -187,7 +192,7 @@ class Side {
         memberId: id,
         protocols: [{ name: 'range', metadata }],
         sessionTimeoutMs: 1_800_000,
-        rebalanceTimeoutMs: PATIENCE_MS,
+        rebalanceTimeoutMs: REBALANCE_TIMEOUT_MS,
       }),
     );
     await world.clock.advance(0);
@@ -203,20 +208,20 @@ class Side {
     return [joined, await Promise.all(syncs)];
   }
 
-  #classicBeat(isLeaving: boolean): unknown {
+  #classicHeartbeat(isLeaving: boolean): unknown {
     const { world, classic } = this;
     const [first] = classic;
     if (first === undefined) return 'nobody';
     const [id, generationId] = first;
     if (!isLeaving) return world.groups.heartbeat('g', { memberId: id, generationId, groupInstanceId: null });
-    // The others of a classic group would wait for a rebalance.
+    // Leaving a classic group would leave the other members waiting for a rebalance.
     if (classic.size > 1 && world.consumerGroup() === undefined) return 'not now';
     classic.delete(id);
     return world.groups.leave('g', [{ memberId: id, groupInstanceId: null }]);
   }
 
   #commit({ who, place: index, producerId }: Command & { do: 'commit' }): unknown {
-    const offsets = PLACES.slice(index, index + 1).map((where) => ({
+    const offsets = PARTITIONS.slice(index, index + 1).map((where) => ({
       ...where,
       offset: 10 * index + producerId,
       leaderEpoch: -1,
@@ -226,7 +231,7 @@ class Side {
     const commit = { groupId: 'g', memberId: who, generationId, groupInstanceId: null, offsets };
     const { groups } = this.world;
     return producerId < 0
-      ? groups.commitOffsets({ ...commit, knowsMemberEpochs: true, retentionMs: -1 })
+      ? groups.commitOffsets({ ...commit, supportsMemberEpochs: true, retentionMs: -1 })
       : groups.commitTransactionalOffsets({ ...commit, producerId, producerEpoch: 0 });
   }
 
@@ -235,7 +240,7 @@ class Side {
     return this.world.groups.completeTransaction({ partition: 0, ...marker, isCommit });
   }
 
-  /** Makes the topic, lets it grow, or deletes it. */
+  /** Creates the topic, adds partitions, or deletes it if `partitions` is 0. */
   #changeTopic({ topic, partitions }: Command & { do: 'topic' }): void {
     const { topics: all, groups } = this.world;
     const before = all.byName(topic);
@@ -248,15 +253,15 @@ class Side {
     }
   }
 
-  /** All that can be asked of the group. */
-  memory(): unknown {
+  /** Returns all externally observable group state. */
+  captureState(): unknown {
     const { world } = this;
     return {
       consumer: world.consumerGroup(),
       classic: world.groups.describe('g'),
       listed: world.groups.list(),
-      committed: world.fetch(PLACES),
-      stable: world.fetch(PLACES, true),
+      committed: world.fetch(PARTITIONS),
+      stable: world.fetch(PARTITIONS, true),
       all: world
         .fetch(null)
         .offsets.map((offset) => JSON.stringify(offset))
@@ -265,22 +270,22 @@ class Side {
   }
 }
 
-/** Each partition has one owner at most. */
-function expectNothingShared({ world }: Side): void {
+/** Asserts that each partition has at most one owner. */
+function expectSingleOwners({ world }: GroupDriver): void {
   const owned = (world.consumerGroup()?.members ?? []).flatMap(({ assignment }) =>
     assignment.flatMap(({ topicId, partitions }) => partitions.map((partition) => `${topicId}-${partition}`)),
   );
   expect(new Set(owned).size).toBe(owned.length);
 }
 
-/** Members that go on as they should come to rest, and all that somebody reads is somebody's. */
-async function expectRest(side: Side): Promise<void> {
-  const { world, members, classic } = side;
+/** Asserts that the group becomes Stable under regular heartbeats, with every subscribed partition assigned. */
+async function expectConvergence(driver: GroupDriver): Promise<void> {
+  const { world, members, classic } = driver;
   const isAway = world.consumerGroup()?.members.some(({ memberEpoch }) => memberEpoch === -2);
-  if (isAway === true) side.beat('s1', { instanceId: 'i' });
-  for (let round = 0; round < REST_ROUNDS; round++) {
-    for (const id of members.keys()) side.beat(id);
-    if (classic.size > 0) await side.run({ do: 'classic round', hasNew: false, topics: ['t'] });
+  if (isAway === true) driver.heartbeat('s1', { instanceId: 'i' });
+  for (let round = 0; round < CONVERGENCE_ROUNDS; round++) {
+    for (const id of members.keys()) driver.heartbeat(id);
+    if (classic.size > 0) await driver.run({ do: 'classic round', hasNew: false, topics: ['t'] });
     await world.clock.advance(1000);
   }
   const group = world.consumerGroup();
@@ -294,35 +299,35 @@ async function expectRest(side: Side): Promise<void> {
 
 const step = fc.record({
   command,
-  /** The next append is refused. */
+  /** Whether the next log append fails. */
   isRefused: fc.oneof(
     { weight: 9, arbitrary: fc.constant(false) },
     { weight: 1, arbitrary: fc.constant(true) },
   ),
 });
 
-/** Rebalances of classic groups live in memory, and go on when their record cannot be written. */
+/** Classic rebalances are held in memory and continue even if their record cannot be written. */
 const isClassic = ({ do: what }: Command): boolean => what.startsWith('classic');
 
-test('a coordinator that restarts all the time answers and remembers as one that never does', async () => {
+test('a group coordinator returns the same responses and state with or without restarts', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 60 }), async (plan) => {
-      const steady = new Side(await GroupWorld.start(CONFIG));
-      const restless = new Side(await GroupWorld.start(CONFIG));
+      const steady = new GroupDriver(await GroupHarness.start(CONFIG));
+      const restarting = new GroupDriver(await GroupHarness.start(CONFIG));
       for (const { command: next, isRefused } of plan) {
         const refusals: ErrorName[] = isRefused && !isClassic(next) ? ['NOT_ENOUGH_REPLICAS'] : [];
-        for (const { world } of [steady, restless]) world.log.refusals.push(...refusals);
-        const answer = await steady.run(next);
-        expect(await restless.run(next)).toEqual(answer);
-        for (const { world } of [steady, restless]) world.log.refusals.length = 0;
-        // Patterns are looked up in a turn of their own.
-        await Promise.all([steady, restless].map(({ world }) => world.clock.advance(0)));
-        await restless.world.restart();
-        expect(restless.memory()).toEqual(steady.memory());
-        expectNothingShared(steady);
+        for (const { world } of [steady, restarting]) world.log.refusals.push(...refusals);
+        const response = await steady.run(next);
+        expect(await restarting.run(next)).toEqual(response);
+        for (const { world } of [steady, restarting]) world.log.refusals.length = 0;
+        // Regex subscriptions are resolved in a separate tick.
+        await Promise.all([steady, restarting].map(({ world }) => world.clock.advance(0)));
+        await restarting.world.restart();
+        expect(restarting.captureState()).toEqual(steady.captureState());
+        expectSingleOwners(steady);
       }
-      await expectRest(steady);
-      for (const { world } of [steady, restless]) world.groups.close();
+      await expectConvergence(steady);
+      for (const { world } of [steady, restarting]) world.groups.close();
     }),
     { numRuns: 200 },
   );

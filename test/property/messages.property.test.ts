@@ -2,11 +2,12 @@ import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { APIS } from '#core/protocol/api-registry.ts';
-import { ByteReader, DecodeError } from '#core/protocol/reader.ts';
+import { ByteReader, DecodeError } from '#core/protocol/byte-reader.ts';
+import { ByteWriter } from '#core/protocol/byte-writer.ts';
 import type { StoredDefinition } from '#core/protocol/schema/api.ts';
 import { decodeStored, encodeStored, requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
 import type { Codec } from '#core/protocol/schema/compile.ts';
-import { compileStruct, defaultOf } from '#core/protocol/schema/compile.ts';
+import { compileStruct, getDefaultValue } from '#core/protocol/schema/compile.ts';
 import type { Field, Shape } from '#core/protocol/schema/field.ts';
 import { array, string, struct } from '#core/protocol/schema/field.ts';
 import {
@@ -17,8 +18,7 @@ import { EndTxnMarker } from '#core/protocol/stored/end-txn-marker.ts';
 import { GroupMetadataKey, GroupMetadataValue } from '#core/protocol/stored/group-metadata.ts';
 import { OffsetCommitKey, OffsetCommitValue } from '#core/protocol/stored/offset-commit.ts';
 import { TransactionLogKey, TransactionLogValue } from '#core/protocol/stored/transaction-log.ts';
-import { ByteWriter } from '#core/protocol/writer.ts';
-import { decodedForm, isPresent, shapeValue } from '../support/schema-arbitrary.ts';
+import { isPresent, shapeArbitrary, toDecodedForm } from '../support/protocol/schema-arbitrary.ts';
 
 interface Message {
   readonly name: string;
@@ -39,13 +39,13 @@ const STORED: readonly StoredDefinition[] = [
   TransactionLogValue,
 ];
 
-function versionsOf([min, max]: readonly [number, number]): number[] {
+function listVersions([min, max]: readonly [number, number]): number[] {
   return Array.from({ length: max - min + 1 }, (_, i) => min + i);
 }
 
 /** Every message at every version. */
 const MESSAGES: readonly Message[] = APIS.flatMap((api) =>
-  versionsOf(api.versions).flatMap((version): Message[] => [
+  listVersions(api.versions).flatMap((version): Message[] => [
     {
       name: `${api.name} request v${version}`,
       shape: api.request,
@@ -61,25 +61,25 @@ const MESSAGES: readonly Message[] = APIS.flatMap((api) =>
   ]),
 );
 
-function encoded(codec: Codec, value: unknown): Buffer {
+function encode(codec: Codec, value: unknown): Buffer {
   const writer = new ByteWriter();
   codec.write(writer, value);
   return writer.toBuffer();
 }
 
-describe('messages', () => {
-  test(`come back as they were sent, each of ${MESSAGES.length} (message, version) pairs`, () => {
+describe('message codecs', () => {
+  test(`round-trip all ${MESSAGES.length} (message, version) pairs`, () => {
     for (const { name, shape, version, codec } of MESSAGES) {
       fc.assert(
-        fc.property(shapeValue(shape, version), (value) => {
-          const bytes = encoded(codec, value);
+        fc.property(shapeArbitrary(shape, version), (value) => {
+          const bytes = encode(codec, value);
           const reader = new ByteReader(bytes);
           const decoded = codec.read(reader);
           if (reader.remaining !== 0) throw new Error(`${name}: ${reader.remaining} bytes left`);
-          const expected = decodedForm(shape, version, value);
+          const expected = toDecodedForm(shape, version, value);
           if (!isDeepStrictEqual(decoded, expected))
             expect({ name, value: decoded }).toEqual({ name, value: expected });
-          if (!encoded(codec, decoded).equals(bytes))
+          if (!encode(codec, decoded).equals(bytes))
             throw new Error(`${name}: encodes differently the second time`);
         }),
         { numRuns: 15 },
@@ -87,14 +87,14 @@ describe('messages', () => {
     }
   });
 
-  test('stored on disk come back with their version', () => {
+  test('round-trip stored messages with their version prefix', () => {
     for (const definition of STORED) {
-      for (const version of versionsOf(definition.versions)) {
+      for (const version of listVersions(definition.versions)) {
         fc.assert(
-          fc.property(shapeValue(definition.shape, version), (value) => {
+          fc.property(shapeArbitrary(definition.shape, version), (value) => {
             const bytes = encodeStored(definition, version, value);
             expect(bytes.readInt16BE(0)).toBe(version);
-            const expected = { version, value: decodedForm(definition.shape, version, value) };
+            const expected = { version, value: toDecodedForm(definition.shape, version, value) };
             expect(decodeStored(definition, bytes)).toEqual(expected);
           }),
           { numRuns: 10 },
@@ -103,33 +103,33 @@ describe('messages', () => {
     }
   });
 
-  test('of random bytes are a value or a DecodeError', () => {
+  test('return a value or throw DecodeError for random bytes', () => {
     fc.assert(
       fc.property(fc.constantFrom(...MESSAGES), fc.uint8Array({ maxLength: 200 }), ({ codec }, bytes) => {
-        decodes(codec, Buffer.from(bytes));
+        tryDecode(codec, Buffer.from(bytes));
       }),
       { numRuns: 3000 },
     );
   });
 
-  test('that are damaged on the way are a value or a DecodeError', () => {
+  test('return a value or throw DecodeError for corrupt or truncated messages', () => {
     const message = fc
       .constantFrom(...MESSAGES)
-      .chain((found) => shapeValue(found.shape, found.version).map((value) => ({ ...found, value })));
+      .chain((found) => shapeArbitrary(found.shape, found.version).map((value) => ({ ...found, value })));
     fc.assert(
       fc.property(message, fc.nat(), fc.nat(255), fc.nat(), ({ codec, value }, at, byte, cut) => {
-        const bytes = encoded(codec, value);
+        const bytes = encode(codec, value);
         if (bytes.length === 0) return;
         bytes[at % bytes.length] = byte;
-        decodes(codec, bytes);
-        decodes(codec, bytes.subarray(0, cut % bytes.length));
+        tryDecode(codec, bytes);
+        tryDecode(codec, bytes.subarray(0, cut % bytes.length));
       }),
       { numRuns: 3000 },
     );
   });
 });
 
-function decodes(codec: Codec, bytes: Buffer): void {
+function tryDecode(codec: Codec, bytes: Buffer): void {
   try {
     codec.read(new ByteReader(bytes));
   } catch (error) {
@@ -137,26 +137,28 @@ function decodes(codec: Codec, bytes: Buffer): void {
   }
 }
 
-/** A field that some version lacks, with the way to it through arrays and structs that this version has. */
-interface Absent {
+/** A field that is absent from a version, and its path through the enclosing arrays and structs. */
+interface AbsentField {
   readonly path: readonly string[];
   readonly field: Field;
 }
 
-function absentFields(shape: Shape, version: number, path: readonly string[] = []): Absent[] {
-  return Object.entries(shape).flatMap(([name, field]): Absent[] => {
+function findAbsentFields(shape: Shape, version: number, path: readonly string[] = []): AbsentField[] {
+  return Object.entries(shape).flatMap(([name, field]): AbsentField[] => {
     const here = [...path, name];
     if (!isPresent(field.options, version)) return [{ path: here, field }];
     const inner = field.type.kind === 'array' ? field.type.of.type : field.type;
-    return inner.kind === 'struct' ? absentFields(inner.shape, version, here) : [];
+    return inner.kind === 'struct' ? findAbsentFields(inner.shape, version, here) : [];
   });
 }
 
-/** A value of the shape in which everything is default but what lies at the path. */
+/** Builds a message with `value` at `path` and defaults everywhere else. */
 function withValueAt(shape: Shape, path: readonly string[], value: unknown): { [name: string]: unknown } {
-  const row = Object.fromEntries(Object.entries(shape).map(([name, field]) => [name, defaultOf(field)]));
+  const row = Object.fromEntries(
+    Object.entries(shape).map(([name, field]) => [name, getDefaultValue(field)]),
+  );
   for (const [name, field] of Object.entries(shape)) {
-    // A field that must not be null has a default that may be: Kafka does the same.
+    // As in Kafka, a non-nullable field can have a null default.
     if (row[name] === null && field.options.nullable === undefined) row[name] = Buffer.alloc(0);
   }
   const [name, ...rest] = path;
@@ -170,11 +172,11 @@ function withValueAt(shape: Shape, path: readonly string[], value: unknown): { [
   return row;
 }
 
-function otherThanDefault(field: Field): unknown {
+function createNonDefaultValue(field: Field): unknown {
   const { type } = field;
   switch (type.kind) {
     case 'bool':
-      return defaultOf(field) !== true;
+      return getDefaultValue(field) !== true;
     case 'string':
       return 'something';
     case 'uuid':
@@ -183,42 +185,42 @@ function otherThanDefault(field: Field): unknown {
     case 'records':
       return Buffer.from('something');
     case 'array':
-      return [otherThanDefault(type.of)];
+      return [createNonDefaultValue(type.of)];
     case 'struct': {
       const [name, inner] = Object.entries(type.shape)[0] as [string, Field];
-      return { [name]: otherThanDefault(inner) };
+      return { [name]: createNonDefaultValue(inner) };
     }
     default:
       return 77;
   }
 }
 
-describe('a value that a version cannot carry', () => {
-  test('is an error that names the field, unless the field may be dropped', () => {
-    let refused = 0;
+describe('encoding a field that the version does not support', () => {
+  test('throws an error that names the field, unless the field is ignorable', () => {
+    let rejected = 0;
     let dropped = 0;
     for (const { name, shape, version, codec } of MESSAGES) {
-      for (const { path, field } of absentFields(shape, version)) {
-        const value = withValueAt(shape, path, otherThanDefault(field));
+      for (const { path, field } of findAbsentFields(shape, version)) {
+        const value = withValueAt(shape, path, createNonDefaultValue(field));
         if (field.options.ignorable === true) {
           dropped++;
-          expect(encoded(codec, value), name).toEqual(
-            encoded(codec, withValueAt(shape, path, defaultOf(field))),
+          expect(encode(codec, value), name).toEqual(
+            encode(codec, withValueAt(shape, path, getDefaultValue(field))),
           );
         } else {
-          refused++;
-          expect(() => encoded(codec, value), name).toThrow(`cannot carry ${path.at(-1)}`);
+          rejected++;
+          expect(() => encode(codec, value), name).toThrow(`cannot carry ${path.at(-1)}`);
         }
-        encoded(codec, withValueAt(shape, path, defaultOf(field)));
+        encode(codec, withValueAt(shape, path, getDefaultValue(field)));
       }
     }
-    expect(refused).toBeGreaterThan(50);
+    expect(rejected).toBeGreaterThan(50);
     expect(dropped).toBeGreaterThan(100);
   });
 });
 
 describe('default values', () => {
-  test('cannot be changed by who decodes them, as every decoding shares them', () => {
+  test('are immutable, because decoded messages share them', () => {
     const shape = struct({ topics: array(string(), { since: 1 }) }).type;
     if (shape.kind !== 'struct') throw new Error('not a struct');
     const codec = compileStruct(shape.shape, 0, false);

@@ -4,14 +4,14 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import {
-  aBatch,
   append,
+  appendMarker,
   appendVerified,
+  buildTestBatch,
   createOrders,
-  end,
-  LogWorld,
+  LogHarness,
   topicConfig,
-} from '../support/log-world.ts';
+} from '../support/log-harness.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 const CONFIG = { 'segment.bytes': '700', 'index.interval.bytes': '150' };
@@ -34,29 +34,32 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ kind: fc.constant('ABORT' as const), producerId }),
 );
 
-/** A producer's own idea of its sequence; transactional and idempotent ones have ids of their own. */
+/** Applies steps to a log and tracks sequence numbers. Idempotent and transactional producers use separate IDs. */
 class Writers {
   readonly #sequences = new Map<number, number>();
 
   run(log: PartitionLog, step: Step): void {
-    if (step.kind === 'plain') append(log, aBatch(step));
-    else if (step.kind === 'COMMIT' || step.kind === 'ABORT') end(log, step.kind, step);
+    if (step.kind === 'plain') append(log, buildTestBatch(step));
+    else if (step.kind === 'COMMIT' || step.kind === 'ABORT') appendMarker(log, step.kind, step);
     else {
       const id = step.kind === 'idempotent' ? step.producerId + 100 : step.producerId;
       const sequence = this.#sequences.get(id) ?? 0;
-      const saying = { producerId: id, sequence, count: step.count };
-      const result = step.kind === 'idempotent' ? append(log, aBatch(saying)) : appendVerified(log, saying);
+      const batchOptions = { producerId: id, sequence, count: step.count };
+      const result =
+        step.kind === 'idempotent'
+          ? append(log, buildTestBatch(batchOptions))
+          : appendVerified(log, batchOptions);
       expect(result.error).toBe('NONE');
       this.#sequences.set(id, sequence + step.count);
     }
   }
 }
 
-/** Everything a reader or producer could tell a log by. */
-function picture(log: PartitionLog) {
+/** Returns all log state that a consumer or producer can observe. */
+function captureState(log: PartitionLog) {
   const committed = log.read({ offset: 0, maxBytes: 1e9, isolation: 'committed', minOneBatch: true });
   return {
-    bytes: Buffer.concat([...log.batchesFrom(0)].map((batch) => batch.whole)).toString('base64'),
+    bytes: Buffer.concat([...log.batchesFrom(0)].map((batch) => batch.batchBytes)).toString('base64'),
     logEndOffset: log.logEndOffset,
     lastStableOffset: log.lastStableOffset,
     segments: log.segments().map((segment) => segment.baseOffset),
@@ -66,33 +69,33 @@ function picture(log: PartitionLog) {
   };
 }
 
-async function withWorld(run: (world: LogWorld) => Promise<void>): Promise<void> {
-  const world = new LogWorld();
-  world.topicConfig = () => topicConfig(CONFIG);
+async function withHarness(run: (harness: LogHarness) => Promise<void>): Promise<void> {
+  const harness = new LogHarness();
+  harness.topicConfig = () => topicConfig(CONFIG);
   try {
-    await run(world);
+    await run(harness);
   } finally {
-    world.remove();
+    harness.remove();
   }
 }
 
-test('a log closed in order opens as it was, and byte for byte the same when it was not', async () => {
+test('reopens a log with identical bytes and state after a clean or unclean shutdown', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 40 }), fc.boolean(), async (steps, isClean) => {
-      await withWorld(async (world) => {
-        const manager = await world.open();
+      await withHarness(async (harness) => {
+        const manager = await harness.open();
         const log = createOrders(manager, CONFIG);
         const writers = new Writers();
         for (const each of steps) writers.run(log, each);
-        const before = picture(log);
+        const before = captureState(log);
         await manager.close();
         if (!isClean) {
-          rmSync(join(world.directory, '.kafka_cleanshutdown'));
-          rmSync(join(world.directory, 'recovery-point-offset-checkpoint'));
+          rmSync(join(harness.directory, '.kafka_cleanshutdown'));
+          rmSync(join(harness.directory, 'recovery-point-offset-checkpoint'));
         }
-        const again = await world.open();
+        const again = await harness.open();
         const found = again.get(ORDERS);
-        expect(found === undefined ? undefined : picture(found)).toEqual(before);
+        expect(found === undefined ? undefined : captureState(found)).toEqual(before);
         await again.close();
       });
     }),
@@ -100,38 +103,38 @@ test('a log closed in order opens as it was, and byte for byte the same when it 
   );
 });
 
-test('after a crash that tore the tail anywhere, exactly the batches before it are there', async () => {
+test('recovers exactly the complete batches after a torn write at any position', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(step, { minLength: 1, maxLength: 30 }),
       fc.double({ min: 0, max: 1, noNaN: true }),
-      async (steps, where) => {
-        await withWorld(async (world) => {
-          const manager = await world.open();
+      async (steps, fraction) => {
+        await withHarness(async (harness) => {
+          const manager = await harness.open();
           const log = createOrders(manager, CONFIG);
           const writers = new Writers();
-          // What the log looked like after each step, so that the state a torn tail leaves is known.
-          const pictures = [picture(log)];
+          // Record the state after each step. Recovery must return to one of these states.
+          const states = [captureState(log)];
           for (const each of steps) {
             writers.run(log, each);
-            pictures.push(picture(log));
+            states.push(captureState(log));
           }
           await manager.close();
-          rmSync(join(world.directory, '.kafka_cleanshutdown'));
-          rmSync(join(world.directory, 'recovery-point-offset-checkpoint'));
+          rmSync(join(harness.directory, '.kafka_cleanshutdown'));
+          rmSync(join(harness.directory, 'recovery-point-offset-checkpoint'));
           const logs = readdirSync(log.directory).filter((name) => name.endsWith('.log'));
           const last = join(log.directory, logs.at(-1) ?? '');
-          truncateSync(last, Math.floor(statSync(last).size * where));
+          truncateSync(last, Math.floor(statSync(last).size * fraction));
 
-          const again = await world.open();
+          const again = await harness.open();
           const found = again.get(ORDERS);
           if (found === undefined) throw new Error('the partition is gone');
-          const recovered = picture(found);
-          const expected = pictures.findLast(({ logEndOffset }) => logEndOffset === found.logEndOffset);
-          // An empty last segment stays where the crash left it.
+          const recovered = captureState(found);
+          const expected = states.findLast(({ logEndOffset }) => logEndOffset === found.logEndOffset);
+          // Ignore the segment layout, because recovery keeps an empty last segment.
           const { segments: _, found: __, ...rest } = expected ?? {};
           expect(recovered).toMatchObject(rest);
-          expect(append(found, aBatch()).baseOffset).toBe(found.logEndOffset - 1);
+          expect(append(found, buildTestBatch()).baseOffset).toBe(found.logEndOffset - 1);
           await again.close();
         });
       },

@@ -1,16 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { recordViews } from '#core/inspect/record-views.ts';
-import type { RecordSlice } from '#core/lab-api/views.ts';
+import { readRecordViews } from '#core/inspect/record-views.ts';
+import type { RecordSlice } from '#core/lab-api/views/lab-views.ts';
+import { CODEC } from '#core/protocol/compression/compression.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
-import { CODEC } from '#core/protocol/records/compression.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 
-/** Distances between the offsets of its records: compaction leaves holes. */
+/** Distances between consecutive record offsets, simulating gaps left by compaction. */
 const steps = fc.array(fc.integer({ min: 1, max: 5 }), { minLength: 501, maxLength: 900 });
 const BASE = 1_000;
 
-function batchOf(distances: readonly number[], codec: number): { batch: RecordBatch; offsets: number[] } {
+function buildSparseBatch(
+  distances: readonly number[],
+  codec: number,
+): { batch: RecordBatch; offsets: number[] } {
   let offsetDelta = -1;
   const records = distances.map((by, i) => {
     offsetDelta += by;
@@ -20,24 +23,24 @@ function batchOf(distances: readonly number[], codec: number): { batch: RecordBa
   return { batch, offsets: records.map((record) => BASE + record.offsetDelta) };
 }
 
-const reading = { topic: null, breathe: () => undefined };
+const reading = { topic: null, yieldIfDue: () => undefined };
 
 interface Page {
   readonly offsets: readonly number[];
   readonly slice: RecordSlice;
 }
 
-async function page(
+async function readPage(
   batch: RecordBatch,
-  asked: { readonly from: number; readonly direction: 'up' | 'down'; readonly recordsMax: number },
+  query: { readonly from: number; readonly direction: 'up' | 'down'; readonly recordsMax: number },
 ): Promise<Page> {
-  const isDown = asked.direction === 'down';
-  const { records, slice } = await recordViews(
+  const isDown = query.direction === 'down';
+  const { records, slice } = await readRecordViews(
     batch,
     {
-      fromOffset: isDown ? 0 : asked.from,
-      untilOffset: isDown ? asked.from : Infinity,
-      recordsMax: asked.recordsMax,
+      fromOffset: isDown ? 0 : query.from,
+      untilOffset: isDown ? query.from : Infinity,
+      recordsMax: query.recordsMax,
       isDown,
     },
     reading,
@@ -46,8 +49,8 @@ async function page(
   return { offsets: records.map(({ offset }) => offset), slice };
 }
 
-describe('a large batch that is read page by page', () => {
-  test('from any place to both ends gives every record exactly once', async () => {
+describe('paging through a large batch', () => {
+  test('returns every record exactly once when paging in both directions from any offset', async () => {
     await fc.assert(
       fc.asyncProperty(
         steps,
@@ -55,24 +58,24 @@ describe('a large batch that is read page by page', () => {
         fc.integer({ min: 20, max: 700 }),
         fc.constantFrom(CODEC.none, CODEC.gzip),
         async (distances, part, recordsMax, codec) => {
-          const { batch, offsets } = batchOf(distances, codec);
+          const { batch, offsets } = buildSparseBatch(distances, codec);
           const begin = BASE + Math.floor(part * (batch.lastOffset - BASE));
           const up: Page[] = [];
           for (let from = begin; from <= batch.lastOffset; from = (up.at(-1)?.slice.to ?? from) + 1)
-            up.push(await page(batch, { from, direction: 'up', recordsMax }));
+            up.push(await readPage(batch, { from, direction: 'up', recordsMax }));
           const down: Page[] = [];
           for (let from = begin - 1; from >= BASE; from = (down.at(-1)?.slice.from ?? from) - 1)
-            down.push(await page(batch, { from, direction: 'down', recordsMax }));
+            down.push(await readPage(batch, { from, direction: 'down', recordsMax }));
           const pages = [...down.toReversed(), ...up];
-          expect(pages.flatMap((one) => one.offsets)).toEqual(offsets);
+          expect(pages.flatMap((result) => result.offsets)).toEqual(offsets);
           let index = 0;
           let next = BASE;
-          for (const { offsets: some, slice } of pages) {
-            expect(some.length).toBeLessThanOrEqual(recordsMax);
+          for (const { offsets: pageOffsets, slice } of pages) {
+            expect(pageOffsets.length).toBeLessThanOrEqual(recordsMax);
             expect(slice.from).toBe(next);
             expect(slice.index).toBe(index);
             next = slice.to + 1;
-            index += some.length;
+            index += pageOffsets.length;
           }
           expect(next).toBe(batch.lastOffset + 1);
         },

@@ -1,19 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { DecodeError } from '#core/protocol/reader.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { CODEC, CODECS, compressAsync, decompressAsync } from '#core/protocol/compression/compression.ts';
+import { CompressionError } from '#core/protocol/compression/compression-error.ts';
 import { buildBatchAsync } from '#core/protocol/records/batch-builder.ts';
 import { openRecordsAsync, readRecordsAsync, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
-import { batchesIn } from '#core/protocol/records/batch-scanner.ts';
-import { CODEC, CODECS, compressAsync, decompressAsync } from '#core/protocol/records/compression.ts';
-import { CompressionError } from '#core/protocol/records/compression-error.ts';
+import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
 import { readMarker } from '#core/protocol/records/control-record.ts';
 import { LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { kafkaSegments } from '../support/kafka-batches.ts';
-import { COMMIT_MARKER } from '../support/record-vectors.ts';
+import { loadKafkaSegments } from '../support/kafka-batches.ts';
+import { COMMIT_MARKER } from '../support/protocol/record-vectors.ts';
 
 const codec = fc.constantFrom(...CODECS.map((name) => CODEC[name]));
-const packing = fc.constantFrom(CODEC.gzip, CODEC.snappy, CODEC.lz4, CODEC.zstd);
+const compressionCodec = fc.constantFrom(CODEC.gzip, CODEC.snappy, CODEC.lz4, CODEC.zstd);
 const bytes = fc.uint8Array({ maxLength: 300 }).map((array) => Buffer.from(array));
 const repetitive = fc
   .tuple(bytes, fc.nat(2000))
@@ -31,26 +31,26 @@ const record = fc.record({
 const batchInit = fc.record({
   records: fc.array(record, { minLength: 1, maxLength: 30 }),
   codec,
-  // The last record's offset has to be exact too.
+  // The last record's offset must also be a safe integer.
   baseOffset: fc.maxSafeNat().map((n) => Math.min(n, Number.MAX_SAFE_INTEGER - 1_000_000)),
 });
 
-/** Bytes with some of them changed, cut, or put in. */
-function damaged(original: Buffer, damage: readonly (readonly [number, number])[], keep: number): Buffer {
+/** Returns a copy truncated to the fraction `keep`, with the given bytes XORed. */
+function corrupt(original: Buffer, corruption: readonly (readonly [number, number])[], keep: number): Buffer {
   const copy = Buffer.from(original.subarray(0, Math.ceil(original.length * keep)));
-  for (const [at, value] of damage) {
+  for (const [at, value] of corruption) {
     const i = at % Math.max(copy.length, 1);
     copy[i] = (copy[i] ?? 0) ^ value;
   }
   return copy;
 }
-const damage = fc.tuple(
+const corruption = fc.tuple(
   fc.array(fc.tuple(fc.nat(1_000_000), fc.integer({ min: 1, max: 255 })), { maxLength: 4 }),
   fc.oneof({ weight: 3, arbitrary: fc.constant(1) }, fc.double({ min: 0, max: 1, noNaN: true })),
 );
 
-/** What reading came to: a value, or the name of the error; anything but a DecodeError is passed on. */
-async function outcome(read: () => Promise<unknown>): Promise<string> {
+/** Runs `read` and returns 'value' or 'DecodeError'. Rethrows any other error. */
+async function tryDecode(read: () => Promise<unknown>): Promise<string> {
   try {
     await read();
     return 'value';
@@ -61,7 +61,7 @@ async function outcome(read: () => Promise<unknown>): Promise<string> {
 }
 
 describe('record batches', () => {
-  test('give back every record, in every codec', async () => {
+  test('round-trip every record with every codec', async () => {
     await fc.assert(
       fc.asyncProperty(batchInit, async (init) => {
         const batch = new RecordBatch(await buildBatchAsync(init));
@@ -82,13 +82,13 @@ describe('record batches', () => {
     );
   });
 
-  test('that are damaged are read or refused, never anything else', async () => {
+  test('decode or throw DecodeError when corrupt', async () => {
     await fc.assert(
-      fc.asyncProperty(batchInit, damage, async (init, [changes, keep]) => {
-        const run = damaged(await buildBatchAsync(init), changes, keep);
-        await outcome(async () => {
-          for (const batch of batchesIn(run)) {
-            readsLikeItsHeader(batch);
+      fc.asyncProperty(batchInit, corruption, async (init, [changes, keep]) => {
+        const run = corrupt(await buildBatchAsync(init), changes, keep);
+        await tryDecode(async () => {
+          for (const batch of iterateBatches(run)) {
+            expectSizeMatchesHeader(batch);
             const cursor = await openRecordsAsync(batch, 1_000_000);
             while (cursor.next()) cursor.record();
             if (batch.codec === CODEC.none) readMarker(batch);
@@ -99,7 +99,7 @@ describe('record batches', () => {
     );
   });
 
-  test('of random bytes are refused', async () => {
+  test('decode or throw DecodeError when the payload is random', async () => {
     const header = Buffer.from(COMMIT_MARKER, 'hex').subarray(0, 61);
     await fc.assert(
       fc.asyncProperty(bytes, fc.nat(40), codec, async (body, count, number) => {
@@ -107,26 +107,26 @@ describe('record batches', () => {
         run.writeInt32BE(run.length - 12, 8);
         run.writeInt16BE(number, 21);
         run.writeInt32BE(count, 57);
-        await outcome(() => readRecordsAsync(new RecordBatch(run)));
+        await tryDecode(() => readRecordsAsync(new RecordBatch(run)));
       }),
       { numRuns: 1000 },
     );
   });
 });
 
-function readsLikeItsHeader(batch: RecordBatch): void {
-  expect(batch.whole.length).toBe(batch.size);
+function expectSizeMatchesHeader(batch: RecordBatch): void {
+  expect(batch.batchBytes.length).toBe(batch.size);
   expect(batch.payload.length).toBe(batch.size - 61);
 }
 
-describe('messages of old versions', () => {
-  const segments = kafkaSegments('old-formats');
-  test('that are damaged are read or refused, never anything else', async () => {
+describe('legacy messages', () => {
+  const segments = loadKafkaSegments('old-formats');
+  test('decode or throw DecodeError when corrupt', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...segments), damage, async (segment, [changes, keep]) => {
-        const run = damaged(segment.bytes, changes, keep);
-        await outcome(async () => {
-          for (const batch of batchesIn(run)) {
+      fc.asyncProperty(fc.constantFrom(...segments), corruption, async (segment, [changes, keep]) => {
+        const run = corrupt(segment.bytes, changes, keep);
+        await tryDecode(async () => {
+          for (const batch of iterateBatches(run)) {
             if (batch.magic < 2) readLegacyRecords(new LegacyMessage(run, batch.start), 100_000);
           }
         });
@@ -136,18 +136,18 @@ describe('messages of old versions', () => {
   });
 });
 
-describe('codecs', () => {
-  test('never produce more than they may, whatever they are given', async () => {
+describe('compression codecs', () => {
+  test('never decompress corrupt input beyond the size limit', async () => {
     await fc.assert(
       fc.asyncProperty(
-        packing,
+        compressionCodec,
         repetitive,
-        damage,
+        corruption,
         fc.nat(5000),
         async (number, input, [changes, keep], maxSize) => {
-          const packed = damaged(await compressAsync(number, input), changes, keep);
+          const compressed = corrupt(await compressAsync(number, input), changes, keep);
           try {
-            expect((await decompressAsync(number, packed, maxSize)).length).toBeLessThanOrEqual(maxSize);
+            expect((await decompressAsync(number, compressed, maxSize)).length).toBeLessThanOrEqual(maxSize);
           } catch (error) {
             expect(error).toBeInstanceOf(CompressionError);
           }
@@ -157,10 +157,10 @@ describe('codecs', () => {
     );
   });
 
-  test('refuse random bytes', async () => {
+  test('decompress random bytes or throw DecodeError', async () => {
     await fc.assert(
-      fc.asyncProperty(packing, bytes, async (number, input) => {
-        await outcome(() => decompressAsync(number, input, 1_000_000));
+      fc.asyncProperty(compressionCodec, bytes, async (number, input) => {
+        await tryDecode(() => decompressAsync(number, input, 1_000_000));
       }),
       { numRuns: 1000 },
     );

@@ -1,27 +1,28 @@
 /**
- * The transaction coordinator against a small model of what EndTxn, InitProducerId and AddPartitionsToTxn promise, under random
- * requests, refused appends, timeouts and crashes. After every command a fresh replay of the log must equal memory.
+ * Checks the transaction coordinator against a model of EndTxn, InitProducerId and AddPartitionsToTxn under random
+ * requests, failed appends, timeouts and crashes. After every command, replaying the log must reproduce the in-memory
+ * state (INV-10).
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { CoordinatorTimer } from '#core/coordinator/runtime/timer.ts';
+import { CoordinatorTimer } from '#core/coordinator/runtime/coordinator-timer.ts';
 import { TransactionShard } from '#core/coordinator/transaction/transaction-shard.ts';
 import type { TransactionState } from '#core/coordinator/transaction/transaction-state.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
-import { TransactionWorld } from '../support/transaction-world.ts';
+import { TransactionHarness } from '../support/coordinator/transaction-harness.ts';
 
 const MARKER_DELAY_MS = 10;
 const TIMEOUT_MS = 5000;
 
-/** One transactional id, as simply as it can be told. */
-interface Id {
+/** Model state of one transactional ID. */
+interface TransactionModel {
   producerId: number;
   epoch: number;
-  /** The epoch before, when its owner may ask again; −1 otherwise. */
+  /** Previous epoch if the producer may retry with it, otherwise -1. */
   last: number;
   state: TransactionState;
   partitions: Set<number>;
-  /** A fencing under version 1 could not be written: the epoch was raised in memory, and is not raised again. */
+  /** Whether a TV1 fencing append failed. The epoch was bumped in memory and is not bumped again. */
   isFencedInMemory: boolean;
   /** The epoch in the newest record. */
   storedEpoch: number;
@@ -29,20 +30,20 @@ interface Id {
 
 interface Model {
   readonly version: 1 | 2;
-  readonly ids: Map<string, Id>;
+  readonly ids: Map<string, TransactionModel>;
   readonly producerIds: Set<number>;
 }
 
 interface Real {
-  readonly world: TransactionWorld;
+  readonly world: TransactionHarness;
 }
 
 type Command = fc.AsyncCommand<Model, Real>;
 
-const isBusy = ({ state }: Id): boolean => state.startsWith('Prepare');
-const isOver = ({ state }: Id): boolean => state.startsWith('Complete');
+const isPreparing = ({ state }: TransactionModel): boolean => state.startsWith('Prepare');
+const isComplete = ({ state }: TransactionModel): boolean => state.startsWith('Complete');
 
-function prepare(id: Id, commit: boolean, raise: boolean): void {
+function prepare(id: TransactionModel, commit: boolean, raise: boolean): void {
   if (raise) {
     id.last = id.epoch;
     id.epoch++;
@@ -53,12 +54,12 @@ function prepare(id: Id, commit: boolean, raise: boolean): void {
   if (id.partitions.size === 0) complete(id);
 }
 
-function complete(id: Id): void {
+function complete(id: TransactionModel): void {
   id.state = id.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort';
   id.partitions = new Set();
 }
 
-function fence(id: Id, version: 1 | 2): void {
+function fence(id: TransactionModel, version: 1 | 2): void {
   if (version === 1) {
     if (!id.isFencedInMemory) id.epoch++;
     id.last = -1;
@@ -68,13 +69,13 @@ function fence(id: Id, version: 1 | 2): void {
 
 const epochs = fc.constantFrom(-2, -1, 0, 0, 0, 1);
 const names = fc.constantFrom('tx-a', 'tx-b');
-/** The next append is refused. */
-const refused = fc.oneof(
+/** Whether the next log append fails. */
+const appendFailure = fc.oneof(
   { weight: 5, arbitrary: fc.constant(false) },
   { weight: 1, arbitrary: fc.constant(true) },
 );
 
-abstract class Request implements Command {
+abstract class RequestCommand implements Command {
   readonly name: string;
   readonly isRefused: boolean;
 
@@ -90,26 +91,26 @@ abstract class Request implements Command {
   async run(model: Model, real: Real): Promise<void> {
     if (this.isRefused) real.world.log.refusals.push('NOT_ENOUGH_REPLICAS');
     const before = real.world.records().length;
-    this.ask(model, real.world);
+    this.send(model, real.world);
     if (this.isRefused && real.world.log.refusals.length === 0) {
       expect(real.world.records()).toHaveLength(before);
     }
     real.world.log.refusals.length = 0;
-    compare(model, real.world);
+    expectMatchesModel(model, real.world);
   }
 
-  abstract ask(model: Model, world: TransactionWorld): void;
+  abstract send(model: Model, harness: TransactionHarness): void;
   abstract toString(): string;
 }
 
-/** What is answered when nothing stands in the way, or the append does. */
-function unlessRefused(request: Request, change: () => void): ErrorName {
+/** Applies `change` unless the append is set to fail, and returns the expected error. */
+function applyUnlessAppendFails(request: RequestCommand, change: () => void): ErrorName {
   if (request.isRefused) return 'COORDINATOR_NOT_AVAILABLE';
   change();
   return 'NONE';
 }
 
-class Init extends Request {
+class Init extends RequestCommand {
   readonly expected: 'nobody' | number;
 
   constructor(name: string, expected: 'nobody' | number, isRefused: boolean) {
@@ -117,33 +118,33 @@ class Init extends Request {
     this.expected = expected;
   }
 
-  ask(model: Model, world: TransactionWorld): void {
+  send(model: Model, harness: TransactionHarness): void {
     const id = model.ids.get(this.name);
     const expected =
       this.expected === 'nobody' || id === undefined
         ? { producerId: -1, producerEpoch: -1 }
         : { producerId: id.producerId, producerEpoch: id.epoch + this.expected };
-    // An epoch of −1 means "none": such a pair is refused before the coordinator looks.
+    // Epoch -1 means "none". With a real producer ID, it fails request validation.
     if (expected.producerId !== -1 && expected.producerEpoch === -1) return;
     const request = { transactionalId: this.name, timeoutMs: TIMEOUT_MS, ...expected };
-    const answer = world.coordinator.initProducerId(request);
-    expect(answer.error).toBe(this.predict(model, id, expected.producerEpoch, answer.producerId));
-    if (answer.error !== 'NONE') return;
-    expect(answer).toMatchObject({ producerEpoch: model.ids.get(this.name)?.epoch });
+    const response = harness.coordinator.initProducerId(request);
+    expect(response.error).toBe(this.predict(model, id, expected.producerEpoch, response.producerId));
+    if (response.error !== 'NONE') return;
+    expect(response).toMatchObject({ producerEpoch: model.ids.get(this.name)?.epoch });
   }
 
-  predict(model: Model, id: Id | undefined, expected: number, answered: number): ErrorName {
+  predict(model: Model, id: TransactionModel | undefined, expected: number, allocatedId: number): ErrorName {
     if (id === undefined) {
-      return unlessRefused(this, () => {
-        expect(model.producerIds.has(answered)).toBe(false);
-        model.producerIds.add(answered);
-        const fresh = { producerId: answered, epoch: 0, last: -1, partitions: new Set<number>() };
+      return applyUnlessAppendFails(this, () => {
+        expect(model.producerIds.has(allocatedId)).toBe(false);
+        model.producerIds.add(allocatedId);
+        const fresh = { producerId: allocatedId, epoch: 0, last: -1, partitions: new Set<number>() };
         model.ids.set(this.name, { ...fresh, state: 'Empty', isFencedInMemory: false, storedEpoch: 0 });
       });
     }
-    if (isBusy(id)) return 'CONCURRENT_TRANSACTIONS';
+    if (isPreparing(id)) return 'CONCURRENT_TRANSACTIONS';
     if (id.state === 'Ongoing') {
-      const error = unlessRefused(this, () => fence(id, model.version));
+      const error = applyUnlessAppendFails(this, () => fence(id, model.version));
       if (error !== 'NONE' && model.version === 1) {
         if (!id.isFencedInMemory) id.epoch++;
         id.isFencedInMemory = true;
@@ -152,7 +153,7 @@ class Init extends Request {
       return error === 'NONE' ? 'CONCURRENT_TRANSACTIONS' : error;
     }
     if (expected !== -1 && expected !== id.epoch && expected !== id.last) return 'PRODUCER_FENCED';
-    return unlessRefused(this, () => {
+    return applyUnlessAppendFails(this, () => {
       if (expected === -1 || expected === id.epoch) {
         id.last = expected;
         id.epoch++;
@@ -168,7 +169,7 @@ class Init extends Request {
   }
 }
 
-class Add extends Request {
+class Add extends RequestCommand {
   readonly epochBy: number;
   readonly partition: number;
 
@@ -178,9 +179,9 @@ class Add extends Request {
     this.partition = partition;
   }
 
-  ask(model: Model, world: TransactionWorld): void {
+  send(model: Model, harness: TransactionHarness): void {
     const id = model.ids.get(this.name);
-    const error = world.coordinator.addPartitions({
+    const error = harness.coordinator.addPartitions({
       transactionalId: this.name,
       producerId: id?.producerId ?? 1,
       producerEpoch: (id?.epoch ?? 0) + this.epochBy,
@@ -190,12 +191,12 @@ class Add extends Request {
     expect(error).toBe(this.predict(id));
   }
 
-  predict(id: Id | undefined): ErrorName {
+  predict(id: TransactionModel | undefined): ErrorName {
     if (id === undefined) return 'INVALID_PRODUCER_ID_MAPPING';
-    if (isBusy(id)) return 'CONCURRENT_TRANSACTIONS';
+    if (isPreparing(id)) return 'CONCURRENT_TRANSACTIONS';
     if (this.epochBy !== 0) return 'PRODUCER_FENCED';
     if (id.state === 'Ongoing' && id.partitions.has(this.partition)) return 'NONE';
-    return unlessRefused(this, () => {
+    return applyUnlessAppendFails(this, () => {
       id.state = 'Ongoing';
       id.storedEpoch = id.epoch;
       id.partitions.add(this.partition);
@@ -207,7 +208,7 @@ class Add extends Request {
   }
 }
 
-class End extends Request {
+class End extends RequestCommand {
   readonly epochBy: number;
   readonly commit: boolean;
   readonly requestVersion: 0 | 2;
@@ -219,35 +220,35 @@ class End extends Request {
     this.requestVersion = requestVersion;
   }
 
-  ask(model: Model, world: TransactionWorld): void {
+  send(model: Model, harness: TransactionHarness): void {
     const id = model.ids.get(this.name);
-    const answer = world.coordinator.endTransaction({
+    const response = harness.coordinator.endTransaction({
       transactionalId: this.name,
       producerId: id?.producerId ?? 1,
       producerEpoch: (id?.epoch ?? 0) + this.epochBy,
       commit: this.commit,
       transactionVersion: this.requestVersion,
     });
-    expect(answer.error).toBe(this.predict(id));
-    if (answer.error === 'NONE' && this.requestVersion === 2) {
-      expect(answer).toMatchObject({ producerId: id?.producerId, producerEpoch: id?.epoch });
+    expect(response.error).toBe(this.predict(id));
+    if (response.error === 'NONE' && this.requestVersion === 2) {
+      expect(response).toMatchObject({ producerId: id?.producerId, producerEpoch: id?.epoch });
     }
   }
 
-  predict(id: Id | undefined): ErrorName {
+  predict(id: TransactionModel | undefined): ErrorName {
     if (id === undefined) return 'INVALID_PRODUCER_ID_MAPPING';
     const isOutcome = id.state === (this.commit ? 'CompleteCommit' : 'CompleteAbort');
     if (this.requestVersion === 0) {
       if (this.epochBy !== 0) return 'PRODUCER_FENCED';
-      if (isBusy(id)) return 'CONCURRENT_TRANSACTIONS';
-      if (id.state === 'Ongoing') return unlessRefused(this, () => prepare(id, this.commit, false));
+      if (isPreparing(id)) return 'CONCURRENT_TRANSACTIONS';
+      if (id.state === 'Ongoing') return applyUnlessAppendFails(this, () => prepare(id, this.commit, false));
       return isOutcome ? 'NONE' : 'INVALID_TXN_STATE';
     }
-    if (isBusy(id)) return 'CONCURRENT_TRANSACTIONS';
-    if (this.epochBy !== 0 && !(isOver(id) && this.epochBy === -1)) return 'PRODUCER_FENCED';
+    if (isPreparing(id)) return 'CONCURRENT_TRANSACTIONS';
+    if (this.epochBy !== 0 && !(isComplete(id) && this.epochBy === -1)) return 'PRODUCER_FENCED';
     if (this.epochBy === -1) return isOutcome ? 'NONE' : 'INVALID_TXN_STATE';
     if (id.state !== 'Ongoing' && this.commit) return 'INVALID_TXN_STATE';
-    return unlessRefused(this, () => prepare(id, this.commit, true));
+    return applyUnlessAppendFails(this, () => prepare(id, this.commit, true));
   }
 
   toString(): string {
@@ -266,13 +267,13 @@ class Wait implements Command {
     return true;
   }
 
-  async run(model: Model, { world }: Real): Promise<void> {
-    await world.clock.advance(this.ms);
+  async run(model: Model, { world: harness }: Real): Promise<void> {
+    await harness.clock.advance(this.ms);
     for (const id of model.ids.values()) {
       if (this.ms > 2 * TIMEOUT_MS && id.state === 'Ongoing') fence(id, model.version);
-      if (isBusy(id)) complete(id);
+      if (isPreparing(id)) complete(id);
     }
-    compare(model, world);
+    expectMatchesModel(model, harness);
   }
 
   toString(): string {
@@ -285,14 +286,14 @@ class Crash implements Command {
     return true;
   }
 
-  async run(model: Model, { world }: Real): Promise<void> {
-    await world.restart();
+  async run(model: Model, { world: harness }: Real): Promise<void> {
+    await harness.restart();
     for (const id of model.ids.values()) {
       id.last = -1;
       id.epoch = id.storedEpoch;
       id.isFencedInMemory = false;
     }
-    compare(model, world);
+    expectMatchesModel(model, harness);
   }
 
   toString(): string {
@@ -300,27 +301,27 @@ class Crash implements Command {
   }
 }
 
-/** Memory equals the model, and the log replayed by itself equals memory. */
-function compare(model: Model, world: TransactionWorld): void {
+/** Asserts that both the in-memory state and the replayed log match the model. */
+function expectMatchesModel(model: Model, harness: TransactionHarness): void {
   const replayed = new TransactionShard({
     partition: 0,
     coordinatorEpoch: 0,
-    timer: new CoordinatorTimer(world.clock),
+    timer: new CoordinatorTimer(harness.clock),
     onLoaded: () => undefined,
   });
-  world.records().forEach((metadata, offset) => {
+  harness.records().forEach((metadata, offset) => {
     if (metadata === null) return;
     const record = { transactionalId: metadata.transactionalId, metadata, version: 1 };
     replayed.replay(record, { offset, timestampMs: 0, producerId: -1, producerEpoch: -1 });
   });
-  expect(world.coordinator.transactions()).toHaveLength(model.ids.size);
+  expect(harness.coordinator.transactions()).toHaveLength(model.ids.size);
   for (const [name, id] of model.ids) {
-    const { transaction } = world.coordinator.describe(name);
+    const { transaction } = harness.coordinator.describe(name);
     expect(transaction).toMatchObject({
       state: id.state,
       producerId: id.producerId,
       producerEpoch: id.epoch,
-      isCompleting: isBusy(id),
+      isCompleting: isPreparing(id),
       partitions: [...id.partitions].sort().map((partition) => ({ topic: 'orders', partition })),
     });
     const stored = replayed.get(name);
@@ -338,48 +339,50 @@ function compare(model: Model, world: TransactionWorld): void {
 }
 
 const commands = [
-  fc.tuple(names, fc.oneof(fc.constant('nobody' as const), epochs), refused).map((args) => new Init(...args)),
-  fc.tuple(names, epochs, fc.nat(2), refused).map((args) => new Add(...args)),
-  fc.tuple(names, epochs, fc.nat(2), refused).map((args) => new Add(...args)),
   fc
-    .tuple(names, epochs, fc.boolean(), fc.constantFrom(0 as const, 2 as const), refused)
+    .tuple(names, fc.oneof(fc.constant('nobody' as const), epochs), appendFailure)
+    .map((args) => new Init(...args)),
+  fc.tuple(names, epochs, fc.nat(2), appendFailure).map((args) => new Add(...args)),
+  fc.tuple(names, epochs, fc.nat(2), appendFailure).map((args) => new Add(...args)),
+  fc
+    .tuple(names, epochs, fc.boolean(), fc.constantFrom(0 as const, 2 as const), appendFailure)
     .map((args) => new End(...args)),
   fc.constantFrom(15, 15, 15, 3 * TIMEOUT_MS).map((ms) => new Wait(ms)),
   fc.constant(new Crash()),
 ];
 
-describe.each([1, 2] as const)('under transaction.version %i', (version) => {
-  test('the coordinator does what the model says, and remembers what it said', async () => {
+describe.each([1, 2] as const)('transaction coordinator with transaction.version %i', (version) => {
+  test('matches the model in its responses and persisted state', async () => {
     await fc.assert(
       fc.asyncProperty(fc.commands(commands, { maxCommands: 60 }), async (plan) => {
         const settings = { 'transaction.abort.timed.out.transaction.cleanup.interval.ms': '1000' };
-        const world = new TransactionWorld(version, settings);
-        world.markerDelayMs = MARKER_DELAY_MS;
-        await world.start();
+        const harness = new TransactionHarness(version, settings);
+        harness.markerDelayMs = MARKER_DELAY_MS;
+        await harness.start();
         const setup = () => ({
           model: { version, ids: new Map(), producerIds: new Set<number>() },
-          real: { world },
+          real: { world: harness },
         });
         await fc.asyncModelRun(setup, plan);
-        world.coordinator.close();
+        harness.coordinator.close();
       }),
       { numRuns: 150 },
     );
   });
 });
 
-test('no producer id and epoch is ever given to two transactional ids, across crashes and used-up blocks', async () => {
+test('never allocates a producer ID twice across crashes and block boundaries (INV-05)', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(fc.nat(600), { minLength: 1, maxLength: 6 }), async (runs) => {
-      const world = await new TransactionWorld(2).start();
+      const harness = await new TransactionHarness(2).start();
       const seen = new Set<number>();
       let count = 0;
       for (const calls of runs) {
         for (let i = 0; i < calls; i++, count++) {
           const request = { transactionalId: null, timeoutMs: 1, producerId: -1, producerEpoch: -1 };
-          seen.add(world.coordinator.initProducerId(request).producerId);
+          seen.add(harness.coordinator.initProducerId(request).producerId);
         }
-        await world.restart();
+        await harness.restart();
       }
       expect(seen.size).toBe(count);
     }),

@@ -1,9 +1,9 @@
 import { defineConfig } from '@playwright/test';
-import { browserExecutable } from '../support/browser.ts';
+import { browserExecutable } from '../support/system/browser.ts';
 
 const executablePath = await browserExecutable();
 
-/** Draws docs/screens anew; no part of the tests. */
+/** Regenerates the screenshots in docs/screens. Not part of the test suite. */
 export default defineConfig({
   testDir: '.',
   outputDir: '../../test-results/screens',

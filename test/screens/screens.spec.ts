@@ -5,46 +5,46 @@ import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from '../e2e/lab-fixture.ts';
-import { DEMO_BUTTONS, TheatrePage } from '../e2e/pages/theatre-page.ts';
+import { DEMO_BUTTONS, LabPage } from '../e2e/pages/lab-page.ts';
 
 const DIRECTORY = fileURLToPath(new URL('../../docs/screens', import.meta.url));
 const FIXTURES = fileURLToPath(new URL('../fixtures', import.meta.url));
-/** Words of both languages. */
-const CENSUS = /^(Census|전수 조사)$/;
-const CENSUS_START = /^(Count every offset|모든 오프셋 세기)$/;
+/** Patterns that match the labels in both languages. */
+const SUMMARY_TAB = /^(Census|전수 조사)$/;
+const SUMMARY_BUTTON = /^(Count every offset|모든 오프셋 세기)$/;
 const ABORTED = /aborted|중단됨/;
-/** Landing records and driven posts have come to rest. */
-const REST_MS = 1100;
+/** Time for the record and marker animations to finish. */
+const ANIMATION_MS = 1100;
 
-interface Look {
+interface Appearance {
   readonly language: 'en' | 'ko';
   readonly theme: 'dark' | 'light';
 }
 
-const LOOKS: readonly Look[] = [
+const APPEARANCES: readonly Appearance[] = [
   { language: 'en', theme: 'dark' },
   { language: 'en', theme: 'light' },
   { language: 'ko', theme: 'dark' },
   { language: 'ko', theme: 'light' },
 ];
-const [FIRST_LOOK] = LOOKS as [Look];
+const [DEFAULT_APPEARANCE] = APPEARANCES as [Appearance];
 
-/** Keeps the choice as the window does; it holds from the next opening on. */
-async function chooseLook(page: Page, look: Look): Promise<void> {
-  await page.evaluate((saved) => localStorage.setItem('fencepost.window', JSON.stringify(saved)), look);
+/** Stores the language and theme, then reloads the page to apply them. */
+async function setAppearance(page: Page, appearance: Appearance): Promise<void> {
+  await page.evaluate((saved) => localStorage.setItem('fencepost.window', JSON.stringify(saved)), appearance);
   await page.reload();
-  await expect(page.locator('html')).toHaveAttribute('data-theme', look.theme);
+  await expect(page.locator('html')).toHaveAttribute('data-theme', appearance.theme);
 }
 
-async function picture(page: Page, name: string, { language, theme }: Look): Promise<void> {
+async function takeScreenshot(page: Page, name: string, { language, theme }: Appearance): Promise<void> {
   await page.mouse.move(720, 60);
-  await page.waitForTimeout(REST_MS);
+  await page.waitForTimeout(ANIMATION_MS);
   await page.screenshot({ path: path.join(DIRECTORY, `${name}-${language}-${theme}.png`) });
 }
 
-/** The area at a place of the rail, in any language. */
-async function goTo(page: Page, place: 1 | 2 | 3 | 7): Promise<void> {
-  await page.keyboard.press(String(place));
+/** Opens an area by its number key, which works in any language. */
+async function goTo(page: Page, areaNumber: 1 | 2 | 3 | 7): Promise<void> {
+  await page.keyboard.press(String(areaNumber));
 }
 
 async function openPath(page: Page, file: string): Promise<void> {
@@ -59,87 +59,87 @@ async function openPath(page: Page, file: string): Promise<void> {
 
 for (const version of [2, 1] as const) {
   test(`the demo under transaction.version ${version}`, async ({ page, lab }) => {
-    const theatre = new TheatrePage(page);
-    await theatre.open(lab.url);
-    await chooseLook(page, FIRST_LOOK);
-    await theatre.chooseTransactionVersion(version);
-    await expect(theatre.step(DEMO_BUTTONS[0])).toBeEnabled();
-    await picture(page, `theatre-step-0-tv${version}`, FIRST_LOOK);
-    await theatre.playByButtons(async (step) => {
+    const labPage = new LabPage(page);
+    await labPage.open(lab.url);
+    await setAppearance(page, DEFAULT_APPEARANCE);
+    await labPage.chooseTransactionVersion(version);
+    await expect(labPage.step(DEMO_BUTTONS[0])).toBeEnabled();
+    await takeScreenshot(page, `theatre-step-0-tv${version}`, DEFAULT_APPEARANCE);
+    await labPage.playDemo(async (step) => {
       const name = step > 6 ? `theatre-refused-tv${version}` : `theatre-step-${step}-tv${version}`;
-      await picture(page, name, FIRST_LOOK);
+      await takeScreenshot(page, name, DEFAULT_APPEARANCE);
     });
-    for (const look of LOOKS.slice(1)) {
-      await chooseLook(page, look);
+    for (const appearance of APPEARANCES.slice(1)) {
+      await setAppearance(page, appearance);
       await page.locator('[data-primary]').click();
-      await picture(page, `theatre-refused-tv${version}`, look);
+      await takeScreenshot(page, `theatre-refused-tv${version}`, appearance);
     }
   });
 }
 
 test('the logs and the transactions after the demo', async ({ page, lab }) => {
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
-  await theatre.playByButtons();
-  for (const look of LOOKS) {
-    await chooseLook(page, look);
+  const labPage = new LabPage(page);
+  await labPage.open(lab.url);
+  await labPage.playDemo();
+  for (const appearance of APPEARANCES) {
+    await setAppearance(page, appearance);
     await expect(page.locator('[data-primary]')).toBeEnabled();
     await page
       .getByRole('gridcell', { name: /orders-0.*(COMMIT)/ })
       .last()
       .dblclick();
     await expect(page.getByRole('row', { name: /COMMIT/ }).first()).toBeVisible();
-    await picture(page, 'logs-marker', look);
+    await takeScreenshot(page, 'logs-marker', appearance);
     await goTo(page, 3);
     await page
       .getByRole('row', { name: /order-service-1/ })
       .first()
       .click();
-    await picture(page, 'transactions', look);
+    await takeScreenshot(page, 'transactions', appearance);
   }
 });
 
-test('damage, census, X-ray and evidence', async ({ page, lab }) => {
+test('corruption, offset summary, transaction trace and snapshots', async ({ page, lab }) => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-screens-'));
-  const damaged = path.join(folder, 'invoices-0');
-  fs.cpSync(path.join(FIXTURES, 'damaged/cut-last-batch/data/cut-last-batch-0'), damaged, {
+  const corrupt = path.join(folder, 'invoices-0');
+  fs.cpSync(path.join(FIXTURES, 'damaged/cut-last-batch/data/cut-last-batch-0'), corrupt, {
     recursive: true,
   });
-  const whole = path.join(folder, 'orders-0');
-  fs.cpSync(path.join(FIXTURES, 'log-dirs/txn-basic/data/orders-0'), whole, { recursive: true });
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
-  await theatre.playByButtons();
-  for (const look of LOOKS) {
-    await chooseLook(page, look);
+  const intact = path.join(folder, 'orders-0');
+  fs.cpSync(path.join(FIXTURES, 'log-dirs/txn-basic/data/orders-0'), intact, { recursive: true });
+  const labPage = new LabPage(page);
+  await labPage.open(lab.url);
+  await labPage.playDemo();
+  for (const appearance of APPEARANCES) {
+    await setAppearance(page, appearance);
     await goTo(page, 2);
-    await openPath(page, whole);
-    await page.getByRole('radio').filter({ hasText: CENSUS }).click();
-    await page.getByRole('button', { name: CENSUS_START }).click();
+    await openPath(page, intact);
+    await page.getByRole('radio').filter({ hasText: SUMMARY_TAB }).click();
+    await page.getByRole('button', { name: SUMMARY_BUTTON }).click();
     await expect(page.getByRole('grid').first()).toBeVisible();
-    await picture(page, 'logs-census', look);
-    await openPath(page, damaged);
+    await takeScreenshot(page, 'logs-census', appearance);
+    await openPath(page, corrupt);
     await page.getByRole('alert').getByRole('button').first().click();
-    await picture(page, 'logs-damaged', look);
+    await takeScreenshot(page, 'logs-damaged', appearance);
     await page.getByRole('button', { name: 'orders-0', exact: true }).first().click();
     await page.getByRole('row', { name: ABORTED }).first().click();
     await page.keyboard.press('x');
     const marker = page.getByRole('button', { name: /orders-0.*ABORT/ }).first();
     await marker.click();
-    await picture(page, 'xray', look);
+    await takeScreenshot(page, 'xray', appearance);
     await goTo(page, 7);
-    await picture(page, 'evidence', look);
+    await takeScreenshot(page, 'evidence', appearance);
   }
   fs.rmSync(folder, { recursive: true, force: true });
 });
 
-test('the free lab', async ({ page, lab }) => {
-  const theatre = new TheatrePage(page);
-  await theatre.open(lab.url);
-  await chooseLook(page, FIRST_LOOK);
-  await theatre.openFreeLab();
-  const first = await theatre.addProducer({ name: 'order-service' });
-  const second = await theatre.addProducer({ name: 'billing', transactionalId: 'billing-1' });
+test('the sandbox', async ({ page, lab }) => {
+  const labPage = new LabPage(page);
+  await labPage.open(lab.url);
+  await setAppearance(page, DEFAULT_APPEARANCE);
+  await labPage.openSandbox();
+  const first = await labPage.addProducer({ name: 'order-service' });
+  const second = await labPage.addProducer({ name: 'billing', transactionalId: 'billing-1' });
   await first.press('Begin');
   await first.press('Send');
   await first.press('Commit');
@@ -148,10 +148,10 @@ test('the free lab', async ({ page, lab }) => {
   await first.press('Begin');
   await first.press('Send');
   await second.press('Pause');
-  await theatre.twinOf(second);
-  for (const look of LOOKS) {
-    await chooseLook(page, look);
+  await labPage.startSecondInstance(second);
+  for (const appearance of APPEARANCES) {
+    await setAppearance(page, appearance);
     await page.locator('.quiet button').nth(1).click();
-    await picture(page, 'free-lab', look);
+    await takeScreenshot(page, 'free-lab', appearance);
   }
 });

@@ -1,4 +1,4 @@
-/** A child process that sends a beat every 10 ms, prints what it is told, and freezes on its pipe when asked to. */
+/** A child process that sends a heartbeat every 10 ms. On request it prints, exits or pauses by blocking on a pipe. */
 import { readSync } from 'node:fs';
 
 let beats = 0;

@@ -17,7 +17,7 @@ export interface ExpectedBatch {
   readonly sequence: number;
 }
 
-/** One record; key, value and header values as previews. */
+/** An expected record. The key, value and header values are in `formatPreview` format. */
 export interface ExpectedRecord {
   readonly offset: number;
   readonly timestamp: number;
@@ -29,7 +29,7 @@ export interface ExpectedRecord {
   readonly headers: readonly (readonly [string, string | null])[];
 }
 
-/** A segment's bytes and what they hold. */
+/** A segment's bytes and its expected batches and records. */
 export interface KafkaSegment {
   readonly name: string;
   readonly bytes: Buffer;
@@ -37,8 +37,8 @@ export interface KafkaSegment {
   readonly records: readonly ExpectedRecord[];
 }
 
-/** The segments of test/fixtures/records/`set`. */
-export function kafkaSegments(set: 'plain' | 'old-formats'): KafkaSegment[] {
+/** Loads the segments in `test/fixtures/records/<set>`. */
+export function loadKafkaSegments(set: 'plain' | 'old-formats'): KafkaSegment[] {
   const folder = new URL(`../fixtures/records/${set}/`, import.meta.url);
   const expected = JSON.parse(readFileSync(new URL('expected.json', folder), 'utf8')) as {
     readonly [name: string]: Pick<KafkaSegment, 'batches' | 'records'>;
@@ -54,8 +54,8 @@ export function kafkaSegments(set: 'plain' | 'old-formats'): KafkaSegment[] {
 const TEXT_MAX = 64;
 const HEX_MAX = 32;
 
-/** The preview of a key or value as the fixtures write it: text cut to 64 code points, or hexadecimal cut to 32 bytes. */
-export function preview(bytes: Buffer | null): string | null {
+/** Formats a key or value as the fixtures do: text truncated to 64 code points, or hex truncated to 32 bytes. */
+export function formatPreview(bytes: Buffer | null): string | null {
   if (bytes === null) return null;
   const text = bytes.toString('utf8');
   const isText = Buffer.from(text).equals(bytes) && !text.startsWith('0x') && !/\p{Cc}/u.test(text);

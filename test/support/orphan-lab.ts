@@ -1,4 +1,7 @@
-/** A lab that is about to be killed: starts a running and a frozen child, prints their pids and the watchdog's. */
+/**
+ * A stand-in lab for tests to kill. Starts a running and a paused child, and prints their and the watchdog's OS process
+ * IDs.
+ */
 import type { ChildProcess } from 'node:child_process';
 import { subscribe } from 'node:diagnostics_channel';
 import { fileURLToPath } from 'node:url';
@@ -10,13 +13,13 @@ subscribe('child_process', (message) => spawned.push((message as { process: Chil
 const host = new ProcessHost({ program: { path: child, execArgv: [] } });
 const listener = { onMessage: () => undefined, onLine: () => undefined, onExit: () => undefined };
 const running = await host.launch(listener);
-const frozen = await host.launch(listener);
-const state = await frozen.freeze();
+const paused = await host.launch(listener);
+const state = await paused.pause();
 const children = spawned.map(({ pid }) => pid);
 // Deferred, because the new watchdog receives its process list in the same tick in which it is spawned.
 subscribe('child_process', () => setImmediate(() => process.stdout.write('watchdog restarted\n')));
 process.stdout.write(
-  `${JSON.stringify({ running: running.osPid, frozen: frozen.osPid, state, watchdog: children[0], children })}\n`,
+  `${JSON.stringify({ running: running.osPid, frozen: paused.osPid, state, watchdog: children[0], children })}\n`,
 );
 if (process.argv[2] === 'throw') throw new Error('the lab has a bug');
 if (process.argv[2] === 'exit') process.exit(3);

@@ -3,12 +3,12 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** The top of the checkout. */
+/** The repository root. */
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
 /** A tracked text file. */
 export interface TrackedFile {
-  /** Relative to the top, with `/`. */
+  /** Relative to the repository root, with forward slashes. */
   readonly path: string;
   readonly text: string;
   readonly lines: readonly string[];
@@ -25,8 +25,8 @@ function listFiles(): string[] {
     .filter(Boolean);
 }
 
-/** Code, styles and documents under version control (or about to be), fixtures left out. */
-export function trackedFiles(): readonly TrackedFile[] {
+/** Returns all code, style and Markdown files that Git does not ignore, excluding fixtures. */
+export function readTrackedFiles(): readonly TrackedFile[] {
   cached ??= listFiles()
     .filter((file) => (CODE.test(file) || file.endsWith('.md')) && !file.startsWith('test/fixtures/'))
     .filter((file) => fs.existsSync(path.join(ROOT, file)))

@@ -1,14 +1,14 @@
-/** Scenarios about groups whose answers and records were taken from Apache Kafka 4.3.1, played against the broker here. */
+/** Replays group scenarios and compares responses and stored records with recordings from Apache Kafka 4.3.1. */
 import fs from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { comparable, kindsOf } from '../support/group-forms.ts';
-import type { GroupScenario } from '../support/group-scenario.ts';
-import { GroupScenarioPlayer } from '../support/group-scenario.ts';
-import { ReplayWorld } from '../support/replay-world.ts';
+import { ReplayHarness } from '../support/broker/replay-harness.ts';
+import { listRecordTypes, normalizeDumpLines } from '../support/coordinator/group-normalization.ts';
+import type { GroupScenario } from '../support/coordinator/group-scenario-player.ts';
+import { GroupScenarioPlayer } from '../support/coordinator/group-scenario-player.ts';
 
 const FOLDER = new URL('../fixtures/groups/scenarios/', import.meta.url);
 const NAMES = fs.readdirSync(FOLDER).map((file) => file.replace('.json', ''));
-/** Times short enough to be seen. */
+/** Short timeouts and small limits, so that the scenarios reach them. */
 const CONFIG = {
   'group.initial.rebalance.delay.ms': '0',
   'group.min.session.timeout.ms': '1000',
@@ -19,7 +19,7 @@ const CONFIG = {
   'group.consumer.heartbeat.interval.ms': '1000',
   'group.consumer.max.size': '4',
 };
-/** Their records list things in the order of random ids. */
+/** Scenarios whose record contents are ordered by random IDs, so only record types are compared. */
 const RANDOM_ORDER: readonly string[] = [
   'c-follower-rejoin',
   'classic-joins',
@@ -30,14 +30,14 @@ const RANDOM_ORDER: readonly string[] = [
   'upgrade-rebalancing',
 ];
 
-describe('groups', () => {
-  test.each(NAMES)('%s: answered and written as by Kafka', async (name) => {
+describe('group coordinator', () => {
+  test.each(NAMES)('%s: returns the same responses and writes the same records as Kafka', async (name) => {
     const scenario = JSON.parse(fs.readFileSync(new URL(`${name}.json`, FOLDER), 'utf8')) as GroupScenario;
-    const world = await ReplayWorld.start({ config: CONFIG });
-    const player = new GroupScenarioPlayer(world);
-    const { came, expected } = await player.play(scenario);
-    expect(came).toEqual(expected);
-    const written = RANDOM_ORDER.includes(name) ? kindsOf : comparable;
-    expect(written(player.records())).toEqual(written(scenario.records));
+    const harness = await ReplayHarness.start({ config: CONFIG });
+    const player = new GroupScenarioPlayer(harness);
+    const { came: actual, expected } = await player.play(scenario);
+    expect(actual).toEqual(expected);
+    const normalise = RANDOM_ORDER.includes(name) ? listRecordTypes : normalizeDumpLines;
+    expect(normalise(player.records())).toEqual(normalise(scenario.records));
   });
 });

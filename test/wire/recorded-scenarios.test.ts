@@ -1,13 +1,13 @@
-/** Scenarios whose answers were recorded from Apache Kafka 4.3.1, played against the broker here. */
+/** Replays wire scenarios and compares the responses with recordings from Apache Kafka 4.3.1. */
 import fs from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { ReplayWorld } from '../support/replay-world.ts';
-import { Transcript } from '../support/wire-subject.ts';
+import { ReplayHarness } from '../support/broker/replay-harness.ts';
+import { Transcript } from '../support/protocol/broker-under-test.ts';
 import { SCENARIOS } from './scenarios/index.ts';
 
 const RECORDED = new URL('../fixtures/wire/', import.meta.url);
 
-function answersOfKafka(name: string, transactionVersion: 1 | 2): readonly string[] {
+function readRecordedResponses(name: string, transactionVersion: 1 | 2): readonly string[] {
   const file = new URL(`${name}.tv${transactionVersion}.json`, RECORDED);
   return (JSON.parse(fs.readFileSync(file, 'utf8')) as { lines: string[] }).lines;
 }
@@ -15,11 +15,11 @@ function answersOfKafka(name: string, transactionVersion: 1 | 2): readonly strin
 describe.each([1, 2] as const)('transaction version %i', (transactionVersion) => {
   test.each(Object.entries(SCENARIOS).map(([name, scenario]) => ({ name, ...scenario })))(
     '$name: $title',
-    async ({ name, answersOf = name, config = {}, run }) => {
-      const world = await ReplayWorld.start({ transactionVersion, config });
+    async ({ name, fixtureName = name, config = {}, run }) => {
+      const harness = await ReplayHarness.start({ transactionVersion, config });
       const transcript = new Transcript();
-      await run(world, transcript, transactionVersion);
-      expect(transcript.lines).toEqual(answersOfKafka(answersOf, transactionVersion));
+      await run(harness, transcript, transactionVersion);
+      expect(transcript.lines).toEqual(readRecordedResponses(fixtureName, transactionVersion));
     },
     60_000,
   );

@@ -1,54 +1,55 @@
 /**
- * Fetch (1), v4 to v18.
+ * Fetch (1), v4 to v18: reads record batches from partitions.
  *
- * Sessions (KIP-227), long polls by minBytes and maxWaitMs, both isolation levels, leader epoch checks, topics by name or id.
- * Partitions are read in the order asked until maxBytes are together; the first that has anything answers a whole batch.
+ * Supports fetch sessions (KIP-227), long polling with minBytes and maxWaitMs, both isolation levels, leader epoch
+ * validation, and topic names or IDs. Partitions are read in request order up to maxBytes. The first partition with
+ * data returns at least one complete batch.
  *
- * Left out: followers (a replica id of another broker is NOT_LEADER_OR_FOLLOWER), rack awareness, tiered storage, quotas.
+ * Not implemented: follower fetches (they return NOT_LEADER_OR_FOLLOWER), rack awareness, tiered storage and quotas.
  */
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { FetchIsolation } from '#core/log/log-types.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
-import type { FetchContext, SessionAnswer } from '../fetch-session.ts';
-import type { Answer, RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import type { FetchedPartition, PartitionFetch } from '../replica-manager.ts';
-import { refusedFetch } from '../replica-manager.ts';
+import type { HandlerResult, RequestContext } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
+import type { FetchContext, FetchSessionResponse } from '../replica/fetch-session.ts';
+import type { FetchedPartition, PartitionFetch } from '../replica/replica-manager.ts';
+import { createFetchError } from '../replica/replica-manager.ts';
 
-type FetchRequest = RequestOf<typeof Fetch>;
+type FetchRequest = RequestData<typeof Fetch>;
 
 const USES_TOPIC_IDS_SINCE = 13;
 const READ_COMMITTED = 1;
 
-export const fetch = serve(Fetch, handle);
+export const fetch = defineHandler(Fetch, handle);
 
 function handle(
   request: FetchRequest,
   context: RequestContext,
-): Answer<typeof Fetch> | Promise<Answer<typeof Fetch>> {
+): HandlerResult<typeof Fetch> | Promise<HandlerResult<typeof Fetch>> {
   const usesTopicIds = context.version >= USES_TOPIC_IDS_SINCE;
-  const session = context.services.fetchSessions.open({
+  const session = context.services.fetchSessions.newContext({
     sessionId: request.sessionId,
     sessionEpoch: request.sessionEpoch,
     usesTopicIds,
-    partitions: partitionsOf(request, usesTopicIds),
+    partitions: toPartitionFetches(request, usesTopicIds),
     forgotten: request.forgottenTopicsData.flatMap(({ topic, topicId, partitions }) =>
       partitions.map((partition) => ({ ...topicKey(topic, topicId, usesTopicIds), partition })),
     ),
   });
   if ('error' in session) return { errorCode: errorCode(session.error), responses: [] };
   if (isFollower(request)) {
-    const fetched = session.partitions.map(() => refusedFetch('NOT_LEADER_OR_FOLLOWER'));
-    return response(session.answer(fetched), usesTopicIds);
+    const fetched = session.partitions.map(() => createFetchError('NOT_LEADER_OR_FOLLOWER'));
+    return buildResponse(session.buildResponse(fetched), usesTopicIds);
   }
-  const read = reader(request, context, session);
+  const read = createReader(request, context, session);
   const fetched = read();
-  if (isEnough(request, fetched)) return response(session.answer(fetched), usesTopicIds);
-  return longPoll(request, context, { session, read, fetched }).then((settled) =>
-    settled === undefined ? 'noResponse' : response(session.answer(settled), usesTopicIds),
+  if (canComplete(request, fetched)) return buildResponse(session.buildResponse(fetched), usesTopicIds);
+  return longPoll(request, context, { session, read, fetched }).then((polled) =>
+    polled === undefined ? 'noResponse' : buildResponse(session.buildResponse(polled), usesTopicIds),
   );
 }
 
@@ -60,7 +61,7 @@ function topicKey(topic: string, topicId: string, usesTopicIds: boolean) {
   return usesTopicIds ? { topic: undefined, topicId } : { topic, topicId: ZERO_UUID };
 }
 
-function partitionsOf(request: FetchRequest, usesTopicIds: boolean): PartitionFetch[] {
+function toPartitionFetches(request: FetchRequest, usesTopicIds: boolean): PartitionFetch[] {
   return request.topics.flatMap(({ topic, topicId, partitions }) =>
     partitions.map((partition) => ({
       ...topicKey(topic, topicId, usesTopicIds),
@@ -73,7 +74,7 @@ function partitionsOf(request: FetchRequest, usesTopicIds: boolean): PartitionFe
   );
 }
 
-function reader(
+function createReader(
   request: FetchRequest,
   { services }: RequestContext,
   session: FetchContext,
@@ -84,21 +85,21 @@ function reader(
   return () => services.replicas.read(session.partitions, { maxBytes, isolation });
 }
 
-/** Whether the answer need not wait. */
-function isEnough({ maxWaitMs, minBytes }: FetchRequest, fetched: readonly FetchedPartition[]): boolean {
+/** Returns whether the fetch can complete without waiting for more data. */
+function canComplete({ maxWaitMs, minBytes }: FetchRequest, fetched: readonly FetchedPartition[]): boolean {
   return (
     maxWaitMs <= 0 ||
     fetched.length === 0 ||
-    sizeOf(fetched) >= minBytes ||
+    sumRecordBytes(fetched) >= minBytes ||
     fetched.some(({ error, divergingEpoch }) => error !== 'NONE' || divergingEpoch !== undefined)
   );
 }
 
-function sizeOf(fetched: readonly FetchedPartition[]): number {
+function sumRecordBytes(fetched: readonly FetchedPartition[]): number {
   return fetched.reduce((sum, { records }) => sum + records.length, 0);
 }
 
-/** Waits until the partitions have grown enough, or the time is up; undefined when the client has gone. */
+/** Waits until `minBytes` are available or `maxWaitMs` expires. Resolves to undefined if the client disconnects. */
 async function longPoll(
   request: FetchRequest,
   { services, onDisconnect }: RequestContext,
@@ -111,47 +112,50 @@ async function longPoll(
   const { clock, purgatory, topics } = services;
   const deadlineMs = clock.monotonicMs() + request.maxWaitMs;
   const keys = poll.session.partitions.map(({ topic, topicId, partition }) =>
-    partitionName({ topic: topic ?? topics.nameOf(topicId) ?? '', partition }),
+    partitionName({ topic: topic ?? topics.findName(topicId) ?? '', partition }),
   );
   let { fetched } = poll;
   for (;;) {
     let stopListening = (): void => undefined;
-    const end = await purgatory.wait({
+    const waitResult = await purgatory.wait({
       keys,
-      bytes: request.minBytes - sizeOf(fetched),
+      bytes: request.minBytes - sumRecordBytes(fetched),
       timeoutMs: Math.max(0, deadlineMs - clock.monotonicMs()),
       onCancel: (cancel) => {
         stopListening = onDisconnect(cancel);
       },
     });
     stopListening();
-    if (end === 'cancelled') return undefined;
+    if (waitResult === 'cancelled') return undefined;
     fetched = poll.read();
-    if (end === 'timedOut' || isEnough(request, fetched)) return fetched;
+    if (waitResult === 'timedOut' || canComplete(request, fetched)) return fetched;
   }
 }
 
-type TopicResponse = ResponseInit<typeof Fetch>['responses'][number];
+type TopicResponse = EncodableResponse<typeof Fetch>['responses'][number];
 type PartitionResponse = TopicResponse['partitions'][number];
 
-function response(answer: SessionAnswer, usesTopicIds: boolean): ResponseInit<typeof Fetch> {
+function buildResponse(
+  sessionResponse: FetchSessionResponse,
+  usesTopicIds: boolean,
+): EncodableResponse<typeof Fetch> {
   const responses: { topic: string; topicId: string; partitions: PartitionResponse[] }[] = [];
-  for (const { asked, fetched } of answer.partitions) {
-    const topic = asked.topic ?? '';
+  for (const { requested, fetched } of sessionResponse.partitions) {
+    const topic = requested.topic ?? '';
     let last = responses.at(-1);
-    // Neighbours of one topic share its entry; the order asked is kept.
-    if (last === undefined || (usesTopicIds ? last.topicId !== asked.topicId : last.topic !== topic)) {
-      last = { topic, topicId: asked.topicId, partitions: [] };
+    // Consecutive partitions of a topic share one entry, which preserves the request order.
+    if (last === undefined || (usesTopicIds ? last.topicId !== requested.topicId : last.topic !== topic)) {
+      last = { topic, topicId: requested.topicId, partitions: [] };
       responses.push(last);
     }
-    last.partitions.push(partitionResponse(asked, fetched));
+    last.partitions.push(toPartitionResponse(requested, fetched));
   }
-  return { errorCode: 0, sessionId: answer.sessionId, responses };
+  return { errorCode: 0, sessionId: sessionResponse.sessionId, responses };
 }
 
-function partitionResponse(asked: PartitionFetch, fetched: FetchedPartition): PartitionResponse {
+function toPartitionResponse(requested: PartitionFetch, fetched: FetchedPartition): PartitionResponse {
   return {
-    partitionIndex: asked.partition,
+    partitionIndex: requested.partition,
     errorCode: errorCode(fetched.error),
     highWatermark: fetched.highWatermark,
     lastStableOffset: fetched.lastStableOffset,

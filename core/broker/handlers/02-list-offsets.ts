@@ -1,22 +1,22 @@
 /**
- * ListOffsets (2), v1 to v11.
+ * ListOffsets (2), v1 to v11: looks up an offset by timestamp.
  *
- * The offset of a timestamp, or one of the special ones: −1 latest, −2 earliest, −3 of the greatest timestamp (v7), −4 earliest
- * local (v8), −5 latest tiered (v9), −6 earliest pending upload (v11). Without tiered storage −4 is the earliest, and −5 and −6
- * are unknown. Latest means the last stable offset for read_committed, the high watermark for read_uncommitted, and the log end
- * for replicas and debugging (replica id −2).
+ * The special timestamps are −1 (latest), −2 (earliest), −3 (max timestamp, v7), −4 (earliest local, v8), −5 (latest
+ * tiered, v9) and −6 (earliest pending upload, v11). Without tiered storage, −4 equals −2, and −5 and −6 return no
+ * offset. Latest is the last stable offset for read_committed, the high watermark for read_uncommitted, and the log end
+ * offset for replicas and the debugging replica ID −2.
  */
 import type { FetchIsolation, TimestampAndOffset } from '#core/log/log-types.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { ListOffsets } from '#core/protocol/messages/02-list-offsets.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import { leaderEpochError } from '../replica-manager.ts';
+import { defineHandler } from '../handler.ts';
+import { checkCurrentLeaderEpoch } from '../replica/replica-manager.ts';
 
-type ListOffsetsRequest = RequestOf<typeof ListOffsets>;
+type ListOffsetsRequest = RequestData<typeof ListOffsets>;
 type PartitionRequest = ListOffsetsRequest['topics'][number]['partitions'][number];
 
 const READ_UNCOMMITTED = 0;
@@ -27,8 +27,8 @@ const MAX_TIMESTAMP = -3;
 const EARLIEST_LOCAL = -4;
 const LATEST_TIERED = -5;
 const EARLIEST_PENDING_UPLOAD = -6;
-/** The first version that may ask for a special offset. */
-const SPECIAL_SINCE = new Map([
+/** The minimum request version for each special timestamp. */
+const MIN_VERSION_BY_TIMESTAMP = new Map([
   [LATEST, 0],
   [EARLIEST, 0],
   [MAX_TIMESTAMP, 7],
@@ -39,64 +39,66 @@ const SPECIAL_SINCE = new Map([
 const CONSUMER_REPLICA_ID = -1;
 const LEADER_EPOCH_SINCE = 4;
 
-interface Found {
+interface OffsetResult {
   readonly error: ErrorName;
   readonly timestamp: number;
   readonly offset: number;
   readonly leaderEpoch: number;
 }
 
-const NOT_FOUND: Found = { error: 'NONE', timestamp: -1, offset: -1, leaderEpoch: -1 };
+const NOT_FOUND: OffsetResult = { error: 'NONE', timestamp: -1, offset: -1, leaderEpoch: -1 };
 
-export const listOffsets = serve(ListOffsets, handle);
+export const listOffsets = defineHandler(ListOffsets, handle);
 
 async function handle(
   request: ListOffsetsRequest,
   context: RequestContext,
-): Promise<ResponseInit<typeof ListOffsets>> {
-  const isolation = isolationOf(request);
-  if (isolation === undefined) return failed(request, context);
+): Promise<EncodableResponse<typeof ListOffsets>> {
+  const isolation = getFetchIsolation(request);
+  if (isolation === undefined) return toServerErrorResponse(request, context);
   const topics = request.topics.map(async ({ name, partitions }) => {
-    const answers: ResponseInit<typeof ListOffsets>['topics'][number]['partitions'][number][] = [];
-    for (const [index, { count, asked }] of withCounts(partitions)) {
-      const found =
-        count > 1 ? refused('INVALID_REQUEST') : await find({ topic: name, asked, isolation }, context);
-      const { timestamp, offset, leaderEpoch } = found;
-      answers.push({
+    const responses: EncodableResponse<typeof ListOffsets>['topics'][number]['partitions'][number][] = [];
+    for (const [index, { count, requested }] of countByPartition(partitions)) {
+      const result =
+        count > 1
+          ? toErrorResult('INVALID_REQUEST')
+          : await findOffset({ topic: name, requested, isolation }, context);
+      const { timestamp, offset, leaderEpoch } = result;
+      responses.push({
         partitionIndex: index,
-        errorCode: errorCode(found.error),
+        errorCode: errorCode(result.error),
         timestamp,
         offset,
         ...(context.version >= LEADER_EPOCH_SINCE ? { leaderEpoch } : {}),
       });
     }
-    return { name, partitions: answers };
+    return { name, partitions: responses };
   });
   return { topics: await Promise.all(topics) };
 }
 
-/** Each partition once, with how often it was asked for: more than once is an error. */
-function withCounts(partitions: readonly PartitionRequest[]) {
-  const byIndex = new Map<number, { readonly count: number; readonly asked: PartitionRequest }>();
-  for (const asked of partitions) {
-    const count = (byIndex.get(asked.partitionIndex)?.count ?? 0) + 1;
-    byIndex.set(asked.partitionIndex, { count, asked });
+/** Deduplicates the requested partitions and counts their occurrences. A duplicate is an error. */
+function countByPartition(partitions: readonly PartitionRequest[]) {
+  const byIndex = new Map<number, { readonly count: number; readonly requested: PartitionRequest }>();
+  for (const requested of partitions) {
+    const count = (byIndex.get(requested.partitionIndex)?.count ?? 0) + 1;
+    byIndex.set(requested.partitionIndex, { count, requested });
   }
   return byIndex;
 }
 
-/** Undefined when there is no such level. */
-function isolationOf({ replicaId, isolationLevel }: ListOffsetsRequest): FetchIsolation | undefined {
+/** Returns the fetch isolation, or undefined for an invalid isolation level. */
+function getFetchIsolation({ replicaId, isolationLevel }: ListOffsetsRequest): FetchIsolation | undefined {
   if (isolationLevel !== READ_UNCOMMITTED && isolationLevel !== READ_COMMITTED) return undefined;
   if (replicaId !== CONSUMER_REPLICA_ID) return 'log-end';
   return isolationLevel === READ_COMMITTED ? 'committed' : 'high-watermark';
 }
 
-/** Kafka fails over an isolation level it does not know, and says so of every partition as it was asked for. */
-function failed(
+/** Returns UNKNOWN_SERVER_ERROR for every requested partition, as Kafka does for an invalid isolation level. */
+function toServerErrorResponse(
   { topics }: ListOffsetsRequest,
   { version }: RequestContext,
-): ResponseInit<typeof ListOffsets> {
+): EncodableResponse<typeof ListOffsets> {
   return {
     topics: topics.map(({ name, partitions }) => ({
       name,
@@ -111,44 +113,48 @@ function failed(
   };
 }
 
-function refused(error: ErrorName): Found {
+function toErrorResult(error: ErrorName): OffsetResult {
   return { ...NOT_FOUND, error };
 }
 
-async function find(
+async function findOffset(
   query: {
     readonly topic: string;
-    readonly asked: PartitionRequest;
+    readonly requested: PartitionRequest;
     readonly isolation: FetchIsolation;
   },
   { version, services }: RequestContext,
-): Promise<Found> {
-  const { topic, asked, isolation } = query;
-  const { partitionIndex: partition, timestamp, currentLeaderEpoch } = asked;
-  if (timestamp < 0 && version < (SPECIAL_SINCE.get(timestamp) ?? Number.POSITIVE_INFINITY)) {
-    return refused('UNSUPPORTED_VERSION');
+): Promise<OffsetResult> {
+  const { topic, requested, isolation } = query;
+  const { partitionIndex: partition, timestamp, currentLeaderEpoch } = requested;
+  if (timestamp < 0 && version < (MIN_VERSION_BY_TIMESTAMP.get(timestamp) ?? Number.POSITIVE_INFINITY)) {
+    return toErrorResult('UNSUPPORTED_VERSION');
   }
   const log = services.topics.log({ topic, partition });
-  if (log === undefined) return refused('UNKNOWN_TOPIC_OR_PARTITION');
-  const epochError = leaderEpochError(log, currentLeaderEpoch);
-  if (epochError !== 'NONE') return refused(epochError);
+  if (log === undefined) return toErrorResult('UNKNOWN_TOPIC_OR_PARTITION');
+  const epochError = checkCurrentLeaderEpoch(log, currentLeaderEpoch);
+  if (epochError !== 'NONE') return toErrorResult(epochError);
   switch (timestamp) {
     case LATEST:
-      return { ...NOT_FOUND, offset: latest(log, isolation), leaderEpoch: log.leaderEpoch };
+      return { ...NOT_FOUND, offset: getLatestOffset(log, isolation), leaderEpoch: log.leaderEpoch };
     case EARLIEST:
     case EARLIEST_LOCAL:
-      return { ...NOT_FOUND, offset: log.logStartOffset, leaderEpoch: epochOf(log, log.logStartOffset) };
+      return {
+        ...NOT_FOUND,
+        offset: log.logStartOffset,
+        leaderEpoch: findEpochForOffset(log, log.logStartOffset),
+      };
     case LATEST_TIERED:
     case EARLIEST_PENDING_UPLOAD:
       return NOT_FOUND;
     case MAX_TIMESTAMP:
-      return foundOr(await log.maxTimestampOffset(isolation));
+      return toOffsetResult(await log.maxTimestampOffset(isolation));
     default:
-      return foundOr(await log.offsetForTimestamp(timestamp, isolation));
+      return toOffsetResult(await log.offsetForTimestamp(timestamp, isolation));
   }
 }
 
-function latest(log: PartitionLog, isolation: FetchIsolation): number {
+function getLatestOffset(log: PartitionLog, isolation: FetchIsolation): number {
   switch (isolation) {
     case 'committed':
       return log.lastStableOffset;
@@ -159,8 +165,8 @@ function latest(log: PartitionLog, isolation: FetchIsolation): number {
   }
 }
 
-/** The epoch whose leader wrote `offset`. */
-function epochOf(log: PartitionLog, offset: number): number {
+/** Returns the leader epoch in which `offset` was written. */
+function findEpochForOffset(log: PartitionLog, offset: number): number {
   for (let epoch = 0; epoch < log.leaderEpoch; epoch++) {
     const { leaderEpoch, endOffset } = log.endOffsetForEpoch(epoch);
     if (leaderEpoch >= 0 && endOffset > offset) return leaderEpoch;
@@ -168,6 +174,6 @@ function epochOf(log: PartitionLog, offset: number): number {
   return log.leaderEpoch;
 }
 
-function foundOr(found: TimestampAndOffset | undefined): Found {
-  return found === undefined ? NOT_FOUND : { error: 'NONE', ...found };
+function toOffsetResult(result: TimestampAndOffset | undefined): OffsetResult {
+  return result === undefined ? NOT_FOUND : { error: 'NONE', ...result };
 }

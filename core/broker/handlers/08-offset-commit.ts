@@ -1,35 +1,36 @@
 /**
- * OffsetCommit (8), v2 to v10.
+ * OffsetCommit (8), v2 to v10: commits a group's offsets, validating the generation and member ID if present.
  *
- * Stores offsets of a group, fenced by generation and member where these are given. v2 to v4 may bring their own retention; v9
- * knows member epochs and calls an unknown group GROUP_ID_NOT_FOUND; v10 addresses topics by id. Offsets are not compared with the
- * log, as in Kafka.
+ * v2 to v4 can override the retention time. v9 supports member epochs and returns GROUP_ID_NOT_FOUND for an unknown
+ * group. v10 uses topic IDs. As in Kafka, offsets are not validated against the log.
  */
 import { OffsetCommit } from '#core/protocol/messages/08-offset-commit.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
+import { OffsetCommitTopics } from '../groups/offset-commit-topics.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import { OffsetTopics } from '../offset-topics.ts';
+import { defineHandler } from '../handler.ts';
 
 const TOPIC_IDS_SINCE = 10;
 const MEMBER_EPOCHS_SINCE = 9;
 
-export const offsetCommit = serve(OffsetCommit, handle);
+export const offsetCommit = defineHandler(OffsetCommit, handle);
 
 function handle(
-  request: RequestOf<typeof OffsetCommit>,
+  request: RequestData<typeof OffsetCommit>,
   { version, services }: RequestContext,
-): ResponseInit<typeof OffsetCommit> {
-  const topics = new OffsetTopics(request.topics, services.topics, { byId: version >= TOPIC_IDS_SINCE });
-  if (topics.offsets.length === 0) return { topics: topics.answer([]) };
+): EncodableResponse<typeof OffsetCommit> {
+  const topics = new OffsetCommitTopics(request.topics, services.topics, {
+    byId: version >= TOPIC_IDS_SINCE,
+  });
+  if (topics.offsets.length === 0) return { topics: topics.buildResponse([]) };
   const results = services.groups.commitOffsets({
     groupId: request.groupId,
     generationId: request.generationIdOrMemberEpoch,
     memberId: request.memberId,
     groupInstanceId: request.groupInstanceId,
-    knowsMemberEpochs: version >= MEMBER_EPOCHS_SINCE,
+    supportsMemberEpochs: version >= MEMBER_EPOCHS_SINCE,
     retentionMs: request.retentionTimeMs,
     offsets: topics.offsets,
   });
-  return { topics: topics.answer(results.map(({ error }) => error)) };
+  return { topics: topics.buildResponse(results.map(({ error }) => error)) };
 }

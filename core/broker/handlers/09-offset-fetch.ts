@@ -1,38 +1,39 @@
 /**
- * OffsetFetch (9), v1 to v10.
+ * OffsetFetch (9), v1 to v10: returns a group's committed offsets for the requested partitions, or for all if the list
+ * is null.
  *
- * What groups have committed, for the partitions asked or for all (null). v7 can insist on stable offsets: one that a transaction
- * has pending is UNSTABLE_OFFSET_COMMIT. v8 asks for several groups; v9 says which member asks; v10 addresses topics by id.
+ * v7 can require stable offsets: a partition with a pending transactional commit then returns UNSTABLE_OFFSET_COMMIT.
+ * v8 batches groups, v9 identifies the member, and v10 uses topic IDs.
  */
 import type {
-  AskedPartition,
   CommittedOffset,
-  FetchRequest,
+  FetchOffsetsRequest,
+  OffsetFetchPartition,
 } from '#core/coordinator/group/group-requests.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { OffsetFetch } from '#core/protocol/messages/09-offset-fetch.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import type { Services } from '../services.ts';
+import { defineHandler } from '../handler.ts';
+import type { BrokerServices } from '../services.ts';
 
-type OffsetFetchRequest = RequestOf<typeof OffsetFetch>;
-type Response = ResponseInit<typeof OffsetFetch>;
+type OffsetFetchRequest = RequestData<typeof OffsetFetch>;
+type OffsetFetchResponse = EncodableResponse<typeof OffsetFetch>;
 
 const GROUPS_SINCE = 8;
 const TOPIC_IDS_SINCE = 10;
 const TOP_LEVEL_ERROR_SINCE = 2;
 
-/** A topic as it is asked for, with the name it goes by; undefined when no topic has the id. */
-interface AskedTopic {
+/** A requested topic. `name` is undefined if the topic ID is unknown. */
+interface RequestedTopic {
   readonly name: string | undefined;
   readonly topicId: string;
   readonly partitionIndexes: readonly number[];
 }
 
-interface TopicAnswer {
+interface TopicResponse {
   readonly name: string;
   readonly topicId: string;
   readonly partitions: {
@@ -44,38 +45,38 @@ interface TopicAnswer {
   }[];
 }
 
-export const offsetFetch = serve(OffsetFetch, handle);
+export const offsetFetch = defineHandler(OffsetFetch, handle);
 
-function handle(request: OffsetFetchRequest, { version, services }: RequestContext): Response {
-  if (version < GROUPS_SINCE) return singleGroup(request, { version, services });
+function handle(request: OffsetFetchRequest, { version, services }: RequestContext): OffsetFetchResponse {
+  if (version < GROUPS_SINCE) return handleSingleGroup(request, { version, services });
   const { requireStable } = request;
   return {
     groups: (request.groups ?? []).map(({ groupId, memberId, memberEpoch, topics }) => {
-      const asked = topics?.map((topic) => ({
+      const requested = topics?.map((topic) => ({
         ...topic,
-        name: version >= TOPIC_IDS_SINCE ? services.topics.nameOf(topic.topicId) : topic.name,
+        name: version >= TOPIC_IDS_SINCE ? services.topics.findName(topic.topicId) : topic.name,
       }));
-      const { error, answers } = fetchGroup(services, {
+      const { error, responses } = fetchGroupOffsets(services, {
         groupId,
         memberId,
         memberEpoch,
-        topics: asked ?? null,
+        topics: requested ?? null,
         requireStable,
       });
-      const isKnown = ({ topicId }: TopicAnswer): boolean =>
+      const isKnown = ({ topicId }: TopicResponse): boolean =>
         version < TOPIC_IDS_SINCE || topicId !== ZERO_UUID;
-      return { groupId, topics: answers.filter(isKnown), errorCode: errorCode(error) };
+      return { groupId, topics: responses.filter(isKnown), errorCode: errorCode(error) };
     }),
   };
 }
 
-function singleGroup(
+function handleSingleGroup(
   request: OffsetFetchRequest,
   { version, services }: Pick<RequestContext, 'version' | 'services'>,
-): Response {
+): OffsetFetchResponse {
   const { groupId, requireStable } = request;
   const topics = request.topics?.map((topic) => ({ ...topic, topicId: ZERO_UUID })) ?? null;
-  const { error, answers } = fetchGroup(services, {
+  const { error, responses } = fetchGroupOffsets(services, {
     groupId,
     memberId: null,
     memberEpoch: -1,
@@ -83,54 +84,57 @@ function singleGroup(
     requireStable,
   });
   if (error !== 'NONE' && version < TOP_LEVEL_ERROR_SINCE) {
-    // Version 1 has no place for an error but the partitions.
+    // v1 has no top-level error field, so the error is reported per partition.
     const code = errorCode(error);
     return {
       topics: (topics ?? []).map(({ name, partitionIndexes }) => ({
         name,
-        partitions: partitionIndexes.map((partition) => ({ ...nothing(partition), errorCode: code })),
+        partitions: partitionIndexes.map((partition) => ({
+          ...toNoOffsetResponse(partition),
+          errorCode: code,
+        })),
       })),
     };
   }
-  return { topics: answers, errorCode: errorCode(error) };
+  return { topics: responses, errorCode: errorCode(error) };
 }
 
-function fetchGroup(
-  { groups, topics: catalog }: Services,
-  question: Omit<FetchRequest, 'partitions'> & { readonly topics: readonly AskedTopic[] | null },
-): { readonly error: ErrorName; readonly answers: readonly TopicAnswer[] } {
-  const { topics, ...who } = question;
-  const partitions = topics?.flatMap(({ name, topicId, partitionIndexes }): AskedPartition[] =>
+function fetchGroupOffsets(
+  { groups, topics: catalog }: BrokerServices,
+  query: Omit<FetchOffsetsRequest, 'partitions'> & { readonly topics: readonly RequestedTopic[] | null },
+): { readonly error: ErrorName; readonly responses: readonly TopicResponse[] } {
+  const { topics, ...groupQuery } = query;
+  const partitions = topics?.flatMap(({ name, topicId, partitionIndexes }): OffsetFetchPartition[] =>
     name === undefined ? [] : partitionIndexes.map((partition) => ({ topic: name, topicId, partition })),
   );
-  const { error, offsets } = groups.fetchOffsets({ ...who, partitions: partitions ?? null });
-  if (error !== 'NONE') return { error, answers: [] };
-  const answers = new Map<string, TopicAnswer>();
-  // A topic asked for without partitions is answered without.
+  const { error, offsets } = groups.fetchOffsets({ ...groupQuery, partitions: partitions ?? null });
+  if (error !== 'NONE') return { error, responses: [] };
+  const responses = new Map<string, TopicResponse>();
+  // A topic requested without partitions is still included in the response.
   for (const { name } of topics ?? []) {
     if (name === undefined) continue;
-    answers.set(name, { name, topicId: catalog.get(name)?.id ?? ZERO_UUID, partitions: [] });
+    responses.set(name, { name, topicId: catalog.get(name)?.id ?? ZERO_UUID, partitions: [] });
   }
   for (const offset of offsets) {
     const topicId = catalog.get(offset.topic)?.id ?? ZERO_UUID;
-    const answer = answers.get(offset.topic) ?? { name: offset.topic, topicId, partitions: [] };
-    answers.set(offset.topic, answer);
-    answer.partitions.push(partitionAnswer(offset));
+    const response = responses.get(offset.topic) ?? { name: offset.topic, topicId, partitions: [] };
+    responses.set(offset.topic, response);
+    response.partitions.push(toPartitionResponse(offset));
   }
-  const strangers = (topics ?? [])
+  const unknownTopics = (topics ?? [])
     .filter(({ name }) => name === undefined)
     .map(({ topicId, partitionIndexes }) => ({
       name: '',
       topicId,
       partitions: partitionIndexes.map((partition) => ({
-        ...nothing(partition),
+        ...toNoOffsetResponse(partition),
         errorCode: errorCode('UNKNOWN_TOPIC_ID'),
       })),
     }));
-  return { error, answers: [...answers.values(), ...strangers] };
+  return { error, responses: [...responses.values(), ...unknownTopics] };
 }
 
-function partitionAnswer({ partition, error, offset, leaderEpoch, metadata }: CommittedOffset) {
+function toPartitionResponse({ partition, error, offset, leaderEpoch, metadata }: CommittedOffset) {
   return {
     partitionIndex: partition,
     committedOffset: offset,
@@ -140,6 +144,6 @@ function partitionAnswer({ partition, error, offset, leaderEpoch, metadata }: Co
   };
 }
 
-function nothing(partition: number) {
+function toNoOffsetResponse(partition: number) {
   return { partitionIndex: partition, committedOffset: -1, committedLeaderEpoch: -1, metadata: '' };
 }

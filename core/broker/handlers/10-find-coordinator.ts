@@ -1,42 +1,41 @@
 /**
- * FindCoordinator (10), v0 to v6.
+ * FindCoordinator (10), v0 to v6: returns this broker for every group and transactional ID. v4 batches keys.
  *
- * Every group and every transactional id is coordinated here. The coordinators' topics are made by the first question; they are
- * there when it is answered, where Kafka first answers COORDINATOR_NOT_AVAILABLE. v4 asks for several keys.
+ * The first request creates the internal topic and succeeds, whereas Kafka returns COORDINATOR_NOT_AVAILABLE at first.
  *
- * Left out: share groups (key type 2 of v6) are INVALID_REQUEST.
+ * Not implemented: share groups (key type 2 in v6), which return INVALID_REQUEST.
  */
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { ERRORS, errorCode } from '#core/protocol/errors.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '../topic-names.ts';
+import { defineHandler } from '../handler.ts';
+import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '../topics/topic-names.ts';
 
 const BATCHED_SINCE = 4;
-const TOPICS: readonly string[] = [CONSUMER_OFFSETS, TRANSACTION_STATE];
+const TOPIC_BY_KEY_TYPE: readonly string[] = [CONSUMER_OFFSETS, TRANSACTION_STATE];
 
-export const findCoordinator = serve(FindCoordinator, handle);
+export const findCoordinator = defineHandler(FindCoordinator, handle);
 
 function handle(
-  request: RequestOf<typeof FindCoordinator>,
+  request: RequestData<typeof FindCoordinator>,
   { version, services }: RequestContext,
-): ResponseInit<typeof FindCoordinator> {
-  const topic = TOPICS[request.keyType];
+): EncodableResponse<typeof FindCoordinator> {
+  const topic = TOPIC_BY_KEY_TYPE[request.keyType];
   const error: ErrorName = topic === undefined ? 'INVALID_REQUEST' : 'NONE';
-  if (topic !== undefined) services.topicCreation.internal(topic);
-  const place = error === 'NONE' ? services.node : { nodeId: -1, host: '', port: -1 };
+  if (topic !== undefined) services.topicCreation.getOrCreateInternalTopic(topic);
+  const node = error === 'NONE' ? services.node : { nodeId: -1, host: '', port: -1 };
   const code = errorCode(error);
   if (version < BATCHED_SINCE) {
-    return { errorCode: code, errorMessage: error === 'NONE' ? 'NONE' : ERRORS[error].says, ...place };
+    return { errorCode: code, errorMessage: error === 'NONE' ? 'NONE' : ERRORS[error].description, ...node };
   }
   return {
     coordinators: request.coordinatorKeys.map((key) => ({
       key,
-      ...place,
+      ...node,
       errorCode: code,
-      errorMessage: error === 'NONE' ? '' : ERRORS[error].says,
+      errorMessage: error === 'NONE' ? '' : ERRORS[error].description,
     })),
   };
 }

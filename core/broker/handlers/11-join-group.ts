@@ -1,30 +1,31 @@
 /**
- * JoinGroup (11), v0 to v9: a member asks to be let into the next generation of a classic group, and waits until it is.
+ * JoinGroup (11), v0 to v9: adds a member to the next generation of a classic group and responds when the join phase
+ * completes.
  *
- * A consumer group takes members of this protocol, too, while an application moves from one to the other (KIP-848): they are answered
- * at once, and nobody leads.
+ * During a protocol migration (KIP-848), a consumer protocol group also accepts classic members. They get an immediate
+ * response with no leader.
  *
- * v1 has its own rebalance timeout; v4 makes dynamic members come back with the id they are given; v5 knows static members; v9
- * tells a returning static leader to skip the assignment.
+ * v1 adds the rebalance timeout. v4 requires a new dynamic member to rejoin with its assigned member ID. v5 adds static
+ * membership. v9 lets a rejoining static leader skip the assignment.
  */
 import { errorCode } from '#core/protocol/errors.ts';
 import { JoinGroup } from '#core/protocol/messages/11-join-group.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
 
 const KNOWN_MEMBER_ID_SINCE = 4;
 const NULL_PROTOCOL_NAME_SINCE = 7;
 const SKIP_ASSIGNMENT_SINCE = 9;
 
-export const joinGroup = serve(JoinGroup, handle);
+export const joinGroup = defineHandler(JoinGroup, handle);
 
 async function handle(
-  request: RequestOf<typeof JoinGroup>,
+  request: RequestData<typeof JoinGroup>,
   { version, clientId, clientHost, services }: RequestContext,
-): Promise<ResponseInit<typeof JoinGroup>> {
+): Promise<EncodableResponse<typeof JoinGroup>> {
   const { groupId, memberId, groupInstanceId, sessionTimeoutMs, protocolType, protocols } = request;
-  const answer = await services.groups.join({
+  const result = await services.groups.join({
     groupId,
     memberId,
     groupInstanceId,
@@ -38,13 +39,13 @@ async function handle(
     supportsSkippingAssignment: version >= SKIP_ASSIGNMENT_SINCE,
   });
   return {
-    errorCode: errorCode(answer.error),
-    generationId: answer.generationId,
-    protocolType: answer.protocolType,
-    protocolName: answer.protocolName ?? (version >= NULL_PROTOCOL_NAME_SINCE ? null : ''),
-    leader: answer.leader,
-    skipAssignment: answer.skipAssignment,
-    memberId: answer.memberId,
-    members: answer.members,
+    errorCode: errorCode(result.error),
+    generationId: result.generationId,
+    protocolType: result.protocolType,
+    protocolName: result.protocolName ?? (version >= NULL_PROTOCOL_NAME_SINCE ? null : ''),
+    leader: result.leader,
+    skipAssignment: result.skipAssignment,
+    memberId: result.memberId,
+    members: result.members,
   };
 }

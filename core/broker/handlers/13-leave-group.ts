@@ -1,27 +1,30 @@
-/** LeaveGroup (13), v0 to v5: members leave their group. v3 takes several, also static ones by their instance id. */
+/**
+ * LeaveGroup (13), v0 to v5: removes members from a group. v3 batches members and can identify static members by
+ * instance ID.
+ */
 import { errorCode } from '#core/protocol/errors.ts';
 import { LeaveGroup } from '#core/protocol/messages/13-leave-group.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
 
-const SEVERAL_SINCE = 3;
+const BATCHED_SINCE = 3;
 
-export const leaveGroup = serve(LeaveGroup, handle);
+export const leaveGroup = defineHandler(LeaveGroup, handle);
 
 function handle(
-  { groupId, memberId, members }: RequestOf<typeof LeaveGroup>,
+  { groupId, memberId, members }: RequestData<typeof LeaveGroup>,
   { version, services }: RequestContext,
-): ResponseInit<typeof LeaveGroup> {
-  if (version < SEVERAL_SINCE) {
-    const left = services.groups.leave(groupId, [{ memberId, groupInstanceId: null }]);
-    const error = left.error === 'NONE' ? (left.members[0]?.error ?? 'NONE') : left.error;
+): EncodableResponse<typeof LeaveGroup> {
+  if (version < BATCHED_SINCE) {
+    const result = services.groups.leave(groupId, [{ memberId, groupInstanceId: null }]);
+    const error = result.error === 'NONE' ? (result.members[0]?.error ?? 'NONE') : result.error;
     return { errorCode: errorCode(error) };
   }
-  const left = services.groups.leave(groupId, members);
+  const result = services.groups.leave(groupId, members);
   return {
-    errorCode: errorCode(left.error),
-    members: left.members.map((member) => ({
+    errorCode: errorCode(result.error),
+    members: result.members.map((member) => ({
       memberId: member.memberId,
       groupInstanceId: member.groupInstanceId,
       errorCode: errorCode(member.error),

@@ -1,31 +1,35 @@
 /**
- * DescribeGroups (15), v0 to v6: state, protocol and members of classic groups.
+ * DescribeGroups (15), v0 to v6: returns the state, protocol and members of classic groups.
  *
- * An unknown group, or one of the consumer protocol, is Dead without an error up to v5, and GROUP_ID_NOT_FOUND since v6.
+ * An unknown group or a consumer protocol group is reported as Dead, with no error up to v5 and GROUP_ID_NOT_FOUND in
+ * v6.
  */
 import { errorCode } from '#core/protocol/errors.ts';
 import { DescribeGroups } from '#core/protocol/messages/15-describe-groups.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
-import { GROUP_OPERATIONS, OPERATIONS_NOT_ASKED } from '../authorized-operations.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
+import { AUTHORIZED_OPERATIONS_OMITTED, GROUP_OPERATIONS } from '../security/authorized-operations.ts';
 
 const NOT_FOUND_SINCE = 6;
 
-type GroupResponse = ResponseInit<typeof DescribeGroups>['groups'][number];
+type GroupResponse = EncodableResponse<typeof DescribeGroups>['groups'][number];
 
-export const describeGroups = serve(DescribeGroups, handle);
+export const describeGroups = defineHandler(DescribeGroups, handle);
 
 function handle(
-  request: RequestOf<typeof DescribeGroups>,
+  request: RequestData<typeof DescribeGroups>,
   { version, services }: RequestContext,
-): ResponseInit<typeof DescribeGroups> {
-  const authorizedOperations = request.includeAuthorizedOperations ? GROUP_OPERATIONS : OPERATIONS_NOT_ASKED;
+): EncodableResponse<typeof DescribeGroups> {
+  const authorizedOperations = request.includeAuthorizedOperations
+    ? GROUP_OPERATIONS
+    : AUTHORIZED_OPERATIONS_OMITTED;
   return {
     groups: request.groups.map((groupId): GroupResponse => {
       const { error, group, isOther } = services.groups.describe(groupId);
-      if (error !== 'NONE') return { ...nothing(groupId, ''), errorCode: errorCode(error) };
-      if (group === undefined) return { ...unknown(groupId, { version, isOther }), authorizedOperations };
+      if (error !== 'NONE') return { ...toEmptyResponse(groupId, ''), errorCode: errorCode(error) };
+      if (group === undefined)
+        return { ...toNotFoundResponse(groupId, { version, isOther }), authorizedOperations };
       return {
         errorCode: 0,
         groupId,
@@ -43,15 +47,15 @@ function handle(
   };
 }
 
-function nothing(groupId: string, groupState: string): GroupResponse {
+function toEmptyResponse(groupId: string, groupState: string): GroupResponse {
   return { errorCode: 0, groupId, groupState, protocolType: '', protocolData: '', members: [] };
 }
 
-function unknown(
+function toNotFoundResponse(
   groupId: string,
   { version, isOther = false }: { readonly version: number; readonly isOther?: boolean | undefined },
 ): GroupResponse {
-  const dead = nothing(groupId, 'Dead');
+  const dead = toEmptyResponse(groupId, 'Dead');
   if (version < NOT_FOUND_SINCE) return dead;
   return {
     ...dead,

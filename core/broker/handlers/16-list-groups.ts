@@ -1,22 +1,25 @@
-/** ListGroups (16), v0 to v5: every group, filtered by state (v4) and type (v5); filters do not tell capitals from small letters. */
+/**
+ * ListGroups (16), v0 to v5: lists groups, optionally filtered by state (v4) and type (v5). Filters are
+ * case-insensitive.
+ */
 import { errorCode } from '#core/protocol/errors.ts';
 import { ListGroups } from '#core/protocol/messages/16-list-groups.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
 
-export const listGroups = serve(ListGroups, handle);
+export const listGroups = defineHandler(ListGroups, handle);
 
 function handle(
-  { statesFilter, typesFilter }: RequestOf<typeof ListGroups>,
+  { statesFilter, typesFilter }: RequestData<typeof ListGroups>,
   { services }: RequestContext,
-): ResponseInit<typeof ListGroups> {
+): EncodableResponse<typeof ListGroups> {
   const { error, groups } = services.groups.list();
   if (error !== 'NONE') return { errorCode: errorCode(error), groups: [] };
   return {
     errorCode: 0,
     groups: groups
-      .filter(({ state, type }) => passes(statesFilter, state) && passes(typesFilter, type))
+      .filter(({ state, type }) => matchesFilter(statesFilter, state) && matchesFilter(typesFilter, type))
       .map(({ groupId, protocolType, state, type }) => ({
         groupId,
         protocolType,
@@ -26,6 +29,8 @@ function handle(
   };
 }
 
-function passes(filter: readonly string[], value: string): boolean {
-  return filter.length === 0 || filter.some((wanted) => wanted.trim().toLowerCase() === value.toLowerCase());
+function matchesFilter(filter: readonly string[], value: string): boolean {
+  return (
+    filter.length === 0 || filter.some((candidate) => candidate.trim().toLowerCase() === value.toLowerCase())
+  );
 }

@@ -1,11 +1,11 @@
-/** SaslHandshake (17), v0 and v1: this listener is plaintext, so the answer is ILLEGAL_SASL_STATE, as Kafka's. */
+/** SaslHandshake (17), v0 to v1: returns ILLEGAL_SASL_STATE, as Kafka does on a plaintext listener. */
 import { errorCode } from '#core/protocol/errors.ts';
 import { SaslHandshake } from '#core/protocol/messages/17-sasl-handshake.ts';
-import type { ResponseInit } from '#core/protocol/schema/api.ts';
-import { serve } from '../handler.ts';
+import type { EncodableResponse } from '#core/protocol/schema/api.ts';
+import { defineHandler } from '../handler.ts';
 
-export const saslHandshake = serve(SaslHandshake, handle);
+export const saslHandshake = defineHandler(SaslHandshake, handle);
 
-function handle(): ResponseInit<typeof SaslHandshake> {
+function handle(): EncodableResponse<typeof SaslHandshake> {
   return { errorCode: errorCode('ILLEGAL_SASL_STATE'), mechanisms: [] };
 }

@@ -1,27 +1,30 @@
 /**
- * ApiVersions (18), v0 to v4; other versions are answered at v0 with UNSUPPORTED_VERSION (see Dispatcher).
+ * ApiVersions (18), v0 to v4: lists the APIs in `handlers/index.ts` and the finalized features, from which clients
+ * select their transaction protocol.
  *
- * Names the APIs of `handlers/index.ts` and nothing else, and the finalized features by which clients choose their transaction
- * protocol. Before v4 supported features that begin at 0 are left out, because older clients cannot read them.
+ * Other versions get a v0 response with UNSUPPORTED_VERSION (see `Dispatcher`). Before v4, supported features with a
+ * minimum version of 0 are omitted because older clients cannot parse them.
  */
 import { errorCode } from '#core/protocol/errors.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
 
 const SOFTWARE_SINCE = 3;
 const ZERO_MINIMUM_SINCE = 4;
-const SOFTWARE = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
+const SOFTWARE_NAME_VERSION_PATTERN = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
 
-export const apiVersions = serve(ApiVersions, handle);
+export const apiVersions = defineHandler(ApiVersions, handle);
 
 function handle(
-  { clientSoftwareName, clientSoftwareVersion }: RequestOf<typeof ApiVersions>,
+  { clientSoftwareName, clientSoftwareVersion }: RequestData<typeof ApiVersions>,
   { version, services }: RequestContext,
-): ResponseInit<typeof ApiVersions> {
-  const isNamed = SOFTWARE.test(clientSoftwareName) && SOFTWARE.test(clientSoftwareVersion);
-  if (version >= SOFTWARE_SINCE && !isNamed) {
+): EncodableResponse<typeof ApiVersions> {
+  const isValidSoftware =
+    SOFTWARE_NAME_VERSION_PATTERN.test(clientSoftwareName) &&
+    SOFTWARE_NAME_VERSION_PATTERN.test(clientSoftwareVersion);
+  if (version >= SOFTWARE_SINCE && !isValidSoftware) {
     return { errorCode: errorCode('INVALID_REQUEST'), apiKeys: [] };
   }
   const features = services.features.all();

@@ -1,81 +1,88 @@
 /**
- * CreateTopics (19), v2 to v7.
+ * CreateTopics (19), v2 to v7: creates topics and responds once all their partitions exist.
  *
- * Checks names, counts, placements and settings as the controller does, and answers for each topic; v5 also its settings, v7 its
- * id. What is valid is there when the answer is.
+ * Names, partition counts, replica assignments and configs are validated as by Kafka's controller. v5 also returns each
+ * topic's configs, and v7 its ID.
  *
- * Left out: replication factors above 1 (INVALID_REPLICATION_FACTOR: there is one node), creation policies, quotas.
+ * Not implemented: replication factors above 1 (INVALID_REPLICATION_FACTOR), topic creation policies and quotas.
  */
+
+import { getOwn } from '#core/base/get-own.ts';
 import { groupBy } from '#core/base/group-by.ts';
-import { own } from '#core/base/own.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { CreateTopics } from '#core/protocol/messages/19-create-topics.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
-import type { Answer, RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import type { Services } from '../services.ts';
-import type { TopicInit } from '../topic-catalog.ts';
-import type { Problem } from '../topic-creation.ts';
-import { describeTopic } from '../topic-settings.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
+import type { HandlerResult, RequestContext } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
+import type { BrokerServices } from '../services.ts';
+import { describeTopicConfigs } from '../settings/topic-settings.ts';
+import type { TopicInit } from '../topics/topic-catalog.ts';
+import type { AdminApiError } from '../topics/topic-creation.ts';
 
-type CreateRequest = RequestOf<typeof CreateTopics>;
+type CreateRequest = RequestData<typeof CreateTopics>;
 type TopicRequest = CreateRequest['topics'][number];
-type TopicResponse = ResponseInit<typeof CreateTopics>['topics'][number];
+type TopicResponse = EncodableResponse<typeof CreateTopics>['topics'][number];
 
-export const createTopics = serve(CreateTopics, handle);
+export const createTopics = defineHandler(CreateTopics, handle);
 
 async function handle(
   request: CreateRequest,
   { services }: RequestContext,
-): Promise<Answer<typeof CreateTopics>> {
+): Promise<HandlerResult<typeof CreateTopics>> {
   const byName = groupBy(request.topics, ({ name }) => name);
-  // A large topic of the same name may still be on its way out.
+  // A topic with the same name may still be being deleted.
   await Promise.all([...byName.keys()].map((name) => services.topics.whenRemoved(name)));
-  const verdicts = verdictsOf(byName, services);
-  const good = [...verdicts.values()].flatMap((verdict) => ('error' in verdict ? [] : verdict));
-  const made = request.validateOnly ? [] : services.topicCreation.createAll(good);
-  const ids = new Map(made.map(({ name, id }) => [name, id]));
-  const topics = [...verdicts].map(([name, verdict]) =>
-    'error' in verdict
-      ? refused(name, verdict)
-      : created(verdict, ids.get(name) ?? services.topics.newId(), services),
+  const validations = validateTopics(byName, services);
+  const validTopics = [...validations.values()].flatMap((validation) =>
+    'error' in validation ? [] : validation,
   );
-  await Promise.all(made.map((topic) => services.topics.whenGrown(topic)));
+  const createdTopics = request.validateOnly ? [] : services.topicCreation.createAll(validTopics);
+  const ids = new Map(createdTopics.map(({ name, id }) => [name, id]));
+  const topics = [...validations].map(([name, validation]) =>
+    'error' in validation
+      ? toErrorResponse(name, validation)
+      : toTopicResponse(validation, ids.get(name) ?? services.topics.newId(), services),
+  );
+  await Promise.all(createdTopics.map((topic) => services.topics.whenPartitionsCreated(topic)));
   return { topics };
 }
 
-/** What becomes of each name. A request that is too large is refused as a whole. */
-function verdictsOf(
+/** Returns the validated topic or an error for each name. An oversized request fails for all topics. */
+function validateTopics(
   byName: ReadonlyMap<string, readonly TopicRequest[]>,
-  { topicCreation }: Services,
-): Map<string, TopicInit | Problem> {
-  const single = [...byName.values()].flatMap((same) => (same.length === 1 ? same : []));
-  const tooLarge = topicCreation.requestProblem(single);
-  const verdicts = new Map<string, TopicInit | Problem>();
+  { topicCreation }: BrokerServices,
+): Map<string, TopicInit | AdminApiError> {
+  const uniqueTopics = [...byName.values()].flatMap((occurrences) =>
+    occurrences.length === 1 ? occurrences : [],
+  );
+  const sizeError = topicCreation.validateTotalPartitions(uniqueTopics);
+  const validations = new Map<string, TopicInit | AdminApiError>();
   const planned: string[] = [];
-  for (const [name, [topic, ...more]] of byName) {
-    if (topic === undefined || more.length > 0) {
-      verdicts.set(name, { error: 'INVALID_REQUEST', message: 'Duplicate topic name.' });
+  for (const [name, [topic, ...duplicates]] of byName) {
+    if (topic === undefined || duplicates.length > 0) {
+      validations.set(name, { error: 'INVALID_REQUEST', message: 'Duplicate topic name.' });
     } else {
-      const result = tooLarge ?? topicCreation.check(topic, planned);
+      const result = sizeError ?? topicCreation.validate(topic, planned);
       if (!('error' in result)) planned.push(name);
-      verdicts.set(name, result);
+      validations.set(name, result);
     }
   }
-  const good = [...verdicts.values()].flatMap((verdict) => ('error' in verdict ? [] : verdict));
-  const problem = topicCreation.batchProblem(good);
-  if (problem !== undefined) for (const { name } of single) verdicts.set(name, problem);
-  return verdicts;
+  const validTopics = [...validations.values()].flatMap((validation) =>
+    'error' in validation ? [] : validation,
+  );
+  const batchError = topicCreation.validateMetadataRecordCount(validTopics);
+  if (batchError !== undefined) for (const { name } of uniqueTopics) validations.set(name, batchError);
+  return validations;
 }
 
-function refused(name: string, { error, message }: Problem): TopicResponse {
+function toErrorResponse(name: string, { error, message }: AdminApiError): TopicResponse {
   return { name, errorCode: errorCode(error), errorMessage: message, configs: [] };
 }
 
-function created(
+function toTopicResponse(
   { name, partitions, overrides }: TopicInit,
   topicId: string,
-  { settings }: Services,
+  { settings }: BrokerServices,
 ): TopicResponse {
   return {
     name,
@@ -84,10 +91,10 @@ function created(
     errorMessage: null,
     numPartitions: partitions,
     replicationFactor: 1,
-    configs: describeTopic(overrides, settings).map((entry) => ({
+    configs: describeTopicConfigs(overrides, settings).map((entry) => ({
       name: entry.name,
-      // What was asked for is repeated as it was written; DescribeConfigs shows it parsed.
-      value: own(overrides, entry.name) ?? entry.value,
+      // Overrides are echoed verbatim, whereas DescribeConfigs returns the parsed value.
+      value: getOwn(overrides, entry.name) ?? entry.value,
       readOnly: entry.readOnly,
       configSource: entry.configSource,
       isSensitive: entry.isSensitive,

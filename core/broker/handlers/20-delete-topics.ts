@@ -1,22 +1,23 @@
 /**
- * DeleteTopics (20), v1 to v6: by name, since v6 also by id. The topic is gone when the answer comes; its files go after
- * file.delete.delay.ms. Without time to do it in (timeoutMs ≤ 0) nothing is deleted: REQUEST_TIMED_OUT for every topic as it was asked for.
+ * DeleteTopics (20), v1 to v6: deletes topics by name or, in v6, by ID.
+ *
+ * A topic is deleted before the response is sent, and its files after file.delete.delay.ms. If timeoutMs ≤ 0, nothing
+ * is deleted and every topic returns REQUEST_TIMED_OUT.
  */
 import { groupBy } from '#core/base/group-by.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { ERRORS, errorCode } from '#core/protocol/errors.ts';
 import { DeleteTopics } from '#core/protocol/messages/20-delete-topics.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
-import type { Answer, RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import type { Services } from '../services.ts';
-import type { Topic } from '../topic-catalog.ts';
+import type { HandlerResult, RequestContext } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
+import type { BrokerServices } from '../services.ts';
+import type { Topic } from '../topics/topic-catalog.ts';
 
-type TopicResponse = ResponseInit<typeof DeleteTopics>['responses'][number];
+type TopicResponse = EncodableResponse<typeof DeleteTopics>['responses'][number];
 
-/** A topic as it was asked for. */
-interface Asked {
+interface RequestedTopic {
   readonly name: string | null;
   readonly topicId: string;
 }
@@ -24,62 +25,80 @@ interface Asked {
 const IDS_SINCE = 6;
 const DISABLED_ERROR_SINCE = 3;
 
-export const deleteTopics = serve(DeleteTopics, handle);
+export const deleteTopics = defineHandler(DeleteTopics, handle);
 
 async function handle(
-  request: RequestOf<typeof DeleteTopics>,
+  request: RequestData<typeof DeleteTopics>,
   { version, services }: RequestContext,
-): Promise<Answer<typeof DeleteTopics>> {
-  const asked: readonly Asked[] =
+): Promise<HandlerResult<typeof DeleteTopics>> {
+  const requested: readonly RequestedTopic[] =
     version >= IDS_SINCE ? request.topics : request.topicNames.map((name) => ({ name, topicId: ZERO_UUID }));
   const isEnabled = services.settings.values['delete.topic.enable'];
   if (!isEnabled) {
     const error = version < DISABLED_ERROR_SINCE ? 'INVALID_REQUEST' : 'TOPIC_DELETION_DISABLED';
-    return { responses: asked.map((topic) => refused(topic, error, ERRORS[error].says)) };
+    return { responses: requested.map((topic) => toErrorResponse(topic, error, ERRORS[error].description)) };
   }
-  // Kafka's controller gives up before it begins, and its clients wait that long for an answer anyway.
+  // In Kafka, the controller's deadline expires before the deletion starts.
   if (request.timeoutMs <= 0) {
-    return { responses: asked.map((topic) => refused(topic, 'REQUEST_TIMED_OUT', null)) };
+    return { responses: requested.map((topic) => toErrorResponse(topic, 'REQUEST_TIMED_OUT', null)) };
   }
-  const groups = groupBy(asked, ({ name, topicId }) => `${name ?? ''}/${topicId}`);
-  const verdicts = [...groups.values()].map((same) => verdictOn(same, services));
-  services.topics.deleteAll(verdicts.flatMap((verdict) => ('topic' in verdict ? verdict.topic : [])));
-  const responses = verdicts.map((verdict) =>
-    'topic' in verdict
-      ? { name: verdict.topic.name, topicId: verdict.topic.id, errorCode: 0 }
-      : verdict.refused,
+  const groups = groupBy(requested, ({ name, topicId }) => `${name ?? ''}/${topicId}`);
+  const lookups = [...groups.values()].map((occurrences) => resolveTopic(occurrences, services));
+  services.topics.deleteAll(lookups.flatMap((lookup) => ('topic' in lookup ? lookup.topic : [])));
+  const responses = lookups.map((lookup) =>
+    'topic' in lookup
+      ? { name: lookup.topic.name, topicId: lookup.topic.id, errorCode: 0 }
+      : lookup.errorResponse,
   );
   await Promise.all(responses.map(({ name }) => name && services.topics.whenRemoved(name)));
   return { responses };
 }
 
-/** The topic that is to go, or why there is none. */
-type Verdict = { readonly topic: Topic } | { readonly refused: TopicResponse };
+/** The topic to delete, or the error response for it. */
+type TopicLookup = { readonly topic: Topic } | { readonly errorResponse: TopicResponse };
 
-function verdictOn(same: readonly Asked[], { topics }: Services): Verdict {
-  const [asked] = same as readonly [Asked];
-  const { name, topicId } = asked;
+function resolveTopic(occurrences: readonly RequestedTopic[], { topics }: BrokerServices): TopicLookup {
+  const [requested] = occurrences as readonly [RequestedTopic];
+  const { name, topicId } = requested;
   if (name !== null && topicId !== ZERO_UUID) {
     return {
-      refused: refused(asked, 'INVALID_REQUEST', 'You may not specify both topic name and topic id.'),
+      errorResponse: toErrorResponse(
+        requested,
+        'INVALID_REQUEST',
+        'You may not specify both topic name and topic id.',
+      ),
     };
   }
   if (name === null && topicId === ZERO_UUID) {
-    return { refused: refused(asked, 'INVALID_REQUEST', 'Neither topic name nor id were specified.') };
-  }
-  if (same.length > 1) {
     return {
-      refused: refused(asked, 'INVALID_REQUEST', `Duplicate topic ${name === null ? 'id' : 'name'}.`),
+      errorResponse: toErrorResponse(
+        requested,
+        'INVALID_REQUEST',
+        'Neither topic name nor id were specified.',
+      ),
+    };
+  }
+  if (occurrences.length > 1) {
+    return {
+      errorResponse: toErrorResponse(
+        requested,
+        'INVALID_REQUEST',
+        `Duplicate topic ${name === null ? 'id' : 'name'}.`,
+      ),
     };
   }
   const topic = name === null ? topics.byId(topicId) : topics.get(name);
   if (topic === undefined) {
     const error = name === null ? 'UNKNOWN_TOPIC_ID' : 'UNKNOWN_TOPIC_OR_PARTITION';
-    return { refused: refused(asked, error, ERRORS[error].says) };
+    return { errorResponse: toErrorResponse(requested, error, ERRORS[error].description) };
   }
   return { topic };
 }
 
-function refused({ name, topicId }: Asked, error: ErrorName, message: string | null): TopicResponse {
+function toErrorResponse(
+  { name, topicId }: RequestedTopic,
+  error: ErrorName,
+  message: string | null,
+): TopicResponse {
   return { name, topicId, errorCode: errorCode(error), errorMessage: message };
 }

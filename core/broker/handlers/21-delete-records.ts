@@ -1,26 +1,26 @@
-/** DeleteRecords (21), v0 to v2: raises the log start of partitions; −1 means up to the high watermark. */
+/** DeleteRecords (21), v0 to v2: advances the log start offset of partitions. Offset −1 means the high watermark. */
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import type { Services } from '../services.ts';
-import { isInternalTopic } from '../topic-names.ts';
+import { defineHandler } from '../handler.ts';
+import type { BrokerServices } from '../services.ts';
+import { isInternalTopic } from '../topics/topic-names.ts';
 
 const TO_HIGH_WATERMARK = -1;
 
-export const deleteRecords = serve(DeleteRecords, handle);
+export const deleteRecords = defineHandler(DeleteRecords, handle);
 
 function handle(
-  request: RequestOf<typeof DeleteRecords>,
+  request: RequestData<typeof DeleteRecords>,
   { services }: RequestContext,
-): ResponseInit<typeof DeleteRecords> {
+): EncodableResponse<typeof DeleteRecords> {
   return {
     topics: request.topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex, offset }) => {
-        const { error, lowWatermark } = deleteOne(services, {
+        const { error, lowWatermark } = deleteFromPartition(services, {
           topic: name,
           partition: partitionIndex,
           offset,
@@ -31,17 +31,17 @@ function handle(
   };
 }
 
-function deleteOne(
-  { topics }: Services,
-  asked: { readonly topic: string; readonly partition: number; readonly offset: number },
+function deleteFromPartition(
+  { topics }: BrokerServices,
+  request: { readonly topic: string; readonly partition: number; readonly offset: number },
 ): { readonly error: ErrorName; readonly lowWatermark: number } {
-  const refused = (error: ErrorName) => ({ error, lowWatermark: -1 });
-  if (topics.get(asked.topic) === undefined) return refused('UNKNOWN_TOPIC_OR_PARTITION');
-  if (isInternalTopic(asked.topic)) return refused('INVALID_TOPIC_EXCEPTION');
-  const log = topics.log(asked);
-  if (log === undefined) return refused('UNKNOWN_TOPIC_OR_PARTITION');
-  if (!log.config['cleanup.policy'].includes('delete')) return refused('POLICY_VIOLATION');
-  if (asked.offset < TO_HIGH_WATERMARK) return refused('OFFSET_OUT_OF_RANGE');
-  const error = log.deleteRecordsBefore(asked.offset);
-  return error === 'NONE' ? { error, lowWatermark: log.logStartOffset } : refused(error);
+  const toErrorResult = (error: ErrorName) => ({ error, lowWatermark: -1 });
+  if (topics.get(request.topic) === undefined) return toErrorResult('UNKNOWN_TOPIC_OR_PARTITION');
+  if (isInternalTopic(request.topic)) return toErrorResult('INVALID_TOPIC_EXCEPTION');
+  const log = topics.log(request);
+  if (log === undefined) return toErrorResult('UNKNOWN_TOPIC_OR_PARTITION');
+  if (!log.config['cleanup.policy'].includes('delete')) return toErrorResult('POLICY_VIOLATION');
+  if (request.offset < TO_HIGH_WATERMARK) return toErrorResult('OFFSET_OUT_OF_RANGE');
+  const error = log.deleteRecordsBefore(request.offset);
+  return error === 'NONE' ? { error, lowWatermark: log.logStartOffset } : toErrorResult(error);
 }

@@ -1,26 +1,28 @@
 /**
- * InitProducerId (22), v0 to v5: a producer gets its id and epoch, and fences whoever held the transactional id before.
+ * InitProducerId (22), v0 to v5: assigns a producer ID and epoch, fencing earlier producers with the same transactional
+ * ID.
  *
- * v3 says which producer the client believes to be; v4 knows PRODUCER_FENCED, older versions are told INVALID_PRODUCER_EPOCH.
+ * v3 includes the client's current producer ID and epoch. v4 supports PRODUCER_FENCED; older versions receive
+ * INVALID_PRODUCER_EPOCH.
  *
- * Left out: v6 (two-phase commit, KIP-939), which Kafka does not advertise either.
+ * Not implemented: v6 (two-phase commit, KIP-939), which Kafka does not advertise either.
  */
 import { errorCode } from '#core/protocol/errors.ts';
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
-import { fencedBefore } from '../fenced-error.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
+import { downgradeFencedError } from '../transactions/fenced-error.ts';
 
-const STABLE_MAX = 5;
+const LATEST_STABLE_VERSION = 5;
 const PRODUCER_FENCED_SINCE = 4;
 
-export const initProducerId = serve(InitProducerId, handle, { max: STABLE_MAX });
+export const initProducerId = defineHandler(InitProducerId, handle, { max: LATEST_STABLE_VERSION });
 
 function handle(
-  request: RequestOf<typeof InitProducerId>,
+  request: RequestData<typeof InitProducerId>,
   { version, services }: RequestContext,
-): ResponseInit<typeof InitProducerId> {
+): EncodableResponse<typeof InitProducerId> {
   const { error, producerId, producerEpoch } = services.transactions.initProducerId({
     transactionalId: request.transactionalId,
     timeoutMs: request.transactionTimeoutMs,
@@ -28,7 +30,7 @@ function handle(
     producerEpoch: request.producerEpoch,
   });
   return {
-    errorCode: errorCode(fencedBefore(PRODUCER_FENCED_SINCE, version, error)),
+    errorCode: errorCode(downgradeFencedError(PRODUCER_FENCED_SINCE, version, error)),
     producerId,
     producerEpoch,
   };

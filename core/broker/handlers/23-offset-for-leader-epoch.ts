@@ -1,43 +1,46 @@
-/** OffsetForLeaderEpoch (23), v2 to v4: where a leader epoch ends, by which a reader finds out that a log was truncated. */
+/**
+ * OffsetForLeaderEpoch (23), v2 to v4: returns the end offset of a leader epoch, which consumers use to detect log
+ * truncation.
+ */
 import type { EpochEndOffset } from '#core/log/log-types.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { OffsetForLeaderEpoch } from '#core/protocol/messages/23-offset-for-leader-epoch.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import { leaderEpochError } from '../replica-manager.ts';
-import type { Services } from '../services.ts';
+import { defineHandler } from '../handler.ts';
+import { checkCurrentLeaderEpoch } from '../replica/replica-manager.ts';
+import type { BrokerServices } from '../services.ts';
 
-type PartitionRequest = RequestOf<typeof OffsetForLeaderEpoch>['topics'][number]['partitions'][number];
+type PartitionRequest = RequestData<typeof OffsetForLeaderEpoch>['topics'][number]['partitions'][number];
 
-const UNKNOWN: EpochEndOffset = { leaderEpoch: -1, endOffset: -1 };
+const UNDEFINED_EPOCH_END: EpochEndOffset = { leaderEpoch: -1, endOffset: -1 };
 
-export const offsetForLeaderEpoch = serve(OffsetForLeaderEpoch, handle);
+export const offsetForLeaderEpoch = defineHandler(OffsetForLeaderEpoch, handle);
 
 function handle(
-  request: RequestOf<typeof OffsetForLeaderEpoch>,
+  request: RequestData<typeof OffsetForLeaderEpoch>,
   { services }: RequestContext,
-): ResponseInit<typeof OffsetForLeaderEpoch> {
+): EncodableResponse<typeof OffsetForLeaderEpoch> {
   return {
     topics: request.topics.map(({ topic, partitions }) => ({
       topic,
-      partitions: partitions.map((asked) => {
-        const { error, end } = find(services, topic, asked);
-        return { errorCode: errorCode(error), partition: asked.partition, ...end };
+      partitions: partitions.map((requested) => {
+        const { error, end } = findEpochEndOffset(services, topic, requested);
+        return { errorCode: errorCode(error), partition: requested.partition, ...end };
       }),
     })),
   };
 }
 
-function find(
-  { topics }: Services,
+function findEpochEndOffset(
+  { topics }: BrokerServices,
   topic: string,
-  asked: PartitionRequest,
+  requested: PartitionRequest,
 ): { readonly error: ErrorName; readonly end: EpochEndOffset } {
-  const log = topics.log({ topic, partition: asked.partition });
-  if (log === undefined) return { error: 'UNKNOWN_TOPIC_OR_PARTITION', end: UNKNOWN };
-  const error = leaderEpochError(log, asked.currentLeaderEpoch);
-  if (error !== 'NONE') return { error, end: UNKNOWN };
-  return { error, end: log.endOffsetForEpoch(asked.leaderEpoch) };
+  const log = topics.log({ topic, partition: requested.partition });
+  if (log === undefined) return { error: 'UNKNOWN_TOPIC_OR_PARTITION', end: UNDEFINED_EPOCH_END };
+  const error = checkCurrentLeaderEpoch(log, requested.currentLeaderEpoch);
+  if (error !== 'NONE') return { error, end: UNDEFINED_EPOCH_END };
+  return { error, end: log.endOffsetForEpoch(requested.leaderEpoch) };
 }

@@ -1,24 +1,26 @@
 /**
- * AddPartitionsToTxn (24), v0 to v5.
+ * AddPartitionsToTxn (24), v0 to v5: adds partitions to a transaction.
  *
- * v0 to v3: a producer adds partitions to its transaction. v4 and v5: a broker adds for, or only verifies, several transactions at
- * once (KIP-890). If one partition cannot be added none is: the others are OPERATION_NOT_ATTEMPTED. Internal topics are off
- * limits to producers.
+ * Producers send v0 to v3. Brokers send v4 and v5, which batch transactions and support verify-only requests (KIP-890).
+ * If one partition is rejected, none is added and the others return OPERATION_NOT_ATTEMPTED. Producers cannot add
+ * internal topics.
  */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { AddPartitionsToTxn } from '#core/protocol/messages/24-add-partitions-to-txn.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
-import { fencedBefore } from '../fenced-error.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import { isInternalTopic } from '../topic-names.ts';
+import { defineHandler } from '../handler.ts';
+import { isInternalTopic } from '../topics/topic-names.ts';
+import { downgradeFencedError } from '../transactions/fenced-error.ts';
 
-type AddRequest = RequestOf<typeof AddPartitionsToTxn>;
+type AddRequest = RequestData<typeof AddPartitionsToTxn>;
 type TopicRequest = AddRequest['v3AndBelowTopics'][number];
-type TopicResult = NonNullable<ResponseInit<typeof AddPartitionsToTxn>['resultsByTopicV3AndBelow']>[number];
+type TopicResult = NonNullable<
+  EncodableResponse<typeof AddPartitionsToTxn>['resultsByTopicV3AndBelow']
+>[number];
 
 const BATCHED_SINCE = 4;
 const PRODUCER_FENCED_SINCE = 2;
@@ -32,9 +34,9 @@ interface Transaction {
   readonly topics: readonly TopicRequest[];
 }
 
-export const addPartitionsToTxn = serve(AddPartitionsToTxn, handle);
+export const addPartitionsToTxn = defineHandler(AddPartitionsToTxn, handle);
 
-function handle(request: AddRequest, context: RequestContext): ResponseInit<typeof AddPartitionsToTxn> {
+function handle(request: AddRequest, context: RequestContext): EncodableResponse<typeof AddPartitionsToTxn> {
   if (context.version < BATCHED_SINCE) {
     const transaction = {
       transactionalId: request.v3AndBelowTransactionalId,
@@ -43,68 +45,74 @@ function handle(request: AddRequest, context: RequestContext): ResponseInit<type
       verifyOnly: false,
       topics: request.v3AndBelowTopics,
     };
-    return { resultsByTopicV3AndBelow: add(transaction, context) };
+    return { resultsByTopicV3AndBelow: addOrVerify(transaction, context) };
   }
   return {
     errorCode: 0,
     resultsByTransaction: request.transactions.map((transaction) => ({
       transactionalId: transaction.transactionalId,
-      topicResults: add(transaction, context),
+      topicResults: addOrVerify(transaction, context),
     })),
   };
 }
 
-function add(transaction: Transaction, context: RequestContext): TopicResult[] {
+function addOrVerify(transaction: Transaction, context: RequestContext): TopicResult[] {
   const { topics } = transaction;
   const partitions = topics.flatMap(({ name, partitions: indexes }) =>
     indexes.map((partition) => ({ topic: name, partition })),
   );
-  const bad = badPartitions(partitions, context);
-  if (bad.size > 0) {
-    return results(topics, (partition) => bad.get(partitionName(partition)) ?? 'OPERATION_NOT_ATTEMPTED');
+  const partitionErrors = validatePartitions(partitions, context);
+  if (partitionErrors.size > 0) {
+    return toTopicResults(
+      topics,
+      (partition) => partitionErrors.get(partitionName(partition)) ?? 'OPERATION_NOT_ATTEMPTED',
+    );
   }
   const { version, services } = context;
   const { transactionalId, producerId, producerEpoch } = transaction;
-  const asked = { transactionalId, producerId, producerEpoch, partitions };
+  const input = { transactionalId, producerId, producerEpoch, partitions };
   if (transaction.verifyOnly) {
-    const errors = services.transactions.verifyPartitions(asked);
+    const errors = services.transactions.verifyPartitions(input);
     const byName = new Map(
       partitions.map((partition, i) => [partitionName(partition), errors[i] ?? 'UNKNOWN_SERVER_ERROR']),
     );
-    return results(topics, (partition) => byName.get(partitionName(partition)) ?? 'UNKNOWN_SERVER_ERROR');
+    return toTopicResults(
+      topics,
+      (partition) => byName.get(partitionName(partition)) ?? 'UNKNOWN_SERVER_ERROR',
+    );
   }
   const error = services.transactions.addPartitions({
-    ...asked,
+    ...input,
     clientTransactionVersion: version < BATCHED_SINCE ? 0 : 2,
   });
-  return results(topics, () => fencedBefore(PRODUCER_FENCED_SINCE, version, error));
+  return toTopicResults(topics, () => downgradeFencedError(PRODUCER_FENCED_SINCE, version, error));
 }
 
-/** Partitions that cannot be in any transaction, with the reason. */
-function badPartitions(
+/** Returns the error for each unknown or unauthorized partition. */
+function validatePartitions(
   partitions: readonly TopicPartition[],
   { version, services }: RequestContext,
 ): Map<string, ErrorName> {
-  const bad = new Map<string, ErrorName>();
+  const partitionErrors = new Map<string, ErrorName>();
   for (const partition of partitions) {
     if (version < BATCHED_SINCE && isInternalTopic(partition.topic)) {
-      bad.set(partitionName(partition), 'TOPIC_AUTHORIZATION_FAILED');
+      partitionErrors.set(partitionName(partition), 'TOPIC_AUTHORIZATION_FAILED');
     } else if (services.topics.log(partition) === undefined) {
-      bad.set(partitionName(partition), 'UNKNOWN_TOPIC_OR_PARTITION');
+      partitionErrors.set(partitionName(partition), 'UNKNOWN_TOPIC_OR_PARTITION');
     }
   }
-  return bad;
+  return partitionErrors;
 }
 
-function results(
+function toTopicResults(
   topics: readonly TopicRequest[],
-  errorOf: (partition: TopicPartition) => ErrorName,
+  getError: (partition: TopicPartition) => ErrorName,
 ): TopicResult[] {
   return topics.map(({ name, partitions }) => ({
     name,
     resultsByPartition: partitions.map((partition) => ({
       partitionIndex: partition,
-      partitionErrorCode: errorCode(errorOf({ topic: name, partition })),
+      partitionErrorCode: errorCode(getError({ topic: name, partition })),
     })),
   }));
 }

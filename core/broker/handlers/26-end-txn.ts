@@ -1,27 +1,28 @@
 /**
- * EndTxn (26), v0 to v5: commits or aborts a transaction. The answer comes when the outcome is decided and written; markers follow.
+ * EndTxn (26), v0 to v5: commits or aborts a transaction. Responds once the decision is in the transaction log; the
+ * markers are written afterwards.
  *
- * v2 knows PRODUCER_FENCED. v5 is transaction version 2: the epoch rises with each transaction, and the answer says which
- * producer id and epoch come next (KIP-890).
+ * v2 supports PRODUCER_FENCED. v5 uses transaction version 2: every transaction bumps the epoch, and the response
+ * contains the next producer ID and epoch (KIP-890).
  */
 import { errorCode } from '#core/protocol/errors.ts';
 import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
-import { fencedBefore } from '../fenced-error.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
+import { downgradeFencedError } from '../transactions/fenced-error.ts';
 
 const PRODUCER_FENCED_SINCE = 2;
 const TRANSACTION_VERSION_2_SINCE = 5;
 
-export const endTxn = serve(EndTxn, handle);
+export const endTxn = defineHandler(EndTxn, handle);
 
 function handle(
-  request: RequestOf<typeof EndTxn>,
+  request: RequestData<typeof EndTxn>,
   { version, services }: RequestContext,
-): ResponseInit<typeof EndTxn> {
+): EncodableResponse<typeof EndTxn> {
   const { transactionalId, producerId, producerEpoch, committed } = request;
-  const outcome = services.transactions.endTransaction({
+  const result = services.transactions.endTransaction({
     transactionalId,
     producerId,
     producerEpoch,
@@ -29,8 +30,8 @@ function handle(
     transactionVersion: version >= TRANSACTION_VERSION_2_SINCE ? 2 : 0,
   });
   return {
-    errorCode: errorCode(fencedBefore(PRODUCER_FENCED_SINCE, version, outcome.error)),
-    producerId: outcome.producerId,
-    producerEpoch: outcome.producerEpoch,
+    errorCode: errorCode(downgradeFencedError(PRODUCER_FENCED_SINCE, version, result.error)),
+    producerId: result.producerId,
+    producerEpoch: result.producerEpoch,
   };
 }

@@ -1,8 +1,9 @@
 /**
- * WriteTxnMarkers (27), v1 and v2: ends a transaction on its partitions. This broker's coordinator writes its markers without the
- * wire; here it is for administrators who end a hanging transaction (KIP-664). v2 says the transaction version, under which a
- * marker must bring a greater epoch while the transaction is open. Without a producer id or epoch (−1) no marker can be made, and
- * Kafka fails over the whole request.
+ * WriteTxnMarkers (27), v1 to v2: writes transaction markers to partitions. The local coordinator writes its markers
+ * directly, so this API serves administrators who abort a hanging transaction (KIP-664).
+ *
+ * v2 includes the transaction version. Under transaction version 2, a marker for an open transaction must have a higher
+ * epoch. A producer ID or epoch of −1 fails the whole request, as in Kafka.
  */
 import { groupBy } from '#core/base/group-by.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
@@ -10,84 +11,98 @@ import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { WriteTxnMarkers } from '#core/protocol/messages/27-write-txn-markers.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import type { Services } from '../services.ts';
-import { CONSUMER_OFFSETS } from '../topic-names.ts';
+import { defineHandler } from '../handler.ts';
+import type { BrokerServices } from '../services.ts';
+import { CONSUMER_OFFSETS } from '../topics/topic-names.ts';
 
-/** One partition of one marker, and what became of it. */
-interface Written {
+/** The result of writing one marker to one partition. */
+interface MarkerResult {
   readonly producerId: number;
   readonly topic: string;
   readonly partition: number;
   readonly error: ErrorName;
 }
 
-type WireMarker = RequestOf<typeof WriteTxnMarkers>['markers'][number];
-type Response = ResponseInit<typeof WriteTxnMarkers>;
+type WritableTxnMarker = RequestData<typeof WriteTxnMarkers>['markers'][number];
+type WriteTxnMarkersResponse = EncodableResponse<typeof WriteTxnMarkers>;
 
-export const writeTxnMarkers = serve(WriteTxnMarkers, handle);
+export const writeTxnMarkers = defineHandler(WriteTxnMarkers, handle);
 
-function handle({ markers }: RequestOf<typeof WriteTxnMarkers>, { services }: RequestContext): Response {
-  const written: Written[] = [];
+function handle(
+  { markers }: RequestData<typeof WriteTxnMarkers>,
+  { services }: RequestContext,
+): WriteTxnMarkersResponse {
+  const results: MarkerResult[] = [];
   for (const marker of markers) {
-    const one = write(marker, services);
-    // What was written before stays written, but the whole answer is the failure.
-    if (one === undefined) return responseOf(markers, markers.flatMap(failed));
-    written.push(...one);
+    const markerResults = writeMarker(marker, services);
+    // Earlier markers stay in the log, but the response reports an error for all of them.
+    if (markerResults === undefined) return buildResponse(markers, markers.flatMap(toFailedResults));
+    results.push(...markerResults);
   }
-  return responseOf(markers, written);
+  return buildResponse(markers, results);
 }
 
-/** Writes one marker into its partitions; undefined when no marker can be made of it and one of them would take it. */
-function write(marker: WireMarker, { markers }: Services): Written[] | undefined {
+/**
+ * Writes a marker to its partitions. Returns undefined if it lacks a producer ID or epoch and targets an existing
+ * partition outside `__consumer_offsets`.
+ */
+function writeMarker(marker: WritableTxnMarker, { markers }: BrokerServices): MarkerResult[] | undefined {
   const { producerId, producerEpoch, transactionResult, coordinatorEpoch, transactionVersion } = marker;
-  const partitions = partitionsOf(marker);
-  const isImpossible = producerId === NONE || producerEpoch === NONE;
-  const isTaken = (place: TopicPartition) => place.topic !== CONSUMER_OFFSETS && markers.exists(place);
-  if (isImpossible && partitions.some(isTaken)) return undefined;
-  if (isImpossible || transactionVersion === NONE) {
-    return partitions.map((place) => ({
+  const partitions = listPartitions(marker);
+  const lacksProducer = producerId === NONE || producerEpoch === NONE;
+  const isDirectAppend = (topicPartition: TopicPartition) =>
+    topicPartition.topic !== CONSUMER_OFFSETS && markers.exists(topicPartition);
+  if (lacksProducer && partitions.some(isDirectAppend)) return undefined;
+  if (lacksProducer || transactionVersion === NONE) {
+    return partitions.map((topicPartition) => ({
       producerId,
-      ...place,
-      error: markers.exists(place) ? 'UNKNOWN_SERVER_ERROR' : 'UNKNOWN_TOPIC_OR_PARTITION',
+      ...topicPartition,
+      error: markers.exists(topicPartition) ? 'UNKNOWN_SERVER_ERROR' : 'UNKNOWN_TOPIC_OR_PARTITION',
     }));
   }
-  const wanted = { producerId, producerEpoch, coordinatorEpoch, transactionVersion, partitions };
-  const [errors] = markers.writeMarkers([{ ...wanted, commit: transactionResult }]);
-  return partitions.map((place, i) => ({
+  const markerFields = { producerId, producerEpoch, coordinatorEpoch, transactionVersion, partitions };
+  const [errors] = markers.writeMarkers([{ ...markerFields, commit: transactionResult }]);
+  return partitions.map((topicPartition, i) => ({
     producerId,
-    ...place,
+    ...topicPartition,
     error: errors?.[i] ?? 'UNKNOWN_SERVER_ERROR',
   }));
 }
 
-function failed(marker: WireMarker): Written[] {
+function toFailedResults(marker: WritableTxnMarker): MarkerResult[] {
   const { producerId } = marker;
-  return partitionsOf(marker).map((place) => ({ producerId, ...place, error: 'UNKNOWN_SERVER_ERROR' }));
+  return listPartitions(marker).map((topicPartition) => ({
+    producerId,
+    ...topicPartition,
+    error: 'UNKNOWN_SERVER_ERROR',
+  }));
 }
 
-function partitionsOf({ topics }: WireMarker): TopicPartition[] {
+function listPartitions({ topics }: WritableTxnMarker): TopicPartition[] {
   return topics.flatMap(({ name, partitionIndexes }) =>
     partitionIndexes.map((partition) => ({ topic: name, partition })),
   );
 }
 
-function responseOf(markers: readonly WireMarker[], written: readonly Written[]): Response {
-  // One entry a producer id, however many of its transactions are ended.
-  const byProducer = groupBy(written, ({ producerId }) => producerId);
+function buildResponse(
+  markers: readonly WritableTxnMarker[],
+  results: readonly MarkerResult[],
+): WriteTxnMarkersResponse {
+  // The response has one entry per producer ID, even if the request has several markers for it.
+  const byProducer = groupBy(results, ({ producerId }) => producerId);
   const producerIds = new Set(markers.map(({ producerId }) => producerId));
   return {
     markers: [...producerIds].map((producerId) => ({
       producerId,
-      topics: topicsOf(byProducer.get(producerId) ?? []),
+      topics: toTopicResults(byProducer.get(producerId) ?? []),
     })),
   };
 }
 
-function topicsOf(written: readonly Written[]) {
-  return [...groupBy(written, ({ topic }) => topic)].map(([name, entries]) => ({
+function toTopicResults(results: readonly MarkerResult[]) {
+  return [...groupBy(results, ({ topic }) => topic)].map(([name, entries]) => ({
     name,
     partitions: entries.map(({ partition, error }) => ({
       partitionIndex: partition,

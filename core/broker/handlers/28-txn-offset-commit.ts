@@ -1,43 +1,43 @@
 /**
- * TxnOffsetCommit (28), v0 to v5.
+ * TxnOffsetCommit (28), v0 to v5: commits offsets in a transaction. They take effect when the COMMIT marker is written.
  *
- * Stores offsets inside a producer's transaction: they count when its COMMIT marker arrives. v3 brings the member, which fences
- * zombies of a group (KIP-447). The partition of __consumer_offsets is verified with the transaction coordinator (v4 knows
- * TRANSACTION_ABORTABLE) or added to the transaction on the way (v5, KIP-890).
+ * v3 includes the member ID and generation to fence zombie group members (KIP-447). Up to v4, the `__consumer_offsets`
+ * partition is verified with the transaction coordinator; v5 adds it to the transaction implicitly (KIP-890). v4
+ * supports TRANSACTION_ABORTABLE.
  */
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { TxnOffsetCommit } from '#core/protocol/messages/28-txn-offset-commit.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
-import type { Answer, RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import { OffsetTopics } from '../offset-topics.ts';
-import { CONSUMER_OFFSETS } from '../topic-names.ts';
-import type { VerdictOf } from '../transaction-verification.ts';
+import { OffsetCommitTopics } from '../groups/offset-commit-topics.ts';
+import type { HandlerResult, RequestContext } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
+import { CONSUMER_OFFSETS } from '../topics/topic-names.ts';
+import type { VerificationLookup } from '../transactions/transaction-verification.ts';
 
-type TxnOffsetCommitRequest = RequestOf<typeof TxnOffsetCommit>;
-type Response = ResponseInit<typeof TxnOffsetCommit>;
+type TxnOffsetCommitRequest = RequestData<typeof TxnOffsetCommit>;
+type TxnOffsetCommitResponse = EncodableResponse<typeof TxnOffsetCommit>;
 
 const IMPLICIT_ADD_SINCE = 5;
 const ABORTABLE_ERROR_SINCE = 4;
 const LOAD_IN_PROGRESS_SINCE = 2;
 const NO_SEQUENCE = -1;
 
-export const txnOffsetCommit = serve(TxnOffsetCommit, handle);
+export const txnOffsetCommit = defineHandler(TxnOffsetCommit, handle);
 
 function handle(
   request: TxnOffsetCommitRequest,
   context: RequestContext,
-): Answer<typeof TxnOffsetCommit> | Promise<Answer<typeof TxnOffsetCommit>> {
+): HandlerResult<typeof TxnOffsetCommit> | Promise<HandlerResult<typeof TxnOffsetCommit>> {
   const { version, services } = context;
   const { transactionalId, groupId, producerId, producerEpoch } = request;
-  const topics = new OffsetTopics(
+  const topics = new OffsetCommitTopics(
     request.topics.map((topic) => ({ ...topic, topicId: ZERO_UUID })),
     services.topics,
     { byId: false },
   );
-  if (topics.offsets.length === 0) return { topics: topics.answer([]) };
-  if (groupId === '') return refused(topics, 'INVALID_GROUP_ID');
+  if (topics.offsets.length === 0) return { topics: topics.buildResponse([]) };
+  if (groupId === '') return toErrorResponse(topics, 'INVALID_GROUP_ID');
   const partition = services.groups.partitionFor(groupId);
   const verified = services.verification.verify({
     transactionalId,
@@ -52,20 +52,24 @@ function handle(
     retries: false,
     partitions: [{ topic: CONSUMER_OFFSETS, partition, baseSequence: NO_SEQUENCE }],
   });
-  const commit = (verdictOf: VerdictOf): Response =>
-    commitVerified(request, context, { topics, verdict: verdictOf({ topic: CONSUMER_OFFSETS, partition }) });
+  const commit = (getVerification: VerificationLookup): TxnOffsetCommitResponse =>
+    commitVerified(request, context, {
+      topics,
+      verification: getVerification({ topic: CONSUMER_OFFSETS, partition }),
+    });
   return verified instanceof Promise ? verified.then(commit) : commit(verified);
 }
 
 function commitVerified(
   request: TxnOffsetCommitRequest,
   { version, services }: RequestContext,
-  options: { readonly topics: OffsetTopics; readonly verdict: ReturnType<VerdictOf> },
-): Response {
-  const { topics, verdict } = options;
-  // An old client waits for a coordinator that is loading, but does not know a network error in this place.
-  const error = verdict.error === 'NETWORK_EXCEPTION' ? 'COORDINATOR_LOAD_IN_PROGRESS' : verdict.error;
-  if (error !== 'NONE') return refused(topics, forVersion(error, version));
+  options: { readonly topics: OffsetCommitTopics; readonly verification: ReturnType<VerificationLookup> },
+): TxnOffsetCommitResponse {
+  const { topics, verification } = options;
+  // Older clients retry on COORDINATOR_LOAD_IN_PROGRESS but do not expect NETWORK_EXCEPTION here.
+  const error =
+    verification.error === 'NETWORK_EXCEPTION' ? 'COORDINATOR_LOAD_IN_PROGRESS' : verification.error;
+  if (error !== 'NONE') return toErrorResponse(topics, downgradeError(error, version));
   const results = services.groups.commitTransactionalOffsets({
     groupId: request.groupId,
     generationId: request.generationId,
@@ -73,17 +77,17 @@ function commitVerified(
     groupInstanceId: request.groupInstanceId,
     producerId: request.producerId,
     producerEpoch: request.producerEpoch,
-    verificationGuard: verdict.guard,
+    verificationGuard: verification.guard,
     offsets: topics.offsets,
   });
-  return { topics: topics.answer(results.map((result) => forVersion(result.error, version))) };
+  return { topics: topics.buildResponse(results.map((result) => downgradeError(result.error, version))) };
 }
 
-function refused(topics: OffsetTopics, error: ErrorName): Response {
-  return { topics: topics.answer(topics.offsets.map(() => error)) };
+function toErrorResponse(topics: OffsetCommitTopics, error: ErrorName): TxnOffsetCommitResponse {
+  return { topics: topics.buildResponse(topics.offsets.map(() => error)) };
 }
 
-function forVersion(error: ErrorName, version: number): ErrorName {
+function downgradeError(error: ErrorName, version: number): ErrorName {
   const isOld = version < LOAD_IN_PROGRESS_SINCE;
   return isOld && error === 'COORDINATOR_LOAD_IN_PROGRESS' ? 'COORDINATOR_NOT_AVAILABLE' : error;
 }

@@ -1,19 +1,19 @@
 /**
- * DescribeAcls (29), v1 to v3: SECURITY_DISABLED, as a Kafka without an authorizer answers.
+ * DescribeAcls (29), v1 to v3: returns SECURITY_DISABLED, as Kafka does without an authorizer.
  *
- * A filter that Kafka cannot read (an unknown resource, pattern, operation or permission type) closes the connection there, and here.
+ * As in Kafka, a filter with an unknown resource, pattern, operation or permission type closes the connection.
  */
 import { errorCode } from '#core/protocol/errors.ts';
 import { DescribeAcls } from '#core/protocol/messages/29-describe-acls.ts';
-import type { RequestOf } from '#core/protocol/schema/api.ts';
-import { isReadableFilter, NO_AUTHORIZER } from '../access-rules.ts';
-import type { Answer } from '../handler.ts';
-import { serve } from '../handler.ts';
+import type { RequestData } from '#core/protocol/schema/api.ts';
+import type { HandlerResult } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
+import { isValidAclFilter, NO_AUTHORIZER } from '../security/acl-filter.ts';
 
-export const describeAcls = serve(DescribeAcls, handle);
+export const describeAcls = defineHandler(DescribeAcls, handle);
 
-function handle(filter: RequestOf<typeof DescribeAcls>): Answer<typeof DescribeAcls> {
-  if (!isReadableFilter(filter)) return 'close';
+function handle(filter: RequestData<typeof DescribeAcls>): HandlerResult<typeof DescribeAcls> {
+  if (!isValidAclFilter(filter)) return 'close';
   return {
     errorCode: errorCode(NO_AUTHORIZER),
     errorMessage: 'No Authorizer is configured on the broker',

@@ -1,15 +1,15 @@
-/** DeleteAcls (31), v1 to v3: SECURITY_DISABLED for each, as a Kafka without an authorizer answers. */
+/** DeleteAcls (31), v1 to v3: returns SECURITY_DISABLED for each filter, as Kafka does without an authorizer. */
 import { errorCode } from '#core/protocol/errors.ts';
 import { DeleteAcls } from '#core/protocol/messages/31-delete-acls.ts';
-import type { RequestOf } from '#core/protocol/schema/api.ts';
-import { isReadableFilter, NO_AUTHORIZER } from '../access-rules.ts';
-import type { Answer } from '../handler.ts';
-import { serve } from '../handler.ts';
+import type { RequestData } from '#core/protocol/schema/api.ts';
+import type { HandlerResult } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
+import { isValidAclFilter, NO_AUTHORIZER } from '../security/acl-filter.ts';
 
-export const deleteAcls = serve(DeleteAcls, handle);
+export const deleteAcls = defineHandler(DeleteAcls, handle);
 
-function handle({ filters }: RequestOf<typeof DeleteAcls>): Answer<typeof DeleteAcls> {
-  if (!filters.every(isReadableFilter)) return 'close';
+function handle({ filters }: RequestData<typeof DeleteAcls>): HandlerResult<typeof DeleteAcls> {
+  if (!filters.every(isValidAclFilter)) return 'close';
   const errorMessage = 'No Authorizer is configured.';
   return {
     filterResults: filters.map(() => ({

@@ -1,35 +1,36 @@
 /**
- * DescribeConfigs (32), v1 to v4: settings of topics, of this broker and of groups, where they come from, and what they are for (v3).
+ * DescribeConfigs (32), v1 to v4: returns topic, broker and group configs with their sources and, from v3, their
+ * documentation.
  *
- * Left out: loggers and client metrics (there are none: nothing is listed).
+ * Not implemented: broker loggers and client metrics, which return no entries.
  */
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { ERRORS, errorCode } from '#core/protocol/errors.ts';
 import { DescribeConfigs } from '#core/protocol/messages/32-describe-configs.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
-import type { ConfigEntry } from '../config-entry.ts';
-import { isInteger, namesNode, RESOURCE_TYPES } from '../config-resources.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import type { Services } from '../services.ts';
-import { topicNameProblem } from '../topic-names.ts';
-import { describeTopic } from '../topic-settings.ts';
+import { defineHandler } from '../handler.ts';
+import type { BrokerServices } from '../services.ts';
+import type { ConfigEntry } from '../settings/config-entry.ts';
+import { isInteger, matchesNodeId, RESOURCE_TYPES } from '../settings/config-resources.ts';
+import { describeTopicConfigs } from '../settings/topic-settings.ts';
+import { validateTopicName } from '../topics/topic-names.ts';
 
-type DescribeRequest = RequestOf<typeof DescribeConfigs>;
+type DescribeRequest = RequestData<typeof DescribeConfigs>;
 type Resource = DescribeRequest['resources'][number];
 
-interface Described {
+interface DescribeResult {
   readonly error: ErrorName;
   readonly message: string;
   readonly entries: readonly ConfigEntry[];
 }
 
-export const describeConfigs = serve(DescribeConfigs, handle);
+export const describeConfigs = defineHandler(DescribeConfigs, handle);
 
 function handle(
   request: DescribeRequest,
   { services }: RequestContext,
-): ResponseInit<typeof DescribeConfigs> {
+): EncodableResponse<typeof DescribeConfigs> {
   return {
     results: request.resources.map((resource) => {
       const { error, message, entries } = describeResource(resource, services);
@@ -51,62 +52,68 @@ function handle(
   };
 }
 
-function describeResource({ resourceType, resourceName }: Resource, services: Services): Described {
+function describeResource(
+  { resourceType, resourceName }: Resource,
+  services: BrokerServices,
+): DescribeResult {
   switch (resourceType) {
     case RESOURCE_TYPES.topic:
-      return describeTopicNamed(resourceName, services);
+      return describeTopicResource(resourceName, services);
     case RESOURCE_TYPES.broker:
       return describeBroker(resourceName, services);
     case RESOURCE_TYPES.group:
       return describeGroup(resourceName, services);
     case RESOURCE_TYPES.clientMetrics:
       if (resourceName === '') {
-        return refused('INVALID_REQUEST', 'Client metrics subscription name must not be empty');
+        return toErrorResult('INVALID_REQUEST', 'Client metrics subscription name must not be empty');
       }
       return { error: 'NONE', message: '', entries: [] };
     case RESOURCE_TYPES.brokerLogger:
       return describeLoggers(resourceName, services);
     default:
-      return refused('INVALID_REQUEST', ERRORS.INVALID_REQUEST.says);
+      return toErrorResult('INVALID_REQUEST', ERRORS.INVALID_REQUEST.description);
   }
 }
 
-/** There are none. */
-function describeLoggers(name: string, { node }: Services): Described {
-  if (name === '') return refused('INVALID_REQUEST', 'Broker id must not be empty');
-  if (!isInteger(name)) return notAnInteger(name);
-  if (namesNode(name, node.nodeId)) return { error: 'NONE', message: '', entries: [] };
-  return refused('INVALID_REQUEST', `Unexpected broker id, expected ${node.nodeId} but received ${name}`);
+/** Validates the broker ID and returns no entries, because this broker has no loggers. */
+function describeLoggers(name: string, { node }: BrokerServices): DescribeResult {
+  if (name === '') return toErrorResult('INVALID_REQUEST', 'Broker id must not be empty');
+  if (!isInteger(name)) return toInvalidBrokerIdResult(name);
+  if (matchesNodeId(name, node.nodeId)) return { error: 'NONE', message: '', entries: [] };
+  return toErrorResult(
+    'INVALID_REQUEST',
+    `Unexpected broker id, expected ${node.nodeId} but received ${name}`,
+  );
 }
 
-function describeTopicNamed(name: string, { topics, settings }: Services): Described {
-  const problem = topicNameProblem(name);
-  if (problem !== undefined) return refused('INVALID_TOPIC_EXCEPTION', problem);
+function describeTopicResource(name: string, { topics, settings }: BrokerServices): DescribeResult {
+  const nameError = validateTopicName(name);
+  if (nameError !== undefined) return toErrorResult('INVALID_TOPIC_EXCEPTION', nameError);
   const topic = topics.get(name);
-  if (topic === undefined) return refused('UNKNOWN_TOPIC_OR_PARTITION', '');
-  return { error: 'NONE', message: '', entries: describeTopic(topic.overrides, settings) };
+  if (topic === undefined) return toErrorResult('UNKNOWN_TOPIC_OR_PARTITION', '');
+  return { error: 'NONE', message: '', entries: describeTopicConfigs(topic.overrides, settings) };
 }
 
-function describeGroup(groupId: string, { groupSettings }: Services): Described {
-  if (groupId === '') return refused('INVALID_REQUEST', 'Group name must not be empty');
+function describeGroup(groupId: string, { groupSettings }: BrokerServices): DescribeResult {
+  if (groupId === '') return toErrorResult('INVALID_REQUEST', 'Group name must not be empty');
   return { error: 'NONE', message: '', entries: groupSettings.describe(groupId) };
 }
 
-function describeBroker(name: string, { settings, node }: Services): Described {
-  if (namesNode(name, node.nodeId)) return { error: 'NONE', message: '', entries: settings.describe() };
-  // The cluster-wide default: only what was changed while running.
+function describeBroker(name: string, { settings, node }: BrokerServices): DescribeResult {
+  if (matchesNodeId(name, node.nodeId)) return { error: 'NONE', message: '', entries: settings.describe() };
+  // An empty name selects the dynamic cluster-wide defaults.
   if (name === '') return { error: 'NONE', message: '', entries: settings.describeDefaults() };
-  if (!isInteger(name)) return notAnInteger(name);
-  return refused(
+  if (!isInteger(name)) return toInvalidBrokerIdResult(name);
+  return toErrorResult(
     'INVALID_REQUEST',
     `Unexpected broker id, expected ${node.nodeId} or empty string, but received ${name}`,
   );
 }
 
-function notAnInteger(name: string): Described {
-  return refused('INVALID_REQUEST', `Broker id must be an integer, but it is: ${name}`);
+function toInvalidBrokerIdResult(name: string): DescribeResult {
+  return toErrorResult('INVALID_REQUEST', `Broker id must be an integer, but it is: ${name}`);
 }
 
-function refused(error: ErrorName, message: string): Described {
+function toErrorResult(error: ErrorName, message: string): DescribeResult {
   return { error, message, entries: [] };
 }

@@ -1,16 +1,16 @@
-/** DeleteGroups (42), v0 to v2: removes empty groups with their offsets. */
+/** DeleteGroups (42), v0 to v2: deletes empty groups and their committed offsets. */
 import { errorCode } from '#core/protocol/errors.ts';
 import { DeleteGroups } from '#core/protocol/messages/42-delete-groups.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
 
-export const deleteGroups = serve(DeleteGroups, handle);
+export const deleteGroups = defineHandler(DeleteGroups, handle);
 
 function handle(
-  { groupsNames }: RequestOf<typeof DeleteGroups>,
+  { groupsNames }: RequestData<typeof DeleteGroups>,
   { services }: RequestContext,
-): ResponseInit<typeof DeleteGroups> {
+): EncodableResponse<typeof DeleteGroups> {
   return {
     results: [...new Set(groupsNames)].map((groupId) => ({
       groupId,

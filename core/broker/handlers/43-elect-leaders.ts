@@ -1,39 +1,39 @@
 /**
- * ElectLeaders (43), v0 to v2: with one replica a partition never needs another leader, so ELECTION_NOT_NEEDED. When all partitions
- * are meant, those that need none are left out, as Kafka does.
+ * ElectLeaders (43), v0 to v2: returns ELECTION_NOT_NEEDED, because every partition has one replica. As in Kafka, a
+ * request for all partitions omits those that need no election.
  */
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { ElectLeaders } from '#core/protocol/messages/43-elect-leaders.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import type { Services } from '../services.ts';
+import { defineHandler } from '../handler.ts';
+import type { BrokerServices } from '../services.ts';
 
 const UNCLEAN = 1;
 
-export const electLeaders = serve(ElectLeaders, handle);
+export const electLeaders = defineHandler(ElectLeaders, handle);
 
 function handle(
-  { electionType, topicPartitions }: RequestOf<typeof ElectLeaders>,
+  { electionType, topicPartitions }: RequestData<typeof ElectLeaders>,
   { services }: RequestContext,
-): ResponseInit<typeof ElectLeaders> {
-  const isKnown = electionType >= 0 && electionType <= UNCLEAN;
-  if (topicPartitions === null && !isKnown) {
+): EncodableResponse<typeof ElectLeaders> {
+  const isKnownType = electionType >= 0 && electionType <= UNCLEAN;
+  if (topicPartitions === null && !isKnownType) {
     return { errorCode: errorCode('INVALID_REQUEST'), replicaElectionResults: [] };
   }
-  // Where nothing is asked for, Kafka does not look at the type.
-  const isRefused = !isKnown && topicPartitions?.length !== 0;
+  // Kafka does not validate the election type if the partition list is empty.
+  const isInvalid = !isKnownType && topicPartitions?.length !== 0;
   return {
-    errorCode: errorCode(isRefused ? 'INVALID_REQUEST' : 'NONE'),
+    errorCode: errorCode(isInvalid ? 'INVALID_REQUEST' : 'NONE'),
     replicaElectionResults:
       topicPartitions === null
         ? [...services.topics.all()].map(({ name }) => ({ topic: name, partitionResult: [] }))
         : topicPartitions.map(({ topic, partitions }) => ({
             topic,
             partitionResult: partitions.map((partition) => {
-              const [error, message]: Outcome = isKnown
-                ? outcomeOf(topic, partition, services)
+              const [error, message]: ElectionResult = isKnownType
+                ? getElectionResult(topic, partition, services)
                 : ['INVALID_REQUEST', `Unknown election type ${electionType}`];
               return { partitionId: partition, errorCode: errorCode(error), errorMessage: message };
             }),
@@ -41,9 +41,9 @@ function handle(
   };
 }
 
-type Outcome = readonly [error: ErrorName, message: string];
+type ElectionResult = readonly [error: ErrorName, message: string];
 
-function outcomeOf(name: string, partition: number, { topics }: Services): Outcome {
+function getElectionResult(name: string, partition: number, { topics }: BrokerServices): ElectionResult {
   const topic = topics.get(name);
   if (topic === undefined) return ['UNKNOWN_TOPIC_OR_PARTITION', `No such topic as ${name}`];
   if (!(partition >= 0 && partition < topic.partitionCount)) {

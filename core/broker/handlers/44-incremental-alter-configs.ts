@@ -1,29 +1,37 @@
 /**
- * IncrementalAlterConfigs (44), v0 and v1: sets or deletes single settings of a topic, of the broker or of a group, and appends to or subtracts
- * from lists.
+ * IncrementalAlterConfigs (44), v0 to v1: applies SET, DELETE, APPEND and SUBTRACT operations to topic, broker and
+ * group configs.
  */
 
-import { own } from '#core/base/own.ts';
-import { BROKER_CONFIG } from '#core/config/broker-config.ts';
-import { BROKER_ELSEWHERE, FIXED_ELSEWHERE } from '#core/config/broker-elsewhere.ts';
-import type { ConfigTable } from '#core/config/config-def.ts';
-import { GROUP_CONFIG } from '#core/config/group-config.ts';
-import { TOPIC_CONFIG } from '#core/config/topic-config.ts';
-import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
-import type { ConfigChange, ConfigOutcome, ConfigProblem, Texts } from '../config-resources.ts';
+import { getOwn } from '#core/base/get-own.ts';
+import { BROKER_CONFIG } from '#core/config/broker/broker-config.ts';
+import { GROUP_CONFIG } from '#core/config/broker/group-config.ts';
+import { TOPIC_CONFIG } from '#core/config/broker/topic-config.ts';
 import {
-  answerOf,
+  IGNORED_DYNAMIC_CONFIGS,
+  UNSUPPORTED_STATIC_CONFIGS,
+} from '#core/config/broker/unsupported-broker-configs.ts';
+import type { ConfigTable } from '#core/config/definition/config-def.ts';
+import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
+import type { RequestContext } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
+import type {
+  AlterResourceResult,
+  ConfigChange,
+  ConfigChangeResult,
+  ConfigProperties,
+} from '../settings/config-resources.ts';
+import {
   ConfigChanges,
   isInteger,
-  namesNode,
+  matchesNodeId,
   RESOURCE_TYPES,
-  repeatedKey,
-} from '../config-resources.ts';
-import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
+  toResourceResponse,
+  validateUniqueKeys,
+} from '../settings/config-resources.ts';
 
-type AlterRequest = RequestOf<typeof IncrementalAlterConfigs>;
+type AlterRequest = RequestData<typeof IncrementalAlterConfigs>;
 type Resource = AlterRequest['resources'][number];
 
 const TABLES: { readonly [resourceType: number]: ConfigTable } = {
@@ -37,37 +45,45 @@ const DELETE = 1;
 const APPEND = 2;
 const SUBTRACT = 3;
 
-export const incrementalAlterConfigs = serve(IncrementalAlterConfigs, handle);
+export const incrementalAlterConfigs = defineHandler(IncrementalAlterConfigs, handle);
 
 function handle(
   { resources, validateOnly }: AlterRequest,
   { services }: RequestContext,
-): ResponseInit<typeof IncrementalAlterConfigs> {
+): EncodableResponse<typeof IncrementalAlterConfigs> {
   const counts = new Map<string, number>();
-  for (const resource of resources) counts.set(keyOf(resource), (counts.get(keyOf(resource)) ?? 0) + 1);
+  for (const resource of resources)
+    counts.set(toResourceKey(resource), (counts.get(toResourceKey(resource)) ?? 0) + 1);
   const changes = new ConfigChanges(services);
   const responses = resources.map((resource) => {
-    const isRepeated = (counts.get(keyOf(resource)) ?? 0) > 1;
-    const outcome: ConfigProblem = isRepeated
+    const isDuplicate = (counts.get(toResourceKey(resource)) ?? 0) > 1;
+    const result: AlterResourceResult = isDuplicate
       ? { error: 'INVALID_REQUEST', message: 'Each resource must appear at most once.' }
       : changeResource(resource, changes, services.node.nodeId);
-    return answerOf(resource, outcome);
+    return toResourceResponse(resource, result);
   });
-  if (!validateOnly) changes.make();
+  if (!validateOnly) changes.apply();
   return { responses };
 }
 
-function changeResource(resource: Resource, changes: ConfigChanges, nodeId: number): ConfigProblem {
-  if (resource.resourceType !== RESOURCE_TYPES.brokerLogger) return changes.add(resource, changeOf(resource));
-  return loggerProblem(resource, nodeId) ?? { error: 'NONE', message: null };
+function changeResource(resource: Resource, changes: ConfigChanges, nodeId: number): AlterResourceResult {
+  if (resource.resourceType !== RESOURCE_TYPES.brokerLogger)
+    return changes.add(resource, toConfigChange(resource));
+  return validateLoggerChange(resource, nodeId) ?? { error: 'NONE', message: null };
 }
 
-/** There are no loggers. (source: ControllerApis, Log4jController) */
-function loggerProblem({ resourceName, configs }: Resource, nodeId: number): ConfigProblem | undefined {
+/**
+ * Validates a logger change. This broker has no loggers, so every logger name is rejected.
+ * @see Kafka's `ControllerApis`, `Log4jController`
+ */
+function validateLoggerChange(
+  { resourceName, configs }: Resource,
+  nodeId: number,
+): AlterResourceResult | undefined {
   if (!isInteger(resourceName)) {
     return { error: 'INVALID_REQUEST', message: `Node id must be an integer, but it is: ${resourceName}` };
   }
-  if (!namesNode(resourceName, nodeId)) {
+  if (!matchesNodeId(resourceName, nodeId)) {
     const message = `Unexpected node id. Expected ${nodeId}, but received ${resourceName}`;
     return { error: 'INVALID_REQUEST', message };
   }
@@ -76,62 +92,75 @@ function loggerProblem({ resourceName, configs }: Resource, nodeId: number): Con
   return { error: 'INVALID_CONFIG', message: `Logger ${first.name} does not exist!` };
 }
 
-function keyOf({ resourceType, resourceName }: Resource): string {
+function toResourceKey({ resourceType, resourceName }: Resource): string {
   return `${resourceType}/${resourceName}`;
 }
 
-function changeOf({ resourceType, configs }: Resource): ConfigChange {
+function toConfigChange({ resourceType, configs }: Resource): ConfigChange {
   const table = TABLES[resourceType] ?? BROKER_CONFIG;
   return (before) => {
-    const misuse = misuseOf(configs);
-    if (misuse !== undefined) return { problem: misuse };
+    const error = validateOperations(configs);
+    if (error !== undefined) return { problem: error };
     let after = before;
     for (const config of configs) {
-      const changed = apply(after, table, config);
+      const changed = applyOperation(after, table, config);
       if (changed.problem !== undefined) return changed;
-      after = changed.texts;
+      after = changed.configs;
     }
-    return { texts: after };
+    return { configs: after };
   };
 }
 
-function misuseOf(configs: Resource['configs']): ConfigProblem | undefined {
-  const repeated = repeatedKey(configs);
-  if (repeated !== undefined) return repeated;
+function validateOperations(configs: Resource['configs']): AlterResourceResult | undefined {
+  const duplicateError = validateUniqueKeys(configs);
+  if (duplicateError !== undefined) return duplicateError;
   const missing = configs.filter((config) => config.configOperation !== DELETE && config.value === null);
   if (missing.length === 0) return undefined;
   const message = `Null value not supported for : ${missing.map(({ name }) => name).join(', ')}`;
   return { error: 'INVALID_REQUEST', message };
 }
 
-function apply(before: Texts, table: ConfigTable, config: Resource['configs'][number]): ConfigOutcome {
+function applyOperation(
+  before: ConfigProperties,
+  table: ConfigTable,
+  config: Resource['configs'][number],
+): ConfigChangeResult {
   const { name, value, configOperation } = config;
   switch (configOperation) {
     case SET:
-      return { texts: { ...before, [name]: value ?? '' } };
+      return { configs: { ...before, [name]: value ?? '' } };
     case DELETE: {
       const { [name]: _, ...rest } = before;
-      return { texts: rest };
+      return { configs: rest };
     }
     case APPEND:
     case SUBTRACT: {
-      const row = own(table, name) ?? (table === BROKER_CONFIG ? own(BROKER_ELSEWHERE, name) : undefined);
-      // What a broker cannot be given while running may be a list; that it cannot is said later.
-      const isFixed = row === undefined && table === BROKER_CONFIG && FIXED_ELSEWHERE.has(name);
-      if (row?.type !== 'list' && !isFixed) {
-        const message = notAList(table, config, row !== undefined);
+      const definition =
+        getOwn(table, name) ?? (table === BROKER_CONFIG ? getOwn(IGNORED_DYNAMIC_CONFIGS, name) : undefined);
+      // A read-only broker config may be a list. It is rejected later as not dynamically updatable.
+      const isReadOnly =
+        definition === undefined && table === BROKER_CONFIG && UNSUPPORTED_STATIC_CONFIGS.has(name);
+      if (definition?.type !== 'list' && !isReadOnly) {
+        const message = formatNotListError(table, config, definition !== undefined);
         return { problem: { error: 'INVALID_CONFIG', message } };
       }
-      const list = changedList(own(before, name) ?? row?.default ?? '', config);
-      return { texts: { ...before, [name]: list } };
+      const list = applyListOperation(getOwn(before, name) ?? definition?.default ?? '', config);
+      return { configs: { ...before, [name]: list } };
     }
     default:
       return { problem: { error: 'UNKNOWN_SERVER_ERROR', message: null } };
   }
 }
 
-/** Settings of the broker are checked by the broker, all others by the controller; each has its own words. */
-function notAList(table: ConfigTable, config: Resource['configs'][number], isKnown: boolean): string {
+/**
+ * Formats the error for APPEND or SUBTRACT on a non-list config. Kafka's message differs for broker configs, which the
+ * broker validates instead of the controller.
+ */
+function formatNotListError(
+  table: ConfigTable,
+  config: Resource['configs'][number],
+  isKnown: boolean,
+): string {
   const { name, configOperation } = config;
   const verb = configOperation === APPEND ? 'append' : 'subtract';
   if (table !== BROKER_CONFIG) {
@@ -142,10 +171,10 @@ function notAList(table: ConfigTable, config: Resource['configs'][number], isKno
     : `Unknown config name: ${name}`;
 }
 
-/** As Kafka does, items are compared as they are written, blanks and all. */
-function changedList(before: string, { configOperation, value }: Resource['configs'][number]): string {
-  const items = itemsOf(before);
-  for (const item of itemsOf(value ?? '')) {
+/** Applies APPEND or SUBTRACT. As in Kafka, items are compared verbatim, including whitespace. */
+function applyListOperation(before: string, { configOperation, value }: Resource['configs'][number]): string {
+  const items = splitList(before);
+  for (const item of splitList(value ?? '')) {
     const index = items.indexOf(item);
     if (configOperation === SUBTRACT && index >= 0) items.splice(index, 1);
     if (configOperation === APPEND && index < 0) items.push(item);
@@ -153,6 +182,6 @@ function changedList(before: string, { configOperation, value }: Resource['confi
   return items.join(',');
 }
 
-function itemsOf(text: string): string[] {
+function splitList(text: string): string[] {
   return text.split(',').filter((item) => item !== '');
 }

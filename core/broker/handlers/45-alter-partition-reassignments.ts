@@ -1,23 +1,23 @@
 /**
- * AlterPartitionReassignments (45), v0 and v1: a partition can be assigned to this one node, where it is already; that is done at
- * once. There is never a reassignment to cancel.
+ * AlterPartitionReassignments (45), v0 to v1: accepts only an assignment to this broker, which is a no-op. A
+ * cancellation returns NO_REASSIGNMENT_IN_PROGRESS.
  */
 import { errorCode } from '#core/protocol/errors.ts';
 import { AlterPartitionReassignments } from '#core/protocol/messages/45-alter-partition-reassignments.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
-import type { ConfigProblem } from '../config-resources.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import type { Services } from '../services.ts';
+import { defineHandler } from '../handler.ts';
+import type { BrokerServices } from '../services.ts';
+import type { AlterResourceResult } from '../settings/config-resources.ts';
 
-type AlterRequest = RequestOf<typeof AlterPartitionReassignments>;
+type AlterRequest = RequestData<typeof AlterPartitionReassignments>;
 
-export const alterPartitionReassignments = serve(AlterPartitionReassignments, handle);
+export const alterPartitionReassignments = defineHandler(AlterPartitionReassignments, handle);
 
 function handle(
   { topics, allowReplicationFactorChange }: AlterRequest,
   { services }: RequestContext,
-): ResponseInit<typeof AlterPartitionReassignments> {
+): EncodableResponse<typeof AlterPartitionReassignments> {
   return {
     allowReplicationFactorChange,
     errorCode: 0,
@@ -33,23 +33,23 @@ function handle(
 }
 
 function reassign(
-  asked: {
+  request: {
     readonly name: string;
     readonly partitionIndex: number;
     readonly replicas: readonly number[] | null;
   },
-  { topics, topicCreation }: Services,
-): ConfigProblem {
-  const { name, partitionIndex, replicas } = asked;
+  { topics, topicCreation }: BrokerServices,
+): AlterResourceResult {
+  const { name, partitionIndex, replicas } = request;
   const topic = topics.get(name);
-  if (topic === undefined) return unknown(`Unable to find a topic named ${name}.`);
+  if (topic === undefined) return toUnknownPartitionError(`Unable to find a topic named ${name}.`);
   if (!(partitionIndex >= 0 && partitionIndex < topic.partitionCount)) {
-    return unknown(`Unable to find partition ${name}:${partitionIndex}.`);
+    return toUnknownPartitionError(`Unable to find partition ${name}:${partitionIndex}.`);
   }
   if (replicas === null) return { error: 'NO_REASSIGNMENT_IN_PROGRESS', message: null };
-  return topicCreation.assignmentProblem(replicas) ?? { error: 'NONE', message: null };
+  return topicCreation.validateAssignment(replicas) ?? { error: 'NONE', message: null };
 }
 
-function unknown(message: string): ConfigProblem {
+function toUnknownPartitionError(message: string): AlterResourceResult {
   return { error: 'UNKNOWN_TOPIC_OR_PARTITION', message };
 }

@@ -1,8 +1,8 @@
-/** ListPartitionReassignments (46), v0: none is ever under way on one node. */
+/** ListPartitionReassignments (46), v0: returns an empty list, because a single broker never reassigns partitions. */
 import { ListPartitionReassignments } from '#core/protocol/messages/46-list-partition-reassignments.ts';
-import { serve } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
 
-export const listPartitionReassignments = serve(ListPartitionReassignments, () => ({
+export const listPartitionReassignments = defineHandler(ListPartitionReassignments, () => ({
   errorCode: 0,
   errorMessage: null,
   topics: [],

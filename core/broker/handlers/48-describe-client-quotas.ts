@@ -1,61 +1,67 @@
-/** DescribeClientQuotas (48), v0 and v1: the filter is checked as Kafka does; there are no quotas, so nothing ever matches. */
+/**
+ * DescribeClientQuotas (48), v0 to v1: validates the filter as Kafka does and returns no entries, because there are no
+ * quotas.
+ */
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { DescribeClientQuotas } from '#core/protocol/messages/48-describe-client-quotas.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
-import { QUOTA_ENTITIES } from '../client-quotas.ts';
-import { serve } from '../handler.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
+import { defineHandler } from '../handler.ts';
+import { QUOTA_ENTITY_TYPES } from '../settings/client-quotas.ts';
 
-type Component = RequestOf<typeof DescribeClientQuotas>['components'][number];
-type Refusal = readonly [error: ErrorName, message: string];
+type Component = RequestData<typeof DescribeClientQuotas>['components'][number];
+type FilterError = readonly [error: ErrorName, message: string];
 
 const EXACT = 0;
 const DEFAULT = 1;
 const SPECIFIED = 2;
 
-export const describeClientQuotas = serve(DescribeClientQuotas, handle);
+export const describeClientQuotas = defineHandler(DescribeClientQuotas, handle);
 
 function handle({
   components,
-}: RequestOf<typeof DescribeClientQuotas>): ResponseInit<typeof DescribeClientQuotas> {
-  const refusal = unreadable(components) ?? misuse(components);
-  if (refusal === undefined) return { errorCode: 0, errorMessage: '', entries: [] };
-  const [error, errorMessage] = refusal;
+}: RequestData<typeof DescribeClientQuotas>): EncodableResponse<typeof DescribeClientQuotas> {
+  const filterError = validateMatchTypes(components) ?? validateEntityTypes(components);
+  if (filterError === undefined) return { errorCode: 0, errorMessage: '', entries: [] };
+  const [error, errorMessage] = filterError;
   return { errorCode: errorCode(error), errorMessage, entries: null };
 }
 
-/** What Kafka cannot make a filter of. */
-function unreadable(components: readonly Component[]): Refusal | undefined {
+/** Returns an error if a match type is unknown or inconsistent with its match string. */
+function validateMatchTypes(components: readonly Component[]): FilterError | undefined {
   for (const { matchType, match } of components) {
     if (matchType === EXACT && match === null) {
-      return invalid('Request specified MATCH_TYPE_EXACT, but set match string to null.');
+      return invalidRequest('Request specified MATCH_TYPE_EXACT, but set match string to null.');
     }
     if (matchType === DEFAULT && match !== null) {
-      return invalid('Request specified MATCH_TYPE_DEFAULT, but also specified a match string.');
+      return invalidRequest('Request specified MATCH_TYPE_DEFAULT, but also specified a match string.');
     }
     if (matchType === SPECIFIED && match !== null) {
-      return invalid('Request specified MATCH_TYPE_SPECIFIED, but also specified a match string.');
+      return invalidRequest('Request specified MATCH_TYPE_SPECIFIED, but also specified a match string.');
     }
-    if (matchType < EXACT || matchType > SPECIFIED) return invalid(`Unknown match type ${matchType}`);
+    if (matchType < EXACT || matchType > SPECIFIED) return invalidRequest(`Unknown match type ${matchType}`);
   }
   return undefined;
 }
 
-/** (source: ClientQuotasImage.describe) */
-function misuse(components: readonly Component[]): Refusal | undefined {
+/**
+ * Returns an error for duplicate, unknown or incompatible entity types.
+ * @see Kafka's `ClientQuotasImage.describe`
+ */
+function validateEntityTypes(components: readonly Component[]): FilterError | undefined {
   const types = new Set<string>();
   for (const { entityType } of components) {
     if (types.has(entityType)) {
-      return invalid(`Entity type ${entityType} cannot appear more than once in the filter.`);
+      return invalidRequest(`Entity type ${entityType} cannot appear more than once in the filter.`);
     }
-    if (entityType === '') return invalid('Invalid empty entity type.');
-    if (!QUOTA_ENTITIES.includes(entityType)) {
+    if (entityType === '') return invalidRequest('Invalid empty entity type.');
+    if (!QUOTA_ENTITY_TYPES.includes(entityType)) {
       return ['UNSUPPORTED_VERSION', `Unsupported entity type ${entityType}`];
     }
     types.add(entityType);
   }
   if (types.has('ip') && types.size > 1) {
-    return invalid(
+    return invalidRequest(
       'Invalid entity filter component combination. IP filter component should not be used with user or clientId ' +
         'filter component.',
     );
@@ -63,6 +69,6 @@ function misuse(components: readonly Component[]): Refusal | undefined {
   return undefined;
 }
 
-function invalid(message: string): Refusal {
+function invalidRequest(message: string): FilterError {
   return ['INVALID_REQUEST', message];
 }

@@ -1,49 +1,51 @@
 /**
- * AlterClientQuotas (49), v0 and v1: changes are checked as Kafka does. What is legal and takes something away succeeds, since nothing
- * is there; what sets a quota is refused with POLICY_VIOLATION, because nobody is throttled.
+ * AlterClientQuotas (49), v0 to v1: validates changes as Kafka does. Removing a quota succeeds as a no-op. Setting one
+ * returns POLICY_VIOLATION, because this broker never throttles.
  *
- * Left out: quotas; looking up host names of addresses.
+ * Not implemented: quotas and host name resolution for IP entities.
  */
 import { groupBy } from '#core/base/group-by.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { AlterClientQuotas } from '#core/protocol/messages/49-alter-client-quotas.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
-import type { QuotaEntity } from '../client-quotas.ts';
-import { quotaProblem } from '../client-quotas.ts';
-import { serve } from '../handler.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
+import { defineHandler } from '../handler.ts';
+import type { QuotaEntity } from '../settings/client-quotas.ts';
+import { validateQuotaChanges } from '../settings/client-quotas.ts';
 
-type Entry = RequestOf<typeof AlterClientQuotas>['entries'][number];
-type EntryResponse = ResponseInit<typeof AlterClientQuotas>['entries'][number];
+type Entry = RequestData<typeof AlterClientQuotas>['entries'][number];
+type EntryResponse = EncodableResponse<typeof AlterClientQuotas>['entries'][number];
 
-export const alterClientQuotas = serve(AlterClientQuotas, handle);
+export const alterClientQuotas = defineHandler(AlterClientQuotas, handle);
 
-function handle({ entries }: RequestOf<typeof AlterClientQuotas>): ResponseInit<typeof AlterClientQuotas> {
-  const byOwner = groupBy(entries, (entry) => nameOf(entityOf(entry)));
-  return { entries: [...byOwner.values()].map(answer) };
+function handle({
+  entries,
+}: RequestData<typeof AlterClientQuotas>): EncodableResponse<typeof AlterClientQuotas> {
+  const byEntity = groupBy(entries, (entry) => formatEntity(toQuotaEntity(entry)));
+  return { entries: [...byEntity.values()].map(toEntryResponse) };
 }
 
-function answer(entries: readonly Entry[]): EntryResponse {
+function toEntryResponse(entries: readonly Entry[]): EntryResponse {
   const [entry] = entries as readonly [Entry];
-  const entity = entityOf(entry);
+  const entity = toQuotaEntity(entry);
   const keys = new Set(entry.ops.map(({ key }) => key));
-  const isRepeated = entries.length > 1 || keys.size < entry.ops.length;
-  const problem = isRepeated
-    ? ({ error: 'INVALID_REQUEST', message: `Ignoring duplicate entity ${nameOf(entity)}` } as const)
-    : quotaProblem(entity, entry.ops);
+  const isDuplicate = entries.length > 1 || keys.size < entry.ops.length;
+  const apiError = isDuplicate
+    ? ({ error: 'INVALID_REQUEST', message: `Ignoring duplicate entity ${formatEntity(entity)}` } as const)
+    : validateQuotaChanges(entity, entry.ops);
   return {
-    errorCode: errorCode(problem?.error ?? 'NONE'),
-    errorMessage: problem?.message ?? null,
+    errorCode: errorCode(apiError?.error ?? 'NONE'),
+    errorMessage: apiError?.message ?? null,
     entity: [...entity].map(([entityType, entityName]) => ({ entityType, entityName })),
   };
 }
 
-/** A type that is named twice counts once, with its last name. */
-function entityOf({ entity }: Entry): QuotaEntity {
+/** Converts an entry to its entity. If an entity type is repeated, the last name wins. */
+function toQuotaEntity({ entity }: Entry): QuotaEntity {
   return new Map(entity.map(({ entityType, entityName }) => [entityType, entityName]));
 }
 
-/** As Java prints it. */
-function nameOf(entity: QuotaEntity): string {
+/** Formats an entity like Java's `ClientQuotaEntity.toString`. */
+function formatEntity(entity: QuotaEntity): string {
   const entries = [...entity].map(([type, name]) => `${type}=${name}`);
   return `ClientQuotaEntity(entries={${entries.join(', ')}})`;
 }

@@ -1,21 +1,24 @@
-/** DescribeUserScramCredentials (50), v0: there are no users, so nobody has credentials. */
+/**
+ * DescribeUserScramCredentials (50), v0: returns RESOURCE_NOT_FOUND for each requested user, because no credentials are
+ * stored.
+ */
 import { groupBy } from '#core/base/group-by.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { DescribeUserScramCredentials } from '#core/protocol/messages/50-describe-user-scram-credentials.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
-import { serve } from '../handler.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
+import { defineHandler } from '../handler.ts';
 
-export const describeUserScramCredentials = serve(DescribeUserScramCredentials, handle);
+export const describeUserScramCredentials = defineHandler(DescribeUserScramCredentials, handle);
 
 function handle({
   users,
-}: RequestOf<typeof DescribeUserScramCredentials>): ResponseInit<typeof DescribeUserScramCredentials> {
+}: RequestData<typeof DescribeUserScramCredentials>): EncodableResponse<typeof DescribeUserScramCredentials> {
   const byName = groupBy(users ?? [], ({ name }) => name);
   return {
     errorCode: 0,
     errorMessage: '',
-    results: [...byName].map(([user, asked]) =>
-      asked.length > 1
+    results: [...byName].map(([user, occurrences]) =>
+      occurrences.length > 1
         ? {
             user,
             errorCode: errorCode('DUPLICATE_RESOURCE'),

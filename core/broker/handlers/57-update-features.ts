@@ -1,36 +1,38 @@
 /**
- * UpdateFeatures (57), v0 to v2: levels of transaction.version, group.version and the other features of ApiVersions. A refusal names
- * the first feature that cannot be changed, and then none is. A change of transaction.version takes effect at once.
+ * UpdateFeatures (57), v0 to v2: updates finalized feature levels such as transaction.version and group.version. If any
+ * update is invalid, none is applied and the error names the first invalid one. A transaction.version change applies
+ * immediately.
  *
- * Before v2 each feature is answered by name. v0 cannot downgrade, as with Kafka 4.3. Features of what is not here (share groups,
- * Streams groups) are not known; metadata.version and eligible.leader.replicas.version are numbers without an effect.
+ * v0 and v1 return a result per feature. As in Kafka 4.3, v0 cannot downgrade. The share group and Streams group
+ * features are not supported. metadata.version has no effect, and eligible.leader.replicas.version only restricts
+ * changes to min.insync.replicas.
  */
 import { errorCode } from '#core/protocol/errors.ts';
 import { UpdateFeatures } from '#core/protocol/messages/57-update-features.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
-import type { FeatureUpdate } from '../finalized-features.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
+import type { FeatureUpdate } from '../settings/finalized-features.ts';
 
 const RESULTS_UNTIL = 1;
 
-export const updateFeatures = serve(UpdateFeatures, handle);
+export const updateFeatures = defineHandler(UpdateFeatures, handle);
 
 function handle(
-  { featureUpdates, validateOnly }: RequestOf<typeof UpdateFeatures>,
+  { featureUpdates, validateOnly }: RequestData<typeof UpdateFeatures>,
   { version, services }: RequestContext,
-): ResponseInit<typeof UpdateFeatures> {
+): EncodableResponse<typeof UpdateFeatures> {
   const updates: FeatureUpdate[] = featureUpdates.map(({ feature, maxVersionLevel, upgradeType }) => ({
     feature,
     level: maxVersionLevel,
     upgradeType,
   }));
-  const problem = services.features.problemWith(updates);
-  if (problem !== undefined) {
+  const message = services.features.validateUpdates(updates);
+  if (message !== undefined) {
     const reason = 'The update failed for all features since the following feature had an error:';
     return {
       errorCode: errorCode('INVALID_UPDATE_VERSION'),
-      errorMessage: `${reason} ${problem}`,
+      errorMessage: `${reason} ${message}`,
       results: [],
     };
   }

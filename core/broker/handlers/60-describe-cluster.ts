@@ -1,21 +1,24 @@
-/** DescribeCluster (60), v0 to v2: this one node. Controllers are not separate processes here, so only brokers can be asked for. */
+/**
+ * DescribeCluster (60), v0 to v2: describes this broker. There is no separate controller, so only the broker endpoint
+ * type is supported.
+ */
 import { errorCode } from '#core/protocol/errors.ts';
 import { DescribeCluster } from '#core/protocol/messages/60-describe-cluster.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
-import { CLUSTER_OPERATIONS, OPERATIONS_NOT_ASKED } from '../authorized-operations.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
+import { AUTHORIZED_OPERATIONS_OMITTED, CLUSTER_OPERATIONS } from '../security/authorized-operations.ts';
 
-const BROKERS = 1;
-const CONTROLLERS = 2;
+const BROKER_ENDPOINT = 1;
+const CONTROLLER_ENDPOINT = 2;
 
-export const describeCluster = serve(DescribeCluster, handle);
+export const describeCluster = defineHandler(DescribeCluster, handle);
 
 function handle(
-  { endpointType, includeClusterAuthorizedOperations }: RequestOf<typeof DescribeCluster>,
+  { endpointType, includeClusterAuthorizedOperations }: RequestData<typeof DescribeCluster>,
   { services }: RequestContext,
-): ResponseInit<typeof DescribeCluster> {
-  if (endpointType !== BROKERS) return refused(endpointType);
+): EncodableResponse<typeof DescribeCluster> {
+  if (endpointType !== BROKER_ENDPOINT) return toErrorResponse(endpointType);
   const { nodeId, host, port } = services.node;
   return {
     errorCode: 0,
@@ -24,12 +27,12 @@ function handle(
     brokers: [{ brokerId: nodeId, host, port }],
     clusterAuthorizedOperations: includeClusterAuthorizedOperations
       ? CLUSTER_OPERATIONS
-      : OPERATIONS_NOT_ASKED,
+      : AUTHORIZED_OPERATIONS_OMITTED,
   };
 }
 
-function refused(endpointType: number): ResponseInit<typeof DescribeCluster> {
-  const isKnown = endpointType === CONTROLLERS;
+function toErrorResponse(endpointType: number): EncodableResponse<typeof DescribeCluster> {
+  const isKnown = endpointType === CONTROLLER_ENDPOINT;
   return {
     errorCode: errorCode(isKnown ? 'MISMATCHED_ENDPOINT_TYPE' : 'UNSUPPORTED_ENDPOINT_TYPE'),
     errorMessage: isKnown

@@ -1,41 +1,45 @@
-/** DescribeProducers (61), v0: the producers a partition remembers, and their open transactions (KIP-664). */
+/** DescribeProducers (61), v0: returns the active producers of partitions and their open transactions (KIP-664). */
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { ERRORS, errorCode } from '#core/protocol/errors.ts';
 import { DescribeProducers } from '#core/protocol/messages/61-describe-producers.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import type { Services } from '../services.ts';
-import { topicNameProblem } from '../topic-names.ts';
+import { defineHandler } from '../handler.ts';
+import type { BrokerServices } from '../services.ts';
+import { validateTopicName } from '../topics/topic-names.ts';
 
-type PartitionResponse = ResponseInit<typeof DescribeProducers>['topics'][number]['partitions'][number];
+type PartitionResponse = EncodableResponse<typeof DescribeProducers>['topics'][number]['partitions'][number];
 
-export const describeProducers = serve(DescribeProducers, handle);
+export const describeProducers = defineHandler(DescribeProducers, handle);
 
 function handle(
-  request: RequestOf<typeof DescribeProducers>,
+  request: RequestData<typeof DescribeProducers>,
   { services }: RequestContext,
-): ResponseInit<typeof DescribeProducers> {
+): EncodableResponse<typeof DescribeProducers> {
   return {
     topics: request.topics.map(({ name, partitionIndexes }) => ({
       name,
-      partitions: partitionIndexes.map((partition) => describeOne(services, name, partition)),
+      partitions: partitionIndexes.map((partition) => describePartitionProducers(services, name, partition)),
     })),
   };
 }
 
-function describeOne({ topics }: Services, topic: string, partition: number): PartitionResponse {
-  const refused = (error: ErrorName, errorMessage: string): PartitionResponse => ({
+function describePartitionProducers(
+  { topics }: BrokerServices,
+  topic: string,
+  partition: number,
+): PartitionResponse {
+  const toErrorResponse = (error: ErrorName, errorMessage: string): PartitionResponse => ({
     partitionIndex: partition,
     errorCode: errorCode(error),
     errorMessage,
     activeProducers: [],
   });
-  const problem = topicNameProblem(topic);
-  if (problem !== undefined) return refused('INVALID_TOPIC_EXCEPTION', problem);
+  const nameError = validateTopicName(topic);
+  if (nameError !== undefined) return toErrorResponse('INVALID_TOPIC_EXCEPTION', nameError);
   const log = topics.log({ topic, partition });
   if (log === undefined) {
-    return refused('UNKNOWN_TOPIC_OR_PARTITION', ERRORS.UNKNOWN_TOPIC_OR_PARTITION.says);
+    return toErrorResponse('UNKNOWN_TOPIC_OR_PARTITION', ERRORS.UNKNOWN_TOPIC_OR_PARTITION.description);
   }
   return { partitionIndex: partition, errorCode: 0, activeProducers: log.activeProducers() };
 }

@@ -1,26 +1,28 @@
-/** DescribeTransactions (65), v0: state, producer and partitions of transactional ids (KIP-664). */
+/** DescribeTransactions (65), v0: returns the state, producer and partitions of each transactional ID (KIP-664). */
 import { groupBy } from '#core/base/group-by.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { DescribeTransactions } from '#core/protocol/messages/65-describe-transactions.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import type { Services } from '../services.ts';
+import { defineHandler } from '../handler.ts';
+import type { BrokerServices } from '../services.ts';
 
-type StateResponse = ResponseInit<typeof DescribeTransactions>['transactionStates'][number];
+type StateResponse = EncodableResponse<typeof DescribeTransactions>['transactionStates'][number];
 
-export const describeTransactions = serve(DescribeTransactions, handle);
+export const describeTransactions = defineHandler(DescribeTransactions, handle);
 
 function handle(
-  { transactionalIds }: RequestOf<typeof DescribeTransactions>,
+  { transactionalIds }: RequestData<typeof DescribeTransactions>,
   { services }: RequestContext,
-): ResponseInit<typeof DescribeTransactions> {
+): EncodableResponse<typeof DescribeTransactions> {
   return {
-    transactionStates: transactionalIds.map((transactionalId) => describeOne(transactionalId, services)),
+    transactionStates: transactionalIds.map((transactionalId) =>
+      describeTransaction(transactionalId, services),
+    ),
   };
 }
 
-function describeOne(transactionalId: string, { transactions }: Services): StateResponse {
+function describeTransaction(transactionalId: string, { transactions }: BrokerServices): StateResponse {
   const { error, transaction } = transactions.describe(transactionalId);
   const topics = groupBy(transaction?.partitions ?? [], ({ topic }) => topic);
   return {

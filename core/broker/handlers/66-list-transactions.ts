@@ -1,16 +1,19 @@
-/** ListTransactions (66), v0 to v2: transactional ids by state, producer id, duration (v1) and pattern (v2). All filters must hold. */
+/**
+ * ListTransactions (66), v0 to v2: lists the transactional IDs that match all filters: state, producer ID, duration
+ * (v1) and ID pattern (v2).
+ */
 import { errorCode } from '#core/protocol/errors.ts';
 import { ListTransactions } from '#core/protocol/messages/66-list-transactions.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
 
-export const listTransactions = serve(ListTransactions, handle);
+export const listTransactions = defineHandler(ListTransactions, handle);
 
 function handle(
-  request: RequestOf<typeof ListTransactions>,
+  request: RequestData<typeof ListTransactions>,
   { services }: RequestContext,
-): ResponseInit<typeof ListTransactions> {
+): EncodableResponse<typeof ListTransactions> {
   const { error, unknownStates, transactions } = services.transactions.list({
     states: request.stateFilters,
     producerIds: request.producerIdFilters,

@@ -1,43 +1,46 @@
 /**
- * ConsumerGroupHeartbeat (68), v0 and v1: a member of the consumer protocol joins, stays, acknowledges or leaves, and is told what to
- * read (KIP-848). v1 knows patterns (RE2), and members bring their own id.
+ * ConsumerGroupHeartbeat (68), v0 to v1: handles joins, heartbeats, assignment acknowledgements and leaves in the
+ * consumer protocol, and returns the member's assignment (KIP-848). v1 adds regex subscriptions (RE2) and
+ * client-generated member IDs.
  *
- * At group.version 0, or without `consumer` in group.coordinator.rebalance.protocols, the answer is UNSUPPORTED_VERSION.
+ * Returns UNSUPPORTED_VERSION if group.version is 0 or group.coordinator.rebalance.protocols does not include
+ * `consumer`.
  */
-import { orderedEpochs } from '#core/coordinator/group/consumer/assignment.ts';
-import { GroupRefusal } from '#core/coordinator/group/group-turn.ts';
+import { toOrderedPartitionEpochs } from '#core/coordinator/group/consumer/assignment.ts';
+import { GroupError } from '#core/coordinator/group/group-result.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { ConsumerGroupHeartbeat } from '#core/protocol/messages/68-consumer-group-heartbeat.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
-import { servesConsumerGroups } from '../consumer-groups-served.ts';
-import { consumerHeartbeatProblem } from '../consumer-heartbeat-form.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
+import { isConsumerGroupProtocolEnabled } from '../groups/consumer-protocol-enabled.ts';
+import { validateConsumerHeartbeat } from '../groups/validate-consumer-heartbeat.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
 
-type Response = ResponseInit<typeof ConsumerGroupHeartbeat>;
+type HeartbeatResponse = EncodableResponse<typeof ConsumerGroupHeartbeat>;
 
-export const consumerGroupHeartbeat = serve(ConsumerGroupHeartbeat, handle);
+export const consumerGroupHeartbeat = defineHandler(ConsumerGroupHeartbeat, handle);
 
 function handle(
-  request: RequestOf<typeof ConsumerGroupHeartbeat>,
+  request: RequestData<typeof ConsumerGroupHeartbeat>,
   { version, clientId, clientHost, services }: RequestContext,
-): Response {
-  if (!servesConsumerGroups(services)) return refused(new GroupRefusal('UNSUPPORTED_VERSION'));
+): HeartbeatResponse {
+  if (!isConsumerGroupProtocolEnabled(services))
+    return toErrorResponse(new GroupError('UNSUPPORTED_VERSION'));
   const assignors = services.settings.values['group.consumer.assignors'];
-  const problem = consumerHeartbeatProblem(request, version, assignors);
-  if (problem !== undefined) return refused(problem);
-  const answer = services.groups.consumerHeartbeat({ ...request, clientId: clientId ?? '', clientHost });
-  if (answer instanceof GroupRefusal) return refused(answer);
-  const { memberId, memberEpoch, heartbeatIntervalMs, assignment } = answer;
+  const validationError = validateConsumerHeartbeat(request, version, assignors);
+  if (validationError !== undefined) return toErrorResponse(validationError);
+  const result = services.groups.consumerHeartbeat({ ...request, clientId: clientId ?? '', clientHost });
+  if (result instanceof GroupError) return toErrorResponse(result);
+  const { memberId, memberEpoch, heartbeatIntervalMs, assignment } = result;
   return {
     errorCode: 0,
     memberId,
     memberEpoch,
     heartbeatIntervalMs,
-    assignment: assignment === null ? null : { topicPartitions: orderedEpochs(assignment) },
+    assignment: assignment === null ? null : { topicPartitions: toOrderedPartitionEpochs(assignment) },
   };
 }
 
-function refused({ error, message }: GroupRefusal): Response {
+function toErrorResponse({ error, message }: GroupError): HeartbeatResponse {
   return { errorCode: errorCode(error), errorMessage: message, memberEpoch: 0, heartbeatIntervalMs: 0 };
 }

@@ -1,44 +1,45 @@
 /**
- * ConsumerGroupDescribe (69), v0 and v1: state, epochs and members of groups of the consumer protocol (KIP-848). v1 tells members that
- * came by the classic protocol from the others.
+ * ConsumerGroupDescribe (69), v0 to v1: returns the state, epochs and members of consumer protocol groups (KIP-848). v1
+ * adds each member's type (classic or consumer).
  *
- * At group.version 0, or without `consumer` in group.coordinator.rebalance.protocols, each group is answered UNSUPPORTED_VERSION.
+ * Returns UNSUPPORTED_VERSION for each group if group.version is 0 or group.coordinator.rebalance.protocols does not
+ * include `consumer`.
  */
 import type { ConsumerGroupDescription } from '#core/coordinator/group/group-descriptions.ts';
-import { GroupRefusal } from '#core/coordinator/group/group-turn.ts';
+import { GroupError } from '#core/coordinator/group/group-result.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { ConsumerGroupDescribe } from '#core/protocol/messages/69-consumer-group-describe.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
-import { GROUP_OPERATIONS, OPERATIONS_NOT_ASKED } from '../authorized-operations.ts';
-import { servesConsumerGroups } from '../consumer-groups-served.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
+import { isConsumerGroupProtocolEnabled } from '../groups/consumer-protocol-enabled.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
+import { defineHandler } from '../handler.ts';
+import { AUTHORIZED_OPERATIONS_OMITTED, GROUP_OPERATIONS } from '../security/authorized-operations.ts';
 
-type Described = ResponseInit<typeof ConsumerGroupDescribe>['groups'][number];
+type DescribedGroup = EncodableResponse<typeof ConsumerGroupDescribe>['groups'][number];
 
 const CLASSIC_MEMBER = 0;
 const CONSUMER_MEMBER = 1;
 
-export const consumerGroupDescribe = serve(ConsumerGroupDescribe, handle);
+export const consumerGroupDescribe = defineHandler(ConsumerGroupDescribe, handle);
 
 function handle(
-  { groupIds, includeAuthorizedOperations }: RequestOf<typeof ConsumerGroupDescribe>,
+  { groupIds, includeAuthorizedOperations }: RequestData<typeof ConsumerGroupDescribe>,
   { services }: RequestContext,
-): ResponseInit<typeof ConsumerGroupDescribe> {
-  const isServed = servesConsumerGroups(services);
-  const authorizedOperations = includeAuthorizedOperations ? GROUP_OPERATIONS : OPERATIONS_NOT_ASKED;
+): EncodableResponse<typeof ConsumerGroupDescribe> {
+  const isEnabled = isConsumerGroupProtocolEnabled(services);
+  const authorizedOperations = includeAuthorizedOperations ? GROUP_OPERATIONS : AUTHORIZED_OPERATIONS_OMITTED;
   return {
-    groups: groupIds.map((groupId): Described => {
-      if (!isServed) return refused(groupId, new GroupRefusal('UNSUPPORTED_VERSION'));
-      const group = services.groups.describeConsumer(groupId);
-      return group instanceof GroupRefusal
-        ? refused(groupId, group)
-        : { ...described(group), authorizedOperations };
+    groups: groupIds.map((groupId): DescribedGroup => {
+      if (!isEnabled) return toErrorResponse(groupId, new GroupError('UNSUPPORTED_VERSION'));
+      const group = services.groups.describeConsumerGroup(groupId);
+      return group instanceof GroupError
+        ? toErrorResponse(groupId, group)
+        : { ...toDescribedGroup(group), authorizedOperations };
     }),
   };
 }
 
-function refused(groupId: string, { error, message }: GroupRefusal): Described {
+function toErrorResponse(groupId: string, { error, message }: GroupError): DescribedGroup {
   return {
     errorCode: errorCode(error),
     errorMessage: message,
@@ -51,14 +52,14 @@ function refused(groupId: string, { error, message }: GroupRefusal): Described {
   };
 }
 
-function described({
+function toDescribedGroup({
   groupId,
   state,
   groupEpoch,
   assignmentEpoch,
   assignorName,
   members,
-}: ConsumerGroupDescription): Described {
+}: ConsumerGroupDescription): DescribedGroup {
   return {
     errorCode: 0,
     groupId,

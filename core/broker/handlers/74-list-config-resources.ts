@@ -1,19 +1,19 @@
 /**
- * ListConfigResources (74), v0 and v1: topics, this broker, its loggers, and groups that have settings of
- * their own. Before v1 only client metrics are asked for.
+ * ListConfigResources (74), v0 to v1: lists topics, this broker, its logger resource and groups with config overrides.
+ * v0 lists only client metrics resources.
  *
- * Left out: there are no client metrics, so none is listed.
+ * Not implemented: client metrics resources, so none are listed.
  */
 import { errorCode } from '#core/protocol/errors.ts';
 import { ListConfigResources } from '#core/protocol/messages/74-list-config-resources.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
-import { RESOURCE_TYPES } from '../config-resources.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import type { Services } from '../services.ts';
+import { defineHandler } from '../handler.ts';
+import type { BrokerServices } from '../services.ts';
+import { RESOURCE_TYPES } from '../settings/config-resources.ts';
 
-/** In the order in which Kafka lists them. */
-const LISTED: readonly number[] = [
+/** The supported resource types, in the order in which Kafka lists them. */
+const SUPPORTED_TYPES: readonly number[] = [
   RESOURCE_TYPES.group,
   RESOURCE_TYPES.clientMetrics,
   RESOURCE_TYPES.brokerLogger,
@@ -22,26 +22,29 @@ const LISTED: readonly number[] = [
 ];
 const TYPES_SINCE = 1;
 
-export const listConfigResources = serve(ListConfigResources, handle);
+export const listConfigResources = defineHandler(ListConfigResources, handle);
 
 function handle(
-  { resourceTypes }: RequestOf<typeof ListConfigResources>,
+  { resourceTypes }: RequestData<typeof ListConfigResources>,
   { version, services }: RequestContext,
-): ResponseInit<typeof ListConfigResources> {
-  if (resourceTypes.some((type) => !LISTED.includes(type))) {
+): EncodableResponse<typeof ListConfigResources> {
+  if (resourceTypes.some((type) => !SUPPORTED_TYPES.includes(type))) {
     return { errorCode: errorCode('UNSUPPORTED_VERSION'), configResources: [] };
   }
-  const asked = version < TYPES_SINCE ? [RESOURCE_TYPES.clientMetrics] : resourceTypes;
-  const wanted = asked.length === 0 ? LISTED : LISTED.filter((type) => asked.includes(type));
+  const requestedTypes = version < TYPES_SINCE ? [RESOURCE_TYPES.clientMetrics] : resourceTypes;
+  const selectedTypes =
+    requestedTypes.length === 0
+      ? SUPPORTED_TYPES
+      : SUPPORTED_TYPES.filter((type) => requestedTypes.includes(type));
   return {
     errorCode: 0,
-    configResources: wanted.flatMap((resourceType) =>
-      namesOf(resourceType, services).map((resourceName) => ({ resourceName, resourceType })),
+    configResources: selectedTypes.flatMap((resourceType) =>
+      listResourceNames(resourceType, services).map((resourceName) => ({ resourceName, resourceType })),
     ),
   };
 }
 
-function namesOf(type: number, { node, topics, groupSettings }: Services): string[] {
+function listResourceNames(type: number, { node, topics, groupSettings }: BrokerServices): string[] {
   switch (type) {
     case RESOURCE_TYPES.topic:
       return [...topics.all()].map(({ name }) => name);

@@ -1,29 +1,29 @@
 /**
- * DescribeTopicPartitions (75), v0: topics with their partitions, page by page (KIP-966). A page holds as many partitions as asked,
- * at most max.request.partition.size.limit; the cursor says where the next one begins. Topics come in name order.
+ * DescribeTopicPartitions (75), v0: returns topics and their partitions in pages, sorted by topic name (KIP-966). The
+ * requested page size is capped at max.request.partition.size.limit, and the cursor marks the start of the next page.
  */
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { DescribeTopicPartitions } from '#core/protocol/messages/75-describe-topic-partitions.ts';
-import type { RequestOf, ResponseInit } from '#core/protocol/schema/api.ts';
+import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
-import { TOPIC_OPERATIONS } from '../authorized-operations.ts';
-import { describedPartition } from '../described-partition.ts';
 import type { RequestContext } from '../handler.ts';
-import { serve } from '../handler.ts';
-import type { Services } from '../services.ts';
-import type { Topic } from '../topic-catalog.ts';
-import { topicNameProblem } from '../topic-names.ts';
+import { defineHandler } from '../handler.ts';
+import { TOPIC_OPERATIONS } from '../security/authorized-operations.ts';
+import type { BrokerServices } from '../services.ts';
+import { describePartition } from '../topics/describe-partition.ts';
+import type { Topic } from '../topics/topic-catalog.ts';
+import { validateTopicName } from '../topics/topic-names.ts';
 
-type Request = RequestOf<typeof DescribeTopicPartitions>;
-type Response = ResponseInit<typeof DescribeTopicPartitions>;
-type TopicResponse = Response['topics'][number];
+type DescribeRequest = RequestData<typeof DescribeTopicPartitions>;
+type DescribeResponse = EncodableResponse<typeof DescribeTopicPartitions>;
+type TopicResponse = DescribeResponse['topics'][number];
 
-export const describeTopicPartitions = serve(DescribeTopicPartitions, handle);
+export const describeTopicPartitions = defineHandler(DescribeTopicPartitions, handle);
 
-function handle(request: Request, { services }: RequestContext): Response {
+function handle(request: DescribeRequest, { services }: RequestContext): DescribeResponse {
   const { cursor } = request;
-  if (cursor !== null && !isSound(cursor, request)) return refusedAsAsked(request);
+  if (cursor !== null && !isValidCursor(cursor, request)) return toInvalidRequestResponse(request);
   const limit = Math.min(
     Math.max(1, request.responsePartitionLimit),
     services.settings.values['max.request.partition.size.limit'],
@@ -32,22 +32,24 @@ function handle(request: Request, { services }: RequestContext): Response {
     request.topics.length === 0
       ? [...services.topics.all()].map(({ name }) => name)
       : request.topics.map(({ name }) => name);
-  const wanted = [...new Set(names)].sort().filter((name) => cursor === null || name >= cursor.topicName);
+  const sortedNames = [...new Set(names)]
+    .sort()
+    .filter((name) => cursor === null || name >= cursor.topicName);
   const topics: TopicResponse[] = [];
-  let left = limit;
-  for (const name of wanted) {
-    // The page is full. The next one begins here, whether or not there is such a topic.
-    if (left === 0) return { topics, nextCursor: { topicName: name, partitionIndex: 0 } };
+  let remaining = limit;
+  for (const name of sortedNames) {
+    // The page is full. The next page starts at this topic, even if it does not exist.
+    if (remaining === 0) return { topics, nextCursor: { topicName: name, partitionIndex: 0 } };
     const topic = services.topics.get(name);
     if (topic === undefined) {
-      topics.push(missing(name));
+      topics.push(toMissingTopicResponse(name));
       continue;
     }
-    // A cursor beyond the end of its topic takes nothing from the page.
+    // A cursor past the topic's last partition selects no partitions.
     const from = cursor?.topicName === name ? Math.min(cursor.partitionIndex, topic.partitionCount) : 0;
-    const until = Math.min(topic.partitionCount, from + left);
-    topics.push(described(topic, services, { from, until }));
-    left -= until - from;
+    const until = Math.min(topic.partitionCount, from + remaining);
+    topics.push(toTopicResponse(topic, services, { from, until }));
+    remaining -= until - from;
     if (until < topic.partitionCount) {
       return { topics, nextCursor: { topicName: name, partitionIndex: until } };
     }
@@ -55,16 +57,19 @@ function handle(request: Request, { services }: RequestContext): Response {
   return { topics };
 }
 
-/** Whether the cursor names a partition that can be, of a topic that was asked for; of all topics, it may name any. */
-function isSound(
-  { topicName, partitionIndex }: NonNullable<Request['cursor']>,
-  { topics }: Request,
+/**
+ * Returns whether the cursor has a non-negative partition and names a requested topic. Any name is valid if all topics
+ * are requested.
+ */
+function isValidCursor(
+  { topicName, partitionIndex }: NonNullable<DescribeRequest['cursor']>,
+  { topics }: DescribeRequest,
 ): boolean {
   return partitionIndex >= 0 && (topics.length === 0 || topics.some(({ name }) => name === topicName));
 }
 
-/** Every topic as it was asked for, in that order, refused. */
-function refusedAsAsked({ topics }: Request): Response {
+/** Returns INVALID_REQUEST for every topic, in request order. */
+function toInvalidRequestResponse({ topics }: DescribeRequest): DescribeResponse {
   return {
     topics: topics.map(({ name }) => ({
       errorCode: errorCode('INVALID_REQUEST'),
@@ -75,9 +80,9 @@ function refusedAsAsked({ topics }: Request): Response {
   };
 }
 
-function missing(name: string): TopicResponse {
+function toMissingTopicResponse(name: string): TopicResponse {
   const error: ErrorName =
-    topicNameProblem(name) === undefined ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'INVALID_TOPIC_EXCEPTION';
+    validateTopicName(name) === undefined ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'INVALID_TOPIC_EXCEPTION';
   return {
     errorCode: errorCode(error),
     name,
@@ -87,9 +92,9 @@ function missing(name: string): TopicResponse {
   };
 }
 
-function described(
+function toTopicResponse(
   topic: Topic,
-  services: Services,
+  services: BrokerServices,
   page: { readonly from: number; readonly until: number },
 ): TopicResponse {
   const indexes = Array.from({ length: page.until - page.from }, (_, i) => page.from + i);
@@ -99,7 +104,7 @@ function described(
     topicId: topic.id,
     isInternal: topic.isInternal,
     partitions: indexes.map((partition) => ({
-      ...describedPartition(topic, partition, services),
+      ...describePartition(topic, partition, services),
       eligibleLeaderReplicas: [],
       lastKnownElr: [],
     })),

@@ -1,4 +1,4 @@
-/** Every API this broker serves, by key. ApiVersions is answered from this list: what is not here is not advertised. */
+/** All supported APIs, in API key order. The ApiVersions response is built from this list. */
 import type { ServedApi } from '../handler.ts';
 import { produce } from './00-produce.ts';
 import { fetch } from './01-fetch.ts';

@@ -1,13 +1,9 @@
-/**
- * The admin client. Each call goes to the broker that must answer it, controller, coordinator or leader, and is repeated until
- * default.api.timeout.ms while errors say that a retry may help. (source: KafkaAdminClient)
- */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import type { AdminConfig } from '#core/config/admin-config.ts';
-import { ADMIN_CONFIG } from '#core/config/admin-config.ts';
-import type { GivenConfig } from '#core/config/cross-checks.ts';
-import { readClientConfig } from '#core/config/cross-checks.ts';
+import type { AdminConfig } from '#core/config/client/admin-config.ts';
+import { ADMIN_CONFIG } from '#core/config/client/admin-config.ts';
+import type { GivenConfig } from '#core/config/client/read-client-config.ts';
+import { readClientConfig } from '#core/config/client/read-client-config.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { Metadata as MetadataApi } from '#core/protocol/messages/03-metadata.ts';
@@ -17,9 +13,9 @@ import { DeleteTopics } from '#core/protocol/messages/20-delete-topics.ts';
 import { DescribeProducers } from '#core/protocol/messages/61-describe-producers.ts';
 import { DescribeTransactions } from '#core/protocol/messages/65-describe-transactions.ts';
 import { ListTransactions } from '#core/protocol/messages/66-list-transactions.ts';
-import type { ResponseOf } from '#core/protocol/schema/api.ts';
+import type { ResponseData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
-import { errorOf } from '../client-error.ts';
+import { createKafkaError } from '../client-error.ts';
 import type { ClientObserver } from '../client-observer.ts';
 import type { ClientPlatform } from '../client-platform.ts';
 import { Deadline } from '../deadline.ts';
@@ -36,34 +32,39 @@ import type {
   TransactionListing,
 } from './admin.ts';
 
-/** Numbers the admin clients of this process that were given no client.id. */
+/** Process-wide counter for generated client IDs. */
 let nextClientNumber = 1;
 
 export interface KafkaAdminOptions {
   readonly platform: ClientPlatform;
-  /** Settings by dotted key, as text; bootstrap.servers must be there. */
+  /** Admin client properties as strings. `bootstrap.servers` is required. */
   readonly config: GivenConfig;
   readonly observer?: ClientObserver | undefined;
 }
 
+/**
+ * The admin client. Routes each request to the controller, coordinator or partition leader, and retries retriable
+ * errors until `default.api.timeout.ms` expires.
+ * @see Kafka's `KafkaAdminClient`
+ */
 export class KafkaAdmin implements Admin {
   readonly #platform: ClientPlatform;
   readonly #config: AdminConfig;
   readonly #core: ClientCore;
-  /** Topics whose leaders a call needs. */
-  readonly #wantedTopics = new Set<string>();
+  /** Topics whose metadata is needed by calls in progress. */
+  readonly #metadataTopics = new Set<string>();
 
-  /** @throws {ConfigException} */
+  /** @throws {ConfigException} If the configuration is invalid. */
   constructor({ platform, config, observer = {} }: KafkaAdminOptions) {
     this.#platform = platform;
     this.#config = readClientConfig(ADMIN_CONFIG, config).values;
     this.#core = createClientCore(platform, this.#config, {
       clientId:
         this.#config['client.id'] === '' ? `adminclient-${nextClientNumber++}` : this.#config['client.id'],
-      inFlightMax: Number.POSITIVE_INFINITY,
+      maxInFlightRequests: Number.POSITIVE_INFINITY,
       observer,
       allowAutoTopicCreation: false,
-      wantedTopics: () => [...this.#wantedTopics],
+      metadataTopics: () => [...this.#metadataTopics],
     });
   }
 
@@ -78,38 +79,41 @@ export class KafkaAdmin implements Admin {
       })),
       timeoutMs: this.#config['request.timeout.ms'],
     };
-    await this.#retried(async () => {
-      const answer = await this.#ask(this.#controller(), { api: CreateTopics, body });
-      for (const { errorCode, errorMessage } of answer.topics) throwIfError(errorCode, errorMessage);
+    await this.#withRetries(async () => {
+      const response = await this.#request(this.#controller(), { api: CreateTopics, body });
+      for (const { errorCode, errorMessage } of response.topics) throwIfError(errorCode, errorMessage);
     });
   }
 
   async deleteTopics(names: readonly string[]): Promise<void> {
     const timeoutMs = this.#config['request.timeout.ms'];
-    await this.#retried(async () => {
-      const answer = await this.#ask(this.#controller(), {
+    await this.#withRetries(async () => {
+      const response = await this.#request(this.#controller(), {
         api: DeleteTopics,
         body: (version) =>
           version >= 6
             ? { topics: names.map((name) => ({ name, topicId: ZERO_UUID })), timeoutMs }
             : { topicNames: names, timeoutMs },
       });
-      for (const { errorCode, errorMessage } of answer.responses) throwIfError(errorCode, errorMessage);
+      for (const { errorCode, errorMessage } of response.responses) throwIfError(errorCode, errorMessage);
     });
   }
 
   async listTopics({ listInternal = false } = {}): Promise<readonly string[]> {
-    const answer = await this.#retried(() =>
-      this.#ask(this.#anyNode(), { api: MetadataApi, body: { topics: null, allowAutoTopicCreation: false } }),
+    const response = await this.#withRetries(() =>
+      this.#request(this.#leastLoadedNode(), {
+        api: MetadataApi,
+        body: { topics: null, allowAutoTopicCreation: false },
+      }),
     );
-    return answer.topics
+    return response.topics
       .filter(({ isInternal }) => listInternal || !isInternal)
       .map(({ name }) => name ?? '')
       .sort();
   }
 
   async describeTopics(names: readonly string[]): Promise<readonly TopicInfo[]> {
-    const topics = await this.#topicsOf(names);
+    const topics = await this.#fetchTopicMetadata(names);
     return names.map((name) => topics.get(name) as TopicInfo);
   }
 
@@ -120,14 +124,14 @@ export class KafkaAdmin implements Admin {
       durationFilter: filter.durationMs ?? -1,
       transactionalIdPattern: filter.transactionalIdPattern ?? null,
     };
-    return this.#retried(async () => {
+    return this.#withRetries(async () => {
       await this.#refreshMetadata();
-      const answers = await Promise.all(
-        this.#core.metadata.nodes.map((node) => this.#ask(node, { api: ListTransactions, body })),
+      const responses = await Promise.all(
+        this.#core.metadata.nodes.map((node) => this.#request(node, { api: ListTransactions, body })),
       );
-      return answers.flatMap((answer) => {
-        throwIfError(answer.errorCode, null);
-        return answer.transactionStates.map(({ transactionalId, producerId, transactionState }) => ({
+      return responses.flatMap((response) => {
+        throwIfError(response.errorCode, null);
+        return response.transactionStates.map(({ transactionalId, producerId, transactionState }) => ({
           transactionalId,
           producerId,
           state: transactionState,
@@ -137,17 +141,17 @@ export class KafkaAdmin implements Admin {
   }
 
   describeTransactions(transactionalIds: readonly string[]): Promise<readonly TransactionDescription[]> {
-    return Promise.all(transactionalIds.map((id) => this.#retried(() => this.#describeTransaction(id))));
+    return Promise.all(transactionalIds.map((id) => this.#withRetries(() => this.#describeTransaction(id))));
   }
 
   async #describeTransaction(transactionalId: string): Promise<TransactionDescription> {
-    const coordinator = await this.#coordinatorOf(transactionalId);
-    const answer = await this.#ask(coordinator, {
+    const coordinator = await this.#findCoordinator(transactionalId);
+    const response = await this.#request(coordinator, {
       api: DescribeTransactions,
       body: { transactionalIds: [transactionalId] },
     });
-    const state = answer.transactionStates[0];
-    if (state === undefined) throw errorOf('TRANSACTIONAL_ID_NOT_FOUND');
+    const state = response.transactionStates[0];
+    if (state === undefined) throw createKafkaError('TRANSACTIONAL_ID_NOT_FOUND');
     throwIfError(state.errorCode, null);
     return {
       coordinatorId: coordinator.id,
@@ -163,20 +167,22 @@ export class KafkaAdmin implements Admin {
   }
 
   describeProducers(partitions: readonly TopicPartition[]): Promise<readonly (readonly ProducerState[])[]> {
-    return Promise.all(partitions.map((partition) => this.#retried(() => this.#producersOf(partition))));
+    return Promise.all(
+      partitions.map((partition) => this.#withRetries(() => this.#describePartitionProducers(partition))),
+    );
   }
 
-  async #producersOf({ topic, partition }: TopicPartition): Promise<readonly ProducerState[]> {
-    await this.#topicsOf([topic]);
-    const leader = this.#core.metadata.leaderOf(topic, partition);
+  async #describePartitionProducers({ topic, partition }: TopicPartition): Promise<readonly ProducerState[]> {
+    await this.#fetchTopicMetadata([topic]);
+    const leader = this.#core.metadata.leaderFor(topic, partition);
     if (leader === undefined)
-      throw errorOf('LEADER_NOT_AVAILABLE', `${partitionName({ topic, partition })} has no leader`);
-    const answer = await this.#ask(leader, {
+      throw createKafkaError('LEADER_NOT_AVAILABLE', `${partitionName({ topic, partition })} has no leader`);
+    const response = await this.#request(leader, {
       api: DescribeProducers,
       body: { topics: [{ name: topic, partitionIndexes: [partition] }] },
     });
-    const state = answer.topics[0]?.partitions[0];
-    if (state === undefined) throw errorOf('UNKNOWN_TOPIC_OR_PARTITION');
+    const state = response.topics[0]?.partitions[0];
+    if (state === undefined) throw createKafkaError('UNKNOWN_TOPIC_OR_PARTITION');
     throwIfError(state.errorCode, state.errorMessage);
     return state.activeProducers.map(({ currentTxnStartOffset, ...producer }) => ({
       ...producer,
@@ -190,48 +196,48 @@ export class KafkaAdmin implements Admin {
     return Promise.resolve();
   }
 
-  /** Repeats `attempt` while it fails with an error that a retry may mend. */
-  async #retried<T>(attempt: () => Promise<T>): Promise<T> {
+  /** Retries `attempt` on retriable errors until the API timeout expires. */
+  async #withRetries<T>(attempt: () => Promise<T>): Promise<T> {
     const deadline = new Deadline(this.#platform.clock, this.#config['default.api.timeout.ms']);
     for (let failures = 0; ; failures++) {
       try {
         return await attempt();
       } catch (error) {
-        const isOver = deadline.isOver || this.#core.client.isClosed;
-        if (!(error instanceof KafkaError) || !error.retriable || isOver) throw error;
+        const mustStop = deadline.isExpired || this.#core.client.isClosed;
+        if (!(error instanceof KafkaError) || !error.retriable || mustStop) throw error;
         if (ERRORS[error.error].refreshesMetadata || error.error === 'NOT_CONTROLLER') {
           this.#core.metadata.requestUpdate();
         }
       }
-      await deadline.pause(this.#core.backoff.delayMs(failures));
+      await deadline.sleep(this.#core.backoff.delayMs(failures));
     }
   }
 
-  async #ask<A>(node: Node, request: ClientRequest<A>): Promise<ResponseOf<A>> {
+  async #request<A>(node: Node, request: ClientRequest<A>): Promise<ResponseData<A>> {
     return (await this.#core.client.request(node, request)).body;
   }
 
-  #anyNode(): Node {
+  #leastLoadedNode(): Node {
     const { client, metadata } = this.#core;
     const node = client.leastLoadedNode(metadata.nodes);
-    if (node === undefined) throw errorOf('NETWORK_EXCEPTION', 'No node is available at the moment');
+    if (node === undefined) throw createKafkaError('NETWORK_EXCEPTION', 'No node is available at the moment');
     return node;
   }
 
-  /** In a cluster without ZooKeeper every broker passes the request on; the one named as controller is as good as any. */
+  /** Returns the advertised controller, or any broker: in KRaft mode every broker forwards controller requests. */
   #controller(): Node {
-    return this.#core.metadata.controller ?? this.#anyNode();
+    return this.#core.metadata.controller ?? this.#leastLoadedNode();
   }
 
-  async #coordinatorOf(transactionalId: string): Promise<Node> {
-    const answer = await this.#ask(this.#anyNode(), {
+  async #findCoordinator(transactionalId: string): Promise<Node> {
+    const response = await this.#request(this.#leastLoadedNode(), {
       api: FindCoordinator,
       body: (version) =>
         version >= 4
           ? { keyType: 1, coordinatorKeys: [transactionalId] }
           : { keyType: 1, key: transactionalId },
     });
-    const found = answer.coordinators[0] ?? answer;
+    const found = response.coordinators[0] ?? response;
     throwIfError(found.errorCode, found.errorMessage);
     return { id: found.nodeId, host: found.host, port: found.port };
   }
@@ -240,26 +246,26 @@ export class KafkaAdmin implements Admin {
     const { metadata } = this.#core;
     const timeoutMs = this.#config['request.timeout.ms'];
     if (await metadata.awaitUpdate(metadata.requestUpdate(true), timeoutMs)) return;
-    throw errorOf('REQUEST_TIMED_OUT', `No metadata within ${timeoutMs} ms`);
+    throw createKafkaError('REQUEST_TIMED_OUT', `No metadata within ${timeoutMs} ms`);
   }
 
-  async #topicsOf(names: readonly string[]): Promise<ReadonlyMap<string, TopicInfo>> {
-    for (const name of names) this.#wantedTopics.add(name);
+  async #fetchTopicMetadata(names: readonly string[]): Promise<ReadonlyMap<string, TopicInfo>> {
+    for (const name of names) this.#metadataTopics.add(name);
     try {
       await this.#refreshMetadata();
       for (const name of names) {
         if (this.#core.metadata.topic(name) !== undefined) continue;
-        const error = this.#core.metadata.errorOf(name);
-        throw errorOf(error === 'NONE' ? 'UNKNOWN_TOPIC_OR_PARTITION' : error);
+        const error = this.#core.metadata.getError(name);
+        throw createKafkaError(error === 'NONE' ? 'UNKNOWN_TOPIC_OR_PARTITION' : error);
       }
       return this.#core.metadata.topics;
     } finally {
-      for (const name of names) this.#wantedTopics.delete(name);
+      for (const name of names) this.#metadataTopics.delete(name);
     }
   }
 }
 
 function throwIfError(code: number, message: string | null): void {
   const error = errorName(code);
-  if (error !== 'NONE') throw errorOf(error, message === null || message === '' ? null : message);
+  if (error !== 'NONE') throw createKafkaError(error, message === null || message === '' ? null : message);
 }

@@ -1,9 +1,8 @@
-/** The consumer as its user sees it, in Java's order of calls. (source: Consumer, ConsumerRecord) */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { PartitionInfo } from '../network/cluster.ts';
 import type { ConsumerGroupMetadata, OffsetAndMetadata, PartitionOffset } from '../offsets.ts';
 
-/** A record as it was read. Key, value and header values are views into the fetched bytes. */
+/** A consumed record. The key, value and header values are views into the fetched buffer, not copies. */
 export interface ConsumerRecord extends TopicPartition {
   readonly offset: number;
   readonly leaderEpoch: number;
@@ -15,77 +14,93 @@ export interface ConsumerRecord extends TopicPartition {
   readonly headers: readonly { readonly key: string; readonly value: Buffer | null }[];
 }
 
-/** Told, inside poll(), when partitions are given up and taken. Promises are waited for. */
+/** Callbacks invoked during `poll()` when partitions are revoked or assigned. Returned promises are awaited. */
 export interface RebalanceListener {
   onPartitionsRevoked?(partitions: readonly TopicPartition[]): void | Promise<void>;
   onPartitionsAssigned?(partitions: readonly TopicPartition[]): void | Promise<void>;
-  /** The partitions belong to somebody else by now: what was done to them cannot be committed. */
+  /** Called when the partitions may already belong to another member, so their offsets cannot be committed. */
   onPartitionsLost?(partitions: readonly TopicPartition[]): void | Promise<void>;
 }
 
-/** Told within a later call what became of a commitAsync(); `error` is undefined when the offsets were committed. */
+/** Receives the result of `commitAsync()` during a later consumer call. `error` is `undefined` on success. */
 export type OffsetCommitCallback = (offsets: readonly PartitionOffset[], error: Error | undefined) => void;
 
 /**
- * Topics by name; those whose whole name matches a pattern, looked for by the consumer; or those that the coordinator finds by a pattern
- * in the syntax of RE2, under the consumer protocol only.
+ * A list of topics, a `RegExp` that the client matches against whole topic names, or an RE2 pattern that the
+ * coordinator evaluates (consumer protocol only).
  */
 export type Subscription = readonly string[] | RegExp | { readonly re2: string };
 
-/** Offset and time of the first record at or after a time. */
+/** The offset and timestamp of the first record at or after a target timestamp. */
 export interface OffsetAndTimestamp {
   readonly offset: number;
   readonly timestamp: number;
   readonly leaderEpoch: number;
 }
 
+/**
+ * The consumer API.
+ * @see Kafka's `Consumer`
+ */
 export interface Consumer {
-  /** Reads these partitions, and no group takes them away. */
+  /** Assigns partitions manually, without group management. */
   assign(partitions: readonly TopicPartition[]): void;
-  /** Joins the group and reads what it is assigned of these topics. */
-  subscribe(to: Subscription, listener?: RebalanceListener): void;
+  /** Subscribes to topics. Partitions are assigned through the consumer group. */
+  subscribe(topics: Subscription, listener?: RebalanceListener): void;
   unsubscribe(): Promise<void>;
   assignment(): readonly TopicPartition[];
-  /** Topics that it subscribes to, or that match its pattern. */
+  /** Returns the subscribed topics, or the topics that match the subscribed pattern. */
   subscription(): readonly string[];
 
-  /** Records in order per partition; none when nothing came within `timeoutMs`. Also keeps the group membership going. */
+  /**
+   * Returns fetched records in offset order per partition, or an empty array on timeout. Also maintains group
+   * membership.
+   */
   poll(timeoutMs: number): Promise<readonly ConsumerRecord[]>;
-  /** Makes a waiting poll reject with WakeupException, or the next one. */
+  /** Makes the current `poll()`, or the next one, reject with WakeupException. */
   wakeup(): void;
 
-  /** Takes effect with the next poll. With the leader epoch of the record before `offset` a log that was cut is noticed. */
+  /**
+   * Sets the position for the next poll. Pass the leader epoch of the preceding record to enable log truncation
+   * detection.
+   */
   seek(partition: TopicPartition, offset: number, leaderEpoch?: number): void;
   seekToBeginning(partitions: readonly TopicPartition[]): void;
   seekToEnd(partitions: readonly TopicPartition[]): void;
-  /** The next offset to read. */
+  /** Returns the offset of the next record to fetch. */
   position(partition: TopicPartition): Promise<number>;
   pause(partitions: readonly TopicPartition[]): void;
   paused(): readonly TopicPartition[];
   resume(partitions: readonly TopicPartition[]): void;
 
-  /** Commits `offsets`, or all positions. */
+  /** Commits `offsets`, which default to the current positions. */
   commitSync(offsets?: readonly PartitionOffset[]): Promise<void>;
-  /** Sends the commit and does not wait for it. It is not repeated: a newer one may have been sent by then. */
+  /** Commits without waiting. A failed commit is not retried, because it could overwrite a newer one. */
   commitAsync(offsets?: readonly PartitionOffset[], callback?: OffsetCommitCallback): void;
-  /** Undefined where the group has committed nothing. Waits while a transaction with the offset is open. */
+  /**
+   * Returns each partition's committed offset, or `undefined` if it has none. Waits for pending transactional offset
+   * commits.
+   */
   committed(partitions: readonly TopicPartition[]): Promise<readonly (OffsetAndMetadata | undefined)[]>;
   groupMetadata(): ConsumerGroupMetadata;
-  /** The next poll joins the group anew; without effect under the consumer protocol. */
+  /** Makes the next poll rejoin the group. Has no effect under the consumer protocol. */
   enforceRebalance(reason?: string): void;
 
-  /** Log start offsets, in the order of `partitions`. */
+  /** Returns the log start offsets, in the order of `partitions`. */
   beginningOffsets(partitions: readonly TopicPartition[]): Promise<readonly number[]>;
-  /** High watermarks; last stable offsets under read_committed. */
+  /** Returns the high watermarks, or the last stable offsets under `read_committed`. */
   endOffsets(partitions: readonly TopicPartition[]): Promise<readonly number[]>;
-  /** Undefined where no record is that young. */
+  /** Returns the first offset at or after each timestamp, or `undefined` if there is no such record. */
   offsetsForTimes(
     times: readonly (TopicPartition & { readonly timestamp: number })[],
   ): Promise<readonly (OffsetAndTimestamp | undefined)[]>;
-  /** Records behind the position that this consumer could read now; undefined before the first fetch. */
+  /**
+   * Returns the end offset (see `endOffsets`) from the last fetch minus the position, or `undefined` before the first
+   * fetch.
+   */
   currentLag(partition: TopicPartition): number | undefined;
   partitionsFor(topic: string): Promise<readonly PartitionInfo[]>;
 
-  /** Commits if it does so by itself, leaves the group, ends. */
+  /** Commits offsets if auto-commit is enabled, leaves the group and closes all connections. */
   close(timeoutMs?: number): Promise<void>;
 }

@@ -1,63 +1,68 @@
-/** What goes on inside poll(), until there is something to return or the time is over. */
+/** The body of `poll()`. Loops until records are available or the timeout expires. */
 import type { Deadline } from '../deadline.ts';
 import type { ConsumerRecord } from './consumer.ts';
-import type { ConsumerParts } from './consumer-parts.ts';
+import type { ConsumerComponents } from './create-consumer-components.ts';
 
 export class PollLoop {
-  readonly #parts: ConsumerParts;
-  /** Metadata that is newer than this knows which topics match the pattern. */
-  #subscribedAt = 0;
-  /** What a poll() that was woken has left behind: the next one waits for it and begins nothing of its own. */
-  #keeping: Promise<void> | undefined;
+  readonly #components: ConsumerComponents;
+  /** The metadata version at subscription time. Pattern matching requires a newer version. */
+  #metadataVersionAtSubscribe = 0;
+  /**
+   * The membership update in progress. If `wakeup()` interrupts a poll, the next poll awaits this instead of starting
+   * another.
+   */
+  #membershipUpdate: Promise<void> | undefined;
 
-  constructor(parts: ConsumerParts) {
-    this.#parts = parts;
+  constructor(components: ConsumerComponents) {
+    this.#components = components;
   }
 
-  /** There is a new subscription; `metadataVersion` was the newest at that time. */
-  subscribed(metadataVersion: number): void {
-    this.#subscribedAt = metadataVersion;
+  /** Records the current metadata version when the subscription changes. */
+  onSubscriptionUpdated(metadataVersion: number): void {
+    this.#metadataVersionAtSubscribe = metadataVersion;
   }
 
   async run(deadline: Deadline, isClosed: () => boolean): Promise<readonly ConsumerRecord[]> {
-    const { progress, group, subscription, positions, checks, collector, fetcher, tellsProgress } =
-      this.#parts;
+    const { progress, group, subscription, positions, validator, collector, fetcher, returnsOnAdvance } =
+      this.#components;
     while (!isClosed()) {
       progress.throwIfWoken();
-      const seen = progress.count;
+      const lastCount = progress.count;
       group?.asyncCommits.runCallbacks();
-      if (subscription.isGroupManaged) await progress.orWakeup(this.#keepMembership(deadline));
+      if (subscription.isGroupManaged) await progress.raceWakeup(this.#updateMembership(deadline));
       group?.autoCommit?.commitIfDue();
-      positions.begin();
-      checks.begin();
+      positions.updateIfNeeded();
+      validator.validateIfNeeded();
       const { records, hasAdvanced } = await collector.collect();
-      const pauseMs = Math.min(fetcher.sendFetches(), checks.restMs);
-      // A position that only moved over markers is worth telling, too: the application may look at it.
-      if (records.length > 0 || (hasAdvanced && tellsProgress) || deadline.isOver) return records;
-      await progress.wait(seen, Math.min(deadline.remainingMs, pauseMs));
+      const backoffMs = Math.min(fetcher.sendFetches(), validator.remainingBackoffMs);
+      // Also return if a position advanced only past markers or aborted records, so that the application can observe
+      // it.
+      if (records.length > 0 || (hasAdvanced && returnsOnAdvance) || deadline.isExpired) return records;
+      await progress.wait(lastCount, Math.min(deadline.remainingMs, backoffMs));
     }
     return [];
   }
 
-  #keepMembership(deadline: Deadline): Promise<void> {
-    this.#keeping ??= this.#keepOnce(deadline).finally(() => {
-      this.#keeping = undefined;
+  #updateMembership(deadline: Deadline): Promise<void> {
+    this.#membershipUpdate ??= this.#pollMembership(deadline).finally(() => {
+      this.#membershipUpdate = undefined;
     });
-    return this.#keeping;
+    return this.#membershipUpdate;
   }
 
-  async #keepOnce(deadline: Deadline): Promise<void> {
-    if (await this.#findTopics(deadline)) await this.#parts.group?.membership.poll(deadline);
+  async #pollMembership(deadline: Deadline): Promise<void> {
+    if (await this.#updatePatternSubscription(deadline))
+      await this.#components.group?.membership.poll(deadline);
   }
 
-  /** Which topics match the pattern now; false while that is not known. */
-  async #findTopics(deadline: Deadline): Promise<boolean> {
-    const { core, subscription, config } = this.#parts;
+  /** Updates the topics that match a pattern subscription. Returns false if metadata did not arrive in time. */
+  async #updatePatternSubscription(deadline: Deadline): Promise<boolean> {
+    const { core, subscription, config } = this.#components;
     const { metadata } = core;
     if (subscription.kind !== 'pattern') return true;
     if (
-      metadata.version <= this.#subscribedAt &&
-      !(await metadata.awaitUpdate(this.#subscribedAt, deadline.remainingMs))
+      metadata.version <= this.#metadataVersionAtSubscribe &&
+      !(await metadata.awaitUpdate(this.#metadataVersionAtSubscribe, deadline.remainingMs))
     )
       return false;
     const topics = [...metadata.topics.values()].filter(

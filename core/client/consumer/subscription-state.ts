@@ -1,58 +1,56 @@
-/**
- * What a consumer reads: its subscription or assignment, and for each partition where it stands.
- *
- * A partition without a position is not fetched. It gets one from the group's committed offset, from a reset, or from seek().
- * (source: SubscriptionState)
- */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { IllegalStateError } from '#core/protocol/kafka-error.ts';
 
-/** A time to look an offset up by: −1 the end, −2 the beginning, otherwise ms since the Unix epoch. */
+/** A ListOffsets timestamp: -1 for latest, -2 for earliest, otherwise ms since the Unix epoch. */
 export type ResetTimestamp = number;
 
 export const LATEST_TIMESTAMP = -1;
 export const EARLIEST_TIMESTAMP = -2;
 
-/** Where a consumer stands in one partition. */
-export interface PartitionState extends TopicPartition {
+/** The consumer's state for one assigned partition. */
+export interface TopicPartitionState extends TopicPartition {
   readonly key: string;
   /** Next offset to read; undefined while unknown. */
   position: number | undefined;
   /** Leader epoch of the record before the position; −1 when unknown. */
   leaderEpoch: number;
-  /** Leader and its epoch as of which the position is known to be in the log; undefined after a seek. */
-  checkedLeader: string | undefined;
-  /** Whether the log was cut before the position is not known: nothing is read until it is. */
-  isUnchecked: boolean;
-  /** A reset is due: look this time up. */
+  /** The `leaderId/leaderEpoch` that the position is validated against. Cleared by a seek. */
+  validatedLeader: string | undefined;
+  /** True while a log truncation check is pending. Blocks fetching. */
+  isAwaitingValidation: boolean;
+  /** The timestamp to look up for a pending offset reset. */
   resetTimestamp: ResetTimestamp | undefined;
   isPaused: boolean;
-  /** It is about to be given up: nothing more is read of it. */
+  /** True if the partition is about to be revoked. Blocks fetching. */
   isPendingRevocation: boolean;
-  /** Monotonic time before which nothing is fetched: an error has to be mended first. */
+  /** Monotonic time at which the backoff after a fetch error ends. */
   fetchNotBeforeMs: number;
-  /** As of the last fetch. */
+  /** From the last fetch response. */
   highWatermark: number | undefined;
   lastStableOffset: number | undefined;
 }
 
 /**
- * What the consumer reads: topics by name; topics that match a pattern, here or at the coordinator (KIP-848); or partitions that it was
- * given by hand.
+ * How partitions are selected: by topic name, client-side pattern, broker-side pattern (KIP-848) or manual assignment.
  */
-type Kind = 'none' | 'topics' | 'pattern' | 'remote-pattern' | 'assigned';
+type SubscriptionType = 'none' | 'topics' | 'pattern' | 'remote-pattern' | 'assigned';
 
+/**
+ * Tracks a consumer's subscription, assigned partitions and positions. A partition is not fetched until a committed
+ * offset, an offset reset or `seek()` sets its position.
+ * @see Kafka's `SubscriptionState`
+ */
 export class SubscriptionState {
-  #kind: Kind = 'none';
+  #kind: SubscriptionType = 'none';
   #topics: readonly string[] = [];
   #pattern: RegExp | undefined;
   #remotePattern: string | undefined;
-  #partitions = new Map<string, PartitionState>();
-  /** Counts changes of the assignment: what was begun under an older one is dropped. */
+  #partitions = new Map<string, TopicPartitionState>();
+  /** Incremented on every assignment change, to detect stale responses. */
   #assignmentId = 0;
 
-  get kind(): Kind {
+  get kind(): SubscriptionType {
     return this.#kind;
   }
   get topics(): readonly string[] {
@@ -61,59 +59,59 @@ export class SubscriptionState {
   get assignmentId(): number {
     return this.#assignmentId;
   }
-  get partitions(): readonly PartitionState[] {
+  get partitions(): readonly TopicPartitionState[] {
     return [...this.#partitions.values()];
   }
-  /** The group assigns the partitions. */
+  /** True if partitions are assigned through the consumer group. */
   get isGroupManaged(): boolean {
     return this.#kind !== 'none' && this.#kind !== 'assigned';
   }
-  /** Pattern of topic names that the coordinator is to find (RE2), undefined without one. */
+  /** The RE2 topic pattern that the coordinator evaluates, if any. */
   get remotePattern(): string | undefined {
     return this.#remotePattern;
   }
   /** Topics whose metadata is needed; null for all. */
-  get wantedTopics(): readonly string[] | null {
+  get metadataTopics(): readonly string[] | null {
     if (this.#kind === 'topics') return this.#topics;
     if (this.#kind === 'pattern' || this.#kind === 'remote-pattern') return null;
     return [...new Set(this.partitions.map(({ topic }) => topic))];
   }
 
-  /** @throws {IllegalStateError} when partitions were assigned by hand. */
+  /** @throws {IllegalStateError} If another subscription type is active. */
   subscribe(topics: readonly string[]): void {
     this.#setKind('topics');
     this.#topics = [...new Set(topics)].sort();
   }
 
   /**
-   * Topics are those whose whole name matches: `updatePattern` finds them.
-   * @throws {IllegalStateError} when there is a subscription of another kind.
+   * Subscribes to topics whose whole name matches `pattern`. `updatePattern` resolves the topics.
+   * @throws {IllegalStateError} If another subscription type is active.
    */
   subscribeToPattern(pattern: RegExp): void {
     this.#setKind('pattern');
     this.#pattern = new RegExp(`^(?:${pattern.source})$`, pattern.flags.replace(/[gy]/g, ''));
   }
 
-  /** @throws {IllegalStateError} when there is a subscription of another kind. */
+  /** @throws {IllegalStateError} If another subscription type is active. */
   subscribeToRemotePattern(pattern: string): void {
     this.#setKind('remote-pattern');
     this.#remotePattern = pattern;
   }
 
-  /** Subscribes to those of the names that match the pattern, if there is one. */
+  /** Updates a pattern subscription from the cluster's topic names. */
   updatePattern(topics: readonly string[]): void {
     const pattern = this.#pattern;
     if (pattern !== undefined) this.#topics = topics.filter((topic) => pattern.test(topic)).sort();
   }
 
-  /** The subscription asks for partitions of this topic. */
-  covers({ topic }: TopicPartition): boolean {
+  /** Returns true if the subscription includes the partition's topic. */
+  isSubscribedTo({ topic }: TopicPartition): boolean {
     return (
       this.#kind === 'remote-pattern' || this.#topics.includes(topic) || this.#pattern?.test(topic) === true
     );
   }
 
-  /** Nothing is read of these until they are given up. */
+  /** Stops fetching partitions that are about to be revoked. */
   markPendingRevocation(partitions: readonly TopicPartition[]): void {
     for (const partition of partitions) {
       const state = this.find(partition);
@@ -121,13 +119,13 @@ export class SubscriptionState {
     }
   }
 
-  /** @throws {IllegalStateError} when there is a subscription. */
+  /** @throws {IllegalStateError} If a topic or pattern subscription is active. */
   assignFromUser(partitions: readonly TopicPartition[]): void {
     this.#setKind('assigned');
     this.#replace(partitions);
   }
 
-  /** What the group was assigned: partitions that stay keep their place. */
+  /** Applies a group assignment. Retained partitions keep their positions. */
   assignFromGroup(partitions: readonly TopicPartition[]): void {
     this.#replace(partitions);
   }
@@ -140,13 +138,13 @@ export class SubscriptionState {
     this.#replace([]);
   }
 
-  /** Undefined when the partition is not assigned. */
-  find(partition: TopicPartition): PartitionState | undefined {
+  /** Returns the partition's state, or `undefined` if it is not assigned. */
+  find(partition: TopicPartition): TopicPartitionState | undefined {
     return this.#partitions.get(partitionName(partition));
   }
 
   /** @throws {IllegalStateError} when the partition is not assigned. */
-  get(partition: TopicPartition): PartitionState {
+  get(partition: TopicPartition): TopicPartitionState {
     const state = this.find(partition);
     if (state !== undefined) return state;
     throw new IllegalStateError(`No current assignment for partition ${partitionName(partition)}`);
@@ -156,26 +154,26 @@ export class SubscriptionState {
     const state = this.get(partition);
     state.position = offset;
     state.leaderEpoch = leaderEpoch;
-    state.checkedLeader = undefined;
-    state.isUnchecked = false;
+    state.validatedLeader = undefined;
+    state.isAwaitingValidation = false;
     state.resetTimestamp = undefined;
   }
 
-  /** The position is lost until the time has been looked up. */
+  /** Clears the position and schedules an offset reset to `timestamp`. */
   requestReset(partition: TopicPartition, timestamp: ResetTimestamp): void {
     const state = this.get(partition);
     state.position = undefined;
-    state.isUnchecked = false;
+    state.isAwaitingValidation = false;
     state.resetTimestamp = timestamp;
   }
 
-  /** After data of it came, a partition stands behind the others: everyone's turn comes. */
-  moveToEnd(state: PartitionState): void {
+  /** Moves a fetched partition to the end of the fetch order, so that no partition starves. */
+  moveToEnd(state: TopicPartitionState): void {
     if (!this.#partitions.delete(state.key)) return;
     this.#partitions.set(state.key, state);
   }
 
-  #setKind(kind: Kind): void {
+  #setKind(kind: SubscriptionType): void {
     if (this.#kind !== 'none' && this.#kind !== kind) {
       throw new IllegalStateError('Subscription to topics, partitions and pattern are mutually exclusive');
     }
@@ -183,37 +181,37 @@ export class SubscriptionState {
   }
 
   #replace(partitions: readonly TopicPartition[]): void {
-    const next = new Map<string, PartitionState>();
+    const next = new Map<string, TopicPartitionState>();
     for (const { topic, partition } of partitions) {
       const key = partitionName({ topic, partition });
-      const known = this.#partitions.get(key);
-      if (known !== undefined) known.isPendingRevocation = false;
-      next.set(key, known ?? newState(topic, partition, key));
+      const existing = this.#partitions.get(key);
+      if (existing !== undefined) existing.isPendingRevocation = false;
+      next.set(key, existing ?? createPartitionState(topic, partition, key));
     }
     this.#partitions = next;
     this.#assignmentId++;
   }
 }
 
-/** Records of the partition may be read now. */
-export function isReadable({
+/** Returns true if the partition has a validated position and is neither paused nor being revoked. */
+export function isFetchable({
   position,
   isPaused,
   isPendingRevocation,
-  isUnchecked,
-}: PartitionState): boolean {
-  return position !== undefined && !isPaused && !isPendingRevocation && !isUnchecked;
+  isAwaitingValidation,
+}: TopicPartitionState): boolean {
+  return position !== undefined && !isPaused && !isPendingRevocation && !isAwaitingValidation;
 }
 
-function newState(topic: string, partition: number, key: string): PartitionState {
+function createPartitionState(topic: string, partition: number, key: string): TopicPartitionState {
   return {
     topic,
     partition,
     key,
     position: undefined,
     leaderEpoch: -1,
-    checkedLeader: undefined,
-    isUnchecked: false,
+    validatedLeader: undefined,
+    isAwaitingValidation: false,
     resetTimestamp: undefined,
     isPaused: false,
     isPendingRevocation: false,

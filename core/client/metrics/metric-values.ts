@@ -1,2 +1,2 @@
-/** Metrics by Java's name, e.g. `record-send-total`. */
+/** Metric values keyed by the Java client's metric name, such as `record-send-total`. */
 export type MetricValues = { readonly [name: string]: number };

@@ -1,9 +1,3 @@
-/**
- * Numbers over the last half minute or so, and for ever: what Java's Avg, Max, Rate and CumulativeSum say.
- *
- * Two samples of 30 seconds are kept: the one that is filled, and the one before it. (source: SampledStat, Rate, MetricConfig;
- * metrics.num.samples 2, metrics.sample.window.ms 30000)
- */
 const WINDOW_MS = 30_000;
 const SAMPLE_COUNT = 2;
 
@@ -15,15 +9,20 @@ interface Sample {
   max: number;
 }
 
-function emptySample(nowMs: number): Sample {
+function createSample(nowMs: number): Sample {
   return { startMs: nowMs, lastEventMs: nowMs, count: 0, sum: 0, max: Number.NEGATIVE_INFINITY };
 }
 
+/**
+ * Tracks a windowed average, maximum and rate, and a cumulative total. Keeps two 30-second samples, matching the
+ * defaults of `metrics.num.samples` and `metrics.sample.window.ms`.
+ * @see Kafka's `SampledStat`, `Avg`, `Max`, `Rate`, `CumulativeSum`, `MetricConfig`
+ */
 export class SampledStat {
   #samples: Sample[] = [];
   #total = 0;
 
-  /** Of all values ever. */
+  /** The sum of all recorded values. */
   get total(): number {
     return this.#total;
   }
@@ -32,7 +31,7 @@ export class SampledStat {
     this.#total += value;
     let current = this.#samples.at(-1);
     if (current === undefined || nowMs - current.startMs >= WINDOW_MS) {
-      current = emptySample(nowMs);
+      current = createSample(nowMs);
       this.#samples.push(current);
       if (this.#samples.length > SAMPLE_COUNT) this.#samples.shift();
     }
@@ -42,11 +41,11 @@ export class SampledStat {
     if (value > current.max) current.max = value;
   }
 
-  /** NaN when there was nothing lately, as `max`. */
+  /** Returns the average over the unexpired samples, or NaN if there are none. */
   average(nowMs: number): number {
     let sum = 0;
     let count = 0;
-    for (const sample of this.#recent(nowMs)) {
+    for (const sample of this.#getUnexpiredSamples(nowMs)) {
       sum += sample.sum;
       count += sample.count;
     }
@@ -55,13 +54,13 @@ export class SampledStat {
 
   max(nowMs: number): number {
     let max = Number.NEGATIVE_INFINITY;
-    for (const sample of this.#recent(nowMs)) max = Math.max(max, sample.max);
+    for (const sample of this.#getUnexpiredSamples(nowMs)) max = Math.max(max, sample.max);
     return max === Number.NEGATIVE_INFINITY ? Number.NaN : max;
   }
 
-  /** Per second. What is younger than one window counts as if it were spread over one. */
+  /** Returns the sum per second. An elapsed time shorter than one window is extended by one window. */
   rate(nowMs: number): number {
-    const samples = this.#recent(nowMs);
+    const samples = this.#getUnexpiredSamples(nowMs);
     let sum = 0;
     for (const sample of samples) sum += sample.sum;
     let elapsedMs = nowMs - (samples[0]?.startMs ?? nowMs);
@@ -70,7 +69,7 @@ export class SampledStat {
     return sum / (elapsedMs / 1000);
   }
 
-  #recent(nowMs: number): readonly Sample[] {
+  #getUnexpiredSamples(nowMs: number): readonly Sample[] {
     this.#samples = this.#samples.filter(({ lastEventMs }) => nowMs - lastEventMs < SAMPLE_COUNT * WINDOW_MS);
     return this.#samples;
   }

@@ -1,84 +1,88 @@
-/**
- * What brokers speak, and which version of an API to send them.
- *
- * The version is the highest that this client, the broker and the caller can all speak. (source: NodeApiVersions, ApiVersions)
- */
-
 import type { KafkaError } from '#core/protocol/kafka-error.ts';
 import type { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
-import type { ApiDefinition, ResponseOf } from '#core/protocol/schema/api.ts';
-import { errorOf } from '../client-error.ts';
+import type { ApiDefinition, ResponseData } from '#core/protocol/schema/api.ts';
+import { createKafkaError } from '../client-error.ts';
 
-/** Newest versions that a client may send where the table knows newer ones: those are for brokers, or not stable. */
-const CLIENT_VERSION_MAX: { readonly [api: string]: number } = {
+/** Version caps for APIs whose newer versions are broker-only or unstable. */
+const MAX_CLIENT_VERSIONS: { readonly [api: string]: number } = {
   AddPartitionsToTxn: 3,
   InitProducerId: 5,
 };
 
-/** The newest version that a client speaks, by API key; what is missing it speaks as this client does. */
-export type NewestVersions = { readonly [apiKey: number]: number };
+/** Maximum versions by API key, used to emulate an older client. APIs without an entry are not capped. */
+export type MaxApiVersions = { readonly [apiKey: number]: number };
 
-/** Limits that a caller puts on the version; both ends count. */
+/** Inclusive version bounds for one request. */
 export interface VersionLimits {
   readonly min?: number | undefined;
   readonly max?: number | undefined;
 }
 
-/** What one broker said it speaks. */
+/**
+ * The API versions that one broker supports.
+ * @see Kafka's `NodeApiVersions`, `ApiVersions`
+ */
 export class NodeApiVersions {
   readonly #ranges = new Map<number, readonly [min: number, max: number]>();
 
-  readonly #newest: NewestVersions;
+  readonly #maxVersions: MaxApiVersions;
 
-  constructor(response: ResponseOf<typeof ApiVersions>, newest: NewestVersions = {}) {
-    this.#newest = newest;
+  constructor(response: ResponseData<typeof ApiVersions>, maxVersions: MaxApiVersions = {}) {
+    this.#maxVersions = maxVersions;
     for (const { apiKey, minVersion, maxVersion } of response.apiKeys) {
       this.#ranges.set(apiKey, [minVersion, maxVersion]);
     }
   }
 
-  /** The newest version of an API that the broker speaks; −1 when it does not have it. */
+  /** Returns the broker's maximum version of an API, or -1 if it does not support the API. */
   maxVersion(api: { readonly key: number }): number {
     return this.#ranges.get(api.key)?.[1] ?? -1;
   }
 
   /**
-   * The version to send; undefined when there is none that all can speak.
+   * Returns the highest version within `limits` that both client and broker support, or `undefined` if there is none.
    */
-  versionOf(api: ApiDefinition, limits: VersionLimits = {}): number | undefined {
+  latestUsableVersion(api: ApiDefinition, limits: VersionLimits = {}): number | undefined {
     const range = this.#ranges.get(api.key);
     if (range === undefined) return undefined;
     const min = Math.max(api.versions[0], range[0], limits.min ?? 0);
-    const [, known] = api.versions;
-    const ownMax = Math.min(known, CLIENT_VERSION_MAX[api.name] ?? known, this.#newest[api.key] ?? known);
-    const max = Math.min(ownMax, range[1], limits.max ?? ownMax);
+    const [, schemaMax] = api.versions;
+    const clientMax = Math.min(
+      schemaMax,
+      MAX_CLIENT_VERSIONS[api.name] ?? schemaMax,
+      this.#maxVersions[api.key] ?? schemaMax,
+    );
+    const max = Math.min(clientMax, range[1], limits.max ?? clientMax);
     return max < min ? undefined : max;
   }
 }
 
-/** The exception for an API without a common version. */
-export function unsupportedVersion(api: ApiDefinition, limits: VersionLimits = {}): KafkaError {
-  const wanted = `${limits.min ?? api.versions[0]} to ${limits.max ?? api.versions[1]}`;
-  return errorOf('UNSUPPORTED_VERSION', `The node does not support ${api.name} at any of versions ${wanted}`);
+/** Creates the error for an API with no usable version. */
+export function createUnsupportedVersionError(api: ApiDefinition, limits: VersionLimits = {}): KafkaError {
+  const range = `${limits.min ?? api.versions[0]} to ${limits.max ?? api.versions[1]}`;
+  return createKafkaError(
+    'UNSUPPORTED_VERSION',
+    `The node does not support ${api.name} at any of versions ${range}`,
+  );
 }
 
-/** What the cluster has finalized, by the newest answer of any broker. */
+/** The cluster's finalized feature levels, from the ApiVersions response with the highest features epoch. */
 export class FinalizedFeatures {
   #epoch = -1;
   #levels = new Map<string, number>();
 
-  /** −1 before a broker has said anything. */
+  /** -1 until a broker reports finalized features. */
   get epoch(): number {
     return this.#epoch;
   }
 
-  /** Level of a feature; 0 when it is not finalized. */
+  /** Returns a feature's level, or 0 if it is not finalized. */
   level(feature: string): number {
     return this.#levels.get(feature) ?? 0;
   }
 
-  /** Takes over an answer unless a newer one is known. */
-  update(response: ResponseOf<typeof ApiVersions>): void {
+  /** Applies a response if its features epoch is newer than the cached one. */
+  update(response: ResponseData<typeof ApiVersions>): void {
     if (response.finalizedFeaturesEpoch <= this.#epoch) return;
     this.#epoch = response.finalizedFeaturesEpoch;
     this.#levels = new Map(

@@ -3,13 +3,13 @@ import type { Random } from '#core/base/random.ts';
 const MULTIPLIER = 2;
 const JITTER = 0.2;
 
-/** How long to wait before something is tried again. */
+/** A retry backoff policy. */
 export interface Backoff {
-  /** The pause before the attempt that follows `failures` (0 or more) earlier pauses, in whole milliseconds. */
+  /** Returns the delay before the next attempt, in whole ms. `failures` is 0 for the first retry. */
   delayMs(failures: number): number;
 }
 
-/** The same pause each time: how clients before 3.7 waited. */
+/** A constant backoff, as used by Java clients before 3.7. */
 export class FixedBackoff implements Backoff {
   readonly #delayMs: number;
 
@@ -23,8 +23,8 @@ export class FixedBackoff implements Backoff {
 }
 
 /**
- * Pauses that double with each attempt, spread by ±20 %, never longer than a maximum. A first pause above the maximum makes
- * them all the maximum. (source: ExponentialBackoff, KIP-580)
+ * A backoff that doubles on each attempt, with ±20% jitter. Every delay, including the first, is capped at `maxMs`.
+ * @see Kafka's `ExponentialBackoff`, KIP-580
  */
 export class ExponentialBackoff implements Backoff {
   readonly #initialMs: number;

@@ -1,7 +1,6 @@
-/** What every client is built on: connections and metadata, from its settings. */
-import type { CLIENT_CONFIG } from '#core/config/client-config.ts';
-import type { ConfigValues } from '#core/config/config-def.ts';
-import { ConfigException } from '#core/config/config-exception.ts';
+import type { CLIENT_CONFIG } from '#core/config/client/client-config.ts';
+import type { ConfigValues } from '#core/config/definition/config-def.ts';
+import { ConfigException } from '#core/config/definition/config-exception.ts';
 import type { ClientObserver } from '../client-observer.ts';
 import type { ClientPlatform } from '../client-platform.ts';
 import type { ReleaseNumber } from '../client-release.ts';
@@ -11,43 +10,46 @@ import { ExponentialBackoff, FixedBackoff } from './backoff.ts';
 import type { Node } from './cluster.ts';
 import { Metadata } from './metadata.ts';
 import { NetworkClient } from './network-client.ts';
-import { newestVersionsOf } from './release-versions.ts';
+import { getMaxApiVersions } from './release-versions.ts';
 
-/** Release since which the pauses between retries grow (KIP-580). */
-const GROWING_PAUSES_SINCE: ReleaseNumber = 307;
+/** First release with exponential retry backoff (KIP-580). */
+const EXPONENTIAL_BACKOFF_SINCE: ReleaseNumber = 307;
 
-/** Address `host:port`; an IPv6 host stands in brackets. */
+/** Matches `host:port`, with IPv6 hosts in brackets. */
 const ADDRESS = /^\[?([^[\]]+)\]?:([0-9]+)$/;
 
 export interface ClientCoreOptions {
   readonly clientId: string;
-  readonly inFlightMax: number;
+  readonly maxInFlightRequests: number;
   readonly observer: ClientObserver;
   readonly allowAutoTopicCreation: boolean;
-  /** Release that the client behaves like: the newest when left out. */
+  /** The Java client release to emulate. Defaults to the latest. */
   readonly release?: ReleaseNumber | undefined;
-  /** The topics to ask about; null for all. */
-  wantedTopics(): readonly string[] | null;
+  /** Returns the topics to fetch metadata for, or null for all topics. */
+  metadataTopics(): readonly string[] | null;
 }
 
 export interface ClientCore {
   readonly client: NetworkClient;
   readonly metadata: Metadata;
-  /** Pauses between retries: retry.backoff.ms and its maximum. */
+  /** The backoff configured by `retry.backoff.ms` and `retry.backoff.max.ms`. */
   readonly backoff: Backoff;
 }
 
-/** @throws {ConfigException} If bootstrap.servers has no valid address, or security.protocol is not PLAINTEXT. */
+/**
+ * Creates the network client and metadata cache for a producer, consumer or admin client.
+ * @throws {ConfigException} If `bootstrap.servers` is empty or invalid, or `security.protocol` is not PLAINTEXT.
+ */
 export function createClientCore(
   platform: ClientPlatform,
   config: ConfigValues<typeof CLIENT_CONFIG>,
   options: ClientCoreOptions,
 ): ClientCore {
   requirePlaintext(config['security.protocol']);
-  const bootstrap = bootstrapNodes(config['bootstrap.servers']);
+  const bootstrap = parseBootstrapNodes(config['bootstrap.servers']);
   const { release = LATEST_RELEASE } = options;
   const backoff =
-    release < GROWING_PAUSES_SINCE
+    release < EXPONENTIAL_BACKOFF_SINCE
       ? new FixedBackoff(config['retry.backoff.ms'])
       : new ExponentialBackoff(platform.random, {
           initialMs: config['retry.backoff.ms'],
@@ -60,8 +62,8 @@ export function createClientCore(
     reconnectBackoffMaxMs: config['reconnect.backoff.max.ms'],
     connectionSetupTimeoutMs: config['socket.connection.setup.timeout.ms'],
     connectionsMaxIdleMs: config['connections.max.idle.ms'],
-    inFlightMax: options.inFlightMax,
-    versionLimits: newestVersionsOf(release),
+    maxInFlightRequests: options.maxInFlightRequests,
+    versionLimits: getMaxApiVersions(release),
     observer: options.observer,
   });
   const metadata = new Metadata(platform.clock, client, {
@@ -69,7 +71,7 @@ export function createClientCore(
     backoff,
     maxAgeMs: config['metadata.max.age.ms'],
     allowAutoTopicCreation: options.allowAutoTopicCreation,
-    wantedTopics: () => options.wantedTopics(),
+    metadataTopics: () => options.metadataTopics(),
   });
   return { client, metadata, backoff };
 }
@@ -84,8 +86,8 @@ function requirePlaintext(protocol: string): void {
   );
 }
 
-/** The bootstrap addresses as nodes, with ids from −1 down. */
-function bootstrapNodes(addresses: readonly string[]): readonly Node[] {
+/** Parses bootstrap addresses into nodes with IDs -1, -2 and so on. */
+function parseBootstrapNodes(addresses: readonly string[]): readonly Node[] {
   const nodes = addresses.map((address, index): Node => {
     const match = ADDRESS.exec(address);
     const port = Number(match?.[2]);

@@ -1,4 +1,7 @@
-/** The cluster as a client last heard of it. (source: Cluster, MetadataSnapshot) */
+/**
+ * Types for the client's cached cluster metadata.
+ * @see Kafka's `Cluster`, `MetadataSnapshot`
+ */
 
 /** A broker's address. Bootstrap addresses have negative ids, counted down from −1. */
 export interface Node {
@@ -7,25 +10,25 @@ export interface Node {
   readonly port: number;
 }
 
-/** One partition. */
+/** Metadata for one partition. */
 export interface PartitionInfo {
   readonly topic: string;
   readonly partition: number;
   /** Node id of the leader; −1 while there is none. */
   readonly leader: number;
-  /** −1 when the broker did not say. */
+  /** -1 if the broker did not report it. */
   readonly leaderEpoch: number;
   readonly replicas: readonly number[];
   readonly inSyncReplicas: readonly number[];
 }
 
-/** One topic. */
+/** Metadata for one topic. */
 export interface TopicInfo {
   readonly name: string;
-  /** All zeroes when the broker did not say. */
+  /** The zero UUID if the broker did not report it. */
   readonly topicId: string;
   readonly isInternal: boolean;
-  /** By partition number. */
+  /** Indexed by partition number. */
   readonly partitions: readonly PartitionInfo[];
   /** The partitions that have a leader. */
   readonly available: readonly PartitionInfo[];

@@ -1,40 +1,33 @@
-/**
- * One connection to a broker: requests out, answers in, in the same order.
- *
- * A broker answers in the order it was asked, so an answer belongs to the oldest request in flight; its correlation id must say
- * so too. A request that is not answered in time ends the connection: what comes later could not be told apart. Everything
- * in flight then fails alike. (source: NetworkClient, InFlightRequests)
- */
 import type { Cancel, Clock } from '#core/base/clock.ts';
-import type { Wire } from '#core/base/network.ts';
+import type { NetworkSocket } from '#core/base/network.ts';
+import { ByteReader, DecodeError } from '#core/protocol/byte-reader.ts';
+import { ByteWriter } from '#core/protocol/byte-writer.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
-import { FrameSplitter, frameOf } from '#core/protocol/frame.ts';
+import { FrameSplitter, toFrame } from '#core/protocol/frame.ts';
 import { readResponseHeaderTags, writeRequestHeader } from '#core/protocol/headers.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
-import { ByteReader, DecodeError } from '#core/protocol/reader.ts';
 import type { ApiDefinition } from '#core/protocol/schema/api.ts';
 import { requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
-import { ByteWriter } from '#core/protocol/writer.ts';
 import type { ClientObserver } from '../client-observer.ts';
-import { answeredErrors } from './answered-errors.ts';
 import type { Node } from './cluster.ts';
+import { collectResponseErrors } from './response-errors.ts';
 
-/** Larger answers are taken for nonsense. */
-const RESPONSE_SIZE_MAX = 1 << 30;
+/** A frame larger than this is treated as malformed. */
+const MAX_RESPONSE_BYTES = 1 << 30;
 
-/** What the connections of one client share. */
+/** State shared by all connections of a client. */
 export interface ConnectionContext {
   readonly clock: Clock;
   readonly clientId: string;
   readonly observer: ClientObserver;
   nextCorrelationId(): number;
-  /** Name of a topic id, for notices. */
+  /** Resolves a topic ID for observer notices. */
   topicName(topicId: string): string | undefined;
 }
 
-/** A request, ready to be written at a version. */
+/** A request whose API version has been selected. */
 export interface OutgoingRequest {
   readonly api: ApiDefinition;
   readonly version: number;
@@ -45,7 +38,7 @@ export interface OutgoingRequest {
   readonly onSent?: ((correlationId: number) => void) | undefined;
 }
 
-interface InFlight {
+interface InFlightRequest {
   readonly api: ApiDefinition;
   readonly version: number;
   readonly correlationId: number;
@@ -55,27 +48,34 @@ interface InFlight {
   readonly reject: (error: KafkaError) => void;
 }
 
+/**
+ * A connection to one broker, with pipelined requests.
+ *
+ * Responses arrive in request order, so each must carry the correlation ID of the oldest in-flight request. A request
+ * timeout closes the connection and fails all in-flight requests.
+ * @see Kafka's `NetworkClient`, `InFlightRequests`
+ */
 export class Connection {
   readonly node: Node;
   readonly #context: ConnectionContext;
-  readonly #wire: Wire;
-  readonly #frames = new FrameSplitter(RESPONSE_SIZE_MAX);
+  readonly #socket: NetworkSocket;
+  readonly #frames = new FrameSplitter(MAX_RESPONSE_BYTES);
   readonly #onChange: () => void;
-  #inFlight: InFlight[] = [];
+  #inFlight: InFlightRequest[] = [];
   #isClosed = false;
   #lastUsedMs: number;
   #cancelTimer: Cancel = () => undefined;
   #timerAtMs = Number.POSITIVE_INFINITY;
 
-  /** `onChange` is called after each answer and when the connection is over. */
-  constructor(context: ConnectionContext, wire: Wire, node: Node, onChange: () => void) {
+  /** @param onChange Called after each response and when the connection closes. */
+  constructor(context: ConnectionContext, socket: NetworkSocket, node: Node, onChange: () => void) {
     this.#context = context;
-    this.#wire = wire;
+    this.#socket = socket;
     this.node = node;
     this.#onChange = onChange;
     this.#lastUsedMs = context.clock.monotonicMs();
-    wire.onBytes((chunk) => this.#receive(chunk));
-    wire.onClose(() => this.close('NETWORK_EXCEPTION'));
+    socket.onBytes((chunk) => this.#receive(chunk));
+    socket.onClose(() => this.close('NETWORK_EXCEPTION'));
   }
 
   get isClosed(): boolean {
@@ -84,17 +84,17 @@ export class Connection {
   get inFlightCount(): number {
     return this.#inFlight.length;
   }
-  /** Monotonic time of the last byte sent or answer received. */
+  /** Monotonic time of the last request or response. */
   get lastUsedMs(): number {
     return this.#lastUsedMs;
   }
 
   /**
-   * Writes the request; resolves with the decoded answer, or with undefined at once when none is expected. Rejects with
-   * NETWORK_EXCEPTION, or with REQUEST_TIMED_OUT when a request on this connection was not answered in time.
+   * Sends a request. Resolves with the decoded response, or immediately with `undefined` if none is expected. Rejects
+   * with NETWORK_EXCEPTION, or with REQUEST_TIMED_OUT if any request on this connection times out.
    */
   send(request: OutgoingRequest): Promise<unknown> {
-    if (this.#isClosed) return Promise.reject(this.#failure('NETWORK_EXCEPTION'));
+    if (this.#isClosed) return Promise.reject(this.#createDisconnectError('NETWORK_EXCEPTION'));
     const { api, version } = request;
     const correlationId = this.#context.nextCorrelationId();
     const writer = new ByteWriter();
@@ -103,8 +103,8 @@ export class Connection {
     const sizeBytes = writer.size;
     const sentAtMs = this.#context.clock.monotonicMs();
     this.#lastUsedMs = sentAtMs;
-    this.#wire.write(frameOf(writer.finish()));
-    this.#context.observer.onRequest?.({ ...this.#noticeOf(api, version, correlationId), sizeBytes });
+    this.#socket.write(toFrame(writer.finish()));
+    this.#context.observer.onRequest?.({ ...this.#createNotice(api, version, correlationId), sizeBytes });
     request.onSent?.(correlationId);
     if (!request.expectsResponse) return Promise.resolve(undefined);
     return new Promise((resolve, reject) => {
@@ -114,30 +114,30 @@ export class Connection {
     });
   }
 
-  /** Ends the connection; everything in flight fails with `reason`. */
+  /** Closes the connection and fails all in-flight requests with `reason`. */
   close(reason: ErrorName): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#cancelTimer();
-    this.#wire.destroy();
+    this.#socket.destroy();
     const failed = this.#inFlight;
     this.#inFlight = [];
-    for (const request of failed) this.#fail(request, this.#failure(reason));
+    for (const request of failed) this.#fail(request, this.#createDisconnectError(reason));
     this.#onChange();
   }
 
   #receive(chunk: Buffer): void {
     if (this.#isClosed) return;
     try {
-      this.#frames.push(chunk, (frame) => this.#answer(frame));
+      this.#frames.push(chunk, (frame) => this.#handleResponse(frame));
     } catch (error) {
-      // A size that is no size, or an answer that does not parse: nothing after it can be trusted.
+      // An invalid frame size or malformed response makes the rest of the stream unusable.
       if (!(error instanceof Error)) throw error;
-      this.#brokenBy(error);
+      this.#handleMalformedResponse(error);
     }
   }
 
-  #brokenBy(cause: Error): void {
+  #handleMalformedResponse(cause: Error): void {
     const oldest = this.#inFlight.shift();
     if (oldest !== undefined) {
       const message = `The answer of node ${this.node.id} cannot be read: ${cause.message}`;
@@ -146,7 +146,7 @@ export class Connection {
     this.close('NETWORK_EXCEPTION');
   }
 
-  #answer(frame: Buffer): void {
+  #handleResponse(frame: Buffer): void {
     const request = this.#inFlight[0];
     const reader = new ByteReader(frame);
     const correlationId = reader.int32();
@@ -159,18 +159,18 @@ export class Connection {
     this.#lastUsedMs = this.#context.clock.monotonicMs();
     const { observer } = this.#context;
     observer.onResponse?.({
-      ...this.#noticeOf(request.api, request.version, correlationId),
+      ...this.#createNotice(request.api, request.version, correlationId),
       sizeBytes: frame.length,
       tookMs: this.#lastUsedMs - request.sentAtMs,
-      errors: answeredErrors(body, this.#context.topicName),
+      errors: collectResponseErrors(body, this.#context.topicName),
     });
     request.resolve(body);
     this.#onChange();
   }
 
-  #fail(request: InFlight, error: KafkaError): void {
+  #fail(request: InFlightRequest, error: KafkaError): void {
     this.#context.observer.onResponse?.({
-      ...this.#noticeOf(request.api, request.version, request.correlationId),
+      ...this.#createNotice(request.api, request.version, request.correlationId),
       sizeBytes: 0,
       tookMs: this.#context.clock.monotonicMs() - request.sentAtMs,
       errors: [{ error: error.error, code: error.code }],
@@ -178,13 +178,16 @@ export class Connection {
     request.reject(error);
   }
 
-  #noticeOf(api: ApiDefinition, version: number, correlationId: number) {
+  #createNotice(api: ApiDefinition, version: number, correlationId: number) {
     return { api: api.name, apiKey: api.key, version, correlationId, nodeId: this.node.id };
   }
 
-  #failure(reason: ErrorName): KafkaError {
-    const why = reason === 'REQUEST_TIMED_OUT' ? ' due to timeout' : '';
-    return new KafkaError(reason, `Disconnected from node ${this.node.id}${why}. ${ERRORS[reason].says}`);
+  #createDisconnectError(reason: ErrorName): KafkaError {
+    const suffix = reason === 'REQUEST_TIMED_OUT' ? ' due to timeout' : '';
+    return new KafkaError(
+      reason,
+      `Disconnected from node ${this.node.id}${suffix}. ${ERRORS[reason].description}`,
+    );
   }
 
   #armTimer(atMs: number): void {
@@ -192,12 +195,13 @@ export class Connection {
     this.#cancelTimer();
     this.#timerAtMs = atMs;
     this.#cancelTimer = this.#context.clock.schedule(atMs - this.#context.clock.monotonicMs(), () =>
-      // A process that stood still finds timers due whose answers wait in the socket: let it read first.
-      this.#rearm(() => this.#checkDeadlines()),
+      // After a process pause, the timer can fire while responses are still unread in the socket. Read them before
+      // timing out.
+      this.#defer(() => this.#checkDeadlines()),
     );
   }
 
-  #rearm(task: () => void): void {
+  #defer(task: () => void): void {
     this.#cancelTimer = this.#context.clock.schedule(0, task);
   }
 
@@ -211,10 +215,7 @@ export class Connection {
   }
 }
 
-/**
- * A broker that does not know the version of an ApiVersions request answers it in version 0, which no newer version can be
- * mistaken for.
- */
+/** Decodes a response body. ApiVersions falls back to version 0, which brokers use to reject an unsupported version. */
 function readBody(reader: ByteReader, api: ApiDefinition, version: number): unknown {
   const start = reader.offset;
   try {

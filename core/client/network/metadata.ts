@@ -1,15 +1,8 @@
-/**
- * What a client knows of the cluster, and how it stays up to date.
- *
- * A refresh happens when somebody asks for one, and otherwise every metadata.max.age.ms. Failed and useless refreshes are
- * repeated with growing pauses. A partition's leader is only replaced by one of the same or a newer leader epoch, unless the
- * topic was created anew: an answer of a broker that lags behind must not undo what is known. (source: Metadata, ProducerMetadata)
- */
 import type { Cancel, Clock } from '#core/base/clock.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import { Metadata as MetadataApi } from '#core/protocol/messages/03-metadata.ts';
-import type { ResponseOf } from '#core/protocol/schema/api.ts';
+import type { ResponseData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import type { Backoff } from './backoff.ts';
 import type { Node, PartitionInfo, TopicInfo } from './cluster.ts';
@@ -20,12 +13,20 @@ export interface MetadataOptions {
   readonly backoff: Backoff;
   readonly maxAgeMs: number;
   readonly allowAutoTopicCreation: boolean;
-  /** The topics to ask about; null for all. */
-  wantedTopics(): readonly string[] | null;
+  /** Returns the topics to fetch metadata for, or null for all topics. */
+  metadataTopics(): readonly string[] | null;
 }
 
-type TopicAnswer = ResponseOf<typeof MetadataApi>['topics'][number];
+type TopicMetadataResponse = ResponseData<typeof MetadataApi>['topics'][number];
 
+/**
+ * Caches cluster metadata and refreshes it on request or every `metadata.max.age.ms`. Failed or incomplete refreshes
+ * are retried with backoff.
+ *
+ * Partition metadata with an older leader epoch is ignored unless the topic was recreated, so a stale broker cannot
+ * roll the cache back.
+ * @see Kafka's `Metadata`, `ProducerMetadata`
+ */
 export class Metadata {
   readonly #clock: Clock;
   readonly #client: NetworkClient;
@@ -37,64 +38,63 @@ export class Metadata {
   #namesById = new Map<string, string>();
   #controllerId = -1;
   #version = 0;
-  #isWanted = false;
+  #needsUpdate = false;
   #isUrgent = false;
   #lastRefreshMs = Number.NEGATIVE_INFINITY;
   #updatedMs = 0;
   #isRefreshing = false;
   #isClosed = false;
-  #fruitless = 0;
+  #failedAttempts = 0;
   #cancelExpiry: Cancel = () => undefined;
-  #endPause: () => void = () => undefined;
+  #interruptSleep: () => void = () => undefined;
 
   constructor(clock: Clock, client: NetworkClient, options: MetadataOptions) {
     this.#clock = clock;
     this.#client = client;
     this.#options = options;
-    client.nameTopicsBy((topicId) => this.#namesById.get(topicId));
+    client.setTopicNameResolver((topicId) => this.#namesById.get(topicId));
   }
 
-  /** How many refreshes there were. */
+  /** Incremented on every Metadata response. */
   get version(): number {
     return this.#version;
   }
-  /** Monotonic time of the last answer; 0 before the first. */
+  /** Monotonic time of the last response, or 0 before the first. */
   get updatedMs(): number {
     return this.#updatedMs;
   }
-  /** The brokers; the bootstrap addresses before the first refresh. */
+  /** The known brokers, or the bootstrap addresses before the first refresh. */
   get nodes(): readonly Node[] {
     return this.#nodes.size === 0 ? this.#options.bootstrap : [...this.#nodes.values()];
   }
-  /** Undefined while unknown. */
   get controller(): Node | undefined {
     return this.#nodes.get(this.#controllerId);
   }
   node(id: number): Node | undefined {
     return this.#nodes.get(id);
   }
-  /** Every topic of the last answers. */
+  /** The topics that the last response returned without an error. */
   get topics(): ReadonlyMap<string, TopicInfo> {
     return this.#topics;
   }
-  /** Undefined when the topic is not known to exist; `errorOf` says why. */
+  /** Returns a topic's metadata, or `undefined` if none is cached. See `getError` for the reason. */
   topic(name: string): TopicInfo | undefined {
     return this.#topics.get(name);
   }
   topicName(topicId: string): string | undefined {
     return this.#namesById.get(topicId);
   }
-  /** What the last answer said about the topic. */
-  errorOf(topic: string): ErrorName {
+  /** Returns the topic's error code from the last response. */
+  getError(topic: string): ErrorName {
     return this.#errors.get(topic) ?? 'NONE';
   }
-  /** Undefined while the partition has no leader that is known. */
-  leaderOf(topic: string, partition: number): Node | undefined {
+  /** Returns the partition leader, or `undefined` if it is unknown. */
+  leaderFor(topic: string, partition: number): Node | undefined {
     const info = this.#topics.get(topic)?.partitions[partition];
     return info === undefined ? undefined : this.#nodes.get(info.leader);
   }
-  /** −1 when unknown. */
-  leaderEpochOf(topic: string, partition: number): number {
+  /** Returns the leader epoch, or -1 if it is unknown. */
+  leaderEpochFor(topic: string, partition: number): number {
     return this.#topics.get(topic)?.partitions[partition]?.leaderEpoch ?? -1;
   }
 
@@ -104,13 +104,16 @@ export class Metadata {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Asks for a refresh. `isUrgent` does not wait for the pause after a fruitless one: a topic is new. Answers the version now. */
+  /**
+   * Requests a refresh and returns the current version, for use with `awaitUpdate`.
+   * @param isUrgent Skips the refresh backoff. Used for new topics.
+   */
   requestUpdate(isUrgent = false): number {
-    this.#isWanted = true;
+    this.#needsUpdate = true;
     if (isUrgent) {
       this.#isUrgent = true;
-      this.#fruitless = 0;
-      this.#endPause();
+      this.#failedAttempts = 0;
+      this.#interruptSleep();
     }
     if (!this.#isRefreshing && !this.#isClosed) {
       this.#isRefreshing = true;
@@ -119,7 +122,7 @@ export class Metadata {
     return this.#version;
   }
 
-  /** Resolves true after a refresh newer than `version`, false when `timeoutMs` is over or the client is closed. */
+  /** Resolves to true once the metadata is newer than `version`, or false on timeout or close. */
   awaitUpdate(version: number, timeoutMs: number): Promise<boolean> {
     if (this.#version > version) return Promise.resolve(true);
     if (this.#isClosed) return Promise.resolve(false);
@@ -134,19 +137,19 @@ export class Metadata {
     });
   }
 
-  /** Takes over a leader that an answer to Produce or Fetch named. */
+  /** Applies a leader hint from a Produce or Fetch response if its epoch is newer. */
   updateLeader(info: { topic: string; partition: number; leader: number; leaderEpoch: number }): void {
     const topic = this.#topics.get(info.topic);
-    const known = topic?.partitions[info.partition];
-    if (topic === undefined || known === undefined || info.leaderEpoch <= known.leaderEpoch) return;
+    const cached = topic?.partitions[info.partition];
+    if (topic === undefined || cached === undefined || info.leaderEpoch <= cached.leaderEpoch) return;
     const partitions = topic.partitions.map((partition) =>
-      partition === known ? { ...known, leader: info.leader, leaderEpoch: info.leaderEpoch } : partition,
+      partition === cached ? { ...cached, leader: info.leader, leaderEpoch: info.leaderEpoch } : partition,
     );
     this.#topics.set(info.topic, { ...topic, partitions, available: partitions.filter(hasLeader) });
-    this.#announce();
+    this.#notifyListeners();
   }
 
-  /** Takes over the address of a broker that an answer to Produce or Fetch named. */
+  /** Stores a broker endpoint from a Produce or Fetch response. */
   updateNode(node: Node): void {
     this.#nodes.set(node.id, node);
   }
@@ -154,40 +157,40 @@ export class Metadata {
   close(): void {
     this.#isClosed = true;
     this.#cancelExpiry();
-    this.#endPause();
-    this.#announce();
+    this.#interruptSleep();
+    this.#notifyListeners();
   }
 
   async #refresh(): Promise<void> {
-    while (this.#isWanted && !this.#isClosed) {
-      await this.#pauseBeforeRefresh();
+    while (this.#needsUpdate && !this.#isClosed) {
+      await this.#awaitRefreshBackoff();
       if (this.#isClosed) break;
-      this.#isWanted = false;
+      this.#needsUpdate = false;
       this.#isUrgent = false;
-      const isSettled = await this.#refreshOnce();
+      const isComplete = await this.#refreshOnce();
       this.#lastRefreshMs = this.#clock.monotonicMs();
-      if (isSettled) {
-        this.#fruitless = 0;
+      if (isComplete) {
+        this.#failedAttempts = 0;
       } else {
-        this.#isWanted = true;
-        this.#fruitless++;
+        this.#needsUpdate = true;
+        this.#failedAttempts++;
       }
     }
     this.#isRefreshing = false;
   }
 
-  /** Two refreshes are never closer than the first pause, unless something new is asked about. */
-  async #pauseBeforeRefresh(): Promise<void> {
-    const delayMs = this.#options.backoff.delayMs(Math.max(0, this.#fruitless - 1));
+  /** Waits for the backoff since the last refresh, unless the update is urgent. */
+  async #awaitRefreshBackoff(): Promise<void> {
+    const delayMs = this.#options.backoff.delayMs(Math.max(0, this.#failedAttempts - 1));
     const sinceMs = this.#clock.monotonicMs() - this.#lastRefreshMs;
-    if (!this.#isUrgent && sinceMs < delayMs) await this.#pause(delayMs - sinceMs);
+    if (!this.#isUrgent && sinceMs < delayMs) await this.#sleep(delayMs - sinceMs);
   }
 
-  /** False when the answer did not come or leaves something open. */
+  /** Sends one Metadata request. Returns false if it fails or another refresh is needed. */
   async #refreshOnce(): Promise<boolean> {
-    const node = await this.#nodeToAsk();
+    const node = await this.#selectNode();
     if (node === undefined) return false;
-    const topics = this.#options.wantedTopics();
+    const topics = this.#options.metadataTopics();
     try {
       const { body } = await this.#client.request(node, {
         api: MetadataApi,
@@ -198,55 +201,57 @@ export class Metadata {
       });
       return this.#update(body, topics);
     } catch {
-      // The next round asks another node, or this one again after its pause.
+      // The next attempt uses another node, or this one after its reconnect backoff.
       return false;
     }
   }
 
-  /** A broker if one can be reached, else a bootstrap address: brokers may all have moved. */
-  async #nodeToAsk(): Promise<Node | undefined> {
+  /** Selects a known broker, falling back to the bootstrap addresses in case all brokers have moved. */
+  async #selectNode(): Promise<Node | undefined> {
     const { bootstrap } = this.#options;
-    const known = [...this.#nodes.values()];
-    const node = this.#client.leastLoadedNode(known) ?? this.#client.leastLoadedNode(bootstrap);
+    const cached = [...this.#nodes.values()];
+    const node = this.#client.leastLoadedNode(cached) ?? this.#client.leastLoadedNode(bootstrap);
     if (node !== undefined) return node;
-    const delays = [...known, ...bootstrap].map((candidate) => this.#client.connectionDelayMs(candidate));
-    await this.#pause(Math.min(...delays));
-    return this.#client.leastLoadedNode(known) ?? this.#client.leastLoadedNode(bootstrap);
+    const delays = [...cached, ...bootstrap].map((candidate) => this.#client.connectionDelayMs(candidate));
+    await this.#sleep(Math.min(...delays));
+    return this.#client.leastLoadedNode(cached) ?? this.#client.leastLoadedNode(bootstrap);
   }
 
-  #pause(delayMs: number): Promise<void> {
+  #sleep(delayMs: number): Promise<void> {
     return new Promise((resolve) => {
       const cancel = this.#clock.schedule(delayMs, resolve);
-      this.#endPause = () => {
+      this.#interruptSleep = () => {
         cancel();
         resolve();
       };
     });
   }
 
-  /** False when a topic or partition is in a state that asking again may mend. */
-  #update(answer: ResponseOf<typeof MetadataApi>, asked: readonly string[] | null): boolean {
-    let isSettled = answer.brokers.length > 0;
-    if (isSettled) {
+  /** Applies a Metadata response. Returns false if another refresh is needed. */
+  #update(response: ResponseData<typeof MetadataApi>, requestedTopics: readonly string[] | null): boolean {
+    let isComplete = response.brokers.length > 0;
+    if (isComplete) {
       this.#nodes = new Map(
-        answer.brokers.map(({ nodeId, host, port }) => [nodeId, { id: nodeId, host, port }]),
+        response.brokers.map(({ nodeId, host, port }) => [nodeId, { id: nodeId, host, port }]),
       );
     }
-    this.#controllerId = answer.controllerId;
+    this.#controllerId = response.controllerId;
     const topics = new Map<string, TopicInfo>();
     const errors = new Map<string, ErrorName>();
-    for (const topic of answer.topics) {
+    for (const topic of response.topics) {
       const name = topic.name ?? this.#namesById.get(topic.topicId);
       if (name === undefined) continue;
       const error = errorName(topic.errorCode);
       errors.set(name, error);
       if (error === 'NONE') topics.set(name, this.#mergeTopic(name, topic));
-      if (mayBeMended(error)) isSettled = false;
-      if (topic.partitions.some(({ errorCode }) => mayBeMended(errorName(errorCode)))) isSettled = false;
+      if (isInvalidMetadataError(error)) isComplete = false;
+      if (topic.partitions.some(({ errorCode }) => isInvalidMetadataError(errorName(errorCode))))
+        isComplete = false;
     }
-    // Topics that became wanted while the answer was on its way are still to be asked about.
-    if (asked !== null)
-      for (const name of this.#options.wantedTopics() ?? []) if (!asked.includes(name)) isSettled = false;
+    // Topics added while the request was in flight need another refresh.
+    if (requestedTopics !== null)
+      for (const name of this.#options.metadataTopics() ?? [])
+        if (!requestedTopics.includes(name)) isComplete = false;
     this.#topics = topics;
     this.#errors = errors;
     this.#namesById = new Map([...topics.values()].map(({ topicId, name }) => [topicId, name]));
@@ -254,19 +259,19 @@ export class Metadata {
     this.#version++;
     this.#updatedMs = this.#clock.monotonicMs();
     if (!this.#isClosed) this.#armExpiry();
-    this.#announce();
-    return isSettled;
+    this.#notifyListeners();
+    return isComplete;
   }
 
-  #mergeTopic(name: string, answer: TopicAnswer): TopicInfo {
-    const known = this.#topics.get(name);
-    const isSame = known !== undefined && known.topicId === answer.topicId;
+  #mergeTopic(name: string, response: TopicMetadataResponse): TopicInfo {
+    const cached = this.#topics.get(name);
+    const isSameTopicId = cached !== undefined && cached.topicId === response.topicId;
     const partitions: PartitionInfo[] = [];
-    for (const partition of answer.partitions) {
-      const before = isSame ? known.partitions[partition.partitionIndex] : undefined;
-      const isOlder = before !== undefined && partition.leaderEpoch < before.leaderEpoch;
+    for (const partition of response.partitions) {
+      const previous = isSameTopicId ? cached.partitions[partition.partitionIndex] : undefined;
+      const isOlder = previous !== undefined && partition.leaderEpoch < previous.leaderEpoch;
       partitions[partition.partitionIndex] = isOlder
-        ? before
+        ? previous
         : {
             topic: name,
             partition: partition.partitionIndex,
@@ -278,14 +283,14 @@ export class Metadata {
     }
     return {
       name,
-      topicId: answer.topicId,
-      isInternal: answer.isInternal,
+      topicId: response.topicId,
+      isInternal: response.isInternal,
       partitions,
       available: partitions.filter(hasLeader),
     };
   }
 
-  #announce(): void {
+  #notifyListeners(): void {
     for (const listener of this.#listeners) listener();
   }
 
@@ -299,7 +304,10 @@ function hasLeader({ leader }: PartitionInfo): boolean {
   return leader >= 0;
 }
 
-/** A missing topic or leader is asked about again; a name that is not allowed is not. */
-function mayBeMended(error: ErrorName): boolean {
+/**
+ * Returns true for errors that a refresh may resolve, such as an unknown topic or leader, but not an invalid topic
+ * name.
+ */
+function isInvalidMetadataError(error: ErrorName): boolean {
   return ERRORS[error].refreshesMetadata;
 }

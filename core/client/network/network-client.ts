@@ -1,26 +1,22 @@
-/**
- * The connections of one client, opened on demand.
- *
- * A node is ready when its connection is open, its versions are known and it has fewer requests in flight than allowed. A group
- * coordinator is reached as a node of its own (see `coordinatorNode`), so that heartbeats never wait behind a long fetch.
- * (source: NetworkClient)
- */
 import type { Cancel } from '#core/base/clock.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
-import type { ApiDefinition, RequestInit, ResponseOf } from '#core/protocol/schema/api.ts';
+import type { ApiDefinition, EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
 import type { ClientObserver } from '../client-observer.ts';
 import type { ClientPlatform } from '../client-platform.ts';
-import type { NewestVersions, NodeApiVersions, VersionLimits } from './api-versions.ts';
-import { FinalizedFeatures, unsupportedVersion } from './api-versions.ts';
+import type { MaxApiVersions, NodeApiVersions, VersionLimits } from './api-versions.ts';
+import { createUnsupportedVersionError, FinalizedFeatures } from './api-versions.ts';
 import { ExponentialBackoff } from './backoff.ts';
 import type { Node } from './cluster.ts';
-import type { LinkContext } from './node-link.ts';
-import { NodeLink } from './node-link.ts';
+import type { NodeConnectionContext } from './node-connection.ts';
+import { NodeConnection } from './node-connection.ts';
 
 const COORDINATOR_ID_BASE = 2147483647;
 
-/** A coordinator as a node with a connection of its own. */
-export function coordinatorNode({ id, host, port }: Node): Node {
+/**
+ * Gives a coordinator a distinct node ID and therefore its own connection, so that a long fetch cannot delay
+ * heartbeats.
+ */
+export function toCoordinatorNode({ id, host, port }: Node): Node {
   return { id: COORDINATOR_ID_BASE - id, host, port };
 }
 
@@ -30,39 +26,44 @@ export interface NetworkClientOptions {
   readonly reconnectBackoffMs: number;
   readonly reconnectBackoffMaxMs: number;
   readonly connectionSetupTimeoutMs: number;
-  /** Negative: idle connections are kept. */
+  /** A negative value keeps idle connections open. */
   readonly connectionsMaxIdleMs: number;
-  /** Requests on one connection that may wait for an answer at once. */
-  readonly inFlightMax: number;
-  readonly versionLimits: NewestVersions;
+  /** Maximum in-flight requests per connection. */
+  readonly maxInFlightRequests: number;
+  readonly versionLimits: MaxApiVersions;
   readonly observer: ClientObserver;
 }
 
-/** One request; the body may depend on the version that will be used. */
+/** A request. `body` may be a function of the negotiated API version. */
 export interface ClientRequest<A> {
   readonly api: A;
-  readonly body: RequestInit<A> | ((version: number) => RequestInit<A>);
+  readonly body: EncodableRequest<A> | ((version: number) => EncodableRequest<A>);
   readonly versions?: VersionLimits | undefined;
   /** Default: request.timeout.ms. */
   readonly timeoutMs?: number | undefined;
-  /** False for Produce with acks=0; such a request must not look at its response. */
+  /** False for Produce with `acks=0`. The response body is then `undefined`. */
   readonly expectsResponse?: boolean | undefined;
   /** Called when the request has been written. */
   readonly onSent?: ((correlationId: number) => void) | undefined;
 }
 
-/** An answer, and the version it came at. */
+/** A decoded response and its API version. */
 export interface ClientResponse<A> {
   readonly version: number;
-  readonly body: ResponseOf<A>;
+  readonly body: ResponseData<A>;
 }
 
+/**
+ * Manages a client's broker connections, opening them on demand. A node is ready when it is connected, its API versions
+ * are known and it is below the in-flight request limit.
+ * @see Kafka's `NetworkClient`
+ */
 export class NetworkClient {
   readonly features = new FinalizedFeatures();
   readonly #platform: ClientPlatform;
   readonly #options: NetworkClientOptions;
-  readonly #context: LinkContext;
-  readonly #links = new Map<number, NodeLink>();
+  readonly #context: NodeConnectionContext;
+  readonly #nodeConnections = new Map<number, NodeConnection>();
   readonly #listeners = new Set<() => void>();
   #topicName: (topicId: string) => string | undefined = () => undefined;
   #correlationId = 0;
@@ -88,18 +89,18 @@ export class NetworkClient {
       connectionSetupTimeoutMs: options.connectionSetupTimeoutMs,
       requestTimeoutMs: options.requestTimeoutMs,
       versionLimits: options.versionLimits,
-      onChange: () => this.#announce(),
-      onIntroduced: (answer) => this.features.update(answer),
+      onChange: () => this.#notifyListeners(),
+      onApiVersions: (response) => this.features.update(response),
     };
     if (options.connectionsMaxIdleMs >= 0) this.#armIdleCheck(options.connectionsMaxIdleMs);
   }
 
-  /** Who can name topic ids in notices. */
-  nameTopicsBy(topicName: (topicId: string) => string | undefined): void {
+  /** Sets the function that resolves topic IDs for observer notices. */
+  setTopicNameResolver(topicName: (topicId: string) => string | undefined): void {
     this.#topicName = topicName;
   }
 
-  /** Calls `listener` whenever a node may have become ready or unready: connected, answered, disconnected. */
+  /** Calls `listener` whenever a node's readiness may have changed: on connect, response or disconnect. */
   onChange(listener: () => void): Cancel {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -107,23 +108,23 @@ export class NetworkClient {
 
   /** True when a request can be sent to the node right now. */
   isReady(node: Node): boolean {
-    const connection = this.#linkOf(node).connection;
-    return connection !== undefined && connection.inFlightCount < this.#options.inFlightMax;
+    const connection = this.#getNodeConnection(node).connection;
+    return connection !== undefined && connection.inFlightCount < this.#options.maxInFlightRequests;
   }
 
-  /** As `isReady`; begins to connect when the node is not connected and its pause is over. */
+  /** Like `isReady`, but also starts connecting if the reconnect backoff has elapsed. */
   ready(node: Node): boolean {
     if (this.isReady(node)) return true;
-    this.#linkOf(node).connect();
+    this.#getNodeConnection(node).connect();
     return false;
   }
 
-  /** How long until a disconnected node may be tried again; 0 when now, and for a node that is not disconnected. */
+  /** Returns the remaining reconnect backoff, or 0 if the node is connected or connecting. */
   connectionDelayMs(node: Node): number {
-    return this.#linkOf(node).delayMs;
+    return this.#getNodeConnection(node).delayMs;
   }
 
-  /** Resolves true as soon as the node is ready; false when an attempt to connect fails or the time is over. */
+  /** Resolves to true once the node is ready, or false on connection failure or timeout. */
   async awaitReady(node: Node, timeoutMs: number): Promise<boolean> {
     const { clock } = this.#platform;
     const deadlineMs = clock.monotonicMs() + timeoutMs;
@@ -132,27 +133,28 @@ export class NetworkClient {
       if (this.ready(node)) return true;
       const remainingMs = deadlineMs - clock.monotonicMs();
       if (remainingMs <= 0) return false;
-      const link = this.#linkOf(node);
-      if (link.state === 'ready') await this.#nextChange(remainingMs);
-      else if (link.state === 'disconnected') await this.#nextChange(Math.min(link.delayMs, remainingMs));
-      else if (!(await link.nextOutcome(remainingMs))) return false;
+      const nodeConnection = this.#getNodeConnection(node);
+      if (nodeConnection.state === 'ready') await this.#awaitChange(remainingMs);
+      else if (nodeConnection.state === 'disconnected')
+        await this.#awaitChange(Math.min(nodeConnection.delayMs, remainingMs));
+      else if (!(await nodeConnection.awaitConnected(remainingMs))) return false;
     }
   }
 
   /**
-   * Sends to a node that is connected. Rejects with UNSUPPORTED_VERSION when there is no common version, NETWORK_EXCEPTION when
-   * the connection is lost, REQUEST_TIMED_OUT when the answer does not come.
+   * Sends a request to a connected node. Rejects with UNSUPPORTED_VERSION if there is no usable version,
+   * NETWORK_EXCEPTION on disconnect, or REQUEST_TIMED_OUT.
    */
   async send<A>(node: Node, request: ClientRequest<A>): Promise<ClientResponse<A>> {
-    const { connection, versions } = this.#linkOf(node);
+    const { connection, versions } = this.#getNodeConnection(node);
     if (connection === undefined || versions === undefined) {
       throw new KafkaError('NETWORK_EXCEPTION', `Not connected to node ${node.id}`);
     }
     const api = request.api as ApiDefinition;
-    const version = versions.versionOf(api, request.versions);
-    if (version === undefined) throw unsupportedVersion(api, request.versions);
+    const version = versions.latestUsableVersion(api, request.versions);
+    if (version === undefined) throw createUnsupportedVersionError(api, request.versions);
     const { body } = request;
-    const answer = await connection.send({
+    const response = await connection.send({
       api,
       version,
       body: typeof body === 'function' ? (body as (version: number) => unknown)(version) : body,
@@ -160,7 +162,7 @@ export class NetworkClient {
       expectsResponse: request.expectsResponse ?? true,
       onSent: request.onSent,
     });
-    return { version, body: answer as ResponseOf<A> };
+    return { version, body: response as ResponseData<A> };
   }
 
   /** Waits until the node is ready, then sends. Rejects with NETWORK_EXCEPTION when it cannot be reached in time. */
@@ -172,31 +174,34 @@ export class NetworkClient {
     return this.send(node, request);
   }
 
-  /** Nothing is sent any more: whoever retries should give up. */
+  /** True after `close()`. Callers must stop retrying. */
   get isClosed(): boolean {
     return this.#isClosed;
   }
 
-  /** What the node speaks; undefined while it is not connected. */
-  versionsOf(node: Node): NodeApiVersions | undefined {
-    return this.#links.get(node.id)?.versions;
+  /** Returns the node's API versions, or `undefined` if it is not connected. */
+  getApiVersions(node: Node): NodeApiVersions | undefined {
+    return this.#nodeConnections.get(node.id)?.versions;
   }
 
   /** The number of established connections. */
   get connectionCount(): number {
-    return [...this.#links.values()].filter((link) => link.connection !== undefined).length;
+    return [...this.#nodeConnections.values()].filter(
+      (nodeConnection) => nodeConnection.connection !== undefined,
+    ).length;
   }
 
-  /** Requests that wait for an answer, over all nodes. */
+  /** The number of in-flight requests across all nodes. */
   get inFlightCount(): number {
     let count = 0;
-    for (const link of this.#links.values()) count += link.connection?.inFlightCount ?? 0;
+    for (const nodeConnection of this.#nodeConnections.values())
+      count += nodeConnection.connection?.inFlightCount ?? 0;
     return count;
   }
 
   /**
-   * The node to ask when any will do: connected and least busy, else one that is being connected to, else one that may be tried
-   * now. Undefined when all have to wait.
+   * Returns the ready node with the fewest in-flight requests. Falls back to a connecting node, then to a disconnected
+   * node that is not backing off, then to `undefined`.
    */
   leastLoadedNode(nodes: readonly Node[]): Node | undefined {
     let best: Node | undefined;
@@ -204,7 +209,7 @@ export class NetworkClient {
     const first = nodes.length > 1 ? this.#platform.random.nextInt(nodes.length) : 0;
     for (let i = 0; i < nodes.length; i++) {
       const node = nodes[(first + i) % nodes.length] as Node;
-      const load = this.#loadOf(node);
+      const load = this.#scoreLoad(node);
       if (load < bestLoad) {
         best = node;
         bestLoad = load;
@@ -213,37 +218,39 @@ export class NetworkClient {
     return best;
   }
 
-  #loadOf(node: Node): number {
-    const link = this.#linkOf(node);
-    if (this.isReady(node)) return link.connection?.inFlightCount ?? 0;
-    if (link.state === 'connecting') return 1e6;
-    return link.state === 'disconnected' && link.delayMs === 0 ? 2e6 : Number.POSITIVE_INFINITY;
+  #scoreLoad(node: Node): number {
+    const nodeConnection = this.#getNodeConnection(node);
+    if (this.isReady(node)) return nodeConnection.connection?.inFlightCount ?? 0;
+    if (nodeConnection.state === 'connecting') return 1e6;
+    return nodeConnection.state === 'disconnected' && nodeConnection.delayMs === 0
+      ? 2e6
+      : Number.POSITIVE_INFINITY;
   }
 
-  /** Ends all connections; what is in flight fails. */
+  /** Closes all connections and fails in-flight requests. */
   close(): void {
     this.#isClosed = true;
     this.#cancelIdleCheck();
-    for (const link of this.#links.values()) link.close();
-    this.#announce();
+    for (const nodeConnection of this.#nodeConnections.values()) nodeConnection.close();
+    this.#notifyListeners();
   }
 
-  #linkOf(node: Node): NodeLink {
-    let link = this.#links.get(node.id);
-    if (link === undefined) {
-      link = new NodeLink(this.#context, node);
-      this.#links.set(node.id, link);
+  #getNodeConnection(node: Node): NodeConnection {
+    let nodeConnection = this.#nodeConnections.get(node.id);
+    if (nodeConnection === undefined) {
+      nodeConnection = new NodeConnection(this.#context, node);
+      this.#nodeConnections.set(node.id, nodeConnection);
     } else {
-      link.moveTo(node);
+      nodeConnection.updateAddress(node);
     }
-    return link;
+    return nodeConnection;
   }
 
-  #announce(): void {
+  #notifyListeners(): void {
     for (const listener of this.#listeners) listener();
   }
 
-  #nextChange(timeoutMs: number): Promise<void> {
+  #awaitChange(timeoutMs: number): Promise<void> {
     return new Promise((resolve) => {
       const done = (): void => {
         cancelTimer();
@@ -259,7 +266,7 @@ export class NetworkClient {
     const { clock } = this.#platform;
     this.#cancelIdleCheck = clock.schedule(Math.max(1, maxIdleMs / 2), () => {
       const idleSinceMs = clock.monotonicMs() - maxIdleMs;
-      for (const { connection } of this.#links.values()) {
+      for (const { connection } of this.#nodeConnections.values()) {
         if (connection === undefined || connection.inFlightCount > 0) continue;
         if (connection.lastUsedMs <= idleSinceMs) connection.close('NETWORK_EXCEPTION');
       }

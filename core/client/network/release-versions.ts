@@ -1,11 +1,12 @@
 /**
- * What clients of older releases speak, asked of the releases themselves: the newest version of each API that a producer or consumer
- * uses. A release in between speaks at least what the one before it in this table does. (source: ApiKeys.latestVersion)
+ * Maximum versions of the producer and consumer APIs, by API key, as reported by older Java clients. A release without
+ * a table uses the nearest earlier one.
+ * @see Kafka's `ApiKeys.latestVersion`
  */
 import type { ReleaseNumber } from '../client-release.ts';
-import type { NewestVersions } from './api-versions.ts';
+import type { MaxApiVersions } from './api-versions.ts';
 
-const V2_3: NewestVersions = {
+const V2_3: MaxApiVersions = {
   0: 7,
   1: 11,
   2: 5,
@@ -25,7 +26,7 @@ const V2_3: NewestVersions = {
   26: 1,
   28: 2,
 };
-const V2_4: NewestVersions = {
+const V2_4: MaxApiVersions = {
   ...V2_3,
   0: 8,
   3: 9,
@@ -39,7 +40,7 @@ const V2_4: NewestVersions = {
   18: 3,
   22: 2,
 };
-const V2_8: NewestVersions = {
+const V2_8: MaxApiVersions = {
   ...V2_4,
   0: 9,
   1: 12,
@@ -55,8 +56,8 @@ const V2_8: NewestVersions = {
   26: 3,
   28: 3,
 };
-const V3_2: NewestVersions = { ...V2_8, 1: 13, 2: 7, 3: 12, 9: 8, 10: 4, 11: 9, 13: 5 };
-const V3_9: NewestVersions = {
+const V3_2: MaxApiVersions = { ...V2_8, 1: 13, 2: 7, 3: 12, 9: 8, 10: 4, 11: 9, 13: 5 };
+const V3_9: MaxApiVersions = {
   ...V3_2,
   0: 11,
   1: 17,
@@ -73,8 +74,8 @@ const V3_9: NewestVersions = {
   68: 0,
 };
 
-/** From the newest; releases since 4.0 are not held back. */
-const BY_RELEASE: readonly (readonly [since: ReleaseNumber, newest: NewestVersions])[] = [
+/** Newest first. Releases from 4.0 have no version caps. */
+const BY_RELEASE: readonly (readonly [since: ReleaseNumber, newest: MaxApiVersions])[] = [
   [400, {}],
   [309, V3_9],
   [302, V3_2],
@@ -83,7 +84,7 @@ const BY_RELEASE: readonly (readonly [since: ReleaseNumber, newest: NewestVersio
   [0, V2_3],
 ];
 
-/** The newest versions that a client of the release speaks; nothing stands in it for today's. */
-export function newestVersionsOf(release: ReleaseNumber): NewestVersions {
+/** Returns the maximum API versions of a release. Empty for 4.0 and later. */
+export function getMaxApiVersions(release: ReleaseNumber): MaxApiVersions {
   return BY_RELEASE.find(([since]) => release >= since)?.[1] ?? {};
 }

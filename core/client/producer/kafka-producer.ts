@@ -1,58 +1,61 @@
-/**
- * The producer. Records go through `send-queue.ts` into the accumulator, and from there through the sender to the brokers; the
- * transactional calls go to the transaction manager and wait for its requests. (source: KafkaProducer)
- */
-
 import type { Clock } from '#core/base/clock.ts';
 import { IllegalStateError } from '#core/protocol/kafka-error.ts';
 import { ClientError } from '../client-error.ts';
 import type { MetricValues } from '../metrics/metric-values.ts';
 import type { PartitionInfo } from '../network/cluster.ts';
 import type { ConsumerGroupMetadata, PartitionOffset } from '../offsets.ts';
-import type { Callbacks } from './callbacks.ts';
-import { metadataWithoutOffset } from './callbacks.ts';
+import type { RecordAccumulator } from './batching/record-accumulator.ts';
+import type { CallbackInvoker } from './callback-invoker.ts';
+import { createFailureMetadata } from './callback-invoker.ts';
+import type { KafkaProducerOptions, ProducerComponents } from './create-producer-components.ts';
+import { createProducerComponents } from './create-producer-components.ts';
 import { PendingSend } from './pending-send.ts';
 import type { Callback, Producer, ProducerIdAndEpoch, ProducerRecord, RecordMetadata } from './producer.ts';
 import type { ProducerMetrics } from './producer-metrics.ts';
-import type { KafkaProducerOptions, ProducerParts } from './producer-parts.ts';
-import { createProducerParts } from './producer-parts.ts';
-import type { RecordAccumulator } from './record-accumulator.ts';
 import type { SendQueue } from './send-queue.ts';
 import type { Sender } from './sender.ts';
-import { NO_PRODUCER_ID } from './sequence-book.ts';
-import type { TransactionManager } from './transaction-manager.ts';
-import type { TransactionState } from './transaction-state.ts';
-import type { TransactionalResult } from './transactional-result.ts';
+import type { TransactionManager } from './transactions/transaction-manager.ts';
+import type { TransactionState } from './transactions/transaction-state.ts';
+import type { TransactionalRequestResult } from './transactions/transactional-request-result.ts';
+import { NO_PRODUCER_ID } from './transactions/txn-partition-map.ts';
 
-const COMMIT_REASON =
+const COMMIT_TIMEOUT_HINT =
   'Commit may or may not have happened: call commitTransaction() again, not abortTransaction().';
-const ABORT_REASON = 'Call abortTransaction() again.';
+const ABORT_TIMEOUT_HINT = 'Call abortTransaction() again.';
 
+/**
+ * A Kafka producer. Records pass through `SendQueue`, `RecordAccumulator` and `Sender`. Transactional methods delegate
+ * to `TransactionManager` and await its requests.
+ * @see Kafka's `KafkaProducer`
+ */
 export class KafkaProducer implements Producer {
-  /** What was changed silently in the settings, one sentence each. */
+  /** One message for each setting that was implicitly overridden. */
   readonly configNotes: readonly string[];
   readonly #clock: Clock;
-  readonly #parts: ProducerParts;
+  readonly #components: ProducerComponents;
   readonly #accumulator: RecordAccumulator;
   readonly #manager: TransactionManager | undefined;
   readonly #sendQueue: SendQueue;
   readonly #sender: Sender;
   readonly #metrics: ProducerMetrics;
-  readonly #callbacks: Callbacks;
+  readonly #callbacks: CallbackInvoker;
   #isClosed = false;
 
-  /** @throws {ConfigException} for the settings, {RangeError} for a version that does not exist. */
+  /**
+   * @throws {ConfigException} If the configuration is invalid.
+   * @throws {RangeError} If `clientVersion` is not supported.
+   */
   constructor(options: KafkaProducerOptions) {
-    const parts = createProducerParts(options);
-    this.#parts = parts;
-    this.configNotes = parts.configNotes;
+    const components = createProducerComponents(options);
+    this.#components = components;
+    this.configNotes = components.configNotes;
     this.#clock = options.platform.clock;
-    this.#accumulator = parts.accumulator;
-    this.#manager = parts.manager;
-    this.#sendQueue = parts.sendQueue;
-    this.#sender = parts.sender;
-    this.#metrics = parts.metrics;
-    this.#callbacks = parts.callbacks;
+    this.#accumulator = components.accumulator;
+    this.#manager = components.manager;
+    this.#sendQueue = components.sendQueue;
+    this.#sender = components.sender;
+    this.#metrics = components.metrics;
+    this.#callbacks = components.callbacks;
   }
 
   get producerIdAndEpoch(): ProducerIdAndEpoch {
@@ -66,27 +69,27 @@ export class KafkaProducer implements Producer {
   }
 
   initTransactions(): Promise<void> {
-    return this.#metrics.timed('txn-init', async () => {
-      const manager = this.#transactionManager();
-      await this.#await(manager.initializeTransactions(), 'Call initTransactions() again.');
-      manager.learnProtocol(true);
+    return this.#metrics.measure('txn-init', async () => {
+      const manager = this.#requireTransactionManager();
+      await this.#awaitResult(manager.initializeTransactions(), 'Call initTransactions() again.');
+      manager.updateTransactionVersion(true);
     });
   }
 
   beginTransaction(): void {
     const startMs = this.#clock.monotonicMs();
-    this.#transactionManager().beginTransaction();
-    this.#metrics.took('txn-begin', this.#clock.monotonicMs() - startMs);
+    this.#requireTransactionManager().beginTransaction();
+    this.#metrics.recordDuration('txn-begin', this.#clock.monotonicMs() - startMs);
   }
 
   send(record: ProducerRecord): Promise<RecordMetadata>;
   send(record: ProducerRecord, callback: Callback): Promise<void> | undefined;
   send(record: ProducerRecord, callback?: Callback): Promise<RecordMetadata> | Promise<void> | undefined {
     if (callback === undefined) return this.#sendForPromise(record);
-    const placed = this.#sendForCallback(record, callback);
-    // Who does not wait need not look at it either.
-    placed?.catch(() => undefined);
-    return placed;
+    const appended = this.#sendForCallback(record, callback);
+    // Avoid an unhandled rejection if the caller ignores the promise.
+    appended?.catch(() => undefined);
+    return appended;
   }
 
   #sendForPromise(record: ProducerRecord): Promise<RecordMetadata> {
@@ -97,16 +100,16 @@ export class KafkaProducer implements Producer {
       reject = onFailed;
     });
     const fail = (error: Error): void => {
-      // Nobody has to look at the promise: flush and commitTransaction tell of the failure, too.
+      // Avoid an unhandled rejection for fire-and-forget sends.
       promise.catch(() => undefined);
       reject(error);
     };
     try {
-      const placed = this.#sendForCallback(record, (metadata, exception) => {
+      const appended = this.#sendForCallback(record, (metadata, exception) => {
         if (exception === null) resolve(metadata);
         else fail(exception);
       });
-      placed?.catch(fail);
+      appended?.catch(fail);
     } catch (error) {
       fail(error as Error);
     }
@@ -122,9 +125,9 @@ export class KafkaProducer implements Producer {
     }
     const intercepted = this.#callbacks.onSend(record);
     if (!this.#isClosed) return this.#sendQueue.send(new PendingSend(intercepted, callback));
-    const error = closedError();
+    const error = createClosedError();
     const { topic, headers } = intercepted;
-    this.#callbacks.onAcknowledgement(metadataWithoutOffset(topic, partition ?? -1), error, headers);
+    this.#callbacks.onAcknowledgement(createFailureMetadata(topic, partition ?? -1), error, headers);
     throw error;
   }
 
@@ -132,29 +135,32 @@ export class KafkaProducer implements Producer {
     offsets: readonly PartitionOffset[],
     groupMetadata: ConsumerGroupMetadata,
   ): Promise<void> {
-    const manager = this.#transactionManager();
+    const manager = this.#requireTransactionManager();
     if (groupMetadata.generationId > 0 && groupMetadata.memberId === '') {
       throw new RangeError('Passed in group metadata has generationId > 0 but member.id is unknown');
     }
     if (offsets.length === 0) return;
-    await this.#metrics.timed('txn-send-offsets', () =>
-      this.#await(manager.sendOffsets(offsets, groupMetadata), 'Call sendOffsetsToTransaction() again.'),
+    await this.#metrics.measure('txn-send-offsets', () =>
+      this.#awaitResult(
+        manager.sendOffsets(offsets, groupMetadata),
+        'Call sendOffsetsToTransaction() again.',
+      ),
     );
   }
 
   commitTransaction(): Promise<void> {
-    return this.#metrics.timed('txn-commit', async () => {
-      const manager = this.#transactionManager();
-      if (!this.#sendQueue.isEmpty) await this.#sendQueue.placed();
-      await this.#await(manager.beginCommit(), COMMIT_REASON);
+    return this.#metrics.measure('txn-commit', async () => {
+      const manager = this.#requireTransactionManager();
+      if (!this.#sendQueue.isEmpty) await this.#sendQueue.awaitAppends();
+      await this.#awaitResult(manager.beginCommit(), COMMIT_TIMEOUT_HINT);
     });
   }
 
   abortTransaction(): Promise<void> {
-    return this.#metrics.timed('txn-abort', async () => {
-      const manager = this.#transactionManager();
-      this.#sendQueue.abandon(new ClientError('TransactionAbortedException'));
-      await this.#await(manager.beginAbort(), ABORT_REASON);
+    return this.#metrics.measure('txn-abort', async () => {
+      const manager = this.#requireTransactionManager();
+      this.#sendQueue.failAll(new ClientError('TransactionAbortedException'));
+      await this.#awaitResult(manager.beginAbort(), ABORT_TIMEOUT_HINT);
     });
   }
 
@@ -167,8 +173,8 @@ export class KafkaProducer implements Producer {
         ),
       );
     }
-    return this.#metrics.timed('flush', async () => {
-      await this.#sendQueue.placed();
+    return this.#metrics.measure('flush', async () => {
+      await this.#sendQueue.awaitAppends();
       const flushed = this.#accumulator.flush();
       this.#sender.wakeup();
       await flushed;
@@ -176,7 +182,7 @@ export class KafkaProducer implements Producer {
   }
 
   metrics(): MetricValues {
-    const { memory, client, metadata } = this.#parts;
+    const { memory, client, metadata } = this.#components;
     return this.#metrics.values({
       bufferTotalBytes: memory.totalBytes,
       bufferAvailableBytes: memory.availableBytes,
@@ -192,30 +198,32 @@ export class KafkaProducer implements Producer {
   }
 
   async partitionsFor(topic: string): Promise<readonly PartitionInfo[]> {
-    if (this.#isClosed) throw closedError();
-    return (await this.#sendQueue.topic(topic)).partitions;
+    if (this.#isClosed) throw createClosedError();
+    return (await this.#sendQueue.awaitTopicMetadata(topic)).partitions;
   }
 
   async close(timeoutMs = Number.POSITIVE_INFINITY): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
     const mayWait = timeoutMs > 0 && !this.#callbacks.isRunning;
-    const isDone = mayWait && (await this.#finish(this.#clock.monotonicMs() + timeoutMs));
+    const isDone = mayWait && (await this.#closeGracefully(this.#clock.monotonicMs() + timeoutMs));
     if (!isDone) {
-      this.#sendQueue.abandon(new ClientError('KafkaException', 'Producer is closed forcefully.'));
-      this.#sender.abandon();
+      this.#sendQueue.failAll(new ClientError('KafkaException', 'Producer is closed forcefully.'));
+      this.#sender.forceClose();
     }
     this.#accumulator.close();
-    this.#sender.end();
-    this.#parts.metadata.close();
-    this.#parts.client.close();
+    this.#sender.stop();
+    this.#components.metadata.close();
+    this.#components.client.close();
     this.#callbacks.close();
   }
 
-  /** Waits for what was sent, and ends an open transaction; false when the time is over or it cannot be ended. */
-  async #finish(deadlineMs: number): Promise<boolean> {
+  /**
+   * Waits for pending sends and aborts an open transaction. Returns false on timeout or if the abort is not possible.
+   */
+  async #closeGracefully(deadlineMs: number): Promise<boolean> {
     const accumulator = this.#accumulator;
-    void this.#sendQueue.placed().then(() => {
+    void this.#sendQueue.awaitAppends().then(() => {
       void accumulator.flush();
       this.#sender.wakeup();
     });
@@ -223,19 +231,19 @@ export class KafkaProducer implements Producer {
       this.#sendQueue.isEmpty &&
       !accumulator.hasUndrained &&
       !this.#sender.hasInFlight &&
-      this.#parts.transactionalSender?.isBusy !== true &&
+      this.#components.transactionalSender?.isBusy !== true &&
       !this.#hasPendingRequests();
-    if (!(await this.#sender.until(isIdle, deadlineMs))) return false;
+    if (!(await this.#sender.waitUntil(isIdle, deadlineMs))) return false;
     const manager = this.#manager;
     if (manager === undefined || !manager.machine.hasOngoingTransaction) return true;
     try {
       if (!manager.machine.isCompleting) manager.beginAbort();
     } catch {
-      // It cannot be aborted in this state; its timeout will.
+      // Aborting is not possible in this state. The coordinator will time the transaction out.
       return false;
     }
     this.#sender.wakeup();
-    return this.#sender.until(() => !manager.machine.hasOngoingTransaction, deadlineMs);
+    return this.#sender.waitUntil(() => !manager.machine.hasOngoingTransaction, deadlineMs);
   }
 
   #hasPendingRequests(): boolean {
@@ -244,22 +252,22 @@ export class KafkaProducer implements Producer {
     return manager.machine.hasOngoingTransaction;
   }
 
-  #transactionManager(): TransactionManager {
+  #requireTransactionManager(): TransactionManager {
     if (this.#manager === undefined || !this.#manager.isTransactional) {
       throw new IllegalStateError(
         'Cannot use transactional methods without enabling transactions by setting the transactional.id configuration property',
       );
     }
-    if (this.#isClosed) throw closedError();
+    if (this.#isClosed) throw createClosedError();
     return this.#manager;
   }
 
-  async #await(result: TransactionalResult, reason: string): Promise<void> {
+  async #awaitResult(result: TransactionalRequestResult, timeoutHint: string): Promise<void> {
     this.#sender.wakeup();
-    await result.await(this.#clock, this.#parts.maxBlockMs, reason);
+    await result.await(this.#clock, this.#components.maxBlockMs, timeoutHint);
   }
 }
 
-function closedError(): IllegalStateError {
+function createClosedError(): IllegalStateError {
   return new IllegalStateError('Cannot perform operation after producer has been closed');
 }

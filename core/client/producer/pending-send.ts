@@ -1,23 +1,23 @@
-import { javaUtf8 } from '#core/base/utf8.ts';
+import { encodeJavaUtf8 } from '#core/base/utf8.ts';
 import type { AppendableRecord } from '#core/protocol/records/batch-builder.ts';
 import type { Callback, ProducerRecord, RecordData } from './producer.ts';
 
-/** A record from send() until it is in a batch, or has failed. */
+/** Tracks a record from `send()` until it is appended to a batch or fails. */
 export class PendingSend {
   readonly topic: string;
   readonly callback: Callback;
-  /** For interceptors. */
+  /** Kept for `onAcknowledgement` interceptors. */
   readonly headers: ProducerRecord['headers'];
-  /** Dropped once the record has been written into a batch. */
+  /** Cleared once the record is appended or has failed. */
   record: ProducerRecord | undefined;
-  /** The record as bytes, while it waits for memory. */
+  /** The serialised record, cached while waiting for buffer memory. */
   appendable: AppendableRecord | undefined;
-  /** Undefined until it has been chosen; −1: the accumulator chooses. */
+  /** `undefined` until partitioning has run. -1 selects the sticky partition. */
   partition: number | undefined;
-  /** What Java's send() would have thrown to a caller that had to wait. */
-  thrown: Error | undefined;
-  #isSettled = false;
-  #onPlaced: (() => void) | undefined;
+  /** An error to throw from `send()` instead of passing it to the callback. */
+  errorToThrow: Error | undefined;
+  #hasFailed = false;
+  #onFinished: (() => void) | undefined;
 
   constructor(record: ProducerRecord, callback: Callback) {
     this.topic = record.topic;
@@ -26,37 +26,37 @@ export class PendingSend {
     this.callback = callback;
   }
 
-  /** The callback has been told that send() failed. */
-  get isSettled(): boolean {
-    return this.#isSettled;
+  /** True if the callback has already been invoked with an error. */
+  get hasFailed(): boolean {
+    return this.#hasFailed;
   }
-  settled(): void {
-    this.#isSettled = true;
-    this.placed();
+  markFailed(): void {
+    this.#hasFailed = true;
+    this.finish();
   }
 
-  /** The record is in a batch, or will never be. */
-  placed(): void {
+  /** Releases the record and notifies listeners once it is appended or has failed. */
+  finish(): void {
     this.record = undefined;
     this.appendable = undefined;
-    this.#onPlaced?.();
+    this.#onFinished?.();
   }
 
-  /** Calls `listener` at `placed`. */
-  onPlaced(listener: () => void): void {
-    const before = this.#onPlaced;
-    this.#onPlaced =
-      before === undefined
+  /** Registers a listener for `finish`. */
+  onFinished(listener: () => void): void {
+    const previous = this.#onFinished;
+    this.#onFinished =
+      previous === undefined
         ? listener
         : () => {
-            before();
+            previous();
             listener();
           };
   }
 }
 
-/** Bytes as they are, text as StringSerializer encodes it. */
+/** Encodes a string as Kafka's `StringSerializer` does. Returns bytes unchanged. */
 export function toBytes(data: RecordData | undefined): Uint8Array | null {
   if (data === null || data === undefined) return null;
-  return typeof data === 'string' ? javaUtf8(data) : data;
+  return typeof data === 'string' ? encodeJavaUtf8(data) : data;
 }

@@ -2,27 +2,27 @@ import type { ErrorName } from '#core/protocol/errors.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import type { KafkaError } from '#core/protocol/kafka-error.ts';
 import type { Produce } from '#core/protocol/messages/00-produce.ts';
-import type { ResponseOf } from '#core/protocol/schema/api.ts';
-import { ClientError, errorOf } from '../client-error.ts';
-import type { ProducerBatch } from './producer-batch.ts';
+import type { ResponseData } from '#core/protocol/schema/api.ts';
+import { ClientError, createKafkaError } from '../client-error.ts';
+import type { ProducerBatch } from './batching/producer-batch.ts';
 
-/** What a broker answered about one batch. */
-export interface BatchAnswer {
+/** The Produce result for one batch. */
+export interface BatchResponse {
   readonly error: ErrorName;
-  /** −1 when there is none. */
+  /** -1 if the broker returned no offset. */
   readonly baseOffset: number;
   readonly logAppendTimeMs: number;
   readonly logStartOffset: number;
   readonly message: string | null;
   readonly recordErrors: readonly { readonly batchIndex: number; readonly message: string | null }[];
-  /** The leader by now, when the broker said so. */
+  /** The broker's hint about the current leader. Both fields are -1 if absent. */
   readonly currentLeader: { readonly leaderId: number; readonly leaderEpoch: number };
 }
 
-/** The answer about a partition, as it came. */
-export function answerOf(
-  partition: ResponseOf<typeof Produce>['responses'][number]['partitionResponses'][number],
-): BatchAnswer {
+/** Converts one partition entry of a Produce response. */
+export function toBatchResponse(
+  partition: ResponseData<typeof Produce>['responses'][number]['partitionResponses'][number],
+): BatchResponse {
   return {
     error: errorName(partition.errorCode),
     baseOffset: partition.baseOffset,
@@ -37,8 +37,8 @@ export function answerOf(
   };
 }
 
-/** The answer that is none: the request failed as a whole, or none was asked for. */
-export function noAnswer(error: ErrorName, message: string | null = null): BatchAnswer {
+/** Creates a result for a batch without a broker response: the request failed, the batch expired, or `acks=0`. */
+export function createLocalResponse(error: ErrorName, message: string | null = null): BatchResponse {
   return {
     error,
     baseOffset: -1,
@@ -50,35 +50,39 @@ export function noAnswer(error: ErrorName, message: string | null = null): Batch
   };
 }
 
-/** The exception of a batch that failed. */
-export function batchError(batch: ProducerBatch, { error, message }: BatchAnswer): KafkaError {
+/** Creates the batch-level error for a failed batch. */
+export function createBatchError(batch: ProducerBatch, { error, message }: BatchResponse): KafkaError {
   if (error === 'TOPIC_AUTHORIZATION_FAILED') {
-    return errorOf(error, `Not authorized to access topics: [${batch.topic}]`);
+    return createKafkaError(error, `Not authorized to access topics: [${batch.topic}]`);
   }
   if (error === 'CLUSTER_AUTHORIZATION_FAILED') {
-    return errorOf(error, 'The producer is not authorized to do idempotent sends');
+    return createKafkaError(error, 'The producer is not authorized to do idempotent sends');
   }
-  return errorOf(error, message);
+  return createKafkaError(error, message);
 }
 
 /**
- * The exception of each record: that of the batch, unless the broker named the records that were to blame. The others then get
- * one that says that they were not. (source: Sender.failBatch)
+ * Returns a function that gives each record's error by index. If the response identifies invalid records, the others
+ * get a generic KafkaException. Otherwise all records share the batch error.
+ * @see Kafka's `Sender.failBatch`
  */
-export function recordErrors(batch: ProducerBatch, answer: BatchAnswer): (index: number) => Error {
-  const whole = batchError(batch, answer);
-  if (answer.recordErrors.length === 0) return () => whole;
-  const named = new Map(
-    answer.recordErrors.map(({ batchIndex, message }): [number, Error] => {
-      const text = message ?? answer.message ?? ERRORS[answer.error].says;
-      // With several, the code of the batch need not be that of each record.
-      const error = answer.recordErrors.length === 1 ? answer.error : 'INVALID_RECORD';
-      return [batchIndex, errorOf(error, text)];
+export function createRecordErrorLookup(
+  batch: ProducerBatch,
+  response: BatchResponse,
+): (index: number) => Error {
+  const topLevelError = createBatchError(batch, response);
+  if (response.recordErrors.length === 0) return () => topLevelError;
+  const errorsByIndex = new Map(
+    response.recordErrors.map(({ batchIndex, message }): [number, Error] => {
+      const text = message ?? response.message ?? ERRORS[response.error].description;
+      // With several invalid records, the batch's error code may not apply to each of them.
+      const error = response.recordErrors.length === 1 ? response.error : 'INVALID_RECORD';
+      return [batchIndex, createKafkaError(error, text)];
     }),
   );
-  const bystander = new ClientError(
+  const defaultError = new ClientError(
     'KafkaException',
     'Failed to append record because it was part of a batch which had one more more invalid records',
   );
-  return (index) => named.get(index) ?? bystander;
+  return (index) => errorsByIndex.get(index) ?? defaultError;
 }

@@ -1,16 +1,11 @@
-/**
- * What a producer counts, under Java's names. Recorded per batch or request, never per record; averages, maxima and rates are of
- * the last half minute or so, NaN when there was nothing. (source: SenderMetricsRegistry, Sender.SenderMetrics, BufferPool,
- * KafkaProducerMetrics)
- */
 import type { Clock } from '#core/base/clock.ts';
 import type { MetricValues } from '../metrics/metric-values.ts';
 import { SampledStat } from '../metrics/sampled-stat.ts';
-import type { ProducerBatch } from './producer-batch.ts';
+import type { ProducerBatch } from './batching/producer-batch.ts';
 
 const NS_PER_MS = 1e6;
 
-/** Calls whose whole time is summed up, as `<name>-time-ns-total`. */
+/** Operations whose total duration is reported as `<name>-time-ns-total`. */
 export type TimedCall =
   | 'flush'
   | 'txn-init'
@@ -30,11 +25,11 @@ const TIMED_CALLS: readonly TimedCall[] = [
   'metadata-wait',
 ];
 
-/** Values that are asked for when the metrics are. */
+/** Instantaneous values, sampled when the metrics are read. */
 export interface ProducerGauges {
   readonly bufferTotalBytes: number;
   readonly bufferAvailableBytes: number;
-  /** Records that wait for buffer memory. */
+  /** Number of sends blocked on buffer memory. */
   readonly waitingThreads: number;
   readonly connectionCount: number;
   readonly requestsInFlight: number;
@@ -49,6 +44,11 @@ class TopicStats {
   readonly errors = new SampledStat();
 }
 
+/**
+ * Collects producer metrics under the Java client's names, per batch or request. Averages, maxima and rates cover two
+ * 30-second samples; averages and maxima are NaN without recent data.
+ * @see Kafka's `SenderMetricsRegistry`, `Sender.SenderMetrics`, `BufferPool`, `KafkaProducerMetrics`
+ */
 export class ProducerMetrics {
   readonly #clock: Clock;
   readonly #batchSize = new SampledStat();
@@ -70,8 +70,8 @@ export class ProducerMetrics {
     this.#clock = clock;
   }
 
-  /** A Produce request with these batches is on its way. */
-  requestSent(batches: readonly ProducerBatch[]): void {
+  /** Records the batches of a Produce request. */
+  recordRequest(batches: readonly ProducerBatch[]): void {
     const nowMs = this.#clock.monotonicMs();
     let records = 0;
     for (const batch of batches) {
@@ -88,51 +88,51 @@ export class ProducerMetrics {
     this.#recordsPerRequest.record(records, nowMs);
   }
 
-  /** A Produce request was answered. */
-  answered(latencyMs: number, throttleTimeMs: number): void {
+  /** Records the latency and throttle time of a Produce response. */
+  recordResponse(latencyMs: number, throttleTimeMs: number): void {
     const nowMs = this.#clock.monotonicMs();
     this.#latency.record(latencyMs, nowMs);
     this.#throttle.record(throttleTimeMs, nowMs);
   }
 
-  retried(topic: string, recordCount: number): void {
+  recordRetries(topic: string, recordCount: number): void {
     const nowMs = this.#clock.monotonicMs();
     this.#retries.record(recordCount, nowMs);
     this.#topics.get(topic)?.retries.record(recordCount, nowMs);
   }
 
-  /** `topic` only for batches: a record that send() itself refuses counts for the producer alone. */
-  failed(recordCount: number, topic?: string): void {
+  /** Counts failed records. `topic` is omitted for records that fail before reaching a batch. */
+  recordErrors(recordCount: number, topic?: string): void {
     const nowMs = this.#clock.monotonicMs();
     this.#errors.record(recordCount, nowMs);
     if (topic !== undefined) this.#topics.get(topic)?.errors.record(recordCount, nowMs);
   }
 
-  split(): void {
+  recordBatchSplit(): void {
     this.#splits.record(1, this.#clock.monotonicMs());
   }
 
-  waitedForMemory(waitedMs: number, isExhausted: boolean): void {
+  recordBufferWait(waitedMs: number, isExhausted: boolean): void {
     const nowMs = this.#clock.monotonicMs();
     this.#memoryWait.record(waitedMs, nowMs);
     if (isExhausted) this.#exhausted.record(1, nowMs);
   }
 
-  /** Adds the time that the call takes to what such calls took before. */
-  async timed<T>(call: TimedCall, action: () => Promise<T>): Promise<T> {
+  /** Runs `action` and adds its duration to the operation's total. */
+  async measure<T>(call: TimedCall, action: () => Promise<T>): Promise<T> {
     const startMs = this.#clock.monotonicMs();
     try {
       return await action();
     } finally {
-      this.took(call, this.#clock.monotonicMs() - startMs);
+      this.recordDuration(call, this.#clock.monotonicMs() - startMs);
     }
   }
 
-  took(call: TimedCall, ms: number): void {
+  recordDuration(call: TimedCall, ms: number): void {
     this.#callNs.set(call, (this.#callNs.get(call) ?? 0) + ms * NS_PER_MS);
   }
 
-  /** Everything of the group `producer-metrics`. */
+  /** Returns the `producer-metrics` group. */
   values(gauges: ProducerGauges): MetricValues {
     const nowMs = this.#clock.monotonicMs();
     const calls = TIMED_CALLS.map((call) => [`${call}-time-ns-total`, this.#callNs.get(call) ?? 0]);
@@ -171,7 +171,7 @@ export class ProducerMetrics {
     };
   }
 
-  /** Everything of the group `producer-topic-metrics` about one topic; empty before anything of it was sent. */
+  /** Returns the `producer-topic-metrics` group for a topic. Empty until a batch is sent to it. */
   topicValues(topic: string): MetricValues {
     const stats = this.#topics.get(topic);
     if (stats === undefined) return {};

@@ -1,32 +1,32 @@
-/** The producer as its user sees it, in Java's order of calls. (source: Producer, ProducerRecord, RecordMetadata) */
-
 import type { MetricValues } from '../metrics/metric-values.ts';
 import type { PartitionInfo } from '../network/cluster.ts';
 import type { ConsumerGroupMetadata, PartitionOffset } from '../offsets.ts';
-import type { TransactionState } from './transaction-state.ts';
+import type { TransactionState } from './transactions/transaction-state.ts';
 
-/** Bytes as they are, text as UTF-8, null for none. */
+/** A key, value or header value. Strings are encoded as UTF-8. */
 export type RecordData = Uint8Array | string | null;
 
-/** What is sent. */
+/** A record to send. */
 export interface ProducerRecord {
   readonly topic: string;
-  /** Where it goes; the partitioner decides when left out. */
+  /** Chosen by the partitioner if omitted. */
   readonly partition?: number | undefined;
-  /** Milliseconds since the Unix epoch; now when left out. */
+  /** Milliseconds since the Unix epoch. Defaults to the current time. */
   readonly timestamp?: number | undefined;
   readonly key?: RecordData | undefined;
   readonly value?: RecordData | undefined;
   readonly headers?: readonly { readonly key: string; readonly value: RecordData }[] | undefined;
 }
 
-/** What became of a record. */
+/** The metadata of an acknowledged record. */
 export interface RecordMetadata {
   readonly topic: string;
   readonly partition: number;
-  /** −1 when the broker did not say: acks=0, or a repeated batch that it no longer remembers. */
+  /**
+   * -1 if the broker returned no offset: with `acks=0`, or for a duplicate batch whose metadata is no longer cached.
+   */
   readonly offset: number;
-  /** The broker's time for a topic of log append time, the record's own otherwise. */
+  /** The broker's timestamp if the topic uses LogAppendTime, otherwise the record's timestamp. */
   readonly timestamp: number;
   /** −1 for a null key. */
   readonly serializedKeySize: number;
@@ -35,39 +35,48 @@ export interface RecordMetadata {
 }
 
 /**
- * Told what became of a record, on success with `exception` null; on failure the metadata has no offset. Callbacks of one partition
- * come in the order of its records. What a callback throws is not passed on. (source: Callback)
+ * Receives the result of a send. On success `exception` is null; on failure the offset is -1. Callbacks for one
+ * partition run in record order, and their exceptions are not propagated.
+ * @see Kafka's `Callback`
  */
 export type Callback = (metadata: RecordMetadata, exception: Error | null) => void;
 
-/** Who a producer is to the brokers; −1 and −1 before it knows. */
+/** A producer ID and epoch. Both are -1 until assigned. */
 export interface ProducerIdAndEpoch {
   readonly producerId: number;
   readonly epoch: number;
 }
 
+/**
+ * The producer API.
+ * @see Kafka's `Producer`
+ */
 export interface Producer {
   readonly producerIdAndEpoch: ProducerIdAndEpoch;
   readonly transactionState: TransactionState;
-  /** True when the cluster speaks the transaction protocol of KIP-890: an epoch a transaction. */
+  /** True if the producer uses transaction protocol V2 (KIP-890), which bumps the epoch after every transaction. */
   readonly isTransactionV2: boolean;
 
-  /** Takes over the transactional id: fences whoever had it, waits until its transaction is decided. */
+  /**
+   * Obtains a producer ID and epoch. Fences earlier producers with the same `transactional.id` and waits for their
+   * transaction to complete.
+   */
   initTransactions(): Promise<void>;
-  /** Local: the transaction begins at the coordinator with the first record or offset. */
+  /** Starts a transaction locally. It starts on the coordinator with the first record or offset commit. */
   beginTransaction(): void;
   /**
-   * Resolves when the broker has acknowledged the record, rejects with what Java's future throws. A rejection that nobody
-   * handles is harmless: commitTransaction and flush tell of it.
+   * Sends a record and resolves when it is acknowledged. Rejects with the error that Java's future would report.
+   * Ignoring the promise does not cause an unhandled rejection.
    */
   send(record: ProducerRecord): Promise<RecordMetadata>;
   /**
-   * The same for many records: no promise each, the callback tells. Answers undefined when the record is in its batch, or has failed
-   * with an ApiException; otherwise a promise that resolves when it is: where Java's send() blocks, for metadata or buffer memory, a
-   * sender that means to keep the memory bounded waits for it. Throws, or rejects, what Java's send() throws.
+   * Sends a record and reports the result to `callback`, avoiding a promise per record. Throws or rejects where Java's
+   * `send()` throws.
+   * @returns `undefined` if the record was appended or failed with an ApiException. Where Java would block for metadata
+   *   or buffer memory, returns a promise; await it to apply backpressure.
    */
   send(record: ProducerRecord, callback: Callback): Promise<void> | undefined;
-  /** Makes a group's next offsets part of the transaction. */
+  /** Adds a consumer group's offsets to the current transaction. */
   sendOffsetsToTransaction(
     offsets: readonly PartitionOffset[],
     groupMetadata: ConsumerGroupMetadata,
@@ -76,14 +85,14 @@ export interface Producer {
   abortTransaction(): Promise<void>;
   /** Resolves when everything sent before this call is acknowledged or has failed. Rejects when called from a callback. */
   flush(): Promise<void>;
-  /** What the producer counts, by Java's names. */
+  /** Returns the producer metrics, keyed by the Java client's names. */
   metrics(): MetricValues;
-  /** What it counts about one topic; empty before anything of it was sent. */
+  /** Returns the metrics for one topic. Empty until a batch is sent to it. */
   topicMetrics(topic: string): MetricValues;
   partitionsFor(topic: string): Promise<readonly PartitionInfo[]>;
   /**
-   * Waits up to `timeoutMs` (default: for ever) for what was sent, aborts an open transaction, ends. What is left after the
-   * time fails; with 0 nothing is waited for, and from a callback never.
+   * Waits for pending sends, aborts any open transaction and closes the producer. Sends still pending after `timeoutMs`
+   * (unlimited by default) fail. Does not wait if called from a callback.
    */
   close(timeoutMs?: number): Promise<void>;
 }

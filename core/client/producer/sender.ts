@@ -1,92 +1,97 @@
-/**
- * Moves batches and transactional requests to the brokers, and their answers back.
- *
- * One pass does everything that can be done now; afterwards a pass follows whenever something has changed: an append that filled
- * a batch, an answer, a connection, new metadata, or a time that was waited for. While a transactional request is on its way no
- * new batch goes out, as in Java. (source: Sender)
- */
 import type { Cancel } from '#core/base/clock.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
-import type { ResponseOf } from '#core/protocol/schema/api.ts';
+import type { ResponseData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
-import { byTopic } from '../by-topic.ts';
 import { ClientError } from '../client-error.ts';
 import type { ClientObserver } from '../client-observer.ts';
 import type { ClientPlatform } from '../client-platform.ts';
+import { groupByTopic } from '../group-by-topic.ts';
 import type { Node } from '../network/cluster.ts';
 import type { Metadata } from '../network/metadata.ts';
 import type { NetworkClient } from '../network/network-client.ts';
-import type { BatchCompletion } from './batch-completion.ts';
-import type { BatchDrainer } from './batch-drainer.ts';
-import { nameOf } from './batch-factory.ts';
-import type { BatchFate } from './batch-fate.ts';
-import type { BatchAnswer } from './produce-response.ts';
-import { answerOf, noAnswer } from './produce-response.ts';
-import type { ProducerBatch } from './producer-batch.ts';
+import type { BatchCompleter } from './batching/batch-completer.ts';
+import type { BatchDrainer } from './batching/batch-drainer.ts';
+import { toBatchId } from './batching/batch-factory.ts';
+import type { ProducerBatch } from './batching/producer-batch.ts';
+import type { RecordAccumulator } from './batching/record-accumulator.ts';
+import type { BatchResponse } from './produce-response.ts';
+import { createLocalResponse, toBatchResponse } from './produce-response.ts';
 import type { ProducerMetrics } from './producer-metrics.ts';
-import type { RecordAccumulator } from './record-accumulator.ts';
-import type { TransactionManager } from './transaction-manager.ts';
-import type { TransactionalSender } from './transactional-sender.ts';
+import type { BatchResultHandler } from './transactions/batch-result-handler.ts';
+import type { TransactionManager } from './transactions/transaction-manager.ts';
+import type { TransactionalSender } from './transactions/transactional-sender.ts';
 
 export interface SenderOptions {
   readonly acks: number;
   readonly requestTimeoutMs: number;
-  /** One request in flight: a partition waits for its answer. */
+  /**
+   * Whether to mute a partition while it has a batch in flight. Set when `max.in.flight.requests.per.connection` is 1.
+   */
   readonly guaranteesOrder: boolean;
 }
 
-/** What the sender works with. */
-export interface SenderParts {
+export interface SenderDeps {
   readonly client: NetworkClient;
   readonly metadata: Metadata;
   readonly accumulator: RecordAccumulator;
   readonly drainer: BatchDrainer;
-  readonly completion: BatchCompletion;
+  readonly completion: BatchCompleter;
   readonly metrics: ProducerMetrics;
   readonly observer: ClientObserver;
-  /** The three are there for an idempotent producer. */
+  /** Present only if idempotence is enabled. */
   readonly transactions:
-    | { readonly manager: TransactionManager; readonly fate: BatchFate; readonly sender: TransactionalSender }
+    | {
+        readonly manager: TransactionManager;
+        readonly resultHandler: BatchResultHandler;
+        readonly sender: TransactionalSender;
+      }
     | undefined;
 }
 
+/**
+ * Sends batches and transactional requests to brokers and handles the responses.
+ *
+ * The sender is event-driven: an append, response, connection change, metadata update or timer triggers one iteration.
+ * As in Java, no batch is sent while a transactional request is in flight.
+ * @see Kafka's `Sender`
+ */
 export class Sender {
   readonly #platform: ClientPlatform;
-  readonly #parts: SenderParts;
+  readonly #deps: SenderDeps;
   readonly #options: SenderOptions;
   readonly #inFlight = new Set<ProducerBatch>();
   #cancelTimer: Cancel = () => undefined;
   readonly #watchers = new Set<() => void>();
   #isScheduled = false;
-  #isEnded = false;
+  #isStopped = false;
 
-  constructor(platform: ClientPlatform, parts: SenderParts, options: SenderOptions) {
+  constructor(platform: ClientPlatform, deps: SenderDeps, options: SenderOptions) {
     this.#platform = platform;
-    this.#parts = parts;
+    this.#deps = deps;
     this.#options = options;
   }
 
-  /** Requests with batches that are not answered. */
+  /** True if any batch is awaiting a response. */
   get hasInFlight(): boolean {
     return this.#inFlight.size > 0;
   }
 
-  /** Something may have changed: a pass follows, after the code that runs now. */
+  /** Schedules one sender iteration in a microtask. */
   wakeup(): void {
-    if (this.#isScheduled || this.#isEnded) return;
+    if (this.#isScheduled || this.#isStopped) return;
     this.#isScheduled = true;
     queueMicrotask(() => {
       this.#isScheduled = false;
-      if (this.#isEnded) return;
-      this.#pass();
+      if (this.#isStopped) return;
+      this.#runOnce();
       for (const watch of this.#watchers) watch();
     });
   }
 
-  /** Resolves true when `condition` holds after a pass, false at the monotonic time `deadlineMs`. */
-  until(condition: () => boolean, deadlineMs: number): Promise<boolean> {
+  /** Resolves to true once `condition` holds after an iteration, or false at the monotonic time `deadlineMs`. */
+  waitUntil(condition: () => boolean, deadlineMs: number): Promise<boolean> {
     if (condition()) return Promise.resolve(true);
     return new Promise((resolve) => {
       const done = (holds: boolean): void => {
@@ -104,17 +109,17 @@ export class Sender {
     });
   }
 
-  /** No pass follows. */
-  end(): void {
-    this.#isEnded = true;
+  /** Stops the sender permanently. */
+  stop(): void {
+    this.#isStopped = true;
     this.#cancelTimer();
   }
 
-  #pass(): void {
+  #runOnce(): void {
     this.#cancelTimer();
-    if (this.#passTransactions()) return;
+    if (this.#processTransactions()) return;
     const nextMs = this.#sendBatches();
-    this.#parts.observer.onSenderIdle?.({
+    this.#deps.observer.onSenderIdle?.({
       nextMs: nextMs === Number.POSITIVE_INFINITY ? null : Math.max(nextMs, 0),
       inFlightCount: this.#inFlight.size,
     });
@@ -123,35 +128,37 @@ export class Sender {
     }
   }
 
-  /** True when no batch may go out now. */
-  #passTransactions(): boolean {
-    const { transactions, accumulator } = this.#parts;
+  /**
+   * Handles transaction errors, epoch bumps and transactional requests. Returns true if batches must not be sent now.
+   */
+  #processTransactions(): boolean {
+    const { transactions, accumulator } = this.#deps;
     if (transactions === undefined) return false;
-    const { manager, fate, sender } = transactions;
+    const { manager, resultHandler, sender } = transactions;
     const { machine } = manager;
-    fate.resolveSequences();
+    resultHandler.resolveSequences();
     if (machine.hasFatalError) {
       if (machine.error !== undefined) this.#abortBatches(machine.error);
       return true;
     }
     if (machine.hasAbortableError && isUnauthorized(machine.error)) {
       this.#abortBatches(machine.error);
-      manager.toUninitialized(machine.error);
+      manager.transitionToUninitialized(machine.error);
       return true;
     }
-    fate.bumpIdempotentEpoch();
+    resultHandler.bumpIdempotentEpoch();
     manager.requestProducerIdIfNeeded();
-    return sender.pass(accumulator);
+    return sender.maybeSendRequest(accumulator);
   }
 
   #abortBatches(reason: Error): void {
-    this.#parts.accumulator.abort('all', reason);
+    this.#deps.accumulator.abort('all', reason);
     this.#inFlight.clear();
   }
 
-  /** Sends what can be sent; answers in how many milliseconds there may be more. */
+  /** Sends all ready batches and expires old ones. Returns the delay until the next check, in ms. */
   #sendBatches(): number {
-    const { client, drainer, metadata } = this.#parts;
+    const { client, drainer, metadata } = this.#deps;
     for (;;) {
       const nowMs = this.#platform.clock.monotonicMs();
       const ready = drainer.ready(nowMs);
@@ -160,7 +167,7 @@ export class Sender {
       let hasSent = false;
       for (const node of ready.nodes) {
         const canSend = client.ready(node);
-        drainer.observeNode(node, canSend, nowMs);
+        drainer.updateNodeLatencyStats(node, canSend, nowMs);
         if (!canSend) {
           const delayMs = client.connectionDelayMs(node);
           if (delayMs > 0) nextMs = Math.min(nextMs, delayMs);
@@ -177,7 +184,7 @@ export class Sender {
   }
 
   #expire(nowMs: number): void {
-    const { accumulator, transactions } = this.#parts;
+    const { accumulator, transactions } = this.#deps;
     const { deliveryTimeoutMs } = accumulator.options;
     const expired = [...accumulator.takeExpired(nowMs)];
     for (const batch of this.#inFlight) {
@@ -189,13 +196,13 @@ export class Sender {
       const message =
         `Expiring ${batch.recordCount} record(s) for ${batch.key}:${ageMs} ms has passed since batch creation. ` +
         'The request has not been sent, or no server response has been received yet.';
-      this.#parts.completion.fail(batch, noAnswer('REQUEST_TIMED_OUT', message), false);
-      if (batch.isInRetry && batch.hasSequence) transactions?.fate.expiredInFlight(batch);
+      this.#deps.completion.fail(batch, createLocalResponse('REQUEST_TIMED_OUT', message), false);
+      if (batch.isInRetry && batch.hasSequence) transactions?.resultHandler.markSequenceUnresolved(batch);
     }
   }
 
   #nextExpiryDelayMs(nowMs: number): number {
-    const { accumulator } = this.#parts;
+    const { accumulator } = this.#deps;
     const { deliveryTimeoutMs } = accumulator.options;
     let oldestMs = Number.POSITIVE_INFINITY;
     for (const batch of this.#inFlight) oldestMs = Math.min(oldestMs, batch.createdMs);
@@ -210,25 +217,25 @@ export class Sender {
   #send(node: Node, batches: readonly ProducerBatch[]): void {
     for (const batch of batches) {
       this.#inFlight.add(batch);
-      if (this.#options.guaranteesOrder) this.#parts.accumulator.mute(batch.key);
+      if (this.#options.guaranteesOrder) this.#deps.accumulator.mute(batch.key);
     }
-    void this.#exchange(node, batches).then(() => this.wakeup());
+    void this.#sendProduceRequest(node, batches).then(() => this.wakeup());
   }
 
-  async #exchange(node: Node, batches: readonly ProducerBatch[]): Promise<void> {
-    const { client, metadata, metrics, transactions } = this.#parts;
+  async #sendProduceRequest(node: Node, batches: readonly ProducerBatch[]): Promise<void> {
+    const { client, metadata, metrics, transactions } = this.#deps;
     const { acks, requestTimeoutMs } = this.#options;
-    const topicData = byTopic(batches).map(({ topic, items }) => ({
+    const topicData = groupByTopic(batches).map(({ topic, items }) => ({
       name: topic,
       topicId: metadata.topic(topic)?.topicId,
       partitionData: items.map((batch) => ({ index: batch.partition, records: batch.bytes })),
     }));
-    const names = new Map(topicData.map(({ name, topicId }) => [topicId ?? '', name]));
+    const topicNames = new Map(topicData.map(({ name, topicId }) => [topicId ?? '', name]));
     const manager = transactions?.manager;
     const isTransactional = manager?.isTransactional === true;
     const { clock } = this.#platform;
     const sentMs = clock.monotonicMs();
-    metrics.requestSent(batches);
+    metrics.recordRequest(batches);
     try {
       const { body } = await client.send(node, {
         api: Produce,
@@ -240,23 +247,23 @@ export class Sender {
           topicData,
         },
         expectsResponse: acks !== 0,
-        onSent: (correlationId) => this.#announceSent(batches, node, correlationId),
+        onSent: (correlationId) => this.#notifySent(batches, node, correlationId),
       });
-      if (acks !== 0) metrics.answered(clock.monotonicMs() - sentMs, body.throttleTimeMs);
-      if (acks === 0) for (const batch of batches) this.#complete(batch, noAnswer('NONE'));
-      else this.#answered(batches, body, names);
+      if (acks !== 0) metrics.recordResponse(clock.monotonicMs() - sentMs, body.throttleTimeMs);
+      if (acks === 0) for (const batch of batches) this.#complete(batch, createLocalResponse('NONE'));
+      else this.#handleProduceResponse(batches, body, topicNames);
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error;
-      for (const batch of batches) this.#complete(batch, noAnswer(error.error, error.message));
+      for (const batch of batches) this.#complete(batch, createLocalResponse(error.error, error.message));
     }
   }
 
-  #announceSent(batches: readonly ProducerBatch[], node: Node, correlationId: number): void {
-    const { observer } = this.#parts;
+  #notifySent(batches: readonly ProducerBatch[], node: Node, correlationId: number): void {
+    const { observer } = this.#deps;
     if (observer.onBatchSent === undefined) return;
     for (const batch of batches) {
       observer.onBatchSent({
-        ...nameOf(batch),
+        ...toBatchId(batch),
         attempt: batch.sendCount,
         correlationId,
         nodeId: node.id,
@@ -271,35 +278,35 @@ export class Sender {
     }
   }
 
-  #answered(
+  #handleProduceResponse(
     batches: readonly ProducerBatch[],
-    body: ResponseOf<typeof Produce>,
-    names: ReadonlyMap<string, string>,
+    body: ResponseData<typeof Produce>,
+    topicNames: ReadonlyMap<string, string>,
   ): void {
-    const { metadata } = this.#parts;
-    const open = new Map(batches.map((batch) => [batch.key, batch]));
+    const { metadata } = this.#deps;
+    const pending = new Map(batches.map((batch) => [batch.key, batch]));
     for (const { nodeId, host, port } of body.nodeEndpoints) metadata.updateNode({ id: nodeId, host, port });
     for (const { name, topicId, partitionResponses } of body.responses) {
       for (const partition of partitionResponses) {
-        const topic = names.get(topicId) ?? name;
+        const topic = topicNames.get(topicId) ?? name;
         const key = partitionName({ topic, partition: partition.index });
-        const batch = open.get(key);
-        open.delete(key);
-        if (batch !== undefined) this.#complete(batch, answerOf(partition));
+        const batch = pending.get(key);
+        pending.delete(key);
+        if (batch !== undefined) this.#complete(batch, toBatchResponse(partition));
       }
     }
-    // A broker that says nothing about a batch leaves its fate open.
-    for (const batch of open.values()) this.#complete(batch, noAnswer('NETWORK_EXCEPTION'));
+    // A batch missing from the response may or may not have been written, so treat it as a lost response.
+    for (const batch of pending.values()) this.#complete(batch, createLocalResponse('NETWORK_EXCEPTION'));
   }
 
-  #complete(batch: ProducerBatch, answer: BatchAnswer): void {
+  #complete(batch: ProducerBatch, response: BatchResponse): void {
     this.#inFlight.delete(batch);
-    this.#parts.completion.complete(batch, answer);
+    this.#deps.completion.complete(batch, response);
   }
 
-  /** Ends everything at once: what is left fails with KafkaException. */
-  abandon(): void {
-    const { accumulator, transactions } = this.#parts;
+  /** Fails all incomplete batches and queued transactional requests with KafkaException. */
+  forceClose(): void {
+    const { accumulator, transactions } = this.#deps;
     transactions?.manager.close();
     accumulator.abort('all', new ClientError('KafkaException', 'Producer is closed forcefully.'));
     this.#inFlight.clear();
@@ -314,7 +321,10 @@ function isUnauthorized(error: Error | undefined): error is KafkaError {
   );
 }
 
-/** Topic ids are only used when all are known; without KIP-890 a transactional batch must not add its partition by itself. */
+/**
+ * Returns the highest usable Produce version. Version 13 needs all topic IDs. Transaction protocol V1 is capped at 11,
+ * because later versions add partitions implicitly (KIP-890).
+ */
 function maxProduceVersion(
   topics: readonly { readonly topicId: string | undefined }[],
   isTransactionV1: boolean,

@@ -1,9 +1,10 @@
 /**
- * What consumers of the classic protocol tell each other through JoinGroup and SyncGroup. The broker reads it to know which topics a
- * group reads, and to turn a group into one of the consumer protocol and back. (source: ConsumerProtocol)
+ * The subscriptions and assignments that classic consumers embed in JoinGroup and SyncGroup. The broker parses them to
+ * find a group's subscribed topics and to migrate groups between protocols.
+ * @see Kafka's `ConsumerProtocol`
  */
-import { DecodeError } from '#core/protocol/reader.ts';
-import type { StoredDefinition, StoredOf } from '#core/protocol/schema/api.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import type { StoredData, StoredDefinition } from '#core/protocol/schema/api.ts';
 import { decodeStored, encodeStored } from '#core/protocol/schema/codec.ts';
 import {
   ConsumerProtocolAssignment,
@@ -12,25 +13,28 @@ import {
 
 const VERSION_BYTES = 2;
 
-export type Subscription = StoredOf<typeof ConsumerProtocolSubscription>;
-export type EmbeddedAssignment = StoredOf<typeof ConsumerProtocolAssignment>;
+export type Subscription = StoredData<typeof ConsumerProtocolSubscription>;
+export type EmbeddedAssignment = StoredData<typeof ConsumerProtocolAssignment>;
 
-/** Undefined when the bytes do not parse. Versions that are newer than the newest known are read as that one. */
+/**
+ * Parses a subscription, or returns undefined if it is malformed. Newer versions are parsed as the latest supported
+ * one.
+ */
 export function readSubscription(bytes: Buffer): Subscription | undefined {
   return read(ConsumerProtocolSubscription, bytes);
 }
 
-/** As `readSubscription`. */
+/** Parses an assignment, with the same rules as `readSubscription`. */
 export function readEmbeddedAssignment(bytes: Buffer): EmbeddedAssignment | undefined {
   return read(ConsumerProtocolAssignment, bytes);
 }
 
-/** The topics of a subscription of whatever version: they stand first. Undefined when the bytes do not parse. */
+/** Parses only the topics, which come first in every subscription version. Returns undefined if they are malformed. */
 export function readSubscribedTopics(bytes: Buffer): readonly string[] | undefined {
   return read(ConsumerProtocolSubscription, bytes, 0)?.topics;
 }
 
-/** An assignment in the version in which the member wrote its subscription. */
+/** Serialises an assignment in the version of the member's subscription. */
 export function writeEmbeddedAssignment(
   subscription: Buffer,
   assignedPartitions: EmbeddedAssignment['assignedPartitions'],
@@ -44,7 +48,7 @@ function read<D extends StoredDefinition>(
   definition: D,
   bytes: Buffer,
   versionMax: number = definition.versions[1],
-): StoredOf<D> | undefined {
+): StoredData<D> | undefined {
   if (bytes.length < VERSION_BYTES) return undefined;
   const copy = Buffer.from(bytes);
   copy.writeInt16BE(Math.min(copy.readInt16BE(0), versionMax), 0);

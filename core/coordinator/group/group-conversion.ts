@@ -1,81 +1,89 @@
 /**
- * Live groups change their protocol: a member of the consumer protocol that joins a classic group makes it a consumer group, in which
- * the classic members go on as they are; when the last member of the consumer protocol is gone, the group is classic again. Empty
- * groups become what their next member is. (source: GroupMetadataManager.convertToConsumerGroup, convertToClassicGroup; KIP-848)
+ * Online migration between group protocols. A classic group is upgraded when a consumer protocol member joins, and
+ * downgraded when the last such member leaves. Classic members stay in the group throughout. An empty group takes the
+ * protocol of its next member.
+ * @see Kafka's `GroupMetadataManager.convertToConsumerGroup`, `convertToClassicGroup`, KIP-848
  */
 
-import { ClassicGroup, CONSUMER } from './classic/classic-group.ts';
+import { ClassicGroup, CONSUMER_PROTOCOL_TYPE } from './classic/classic-group.ts';
 import { ClassicMember } from './classic/classic-member.ts';
 import type { Assignment } from './consumer/assignment.ts';
 import { withEpoch } from './consumer/assignment.ts';
 import type { ConsumerContext } from './consumer/consumer-context.ts';
+import { groupNotFoundError } from './consumer/consumer-errors.ts';
 import { ConsumerGroup } from './consumer/consumer-group.ts';
 import type { ConsumerMember } from './consumer/consumer-member.ts';
-import { newMember } from './consumer/consumer-member.ts';
-import { groupNotFound } from './consumer/consumer-refusals.ts';
-import { consumerGroupRecords, consumerGroupTombstones } from './consumer/member-records.ts';
-import { subscribedTopics } from './consumer/subscriptions.ts';
+import { createMember } from './consumer/consumer-member.ts';
+import { createConsumerGroupRecords, createConsumerGroupTombstones } from './consumer/member-records.ts';
+import { computeSubscribedTopics } from './consumer/subscriptions.ts';
 import type { TopicImage } from './consumer/topic-image.ts';
 import { readEmbeddedAssignment, readSubscription, writeEmbeddedAssignment } from './embedded-protocol.ts';
-import { assignmentsOf, groupRecordOf } from './group-records.ts';
-import type { Draft } from './group-turn.ts';
-import { GroupRefusal } from './group-turn.ts';
+import { createGroupMetadataRecord, getMemberAssignments } from './group-records.ts';
+import type { GroupResultDraft } from './group-result.ts';
+import { GroupError } from './group-result.ts';
 
-/** The consumer group that a heartbeat is for. One that joins may make it, or make it of a classic group. */
-export function consumerGroupFor(
+/** Returns the consumer group for a heartbeat. A joining member can create the group or upgrade a classic group. */
+export function getOrMaybeCreateConsumerGroup(
   context: ConsumerContext,
   {
     groupId,
     isJoining,
     draft,
-  }: { readonly groupId: string; readonly isJoining: boolean; readonly draft: Draft },
-): ConsumerGroup | GroupRefusal {
+  }: { readonly groupId: string; readonly isJoining: boolean; readonly draft: GroupResultDraft },
+): ConsumerGroup | GroupError {
   const group = context.groups.get(groupId);
   if (group === undefined)
-    return isJoining ? new ConsumerGroup(groupId) : groupNotFound(`Consumer group ${groupId} not found.`);
+    return isJoining
+      ? new ConsumerGroup(groupId)
+      : groupNotFoundError(`Consumer group ${groupId} not found.`);
   if (group.type === 'consumer') return group;
-  if (!isJoining) return groupNotFound(`Group ${groupId} is not a consumer group.`);
-  if (!group.isIn('Empty')) return refuseUpgrade(context, group) ?? upgrade(context, group, draft);
+  if (!isJoining) return groupNotFoundError(`Group ${groupId} is not a consumer group.`);
+  if (!group.isInState('Empty'))
+    return validateOnlineUpgrade(context, group) ?? convertToConsumerGroup(context, group, draft);
   draft.add({ kind: 'group', group: groupId, value: null });
-  draft.afterwards(() => context.rebalance.bury(group, 'REBALANCE_IN_PROGRESS'));
+  draft.afterAppend(() => context.rebalance.closeGroup(group, 'REBALANCE_IN_PROGRESS'));
   return new ConsumerGroup(groupId);
 }
 
-function refuseUpgrade({ config }: ConsumerContext, group: ClassicGroup): GroupRefusal | undefined {
-  const cannot = (reason: string) =>
-    groupNotFound(`Cannot upgrade classic group ${group.groupId} to consumer group because ${reason}.`);
+function validateOnlineUpgrade({ config }: ConsumerContext, group: ClassicGroup): GroupError | undefined {
+  const upgradeError = (reason: string) =>
+    groupNotFoundError(`Cannot upgrade classic group ${group.groupId} to consumer group because ${reason}.`);
   const { migrationPolicy, maxSize } = config;
   if (migrationPolicy !== 'bidirectional' && migrationPolicy !== 'upgrade')
-    return cannot('online upgrade is disabled');
-  if (group.protocolType !== CONSUMER) return cannot('the group does not use the consumer embedded protocol');
-  if (group.members.size > maxSize) return cannot('the group size exceeds the consumer group maximum size');
+    return upgradeError('online upgrade is disabled');
+  if (group.protocolType !== CONSUMER_PROTOCOL_TYPE)
+    return upgradeError('the group does not use the consumer embedded protocol');
+  if (group.members.size > maxSize)
+    return upgradeError('the group size exceeds the consumer group maximum size');
   return undefined;
 }
 
-/** The classic group as a consumer group. Whoever waits in the classic one is sent to rejoin. */
-function upgrade(
+/** Converts a classic group to a consumer group. Pending requests fail with REBALANCE_IN_PROGRESS. */
+function convertToConsumerGroup(
   context: ConsumerContext,
   classic: ClassicGroup,
-  draft: Draft,
-): ConsumerGroup | GroupRefusal {
+  draft: GroupResultDraft,
+): ConsumerGroup | GroupError {
   const { groupId } = classic;
-  // As in Kafka also when the group turns out to be one that cannot be converted.
-  context.rebalance.sendAway(classic, 'REBALANCE_IN_PROGRESS');
+  // As in Kafka, this happens even if the conversion then fails.
+  context.rebalance.failPendingRequests(classic, 'REBALANCE_IN_PROGRESS');
   const group = new ConsumerGroup(groupId);
   group.groupEpoch = classic.generationId;
   group.assignmentEpoch = classic.generationId;
-  for (const member of classic.inOrder()) {
+  for (const member of classic.orderedMembers()) {
     const converted = convertMember(context.topics, classic, member);
-    if (converted instanceof GroupRefusal) return converted;
+    if (converted instanceof GroupError) return converted;
     group.setTarget(member.memberId, converted.target);
     group.putMember(converted.member);
   }
-  group.metadataHash = context.hashes.ofGroup(subscribedTopics(group.members.values(), new Map()).keys());
-  draft.add({ kind: 'group', group: groupId, value: null }, ...consumerGroupRecords(group));
-  draft.afterwards(() => {
-    context.rebalance.bury(classic, 'REBALANCE_IN_PROGRESS');
+  group.metadataHash = context.hashes.computeGroupHash(
+    computeSubscribedTopics(group.members.values(), new Map()).keys(),
+  );
+  draft.add({ kind: 'group', group: groupId, value: null }, ...createConsumerGroupRecords(group));
+  draft.afterAppend(() => {
+    context.rebalance.closeGroup(classic, 'REBALANCE_IN_PROGRESS');
     for (const { memberId, sessionTimeoutMs } of classic.members.values()) {
-      context.timers.startSession({ groupId, memberId }, sessionTimeoutMs);
+      context.timers.scheduleSessionTimeout({ groupId, memberId }, sessionTimeoutMs);
     }
   });
   return group;
@@ -85,18 +93,18 @@ function convertMember(
   topics: TopicImage,
   group: ClassicGroup,
   classic: ClassicMember,
-): { readonly member: ConsumerMember; readonly target: Assignment } | GroupRefusal {
-  // A group that has never had a generation has chosen no protocol yet: Kafka fails here, too.
-  if (group.protocolName === null) return new GroupRefusal('UNKNOWN_SERVER_ERROR');
-  const cannot = (reason: string) =>
-    groupNotFound(`Cannot upgrade classic group ${group.groupId} to consumer group because ${reason}.`);
-  const subscription = readSubscription(classic.metadataOf(group.protocolName));
+): { readonly member: ConsumerMember; readonly target: Assignment } | GroupError {
+  // No protocol is selected before the first generation. Kafka also fails here.
+  if (group.protocolName === null) return new GroupError('UNKNOWN_SERVER_ERROR');
+  const upgradeError = (reason: string) =>
+    groupNotFoundError(`Cannot upgrade classic group ${group.groupId} to consumer group because ${reason}.`);
+  const subscription = readSubscription(classic.getMetadata(group.protocolName));
   const isUnassigned = classic.assignment.length === 0;
   const assignment = isUnassigned ? undefined : readEmbeddedAssignment(classic.assignment);
   if (subscription === undefined || (assignment === undefined && !isUnassigned))
-    return cannot('the embedded consumer protocol is malformed');
+    return upgradeError('the embedded consumer protocol is malformed');
   if (assignment?.userData != null && assignment.userData.length > 0) {
-    return cannot(
+    return upgradeError(
       'an unsupported custom assignor is in use. Please refer to the documentation or switch to a default assignor before re-attempting the upgrade',
     );
   }
@@ -108,7 +116,7 @@ function convertMember(
   );
   const { memberId, groupInstanceId, clientId, clientHost, rebalanceTimeoutMs } = classic;
   const member: ConsumerMember = {
-    ...newMember(memberId),
+    ...createMember(memberId),
     memberEpoch: group.generationId,
     previousMemberEpoch: group.generationId,
     instanceId: groupInstanceId,
@@ -123,27 +131,30 @@ function convertMember(
   return { member, target };
 }
 
-/** When these members are gone, are those that remain all of the classic protocol, and may they be a classic group? */
+/**
+ * Returns true if only classic members remain without `leaving`, and the migration policy and size limit allow a
+ * downgrade.
+ */
 export function canDowngrade(
   context: ConsumerContext,
   group: ConsumerGroup,
   leaving: readonly ConsumerMember[],
 ): boolean {
   const remaining = [...group.members.values()].filter((member) => !leaving.includes(member));
-  return remaining.length > 0 && mayBeClassic(context, remaining, remaining.length);
+  return remaining.length > 0 && isDowngradeAllowed(context, remaining, remaining.length);
 }
 
-/** As `canDowngrade`, when a member of the classic protocol takes the place of `replaced`. */
+/** Like `canDowngrade`, for a classic member that takes over from the static member `replaced`. */
 export function canDowngradeReplacing(
   context: ConsumerContext,
   group: ConsumerGroup,
   replaced: ConsumerMember,
 ): boolean {
   const others = [...group.members.values()].filter((member) => member !== replaced);
-  return replaced.classic === null && mayBeClassic(context, others, group.members.size);
+  return replaced.classic === null && isDowngradeAllowed(context, others, group.members.size);
 }
 
-function mayBeClassic(
+function isDowngradeAllowed(
   { config, classicMaxSize }: ConsumerContext,
   members: readonly ConsumerMember[],
   size: number,
@@ -153,34 +164,41 @@ function mayBeClassic(
   return isAllowed && size <= classicMaxSize && members.every(({ classic }) => classic !== null);
 }
 
-export interface Downgrade {
-  readonly draft: Draft;
+export interface DowngradeOptions {
+  readonly draft: GroupResultDraft;
   readonly leaving: readonly ConsumerMember[];
-  /** A static member of the classic protocol that takes the place of the last one of the consumer protocol. */
+  /** A static classic member that replaces the last consumer protocol member. */
   readonly joining?: { readonly member: ConsumerMember; readonly replacedId: string };
-  /** Undefined: everybody has what it shall have. */
+  /** Undefined if the assignment is up to date and no rebalance is needed. */
   readonly rebalanceReason?: string;
 }
 
-/** The consumer group goes, and a classic one with those that remain takes its place. */
-export function downgrade(context: ConsumerContext, group: ConsumerGroup, options: Downgrade): void {
+/** Replaces a consumer group with a classic group of its remaining members. */
+export function convertToClassicGroup(
+  context: ConsumerContext,
+  group: ConsumerGroup,
+  options: DowngradeOptions,
+): void {
   const { draft, leaving, joining, rebalanceReason } = options;
   const { groupId } = group;
-  const gone = new Set([...leaving.map(({ memberId }) => memberId), joining?.replacedId]);
-  const remaining = group.inOrder().filter(({ memberId }) => !gone.has(memberId));
+  const removedIds = new Set([...leaving.map(({ memberId }) => memberId), joining?.replacedId]);
+  const remaining = group.orderedMembers().filter(({ memberId }) => !removedIds.has(memberId));
   if (joining !== undefined) remaining.push(joining.member);
-  const classic = classicGroupOf(context, group, remaining);
+  const classic = toClassicGroup(context, group, remaining);
   const renamed = joining && { from: joining.replacedId, to: joining.member.memberId };
-  draft.add(...consumerGroupTombstones(group, renamed), groupRecordOf(classic, assignmentsOf(classic)));
-  draft.afterwards(() => {
-    for (const memberId of group.members.keys()) context.timers.forget({ groupId, memberId });
+  draft.add(
+    ...createConsumerGroupTombstones(group, renamed),
+    createGroupMetadataRecord(classic, getMemberAssignments(classic)),
+  );
+  draft.afterAppend(() => {
+    for (const memberId of group.members.keys()) context.timers.cancelTimeouts({ groupId, memberId });
     context.groups.put(classic);
     for (const member of classic.members.values()) context.rebalance.refreshSession(classic, member);
-    if (rebalanceReason !== undefined) context.rebalance.prepareOrContinue(classic, rebalanceReason);
+    if (rebalanceReason !== undefined) context.rebalance.prepareOrCompleteJoin(classic, rebalanceReason);
   });
 }
 
-function classicGroupOf(
+function toClassicGroup(
   { clock, topics }: ConsumerContext,
   group: ConsumerGroup,
   members: readonly ConsumerMember[],
@@ -199,21 +217,21 @@ function classicGroupOf(
       sessionTimeoutMs: member.classic?.sessionTimeoutMs ?? 0,
       protocols: member.classic?.supportedProtocols ?? [],
     });
-    classic.add(converted, CONSUMER);
+    classic.add(converted, CONSUMER_PROTOCOL_TYPE);
   }
   classic.protocolName = classic.selectProtocol();
-  classic.subscribedTopics = classic.readSubscribedTopics();
+  classic.subscribedTopics = classic.computeSubscribedTopics();
   for (const member of members) {
     const converted = classic.members.get(member.memberId);
     if (converted === undefined) continue;
-    const target = group.targetOf(member);
-    converted.assignment = embeddedAssignmentOf(topics, target, converted.metadataOf(classic.protocolName));
+    const target = group.getTargetAssignment(member);
+    converted.assignment = toEmbeddedAssignment(topics, target, converted.getMetadata(classic.protocolName));
   }
   return classic;
 }
 
-/** The target as a classic consumer reads it, in the version in which it wrote `subscription`. Topics that are gone are left out. */
-export function embeddedAssignmentOf(topics: TopicImage, target: Assignment, subscription: Buffer): Buffer {
+/** Serialises an assignment for a classic consumer, in the version of its `subscription`. Omits deleted topics. */
+export function toEmbeddedAssignment(topics: TopicImage, target: Assignment, subscription: Buffer): Buffer {
   const assigned = [...target].flatMap(([topicId, partitions]) => {
     const topic = topics.byId(topicId)?.name;
     return topic === undefined ? [] : [{ topic, partitions: [...partitions] }];

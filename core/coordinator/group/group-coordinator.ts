@@ -1,50 +1,50 @@
-/**
- * The group coordinator: classic groups, consumer groups and offsets, over all partitions of __consumer_offsets that this broker leads.
- * Called by the broker's handlers; errors come back as names, never thrown. (source: GroupCoordinatorService)
- */
 import type { Clock } from '#core/base/clock.ts';
 import { coordinatorPartition } from '#core/base/java-hash.ts';
 import type { Random } from '#core/base/random.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { EventBus } from '#core/observe/event-bus.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
-import type { Outcome } from '../runtime/coordinator-runtime.ts';
+import type { CoordinatorLog } from '../runtime/coordinator-log.ts';
+import type { CoordinatorOutcome } from '../runtime/coordinator-runtime.ts';
 import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
-import type { CoordinatorLog } from '../runtime/partition-writer.ts';
-import { joinRefusal } from './classic/classic-group.ts';
-import { syncRefusal } from './classic/classic-rebalance.ts';
-import { knownConsumerGroup } from './consumer/consumer-departure.ts';
-import { heartbeat } from './consumer/consumer-heartbeat.ts';
-import type { ConsumerHeartbeatRequest, HeartbeatOutcome } from './consumer/consumer-requests.ts';
+import { joinErrorResponse } from './classic/classic-group.ts';
+import { syncErrorResponse } from './classic/classic-rebalance.ts';
+import { heartbeatGroup, joinGroup, leaveGroup, syncGroup } from './classic-request-routing.ts';
+import { processConsumerHeartbeat } from './consumer/consumer-heartbeat.ts';
+import { findConsumerGroup } from './consumer/consumer-leave.ts';
+import type { ConsumerHeartbeatRequest, ConsumerHeartbeatResult } from './consumer/consumer-requests.ts';
 import type { TopicImage } from './consumer/topic-image.ts';
 import { TopicVersions } from './consumer/topic-versions.ts';
 import type { ConsumerGroupDescription } from './group-descriptions.ts';
-import { describeClassicGroup, describeConsumerGroup, listGroup } from './group-descriptions.ts';
-import { heartbeatGroup, joinGroup, leaveGroup, syncGroup } from './group-protocols.ts';
+import { describeClassicGroup, describeConsumerGroup, toGroupListing } from './group-descriptions.ts';
 import type { GroupRecord } from './group-records.ts';
 import type {
   CommitRequest,
   CommittedOffset,
-  FetchRequest,
+  FetchOffsetsRequest,
   GroupDescription,
   GroupListing,
-  JoinAnswer,
+  JoinGroupResult,
   JoinRequest,
-  LeaveAnswer,
+  LeaveGroupResult,
   MemberIdentity,
   MemberToLeave,
   OffsetsMarker,
-  SyncAnswer,
+  SyncGroupResult,
   SyncRequest,
   TransactionalCommitRequest,
 } from './group-requests.ts';
+import { GroupError } from './group-result.ts';
 import type { GroupShardConfig } from './group-shard.ts';
 import { GroupShard } from './group-shard.ts';
-import { GroupRefusal } from './group-turn.ts';
 import type { CommitResult } from './offsets/offset-commits.ts';
-import { commitOffsets, committedOffsets, refuseFetch } from './offsets/offset-commits.ts';
-import type { OffsetDeletion } from './offsets/offset-deletion.ts';
-import { decideGroupDeletion, decideOffsetDeletion, topicTombstones } from './offsets/offset-deletion.ts';
+import { commitOffsets, fetchCommittedOffsets, validateOffsetFetch } from './offsets/offset-commits.ts';
+import type { OffsetDeletionResult } from './offsets/offset-deletion.ts';
+import {
+  createTopicTombstones,
+  prepareGroupDeletion,
+  prepareOffsetDeletion,
+} from './offsets/offset-deletion.ts';
 
 /** The internal topic of groups and offsets. */
 export const OFFSETS_TOPIC = '__consumer_offsets';
@@ -60,11 +60,16 @@ export interface GroupCoordinatorDeps {
   readonly bus: EventBus;
   readonly config: GroupCoordinatorConfig;
   readonly log: CoordinatorLog;
-  /** Partitions of __consumer_offsets: the topic's actual count. */
+  /** Returns the actual partition count of __consumer_offsets. */
   readonly partitionCount: () => number;
   readonly topics: TopicImage;
 }
 
+/**
+ * Manages classic groups, consumer groups and committed offsets for the __consumer_offsets partitions that this broker
+ * leads. Kafka errors are returned to the request handlers, not thrown.
+ * @see Kafka's `GroupCoordinatorService`
+ */
 export class GroupCoordinator {
   readonly #deps: GroupCoordinatorDeps;
   readonly #runtime: CoordinatorRuntime<GroupRecord, GroupShard>;
@@ -78,7 +83,7 @@ export class GroupCoordinator {
       bus: deps.bus,
       log: deps.log,
       topic: OFFSETS_TOPIC,
-      // Kafka's group coordinator writes sequence 0 into every batch, plain and transactional alike.
+      // Kafka's group coordinator writes sequence 0 in every batch, transactional or not.
       baseSequence: 0,
       createShard: ({ partition, timer }) =>
         new GroupShard({
@@ -89,7 +94,7 @@ export class GroupCoordinator {
           timer,
           topics: deps.topics,
           versions: this.#versions,
-          write: (decide) => this.#runtime.write(partition, decide),
+          write: (operation) => this.#runtime.write(partition, operation),
         }),
     });
   }
@@ -102,80 +107,84 @@ export class GroupCoordinator {
     this.#runtime.close();
   }
 
-  /** This broker leads a partition of __consumer_offsets; settles when it is loaded. */
+  /** Loads a __consumer_offsets partition that this broker now leads. Settles when loading ends. */
   onElection(partition: number, epoch: number): Promise<void> {
-    return this.#runtime.elect(partition, epoch);
+    return this.#runtime.onElection(partition, epoch);
   }
 
   onResignation(partition: number): void {
-    this.#runtime.resign(partition);
+    this.#runtime.onResignation(partition);
   }
 
   partitionFor(groupId: string): number {
     return coordinatorPartition(groupId, this.#deps.partitionCount());
   }
 
-  #read<A>(groupId: string, look: (shard: GroupShard) => A): Outcome<A> {
-    return this.#runtime.read(this.partitionFor(groupId), look);
+  #read<A>(groupId: string, operation: (shard: GroupShard) => A): CoordinatorOutcome<A> {
+    return this.#runtime.read(this.partitionFor(groupId), operation);
   }
 
-  /** Resolves when the member is let into a generation, or refused. */
-  join(request: JoinRequest): Promise<JoinAnswer> {
+  /** Handles JoinGroup. Resolves when the member joins a generation or is rejected. */
+  join(request: JoinRequest): Promise<JoinGroupResult> {
     const { groupId, memberId, sessionTimeoutMs } = request;
     const { minSessionTimeoutMs, maxSessionTimeoutMs } = this.#deps.config;
-    if (groupId === '') return Promise.resolve(joinRefusal('INVALID_GROUP_ID', memberId));
+    if (groupId === '') return Promise.resolve(joinErrorResponse('INVALID_GROUP_ID', memberId));
     if (sessionTimeoutMs < minSessionTimeoutMs || sessionTimeoutMs > maxSessionTimeoutMs) {
-      return Promise.resolve(joinRefusal('INVALID_SESSION_TIMEOUT', memberId));
+      return Promise.resolve(joinErrorResponse('INVALID_SESSION_TIMEOUT', memberId));
     }
     return new Promise((resolve) => {
       const { error } = this.#read(groupId, (shard) => joinGroup(shard, request, resolve));
-      if (error !== 'NONE') resolve(joinRefusal(error, ''));
+      if (error !== 'NONE') resolve(joinErrorResponse(error, ''));
     });
   }
 
-  /** Resolves when the leader has assigned, or the request is refused. */
-  sync(request: SyncRequest): Promise<SyncAnswer> {
-    if (request.groupId === '') return Promise.resolve(syncRefusal('INVALID_GROUP_ID'));
+  /** Handles SyncGroup. Resolves when the leader's assignment is available or the request is rejected. */
+  sync(request: SyncRequest): Promise<SyncGroupResult> {
+    if (request.groupId === '') return Promise.resolve(syncErrorResponse('INVALID_GROUP_ID'));
     return new Promise((resolve) => {
       const { error } = this.#read(request.groupId, (shard) => syncGroup(shard, request, resolve));
-      if (error !== 'NONE') resolve(syncRefusal(error));
+      if (error !== 'NONE') resolve(syncErrorResponse(error));
     });
   }
 
   heartbeat(groupId: string, identity: MemberIdentity): ErrorName {
     if (groupId === '') return 'INVALID_GROUP_ID';
     const outcome = this.#read(groupId, (shard) => heartbeatGroup(shard, groupId, identity));
-    if (outcome.error === 'NONE') return outcome.answer;
-    // A group that is still being read cannot have lost its member: it may go on.
+    if (outcome.error === 'NONE') return outcome.response;
+    // A member cannot expire while its group is loading, so the heartbeat succeeds.
     return outcome.error === 'COORDINATOR_LOAD_IN_PROGRESS' ? 'NONE' : outcome.error;
   }
 
-  leave(groupId: string, members: readonly MemberToLeave[]): LeaveAnswer {
+  leave(groupId: string, members: readonly MemberToLeave[]): LeaveGroupResult {
     if (groupId === '') return { error: 'INVALID_GROUP_ID', members: [] };
     const outcome = this.#read(groupId, (shard) => leaveGroup(shard, groupId, members));
-    return outcome.error === 'NONE' ? outcome.answer : { error: outcome.error, members: [] };
+    return outcome.error === 'NONE' ? outcome.response : { error: outcome.error, members: [] };
   }
 
-  /** The heartbeat of a member of the consumer protocol; the request's form has been checked (KIP-848). */
-  consumerHeartbeat(request: ConsumerHeartbeatRequest): HeartbeatOutcome {
+  /** Handles ConsumerGroupHeartbeat (KIP-848). The caller must have validated the request's fields. */
+  consumerHeartbeat(request: ConsumerHeartbeatRequest): ConsumerHeartbeatResult {
     const { groupId, memberId } = request;
     const outcome = this.#read(groupId, (shard) =>
-      shard.run(groupId, `member ${memberId} sent a heartbeat`, () => heartbeat(shard.consumer, request)),
+      shard.run(groupId, `member ${memberId} sent a heartbeat`, () =>
+        processConsumerHeartbeat(shard.consumer, request),
+      ),
     );
-    if (outcome.error !== 'NONE') return new GroupRefusal(outcome.error);
-    return outcome.answer.error === 'NONE' ? outcome.answer.answer : new GroupRefusal(outcome.answer.error);
+    if (outcome.error !== 'NONE') return new GroupError(outcome.error);
+    return outcome.response.error === 'NONE'
+      ? outcome.response.response
+      : new GroupError(outcome.response.error);
   }
 
-  /** One result an offset, in order. */
+  /** Commits offsets. Returns one result per offset, in request order. */
   commitOffsets(request: CommitRequest): readonly CommitResult[] {
     return commitOffsets(this.#commitContext(request.groupId), request);
   }
 
-  /** As `commitOffsets`, in a transactional batch: visible when the transaction's marker says so. */
+  /** Commits offsets in a transactional batch. They become visible when the COMMIT marker is written. */
   commitTransactionalOffsets(request: TransactionalCommitRequest): readonly CommitResult[] {
     return commitOffsets(this.#commitContext(request.groupId), {
       ...request,
-      knowsMemberEpochs: true,
+      supportsMemberEpochs: true,
       retentionMs: -1,
       transaction: request,
     });
@@ -192,20 +201,26 @@ export class GroupCoordinator {
     };
   }
 
-  /** What the group has committed. A group that does not exist has committed nothing. */
-  fetchOffsets(request: FetchRequest): {
+  /** Returns a group's committed offsets. An unknown group is treated as having none. */
+  fetchOffsets(request: FetchOffsetsRequest): {
     readonly error: ErrorName;
     readonly offsets: readonly CommittedOffset[];
   } {
     const { groupId } = request;
     const outcome = this.#read(groupId, (shard) => {
-      const error = refuseFetch(shard.groups.get(groupId), request);
-      return { error, offsets: error === 'NONE' ? committedOffsets(shard.offsets, groupId, request) : [] };
+      const error = validateOffsetFetch(shard.groups.get(groupId), request);
+      return {
+        error,
+        offsets: error === 'NONE' ? fetchCommittedOffsets(shard.offsets, groupId, request) : [],
+      };
     });
-    return outcome.error === 'NONE' ? outcome.answer : { error: outcome.error, offsets: [] };
+    return outcome.error === 'NONE' ? outcome.response : { error: outcome.error, offsets: [] };
   }
 
-  /** Writes a marker into a partition of __consumer_offsets and ends the transaction's pending offsets in the same step. */
+  /**
+   * Writes a marker to a __consumer_offsets partition and atomically commits or discards the transaction's pending
+   * offsets.
+   */
   completeTransaction(marker: OffsetsMarker): ErrorName {
     const { partition, producerId, producerEpoch, coordinatorEpoch, isCommit, transactionVersion } = marker;
     return this.#runtime.writeMarker(
@@ -215,26 +230,32 @@ export class GroupCoordinator {
     ).error;
   }
 
-  /** Deletes committed offsets, but not those of topics that a member of the group reads. */
-  deleteOffsets(groupId: string, partitions: readonly TopicPartition[]): OffsetDeletion {
+  /** Deletes committed offsets, except those of topics that the group subscribes to. */
+  deleteOffsets(groupId: string, partitions: readonly TopicPartition[]): OffsetDeletionResult {
     if (groupId === '') return { error: 'INVALID_GROUP_ID', errors: [] };
     const outcome = this.#runtime.write(this.partitionFor(groupId), (shard) =>
-      decideOffsetDeletion(shard, groupId, partitions),
+      prepareOffsetDeletion(shard, groupId, partitions),
     );
-    return outcome.error === 'NONE' ? outcome.answer : { error: outcome.error, errors: [] };
+    return outcome.error === 'NONE' ? outcome.response : { error: outcome.error, errors: [] };
   }
 
-  /** A topic was deleted: no group keeps offsets for it. (source: GroupCoordinatorService.onMetadataUpdate) */
+  /**
+   * Deletes every group's offsets for a deleted topic.
+   * @see Kafka's `GroupCoordinatorService.onMetadataUpdate`
+   */
   onTopicDeleted(topic: string, topicId: string): void {
     for (const partition of this.#runtime.partitions()) {
       const deleted = { topic, topicId };
-      this.#runtime.write(partition, (shard) => ({ records: topicTombstones(shard, deleted), answer: null }));
+      this.#runtime.write(partition, (shard) => ({
+        records: createTopicTombstones(shard, deleted),
+        response: null,
+      }));
     }
-    for (const { consumer } of this.#runtime.shards()) consumer.hashes.forget(topicId);
+    for (const { consumer } of this.#runtime.shards()) consumer.hashes.evict(topicId);
     this.#onTopicChanged(topic, { isNewTopic: false });
   }
 
-  /** A topic has partitions that it did not have before. */
+  /** Marks the metadata of subscribed groups as stale after a topic is created or expanded. */
   onPartitionsAdded(topic: string, options: { readonly isNewTopic: boolean }): void {
     this.#onTopicChanged(topic, options);
   }
@@ -244,7 +265,10 @@ export class GroupCoordinator {
     for (const shard of this.#runtime.shards()) shard.onTopicChanged(topic);
   }
 
-  /** Undefined with NONE: there is no such group. A consumer group is none; `isOther` tells. */
+  /**
+   * Describes a classic group. If there is none with this ID, returns NONE without a group, and sets `isConsumerGroup`
+   * if a consumer group has the ID.
+   */
   describe(groupId: string): {
     readonly error: ErrorName;
     readonly group: GroupDescription | undefined;
@@ -252,36 +276,40 @@ export class GroupCoordinator {
   } {
     const outcome = this.#read(groupId, (shard) => shard.groups.get(groupId));
     if (outcome.error !== 'NONE') return { error: outcome.error, group: undefined };
-    const group = outcome.answer;
+    const group = outcome.response;
     if (group?.type !== 'classic') return { error: 'NONE', group: undefined, isOther: group !== undefined };
     return { error: 'NONE', group: describeClassicGroup(group) };
   }
 
-  /** A group of the consumer protocol, or why it cannot be described. */
-  describeConsumer(groupId: string): ConsumerGroupDescription | GroupRefusal {
-    if (groupId === '') return new GroupRefusal('INVALID_GROUP_ID');
+  /** Describes a consumer group, or returns an error. */
+  describeConsumerGroup(groupId: string): ConsumerGroupDescription | GroupError {
+    if (groupId === '') return new GroupError('INVALID_GROUP_ID');
     const { topics, config } = this.#deps;
     const outcome = this.#read(groupId, ({ consumer }) => {
-      const group = knownConsumerGroup(consumer, groupId);
-      if (group instanceof GroupRefusal) return group;
+      const group = findConsumerGroup(consumer, groupId);
+      if (group instanceof GroupError) return group;
       return describeConsumerGroup(group, topics, config.consumer.assignors[0] ?? '');
     });
-    return outcome.error === 'NONE' ? outcome.answer : new GroupRefusal(outcome.error);
+    return outcome.error === 'NONE' ? outcome.response : new GroupError(outcome.error);
   }
 
-  /** Every group of the loaded partitions. `error` is COORDINATOR_LOAD_IN_PROGRESS while some are still being read. */
+  /**
+   * Lists the groups of all loaded partitions. `error` is COORDINATOR_LOAD_IN_PROGRESS while any partition is loading.
+   */
   list(): { readonly error: ErrorName; readonly groups: readonly GroupListing[] } {
     if (!this.#runtime.isStarted) return { error: 'COORDINATOR_NOT_AVAILABLE', groups: [] };
-    const groups = [...this.#runtime.shards()].flatMap((shard) => [...shard.groups.all()].map(listGroup));
+    const groups = [...this.#runtime.shards()].flatMap((shard) =>
+      [...shard.groups.all()].map(toGroupListing),
+    );
     return { error: this.#runtime.isLoading ? 'COORDINATOR_LOAD_IN_PROGRESS' : 'NONE', groups };
   }
 
   /** Deletes an empty group with its offsets. */
   delete(groupId: string): ErrorName {
     const outcome = this.#read(groupId, (shard) =>
-      shard.run(groupId, 'the group was deleted', () => decideGroupDeletion(shard, groupId)),
+      shard.run(groupId, 'the group was deleted', () => prepareGroupDeletion(shard, groupId)),
     );
     if (outcome.error !== 'NONE') return outcome.error;
-    return outcome.answer.error === 'NONE' ? outcome.answer.answer : outcome.answer.error;
+    return outcome.response.error === 'NONE' ? outcome.response.response : outcome.response.error;
   }
 }

@@ -1,17 +1,17 @@
-/** Groups as DescribeGroups, ConsumerGroupDescribe and ListGroups show them. */
+/** Builds the results of DescribeGroups, ConsumerGroupDescribe and ListGroups. */
 
 import type { ClassicGroup } from './classic/classic-group.ts';
-import { CONSUMER } from './classic/classic-group.ts';
+import { CONSUMER_PROTOCOL_TYPE } from './classic/classic-group.ts';
 import type { TopicPartitions } from './consumer/assignment.ts';
-import { NO_PARTITIONS, orderedEpochs, topicPartitionsOf } from './consumer/assignment.ts';
+import { EMPTY_ASSIGNMENT, toOrderedPartitionEpochs, toTopicPartitions } from './consumer/assignment.ts';
 import type { ConsumerGroup } from './consumer/consumer-group.ts';
 import type { ConsumerMember } from './consumer/consumer-member.ts';
-import { namesInOrder, preferredAssignor } from './consumer/subscriptions.ts';
+import { computePreferredAssignor, orderTopicNames } from './consumer/subscriptions.ts';
 import type { TopicImage } from './consumer/topic-image.ts';
 import type { GroupDescription, GroupListing } from './group-requests.ts';
 import type { Group } from './group-table.ts';
 
-/** Partitions of a topic that exists. */
+/** Partitions of one topic, with its ID and name. */
 export interface NamedPartitions {
   readonly topicId: string;
   readonly topicName: string;
@@ -24,7 +24,7 @@ export interface ConsumerMemberDescription
     'memberId' | 'instanceId' | 'rackId' | 'memberEpoch' | 'clientId' | 'clientHost' | 'subscribedTopicRegex'
   > {
   readonly subscribedTopicNames: readonly string[];
-  /** What it has, and what it still has to give up. */
+  /** Assigned partitions, including those pending revocation. */
   readonly assignment: readonly NamedPartitions[];
   readonly targetAssignment: readonly NamedPartitions[];
   readonly isClassic: boolean;
@@ -39,25 +39,29 @@ export interface ConsumerGroupDescription {
   readonly members: readonly ConsumerMemberDescription[];
 }
 
+/** Describes a classic group. The protocol and member metadata are empty unless the group is Stable. */
 export function describeClassicGroup(group: ClassicGroup): GroupDescription {
-  const isStable = group.isIn('Stable');
+  const isStable = group.isInState('Stable');
   return {
     groupId: group.groupId,
     state: group.state,
     protocolType: group.protocolType ?? '',
     protocol: isStable ? (group.protocolName ?? '') : '',
-    members: group.inOrder().map((member) => ({
+    members: group.orderedMembers().map((member) => ({
       memberId: member.memberId,
       groupInstanceId: member.groupInstanceId,
       clientId: member.clientId,
       clientHost: member.clientHost,
-      metadata: isStable ? member.metadataOf(group.protocolName) : Buffer.alloc(0),
+      metadata: isStable ? member.getMetadata(group.protocolName) : Buffer.alloc(0),
       assignment: member.assignment,
     })),
   };
 }
 
-/** source: ConsumerGroup.asDescribedGroup */
+/**
+ * Describes a consumer group with its current and target assignments.
+ * @see Kafka's `ConsumerGroup.asDescribedGroup`
+ */
 export function describeConsumerGroup(
   group: ConsumerGroup,
   topics: TopicImage,
@@ -69,8 +73,8 @@ export function describeConsumerGroup(
     state,
     groupEpoch,
     assignmentEpoch,
-    assignorName: preferredAssignor(group.members.values()) ?? defaultAssignor,
-    members: group.inOrder().map((member) => describeMember(group, member, topics)),
+    assignorName: computePreferredAssignor(group.members.values()) ?? defaultAssignor,
+    members: group.orderedMembers().map((member) => describeMember(group, member, topics)),
   };
 }
 
@@ -88,21 +92,21 @@ function describeMember(
     clientId,
     clientHost,
     subscribedTopicRegex,
-    subscribedTopicNames: namesInOrder(member.subscribedTopicNames),
-    assignment: namedPartitions(topics, [
-      ...orderedEpochs(member.assigned),
-      ...orderedEpochs(member.pendingRevocation),
+    subscribedTopicNames: orderTopicNames(member.subscribedTopicNames),
+    assignment: toNamedPartitions(topics, [
+      ...toOrderedPartitionEpochs(member.assigned),
+      ...toOrderedPartitionEpochs(member.pendingRevocation),
     ]),
-    targetAssignment: namedPartitions(
+    targetAssignment: toNamedPartitions(
       topics,
-      topicPartitionsOf(group.targets.get(memberId) ?? NO_PARTITIONS),
+      toTopicPartitions(group.targets.get(memberId) ?? EMPTY_ASSIGNMENT),
     ),
     isClassic: member.classic !== null,
   };
 }
 
-/** Of topics that exist. Partitions of a topic that stand in several places are put together. */
-function namedPartitions(topics: TopicImage, assigned: readonly TopicPartitions[]): NamedPartitions[] {
+/** Merges entries by topic and adds topic names. Omits deleted topics. */
+function toNamedPartitions(topics: TopicImage, assigned: readonly TopicPartitions[]): NamedPartitions[] {
   const partitions = new Map<string, number[]>();
   for (const { topicId, partitions: ids } of assigned) {
     partitions.set(topicId, [...(partitions.get(topicId) ?? []), ...ids]);
@@ -113,11 +117,12 @@ function namedPartitions(topics: TopicImage, assigned: readonly TopicPartitions[
   });
 }
 
-export function listGroup(group: Group): GroupListing {
+/** Returns a group's ListGroups entry. */
+export function toGroupListing(group: Group): GroupListing {
   const { groupId, type, state } = group;
   return {
     groupId,
-    protocolType: group.type === 'classic' ? (group.protocolType ?? '') : CONSUMER,
+    protocolType: group.type === 'classic' ? (group.protocolType ?? '') : CONSUMER_PROTOCOL_TYPE,
     state,
     type,
   };

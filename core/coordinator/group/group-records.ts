@@ -1,11 +1,14 @@
-/** Records of __consumer_offsets: an offset, a generation of a classic group, or a part of a consumer group. The key's version says which. */
-import { ByteReader } from '#core/protocol/reader.ts';
-import type { StoredOf } from '#core/protocol/schema/api.ts';
+/**
+ * Records of __consumer_offsets: offset commits, classic group metadata and consumer group state. The key version
+ * identifies the type.
+ */
+import { ByteReader } from '#core/protocol/byte-reader.ts';
+import type { StoredData } from '#core/protocol/schema/api.ts';
 import { decodeStored, encodeStored } from '#core/protocol/schema/codec.ts';
 import { GroupMetadataKey, GroupMetadataValue } from '#core/protocol/stored/group-metadata.ts';
 import { OffsetCommitKey, OffsetCommitValue } from '#core/protocol/stored/offset-commit.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
-import type { EncodedRecord } from '../runtime/shard.ts';
+import type { EncodedRecord } from '../runtime/coordinator-shard.ts';
 import type { ClassicGroup } from './classic/classic-group.ts';
 import type { ConsumerGroupRecord } from './consumer/consumer-group-records.ts';
 import { encodeConsumerGroupRecord } from './consumer/consumer-group-records.ts';
@@ -13,26 +16,26 @@ import { decodeConsumerGroupRecord } from './consumer/decode-consumer-group-reco
 
 const OFFSET_KEY_VERSION = 1;
 const GROUP_KEY_VERSION = 2;
-/** The last value version with an expiry of its own, from OffsetCommit v2 to v4. */
+/** The last value version with an expire timestamp, which OffsetCommit v2 to v4 can set. */
 const OFFSET_VALUE_WITH_EXPIRY = 1;
 const OFFSET_VALUE_VERSION = 4;
 const GROUP_VALUE_VERSION = 3;
 
-/** A committed offset as it is kept. */
+/** A committed offset and its metadata. */
 export interface OffsetEntry {
   readonly offset: number;
   readonly leaderEpoch: number;
   readonly metadata: string;
   readonly commitTimestampMs: number;
-  /** −1: the broker's retention applies. */
+  /** −1 if the broker's offset retention applies. */
   readonly expireTimestampMs: number;
-  /** Kafka's zero uuid when the commit did not say. */
+  /** The zero UUID if the commit had no topic ID. */
   readonly topicId: string;
 }
 
-export type GroupMetadata = StoredOf<typeof GroupMetadataValue>;
+export type GroupMetadata = StoredData<typeof GroupMetadataValue>;
 
-/** A null value is a tombstone. */
+/** A decoded __consumer_offsets record. A null value is a tombstone. */
 export type GroupRecord =
   | {
       readonly kind: 'offset';
@@ -44,6 +47,7 @@ export type GroupRecord =
   | { readonly kind: 'group'; readonly group: string; readonly value: GroupMetadata | null }
   | ConsumerGroupRecord;
 
+/** Serialises the key and value of a __consumer_offsets record. */
 export function encodeGroupRecord(record: GroupRecord): EncodedRecord {
   if (record.kind === 'group') {
     return {
@@ -70,7 +74,10 @@ function encodeOffset(entry: OffsetEntry): Buffer {
   });
 }
 
-/** Undefined for kinds of records this coordinator does not keep. @throws {DecodeError} when the bytes do not parse. */
+/**
+ * Decodes a __consumer_offsets record. Returns undefined for unsupported record types.
+ * @throws {DecodeError} If the key or value is malformed.
+ */
 export function decodeGroupRecord(key: Buffer, value: Buffer | null): GroupRecord | undefined {
   const kind = new ByteReader(key).int16();
   if (kind === GROUP_KEY_VERSION) {
@@ -98,13 +105,13 @@ function decodeOffset(bytes: Buffer): OffsetEntry {
   };
 }
 
-/** What each member has, as it stands. */
-export function assignmentsOf(group: ClassicGroup): ReadonlyMap<string, Buffer> {
+/** Returns the current assignments by member ID. */
+export function getMemberAssignments(group: ClassicGroup): ReadonlyMap<string, Buffer> {
   return new Map([...group.members.values()].map((member) => [member.memberId, member.assignment]));
 }
 
-/** A group to which nobody belongs yet: what is written when the first member asks to join. */
-export function emptyGroupRecord(group: string, nowMs: number): GroupRecord {
+/** Creates the metadata record of an empty group, which is written on the first JoinGroup. */
+export function createEmptyGroupRecord(group: string, nowMs: number): GroupRecord {
   const value = {
     protocolType: '',
     generation: 0,
@@ -116,8 +123,11 @@ export function emptyGroupRecord(group: string, nowMs: number): GroupRecord {
   return { kind: 'group', group, value };
 }
 
-/** The group as a record, with these assignments. */
-export function groupRecordOf(group: ClassicGroup, assignments: ReadonlyMap<string, Buffer>): GroupRecord {
+/** Creates the metadata record of a classic group with the given assignments. */
+export function createGroupMetadataRecord(
+  group: ClassicGroup,
+  assignments: ReadonlyMap<string, Buffer>,
+): GroupRecord {
   return {
     kind: 'group',
     group: group.groupId,
@@ -127,14 +137,14 @@ export function groupRecordOf(group: ClassicGroup, assignments: ReadonlyMap<stri
       protocol: group.protocolName,
       leader: group.leaderId,
       currentStateTimestamp: group.stateSinceMs,
-      members: group.inOrder().map((member) => ({
+      members: group.orderedMembers().map((member) => ({
         memberId: member.memberId,
         groupInstanceId: member.groupInstanceId,
         clientId: member.clientId,
         clientHost: member.clientHost,
         rebalanceTimeout: member.rebalanceTimeoutMs,
         sessionTimeout: member.sessionTimeoutMs,
-        subscription: member.metadataOf(group.protocolName),
+        subscription: member.getMetadata(group.protocolName),
         assignment: assignments.get(member.memberId) ?? Buffer.alloc(0),
       })),
     },

@@ -1,8 +1,8 @@
-/** What handlers ask of the group coordinator, and what they get: protocol versions are already resolved here. */
+/** Requests and responses of the group coordinator, independent of API version. */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 
-/** One way of assigning partitions that a member supports, with what it says about itself in it. */
+/** An assignment protocol that a member supports, with the member's metadata for it. */
 export interface MemberProtocol {
   readonly name: string;
   readonly metadata: Buffer;
@@ -10,23 +10,23 @@ export interface MemberProtocol {
 
 export interface JoinRequest {
   readonly groupId: string;
-  /** '' for a member that has none yet. */
+  /** Empty if the member has no ID yet. */
   readonly memberId: string;
   readonly groupInstanceId: string | null;
   readonly clientId: string;
-  /** As Kafka shows it, e.g. `/127.0.0.1`. */
+  /** In Kafka's format, e.g. `/127.0.0.1`. */
   readonly clientHost: string;
   readonly sessionTimeoutMs: number;
   readonly rebalanceTimeoutMs: number;
   readonly protocolType: string;
   readonly protocols: readonly MemberProtocol[];
-  /** v4 and later: a dynamic member must come back with the id it was given. */
+  /** True from v4: a new dynamic member must rejoin with the member ID that it receives. */
   readonly requiresKnownMemberId: boolean;
-  /** v9 and later: a static leader that rejoins is told to skip the assignment. */
+  /** True from v9: a rejoining static leader can be instructed to skip the assignment. */
   readonly supportsSkippingAssignment: boolean;
 }
 
-export interface JoinAnswer {
+export interface JoinGroupResult {
   readonly error: ErrorName;
   readonly generationId: number;
   readonly protocolType: string | null;
@@ -46,38 +46,37 @@ export interface SyncRequest {
   readonly generationId: number;
   readonly memberId: string;
   readonly groupInstanceId: string | null;
-  /** Null when the request's version has none. */
+  /** Null if the request version lacks the field. */
   readonly protocolType: string | null;
   readonly protocolName: string | null;
   readonly assignments: readonly { readonly memberId: string; readonly assignment: Buffer }[];
 }
 
-export interface SyncAnswer {
+export interface SyncGroupResult {
   readonly error: ErrorName;
   readonly protocolType: string | null;
   readonly protocolName: string | null;
   readonly assignment: Buffer;
 }
 
-/** Who says that it belongs to a generation. −1, '' and null mean "not said". */
+/** The member and generation in a request. −1, '' and null mean unspecified. */
 export interface MemberIdentity {
   readonly generationId: number;
   readonly memberId: string;
   readonly groupInstanceId: string | null;
 }
 
-/** '' with an instance id: whoever stands under it. */
+/** A member to remove. If `memberId` is empty, the instance ID alone identifies it. */
 export interface MemberToLeave {
   readonly memberId: string;
   readonly groupInstanceId: string | null;
 }
 
-export interface LeaveAnswer {
+export interface LeaveGroupResult {
   readonly error: ErrorName;
   readonly members: readonly (MemberToLeave & { readonly error: ErrorName })[];
 }
 
-/** An offset to commit. */
 export interface OffsetToCommit extends TopicPartition {
   readonly offset: number;
   readonly leaderEpoch: number;
@@ -87,8 +86,8 @@ export interface OffsetToCommit extends TopicPartition {
 export interface CommitRequest extends MemberIdentity {
   readonly groupId: string;
   /** OffsetCommit v9 and later: `generationId` may be a member epoch, and an unknown group is GROUP_ID_NOT_FOUND. */
-  readonly knowsMemberEpochs: boolean;
-  /** Milliseconds the offsets are to be kept, from OffsetCommit v2 to v4; −1 for the broker's retention. */
+  readonly supportsMemberEpochs: boolean;
+  /** Retention time from OffsetCommit v2 to v4; −1 to use the broker's offset retention. */
   readonly retentionMs: number;
   readonly offsets: readonly OffsetToCommit[];
 }
@@ -97,29 +96,29 @@ export interface TransactionalCommitRequest extends MemberIdentity {
   readonly groupId: string;
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** The partition's guard from the verification, when there was one. */
+  /** The partition's verification guard, if the transaction was verified. */
   readonly verificationGuard?: object | undefined;
   readonly offsets: readonly OffsetToCommit[];
 }
 
-/** A partition whose offset is asked for; with a topic id, only an offset of that topic counts. */
-export interface AskedPartition extends TopicPartition {
+/** A partition in an OffsetFetch request. If `topicId` is set, offsets committed for another topic ID are ignored. */
+export interface OffsetFetchPartition extends TopicPartition {
   readonly topicId?: string;
 }
 
-export interface FetchRequest {
+export interface FetchOffsetsRequest {
   readonly groupId: string;
-  /** Null for whoever is no member of a consumer group. */
+  /** Null if the client is not a consumer group member. */
   readonly memberId: string | null;
-  /** −1 for whoever is no member of a consumer group. */
+  /** −1 if the client is not a consumer group member. */
   readonly memberEpoch: number;
-  /** Null: everything that was committed. */
-  readonly partitions: readonly AskedPartition[] | null;
-  /** Pending offsets of transactions are refused. */
+  /** Null to fetch all committed offsets. */
+  readonly partitions: readonly OffsetFetchPartition[] | null;
+  /** If true, partitions with pending transactional offsets return UNSTABLE_OFFSET_COMMIT. */
   readonly requireStable: boolean;
 }
 
-/** What is known of a partition's committed offset. */
+/** The OffsetFetch result for one partition. */
 export interface CommittedOffset extends TopicPartition {
   readonly error: ErrorName;
   /** −1 when nothing was committed. */
@@ -128,7 +127,7 @@ export interface CommittedOffset extends TopicPartition {
   readonly metadata: string;
 }
 
-/** A marker on a partition of __consumer_offsets. */
+/** A transaction marker for a __consumer_offsets partition. */
 export interface OffsetsMarker {
   readonly partition: number;
   readonly producerId: number;

@@ -1,38 +1,41 @@
-/**
- * Groups and offsets of one partition of __consumer_offsets.
- *
- * Offsets and consumer groups change by replayed records alone. A classic group is loaded from its record; while it lives, the
- * members of a rebalance under way exist only in memory, as in Kafka: its record is written when a generation is assigned or the
- * group becomes empty.
- */
 import type { Clock } from '#core/base/clock.ts';
 import type { Random } from '#core/base/random.ts';
-import type { EventBus } from '#core/observe/event-bus.ts';
-import type { Outcome } from '../runtime/coordinator-runtime.ts';
-import type { RecordPlace, Shard, TransactionEnd, Turn } from '../runtime/shard.ts';
-import type { CoordinatorTimer } from '../runtime/timer.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
+import type { CoordinatorOutcome } from '../runtime/coordinator-runtime.ts';
+import type {
+  CoordinatorResult,
+  CoordinatorShard,
+  ReplayContext,
+  TransactionEnd,
+} from '../runtime/coordinator-shard.ts';
+import type { CoordinatorTimer } from '../runtime/coordinator-timer.ts';
 import { ClassicGroup } from './classic/classic-group.ts';
 import { ClassicMember } from './classic/classic-member.ts';
 import { ClassicMembership } from './classic/classic-membership.ts';
 import type { ClassicGroupConfig } from './classic/classic-rebalance.ts';
 import { ClassicRebalance } from './classic/classic-rebalance.ts';
 import type { ConsumerContext, ConsumerGroupConfig } from './consumer/consumer-context.ts';
-import { fenceByTimer } from './consumer/consumer-departure.ts';
 import type { ConsumerGroup } from './consumer/consumer-group.ts';
+import { fenceOnTimeout } from './consumer/consumer-leave.ts';
 import type { FenceMember } from './consumer/consumer-timers.ts';
 import { ConsumerTimers } from './consumer/consumer-timers.ts';
 import { MetadataHashes } from './consumer/metadata-hash.ts';
-import { RegexRefresh } from './consumer/regex-refresh.ts';
 import type { TopicImage } from './consumer/topic-image.ts';
+import { TopicRegexResolver } from './consumer/topic-regex-resolver.ts';
 import type { TopicVersions } from './consumer/topic-versions.ts';
 import type { GroupMetadata, GroupRecord } from './group-records.ts';
-import { assignmentsOf, decodeGroupRecord, encodeGroupRecord, groupRecordOf } from './group-records.ts';
+import {
+  createGroupMetadataRecord,
+  decodeGroupRecord,
+  encodeGroupRecord,
+  getMemberAssignments,
+} from './group-records.ts';
+import type { GroupResult } from './group-result.ts';
 import { GroupTable } from './group-table.ts';
-import type { GroupTurn } from './group-turn.ts';
-import { decideExpiry } from './offsets/offset-expiry.ts';
+import { prepareOffsetExpiry } from './offsets/offset-expiry.ts';
 import { OffsetStore } from './offsets/offset-store.ts';
 
-/** A write by a timer that the log refused is tried again after this time. */
+/** Delay before a failed timer-initiated write is retried. */
 const RETRY_MS = 500;
 
 export interface GroupShardConfig extends ClassicGroupConfig {
@@ -49,11 +52,17 @@ export interface GroupShardDeps {
   readonly timer: CoordinatorTimer;
   readonly topics: TopicImage;
   readonly versions: TopicVersions;
-  /** A write turn on this partition. */
-  readonly write: <A>(decide: () => Turn<GroupRecord, A>) => Outcome<A>;
+  /** Runs a write operation on this partition. */
+  readonly write: <A>(operation: () => CoordinatorResult<GroupRecord, A>) => CoordinatorOutcome<A>;
 }
 
-export class GroupShard implements Shard<GroupRecord> {
+/**
+ * The groups and offsets of one __consumer_offsets partition.
+ *
+ * Offsets and consumer groups change only by record replay. As in Kafka, a classic group is loaded from its record and
+ * then changes in memory; its record is written when a generation is assigned or the group becomes empty.
+ */
+export class GroupShard implements CoordinatorShard<GroupRecord> {
   readonly offsets = new OffsetStore();
   readonly groups = new GroupTable();
   readonly membership: ClassicMembership;
@@ -74,11 +83,14 @@ export class GroupShard implements Shard<GroupRecord> {
       random,
       config,
       rebalance: this.#rebalance,
-      store: (group) => this.#storeClassic(group, assignmentsOf(group)),
+      store: (group) => this.#storeClassic(group, getMemberAssignments(group)),
     });
     const hashes = new MetadataHashes(topics);
-    const write = (groupId: string, decide: () => GroupTurn<null>): void => {
-      this.#byTimer(`write ${groupId}`, () => this.run(groupId, 'its topics are known', decide).error);
+    const write = (groupId: string, operation: () => GroupResult<null>): void => {
+      this.#writeWithRetry(
+        `write ${groupId}`,
+        () => this.run(groupId, 'its topics are known', operation).error,
+      );
     };
     this.consumer = {
       clock,
@@ -89,32 +101,35 @@ export class GroupShard implements Shard<GroupRecord> {
       hashes,
       groups,
       timers: new ConsumerTimers(timer, (fence) => this.#fence(fence)),
-      regexes: new RegexRefresh({ clock, timer, topics, versions, hashes, groups, write }),
+      regexes: new TopicRegexResolver({ clock, timer, topics, versions, hashes, groups, write }),
       rebalance: this.#rebalance,
     };
   }
 
   #storeClassic(group: ClassicGroup, assignments: ReadonlyMap<string, Buffer>) {
-    return this.#deps.write(() => ({ records: [groupRecordOf(group, assignments)], answer: null })).error;
+    return this.#deps.write(() => ({
+      records: [createGroupMetadataRecord(group, assignments)],
+      response: null,
+    })).error;
   }
 
-  /** Decides about one group and writes what was decided. */
-  run<A>(groupId: string, reason: string, decide: () => GroupTurn<A>): Outcome<A> {
-    const before = stateOf(this.groups.consumer(groupId));
+  /** Runs a write operation for one group, then its deferred effects if the append succeeds. */
+  run<A>(groupId: string, reason: string, operation: () => GroupResult<A>): CoordinatorOutcome<A> {
+    const before = getGroupState(this.groups.getConsumerGroup(groupId));
     const outcome = this.#deps.write(() => {
-      const turn = decide();
-      return { records: turn.records, answer: turn };
+      const result = operation();
+      return { records: result.records, response: result };
     });
     if (outcome.error !== 'NONE') return outcome;
-    const { answer, afterwards } = outcome.answer;
-    this.#announce(groupId, before, reason);
-    for (const effect of afterwards) effect();
-    return { error: 'NONE', answer, baseOffset: outcome.baseOffset };
+    const { response, afterAppend: effects } = outcome.response;
+    this.#publishStateChange(groupId, before, reason);
+    for (const effect of effects) effect();
+    return { error: 'NONE', response, baseOffset: outcome.baseOffset };
   }
 
-  #announce(groupId: string, from: string, reason: string): void {
-    const group = this.groups.consumer(groupId);
-    const to = stateOf(group);
+  #publishStateChange(groupId: string, from: string, reason: string): void {
+    const group = this.groups.getConsumerGroup(groupId);
+    const to = getGroupState(group);
     if (from === to) return;
     const generation = group?.groupEpoch ?? -1;
     const members = group?.members.size ?? 0;
@@ -123,36 +138,37 @@ export class GroupShard implements Shard<GroupRecord> {
 
   #fence(fence: Parameters<FenceMember>[0]): void {
     const { groupId, memberId, reason } = fence;
-    this.#byTimer(
+    this.#writeWithRetry(
       `fence ${groupId} ${memberId}`,
       () =>
         this.run(groupId, `member ${memberId} was fenced: ${reason}`, () =>
-          fenceByTimer(this.consumer, fence),
+          fenceOnTimeout(this.consumer, fence),
         ).error,
     );
   }
 
-  /** Writes, and again later as long as the log refuses. */
-  #byTimer(name: string, write: () => Outcome<unknown>['error']): void {
-    if (write() !== 'NONE') this.#deps.timer.schedule(name, RETRY_MS, () => this.#byTimer(name, write));
+  /** Runs `write`, retrying on a timer until it succeeds. */
+  #writeWithRetry(name: string, write: () => CoordinatorOutcome<unknown>['error']): void {
+    if (write() !== 'NONE')
+      this.#deps.timer.schedule(name, RETRY_MS, () => this.#writeWithRetry(name, write));
   }
 
-  /** A member has shown that it lives by other means than a heartbeat. */
+  /** Restarts a member's session timeout after activity other than a heartbeat. */
   refreshSession(group: ClassicGroup, memberId: string): void {
     const member = group.members.get(memberId);
-    if (member !== undefined && group.isIn('Stable', 'PreparingRebalance'))
+    if (member !== undefined && group.isInState('Stable', 'PreparingRebalance'))
       this.#rebalance.refreshSession(group, member);
   }
 
-  /** The group is deleted: nobody waits for it any more. */
-  forgetTimers(group: ClassicGroup): void {
-    this.#rebalance.bury(group, 'COORDINATOR_NOT_AVAILABLE');
+  /** Cancels the timeouts and fails the pending requests of a deleted group. */
+  closeGroup(group: ClassicGroup): void {
+    this.#rebalance.closeGroup(group, 'COORDINATOR_NOT_AVAILABLE');
   }
 
-  /** A topic was made, changed or deleted: the groups that read it look at their topics again. */
+  /** Marks the metadata of subscribed groups as stale after a topic is created, changed or deleted. */
   onTopicChanged(topic: string): void {
     for (const group of this.groups.all()) {
-      if (group.type === 'consumer' && isReadBy(group, topic)) group.isMetadataStale = true;
+      if (group.type === 'consumer' && isSubscribedTo(group, topic)) group.isMetadataStale = true;
     }
   }
 
@@ -164,36 +180,39 @@ export class GroupShard implements Shard<GroupRecord> {
     return decodeGroupRecord(key, value);
   }
 
-  replay(record: GroupRecord, place: RecordPlace): void {
-    if (record.kind === 'offset') this.#replayOffset(record, place);
+  replay(record: GroupRecord, context: ReplayContext): void {
+    if (record.kind === 'offset') this.#replayOffset(record, context);
     else if (record.kind === 'group') this.#replayClassic(record.group, record.value);
     else this.groups.replay(record);
   }
 
-  /** What lives in memory knows more than its record. */
+  /**
+   * Replays classic group metadata. After loading, an existing group is kept, because its in-memory state is more
+   * complete.
+   */
   #replayClassic(groupId: string, value: GroupMetadata | null): void {
     if (value === null) this.groups.remove(groupId);
-    else if (!this.#isLoaded || this.groups.classic(groupId) === undefined)
-      this.groups.put(classicGroupOf(groupId, value));
+    else if (!this.#isLoaded || this.groups.getClassicGroup(groupId) === undefined)
+      this.groups.put(loadClassicGroup(groupId, value));
   }
 
-  #replayOffset(record: GroupRecord & { readonly kind: 'offset' }, place: RecordPlace): void {
+  #replayOffset(record: GroupRecord & { readonly kind: 'offset' }, context: ReplayContext): void {
     const { group, value } = record;
     if (value === null) {
       this.offsets.delete(group, record);
       return;
     }
-    this.groups.getOrNew(group, this.#deps.clock.nowMs());
-    if (place.producerId >= 0)
-      this.offsets.commitPending(place.producerId, group, record, value, place.offset);
-    else this.offsets.commit(group, record, value, place.offset);
+    this.groups.getOrCreate(group, this.#deps.clock.nowMs());
+    if (context.producerId >= 0)
+      this.offsets.commitPending(context.producerId, group, record, value, context.offset);
+    else this.offsets.commit(group, record, value, context.offset);
   }
 
   replayTransactionEnd(end: TransactionEnd): void {
     this.offsets.endTransaction(end.producerId, end.commit);
   }
 
-  /** Members get fresh sessions; a classic group that has become too large gets a chance to shrink. */
+  /** Starts session timeouts and offset expiration, and rebalances classic groups that exceed the maximum size. */
   onLoaded(): void {
     this.#isLoaded = true;
     for (const group of [...this.groups.all()]) {
@@ -206,16 +225,17 @@ export class GroupShard implements Shard<GroupRecord> {
   #resumeConsumer({ groupId, members }: ConsumerGroup): void {
     const { timers, config } = this.consumer;
     for (const { memberId, memberEpoch, state, rebalanceTimeoutMs } of members.values()) {
-      const place = { groupId, memberId };
-      timers.startSession(place, config.timesOf(groupId).sessionTimeoutMs);
-      if (state === 'UnrevokedPartitions') timers.startRebalance(place, memberEpoch, rebalanceTimeoutMs);
+      const context = { groupId, memberId };
+      timers.scheduleSessionTimeout(context, config.getTimings(groupId).sessionTimeoutMs);
+      if (state === 'UnrevokedPartitions')
+        timers.scheduleRebalanceTimeout(context, memberEpoch, rebalanceTimeoutMs);
     }
   }
 
   #resumeClassic(group: ClassicGroup): void {
     for (const member of group.members.values()) this.#rebalance.refreshSession(group, member);
     if (group.members.size > this.#deps.config.maxSize)
-      this.#rebalance.prepareOrContinue(group, 'the group is larger than is allowed');
+      this.#rebalance.prepareOrCompleteJoin(group, 'the group is larger than is allowed');
   }
 
   #scheduleExpiry(): void {
@@ -228,33 +248,33 @@ export class GroupShard implements Shard<GroupRecord> {
 
   #expireOffsets(): void {
     const { clock, config } = this.#deps;
-    const expired = decideExpiry(this, clock.nowMs(), config.offsetsRetentionMs);
+    const expired = prepareOffsetExpiry(this, clock.nowMs(), config.offsetsRetentionMs);
     if (expired.records.length === 0) return;
-    const { error } = this.#deps.write(() => ({ records: expired.records, answer: null }));
+    const { error } = this.#deps.write(() => ({ records: expired.records, response: null }));
     if (error === 'NONE')
-      for (const group of expired.groups) this.#rebalance.bury(group, 'COORDINATOR_NOT_AVAILABLE');
+      for (const group of expired.groups) this.#rebalance.closeGroup(group, 'COORDINATOR_NOT_AVAILABLE');
   }
 
-  /** Whoever waits here is sent to the new coordinator. */
+  /** Fails pending requests with NOT_COORDINATOR and drops all groups. */
   onUnloaded(): void {
     for (const group of this.groups.all()) {
-      if (group.type === 'classic') this.#rebalance.bury(group, 'NOT_COORDINATOR');
+      if (group.type === 'classic') this.#rebalance.closeGroup(group, 'NOT_COORDINATOR');
     }
     this.groups.clear();
   }
 }
 
-function stateOf(group: ConsumerGroup | undefined): string {
+function getGroupState(group: ConsumerGroup | undefined): string {
   return group?.state ?? 'Dead';
 }
 
-function isReadBy(group: ConsumerGroup, topic: string): boolean {
+function isSubscribedTo(group: ConsumerGroup, topic: string): boolean {
   for (const member of group.members.values()) if (member.subscribedTopicNames.has(topic)) return true;
   for (const { topics } of group.resolvedRegexes.values()) if (topics.has(topic)) return true;
   return false;
 }
 
-function classicGroupOf(groupId: string, value: GroupMetadata): ClassicGroup {
+function loadClassicGroup(groupId: string, value: GroupMetadata): ClassicGroup {
   const group = new ClassicGroup(groupId, value.currentStateTimestamp);
   const { protocol } = value;
   for (const stored of value.members) {
@@ -272,6 +292,6 @@ function classicGroupOf(groupId: string, value: GroupMetadata): ClassicGroup {
   group.protocolName = protocol;
   group.leaderId = value.leader;
   group.state = value.members.length === 0 ? 'Empty' : 'Stable';
-  group.subscribedTopics = group.readSubscribedTopics();
+  group.subscribedTopics = group.computeSubscribedTopics();
   return group;
 }

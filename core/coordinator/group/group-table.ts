@@ -1,17 +1,18 @@
-/**
- * The groups of one partition of __consumer_offsets, classic and consumer, by id. Consumer groups change by replayed records alone.
- * (source: the groups of GroupMetadataManager, and its replay methods)
- */
 import { ClassicGroup } from './classic/classic-group.ts';
 import { ConsumerGroup } from './consumer/consumer-group.ts';
 import type { ConsumerGroupRecord } from './consumer/consumer-group-records.ts';
-import { newMember } from './consumer/consumer-member.ts';
+import { createMember } from './consumer/consumer-member.ts';
 
 export type Group = ClassicGroup | ConsumerGroup;
 
-/** The epoch of a target that was deleted. */
+/** The assignment epoch after the target assignment is deleted. */
 const NO_EPOCH = -1;
 
+/**
+ * The classic and consumer groups of one __consumer_offsets partition, by group ID. Consumer groups change only by
+ * record replay.
+ * @see Kafka's `GroupMetadataManager.replay`
+ */
 export class GroupTable {
   readonly #groups = new Map<string, Group>();
 
@@ -23,20 +24,20 @@ export class GroupTable {
     return this.#groups.values();
   }
 
-  /** Undefined when there is no such group, or it is of the other kind. */
-  classic(groupId: string): ClassicGroup | undefined {
+  /** Returns undefined if the group does not exist or is not a classic group. */
+  getClassicGroup(groupId: string): ClassicGroup | undefined {
     const group = this.#groups.get(groupId);
     return group?.type === 'classic' ? group : undefined;
   }
 
-  /** Undefined when there is no such group, or it is of the other kind. */
-  consumer(groupId: string): ConsumerGroup | undefined {
+  /** Returns undefined if the group does not exist or is not a consumer group. */
+  getConsumerGroup(groupId: string): ConsumerGroup | undefined {
     const group = this.#groups.get(groupId);
     return group?.type === 'consumer' ? group : undefined;
   }
 
-  /** The group, made classic and empty when there is none. */
-  getOrNew(groupId: string, nowMs: number): Group {
+  /** Returns the group, creating an empty classic group if it does not exist. */
+  getOrCreate(groupId: string, nowMs: number): Group {
     const found = this.#groups.get(groupId);
     if (found !== undefined) return found;
     const group = new ClassicGroup(groupId, nowMs);
@@ -56,9 +57,12 @@ export class GroupTable {
     this.#groups.clear();
   }
 
-  /** @throws {RangeError} when the record belongs to a group of the other kind: the log makes no sense. */
+  /**
+   * Applies a consumer group record.
+   * @throws {RangeError} If the group is a classic group, which means that the log is inconsistent.
+   */
   replay(record: ConsumerGroupRecord): void {
-    const group = this.#consumerFor(record);
+    const group = this.#getOrCreateConsumerGroup(record);
     if (group === undefined) return;
     switch (record.kind) {
       case 'groupEpoch':
@@ -84,12 +88,12 @@ export class GroupTable {
     }
   }
 
-  /** The group that the record is about; made by its first record. A tombstone without a group is about nothing. */
-  #consumerFor(record: ConsumerGroupRecord): ConsumerGroup | undefined {
+  /** Returns the record's group, creating it if needed. Returns undefined for a tombstone of an unknown group. */
+  #getOrCreateConsumerGroup(record: ConsumerGroupRecord): ConsumerGroup | undefined {
     const found = this.#groups.get(record.group);
     if (found?.type === 'consumer') return found;
     if (found === undefined && record.value === null) return undefined;
-    // Offsets may stand in the log before the group that committed them.
+    // Offsets can precede their group's records in the log, leaving a simple classic group to replace.
     if (found !== undefined && !found.isSimple) {
       throw new RangeError(
         `group ${record.group} is a classic group and cannot have a record of ${record.kind}`,
@@ -108,14 +112,14 @@ function replayMember(group: ConsumerGroup, record: MemberRecord): void {
   switch (record.kind) {
     case 'member':
       if (record.value === null) group.removeMember(memberId);
-      else group.putMember({ ...(group.members.get(memberId) ?? newMember(memberId)), ...record.value });
+      else group.putMember({ ...(group.members.get(memberId) ?? createMember(memberId)), ...record.value });
       return;
     case 'target':
       group.setTarget(memberId, record.value);
       return;
     case 'currentAssignment':
       if (record.value !== null)
-        group.putMember({ ...(group.members.get(memberId) ?? newMember(memberId)), ...record.value });
+        group.putMember({ ...(group.members.get(memberId) ?? createMember(memberId)), ...record.value });
       else if (group.members.has(memberId)) group.clearAssignment(memberId);
   }
 }

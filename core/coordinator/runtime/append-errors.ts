@@ -1,10 +1,10 @@
 import type { ErrorName } from '#core/protocol/errors.ts';
 
 /**
- * What a client is told when a coordinator's write was refused by the log.
- * (source: TransactionStateManager.appendTransactionToLog; CoordinatorOperationExceptionHelper does the same for groups)
+ * Maps the error of a failed coordinator append to the error returned to the client.
+ * @see Kafka's `TransactionStateManager.appendTransactionToLog`, `CoordinatorOperationExceptionHelper`
  */
-export function clientErrorOfAppend(error: ErrorName): ErrorName {
+export function mapAppendError(error: ErrorName): ErrorName {
   switch (error) {
     case 'UNKNOWN_TOPIC_OR_PARTITION':
     case 'NOT_ENOUGH_REPLICAS':

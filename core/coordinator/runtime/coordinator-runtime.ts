@@ -1,53 +1,47 @@
-/**
- * Runs the shards of one internal topic: loads them on election, gives them write and read turns, drops them on resignation.
- *
- *   elect ──▶ loading ──▶ active ──▶ (resign) gone
- *                 └─────▶ failed: the log does not parse
- *
- * A write turn is: handle, append one batch, replay its records, release the answer. It runs within one turn of the event loop,
- * so no other request ever sees a record that is decided but not in the log. (source: CoordinatorRuntime)
- *
- * Called by the broker's leadership code (`elect`, `resign`) and by the transaction and group coordinators.
- */
 import { AssertionError, assert } from '#core/base/assert.ts';
 import type { Clock } from '#core/base/clock.ts';
 import { sleep } from '#core/base/clock.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { EventBus } from '#core/observe/event-bus.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
-import { markerBatch } from '#core/protocol/records/control-record.ts';
+import { buildMarkerBatch } from '#core/protocol/records/control-record.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
-import { clientErrorOfAppend } from './append-errors.ts';
-import type { CoordinatorAppendOptions, CoordinatorLog } from './partition-writer.ts';
-import { recordsOf, replayBatch } from './replay-batch.ts';
-import type { EncodedRecord, Shard, TransactionEnd, Turn } from './shard.ts';
-import { CoordinatorTimer } from './timer.ts';
+import { mapAppendError } from './append-errors.ts';
+import type { CoordinatorAppendOptions, CoordinatorLog } from './coordinator-log.ts';
+import type {
+  CoordinatorResult,
+  CoordinatorShard,
+  EncodedRecord,
+  TransactionEnd,
+} from './coordinator-shard.ts';
+import { CoordinatorTimer } from './coordinator-timer.ts';
+import { readDataRecords, replayBatch } from './replay-batch.ts';
 
-/** Batches replayed in one turn of the event loop: a long log does not hold it up. */
-const BATCHES_PER_TURN = 2000;
+/** Batches to replay before yielding to the event loop. */
+const BATCHES_PER_TICK = 2000;
 
-/** A turn that happened, with its answer, or why it did not happen. */
-export type Outcome<A> =
+/** The response of a read or write operation, or the error that prevented it. */
+export type CoordinatorOutcome<A> =
   | {
       readonly error: 'NONE';
-      readonly answer: A;
-      /** Offset of the first record written; −1 when nothing was. */
+      readonly response: A;
+      /** Offset of the first record written; −1 if none was written. */
       readonly baseOffset: number;
     }
   | { readonly error: Exclude<ErrorName, 'NONE'> };
 
-/** What a shard is given when it is made. */
+/** The arguments for creating a shard. */
 export interface ShardContext {
   readonly partition: number;
-  /** Leader epoch of the partition, which goes into markers. */
+  /** Leader epoch of the partition, which is written in markers. */
   readonly coordinatorEpoch: number;
-  /** Its timeouts; all of them are cancelled when it is unloaded. */
+  /** The shard's timer. Its timeouts are cancelled when the shard is unloaded. */
   readonly timer: CoordinatorTimer;
 }
 
-/** What makes one coordinator's runtime different from another's. */
-export interface RuntimeOptions<R, S extends Shard<R>> {
+/** The dependencies and coordinator-specific settings of a runtime. */
+export interface RuntimeOptions<R, S extends CoordinatorShard<R>> {
   readonly clock: Clock;
   readonly bus: EventBus;
   readonly log: CoordinatorLog;
@@ -56,20 +50,31 @@ export interface RuntimeOptions<R, S extends Shard<R>> {
   createShard(context: ShardContext): S;
   /** Sequence in the header of every batch: −1 in __transaction_state, 0 in __consumer_offsets. */
   readonly baseSequence: number;
-  /** Codec of the batches; none when absent. */
+  /** Compression codec of the batches; uncompressed by default. */
   readonly codec?: number;
 }
 
-interface Owned<S> {
+interface ShardEntry<S> {
   status: 'loading' | 'active' | 'failed';
   readonly epoch: number;
   readonly shard: S;
   readonly timer: CoordinatorTimer;
 }
 
-export class CoordinatorRuntime<R, S extends Shard<R>> {
+/**
+ * Manages the shards of one internal topic for the transaction or group coordinator: loads them on election, runs read
+ * and write operations, and unloads them on resignation.
+ *
+ *   election ──▶ loading ──▶ active ──▶ unloaded
+ *                   └─────▶ failed (unreadable log)
+ *
+ * A write operation runs its handler, appends one batch, replays the records and returns the response. It is
+ * synchronous, so no other request can observe a change that is not in the log.
+ * @see Kafka's `CoordinatorRuntime`
+ */
+export class CoordinatorRuntime<R, S extends CoordinatorShard<R>> {
   readonly #options: RuntimeOptions<R, S>;
-  readonly #owned = new Map<number, Owned<S>>();
+  readonly #shardEntries = new Map<number, ShardEntry<S>>();
   #isStarted = false;
   #isWriting = false;
 
@@ -77,14 +82,14 @@ export class CoordinatorRuntime<R, S extends Shard<R>> {
     this.#options = options;
   }
 
-  /** Requests are answered from now on; before, each gets COORDINATOR_NOT_AVAILABLE. */
+  /** Starts serving requests. Until then, they fail with COORDINATOR_NOT_AVAILABLE. */
   start(): void {
     this.#isStarted = true;
   }
 
-  /** Drops every shard; requests get COORDINATOR_NOT_AVAILABLE. */
+  /** Unloads every shard. Later requests fail with COORDINATOR_NOT_AVAILABLE. */
   close(): void {
-    for (const partition of [...this.#owned.keys()]) this.resign(partition);
+    for (const partition of [...this.#shardEntries.keys()]) this.onResignation(partition);
     this.#isStarted = false;
   }
 
@@ -92,88 +97,88 @@ export class CoordinatorRuntime<R, S extends Shard<R>> {
     return this.#isStarted;
   }
 
-  /** True while a partition is being read. */
+  /** True while any partition is loading. */
   get isLoading(): boolean {
-    return [...this.#owned.values()].some(({ status }) => status === 'loading');
+    return [...this.#shardEntries.values()].some(({ status }) => status === 'loading');
   }
 
-  /** The partitions whose shards are loaded, in order of election. */
+  /** Yields the partitions whose shards are loaded, in order of election. */
   *partitions(): Generator<number> {
-    for (const [partition, { status }] of this.#owned) if (status === 'active') yield partition;
+    for (const [partition, { status }] of this.#shardEntries) if (status === 'active') yield partition;
   }
 
-  /** The loaded shards, in order of election. */
+  /** Yields the loaded shards, in order of election. */
   *shards(): Generator<S> {
-    for (const { status, shard } of this.#owned.values()) if (status === 'active') yield shard;
+    for (const { status, shard } of this.#shardEntries.values()) if (status === 'active') yield shard;
   }
 
   /**
-   * This broker leads `partition` at `epoch` from now on. What fits into one turn is loaded before the call returns; requests
-   * that come before the end of a longer log get COORDINATOR_LOAD_IN_PROGRESS. An epoch that is not newer changes nothing.
-   * @returns a promise that settles when the partition is loaded, was given up, or has turned out not to parse.
+   * Loads a partition that this broker now leads. A short log is loaded synchronously; while a longer one loads,
+   * requests fail with COORDINATOR_LOAD_IN_PROGRESS. Does nothing unless `epoch` is newer than the current one.
+   * @returns A promise that settles when loading completes, fails or is abandoned.
    */
-  elect(partition: number, epoch: number): Promise<void> {
-    const before = this.#owned.get(partition);
+  onElection(partition: number, epoch: number): Promise<void> {
+    const before = this.#shardEntries.get(partition);
     if (before !== undefined) {
       if (before.epoch >= epoch) return Promise.resolve();
-      this.resign(partition);
+      this.onResignation(partition);
     }
     const timer = new CoordinatorTimer(this.#options.clock);
     const shard = this.#options.createShard({ partition, coordinatorEpoch: epoch, timer });
-    const owned: Owned<S> = { status: 'loading', epoch, shard, timer };
-    this.#owned.set(partition, owned);
-    return this.#load(this.#place(partition), owned);
+    const entry: ShardEntry<S> = { status: 'loading', epoch, shard, timer };
+    this.#shardEntries.set(partition, entry);
+    return this.#load(this.#toTopicPartition(partition), entry);
   }
 
-  /** This broker does not lead `partition` any more: its state and timeouts are dropped. */
-  resign(partition: number): void {
-    const owned = this.#owned.get(partition);
-    if (owned === undefined) return;
-    this.#owned.delete(partition);
-    owned.timer.cancelAll();
-    owned.shard.onUnloaded();
+  /** Drops the state and timeouts of a partition that this broker no longer leads. */
+  onResignation(partition: number): void {
+    const entry = this.#shardEntries.get(partition);
+    if (entry === undefined) return;
+    this.#shardEntries.delete(partition);
+    entry.timer.cancelAll();
+    entry.shard.onUnloaded();
   }
 
-  /** Epoch at which this broker leads `partition`; undefined when it does not. */
+  /** Returns the partition's leader epoch, or undefined if this broker is not its leader. */
   coordinatorEpoch(partition: number): number | undefined {
-    return this.#owned.get(partition)?.epoch;
+    return this.#shardEntries.get(partition)?.epoch;
   }
 
-  /** Why `partition` cannot answer now; NONE when it can. */
-  availability(partition: number): ErrorName {
+  /** Returns NONE if the partition can serve requests, otherwise the coordinator error. */
+  checkAvailability(partition: number): ErrorName {
     if (!this.#isStarted) return 'COORDINATOR_NOT_AVAILABLE';
-    const owned = this.#owned.get(partition);
-    if (owned === undefined || owned.status === 'failed') return 'NOT_COORDINATOR';
-    return owned.status === 'loading' ? 'COORDINATOR_LOAD_IN_PROGRESS' : 'NONE';
+    const entry = this.#shardEntries.get(partition);
+    if (entry === undefined || entry.status === 'failed') return 'NOT_COORDINATOR';
+    return entry.status === 'loading' ? 'COORDINATOR_LOAD_IN_PROGRESS' : 'NONE';
   }
 
-  /** A turn that only looks. */
-  read<A>(partition: number, look: (shard: S) => A): Outcome<A> {
-    const error = this.availability(partition);
+  /** Runs a read-only operation. */
+  read<A>(partition: number, operation: (shard: S) => A): CoordinatorOutcome<A> {
+    const error = this.checkAvailability(partition);
     if (error !== 'NONE') return { error };
-    return { error: 'NONE', answer: look(this.#active(partition).shard), baseOffset: NONE };
+    return { error: 'NONE', response: operation(this.#getActive(partition).shard), baseOffset: NONE };
   }
 
-  /** A turn that may write. When the append fails, nothing has changed and the client's error is answered. */
+  /** Runs a write operation. If the append fails, leaves the state unchanged and returns the error for the client. */
   write<A>(
     partition: number,
-    handle: (shard: S) => Turn<R, A>,
+    operation: (shard: S) => CoordinatorResult<R, A>,
     options?: CoordinatorAppendOptions,
-  ): Outcome<A> {
-    const error = this.availability(partition);
+  ): CoordinatorOutcome<A> {
+    const error = this.checkAvailability(partition);
     if (error !== 'NONE') return { error };
-    return this.#exclusively(() => {
-      const { shard } = this.#active(partition);
-      const { records, answer, producer } = handle(shard);
-      if (records.length === 0) return { error: 'NONE', answer, baseOffset: NONE };
+    return this.#runExclusively(() => {
+      const { shard } = this.#getActive(partition);
+      const { records, response, producer } = operation(shard);
+      if (records.length === 0) return { error: 'NONE', response, baseOffset: NONE };
       const timestampMs = this.#options.clock.nowMs();
-      const batch = this.#batchOf(
+      const batch = this.#buildBatch(
         records.map((record) => shard.encode(record)),
         timestampMs,
         producer,
       );
-      const appended = this.#options.log.append(this.#place(partition), batch, options);
-      if (appended.error !== 'NONE') return failed(appended.error);
+      const appended = this.#options.log.append(this.#toTopicPartition(partition), batch, options);
+      if (appended.error !== 'NONE') return toAppendFailure(appended.error);
       records.forEach((record, index) => {
         shard.replay(record, {
           offset: appended.baseOffset + index,
@@ -182,51 +187,55 @@ export class CoordinatorRuntime<R, S extends Shard<R>> {
           producerEpoch: producer?.producerEpoch ?? NONE,
         });
       });
-      return { error: 'NONE', answer, baseOffset: appended.baseOffset };
+      return { error: 'NONE', response, baseOffset: appended.baseOffset };
     });
   }
 
-  /** Writes a marker into `partition` and applies it, in one step. The answer is the marker's offset. */
-  writeMarker(partition: number, end: TransactionEnd, options?: CoordinatorAppendOptions): Outcome<number> {
-    const error = this.availability(partition);
+  /** Appends a transaction marker and replays it atomically. The response is the marker's offset. */
+  writeMarker(
+    partition: number,
+    end: TransactionEnd,
+    options?: CoordinatorAppendOptions,
+  ): CoordinatorOutcome<number> {
+    const error = this.checkAvailability(partition);
     if (error !== 'NONE') return { error };
-    return this.#exclusively(() => {
-      const batch = markerBatch({
+    return this.#runExclusively(() => {
+      const batch = buildMarkerBatch({
         producerId: end.producerId,
         producerEpoch: end.producerEpoch,
         type: end.commit ? 'COMMIT' : 'ABORT',
         coordinatorEpoch: end.coordinatorEpoch,
         timestamp: this.#options.clock.nowMs(),
       });
-      const appended = this.#options.log.append(this.#place(partition), batch, options);
-      if (appended.error !== 'NONE') return failed(appended.error);
-      this.#active(partition).shard.replayTransactionEnd?.(end, appended.baseOffset);
-      return { error: 'NONE', answer: appended.baseOffset, baseOffset: appended.baseOffset };
+      const appended = this.#options.log.append(this.#toTopicPartition(partition), batch, options);
+      if (appended.error !== 'NONE') return toAppendFailure(appended.error);
+      this.#getActive(partition).shard.replayTransactionEnd?.(end, appended.baseOffset);
+      return { error: 'NONE', response: appended.baseOffset, baseOffset: appended.baseOffset };
     });
   }
 
-  #place(partition: number): TopicPartition {
+  #toTopicPartition(partition: number): TopicPartition {
     return { topic: this.#options.topic, partition };
   }
 
-  #active(partition: number): Owned<S> {
-    const owned = this.#owned.get(partition);
-    assert(owned?.status === 'active', `partition ${partition} is not active`);
-    return owned;
+  #getActive(partition: number): ShardEntry<S> {
+    const entry = this.#shardEntries.get(partition);
+    assert(entry?.status === 'active', `partition ${partition} is not active`);
+    return entry;
   }
 
-  /** A turn inside a turn would decide on state that the outer one is about to change. */
-  #exclusively<T>(turn: () => T): T {
+  /** Forbids nested writes, which would act on state that the outer write is about to change. */
+  #runExclusively<T>(operation: () => T): T {
     assert(!this.#isWriting, 'a write turn must not start another one');
     this.#isWriting = true;
     try {
-      return turn();
+      return operation();
     } finally {
       this.#isWriting = false;
     }
   }
 
-  #batchOf(
+  #buildBatch(
     records: readonly EncodedRecord[],
     timestampMs: number,
     producer: { readonly producerId: number; readonly producerEpoch: number } | undefined,
@@ -243,35 +252,35 @@ export class CoordinatorRuntime<R, S extends Shard<R>> {
     });
   }
 
-  async #load(place: TopicPartition, owned: Owned<S>): Promise<void> {
+  async #load(topicPartition: TopicPartition, entry: ShardEntry<S>): Promise<void> {
     const { bus, clock, log } = this.#options;
     let records = 0;
     let batches = 0;
     try {
-      for (const batch of log.readAll(place)) {
-        const found = recordsOf(batch);
-        const read = found instanceof Promise ? await found : found;
-        if (this.#owned.get(place.partition) !== owned) return;
-        records += replayBatch(owned.shard, batch, read);
-        if (++batches % BATCHES_PER_TURN !== 0) continue;
+      for (const batch of log.readAll(topicPartition)) {
+        const pending = readDataRecords(batch);
+        const batchRecords = pending instanceof Promise ? await pending : pending;
+        if (this.#shardEntries.get(topicPartition.partition) !== entry) return;
+        records += replayBatch(entry.shard, batch, batchRecords);
+        if (++batches % BATCHES_PER_TICK !== 0) continue;
         await sleep(clock, 0);
-        if (this.#owned.get(place.partition) !== owned) return;
+        if (this.#shardEntries.get(topicPartition.partition) !== entry) return;
       }
     } catch (cause) {
-      // Bytes that do not parse, or a disk that does not read: the partition stays away. A mistake of ours is no such thing.
+      // Corruption or an I/O error leaves the partition unavailable. Assertion failures are bugs and propagate.
       if (cause instanceof AssertionError) throw cause;
-      owned.status = 'failed';
-      bus.publish('coordinator.loadFailed', { ...place, message: String(cause) });
+      entry.status = 'failed';
+      bus.publish('coordinator.loadFailed', { ...topicPartition, message: String(cause) });
       return;
     }
-    owned.status = 'active';
-    bus.publish('coordinator.loaded', { ...place, records });
-    owned.shard.onLoaded();
+    entry.status = 'active';
+    bus.publish('coordinator.loaded', { ...topicPartition, records });
+    entry.shard.onLoaded();
   }
 }
 
-function failed(error: Exclude<ErrorName, 'NONE'>): { readonly error: Exclude<ErrorName, 'NONE'> } {
-  const mapped = clientErrorOfAppend(error);
+function toAppendFailure(error: Exclude<ErrorName, 'NONE'>): { readonly error: Exclude<ErrorName, 'NONE'> } {
+  const mapped = mapAppendError(error);
   assert(mapped !== 'NONE', `${error} must not become NONE`);
   return { error: mapped };
 }

@@ -5,23 +5,29 @@ import {
   recordTimestamp,
 } from '#core/protocol/records/batch-reader.ts';
 import { readMarker } from '#core/protocol/records/control-record.ts';
-import type { Record as StoredRecord } from '#core/protocol/records/record.ts';
+import type { DefaultRecord as StoredRecord } from '#core/protocol/records/record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
-import type { Shard } from './shard.ts';
+import type { CoordinatorShard } from './coordinator-shard.ts';
 
 /**
- * The records of a batch of the log. A promise for batches that another broker compressed and that are too large to be read
- * within a turn.
- * @throws {RangeError} when they do not parse.
+ * Returns the data records of a batch, or a promise if another broker compressed it and it cannot be read
+ * synchronously.
+ * @throws {RangeError} If the records are malformed.
  */
-export function recordsOf(batch: RecordBatch): Iterable<StoredRecord> | Promise<Iterable<StoredRecord>> {
+export function readDataRecords(
+  batch: RecordBatch,
+): Iterable<StoredRecord> | Promise<Iterable<StoredRecord>> {
   if (batch.isControl) return [];
   return canReadSync(batch) ? readRecords(batch) : readRecordsAsync(batch);
 }
 
-/** Applies one batch of the log; answers how many records it held. */
-export function replayBatch<R>(shard: Shard<R>, batch: RecordBatch, records: Iterable<StoredRecord>): number {
+/** Replays one batch into a shard. Returns the number of data records in it. */
+export function replayBatch<R>(
+  shard: CoordinatorShard<R>,
+  batch: RecordBatch,
+  records: Iterable<StoredRecord>,
+): number {
   if (batch.isControl) {
     const marker = readMarker(batch);
     if (marker !== undefined) {

@@ -1,17 +1,17 @@
 /**
- * Partitions join a transaction; the first one opens it and starts its timeout.
- * (source: TransactionCoordinator.handleAddPartitionsToTransaction, handleVerifyPartitionsInTransaction)
+ * Adds partitions to a transaction and verifies them. The first addition opens the transaction and starts its timeout.
+ * @see Kafka's `TransactionCoordinator.handleAddPartitionsToTransaction`, `handleVerifyPartitionsInTransaction`
  */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
-import type { Decision } from './decision.ts';
-import { includesPartition, transit, unionOfPartitions } from './transaction-metadata.ts';
+import type { TransactionDecision } from './transaction-decision.ts';
+import { includesPartition, mergePartitions, prepareTransition } from './transaction-metadata.ts';
 import type { TransactionEntry } from './transaction-shard.ts';
-import { openPartitions } from './transaction-shard.ts';
+import { getPendingPartitions } from './transaction-shard.ts';
 import { isPrepared } from './transaction-state.ts';
 
-/** A producer, its partitions, and which client protocol brings them. */
-export interface AddQuestion {
+/** An AddPartitionsToTxn request with the current state of its transactional ID. */
+export interface AddPartitionsInput {
   readonly entry: TransactionEntry | undefined;
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -20,24 +20,27 @@ export interface AddQuestion {
   readonly nowMs: number;
 }
 
-/** An empty list is no mistake: it opens a transaction without partitions, as in Kafka. */
-export function decideAdd(question: AddQuestion): Decision {
-  const { entry, producerId, producerEpoch, partitions, clientTransactionVersion, nowMs } = question;
+/**
+ * Validates AddPartitionsToTxn and returns the transition. As in Kafka, an empty list opens a transaction without
+ * partitions.
+ */
+export function decideAddPartitions(input: AddPartitionsInput): TransactionDecision {
+  const { entry, producerId, producerEpoch, partitions, clientTransactionVersion, nowMs } = input;
   if (entry === undefined) return { kind: 'refuse', error: 'INVALID_PRODUCER_ID_MAPPING' };
   const { metadata, completion } = entry;
-  // Before anything else: while an outcome is being written, the producer may already use the id and epoch that follow it.
+  // Check this first: while a transaction is completing, the producer may already use its next ID and epoch.
   if (completion !== undefined) return { kind: 'refuse', error: 'CONCURRENT_TRANSACTIONS' };
-  const error = errorOfProducer(entry, producerId, producerEpoch);
+  const error = validateProducer(entry, producerId, producerEpoch);
   if (error !== 'NONE') return { kind: 'refuse', error };
   const isOpen = metadata.state === 'Ongoing';
-  if (isOpen && partitions.every((one) => includesPartition(metadata.partitions, one))) {
+  if (isOpen && partitions.every((partition) => includesPartition(metadata.partitions, partition))) {
     return { kind: 'agree' };
   }
   return {
     kind: 'write',
-    next: transit(metadata, {
+    next: prepareTransition(metadata, {
       state: 'Ongoing',
-      partitions: unionOfPartitions(isOpen ? metadata.partitions : [], partitions),
+      partitions: mergePartitions(isOpen ? metadata.partitions : [], partitions),
       startedAtMs: isOpen ? metadata.startedAtMs : nowMs,
       lastUpdateMs: nowMs,
       clientTransactionVersion,
@@ -46,10 +49,10 @@ export function decideAdd(question: AddQuestion): Decision {
 }
 
 /**
- * Whether each partition is in the producer's open transaction (KIP-890). TRANSACTION_ABORTABLE says that it is not.
- * An outcome that is being written counts only through the state: the append itself is guarded anyway.
+ * Checks that each partition is in the producer's open transaction (KIP-890), returning TRANSACTION_ABORTABLE for those
+ * that are not. Ignores a pending transition, because the verification guard protects the append.
  */
-export function verify(
+export function verifyPartitionsInTransaction(
   entry: TransactionEntry | undefined,
   producer: { readonly producerId: number; readonly producerEpoch: number },
   partitions: readonly TopicPartition[],
@@ -57,13 +60,15 @@ export function verify(
   const error =
     entry === undefined
       ? 'INVALID_PRODUCER_ID_MAPPING'
-      : errorOfProducer(entry, producer.producerId, producer.producerEpoch);
+      : validateProducer(entry, producer.producerId, producer.producerEpoch);
   if (entry === undefined || error !== 'NONE') return partitions.map(() => error);
-  const open = openPartitions(entry);
-  return partitions.map((one) => (includesPartition(open, one) ? 'NONE' : 'TRANSACTION_ABORTABLE'));
+  const open = getPendingPartitions(entry);
+  return partitions.map((partition) =>
+    includesPartition(open, partition) ? 'NONE' : 'TRANSACTION_ABORTABLE',
+  );
 }
 
-function errorOfProducer(
+function validateProducer(
   { metadata }: TransactionEntry,
   producerId: number,
   producerEpoch: number,

@@ -1,61 +1,70 @@
 /**
- * EndTxn: the outcome is decided, and final, when Prepare* is in the log; markers follow.
+ * EndTxn state transitions. The outcome is final once the Prepare* record is in the log; markers are written
+ * afterwards.
  *
- * Two rule sets, chosen by the request's version. Version 1 (EndTxn 0–4) leaves the epoch alone, so the same request again
- * cannot be told from the next one. Version 2 (EndTxn 5, KIP-890) raises the epoch at Prepare*:
+ * Transaction version 1 (EndTxn v0–4) keeps the epoch, so a retry is indistinguishable from the next transaction's
+ * request. Version 2 (EndTxn v5, KIP-890) bumps the epoch at Prepare*:
  *
  *                     abort                      commit
- *                     epoch − 1    epoch         epoch − 1    epoch
- *   Empty             fenced       raise         fenced       refused
+ *   request epoch     epoch − 1    epoch         epoch − 1    epoch
+ *   Empty             fenced       bump          fenced       invalid
  *   Ongoing           fenced       → Prepare     fenced       → Prepare
- *   CompleteAbort     done         raise         refused      refused
- *   CompleteCommit    refused      raise         done         refused
+ *   CompleteAbort     success      bump          invalid      invalid
+ *   CompleteCommit    invalid      bump          success      invalid
  *
- * "raise" aborts nothing, to give the producer a fresh epoch; "refused" is INVALID_TXN_STATE.
- * (source: TransactionCoordinator.endTransaction, endTransactionWithTV1, TransactionMetadata.prepareAbortOrCommit)
+ * "bump" aborts an empty transaction to give the producer a new epoch; "invalid" is INVALID_TXN_STATE.
+ * @see Kafka's `TransactionCoordinator.endTransaction`, `endTransactionWithTV1`,
+ *   `TransactionMetadata.prepareAbortOrCommit`
  */
 import { NONE } from '#core/protocol/records/record-batch.ts';
-import type { Allocate, Decision } from './decision.ts';
+import type { AllocateProducerId, TransactionDecision } from './transaction-decision.ts';
 import type { TransactionMetadata } from './transaction-metadata.ts';
-import { EPOCH_MAX, isEpochExhausted, raisesEpoch, transit } from './transaction-metadata.ts';
+import { EPOCH_MAX, isEpochExhausted, prepareTransition, supportsEpochBump } from './transaction-metadata.ts';
 import type { TransactionEntry } from './transaction-shard.ts';
 import { isComplete, isPrepared } from './transaction-state.ts';
 
-/** A client's wish to end its transaction. */
-export interface EndQuestion {
+/** An EndTxn request with the current state of its transactional ID. */
+export interface EndTxnInput {
   readonly entry: TransactionEntry | undefined;
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly commit: boolean;
-  /** 2 or more chooses the second rule set. */
+  /** Version 2 and later bump the epoch. */
   readonly transactionVersion: number;
   readonly nowMs: number;
-  readonly allocate: Allocate;
+  readonly allocate: AllocateProducerId;
 }
 
-export function decideEnd(question: EndQuestion): Decision {
-  const { entry } = question;
+/** Validates EndTxn under the client's transaction version and returns the transition. */
+export function decideEndTxn(input: EndTxnInput): TransactionDecision {
+  const { entry } = input;
   if (entry === undefined) return { kind: 'refuse', error: 'INVALID_PRODUCER_ID_MAPPING' };
-  return raisesEpoch(question.transactionVersion)
-    ? endRaisingEpoch(entry, question)
-    : endKeepingEpoch(entry, question);
+  return supportsEpochBump(input.transactionVersion)
+    ? endTransactionWithTV2(entry, input)
+    : endTransactionWithTV1(entry, input);
 }
 
-function endKeepingEpoch({ metadata, completion }: TransactionEntry, question: EndQuestion): Decision {
-  const { producerId, producerEpoch, commit, nowMs } = question;
+function endTransactionWithTV1(
+  { metadata, completion }: TransactionEntry,
+  input: EndTxnInput,
+): TransactionDecision {
+  const { producerId, producerEpoch, commit, nowMs } = input;
   if (metadata.producerId !== producerId) return { kind: 'refuse', error: 'INVALID_PRODUCER_ID_MAPPING' };
   if (metadata.producerEpoch !== producerEpoch) return { kind: 'refuse', error: 'PRODUCER_FENCED' };
   if (completion !== undefined) return { kind: 'refuse', error: 'CONCURRENT_TRANSACTIONS' };
   if (metadata.state === 'Ongoing') {
-    return { kind: 'write', next: prepared(metadata, { commit, transactionVersion: 0, nowMs }) };
+    return { kind: 'write', next: prepareAbortOrCommit(metadata, { commit, transactionVersion: 0, nowMs }) };
   }
-  return answerRetry(metadata, commit);
+  return handleRetry(metadata, commit);
 }
 
-function endRaisingEpoch({ metadata, completion }: TransactionEntry, question: EndQuestion): Decision {
-  const { producerId, producerEpoch, commit } = question;
+function endTransactionWithTV2(
+  { metadata, completion }: TransactionEntry,
+  input: EndTxnInput,
+): TransactionDecision {
+  const { producerId, producerEpoch, commit } = input;
   if (completion !== undefined) return { kind: 'refuse', error: 'CONCURRENT_TRANSACTIONS' };
-  // The same request again, after its transaction used up the epochs: the new producer id stands here already.
+  // A retry after epoch exhaustion: the metadata already has the new producer ID.
   const isRetryAcrossRotation =
     metadata.previousProducerId === producerId &&
     producerEpoch === EPOCH_MAX - 1 &&
@@ -71,13 +80,13 @@ function endRaisingEpoch({ metadata, completion }: TransactionEntry, question: E
       ? metadata.producerEpoch === producerEpoch + 1
       : isCurrent;
   if (!isEpochValid) return { kind: 'refuse', error: 'PRODUCER_FENCED' };
-  if (metadata.state === 'Ongoing') return prepareRaising(metadata, question);
-  if (isPrepared(metadata.state) || isRetry) return answerRetry(metadata, commit);
-  return commit ? { kind: 'refuse', error: 'INVALID_TXN_STATE' } : prepareRaising(metadata, question);
+  if (metadata.state === 'Ongoing') return prepareWithEpochBump(metadata, input);
+  if (isPrepared(metadata.state) || isRetry) return handleRetry(metadata, commit);
+  return commit ? { kind: 'refuse', error: 'INVALID_TXN_STATE' } : prepareWithEpochBump(metadata, input);
 }
 
-/** The transaction is not open: what a client gets that asks for the outcome again, or for the other one. */
-function answerRetry({ state }: TransactionMetadata, commit: boolean): Decision {
+/** Handles EndTxn when no transaction is Ongoing: either a retry or a request that conflicts with the state. */
+function handleRetry({ state }: TransactionMetadata, commit: boolean): TransactionDecision {
   switch (state) {
     case commit ? 'CompleteCommit' : 'CompleteAbort':
       return { kind: 'agree' };
@@ -88,47 +97,58 @@ function answerRetry({ state }: TransactionMetadata, commit: boolean): Decision 
   }
 }
 
-/** Why the coordinator ends a transaction by itself: a newer producer, or the timeout. */
-export interface FenceQuestion {
+/** The input of a coordinator-initiated abort, caused by a new producer instance or a timeout. */
+export interface EpochFenceInput {
   readonly entry: TransactionEntry;
-  /** Of the cluster: there is no client to go by. */
+  /** The cluster's transaction version, since there is no client request. */
   readonly transactionVersion: number;
   readonly nowMs: number;
-  readonly allocate: Allocate;
+  readonly allocate: AllocateProducerId;
 }
 
-/** Aborts an open transaction under a raised epoch, so that its producer cannot write any more. */
-export function decideFence({ entry, transactionVersion, nowMs, allocate }: FenceQuestion): Decision {
+/** Returns the transition that aborts an open transaction with a bumped epoch, fencing its producer. */
+export function decideEpochFence({
+  entry,
+  transactionVersion,
+  nowMs,
+  allocate,
+}: EpochFenceInput): TransactionDecision {
   const { metadata, hasFailedEpochFence } = entry;
-  if (raisesEpoch(transactionVersion)) {
-    return prepareRaising(metadata, { commit: false, transactionVersion, nowMs, allocate });
+  if (supportsEpochBump(transactionVersion)) {
+    return prepareWithEpochBump(metadata, { commit: false, transactionVersion, nowMs, allocate });
   }
-  const isRaised = hasFailedEpochFence || metadata.producerEpoch === EPOCH_MAX;
-  const fenced = fencedInMemory(metadata, isRaised ? 0 : 1);
-  return { kind: 'write', next: prepared(fenced, { commit: false, transactionVersion: 0, nowMs }) };
+  const skipBump = hasFailedEpochFence || metadata.producerEpoch === EPOCH_MAX;
+  const fenced = prepareFenceProducerEpoch(metadata, skipBump ? 0 : 1);
+  return {
+    kind: 'write',
+    next: prepareAbortOrCommit(fenced, { commit: false, transactionVersion: 0, nowMs }),
+  };
 }
 
-/** What stays in memory when the record of a fencing could not be written: the raised epoch, unknown to any client. */
-export function fencedInMemory(metadata: TransactionMetadata, raiseBy: 0 | 1): TransactionMetadata {
+/** Returns the metadata with the fencing epoch, which no client has. It is kept in memory even if the append fails. */
+export function prepareFenceProducerEpoch(
+  metadata: TransactionMetadata,
+  increment: 0 | 1,
+): TransactionMetadata {
   return {
     ...metadata,
-    producerEpoch: metadata.producerEpoch + raiseBy,
+    producerEpoch: metadata.producerEpoch + increment,
     lastProducerEpoch: NONE,
   };
 }
 
-function prepareRaising(
+function prepareWithEpochBump(
   metadata: TransactionMetadata,
-  question: Pick<EndQuestion, 'commit' | 'transactionVersion' | 'nowMs' | 'allocate'>,
-): Decision {
+  input: Pick<EndTxnInput, 'commit' | 'transactionVersion' | 'nowMs' | 'allocate'>,
+): TransactionDecision {
   const { producerEpoch } = metadata;
   let nextProducerId: number = NONE;
   if (isEpochExhausted(producerEpoch)) {
-    const allocated = question.allocate();
+    const allocated = input.allocate();
     if (allocated === undefined) return { kind: 'refuse', error: 'COORDINATOR_LOAD_IN_PROGRESS' };
     nextProducerId = allocated;
   }
-  const next = prepared(metadata, question);
+  const next = prepareAbortOrCommit(metadata, input);
   return {
     kind: 'write',
     next: {
@@ -140,12 +160,12 @@ function prepareRaising(
   };
 }
 
-/** Prepare* with the epoch as it is. An abort of nothing starts, and is timed, now. */
-function prepared(
+/** Returns the Prepare* transition without changing the epoch. An abort with no open transaction starts at `nowMs`. */
+function prepareAbortOrCommit(
   metadata: TransactionMetadata,
-  { commit, transactionVersion, nowMs }: Pick<EndQuestion, 'commit' | 'transactionVersion' | 'nowMs'>,
+  { commit, transactionVersion, nowMs }: Pick<EndTxnInput, 'commit' | 'transactionVersion' | 'nowMs'>,
 ): TransactionMetadata {
-  return transit(metadata, {
+  return prepareTransition(metadata, {
     state: commit ? 'PrepareCommit' : 'PrepareAbort',
     startedAtMs: metadata.state === 'Ongoing' ? metadata.startedAtMs : nowMs,
     lastUpdateMs: nowMs,

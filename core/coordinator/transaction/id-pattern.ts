@@ -5,7 +5,7 @@
 import { RE2JS, RE2JSSyntaxException } from 're2js';
 
 /** Returns RE2/J's description of the syntax error in a pattern, or undefined if the pattern is valid. */
-export function patternProblem(pattern: string): string | undefined {
+export function findPatternError(pattern: string): string | undefined {
   const compiled = compile(pattern);
   if (compiled instanceof RE2JS) return undefined;
   const description = compiled.getDescription();

@@ -1,48 +1,57 @@
 /**
- * InitProducerId: who may write under a transactional id from now on.
+ * InitProducerId state transitions, which assign the producer ID and epoch of a transactional ID.
  *
- *   state                  expected epoch           result
- *   unknown                any                      new producer id, epoch 0
- *   Empty, Complete*       none                     epoch + 1; whoever had it is fenced
- *                          the current one          epoch + 1; remembered, so that the same request again is answered alike
- *                          the one before           the current epoch: the answer got lost (KIP-360)
- *                          another                  PRODUCER_FENCED
- *   … epochs used up       none, or the current     new producer id, epoch 0
- *   Ongoing                any                      the open transaction is fenced and aborted, CONCURRENT_TRANSACTIONS
- *   Prepare*               any                      CONCURRENT_TRANSACTIONS
+ *   state               expected epoch     result
+ *   unknown ID          any                new producer ID, epoch 0
+ *   Empty, Complete*    none               epoch + 1; the previous producer is fenced
+ *                       current            epoch + 1; the old epoch is kept to recognise a retry
+ *                       previous           current epoch; a retry after a lost response (KIP-360)
+ *                       other              PRODUCER_FENCED
+ *     epoch exhausted   none or current    new producer ID, epoch 0
+ *   Ongoing             any                fence and abort; CONCURRENT_TRANSACTIONS
+ *   Prepare*            any                CONCURRENT_TRANSACTIONS
  *
- * (source: TransactionCoordinator.prepareInitProducerIdTransit, TransactionMetadata.prepareIncrementProducerEpoch)
+ * @see Kafka's `TransactionCoordinator.prepareInitProducerIdTransit`,
+ *   `TransactionMetadata.prepareIncrementProducerEpoch`
  */
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
-import type { Allocate, Decision } from './decision.ts';
+import type { AllocateProducerId, TransactionDecision } from './transaction-decision.ts';
 import type { TransactionMetadata } from './transaction-metadata.ts';
-import { isEpochExhausted, NO_TIMEOUT_MS, newTransactionalId, transit } from './transaction-metadata.ts';
+import {
+  createTransactionMetadata,
+  isEpochExhausted,
+  NO_TIMEOUT_MS,
+  prepareTransition,
+} from './transaction-metadata.ts';
 import type { InitProducerIdRequest, TransactionConfig } from './transaction-requests.ts';
 import type { TransactionEntry } from './transaction-shard.ts';
 
-/** The producer id and epoch that the client believes in. */
+/** The producer ID and epoch that the client sent. */
 export interface ExpectedProducer {
   readonly producerId: number;
   readonly producerEpoch: number;
 }
 
-/** What is decided: a step, a refusal, or that the open transaction has to be fenced first. */
-export type InitDecision = Decision | { readonly kind: 'fence' };
+/** The decision on InitProducerId. `fence` means that the open transaction must be aborted first. */
+export type InitDecision = TransactionDecision | { readonly kind: 'fence' };
 
-export interface InitQuestion {
+export interface InitProducerIdInput {
   readonly transactionalId: string;
-  /** Undefined when the coordinator has never heard of the id. */
+  /** Undefined if the transactional ID is unknown. */
   readonly entry: TransactionEntry | undefined;
   readonly timeoutMs: number;
-  /** Undefined when the client has none. */
+  /** Undefined if the client has no producer ID yet. */
   readonly expected: ExpectedProducer | undefined;
   readonly nowMs: number;
-  readonly allocate: Allocate;
+  readonly allocate: AllocateProducerId;
 }
 
-/** What is wrong with the request itself; NONE when nothing is. A two-phase commit has no timeout to check (KIP-939). */
-export function errorOfInit(
+/**
+ * Validates the request's fields and returns NONE or the error. The timeout is not checked for two-phase commit
+ * (KIP-939).
+ */
+export function validateInitRequest(
   transactionalId: string,
   request: InitProducerIdRequest,
   config: TransactionConfig,
@@ -57,25 +66,26 @@ export function errorOfInit(
   return isTimeoutValid ? 'NONE' : 'INVALID_TRANSACTION_TIMEOUT';
 }
 
-/** The timeout that holds, and whom the client believes itself to be. */
-export function askedOf({
+/** Returns the effective transaction timeout and the expected producer ID and epoch of a request. */
+export function parseInitRequest({
   producerId,
   producerEpoch,
   timeoutMs,
   enable2Pc,
-}: InitProducerIdRequest): Pick<InitQuestion, 'timeoutMs' | 'expected'> {
+}: InitProducerIdRequest): Pick<InitProducerIdInput, 'timeoutMs' | 'expected'> {
   return {
     timeoutMs: enable2Pc === true ? NO_TIMEOUT_MS : timeoutMs,
     expected: producerId === NONE ? undefined : { producerId, producerEpoch },
   };
 }
 
-export function decideInit(question: InitQuestion): InitDecision {
-  const { entry, expected } = question;
-  if (entry === undefined) return firstTime(question);
+/** Returns the InitProducerId transition for the current state of a transactional ID. */
+export function decideInitProducerId(input: InitProducerIdInput): InitDecision {
+  const { entry, expected } = input;
+  if (entry === undefined) return initNewTransactionalId(input);
   const { metadata, completion } = entry;
   if (completion !== undefined) return { kind: 'refuse', error: 'CONCURRENT_TRANSACTIONS' };
-  if (expected !== undefined && !mayBe(metadata, expected)) {
+  if (expected !== undefined && !isValidProducerId(metadata, expected)) {
     return { kind: 'refuse', error: 'PRODUCER_FENCED' };
   }
   switch (metadata.state) {
@@ -84,64 +94,75 @@ export function decideInit(question: InitQuestion): InitDecision {
     case 'Empty':
     case 'CompleteCommit':
     case 'CompleteAbort':
-      return raiseEpoch(metadata, question);
+      return prepareIncrementProducerEpoch(metadata, input);
     default:
       return { kind: 'refuse', error: 'CONCURRENT_TRANSACTIONS' };
   }
 }
 
-function firstTime({ transactionalId, timeoutMs, nowMs, allocate }: InitQuestion): InitDecision {
+function initNewTransactionalId({
+  transactionalId,
+  timeoutMs,
+  nowMs,
+  allocate,
+}: InitProducerIdInput): InitDecision {
   const producerId = allocate();
   if (producerId === undefined) return { kind: 'refuse', error: 'COORDINATOR_LOAD_IN_PROGRESS' };
-  const created = newTransactionalId({ transactionalId, producerId, timeoutMs, nowMs });
-  return { kind: 'write', next: emptied(created, 0, NONE, { timeoutMs, nowMs }) };
+  const created = createTransactionMetadata({ transactionalId, producerId, timeoutMs, nowMs });
+  return { kind: 'write', next: transitionToEmpty(created, 0, NONE, { timeoutMs, nowMs }) };
 }
 
-/** The expected producer is the current one, or the one whose epochs ran out just before it. */
-function mayBe(metadata: TransactionMetadata, { producerId, producerEpoch }: ExpectedProducer): boolean {
+/** Returns true for the current producer ID, or for the previous one with an exhausted epoch. */
+function isValidProducerId(
+  metadata: TransactionMetadata,
+  { producerId, producerEpoch }: ExpectedProducer,
+): boolean {
   return (
     producerId === metadata.producerId ||
     (producerId === metadata.previousProducerId && isEpochExhausted(producerEpoch))
   );
 }
 
-function raiseEpoch(metadata: TransactionMetadata, question: InitQuestion): InitDecision {
+function prepareIncrementProducerEpoch(
+  metadata: TransactionMetadata,
+  input: InitProducerIdInput,
+): InitDecision {
   const { producerEpoch: current, lastProducerEpoch } = metadata;
-  const expected = question.expected?.producerEpoch;
+  const expected = input.expected?.producerEpoch;
   if (isEpochExhausted(current)) {
-    // Kafka fails with an illegal state here: an older epoch cannot be told from a retry any more.
+    // Kafka throws IllegalStateException here: a stale epoch can no longer be distinguished from a retry.
     if (expected !== undefined && expected !== current) {
       return { kind: 'refuse', error: 'UNKNOWN_SERVER_ERROR' };
     }
-    return rotate(metadata, question);
+    return prepareProducerIdRotation(metadata, input);
   }
   if (expected === undefined) {
-    return { kind: 'write', next: emptied(metadata, current + 1, NONE, question) };
+    return { kind: 'write', next: transitionToEmpty(metadata, current + 1, NONE, input) };
   }
   if (expected === current) {
-    return { kind: 'write', next: emptied(metadata, current + 1, current, question) };
+    return { kind: 'write', next: transitionToEmpty(metadata, current + 1, current, input) };
   }
   if (expected === lastProducerEpoch) {
-    return { kind: 'write', next: emptied(metadata, current, lastProducerEpoch, question) };
+    return { kind: 'write', next: transitionToEmpty(metadata, current, lastProducerEpoch, input) };
   }
   return { kind: 'refuse', error: 'PRODUCER_FENCED' };
 }
 
-function rotate(metadata: TransactionMetadata, question: InitQuestion): InitDecision {
-  const producerId = question.allocate();
+function prepareProducerIdRotation(metadata: TransactionMetadata, input: InitProducerIdInput): InitDecision {
+  const producerId = input.allocate();
   if (producerId === undefined) return { kind: 'refuse', error: 'COORDINATOR_LOAD_IN_PROGRESS' };
-  const lastEpoch = question.expected === undefined ? NONE : metadata.producerEpoch;
-  return { kind: 'write', next: { ...emptied(metadata, 0, lastEpoch, question), producerId } };
+  const lastEpoch = input.expected === undefined ? NONE : metadata.producerEpoch;
+  return { kind: 'write', next: { ...transitionToEmpty(metadata, 0, lastEpoch, input), producerId } };
 }
 
-/** No transaction, and a clean slate for the next one. */
-function emptied(
+/** Returns the transition to Empty with the given epochs. */
+function transitionToEmpty(
   metadata: TransactionMetadata,
   producerEpoch: number,
   lastProducerEpoch: number,
   { timeoutMs, nowMs }: { readonly timeoutMs: number; readonly nowMs: number },
 ): TransactionMetadata {
-  return transit(metadata, {
+  return prepareTransition(metadata, {
     state: 'Empty',
     producerEpoch,
     lastProducerEpoch,

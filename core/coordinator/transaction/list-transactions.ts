@@ -1,20 +1,26 @@
-/** What ListTransactions and DescribeTransactions say. (source: TransactionStateManager.listTransactionStates) */
+/**
+ * Builds the results of ListTransactions and DescribeTransactions.
+ * @see Kafka's `TransactionStateManager.listTransactionStates`
+ */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { compilePattern } from './id-pattern.ts';
 import type { TransactionEntry, TransactionShard } from './transaction-shard.ts';
-import { openPartitions } from './transaction-shard.ts';
+import { getPendingPartitions } from './transaction-shard.ts';
 import type { TransactionState } from './transaction-state.ts';
-import { stateOfName } from './transaction-state.ts';
+import { findStateByName } from './transaction-state.ts';
 
-/** All that is given must hold. An empty list filters nothing. */
+/** ListTransactions filters, all of which must match. An empty list disables its filter. */
 export interface TransactionFilter {
-  /** Names of states; unknown ones match nothing and are answered. */
+  /** State names. Unknown names match nothing and are reported in the response. */
   readonly states: readonly string[];
   readonly producerIds: readonly number[];
-  /** Open for longer than this, ms; −1 filters nothing. Ids without a transaction count as open since the epoch. */
+  /**
+   * Matches transactions that started longer ago than this; −1 disables the filter. IDs with no start time count from
+   * the Unix epoch.
+   */
   readonly durationMs: number;
-  /** Regular expression (RE2) for the whole id; null or '' filters nothing. */
+  /** RE2 pattern that must match the entire transactional ID; null or '' disables the filter. */
   readonly pattern: string | null;
 }
 
@@ -28,7 +34,7 @@ export interface ListedTransactions {
   }[];
 }
 
-/** One transactional id, for DescribeTransactions and for views. */
+/** The state of one transactional ID, for DescribeTransactions and the UI. */
 export interface TransactionDescription {
   readonly transactionalId: string;
   readonly state: TransactionState;
@@ -38,18 +44,19 @@ export interface TransactionDescription {
   /** ms since the Unix epoch; −1 when no transaction was opened since the last InitProducerId. */
   readonly startedAtMs: number;
   readonly lastUpdateMs: number;
-  /** Without those that have their marker already. */
+  /** Excludes partitions whose marker is already written. */
   readonly partitions: readonly TopicPartition[];
   readonly clientTransactionVersion: number;
-  /** An outcome is being written; most requests get CONCURRENT_TRANSACTIONS. */
+  /** True while the transition to Complete* is pending. Most requests then fail with CONCURRENT_TRANSACTIONS. */
   readonly isCompleting: boolean;
-  /** Of __transaction_state. */
+  /** The __transaction_state partition that owns the ID. */
   readonly coordinatorPartition: number;
   readonly coordinatorEpoch: number;
-  /** Offset of the newest record about it. */
+  /** Offset of the ID's latest record in __transaction_state. */
   readonly logOffset: number;
 }
 
+/** Describes the current state of a transactional ID. */
 export function describeEntry(shard: TransactionShard, entry: TransactionEntry): TransactionDescription {
   const { metadata, completion, offset } = entry;
   return {
@@ -60,7 +67,7 @@ export function describeEntry(shard: TransactionShard, entry: TransactionEntry):
     timeoutMs: metadata.timeoutMs,
     startedAtMs: metadata.startedAtMs,
     lastUpdateMs: metadata.lastUpdateMs,
-    partitions: openPartitions(entry),
+    partitions: getPendingPartitions(entry),
     clientTransactionVersion: metadata.clientTransactionVersion,
     isCompleting: completion !== undefined,
     coordinatorPartition: shard.partition,
@@ -69,6 +76,7 @@ export function describeEntry(shard: TransactionShard, entry: TransactionEntry):
   };
 }
 
+/** Lists the transactional IDs that match a filter. Returns INVALID_REGULAR_EXPRESSION for an invalid pattern. */
 export function listTransactions(
   shards: Iterable<TransactionShard>,
   filter: TransactionFilter,
@@ -89,6 +97,6 @@ export function listTransactions(
         matchesId(transactionalId),
     )
     .map(({ transactionalId, producerId, state }) => ({ transactionalId, producerId, state }));
-  const unknownStates = filter.states.filter((name) => stateOfName(name) === undefined);
+  const unknownStates = filter.states.filter((name) => findStateByName(name) === undefined);
   return { error: 'NONE', unknownStates, transactions };
 }

@@ -1,24 +1,27 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 
-/** The end of one transaction, for the partitions that took part (source: WriteTxnMarkersRequest.TxnMarkerEntry). */
+/**
+ * The markers to write for one transaction.
+ * @see Kafka's `WriteTxnMarkersRequest.TxnMarkerEntry`
+ */
 export interface TransactionMarkers {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly commit: boolean;
   readonly coordinatorEpoch: number;
-  /** 2 or more: the leader accepts only an epoch greater than the producer's. */
+  /** From version 2, the leader requires an epoch greater than the producer's current one. */
   readonly transactionVersion: number;
   readonly partitions: readonly TopicPartition[];
 }
 
 /**
- * The logs that markers are written to. In Kafka these are the leaders' brokers, reached by WriteTxnMarkers; on one node they are
- * local. The broker implements it.
+ * The destination of transaction markers, implemented by the broker. Kafka sends WriteTxnMarkers to the partition
+ * leaders; on a single node the writes are local.
  */
 export interface MarkerLog {
-  /** Writes one control batch a partition; answers the errors in the order of the markers and their partitions. */
+  /** Writes one control batch per partition. Returns the errors indexed by marker, then by partition. */
   writeMarkers(markers: readonly TransactionMarkers[]): readonly (readonly ErrorName[])[];
-  /** False when the partition was deleted: it needs no marker any more. */
+  /** Returns false if the partition was deleted and no longer needs a marker. */
   exists(partition: TopicPartition): boolean;
 }

@@ -1,29 +1,16 @@
-/**
- * Writes the markers of a decided transaction, and completes it when every partition has its marker.
- *
- * Markers come in a later turn than the answer to EndTxn: a client that hears "committed" may find its records undecided for a
- * moment. What happens to a partition whose marker was refused:
- *
- *   retriable                             written again, after a pause that grows
- *   no transactions in that format        counts as done
- *   anything else                         the id stops where it is: PrepareCommit or PrepareAbort until its coordinator loads
- *                                         the partition of __transaction_state again, which starts over
- *
- * (source: TransactionMarkerChannelManager, TransactionMarkerRequestCompletionHandler)
- */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { EventBus } from '#core/observe/event-bus.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import type { MarkerLog } from './marker-log.ts';
 import type { TransactionEntry, TransactionShard } from './transaction-shard.ts';
 
-/** Pause before the first retry, and the longest one, in ms. */
+/** Initial and maximum retry backoff. */
 const RETRY_BACKOFF_MS = 20;
 const RETRY_BACKOFF_MAX_MS = 1000;
 
-/** What becomes of a partition that answered `error`. */
-function fateOf(error: ErrorName): 'done' | 'retry' | 'stop' {
+/** Returns the action to take for a partition's marker write result. */
+function classifyMarkerError(error: ErrorName): 'done' | 'retry' | 'stop' {
   switch (error) {
     case 'NONE':
     case 'UNSUPPORTED_FOR_MESSAGE_FORMAT':
@@ -41,16 +28,27 @@ function fateOf(error: ErrorName): 'done' | 'retry' | 'stop' {
   }
 }
 
-/** What the sender needs from outside. */
+/** Dependencies of `MarkerSender`. */
 export interface MarkerSenderInit {
   readonly bus: EventBus;
   readonly markers: MarkerLog;
-  /** From the answer of EndTxn to the first marker, in ms. */
+  /** Returns the delay between the EndTxn response and the first marker. */
   delayMs(): number;
-  /** Every marker is written: append Complete*. Answers why that failed. */
+  /** Appends the Complete* record after all markers are written. Returns NONE or the append error. */
   complete(shard: TransactionShard, transactionalId: string): ErrorName;
 }
 
+/**
+ * Writes the markers of a prepared transaction and completes it when every partition has one.
+ *
+ * Markers are written after the EndTxn response, so committed records can briefly remain undecided. If a write fails:
+ *
+ *   retriable error       retry with exponential backoff
+ *   unsupported format    treat the partition as done
+ *   any other error       stay in Prepare* until the __transaction_state partition is reloaded
+ *
+ * @see Kafka's `TransactionMarkerChannelManager`, `TransactionMarkerRequestCompletionHandler`
+ */
 export class MarkerSender {
   readonly #init: MarkerSenderInit;
 
@@ -58,16 +56,19 @@ export class MarkerSender {
     this.#init = init;
   }
 
-  /** Starts with an id that has just been prepared, or was found so in the log. Without partitions it completes at once. */
+  /**
+   * Schedules the markers of a transaction that was just prepared or loaded. Completes it immediately if it has no
+   * partitions.
+   */
   send(shard: TransactionShard, transactionalId: string): void {
     const entry = shard.get(transactionalId);
     if (entry?.unmarked === undefined) return;
     if (entry.unmarked.length === 0) this.#complete(shard, transactionalId, 0);
-    else this.#later(shard, transactionalId, 0, this.#init.delayMs());
+    else this.#scheduleAttempt(shard, transactionalId, 0, this.#init.delayMs());
   }
 
-  #later(shard: TransactionShard, transactionalId: string, attempt: number, delayMs: number): void {
-    // The name keeps one round of an id waiting; a shard that is unloaded takes its rounds with it.
+  #scheduleAttempt(shard: TransactionShard, transactionalId: string, attempt: number, delayMs: number): void {
+    // The timer key allows one pending attempt per transactional ID. Unloading the shard cancels it.
     shard.timer.schedule(`markers ${transactionalId}`, delayMs, () => {
       this.#attempt(shard, transactionalId, attempt);
     });
@@ -78,13 +79,13 @@ export class MarkerSender {
     if (entry?.completion === undefined || entry.unmarked === undefined) return;
     const existing = entry.unmarked.filter((partition) => this.#init.markers.exists(partition));
     const errors = existing.length === 0 ? [] : this.#write(shard, entry, existing);
-    const fates = errors.map(fateOf);
-    const unmarked = existing.filter((_, index) => fates[index] !== 'done');
-    shard.note(transactionalId, { unmarked });
-    this.#announceRefusals(transactionalId, existing, errors);
-    if (fates.includes('stop')) return;
+    const actions = errors.map(classifyMarkerError);
+    const unmarked = existing.filter((_, index) => actions[index] !== 'done');
+    shard.updateInMemory(transactionalId, { unmarked });
+    this.#publishRejections(transactionalId, existing, errors);
+    if (actions.includes('stop')) return;
     if (unmarked.length === 0) this.#complete(shard, transactionalId, attempt);
-    else this.#later(shard, transactionalId, attempt + 1, backoffMs(attempt));
+    else this.#scheduleAttempt(shard, transactionalId, attempt + 1, backoffMs(attempt));
   }
 
   #write(
@@ -109,28 +110,28 @@ export class MarkerSender {
     const error = this.#init.complete(shard, transactionalId);
     if (error === 'NONE') return;
     if (error === 'COORDINATOR_NOT_AVAILABLE') {
-      this.#later(shard, transactionalId, attempt + 1, backoffMs(attempt));
+      this.#scheduleAttempt(shard, transactionalId, attempt + 1, backoffMs(attempt));
       return;
     }
-    // The step is given up: the id is no longer busy, but its outcome stays as decided.
-    shard.note(transactionalId, { completion: undefined });
+    // Abandon the pending transition. The transaction stays in its Prepare* state.
+    shard.updateInMemory(transactionalId, { completion: undefined });
   }
 
-  #announceRefusals(
+  #publishRejections(
     transactionalId: string,
     partitions: readonly TopicPartition[],
     errors: readonly ErrorName[],
   ): void {
     if (!this.#init.bus.isObserved) return;
     errors.forEach((error, index) => {
-      const place = partitions[index];
-      if (error === 'NONE' || place === undefined) return;
+      const topicPartition = partitions[index];
+      if (error === 'NONE' || topicPartition === undefined) return;
       this.#init.bus.publish('txn.markerRefused', {
         transactionalId,
-        topic: place.topic,
-        partition: place.partition,
+        topic: topicPartition.topic,
+        partition: topicPartition.partition,
         errorCode: ERRORS[error].code,
-        fate: fateOf(error),
+        fate: classifyMarkerError(error),
       });
     });
   }

@@ -1,17 +1,18 @@
-/** Transactions that are open for too long, and ids that nobody has used for a long time. */
+/** Transaction timeouts and transactional ID expiration. */
 
 import { NO_TIMEOUT_MS } from './transaction-metadata.ts';
 import type { TransactionEntry } from './transaction-shard.ts';
 import { TRANSACTION_STATES } from './transaction-state.ts';
 
-/** Bytes of keys in one batch of tombstones: well below any max.message.bytes. */
-const TOMBSTONE_KEYS_MAX = 256 * 1024;
+/** Maximum total key size of a tombstone batch, chosen to stay well below max.message.bytes. */
+const TOMBSTONE_KEY_BYTES_MAX = 256 * 1024;
 
 /**
- * Open for longer than its timeout, counted from the first partition (source: TransactionStateManager.timedOutTransactions).
- * An outcome that is being written is left alone.
+ * Returns true if an Ongoing transaction with no pending transition has exceeded its timeout, measured from when its
+ * first partition was added.
+ * @see Kafka's `TransactionStateManager.timedOutTransactions`
  */
-export function isOverdue({ metadata, completion }: TransactionEntry, nowMs: number): boolean {
+export function isTimedOut({ metadata, completion }: TransactionEntry, nowMs: number): boolean {
   return (
     metadata.state === 'Ongoing' &&
     completion === undefined &&
@@ -20,7 +21,10 @@ export function isOverdue({ metadata, completion }: TransactionEntry, nowMs: num
   );
 }
 
-/** Unused for `expirationMs` or longer, and nothing in flight (source: TransactionStateManager.shouldExpire). */
+/**
+ * Returns true if a transactional ID has no transaction in progress and has been idle for `expirationMs`.
+ * @see Kafka's `TransactionStateManager.shouldExpire`
+ */
 export function isExpired(
   { metadata, completion }: TransactionEntry,
   { nowMs, expirationMs }: { readonly nowMs: number; readonly expirationMs: number },
@@ -32,13 +36,15 @@ export function isExpired(
   );
 }
 
-/** The ids in groups, each small enough for one batch of tombstones. */
-export function tombstoneBatches(transactionalIds: readonly string[]): readonly (readonly string[])[] {
+/** Splits transactional IDs into groups that each fit in one tombstone batch. */
+export function splitIntoTombstoneBatches(
+  transactionalIds: readonly string[],
+): readonly (readonly string[])[] {
   const batches: string[][] = [];
-  let bytes = TOMBSTONE_KEYS_MAX;
+  let bytes = TOMBSTONE_KEY_BYTES_MAX;
   for (const id of transactionalIds) {
     bytes += Buffer.byteLength(id);
-    if (bytes > TOMBSTONE_KEYS_MAX) {
+    if (bytes > TOMBSTONE_KEY_BYTES_MAX) {
       batches.push([]);
       bytes = Buffer.byteLength(id);
     }

@@ -1,33 +1,35 @@
 /**
- * What the coordinator knows of one transactional id, and the steps from one such value to the next.
+ * The immutable metadata of a transactional ID and its transitions.
  *
- * A value never changes; every step makes a new one, which becomes the current one when its record is in the log. Everything
- * but `lastProducerEpoch` is stored, so a retry of InitProducerId across a reload is fenced: Kafka has that too.
- * (source: TransactionMetadata, TxnTransitMetadata)
+ * Each transition creates a new value, which takes effect when its record is appended. Only `lastProducerEpoch` is not
+ * persisted, so, as in Kafka, an InitProducerId retry after a coordinator reload is fenced.
+ * @see Kafka's `TransactionMetadata`, `TxnTransitMetadata`
  */
 import { assert } from '#core/base/assert.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 import type { TransactionState } from './transaction-state.ts';
-import { ENTERED_FROM } from './transaction-state.ts';
+import { VALID_PREVIOUS_STATES } from './transaction-state.ts';
 
-/** The greatest int16. Clients use epochs up to one less; this one is reserved, so that every producer can be fenced. */
+/**
+ * The largest int16. Never issued to clients, so that the coordinator can always bump the epoch to fence a producer.
+ */
 export const EPOCH_MAX = 32767;
 
-/** The transaction timeout of a two-phase commit: none. */
+/** The timeout value of two-phase commit transactions, which never time out. */
 export const NO_TIMEOUT_MS = 2147483647;
 
-/** One transactional id. −1 is "none" for ids, epochs and the start time. */
+/** The state of one transactional ID. Producer IDs, epochs and the start time are −1 if unset. */
 export interface TransactionMetadata {
   readonly transactionalId: string;
   readonly producerId: number;
-  /** The producer id before the last step: differs from `producerId` only right after a rotation. */
+  /** The producer ID before the last transition. Differs from `producerId` only right after a rotation. */
   readonly previousProducerId: number;
-  /** The producer id that takes over when the transaction completes, because the epochs of this one are used up. */
+  /** The producer ID to rotate to when the transaction completes, if the epoch is exhausted. */
   readonly nextProducerId: number;
   readonly producerEpoch: number;
-  /** The epoch before the last bump; lets a producer whose answer got lost ask again. Not stored. */
+  /** The epoch before the last bump, used to recognise a retry after a lost response. Not persisted. */
   readonly lastProducerEpoch: number;
   readonly timeoutMs: number;
   readonly state: TransactionState;
@@ -36,22 +38,25 @@ export interface TransactionMetadata {
   /** When the first partition was added, ms since the Unix epoch. */
   readonly startedAtMs: number;
   readonly lastUpdateMs: number;
-  /** Which client protocol moved it here: 2 raises the epoch with every transaction. */
+  /** Transaction version of the client that caused the transition. Version 2 bumps the epoch with every transaction. */
   readonly clientTransactionVersion: number;
 }
 
-/** No epoch is left for another producer. */
+/** Returns true if no higher epoch can be issued to a client. */
 export function isEpochExhausted(epoch: number): boolean {
   return epoch >= EPOCH_MAX - 1;
 }
 
-/** Transactions of this version raise the epoch (source: TransactionVersion.supportsEpochBump). */
-export function raisesEpoch(transactionVersion: number): boolean {
+/**
+ * Returns true if this transaction version bumps the epoch with every transaction.
+ * @see Kafka's `TransactionVersion.supportsEpochBump`
+ */
+export function supportsEpochBump(transactionVersion: number): boolean {
   return transactionVersion >= 2;
 }
 
-/** An id that has just been heard of. Its epoch is −1: the first InitProducerId raises that to 0. */
-export function newTransactionalId(init: {
+/** Creates the metadata of a new transactional ID. Its epoch is −1 until the first InitProducerId bumps it to 0. */
+export function createTransactionMetadata(init: {
   readonly transactionalId: string;
   readonly producerId: number;
   readonly timeoutMs: number;
@@ -73,28 +78,30 @@ export function newTransactionalId(init: {
   };
 }
 
-/** What a step changes. */
-type Change = Partial<Omit<TransactionMetadata, 'transactionalId' | 'previousProducerId'>> & {
+/** The fields that a transition changes. */
+type MetadataChange = Partial<Omit<TransactionMetadata, 'transactionalId' | 'previousProducerId'>> & {
   readonly state: TransactionState;
   readonly lastUpdateMs: number;
 };
 
 /**
- * The next value of `current`.
- * @throws {AssertionError} when the state cannot be entered from the current one.
+ * Returns the metadata after a state transition.
+ * @throws {AssertionError} If the transition is invalid.
  */
-export function transit(current: TransactionMetadata, change: Change): TransactionMetadata {
+export function prepareTransition(current: TransactionMetadata, change: MetadataChange): TransactionMetadata {
   assert(
-    ENTERED_FROM[change.state].includes(current.state),
+    VALID_PREVIOUS_STATES[change.state].includes(current.state),
     `${current.transactionalId} cannot go from ${current.state} to ${change.state}`,
   );
   return { ...current, previousProducerId: current.producerId, ...change };
 }
 
-/** The step after every marker was written. A pending change of the producer id happens here. */
-export function completed(prepared: TransactionMetadata, nowMs: number): TransactionMetadata {
-  const isRotating = raisesEpoch(prepared.clientTransactionVersion) && prepared.nextProducerId !== NONE;
-  return transit(prepared, {
+/**
+ * Returns the Complete* transition to apply after all markers are written, including any pending producer ID rotation.
+ */
+export function prepareComplete(prepared: TransactionMetadata, nowMs: number): TransactionMetadata {
+  const isRotating = supportsEpochBump(prepared.clientTransactionVersion) && prepared.nextProducerId !== NONE;
+  return prepareTransition(prepared, {
     state: prepared.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort',
     ...(isRotating ? { producerId: prepared.nextProducerId, producerEpoch: 0 } : {}),
     nextProducerId: NONE,
@@ -103,19 +110,22 @@ export function completed(prepared: TransactionMetadata, nowMs: number): Transac
   });
 }
 
-/** Both lists as one, sorted and without duplicates. */
-export function unionOfPartitions(
+/** Returns the sorted union of two partition lists. */
+export function mergePartitions(
   a: readonly TopicPartition[],
   b: readonly TopicPartition[],
 ): readonly TopicPartition[] {
   const byName = new Map<string, TopicPartition>();
-  for (const one of [...a, ...b]) byName.set(partitionName(one), one);
+  for (const topicPartition of [...a, ...b]) byName.set(partitionName(topicPartition), topicPartition);
   return [...byName.values()].sort(comparePartitions);
 }
 
+/** Returns true if the list contains the topic partition, compared by value. */
 export function includesPartition(
   list: readonly TopicPartition[],
   { topic, partition }: TopicPartition,
 ): boolean {
-  return list.some((one) => one.partition === partition && one.topic === topic);
+  return list.some(
+    (topicPartition) => topicPartition.partition === partition && topicPartition.topic === topic,
+  );
 }

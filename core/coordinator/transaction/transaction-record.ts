@@ -1,19 +1,20 @@
 /**
- * A record of __transaction_state: an id and its metadata, or a tombstone.
+ * Serialisation of __transaction_state records.
  *
- * Value v0 is written while the cluster's transaction.version is 0, v1 from 1 on. Tag 0 (previous producer id) is in every
- * v1 record, as Kafka 4.3 writes it. (source: TransactionLog)
+ * Values use v0 if the cluster's `transaction.version` is 0, otherwise v1. As in Kafka 4.3, every v1 value includes tag
+ * 0 (previous producer ID).
+ * @see Kafka's `TransactionLog`
  */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 import { decodeStored, encodeStored } from '#core/protocol/schema/codec.ts';
 import { TransactionLogKey, TransactionLogValue } from '#core/protocol/stored/transaction-log.ts';
-import type { EncodedRecord } from '../runtime/shard.ts';
+import type { EncodedRecord } from '../runtime/coordinator-shard.ts';
 import type { TransactionMetadata } from './transaction-metadata.ts';
-import { unionOfPartitions } from './transaction-metadata.ts';
-import { stateOfId, TRANSACTION_STATES } from './transaction-state.ts';
+import { mergePartitions } from './transaction-metadata.ts';
+import { findStateById, TRANSACTION_STATES } from './transaction-state.ts';
 
-/** One record. Null metadata forgets the id. */
+/** A decoded __transaction_state record. Null metadata is a tombstone. */
 export interface TransactionRecord {
   readonly transactionalId: string;
   readonly metadata: TransactionMetadata | null;
@@ -21,16 +22,19 @@ export interface TransactionRecord {
   readonly version: number;
 }
 
-/** The version in which the value is written under the cluster's transaction version. */
-export function valueVersionOf(transactionVersion: number): number {
+/** Returns the record value version for the cluster's transaction version. */
+export function getTransactionLogValueVersion(transactionVersion: number): number {
   return transactionVersion === 0 ? 0 : 1;
 }
 
-/** Value v0 has no place for the client's transaction version. */
+/**
+ * Returns true if the value version can represent the metadata. v0 has no field for the client's transaction version.
+ */
 export function canBeStored(metadata: TransactionMetadata, version: number): boolean {
   return version > 0 || metadata.clientTransactionVersion === 0;
 }
 
+/** Serialises the key and value of a __transaction_state record. */
 export function encodeTransactionRecord(record: TransactionRecord): EncodedRecord {
   const { transactionalId, metadata, version } = record;
   const key = encodeStored(TransactionLogKey, 0, { transactionalId });
@@ -40,7 +44,7 @@ export function encodeTransactionRecord(record: TransactionRecord): EncodedRecor
     producerEpoch: metadata.producerEpoch,
     transactionTimeoutMs: metadata.timeoutMs,
     transactionStatus: TRANSACTION_STATES[metadata.state].id,
-    transactionPartitions: metadata.state === 'Empty' ? null : groupedByTopic(metadata.partitions),
+    transactionPartitions: metadata.state === 'Empty' ? null : groupPartitionIdsByTopic(metadata.partitions),
     transactionLastUpdateTimestampMs: metadata.lastUpdateMs,
     transactionStartTimestampMs: metadata.startedAtMs,
     clientTransactionVersion: metadata.clientTransactionVersion,
@@ -55,17 +59,17 @@ export function encodeTransactionRecord(record: TransactionRecord): EncodedRecor
 }
 
 /**
- * Reads a record back.
- * @returns undefined when a version is not known: left over from an upgrade that was given up, and skipped.
- * @throws {RangeError} when the bytes do not parse.
+ * Decodes a __transaction_state record.
+ * @returns Undefined for an unknown version, which an aborted upgrade can leave in the log.
+ * @throws {RangeError} If the record is malformed.
  */
 export function decodeTransactionRecord(key: Buffer, value: Buffer | null): TransactionRecord | undefined {
-  if (!isKnown(key, TransactionLogKey.versions[1])) return undefined;
+  if (!hasSupportedVersion(key, TransactionLogKey.versions[1])) return undefined;
   const { transactionalId } = decodeStored(TransactionLogKey, key).value;
   if (value === null) return { transactionalId, metadata: null, version: 0 };
-  if (!isKnown(value, TransactionLogValue.versions[1])) return undefined;
+  if (!hasSupportedVersion(value, TransactionLogValue.versions[1])) return undefined;
   const { version, value: stored } = decodeStored(TransactionLogValue, value);
-  const state = stateOfId(stored.transactionStatus);
+  const state = findStateById(stored.transactionStatus);
   if (state === undefined || TRANSACTION_STATES[state].isTransient) {
     throw new RangeError(`${transactionalId} is stored with state ${stored.transactionStatus}`);
   }
@@ -78,7 +82,7 @@ export function decodeTransactionRecord(key: Buffer, value: Buffer | null): Tran
     lastProducerEpoch: NONE,
     timeoutMs: stored.transactionTimeoutMs,
     state,
-    partitions: flattened(stored.transactionPartitions ?? []),
+    partitions: flattenPartitions(stored.transactionPartitions ?? []),
     startedAtMs: stored.transactionStartTimestampMs,
     lastUpdateMs: stored.transactionLastUpdateTimestampMs,
     clientTransactionVersion: stored.clientTransactionVersion,
@@ -86,7 +90,7 @@ export function decodeTransactionRecord(key: Buffer, value: Buffer | null): Tran
   return { transactionalId, metadata, version };
 }
 
-function isKnown(bytes: Buffer, highest: number): boolean {
+function hasSupportedVersion(bytes: Buffer, highest: number): boolean {
   if (bytes.length < 2) throw new RangeError(`a record of ${bytes.length} bytes has no version`);
   const version = bytes.readInt16BE(0);
   return version >= 0 && version <= highest;
@@ -97,8 +101,8 @@ interface StoredTopic {
   readonly partitionIds: readonly number[];
 }
 
-/** Partitions by topic, both in order. */
-export function groupedByTopic(partitions: readonly TopicPartition[]): readonly StoredTopic[] {
+/** Groups partitions by topic, preserving order. */
+export function groupPartitionIdsByTopic(partitions: readonly TopicPartition[]): readonly StoredTopic[] {
   const byTopic = new Map<string, number[]>();
   for (const { topic, partition } of partitions) {
     const ids = byTopic.get(topic);
@@ -108,9 +112,9 @@ export function groupedByTopic(partitions: readonly TopicPartition[]): readonly 
   return [...byTopic].map(([topic, partitionIds]) => ({ topic, partitionIds }));
 }
 
-function flattened(topics: readonly StoredTopic[]): readonly TopicPartition[] {
+function flattenPartitions(topics: readonly StoredTopic[]): readonly TopicPartition[] {
   const flat = topics.flatMap(({ topic, partitionIds }) =>
     partitionIds.map((partition) => ({ topic, partition })),
   );
-  return unionOfPartitions(flat, []);
+  return mergePartitions(flat, []);
 }

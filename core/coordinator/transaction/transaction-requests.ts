@@ -1,6 +1,6 @@
-/** What handlers ask the transaction coordinator, and what it answers. */
+/** Requests and responses of the transaction coordinator. */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { BrokerConfig } from '#core/config/broker-config.ts';
+import type { BrokerConfig } from '#core/config/broker/broker-config.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 
 /** The settings that the coordinator reads. */
@@ -13,40 +13,40 @@ export type TransactionConfig = Pick<
   | 'transactional.id.expiration.ms'
 >;
 
-/** A producer, as a request names it. */
-export interface ProducerOfTransaction {
+/** The fields that identify a transactional producer in a request. */
+export interface TxnProducerIdentity {
   readonly transactionalId: string;
   readonly producerId: number;
   readonly producerEpoch: number;
 }
 
 export interface InitProducerIdRequest {
-  /** Null: a producer without transactions. */
+  /** Null for a non-transactional producer. */
   readonly transactionalId: string | null;
   readonly timeoutMs: number;
-  /** What the client believes in; both −1 when it has nothing. */
+  /** The client's current producer ID and epoch; both −1 if it has none. */
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly enable2Pc?: boolean;
   readonly keepPreparedTxn?: boolean;
 }
 
-export interface AddPartitionsRequest extends ProducerOfTransaction {
+export interface AddPartitionsRequest extends TxnProducerIdentity {
   readonly partitions: readonly TopicPartition[];
   /** 0 for AddPartitionsToTxn 0–3 and AddOffsetsToTxn, 2 for everything newer (KIP-890). */
   readonly clientTransactionVersion: number;
-  /** Who asks, for the announcement of a refusal; AddPartitionsToTxn when absent. */
+  /** The API name to report in a rejection event. Defaults to AddPartitionsToTxn. */
   readonly api?: string;
 }
 
-export interface EndTransactionRequest extends ProducerOfTransaction {
+export interface EndTransactionRequest extends TxnProducerIdentity {
   readonly commit: boolean;
   /** 2 for EndTxn 5 and later, 0 before. */
   readonly transactionVersion: number;
 }
 
-/** −1 for both unless the error is NONE. */
-export interface ProducerAnswer {
+/** The result of InitProducerId or EndTxn. The producer ID and epoch are −1 on error. */
+export interface ProducerIdResult {
   readonly error: ErrorName;
   readonly producerId: number;
   readonly producerEpoch: number;

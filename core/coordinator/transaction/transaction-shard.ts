@@ -1,39 +1,35 @@
-/**
- * The transactional ids of one partition of __transaction_state.
- *
- * `replay` is the only thing that changes what is stored of an id. Beside it lies what no record holds: the step that waits for
- * markers, the partitions that have none yet, and a fencing whose write failed.
- * (source: TransactionStateManager, TxnMetadataCacheEntry)
- */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { EncodedRecord, RecordPlace, Shard } from '../runtime/shard.ts';
-import type { CoordinatorTimer } from '../runtime/timer.ts';
+import type { CoordinatorShard, EncodedRecord, ReplayContext } from '../runtime/coordinator-shard.ts';
+import type { CoordinatorTimer } from '../runtime/coordinator-timer.ts';
 import type { TransactionMetadata } from './transaction-metadata.ts';
 import type { TransactionRecord } from './transaction-record.ts';
 import { decodeTransactionRecord, encodeTransactionRecord } from './transaction-record.ts';
 
-/** Producer ids whose transactional id is remembered, a partition; the oldest are forgotten. */
-const NAMED_MAX = 20_000;
+/** Maximum number of producer ID mappings per shard. The oldest are evicted first. */
+const PRODUCER_ID_MAPPINGS_MAX = 20_000;
 
-/** One transactional id as the coordinator holds it. */
+/** The persisted and in-memory state of one transactional ID. */
 export interface TransactionEntry {
   readonly metadata: TransactionMetadata;
-  /** The step to take once every marker is written. While there is one, most requests get CONCURRENT_TRANSACTIONS. */
+  /**
+   * The transition to apply once all markers are written. While it is set, most requests fail with
+   * CONCURRENT_TRANSACTIONS.
+   */
   readonly completion: TransactionMetadata | undefined;
   /** Partitions whose marker is not written yet; undefined unless the transaction is prepared. In memory only. */
   readonly unmarked: readonly TopicPartition[] | undefined;
-  /** The epoch was raised to fence a producer, but the record about it could not be written: do not raise it again. */
+  /** True if the epoch was bumped to fence a producer but the append failed. A retry must not bump it again. */
   readonly hasFailedEpochFence: boolean;
-  /** Offset of the id's newest record. */
+  /** Offset of the ID's latest record. */
   readonly offset: number;
 }
 
-/** The partitions of the transaction, less those that have their marker. */
-export function openPartitions({ metadata, unmarked }: TransactionEntry): readonly TopicPartition[] {
+/** Returns the partitions of the transaction that have no marker yet. */
+export function getPendingPartitions({ metadata, unmarked }: TransactionEntry): readonly TopicPartition[] {
   return unmarked ?? metadata.partitions;
 }
 
-/** What a shard needs from outside. */
+/** Constructor arguments of `TransactionShard`. */
 export interface TransactionShardInit {
   readonly partition: number;
   readonly coordinatorEpoch: number;
@@ -41,15 +37,25 @@ export interface TransactionShardInit {
   onLoaded(shard: TransactionShard): void;
 }
 
-export class TransactionShard implements Shard<TransactionRecord> {
+/**
+ * The transactional IDs of one __transaction_state partition.
+ *
+ * Only `replay` changes persisted state. Each entry also has in-memory state: the pending Complete* transition, the
+ * partitions that still need a marker, and a failed epoch fence.
+ * @see Kafka's `TransactionStateManager`, `TxnMetadataCacheEntry`
+ */
+export class TransactionShard implements CoordinatorShard<TransactionRecord> {
   readonly partition: number;
-  /** Goes into markers. */
+  /** Leader epoch of the partition, which is written in markers. */
   readonly coordinatorEpoch: number;
-  /** Retries of markers wait here, one name an id. */
+  /** Schedules marker writes and retries, with one timeout per transactional ID. */
   readonly timer: CoordinatorTimer;
   readonly #entries = new Map<string, TransactionEntry>();
-  /** Producer id → transactional id, of every record that was replayed. No part of the state: for whoever asks what wrote a batch. */
-  readonly #named = new Map<number, string>();
+  /**
+   * Producer ID → transactional ID, from replayed records. Used only to identify the producer of a batch for
+   * inspection.
+   */
+  readonly #transactionalIdsByProducerId = new Map<number, string>();
   readonly #init: TransactionShardInit;
 
   constructor(init: TransactionShardInit) {
@@ -63,18 +69,20 @@ export class TransactionShard implements Shard<TransactionRecord> {
     return this.#entries.get(transactionalId);
   }
 
-  /** Every id, in order of first appearance. */
+  /** Returns all entries in insertion order. */
   entries(): IterableIterator<TransactionEntry> {
     return this.#entries.values();
   }
 
-  /** The id that has, or had, a producer id: as records of the log tell that are not compacted away. */
-  transactionalIdOf(producerId: number): string | undefined {
-    return this.#named.get(producerId);
+  /**
+   * Returns the transactional ID that uses or used a producer ID. Mappings compacted away before loading are not found.
+   */
+  findTransactionalId(producerId: number): string | undefined {
+    return this.#transactionalIdsByProducerId.get(producerId);
   }
 
-  /** Changes what no record holds. The id must be there. */
-  note(
+  /** Updates an entry without writing a record. Returns undefined if the ID is unknown. */
+  updateInMemory(
     transactionalId: string,
     change: Partial<Omit<TransactionEntry, 'offset'>>,
   ): TransactionEntry | undefined {
@@ -93,13 +101,13 @@ export class TransactionShard implements Shard<TransactionRecord> {
     return decodeTransactionRecord(key, value);
   }
 
-  replay({ transactionalId, metadata }: TransactionRecord, { offset }: RecordPlace): void {
+  replay({ transactionalId, metadata }: TransactionRecord, { offset }: ReplayContext): void {
     if (metadata === null) {
       this.#entries.delete(transactionalId);
       return;
     }
-    this.#name(metadata.previousProducerId, transactionalId);
-    this.#name(metadata.producerId, transactionalId);
+    this.#indexProducerId(metadata.previousProducerId, transactionalId);
+    this.#indexProducerId(metadata.producerId, transactionalId);
     const before = this.#entries.get(transactionalId);
     this.#entries.set(transactionalId, {
       metadata,
@@ -116,13 +124,14 @@ export class TransactionShard implements Shard<TransactionRecord> {
 
   onUnloaded(): void {
     this.#entries.clear();
-    this.#named.clear();
+    this.#transactionalIdsByProducerId.clear();
   }
 
-  #name(producerId: number, transactionalId: string): void {
-    if (producerId < 0 || this.#named.get(producerId) === transactionalId) return;
-    this.#named.set(producerId, transactionalId);
-    const [oldest] = this.#named.keys();
-    if (this.#named.size > NAMED_MAX && oldest !== undefined) this.#named.delete(oldest);
+  #indexProducerId(producerId: number, transactionalId: string): void {
+    if (producerId < 0 || this.#transactionalIdsByProducerId.get(producerId) === transactionalId) return;
+    this.#transactionalIdsByProducerId.set(producerId, transactionalId);
+    const [oldest] = this.#transactionalIdsByProducerId.keys();
+    if (this.#transactionalIdsByProducerId.size > PRODUCER_ID_MAPPINGS_MAX && oldest !== undefined)
+      this.#transactionalIdsByProducerId.delete(oldest);
   }
 }

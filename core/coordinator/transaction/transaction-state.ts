@@ -1,27 +1,27 @@
 /**
- * The states of a transactional id: how they are called, how they are stored, and from where each may be entered.
+ * Transaction states, their stored IDs and their valid transitions.
  *
  *   Empty ──▶ Ongoing ──┬─▶ PrepareCommit ──▶ CompleteCommit ─┐
  *     ▲         ▲       └─▶ PrepareAbort ───▶ CompleteAbort ──┤
- *     │         └──────────────────────────────── add ────────┤
- *     └──────────────────────────────────────── init ─────────┘
+ *     │         └───────────────── AddPartitionsToTxn ────────┤
+ *     └─────────────────────────────── InitProducerId ────────┘
  *
- * From the Complete states and Empty a client of transaction version 2 may also abort "nothing": PrepareAbort, to have its epoch
- * raised (KIP-890). (source: TransactionState)
+ * Under transaction version 2, a client can also abort from Empty or Complete* to bump its epoch.
+ * @see Kafka's `TransactionState`, KIP-890
  */
-interface StateRow {
+interface StateDefinition {
   /** As stored in __transaction_state. */
   readonly id: number;
-  /** Entered and left within one write: never stored, seldom seen. */
+  /** True if the state exists only during a write and is never persisted. */
   readonly isTransient: boolean;
-  /** An id that has been here for `transactional.id.expiration.ms` may be forgotten. */
+  /** True if an ID in this state expires after `transactional.id.expiration.ms`. */
   readonly mayExpire: boolean;
 }
 
 export const TRANSACTION_STATES = {
-  /** The id has a producer; no transaction since. */
+  /** The producer is initialised but has not started a transaction. */
   Empty: { id: 0, isTransient: false, mayExpire: true },
-  /** Partitions are in an open transaction. */
+  /** A transaction is open. */
   Ongoing: { id: 1, isTransient: false, mayExpire: false },
   /** The outcome is decided and final; markers are being written. */
   PrepareCommit: { id: 2, isTransient: false, mayExpire: false },
@@ -29,17 +29,16 @@ export const TRANSACTION_STATES = {
   /** Every partition has its marker. */
   CompleteCommit: { id: 4, isTransient: false, mayExpire: true },
   CompleteAbort: { id: 5, isTransient: false, mayExpire: true },
-  /** Forgotten: a tombstone is in the log. */
+  /** The transactional ID has expired and has a tombstone. */
   Dead: { id: 6, isTransient: true, mayExpire: false },
-  /** An older producer is being fenced, as the first half of an abort. */
+  /** The previous producer is being fenced before its transaction is aborted. */
   PrepareEpochFence: { id: 7, isTransient: true, mayExpire: false },
-} as const satisfies { readonly [name: string]: StateRow };
+} as const satisfies { readonly [name: string]: StateDefinition };
 
-/** Kafka's name of a state, as DescribeTransactions sends it. */
+/** A state name as returned by DescribeTransactions. */
 export type TransactionState = keyof typeof TRANSACTION_STATES;
 
-/** From where each state may be entered. */
-export const ENTERED_FROM: { readonly [S in TransactionState]: readonly TransactionState[] } = {
+export const VALID_PREVIOUS_STATES: { readonly [S in TransactionState]: readonly TransactionState[] } = {
   Empty: ['Empty', 'CompleteCommit', 'CompleteAbort'],
   Ongoing: ['Ongoing', 'Empty', 'CompleteCommit', 'CompleteAbort'],
   PrepareCommit: ['Ongoing'],
@@ -52,22 +51,22 @@ export const ENTERED_FROM: { readonly [S in TransactionState]: readonly Transact
 
 const NAMES = Object.keys(TRANSACTION_STATES) as readonly TransactionState[];
 
-/** The state of that name; undefined when there is none. */
-export function stateOfName(name: string): TransactionState | undefined {
+/** Returns the state with this name, or undefined. */
+export function findStateByName(name: string): TransactionState | undefined {
   return NAMES.find((state) => state === name);
 }
 
-/** The state stored as `id`; undefined when there is none. */
-export function stateOfId(id: number): TransactionState | undefined {
+/** Returns the state with this stored ID, or undefined. */
+export function findStateById(id: number): TransactionState | undefined {
   return NAMES.find((state) => TRANSACTION_STATES[state].id === id);
 }
 
-/** Decided, markers under way. */
+/** Returns true if the outcome is decided but the transaction is not complete yet. */
 export function isPrepared(state: TransactionState): state is 'PrepareCommit' | 'PrepareAbort' {
   return state === 'PrepareCommit' || state === 'PrepareAbort';
 }
 
-/** The transaction is over. */
+/** Returns true if the transaction has ended and all its markers are written. */
 export function isComplete(state: TransactionState): state is 'CompleteCommit' | 'CompleteAbort' {
   return state === 'CompleteCommit' || state === 'CompleteAbort';
 }

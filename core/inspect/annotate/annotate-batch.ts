@@ -1,58 +1,71 @@
-/** The byte ruler of one record batch: its header, and what follows it. */
-import { codecName } from '#core/protocol/records/compression.ts';
+/** Annotates the header and records of a record batch for the hex view. */
+import { codecName } from '#core/protocol/compression/compression.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { annotateCodecBlock } from './annotate-codec.ts';
-import { annotateCutHeader, withCutField } from './annotate-cut.ts';
-import { recordSteps } from './annotate-records.ts';
-import type { Annotated, Breathe, FieldInfo, Ruler } from './ruler.ts';
-import { annotate, annotateInTurns } from './ruler.ts';
+import { annotateRecords } from './annotate-records.ts';
+import { annotateTruncatedHeader, appendTruncatedField } from './annotate-truncated.ts';
+import type { ByteAnnotations, ByteAnnotator, FieldInfo, YieldIfDue } from './byte-annotator.ts';
+import { annotate, annotateAsync } from './byte-annotator.ts';
 
 /**
- * Annotates a batch of format version 2: the fields that begin within its first `shownMax` bytes. Keys and values of an internal
- * `topic` are decoded. Of a batch that is cut short: what is there, up to the field that the end cuts.
+ * Annotates the fields of a v2 batch that start within the first `shownMax` bytes. Keys and values are decoded if
+ * `topic` is internal. A truncated batch is annotated up to its incomplete field.
  */
-export function annotateBatch(bytes: Buffer, shownMax?: number, topic: string | null = null): Annotated {
+export function annotateBatch(
+  bytes: Buffer,
+  shownMax?: number,
+  topic: string | null = null,
+): ByteAnnotations {
   if (bytes.length < BATCH_HEADER_SIZE) {
-    const header = (ruler: Ruler): void => annotateHeader(ruler, new RecordBatch(ruler.reader.buffer));
-    return annotateCutHeader(bytes, BATCH_HEADER_SIZE, (padded) => annotate(padded, header).fields);
+    const header = (annotator: ByteAnnotator): void =>
+      annotateHeader(annotator, new RecordBatch(annotator.reader.buffer));
+    return annotateTruncatedHeader(bytes, BATCH_HEADER_SIZE, (padded) => annotate(padded, header).fields);
   }
   const batch = new RecordBatch(bytes);
-  const walk = (ruler: Ruler): void => {
-    for (const _ of batchSteps(ruler, batch, topic));
+  const walk = (annotator: ByteAnnotator): void => {
+    for (const _ of annotateBatchStepwise(annotator, batch, topic));
   };
   const annotated = annotate(bytes, walk, shownMax);
-  return batch.size > bytes.length ? withCutField(bytes, annotated) : annotated;
+  return batch.size > bytes.length ? appendTruncatedField(bytes, annotated) : annotated;
 }
 
-/** As `annotateBatch`, and the thread is given back in between. */
-export async function annotateBatchInTurns(
+/** Like `annotateBatch`, but yields to the event loop between records. */
+export async function annotateBatchAsync(
   bytes: Buffer,
-  options: { readonly shownMax: number; readonly topic: string | null; readonly breathe: Breathe },
-): Promise<Annotated> {
+  options: { readonly shownMax: number; readonly topic: string | null; readonly yieldIfDue: YieldIfDue },
+): Promise<ByteAnnotations> {
   const { shownMax, topic } = options;
   if (bytes.length < BATCH_HEADER_SIZE) return annotateBatch(bytes, shownMax, topic);
   const batch = new RecordBatch(bytes);
-  const annotated = await annotateInTurns(bytes, (ruler) => batchSteps(ruler, batch, topic), options);
-  return batch.size > bytes.length ? withCutField(bytes, annotated) : annotated;
+  const annotated = await annotateAsync(
+    bytes,
+    (annotator) => annotateBatchStepwise(annotator, batch, topic),
+    options,
+  );
+  return batch.size > bytes.length ? appendTruncatedField(bytes, annotated) : annotated;
 }
 
-function* batchSteps(ruler: Ruler, batch: RecordBatch, topic: string | null): Generator<void> {
-  annotateHeader(ruler, batch);
-  if (batch.codec === 0) yield* recordSteps(ruler, batch, topic);
-  else annotateCompressed(ruler, batch);
+function* annotateBatchStepwise(
+  annotator: ByteAnnotator,
+  batch: RecordBatch,
+  topic: string | null,
+): Generator<void> {
+  annotateHeader(annotator, batch);
+  if (batch.codec === 0) yield* annotateRecords(annotator, batch, topic);
+  else annotateCompressed(annotator, batch);
 }
 
-function hex(value: number): string {
+function formatHex(value: number): string {
   return `0x${value.toString(16).padStart(8, '0')}`;
 }
 
-function annotateHeader(ruler: Ruler, batch: RecordBatch): void {
+function annotateHeader(annotator: ByteAnnotator, batch: RecordBatch): void {
   const kind = batch.isControl ? 'marker' : 'data';
-  ruler.field(
+  annotator.readField(
     (r) => r.int64(),
     (value) => ({ name: 'baseOffset', type: 'int64', value, say: 'batch.baseOffset' }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => r.int32(),
     (value) => ({
       name: 'batchLength',
@@ -62,20 +75,20 @@ function annotateHeader(ruler: Ruler, batch: RecordBatch): void {
       params: { total: value + BATCH_LOG_OVERHEAD },
     }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => r.int32(),
     (value) => ({ name: 'partitionLeaderEpoch', type: 'int32', value, say: 'batch.partitionLeaderEpoch' }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => r.int8(),
     (value) => ({ name: 'magic', type: 'int8', value, say: 'batch.magic' }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => r.uint32(),
-    (value) => ({ name: 'crc', type: 'uint32', value: hex(value), ...checksumSaid(batch) }),
+    (value) => ({ name: 'crc', type: 'uint32', value: formatHex(value), ...describeChecksum(batch) }),
   );
-  annotateAttributes(ruler, batch);
-  ruler.field(
+  annotateAttributes(annotator, batch);
+  annotator.readField(
     (r) => r.int32(),
     (value) => ({
       name: 'lastOffsetDelta',
@@ -85,7 +98,7 @@ function annotateHeader(ruler: Ruler, batch: RecordBatch): void {
       params: { lastOffset: batch.lastOffset },
     }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => r.int64(),
     (value) => ({
       name: 'baseTimestamp',
@@ -94,32 +107,32 @@ function annotateHeader(ruler: Ruler, batch: RecordBatch): void {
       say: batch.hasDeleteHorizon ? 'batch.deleteHorizon' : 'batch.baseTimestamp',
     }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => r.int64(),
     (value) => ({ name: 'maxTimestamp', type: 'int64', value, say: 'batch.maxTimestamp' }),
   );
-  annotateProducer(ruler, batch, kind);
-  ruler.field(
+  annotateProducer(annotator, batch, kind);
+  annotator.readField(
     (r) => r.int32(),
     (value) => ({ name: 'recordCount', type: 'int32', value, say: 'batch.recordCount' }),
   );
 }
 
-function checksumSaid(batch: RecordBatch): Pick<FieldInfo, 'say' | 'params'> {
+function describeChecksum(batch: RecordBatch): Pick<FieldInfo, 'say' | 'params'> {
   if (batch.size > batch.bytes.length) return { say: 'batch.crcUnread' };
   if (batch.size === batch.bytes.length && batch.isCrcValid) return { say: 'batch.crc' };
-  return { say: 'batch.crcWrong', params: { computed: hex(batch.computeCrc()) } };
+  return { say: 'batch.crcWrong', params: { computed: formatHex(batch.computeCrc()) } };
 }
 
-function annotateAttributes(ruler: Ruler, batch: RecordBatch): void {
-  const said = batch.isTransactional ? 'batch.attributesTransactional' : 'batch.attributesPlain';
-  ruler.field(
+function annotateAttributes(annotator: ByteAnnotator, batch: RecordBatch): void {
+  const messageKey = batch.isTransactional ? 'batch.attributesTransactional' : 'batch.attributesPlain';
+  annotator.readField(
     (r) => r.int16(),
     (value) => ({
       name: 'attributes',
       type: 'int16',
       value: `0x${(value & 0xffff).toString(16).padStart(4, '0')}`,
-      say: batch.isControl ? 'batch.attributesControl' : said,
+      say: batch.isControl ? 'batch.attributesControl' : messageKey,
       params: {
         codec: codecName(batch.codec) ?? `codec ${batch.codec}`,
         timestampType: batch.isLogAppendTime ? 'LogAppendTime' : 'CreateTime',
@@ -129,9 +142,9 @@ function annotateAttributes(ruler: Ruler, batch: RecordBatch): void {
   );
 }
 
-function annotateProducer(ruler: Ruler, batch: RecordBatch, kind: 'marker' | 'data'): void {
+function annotateProducer(annotator: ByteAnnotator, batch: RecordBatch, kind: 'marker' | 'data'): void {
   const hasProducer = batch.hasProducerId;
-  ruler.field(
+  annotator.readField(
     (r) => r.int64(),
     (value) => ({
       name: 'producerId',
@@ -140,37 +153,37 @@ function annotateProducer(ruler: Ruler, batch: RecordBatch, kind: 'marker' | 'da
       say: hasProducer ? 'batch.producerId' : 'batch.noProducerId',
     }),
   );
-  const epochSaid = kind === 'marker' ? 'batch.markerEpoch' : 'batch.producerEpoch';
-  ruler.field(
+  const epochMessageKey = kind === 'marker' ? 'batch.markerEpoch' : 'batch.producerEpoch';
+  annotator.readField(
     (r) => r.int16(),
     (value) => ({
       name: 'producerEpoch',
       type: 'int16',
       value,
-      say: hasProducer ? epochSaid : 'batch.noProducerId',
+      say: hasProducer ? epochMessageKey : 'batch.noProducerId',
       isDeciding: true,
     }),
   );
-  const sequenceSaid =
+  const sequenceMessageKey =
     kind === 'marker' || batch.baseSequence < 0 ? 'batch.noSequence' : 'batch.baseSequence';
-  ruler.field(
+  annotator.readField(
     (r) => r.int32(),
     (value) => ({
       name: 'baseSequence',
       type: 'int32',
       value,
-      say: hasProducer ? sequenceSaid : 'batch.noProducerId',
+      say: hasProducer ? sequenceMessageKey : 'batch.noProducerId',
       params: { last: batch.lastSequence },
       isDeciding: true,
     }),
   );
 }
 
-function annotateCompressed(ruler: Ruler, batch: RecordBatch): void {
+function annotateCompressed(annotator: ByteAnnotator, batch: RecordBatch): void {
   const codec = codecName(batch.codec) ?? `codec ${batch.codec}`;
-  const size = Math.min(ruler.reader.remaining, Math.max(0, batch.size - BATCH_HEADER_SIZE));
-  if (annotateCodecBlock(ruler, codec, size)) return;
-  ruler.field(
+  const size = Math.min(annotator.reader.remaining, Math.max(0, batch.size - BATCH_HEADER_SIZE));
+  if (annotateCodecBlock(annotator, codec, size)) return;
+  annotator.readField(
     (r) => r.view(size),
     (value) => ({
       name: 'records',

@@ -1,7 +1,7 @@
-/** The byte rulers of the files beside a `.log`. Entries are read until the bytes end, or make no sense. */
+/** Annotates index, producer snapshot and checkpoint files for the hex view, up to the first malformed entry. */
 
-import type { ByteSay } from '#core/lab-api/byte-says.ts';
-import type { OpenedFileKind } from '#core/lab-api/opened-views.ts';
+import type { ByteMessageId } from '#core/lab-api/views/byte-messages.ts';
+import type { SourceFileKind } from '#core/lab-api/views/log-source-views.ts';
 import { crc32c } from '#core/protocol/records/checksum.ts';
 import { annotateBatch } from './annotate-batch.ts';
 import {
@@ -11,75 +11,79 @@ import {
   annotatePartitionMetadata,
   annotateProperties,
 } from './annotate-text.ts';
-import type { Annotated, Ruler } from './ruler.ts';
-import { annotate } from './ruler.ts';
+import type { ByteAnnotations, ByteAnnotator } from './byte-annotator.ts';
+import { annotate } from './byte-annotator.ts';
 
 const SNAPSHOT_CRC_FROM = 6;
 
-/** What the sentences need to know of the file. */
+/** Location of the bytes being annotated. */
 export interface FileContext {
   /** Base offset of the segment. */
   readonly baseOffset: number;
-  /** The bytes begin this far into the file; 0 for all of it. Must be the start of an entry. */
+  /** File position of the first byte. Must be 0 or the start of an entry. */
   readonly position: number;
 }
 
 /**
- * Annotates the bytes of a file: the fields that begin within the first `shownMax`. `.log` bytes must be one batch; those of another
- * file may end in the middle of an entry that begins behind `shownMax`.
+ * Annotates the fields that start within the first `shownMax` bytes. For a `.log`, `bytes` must be one batch. For other
+ * files it may end inside an entry that starts after `shownMax`.
  */
 export function annotateFile(
-  kind: OpenedFileKind,
+  kind: SourceFileKind,
   bytes: Buffer,
   context: FileContext & { readonly shownMax?: number },
-): Annotated {
+): ByteAnnotations {
   const { shownMax } = context;
   if (kind === 'log') return annotateBatch(bytes, shownMax);
-  return annotate(bytes, (ruler) => walkFile(kind, ruler, context), shownMax);
+  return annotate(bytes, (annotator) => walkFile(kind, annotator, context), shownMax);
 }
 
-function walkFile(kind: Exclude<OpenedFileKind, 'log'>, ruler: Ruler, context: FileContext): void {
+function walkFile(
+  kind: Exclude<SourceFileKind, 'log'>,
+  annotator: ByteAnnotator,
+  context: FileContext,
+): void {
   switch (kind) {
     case 'index':
-      eachEntry(ruler, 8, (i) => annotateIndexEntry(ruler, i, context));
+      forEachEntry(annotator, 8, (i) => annotateIndexEntry(annotator, i, context));
       break;
     case 'timeindex':
-      eachEntry(ruler, 12, (i) => annotateTimeIndexEntry(ruler, i, context));
+      forEachEntry(annotator, 12, (i) => annotateTimeIndexEntry(annotator, i, context));
       break;
     case 'txnindex':
-      eachEntry(ruler, 34, (i) => annotateTransactionIndexEntry(ruler, i));
+      forEachEntry(annotator, 34, (i) => annotateTransactionIndexEntry(annotator, i));
       break;
     case 'snapshot':
-      annotateSnapshot(ruler, context);
+      annotateProducerSnapshot(annotator, context);
       break;
     case 'leader-epoch-checkpoint':
-      annotateLeaderEpochs(ruler);
+      annotateLeaderEpochs(annotator);
       break;
     case 'partition-metadata':
-      annotatePartitionMetadata(ruler);
+      annotatePartitionMetadata(annotator);
       break;
     case 'offset-checkpoint':
-      annotateOffsetCheckpoint(ruler);
+      annotateOffsetCheckpoint(annotator);
       break;
     case 'meta-properties':
-      annotateProperties(ruler);
+      annotateProperties(annotator);
       break;
     case 'clean-shutdown':
-      annotateCleanShutdown(ruler);
+      annotateCleanShutdown(annotator);
       break;
   }
 }
 
-function eachEntry(ruler: Ruler, size: number, entry: (index: number) => void): void {
-  for (let i = 0; ruler.reader.remaining > 0; i++) {
-    if (ruler.reader.remaining < size)
-      ruler.reader.fail(`an entry has ${size} bytes, ${ruler.reader.remaining} are left`);
+function forEachEntry(annotator: ByteAnnotator, size: number, entry: (index: number) => void): void {
+  for (let i = 0; annotator.reader.remaining > 0; i++) {
+    if (annotator.reader.remaining < size)
+      annotator.reader.fail(`an entry has ${size} bytes, ${annotator.reader.remaining} are left`);
     entry(i);
   }
 }
 
-function annotateIndexEntry(ruler: Ruler, index: number, { baseOffset }: FileContext): void {
-  ruler.field(
+function annotateIndexEntry(annotator: ByteAnnotator, index: number, { baseOffset }: FileContext): void {
+  annotator.readField(
     (r) => r.int32(),
     (value) => ({
       name: `[${index}].relativeOffset`,
@@ -89,18 +93,18 @@ function annotateIndexEntry(ruler: Ruler, index: number, { baseOffset }: FileCon
       params: { offset: baseOffset + value },
     }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => r.int32(),
     (value) => ({ name: `[${index}].position`, type: 'int32', value, say: 'index.position' }),
   );
 }
 
-function annotateTimeIndexEntry(ruler: Ruler, index: number, { baseOffset }: FileContext): void {
-  ruler.field(
+function annotateTimeIndexEntry(annotator: ByteAnnotator, index: number, { baseOffset }: FileContext): void {
+  annotator.readField(
     (r) => r.int64(),
     (value) => ({ name: `[${index}].timestamp`, type: 'int64', value, say: 'timeindex.timestamp' }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => r.int32(),
     (value) => ({
       name: `[${index}].relativeOffset`,
@@ -112,9 +116,9 @@ function annotateTimeIndexEntry(ruler: Ruler, index: number, { baseOffset }: Fil
   );
 }
 
-function annotateTransactionIndexEntry(ruler: Ruler, index: number): void {
+function annotateTransactionIndexEntry(annotator: ByteAnnotator, index: number): void {
   const name = (field: string): string => `[${index}].${field}`;
-  ruler.field(
+  annotator.readField(
     (r) => {
       const version = r.int16();
       if (version !== 0) r.fail(`entry of version ${version}`);
@@ -122,7 +126,7 @@ function annotateTransactionIndexEntry(ruler: Ruler, index: number): void {
     },
     (value) => ({ name: name('version'), type: 'int16', value, say: 'txnindex.version' }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => r.int64(),
     (value) => ({
       name: name('producerId'),
@@ -132,7 +136,7 @@ function annotateTransactionIndexEntry(ruler: Ruler, index: number): void {
       isDeciding: true,
     }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => r.int64(),
     (value) => ({
       name: name('firstOffset'),
@@ -142,7 +146,7 @@ function annotateTransactionIndexEntry(ruler: Ruler, index: number): void {
       isDeciding: true,
     }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => r.int64(),
     (value) => ({
       name: name('lastOffset'),
@@ -152,17 +156,17 @@ function annotateTransactionIndexEntry(ruler: Ruler, index: number): void {
       isDeciding: true,
     }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => r.int64(),
     (value) => ({ name: name('lastStableOffset'), type: 'int64', value, say: 'txnindex.lastStableOffset' }),
   );
 }
 
-function annotateSnapshot(ruler: Ruler, { position }: FileContext): void {
-  const { buffer } = ruler.reader;
+function annotateProducerSnapshot(annotator: ByteAnnotator, { position }: FileContext): void {
+  const { buffer } = annotator.reader;
   let count = Number.POSITIVE_INFINITY;
   if (position === 0) {
-    ruler.field(
+    annotator.readField(
       (r) => {
         const version = r.int16();
         if (version !== 1) r.fail(`producer snapshot of version ${version}`);
@@ -171,7 +175,7 @@ function annotateSnapshot(ruler: Ruler, { position }: FileContext): void {
       (value) => ({ name: 'version', type: 'int16', value, say: 'snapshot.version' }),
     );
     const computed = crc32c(buffer.subarray(SNAPSHOT_CRC_FROM)) >>> 0;
-    ruler.field(
+    annotator.readField(
       (r) => r.uint32(),
       (value) => ({
         name: 'crc',
@@ -181,42 +185,42 @@ function annotateSnapshot(ruler: Ruler, { position }: FileContext): void {
         params: { computed: `0x${computed.toString(16).padStart(8, '0')}` },
       }),
     );
-    count = ruler.field(
+    count = annotator.readField(
       (r) => r.int32(),
       (value) => ({ name: 'producerEntries', type: 'int32', value, say: 'snapshot.count' }),
     );
   }
-  for (let i = 0; i < count && ruler.reader.remaining > 0; i++) annotateSnapshotEntry(ruler, i);
+  for (let i = 0; i < count && annotator.reader.remaining > 0; i++) annotateSnapshotEntry(annotator, i);
 }
 
-function annotateSnapshotEntry(ruler: Ruler, index: number): void {
-  /** `none` says what a value below 0 stands for. */
-  const long = (field: string, say: ByteSay, none = say): void => {
-    ruler.field(
+function annotateSnapshotEntry(annotator: ByteAnnotator, index: number): void {
+  /** Annotates an int64 field. `absentKey` is the message key for negative values. */
+  const annotateInt64 = (field: string, messageKey: ByteMessageId, absentKey = messageKey): void => {
+    annotator.readField(
       (r) => r.int64(),
       (value) => ({
         name: `[${index}].${field}`,
         type: 'int64',
         value,
-        say: value < 0 ? none : say,
+        say: value < 0 ? absentKey : messageKey,
         depth: 1,
       }),
     );
   };
-  const int = (field: string, say: ByteSay, none = say): void => {
-    ruler.field(
+  const annotateInt32 = (field: string, messageKey: ByteMessageId, absentKey = messageKey): void => {
+    annotator.readField(
       (r) => r.int32(),
       (value) => ({
         name: `[${index}].${field}`,
         type: 'int32',
         value,
-        say: value < 0 ? none : say,
+        say: value < 0 ? absentKey : messageKey,
         depth: 1,
       }),
     );
   };
-  long('producerId', 'snapshot.producerId');
-  ruler.field(
+  annotateInt64('producerId', 'snapshot.producerId');
+  annotator.readField(
     (r) => r.int16(),
     (value) => ({
       name: `[${index}].producerEpoch`,
@@ -227,12 +231,12 @@ function annotateSnapshotEntry(ruler: Ruler, index: number): void {
       depth: 1,
     }),
   );
-  int('lastSequence', 'snapshot.lastSequence', 'snapshot.noSequence');
-  long('lastOffset', 'snapshot.lastOffset', 'snapshot.noOffset');
-  int('offsetDelta', 'snapshot.offsetDelta');
-  long('timestamp', 'snapshot.timestamp', 'snapshot.noTimestamp');
-  int('coordinatorEpoch', 'snapshot.coordinatorEpoch', 'snapshot.noMarker');
-  ruler.field(
+  annotateInt32('lastSequence', 'snapshot.lastSequence', 'snapshot.noSequence');
+  annotateInt64('lastOffset', 'snapshot.lastOffset', 'snapshot.noOffset');
+  annotateInt32('offsetDelta', 'snapshot.offsetDelta');
+  annotateInt64('timestamp', 'snapshot.timestamp', 'snapshot.noTimestamp');
+  annotateInt32('coordinatorEpoch', 'snapshot.coordinatorEpoch', 'snapshot.noMarker');
+  annotator.readField(
     (r) => r.int64(),
     (value) => ({
       name: `[${index}].currentTxnFirstOffset`,

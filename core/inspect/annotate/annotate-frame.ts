@@ -1,23 +1,26 @@
-/** The byte ruler of a frame: header, then the body by the message's own table. */
-import type { ByteField } from '#core/lab-api/views.ts';
-import { apiByKey } from '#core/protocol/api-registry.ts';
+/** Annotates a request or response for the hex view, using the API's schema for the body. */
+import type { ByteField } from '#core/lab-api/views/lab-views.ts';
+import { findApiByKey } from '#core/protocol/api-registry.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { hasFlexibleResponseHeader } from '#core/protocol/headers.ts';
 import type { FieldSpan } from '#core/protocol/schema/annotate.ts';
 import { annotateStruct } from '#core/protocol/schema/annotate.ts';
 import type { ApiDefinition } from '#core/protocol/schema/api.ts';
 import { isFlexible } from '#core/protocol/schema/codec.ts';
-import type { Annotated, Ruler } from './ruler.ts';
-import { annotate, stopAt } from './ruler.ts';
+import type { ByteAnnotations, ByteAnnotator } from './byte-annotator.ts';
+import { annotate, createParseStop } from './byte-annotator.ts';
 
-/** Which frame it is. The bytes begin behind the size prefix. */
+/** The API, version and direction that determine a frame's schema. */
 export interface FrameIdentity {
   readonly apiKey: number;
   readonly version: number;
   readonly side: 'request' | 'response';
 }
 
-/** Annotates a whole frame without its size prefix: the fields that begin within its first `shownMax` bytes. */
+/**
+ * Annotates the fields that start within the first `shownMax` bytes of a complete frame. `bytes` excludes the size
+ * prefix.
+ */
 export function annotateFrame(
   bytes: Buffer,
   {
@@ -26,57 +29,57 @@ export function annotateFrame(
     side,
     shownMax = Number.POSITIVE_INFINITY,
   }: FrameIdentity & { readonly shownMax?: number },
-): Annotated {
-  const api = apiByKey(apiKey);
-  let bodyStop = null as Annotated['stop'];
-  const header = annotate(bytes, (ruler) => {
-    if (api === undefined) ruler.reader.fail(`api key ${apiKey} is not known`);
-    else if (side === 'request') requestHeader(ruler, api, version);
-    else responseHeader(ruler, api, version);
+): ByteAnnotations {
+  const api = findApiByKey(apiKey);
+  let bodyStop = null as ByteAnnotations['stop'];
+  const header = annotate(bytes, (annotator) => {
+    if (api === undefined) annotator.reader.fail(`api key ${apiKey} is not known`);
+    else if (side === 'request') annotateRequestHeader(annotator, api, version);
+    else annotateResponseHeader(annotator, api, version);
     if (api === undefined) return;
     const shape = side === 'request' ? api.request : api.response;
-    const body = annotateStruct(ruler.reader, shape, { version, flexible: isFlexible(api, version) });
-    for (const span of body.fields) ruler.fields.push(fieldOf(span));
-    if (body.stop !== null) bodyStop = stopAt(body.stop.at, body.stop.reason);
+    const body = annotateStruct(annotator.reader, shape, { version, flexible: isFlexible(api, version) });
+    for (const span of body.fields) annotator.fields.push(toByteField(span));
+    if (body.stop !== null) bodyStop = createParseStop(body.stop.at, body.stop.reason);
   });
   const stop = header.stop ?? bodyStop;
   const isShown = ({ at }: { readonly at: number }): boolean => at < shownMax;
   return { fields: header.fields.filter(isShown), stop: stop !== null && isShown(stop) ? stop : null };
 }
 
-function requestHeader(ruler: Ruler, api: ApiDefinition, version: number): void {
-  ruler.field(
+function annotateRequestHeader(annotator: ByteAnnotator, api: ApiDefinition, version: number): void {
+  annotator.readField(
     (r) => r.int16(),
     (value) => ({ name: 'apiKey', type: 'int16', value, say: 'frame.apiKey', params: { api: api.name } }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => r.int16(),
     (value) => ({ name: 'apiVersion', type: 'int16', value, say: 'frame.apiVersion' }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => r.int32(),
     (value) => ({ name: 'correlationId', type: 'int32', value, say: 'frame.correlationId' }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => {
       const size = r.int16();
       return size < 0 ? 'null' : r.text(size);
     },
     (value) => ({ name: 'clientId', type: 'string', value, say: 'frame.clientId' }),
   );
-  if (isFlexible(api, version)) tags(ruler);
+  if (isFlexible(api, version)) annotateTaggedFields(annotator);
 }
 
-function responseHeader(ruler: Ruler, api: ApiDefinition, version: number): void {
-  ruler.field(
+function annotateResponseHeader(annotator: ByteAnnotator, api: ApiDefinition, version: number): void {
+  annotator.readField(
     (r) => r.int32(),
     (value) => ({ name: 'correlationId', type: 'int32', value, say: 'frame.correlationId' }),
   );
-  if (hasFlexibleResponseHeader(api, version)) tags(ruler);
+  if (hasFlexibleResponseHeader(api, version)) annotateTaggedFields(annotator);
 }
 
-function tags(ruler: Ruler): void {
-  ruler.field(
+function annotateTaggedFields(annotator: ByteAnnotator): void {
+  annotator.readField(
     (r) => {
       const count = r.unsignedVarint();
       for (let i = 0; i < count; i++) {
@@ -89,17 +92,17 @@ function tags(ruler: Ruler): void {
   );
 }
 
-/** Fields that decide what happens to a transaction or a write. */
-const DECIDING =
+/** Fields that are highlighted because they determine the outcome of a transaction or write. */
+const HIGHLIGHTED_FIELDS =
   /^(producerId|producerEpoch|errorCode|committed|transactionalId|isolationLevel|acks|baseOffset)$/;
 
-function fieldOf({ name, value, ...span }: FieldSpan): ByteField {
+function toByteField({ name, value, ...span }: FieldSpan): ByteField {
   const isError = name === 'errorCode' || name === 'partitionErrorCode';
   return {
     ...span,
     name,
     value: isError ? `${value} ${errorName(Number(value))}` : value,
-    isDeciding: DECIDING.test(name),
+    isDeciding: HIGHLIGHTED_FIELDS.test(name),
     say: isError
       ? { key: 'bytes.frame.errorCode', params: { value, name: errorName(Number(value)) } }
       : { key: 'bytes.frame.field', params: {} },

@@ -1,85 +1,87 @@
-/** The byte ruler of a message of the formats before Kafka 0.11. */
+/** Annotates messages in formats v0 and v1 (before Kafka 0.11) for the hex view. */
 
 import { preview } from '#core/base/preview.ts';
-import { codecName } from '#core/protocol/records/compression.ts';
+import { codecName } from '#core/protocol/compression/compression.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
-import type { CoordinatorRecord } from '#core/protocol/stored/coordinator-record.ts';
-import { storedRecords } from '../stored/stored-record.ts';
+import type { CoordinatorRecordType } from '#core/protocol/stored/coordinator-record-type.ts';
+import { findRecordSchemas } from '../stored/decode-coordinator-record.ts';
 import { annotateCodecBlock } from './annotate-codec.ts';
-import { annotateStored } from './annotate-stored.ts';
-import type { Annotated, FieldInfo, Ruler } from './ruler.ts';
-import { annotate } from './ruler.ts';
+import { annotateCoordinatorRecord } from './annotate-coordinator-record.ts';
+import type { ByteAnnotations, ByteAnnotator, FieldInfo } from './byte-annotator.ts';
+import { annotate } from './byte-annotator.ts';
 
 const HEADER_SIZE = 18;
 
-/** What the sentences about messages depend on. */
-export interface MessagesContext {
-  /** Fields that begin behind so many bytes are left out. */
+export interface LegacyAnnotationOptions {
+  /** Fields that start at or after this byte position are omitted. */
   readonly shownMax?: number;
   /** Keys and values of an internal topic are decoded. */
   readonly topic: string | null;
 }
 
-interface MessagePlace {
+interface MessageContext {
   readonly prefix: string;
   readonly topic: string | null;
-  /** Added to the offset of a message inside of another; null when it stands for itself. */
+  /** Added to the offset of an inner message. Null for a top-level message. */
   readonly offsetBase: number | null;
 }
 
-/** Annotates the messages that another one wraps, one after the other. `offsetBase` is what their offsets count from; 0 of version 0. */
-export function annotateMessages(
+/**
+ * Annotates the inner messages of a compressed wrapper. Their offsets are relative to `offsetBase`, which is 0 in
+ * format v0.
+ */
+export function annotateInnerMessages(
   bytes: Buffer,
-  { shownMax, topic, offsetBase }: MessagesContext & { readonly offsetBase: number },
-): Annotated {
-  const walk = (ruler: Ruler): void => {
-    for (let i = 0; ruler.reader.remaining > 0; i++)
-      annotateMessage(ruler, { prefix: `messages[${i}].`, topic, offsetBase });
+  { shownMax, topic, offsetBase }: LegacyAnnotationOptions & { readonly offsetBase: number },
+): ByteAnnotations {
+  const walk = (annotator: ByteAnnotator): void => {
+    for (let i = 0; annotator.reader.remaining > 0; i++)
+      annotateMessage(annotator, { prefix: `messages[${i}].`, topic, offsetBase });
   };
   return annotate(bytes, walk, shownMax);
 }
 
-/** Annotates the message that `bytes` begin with. */
-export function annotateLegacy(bytes: Buffer, { shownMax, topic }: MessagesContext): Annotated {
-  const place = { prefix: '', topic, offsetBase: null };
-  return annotate(bytes, (ruler) => annotateMessage(ruler, place), shownMax);
+/** Annotates the legacy message at the start of `bytes`. */
+export function annotateLegacy(bytes: Buffer, { shownMax, topic }: LegacyAnnotationOptions): ByteAnnotations {
+  const context = { prefix: '', topic, offsetBase: null };
+  return annotate(bytes, (annotator) => annotateMessage(annotator, context), shownMax);
 }
 
-function hex(value: number): string {
+function formatHex(value: number): string {
   return `0x${value.toString(16).padStart(8, '0')}`;
 }
 
-function annotateMessage(ruler: Ruler, { prefix, topic, offsetBase }: MessagePlace): void {
-  const { reader } = ruler;
+function annotateMessage(annotator: ByteAnnotator, { prefix, topic, offsetBase }: MessageContext): void {
+  const { reader } = annotator;
   if (reader.remaining < HEADER_SIZE) reader.fail(`the header of a message has ${HEADER_SIZE} bytes`);
   const message = new LegacyMessage(reader.buffer, reader.offset);
   const codec = codecName(message.codec) ?? `codec ${message.codec}`;
   const name = (field: string): string => `${prefix}${field}`;
-  ruler.field(
+  annotator.readField(
     (r) => r.int64(),
-    (value) => ({ name: name('offset'), type: 'int64', value, ...offsetSaid(value, offsetBase) }),
+    (value) => ({ name: name('offset'), type: 'int64', value, ...describeOffset(value, offsetBase) }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => r.int32(),
     (value) => ({ name: name('size'), type: 'int32', value, say: 'legacy.size' }),
   );
-  const computed = hex(message.computeCrc());
-  ruler.field(
+  const computed = formatHex(message.computeCrc());
+  annotator.readField(
     (r) => r.uint32(),
     (value) => ({
       name: name('crc'),
       type: 'uint32',
-      value: hex(value),
+      value: formatHex(value),
       say: message.isCrcValid ? 'legacy.crc' : 'legacy.crcWrong',
       params: { computed },
     }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => r.int8(),
     (value) => ({ name: name('magic'), type: 'int8', value, say: 'legacy.magic' }),
   );
   const timestampType = message.isLogAppendTime ? 'LogAppendTime' : 'CreateTime';
-  ruler.field(
+  annotator.readField(
     (r) => r.int8(),
     (value) => ({
       name: name('attributes'),
@@ -91,29 +93,29 @@ function annotateMessage(ruler: Ruler, { prefix, topic, offsetBase }: MessagePla
     }),
   );
   if (message.magic > 0)
-    ruler.field(
+    annotator.readField(
       (r) => r.int64(),
       (value) => ({ name: name('timestamp'), type: 'int64', value, say: 'legacy.timestamp' }),
     );
-  annotateContent(ruler, { name, codec, known: storedRecords(topic) });
+  annotateContent(annotator, { name, codec, known: findRecordSchemas(topic) });
 }
 
-function offsetSaid(offset: number, base: number | null): Pick<FieldInfo, 'say' | 'params'> {
+function describeOffset(offset: number, base: number | null): Pick<FieldInfo, 'say' | 'params'> {
   if (base === null) return { say: 'legacy.offset' };
   if (base === 0) return { say: 'legacy.innerOffset' };
   return { say: 'legacy.relativeOffset', params: { offset: base + offset, base } };
 }
 
-interface ContentPlace {
+interface ContentContext {
   readonly name: (field: string) => string;
   readonly codec: string;
-  readonly known: readonly CoordinatorRecord[] | undefined;
+  readonly known: readonly CoordinatorRecordType[] | undefined;
 }
 
-function annotateContent(ruler: Ruler, { name, codec, known }: ContentPlace): void {
-  let record: CoordinatorRecord | undefined;
+function annotateContent(annotator: ByteAnnotator, { name, codec, known }: ContentContext): void {
+  let record: CoordinatorRecordType | undefined;
   for (const field of ['key', 'value'] as const) {
-    const size = ruler.field(
+    const size = annotator.readField(
       (r) => r.int32(),
       (value) => ({
         name: name(`${field}Size`),
@@ -123,21 +125,22 @@ function annotateContent(ruler: Ruler, { name, codec, known }: ContentPlace): vo
       }),
     );
     if (size < 0) continue;
-    const isPacked = field === 'value' && codec !== 'none';
-    if (isPacked && size <= ruler.reader.remaining && annotateCodecBlock(ruler, codec, size)) continue;
-    if (!isPacked && known !== undefined) {
-      const place = { name: (inner: string): string => name(`${field}.${inner}`), depth: 1 };
-      const stored = annotateStored(ruler, field, { ...place, known, record, size });
+    const isCompressed = field === 'value' && codec !== 'none';
+    if (isCompressed && size <= annotator.reader.remaining && annotateCodecBlock(annotator, codec, size))
+      continue;
+    if (!isCompressed && known !== undefined) {
+      const context = { name: (inner: string): string => name(`${field}.${inner}`), depth: 1 };
+      const stored = annotateCoordinatorRecord(annotator, field, { ...context, known, record, size });
       record = stored.record;
       if (stored.isRead) continue;
     }
-    ruler.field(
+    annotator.readField(
       (r) => r.view(size),
       (bytes) => ({
         name: name(field),
         type: 'bytes',
         value: preview(bytes) ?? 'null',
-        say: isPacked ? 'legacy.compressed' : `record.${field}`,
+        say: isCompressed ? 'legacy.compressed' : `record.${field}`,
         params: { codec, size },
       }),
     );

@@ -1,58 +1,62 @@
-/** The byte rulers of records, and of the one record of a control batch. */
+/** Annotates data and control records for the hex view. */
 
 import { preview } from '#core/base/preview.ts';
-import type { ByteSay } from '#core/lab-api/byte-says.ts';
+import type { ByteMessageId } from '#core/lab-api/views/byte-messages.ts';
 import { CONTROL_TYPES } from '#core/protocol/records/control-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import type { CoordinatorRecord } from '#core/protocol/stored/coordinator-record.ts';
+import type { CoordinatorRecordType } from '#core/protocol/stored/coordinator-record-type.ts';
 import { readVarint, readVarlong } from '#core/protocol/varint.ts';
-import { storedRecords } from '../stored/stored-record.ts';
-import { annotateStored } from './annotate-stored.ts';
-import type { FieldInfo, Ruler } from './ruler.ts';
+import { findRecordSchemas } from '../stored/decode-coordinator-record.ts';
+import { annotateCoordinatorRecord } from './annotate-coordinator-record.ts';
+import type { ByteAnnotator, FieldInfo } from './byte-annotator.ts';
 
-/** What the records depend on. */
-type RecordsOf = Pick<
+/** The batch header fields needed to interpret its records. */
+type BatchContext = Pick<
   RecordBatch,
   'recordCount' | 'isControl' | 'isLogAppendTime' | 'maxTimestamp' | 'baseTimestamp' | 'baseOffset'
 >;
 
-/** Names of fields, and how deep they stand. */
-interface FieldPlace {
+/** Naming function and nesting depth for a group of fields. */
+interface FieldScope {
   readonly name: (field: string) => string;
   readonly depth: number;
 }
 
 /**
- * Annotates the records of a batch, one a step, which begin at the ruler's place, uncompressed. Keys and values of an internal `topic`
- * are decoded.
+ * Annotates the uncompressed records at the current position, yielding after each. Keys and values are decoded if
+ * `topic` is internal.
  */
-export function* recordSteps(ruler: Ruler, batch: RecordsOf, topic: string | null): Generator<void> {
-  const known = storedRecords(topic);
+export function* annotateRecords(
+  annotator: ByteAnnotator,
+  batch: BatchContext,
+  topic: string | null,
+): Generator<void> {
+  const known = findRecordSchemas(topic);
   for (let i = 0; i < batch.recordCount; i++) {
-    annotateRecord(ruler, batch, { index: i, known });
+    annotateRecord(annotator, batch, { index: i, known });
     yield;
   }
 }
 
 function annotateRecord(
-  ruler: Ruler,
-  batch: RecordsOf,
-  { index, known }: { readonly index: number; readonly known: readonly CoordinatorRecord[] | undefined },
+  annotator: ByteAnnotator,
+  batch: BatchContext,
+  { index, known }: { readonly index: number; readonly known: readonly CoordinatorRecordType[] | undefined },
 ): void {
   const depth = 1;
   const name = (field: string): string => `records[${index}].${field}`;
-  ruler.field(readVarint, (value) => ({
+  annotator.readField(readVarint, (value) => ({
     name: name('length'),
     type: 'varint',
     value,
     say: 'record.length',
     depth,
   }));
-  ruler.field(
+  annotator.readField(
     (r) => r.int8(),
     (value) => ({ name: name('attributes'), type: 'int8', value, say: 'record.attributes', depth }),
   );
-  ruler.field(readVarlong, (value) => ({
+  annotator.readField(readVarlong, (value) => ({
     name: name('timestampDelta'),
     type: 'varlong',
     value,
@@ -60,7 +64,7 @@ function annotateRecord(
     params: { timestamp: batch.isLogAppendTime ? batch.maxTimestamp : batch.baseTimestamp + value },
     depth,
   }));
-  ruler.field(readVarint, (value) => ({
+  annotator.readField(readVarint, (value) => ({
     name: name('offsetDelta'),
     type: 'varint',
     value,
@@ -68,32 +72,32 @@ function annotateRecord(
     params: { offset: batch.baseOffset + value },
     depth,
   }));
-  if (batch.isControl) annotateControl(ruler, name, depth);
-  else annotateContent(ruler, { name, depth, known });
-  annotateHeaders(ruler, name, depth);
+  if (batch.isControl) annotateControl(annotator, name, depth);
+  else annotateContent(annotator, { name, depth, known });
+  annotateHeaders(annotator, name, depth);
 }
 
 function annotateContent(
-  ruler: Ruler,
-  { name, depth, known }: FieldPlace & { readonly known: readonly CoordinatorRecord[] | undefined },
+  annotator: ByteAnnotator,
+  { name, depth, known }: FieldScope & { readonly known: readonly CoordinatorRecordType[] | undefined },
 ): void {
-  let record: CoordinatorRecord | undefined;
+  let record: CoordinatorRecordType | undefined;
   for (const field of ['key', 'value'] as const) {
-    const size = ruler.field(readVarint, (value) => ({
+    const size = annotator.readField(readVarint, (value) => ({
       name: name(`${field}Length`),
       type: 'varint',
       value,
-      ...lengthSaid(field, value, record),
+      ...describeLength(field, value, record),
       depth,
     }));
     if (size < 0) continue;
-    const place = { name: (inner: string): string => name(`${field}.${inner}`), depth: depth + 1 };
+    const scope = { name: (inner: string): string => name(`${field}.${inner}`), depth: depth + 1 };
     if (known !== undefined) {
-      const stored = annotateStored(ruler, field, { ...place, known, record, size });
+      const stored = annotateCoordinatorRecord(annotator, field, { ...scope, known, record, size });
       record = stored.record;
       if (stored.isRead) continue;
     }
-    ruler.field(
+    annotator.readField(
       (r) => r.view(size),
       (bytes) => ({
         name: name(field),
@@ -106,42 +110,42 @@ function annotateContent(
   }
 }
 
-/** A null value of an internal topic deletes what a coordinator keeps under the key. */
-function lengthSaid(
+/** Describes a key or value length. A null value in an internal topic is described as a tombstone. */
+function describeLength(
   field: 'key' | 'value',
   size: number,
-  record: CoordinatorRecord | undefined,
+  record: CoordinatorRecordType | undefined,
 ): Pick<FieldInfo, 'say' | 'params'> {
   if (size >= 0) return { say: `record.${field}Length` };
   if (field === 'key' || record === undefined) return { say: `record.${field}Null` };
   return { say: 'stored.tombstone', params: { name: record.value.name.replace(/Value$/, '') } };
 }
 
-function annotateControl(ruler: Ruler, name: (field: string) => string, depth: number): void {
-  ruler.field(readVarint, (value) => ({
+function annotateControl(annotator: ByteAnnotator, name: (field: string) => string, depth: number): void {
+  annotator.readField(readVarint, (value) => ({
     name: name('keyLength'),
     type: 'varint',
     value,
     say: 'record.keyLength',
     depth,
   }));
-  ruler.field(
+  annotator.readField(
     (r) => r.int16(),
     (value) => ({ name: name('key.version'), type: 'int16', value, say: 'control.keyVersion', depth }),
   );
-  const type = ruler.field(
+  const type = annotator.readField(
     (r) => r.int16(),
     (value) => ({
       name: name('key.type'),
       type: 'int16',
       value,
-      say: controlSaid(value),
+      say: describeControlType(value),
       params: { name: CONTROL_TYPES[value] ?? 'UNKNOWN' },
       isDeciding: true,
       depth,
     }),
   );
-  const size = ruler.field(readVarint, (value) => ({
+  const size = annotator.readField(readVarint, (value) => ({
     name: name('valueLength'),
     type: 'varint',
     value,
@@ -150,17 +154,17 @@ function annotateControl(ruler: Ruler, name: (field: string) => string, depth: n
   }));
   if (type > 1 || size < 0) {
     if (size > 0)
-      ruler.field(
+      annotator.readField(
         (r) => r.view(size),
         () => ({ name: name('value'), type: 'bytes', value: `${size} bytes`, say: 'record.value', depth }),
       );
     return;
   }
-  ruler.field(
+  annotator.readField(
     (r) => r.int16(),
     (value) => ({ name: name('value.version'), type: 'int16', value, say: 'control.valueVersion', depth }),
   );
-  ruler.field(
+  annotator.readField(
     (r) => r.int32(),
     (value) => ({
       name: name('value.coordinatorEpoch'),
@@ -173,13 +177,13 @@ function annotateControl(ruler: Ruler, name: (field: string) => string, depth: n
   );
 }
 
-function controlSaid(type: number): ByteSay {
+function describeControlType(type: number): ByteMessageId {
   if (type === 0) return 'control.abort';
   return type === 1 ? 'control.commit' : 'control.other';
 }
 
-function annotateHeaders(ruler: Ruler, name: (field: string) => string, depth: number): void {
-  const count = ruler.field(readVarint, (value) => ({
+function annotateHeaders(annotator: ByteAnnotator, name: (field: string) => string, depth: number): void {
+  const count = annotator.readField(readVarint, (value) => ({
     name: name('headerCount'),
     type: 'varint',
     value,
@@ -188,14 +192,14 @@ function annotateHeaders(ruler: Ruler, name: (field: string) => string, depth: n
   }));
   for (let i = 0; i < count; i++) {
     const header = (field: string): string => name(`headers[${i}].${field}`);
-    const keySize = ruler.field(readVarint, (value) => ({
+    const keySize = annotator.readField(readVarint, (value) => ({
       name: header('keyLength'),
       type: 'varint',
       value,
       say: 'record.headerKeyLength',
       depth,
     }));
-    ruler.field(
+    annotator.readField(
       (r) => r.view(keySize),
       (bytes) => ({
         name: header('key'),
@@ -205,7 +209,7 @@ function annotateHeaders(ruler: Ruler, name: (field: string) => string, depth: n
         depth,
       }),
     );
-    const valueSize = ruler.field(readVarint, (value) => ({
+    const valueSize = annotator.readField(readVarint, (value) => ({
       name: header('valueLength'),
       type: 'varint',
       value,
@@ -213,7 +217,7 @@ function annotateHeaders(ruler: Ruler, name: (field: string) => string, depth: n
       depth,
     }));
     if (valueSize < 0) continue;
-    ruler.field(
+    annotator.readField(
       (r) => r.view(valueSize),
       (bytes) => ({
         name: header('value'),

@@ -1,28 +1,30 @@
-/** The byte rulers of the text files of a log directory: a line is a field. */
+/** Annotates the text files of a log directory for the hex view, one field per line. */
 import { splitFields } from '#core/protocol/stored/text-files.ts';
-import type { Ruler } from './ruler.ts';
+import type { ByteAnnotator } from './byte-annotator.ts';
 
-type Line = (text: string, index: number, at: number, size: number) => void;
+type LineVisitor = (text: string, index: number, at: number, size: number) => void;
 
-function eachLine(ruler: Ruler, line: Line): void {
-  const { buffer } = ruler.reader;
+function forEachLine(annotator: ByteAnnotator, visit: LineVisitor): void {
+  const { buffer } = annotator.reader;
   let i = 0;
   // Latin-1 has one character per byte, so match indexes are byte positions.
-  for (const { 0: whole, 1: content = '', index: at } of buffer
+  for (const { 0: rawLine, 1: content = '', index: at } of buffer
     .toString('latin1')
     .matchAll(/([^\r\n]*)\r?\n?/g)) {
-    if (whole !== '') line(buffer.toString('utf8', at, at + content.length), i++, at, whole.length);
+    if (rawLine !== '') visit(buffer.toString('utf8', at, at + content.length), i++, at, rawLine.length);
   }
 }
 
-/** A version, a count, then a line for each leader epoch. */
-export function annotateLeaderEpochs(ruler: Ruler): void {
-  eachLine(ruler, (text, i, at, size) => {
-    if (i === 0) ruler.put(at, size, { name: 'version', type: 'text', value: text, say: 'epochs.version' });
-    else if (i === 1) ruler.put(at, size, { name: 'count', type: 'text', value: text, say: 'epochs.count' });
+/** Annotates `leader-epoch-checkpoint`: a version, a count, then one line per leader epoch. */
+export function annotateLeaderEpochs(annotator: ByteAnnotator): void {
+  forEachLine(annotator, (text, i, at, size) => {
+    if (i === 0)
+      annotator.addField(at, size, { name: 'version', type: 'text', value: text, say: 'epochs.version' });
+    else if (i === 1)
+      annotator.addField(at, size, { name: 'count', type: 'text', value: text, say: 'epochs.count' });
     else {
       const [epoch = '', startOffset = ''] = splitFields(text);
-      ruler.put(at, size, {
+      annotator.addField(at, size, {
         name: startOffset === '' ? `[${i - 2}]` : `epoch ${epoch}`,
         type: 'text',
         value: startOffset === '' ? text : startOffset,
@@ -33,16 +35,16 @@ export function annotateLeaderEpochs(ruler: Ruler): void {
   });
 }
 
-/** A version, a count, then a line for each partition. */
-export function annotateOffsetCheckpoint(ruler: Ruler): void {
-  eachLine(ruler, (text, i, at, size) => {
+/** Annotates an offset checkpoint: a version, a count, then one line per partition. */
+export function annotateOffsetCheckpoint(annotator: ByteAnnotator): void {
+  forEachLine(annotator, (text, i, at, size) => {
     if (i === 0)
-      ruler.put(at, size, { name: 'version', type: 'text', value: text, say: 'checkpoint.version' });
+      annotator.addField(at, size, { name: 'version', type: 'text', value: text, say: 'checkpoint.version' });
     else if (i === 1)
-      ruler.put(at, size, { name: 'count', type: 'text', value: text, say: 'checkpoint.count' });
+      annotator.addField(at, size, { name: 'count', type: 'text', value: text, say: 'checkpoint.count' });
     else {
       const [topic = '', partition = '', offset = ''] = splitFields(text);
-      ruler.put(at, size, {
+      annotator.addField(at, size, {
         name: offset === '' ? `[${i - 2}]` : `${topic}-${partition}`,
         type: 'text',
         value: offset === '' ? text : offset,
@@ -54,11 +56,11 @@ export function annotateOffsetCheckpoint(ruler: Ruler): void {
   });
 }
 
-/** The topic's id. */
-export function annotatePartitionMetadata(ruler: Ruler): void {
-  eachLine(ruler, (text, i, at, size) => {
+/** Annotates `partition.metadata`: a version and the topic ID. */
+export function annotatePartitionMetadata(annotator: ByteAnnotator): void {
+  forEachLine(annotator, (text, i, at, size) => {
     const [name = '', value = ''] = text.split(/:\s+/);
-    ruler.put(at, size, {
+    annotator.addField(at, size, {
       name,
       type: 'text',
       value,
@@ -67,15 +69,15 @@ export function annotatePartitionMetadata(ruler: Ruler): void {
   });
 }
 
-/** `meta.properties`: comments, and names with their values. */
-export function annotateProperties(ruler: Ruler): void {
-  eachLine(ruler, (text, _, at, size) => {
+/** Annotates the comments and key-value pairs of `meta.properties`. */
+export function annotateProperties(annotator: ByteAnnotator): void {
+  forEachLine(annotator, (text, _, at, size) => {
     if (text.startsWith('#') || !text.includes('=')) {
-      ruler.put(at, size, { name: 'comment', type: 'text', value: text, say: 'properties.comment' });
+      annotator.addField(at, size, { name: 'comment', type: 'text', value: text, say: 'properties.comment' });
       return;
     }
     const equals = text.indexOf('=');
-    ruler.put(at, size, {
+    annotator.addField(at, size, {
       name: text.slice(0, equals),
       type: 'text',
       value: text.slice(equals + 1),
@@ -86,9 +88,9 @@ export function annotateProperties(ruler: Ruler): void {
   });
 }
 
-/** `.kafka_cleanshutdown`: that it exists is what counts. */
-export function annotateCleanShutdown(ruler: Ruler): void {
-  eachLine(ruler, (text, _, at, size) => {
-    ruler.put(at, size, { name: 'text', type: 'text', value: text, say: 'cleanShutdown.text' });
+/** Annotates the clean shutdown marker, `.kafka_cleanshutdown`. */
+export function annotateCleanShutdown(annotator: ByteAnnotator): void {
+  forEachLine(annotator, (text, _, at, size) => {
+    annotator.addField(at, size, { name: 'text', type: 'text', value: text, say: 'cleanShutdown.text' });
   });
 }

@@ -1,96 +1,109 @@
-/** A batch explained whole: its ruler, and where it is compressed, the ruler of what is inside. */
-import type { ByteStop } from '#core/lab-api/byte-views.ts';
-import type { ByteField, ByteView } from '#core/lab-api/views.ts';
-import { DecodeError } from '#core/protocol/reader.ts';
-import { recordBytesAsync } from '#core/protocol/records/batch-reader.ts';
-import { CODEC, codecName, decompress } from '#core/protocol/records/compression.ts';
-import { decompressLz4 } from '#core/protocol/records/compression-lz4.ts';
-import { LegacyMessage, wrappedOffsetBase } from '#core/protocol/records/legacy-record.ts';
+/** Annotates a batch of any format version and, if it is compressed, its decompressed records. */
+import type { DecodeFailureView } from '#core/lab-api/views/byte-views.ts';
+import type { ByteField, ByteView } from '#core/lab-api/views/lab-views.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { CODEC, codecName, decompress } from '#core/protocol/compression/compression.ts';
+import { decompressLz4 } from '#core/protocol/compression/lz4.ts';
+import { readRecordBytesAsync } from '#core/protocol/records/batch-reader.ts';
+import { computeInnerBaseOffset, LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { annotateBatchInTurns } from './annotate-batch.ts';
-import { annotateLegacy, annotateMessages } from './annotate-legacy.ts';
-import { recordSteps } from './annotate-records.ts';
-import { annotateInTurns, type Breathe } from './ruler.ts';
+import { annotateBatchAsync } from './annotate-batch.ts';
+import { annotateInnerMessages, annotateLegacy } from './annotate-legacy.ts';
+import { annotateRecords } from './annotate-records.ts';
+import { annotateAsync, type YieldIfDue } from './byte-annotator.ts';
 
 const MAGIC_AT = 16;
-/** What is unfolded for a picture of 64 KiB: far more than a real batch, far less than a bomb. */
-const INSIDE_BYTES_MAX = 64 * 1024 * 1024;
+/** Decompression limit: far above real batch sizes, but low enough to stop a decompression bomb. */
+const DECOMPRESSED_BYTES_MAX = 64 * 1024 * 1024;
 
 export interface ExplainOptions {
-  /** Fields that begin behind so many bytes are left out. */
+  /** Fields that start at or after this byte position are omitted. */
   readonly shownMax: number;
   /** Keys and values of `__transaction_state` and `__consumer_offsets` are decoded. */
   readonly topic: string | null;
-  /** The thread is given back after records. */
-  readonly breathe: Breathe;
+  /** Called between records to yield to the event loop. */
+  readonly yieldIfDue: YieldIfDue;
 }
 
-/** What a ruler shows besides the bytes themselves. */
-export interface Explained {
+/** The annotations of a batch. `inside` is the hex view of its decompressed records. */
+export interface BatchAnnotations {
   readonly fields: readonly ByteField[];
-  readonly stop: ByteStop | null;
+  readonly stop: DecodeFailureView | null;
   readonly inside?: ByteView | undefined;
 }
 
-/** Explains the batch that `bytes` begin with, of any format version; they may have less or more than it. */
-export async function explainBatch(bytes: Buffer, options: ExplainOptions): Promise<Explained> {
+/** Annotates the batch at the start of `bytes`, which may be shorter or longer than the batch. */
+export async function explainBatch(bytes: Buffer, options: ExplainOptions): Promise<BatchAnnotations> {
   const isLegacy = bytes.length > MAGIC_AT && (bytes[MAGIC_AT] as number) < 2;
   if (isLegacy) {
-    const explained = annotateLegacy(bytes, options);
-    return explained.stop === null ? withInside(explained, insideMessage(bytes, options)) : explained;
+    const annotations = annotateLegacy(bytes, options);
+    return annotations.stop === null
+      ? attachDecompressed(annotations, annotateDecompressedMessages(bytes, options))
+      : annotations;
   }
   const batch = bytes.length < BATCH_HEADER_SIZE ? undefined : new RecordBatch(bytes);
-  const isWhole = batch !== undefined && batch.size >= BATCH_HEADER_SIZE && batch.size <= bytes.length;
-  const explained = await annotateBatchInTurns(isWhole ? batch.whole : bytes, options);
-  if (!isWhole || batch.codec === CODEC.none) return explained;
-  return withInside(explained, await insideBatch(batch, options));
+  const isComplete = batch !== undefined && batch.size >= BATCH_HEADER_SIZE && batch.size <= bytes.length;
+  const annotations = await annotateBatchAsync(isComplete ? batch.batchBytes : bytes, options);
+  if (!isComplete || batch.codec === CODEC.none) return annotations;
+  return attachDecompressed(annotations, await annotateDecompressedRecords(batch, options));
 }
 
-function withInside(explained: Explained, inside: ByteView | undefined): Explained {
-  return inside === undefined ? explained : { ...explained, inside };
+function attachDecompressed(annotations: BatchAnnotations, inside: ByteView | undefined): BatchAnnotations {
+  return inside === undefined ? annotations : { ...annotations, inside };
 }
 
-/** The records of a compressed batch; undefined when they do not decompress: the batch itself shows what there is. */
-async function insideBatch(
+/** Returns the hex view of a batch's decompressed records, or undefined if decompression fails. */
+async function annotateDecompressedRecords(
   batch: RecordBatch,
-  { shownMax, topic, breathe }: ExplainOptions,
+  { shownMax, topic, yieldIfDue }: ExplainOptions,
 ): Promise<ByteView | undefined> {
   try {
-    const records = await recordBytesAsync(batch, INSIDE_BYTES_MAX);
+    const records = await readRecordBytesAsync(batch, DECOMPRESSED_BYTES_MAX);
     if (records.length === 0) return undefined;
-    const explained = await annotateInTurns(records, (ruler) => recordSteps(ruler, batch, topic), {
-      shownMax,
-      breathe,
-    });
-    return viewOf(records, { ...explained, shownMax, codec: batch.codec });
+    const annotations = await annotateAsync(
+      records,
+      (annotator) => annotateRecords(annotator, batch, topic),
+      {
+        shownMax,
+        yieldIfDue,
+      },
+    );
+    return toByteView(records, { ...annotations, shownMax, codec: batch.codec });
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
     return undefined;
   }
 }
 
-/** The messages of a compressed one. */
-function insideMessage(bytes: Buffer, { shownMax, topic }: ExplainOptions): ByteView | undefined {
+/** Returns the hex view of a compressed legacy message's inner messages. */
+function annotateDecompressedMessages(
+  bytes: Buffer,
+  { shownMax, topic }: ExplainOptions,
+): ByteView | undefined {
   try {
     const message = new LegacyMessage(bytes);
     const { value } = message.content();
     if (message.codec === CODEC.none || message.codec === CODEC.zstd || value === null) return undefined;
     const messages =
       message.codec === CODEC.lz4
-        ? decompressLz4(value, INSIDE_BYTES_MAX, { lenientHeader: message.magic === 0 })
-        : decompress(message.codec, value, INSIDE_BYTES_MAX);
-    const offsetBase = wrappedOffsetBase(message, messages);
-    const explained = annotateMessages(messages, { shownMax, topic, offsetBase });
-    return viewOf(messages, { ...explained, shownMax, codec: message.codec });
+        ? decompressLz4(value, DECOMPRESSED_BYTES_MAX, { lenientHeader: message.magic === 0 })
+        : decompress(message.codec, value, DECOMPRESSED_BYTES_MAX);
+    const offsetBase = computeInnerBaseOffset(message, messages);
+    const annotations = annotateInnerMessages(messages, { shownMax, topic, offsetBase });
+    return toByteView(messages, { ...annotations, shownMax, codec: message.codec });
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
     return undefined;
   }
 }
 
-function viewOf(
+function toByteView(
   bytes: Buffer,
-  { shownMax, codec, ...explained }: Explained & { readonly shownMax: number; readonly codec: number },
+  {
+    shownMax,
+    codec,
+    ...annotations
+  }: BatchAnnotations & { readonly shownMax: number; readonly codec: number },
 ): ByteView {
   return {
     file: codecName(codec) ?? `codec ${codec}`,
@@ -98,6 +111,6 @@ function viewOf(
     fileSize: bytes.length,
     wholeSize: bytes.length,
     hex: bytes.toString('hex', 0, Math.min(bytes.length, shownMax)),
-    ...explained,
+    ...annotations,
   };
 }

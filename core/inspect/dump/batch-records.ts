@@ -1,19 +1,22 @@
-/** The records of one batch, in the order and up to the place in which Kafka's tools see them. (source: DefaultRecordBatch.iterator) */
-import { ByteReader, DecodeError } from '#core/protocol/reader.ts';
-import { recordBytesAsync } from '#core/protocol/records/batch-reader.ts';
-import { CODEC } from '#core/protocol/records/compression.ts';
+/**
+ * Iterates the records of a batch as `kafka-dump-log` does, failing at the same record on corruption.
+ * @see Kafka's `DefaultRecordBatch.iterator`
+ */
+import { ByteReader, DecodeError } from '#core/protocol/byte-reader.ts';
+import { CODEC } from '#core/protocol/compression/compression.ts';
+import { readRecordBytesAsync } from '#core/protocol/records/batch-reader.ts';
 import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
-import type { BatchPlace, BatchStream } from './batch-stream.ts';
-import { isCurrent } from './batch-stream.ts';
-import { incrementSequence } from './java-text.ts';
+import type { BatchStream, BatchStreamEntry } from './batch-stream.ts';
+import { isCurrentFormat } from './batch-stream.ts';
+import { incrementSequence } from './java-compat.ts';
 import type { LegacyEntry } from './legacy-view.ts';
-import { messagesOf } from './legacy-view.ts';
+import { iterateLegacyMessages } from './legacy-view.ts';
 
 const BASE_TIMESTAMP_AT = 27;
 const MAX_TIMESTAMP_AT = 35;
 
-/** A record as it is printed. Of an old format, its key and value are read, and found broken, only when they are asked for. */
+/** A record to print. A legacy message's key and value are parsed lazily, so accessing them may throw. */
 export interface DumpedRecord {
   readonly offset: bigint;
   /** In ms, as a consumer sees it. */
@@ -22,34 +25,37 @@ export interface DumpedRecord {
   readonly valueSize: number;
   readonly key: Buffer | null;
   readonly value: Buffer | null;
-  /** What only records of the current format have. */
+  /** Present only in format v2. */
   readonly current?: { readonly sequence: number; readonly headerKeys: readonly string[] };
-  /** What only messages of an old format have. */
+  /** Present only in formats v0 and v1. */
   readonly legacy?: { readonly isValid: boolean; readonly crc: number };
 }
 
 /**
- * The records of the batch at `place`; consume one before you ask for the next.
- * @throws {DecodeError} from here, or while they are consumed, at the first record that breaks a rule.
+ * Returns the records of a batch. Each must be consumed before the next is read.
+ * @throws {DecodeError} At the first malformed record, either here or during iteration.
  */
-export async function recordsOf(stream: BatchStream, place: BatchPlace): Promise<Iterable<DumpedRecord>> {
-  const bytes = stream.bytes(place);
-  if (!isCurrent(place)) return legacyRecords(messagesOf(bytes));
+export async function readDumpRecords(
+  stream: BatchStream,
+  entry: BatchStreamEntry,
+): Promise<Iterable<DumpedRecord>> {
+  const bytes = stream.readBytes(entry);
+  if (!isCurrentFormat(entry)) return iterateLegacyRecords(iterateLegacyMessages(bytes));
   if (bytes.length < BATCH_HEADER_SIZE) {
     throw new DecodeError(`batch of ${bytes.length} bytes, its header has ${BATCH_HEADER_SIZE}`, 0);
   }
   const batch = new RecordBatch(bytes);
   const count = batch.recordCount;
-  const records = new RecordCursor(await recordBytesAsync(batch), count);
+  const records = new RecordCursor(await readRecordBytesAsync(batch), count);
   if (batch.codec !== CODEC.none) {
     // Kafka decodes all records of a compressed batch before it shows the first.
     const ahead = new RecordCursor(records.bytes, count);
     while (ahead.next());
   }
-  return currentRecords(batch, records);
+  return iterateV2Records(batch, records);
 }
 
-function* legacyRecords(entries: Iterable<LegacyEntry>): Generator<DumpedRecord, void> {
+function* iterateLegacyRecords(entries: Iterable<LegacyEntry>): Generator<DumpedRecord, void> {
   for (const { offset, message } of entries) {
     yield {
       offset,
@@ -67,7 +73,7 @@ function* legacyRecords(entries: Iterable<LegacyEntry>): Generator<DumpedRecord,
   }
 }
 
-function* currentRecords(batch: RecordBatch, cursor: RecordCursor): Generator<DumpedRecord, void> {
+function* iterateV2Records(batch: RecordBatch, cursor: RecordCursor): Generator<DumpedRecord, void> {
   const baseOffset = batch.bytes.readBigInt64BE(batch.start);
   const baseTimestamp = batch.bytes.readBigInt64BE(batch.start + BASE_TIMESTAMP_AT);
   const appendTime = batch.isLogAppendTime
@@ -77,8 +83,8 @@ function* currentRecords(batch: RecordBatch, cursor: RecordCursor): Generator<Du
   while (cursor.next()) {
     const { key, value, offsetDelta, headerCount } = cursor;
     const headerKeys = headerCount === 0 ? [] : cursor.headers.map((header) => header.key);
-    const timestamp = appendTime ?? BigInt.asIntN(64, baseTimestamp + exactTimestampDelta(cursor));
-    // Bytes behind the last record are found before it is shown.
+    const timestamp = appendTime ?? BigInt.asIntN(64, baseTimestamp + readExactTimestampDelta(cursor));
+    // Kafka detects trailing bytes before it returns the last record.
     const isLast = cursor.index + 1 === cursor.count;
     if (isLast) cursor.next();
     yield {
@@ -97,8 +103,8 @@ function* currentRecords(batch: RecordBatch, cursor: RecordCursor): Generator<Du
   }
 }
 
-/** The cursor rounds what does not fit a number; only damage writes such deltas. */
-function exactTimestampDelta({ timestampDelta, bytes, start }: RecordCursor): bigint {
+/** Returns the timestamp delta without the cursor's rounding above 2^53. Only corrupt records have such deltas. */
+function readExactTimestampDelta({ timestampDelta, bytes, start }: RecordCursor): bigint {
   if (Number.isSafeInteger(timestampDelta)) return BigInt(timestampDelta);
   const reader = new ByteReader(bytes, start);
   while (reader.uint8() >= 0x80); // the record's length

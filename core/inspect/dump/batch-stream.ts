@@ -1,8 +1,3 @@
-/**
- * The batches of a `.log` as Kafka's tools walk them: by their length fields, whatever their checksums say. Positioned reads of a
- * chunk at a time; memory stays at one chunk, or one batch where that is larger.
- * (source: FileLogInputStream, FileRecords)
- */
 import type { DiskFile } from '#core/base/disk.ts';
 import { SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD, RecordBatch } from '#core/protocol/records/record-batch.ts';
@@ -11,31 +6,36 @@ import { DumpFailure } from './dump-options.ts';
 const LENGTH_AT = 8;
 const MAGIC_AT = 16;
 const FIRST_CURRENT_MAGIC = 2;
-/** What the length field of the smallest message of version 0 says. */
+/** Length field of the smallest v0 message. */
 const LENGTH_MIN = 14;
 const CHUNK_SIZE = 1 << 20;
 /** Positions in a log are 32-bit numbers. */
 const FILE_SIZE_MAX = 2147483647;
-/** Larger batches are refused: no broker takes one, and reading it would need as much memory. */
+/** Larger batches are rejected to bound memory use. */
 const BATCH_SIZE_MAX = 268435456;
 
-/** A batch, as much as stands in front of its magic byte. */
-export interface BatchPlace {
+/** The position of a batch and its header fields up to the magic byte. */
+export interface BatchStreamEntry {
   readonly position: number;
-  /** Bytes of the whole batch. */
+  /** Total batch size in bytes. */
   readonly size: number;
   readonly magic: number;
-  /** Base offset; of a message of an old format, its offset. */
+  /** The base offset, or a legacy message's own offset. */
   readonly offset: bigint;
 }
 
+/**
+ * Iterates the batches of a `.log` by their length fields, ignoring CRCs, as Kafka's tools do. Holds one chunk or one
+ * batch in memory, whichever is larger.
+ * @see Kafka's `FileLogInputStream`, `FileRecords`
+ */
 export class BatchStream {
   readonly #file: DiskFile;
   readonly size: number;
   #chunk = Buffer.alloc(0);
-  #chunkAt = 0;
+  #chunkPosition = 0;
 
-  /** @throws {DumpFailure} when the file is too large for a log. */
+  /** @throws {DumpFailure} If the file exceeds the maximum segment size. */
   constructor(file: DiskFile) {
     this.#file = file;
     this.size = file.size();
@@ -45,13 +45,13 @@ export class BatchStream {
   }
 
   /**
-   * The batch that begins at `position`; undefined when no whole one is there before `end`.
-   * @throws {DumpFailure} when its length field cannot be one.
+   * Returns the batch at `position`, or undefined if no complete batch fits before `end`.
+   * @throws {DumpFailure} If its length field is invalid.
    */
-  batchAt(position: number, end = this.size): BatchPlace | undefined {
-    // Kafka wants one byte more than the magic byte needs.
+  batchAt(position: number, end = this.size): BatchStreamEntry | undefined {
+    // Kafka requires at least one byte after the magic byte.
     if (position >= end - SIZE_UP_TO_MAGIC) return undefined;
-    const at = this.#bytesAt(position, SIZE_UP_TO_MAGIC);
+    const at = this.#ensureBuffered(position, SIZE_UP_TO_MAGIC);
     const length = this.#chunk.readInt32BE(at + LENGTH_AT);
     if (length < LENGTH_MIN) {
       throw new DumpFailure(
@@ -68,36 +68,45 @@ export class BatchStream {
     };
   }
 
-  /** The last offset a batch claims. @throws {DumpFailure} when its header is cut by the end of the file. */
-  lastOffset(place: BatchPlace): bigint {
-    if (!isCurrent(place)) return place.offset;
-    return BigInt.asIntN(64, place.offset + BigInt(this.header(place).lastOffsetDelta));
+  /**
+   * Returns the last offset according to the header.
+   * @throws {DumpFailure} If the header is truncated.
+   */
+  readLastOffset(entry: BatchStreamEntry): bigint {
+    if (!isCurrentFormat(entry)) return entry.offset;
+    return BigInt.asIntN(64, entry.offset + BigInt(this.readHeader(entry).lastOffsetDelta));
   }
 
-  /** The header of a batch of a current format. @throws {DumpFailure} when it is cut by the end of the file. */
-  header({ position }: BatchPlace): RecordBatch {
-    const at = this.#bytesAt(position, BATCH_HEADER_SIZE);
+  /**
+   * Returns the header of a v2 batch.
+   * @throws {DumpFailure} If it is truncated.
+   */
+  readHeader({ position }: BatchStreamEntry): RecordBatch {
+    const at = this.#ensureBuffered(position, BATCH_HEADER_SIZE);
     return new RecordBatch(this.#chunk.subarray(at, at + BATCH_HEADER_SIZE));
   }
 
-  /** All bytes of a batch, and no others. They are not overwritten later. @throws {DumpFailure} when there are too many. */
-  bytes({ position, size }: BatchPlace): Buffer {
+  /**
+   * Returns exactly the bytes of a batch. Later reads do not overwrite them.
+   * @throws {DumpFailure} If the batch is too large.
+   */
+  readBytes({ position, size }: BatchStreamEntry): Buffer {
     if (size > BATCH_SIZE_MAX) {
       throw new DumpFailure(`the batch at byte ${position} has ${size} bytes, more than ${BATCH_SIZE_MAX}`);
     }
-    const at = this.#bytesAt(position, size);
+    const at = this.#ensureBuffered(position, size);
     return this.#chunk.subarray(at, at + size);
   }
 
-  /** Makes sure that `length` bytes at `position` are in the chunk; answers where in it they begin. */
-  #bytesAt(position: number, length: number): number {
-    const start = position - this.#chunkAt;
+  /** Buffers `length` bytes from `position` and returns their index in the chunk. */
+  #ensureBuffered(position: number, length: number): number {
+    const start = position - this.#chunkPosition;
     if (start >= 0 && start + length <= this.#chunk.length) return start;
-    const wanted = Math.max(0, Math.min(Math.max(length, CHUNK_SIZE), this.size - position));
-    const chunk = Buffer.allocUnsafe(wanted);
-    const read = this.#file.read(position, chunk, 0, wanted);
+    const readSize = Math.max(0, Math.min(Math.max(length, CHUNK_SIZE), this.size - position));
+    const chunk = Buffer.allocUnsafe(readSize);
+    const read = this.#file.read(position, chunk, 0, readSize);
     this.#chunk = chunk.subarray(0, read);
-    this.#chunkAt = position;
+    this.#chunkPosition = position;
     if (read < length) {
       throw new DumpFailure(`the batch at byte ${position} needs ${length} bytes, ${read} are there`);
     }
@@ -105,7 +114,7 @@ export class BatchStream {
   }
 }
 
-/** True for magic 2 and, as Kafka has it, everything above. */
-export function isCurrent({ magic }: { readonly magic: number }): boolean {
+/** Returns true for magic 2 and above, all of which Kafka parses as format v2. */
+export function isCurrentFormat({ magic }: { readonly magic: number }): boolean {
   return magic >= FIRST_CURRENT_MAGIC;
 }

@@ -1,14 +1,12 @@
-/** What can be asked of a dump, and where its text goes. */
-
 /** How keys and values are shown: as text, or as the records of an internal topic. */
 export type DumpDecoder = 'text' | 'offsets' | 'transaction-log';
 
-/** The options of Apache's tool, by its names. Records are always iterated deeply and always printed. */
+/** The options of `kafka-dump-log`. `--deep-iteration` and `--print-data-log` are always on. */
 export interface DumpOptions {
   readonly decoder: DumpDecoder;
-  /** Leave out what stands in front of key and payload; control records become empty lines. */
+  /** Print only keys and payloads. Control records become empty lines. */
   readonly skipRecordMetadata: boolean;
-  /** Check of an index what a broker checks when it starts, and print no entries. */
+  /** Run only the broker's startup sanity check on an index, without printing entries. */
   readonly indexSanityCheck: boolean;
   /** Compare an index with its log, and print no entries. */
   readonly verifyIndexOnly: boolean;
@@ -30,31 +28,29 @@ export const DUMP_DEFAULTS: DumpOptions = {
 
 /** A file to be dumped. */
 export interface DumpFile {
-  /** As it is named in the text. */
+  /** The path as printed on stdout. */
   readonly shown: string;
-  /** As complaints name it; Kafka does not resolve `.` and `..` in it. */
+  /** The path as printed in error reports. As in Kafka, `.` and `..` are not resolved. */
   readonly absolute: string;
-  /** The folder it lies in. */
   readonly directory: string;
-  /** Its name there. */
   readonly name: string;
 }
 
-/** Standard output and standard error, or what stands in for them. */
+/** The destination of a dump, normally stdout and stderr. */
 export interface DumpOutput {
-  /** A piece of standard output; it brings its own line ends. */
+  /** Writes to stdout without appending a newline. */
   print(text: string): void;
-  /** Ends the line that was begun, if one was. */
+  /** Writes a newline if the current line is unfinished. */
   endLine(): void;
-  /** A line of standard error. */
-  complain(line: string): void;
-  /** True when so much waits that `taken` should be awaited. */
+  /** Writes a line to stderr. */
+  printError(line: string): void;
+  /** True if the buffer is full and the caller should await `drain`. */
   readonly isFull: boolean;
-  /** Resolves when the reader has taken what was waiting. */
-  taken(): Promise<void>;
+  /** Flushes the buffer and resolves when the stream can accept more. */
+  drain(): Promise<void>;
 }
 
-/** The dump ends here: where Apache's tool dies of an exception. The message says what, where and why. */
+/** Aborts a dump at a point where `kafka-dump-log` throws an exception. */
 export class DumpFailure extends Error {
   override readonly name: string = 'DumpFailure';
 }

@@ -1,27 +1,28 @@
 /**
- * Files of Kafka's as text, equal to that of `kafka-dump-log --deep-iteration --print-data-log`: existing scripts and eyes keep working.
+ * Reproduces the output of `kafka-dump-log --deep-iteration --print-data-log`, so that existing scripts keep working.
  *
- * Nothing is written, not even the empty index that Kafka's tool creates where one is missing. Where the tool dies of an exception the
- * dump ends too, behind the same text, with a DumpFailure that says what is wrong. (source: DumpLogSegments)
+ * Unlike that tool, it never writes files, not even a missing index. Where the tool throws, this throws a `DumpFailure`
+ * after the same output.
+ * @see Kafka's `DumpLogSegments`
  */
 import type { Disk } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
-import { DecodeError } from '#core/protocol/reader.ts';
-import { refusalOf } from '../read/unreadable.ts';
-import { Complaints } from './complaints.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { describeIoError } from '../read/file-access.ts';
+import { dumpProducerSnapshot, dumpTransactionIndex } from './auxiliary-dump.ts';
+import { DumpErrors } from './dump-errors.ts';
 import type { DumpFile, DumpOptions, DumpOutput } from './dump-options.ts';
 import { DumpFailure } from './dump-options.ts';
-import { NoFile } from './files.ts';
+import { NotAFileError } from './files.ts';
 import { dumpIndex } from './index-dump.ts';
 import { LogDump } from './log-dump.ts';
-import { recordParser } from './record-parser.ts';
-import { dumpSnapshot, dumpTransactionIndex } from './side-files.ts';
+import { createRecordParser } from './record-parser.ts';
 import { dumpTimeIndex } from './time-index-dump.ts';
 
 /**
- * Prints the files in order, then what does not fit together in them. A file that the disk refuses is a complaint, and the files behind
- * it are printed; then it answers false.
- * @throws {DumpFailure} at what cannot be dumped; files behind it, and complaints, are not printed then.
+ * Prints the files in order, then any inconsistencies. A file with an I/O error is reported and skipped.
+ * @returns False if a file was skipped.
+ * @throws {DumpFailure} If a file is missing or malformed. Later files and the inconsistencies are then not printed.
  */
 export async function dump(
   disk: Disk,
@@ -29,18 +30,19 @@ export async function dump(
   options: DumpOptions,
   output: DumpOutput,
 ): Promise<boolean> {
-  const complaints = new Complaints();
-  let isWhole = true;
+  const errors = new DumpErrors();
+  let isComplete = true;
   for (const file of files) {
     output.print(`Dumping ${file.shown}\n`);
     try {
-      await dumpFile(disk, file, options, output, complaints);
+      await dumpFile(disk, file, options, output, errors);
     } catch (error) {
       output.endLine();
-      if (error instanceof NoFile || isDiskError(error)) {
-        const reason = error instanceof NoFile ? error.message : `cannot be read: ${refusalOf(error)}`;
-        output.complain(`dump: ${file.shown}: ${reason}`);
-        isWhole = false;
+      if (error instanceof NotAFileError || isDiskError(error)) {
+        const reason =
+          error instanceof NotAFileError ? error.message : `cannot be read: ${describeIoError(error)}`;
+        output.printError(`dump: ${file.shown}: ${reason}`);
+        isComplete = false;
         continue;
       }
       if (error instanceof DumpFailure || error instanceof DecodeError) {
@@ -49,11 +51,11 @@ export async function dump(
       throw error;
     }
   }
-  for (const line of complaints.lines()) {
-    output.complain(line);
-    if (output.isFull) await output.taken();
+  for (const line of errors.lines()) {
+    output.printError(line);
+    if (output.isFull) await output.drain();
   }
-  return isWhole;
+  return isComplete;
 }
 
 async function dumpFile(
@@ -61,24 +63,24 @@ async function dumpFile(
   file: DumpFile,
   options: DumpOptions,
   output: DumpOutput,
-  complaints: Complaints,
+  errors: DumpErrors,
 ): Promise<void> {
   const dot = file.name.lastIndexOf('.');
   switch (dot < 0 ? '' : file.name.slice(dot)) {
     case '.log':
     case '.checkpoint': {
-      const gaps = () => complaints.nonConsecutive.of(file.absolute);
-      return new LogDump(output, options, recordParser(options.decoder), gaps).print(disk, file);
+      const gaps = () => errors.nonConsecutive.getOrCreate(file.absolute);
+      return new LogDump(output, options, createRecordParser(options.decoder), gaps).print(disk, file);
     }
     case '.index':
-      return dumpIndex(disk, file, options, output, () => complaints.indexMismatches.of(file.absolute));
+      return dumpIndex(disk, file, options, output, () => errors.indexMismatches.getOrCreate(file.absolute));
     case '.timeindex':
-      return dumpTimeIndex(disk, file, options, output, complaints);
+      return dumpTimeIndex(disk, file, options, output, errors);
     case '.snapshot':
-      return dumpSnapshot(disk, file, output);
+      return dumpProducerSnapshot(disk, file, output);
     case '.txnindex':
       return dumpTransactionIndex(disk, file, output);
     default:
-      output.complain(`Ignoring unknown file ${file.shown}`);
+      output.printError(`Ignoring unknown file ${file.shown}`);
   }
 }

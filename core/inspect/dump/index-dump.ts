@@ -1,13 +1,16 @@
-/** The text of an `.index`, compared with its log. (source: DumpLogSegments.dumpIndex) */
 import type { Disk } from '#core/base/disk.ts';
 import { BatchStream } from './batch-stream.ts';
-import type { LongPairs } from './complaints.ts';
+import type { LongPairs } from './dump-errors.ts';
 import type { DumpFile, DumpOptions, DumpOutput } from './dump-options.ts';
 import { DumpFailure } from './dump-options.ts';
-import { baseOffsetOf, opened, pathOf, siblingOf } from './files.ts';
+import { getPath, getSiblingPath, parseBaseOffset, withFile } from './files.ts';
 import { OffsetIndexFile } from './index-file.ts';
 
-/** Prints the index. @throws {DumpFailure} where Kafka's tool ends with an exception. */
+/**
+ * Prints an offset index and verifies it against its segment.
+ * @throws {DumpFailure} Where `kafka-dump-log` throws.
+ * @see Kafka's `DumpLogSegments.dumpIndex`
+ */
 export async function dumpIndex(
   disk: Disk,
   source: DumpFile,
@@ -15,9 +18,9 @@ export async function dumpIndex(
   output: DumpOutput,
   mismatches: () => LongPairs,
 ): Promise<void> {
-  const baseOffset = baseOffsetOf(source.name);
-  await opened(disk, siblingOf(source, '.log'), (log) =>
-    opened(disk, pathOf(source), async (file) => {
+  const baseOffset = parseBaseOffset(source.name);
+  await withFile(disk, getSiblingPath(source, '.log'), (log) =>
+    withFile(disk, getPath(source), async (file) => {
       const index = new OffsetIndexFile(file, baseOffset);
       const batches = new BatchStream(log);
       if (index.entries === 0) {
@@ -35,22 +38,25 @@ export async function dumpIndex(
         if (offset === index.baseOffset && i > 0) return;
         checkPosition(batches, position);
         const end = Math.min(batches.size, position + options.maxMessageSize);
-        const place = batches.batchAt(position, end);
-        if (place === undefined) {
+        const batch = batches.batchAt(position, end);
+        if (batch === undefined) {
           throw new DumpFailure(
             `entry ${i} (offset ${offset}) points to byte ${position} of the log, where no whole batch lies`,
           );
         }
-        const lastOffset = batches.lastOffset(place);
+        const lastOffset = batches.readLastOffset(batch);
         if (lastOffset !== offset) mismatches().add(offset, lastOffset);
         if (!options.verifyIndexOnly) output.print(`offset: ${offset} position: ${position}\n`);
-        if (output.isFull) await output.taken();
+        if (output.isFull) await output.drain();
       }
     }),
   );
 }
 
-/** @throws {DumpFailure} when an index points outside the log. */
+/**
+ * Checks the position of an index entry.
+ * @throws {DumpFailure} If it is outside the segment.
+ */
 export function checkPosition({ size }: BatchStream, position: number): void {
   if (position < 0) throw new DumpFailure(`the index points to byte ${position} of the log`);
   if (position > size) {

@@ -1,10 +1,10 @@
 /**
- * An `.index` or `.timeindex` entry by entry, with positioned reads; what hangs over at its end is not looked at.
+ * Read-only access to offset and time index files. A trailing partial entry is ignored.
  *
  *   .index      8 bytes    relative offset:int32   position:int32
  *   .timeindex  12 bytes   timestamp:int64         relative offset:int32
  *
- * (source: OffsetIndex, TimeIndex, AbstractIndex)
+ * @see Kafka's `OffsetIndex`, `TimeIndex`, `AbstractIndex`
  */
 import type { DiskFile } from '#core/base/disk.ts';
 import { DumpFailure } from './dump-options.ts';
@@ -13,7 +13,7 @@ const CHUNK_SIZE = 1 << 16;
 const FILE_SIZE_MAX = 2147483647;
 const OFFSET_ENTRY_SIZE = 8;
 const TIME_ENTRY_SIZE = 12;
-/** The end of an index that Kafka searches first. */
+/** Size in bytes of the warm section at the end of an index, which Kafka searches first. */
 const WARM_SIZE = 8192;
 
 class IndexFile {
@@ -23,9 +23,9 @@ class IndexFile {
   readonly entries: number;
   readonly baseOffset: bigint;
   #chunk = Buffer.alloc(0);
-  #chunkAt = 0;
+  #chunkPosition = 0;
 
-  /** @throws {DumpFailure} when the file is too large for an index. */
+  /** @throws {DumpFailure} If the file exceeds the maximum index size. */
   constructor(file: DiskFile, baseOffset: bigint, entrySize: number) {
     this.#file = file;
     this.#entrySize = entrySize;
@@ -37,22 +37,25 @@ class IndexFile {
     }
   }
 
-  /** The bytes of entry `i`, which is one of `entries`. */
-  protected bytesOf(i: number): Buffer {
+  /** Returns the bytes of entry `i`, which must be less than `entries`. */
+  protected readEntryBytes(i: number): Buffer {
     const position = i * this.#entrySize;
-    let start = position - this.#chunkAt;
+    let start = position - this.#chunkPosition;
     if (start < 0 || start + this.#entrySize > this.#chunk.length) {
       const chunk = Buffer.allocUnsafe(Math.min(CHUNK_SIZE, this.size - position));
       const read = this.#file.read(position, chunk, 0, chunk.length);
       if (read < this.#entrySize) throw new DumpFailure(`the index was cut to less than ${this.size} bytes`);
       this.#chunk = chunk.subarray(0, read);
-      this.#chunkAt = position;
+      this.#chunkPosition = position;
       start = 0;
     }
     return this.#chunk.subarray(start, start + this.#entrySize);
   }
 
-  /** What a broker checks of both kinds when it starts. @throws {DumpFailure} */
+  /**
+   * Runs the sanity checks common to both index types.
+   * @throws {DumpFailure} If the last offset or the file size is invalid.
+   */
   protected checkEnd(lastOffset: bigint): void {
     if (this.entries > 0 && lastOffset < this.baseOffset) {
       throw new DumpFailure(
@@ -66,38 +69,38 @@ class IndexFile {
     }
   }
 
-  /** Offsets are kept relative to the base offset. */
-  protected absolute(relative: number): bigint {
+  protected toAbsoluteOffset(relative: number): bigint {
     return BigInt.asIntN(64, this.baseOffset + BigInt(relative));
   }
 }
 
-/** Where the batch with an offset lies. */
+/** An offset index entry: an offset and the byte position of its batch. */
 export interface OffsetPosition {
   readonly offset: bigint;
   readonly position: number;
 }
 
+/** A read-only `.index` file. */
 export class OffsetIndexFile extends IndexFile {
   constructor(file: DiskFile, baseOffset: bigint) {
     super(file, baseOffset, OFFSET_ENTRY_SIZE);
   }
 
   entry(i: number): OffsetPosition {
-    const bytes = this.bytesOf(i);
-    return { offset: this.absolute(bytes.readInt32BE(0)), position: bytes.readInt32BE(4) };
+    const bytes = this.readEntryBytes(i);
+    return { offset: this.toAbsoluteOffset(bytes.readInt32BE(0)), position: bytes.readInt32BE(4) };
   }
 
   /**
-   * The entry with the greatest offset up to `offset`, or the start of the log without one. In an index that is not sorted, the one
-   * that Kafka's search finds.
+   * Returns the entry with the largest offset not above `offset`, or the segment start if there is none. Matches
+   * Kafka's result even for an unsorted index.
    */
   lookup(offset: bigint): OffsetPosition {
-    const none = { offset: this.baseOffset, position: 0 };
-    if (this.entries === 0) return none;
+    const segmentStart = { offset: this.baseOffset, position: 0 };
+    if (this.entries === 0) return segmentStart;
     const firstWarm = Math.max(0, this.entries - 1 - WARM_SIZE / OFFSET_ENTRY_SIZE);
     if (this.entry(firstWarm).offset < offset) return this.#search(offset, firstWarm, this.entries - 1);
-    if (this.entry(0).offset > offset) return none;
+    if (this.entry(0).offset > offset) return segmentStart;
     return this.#search(offset, 0, firstWarm);
   }
 
@@ -114,29 +117,30 @@ export class OffsetIndexFile extends IndexFile {
     return this.entry(low);
   }
 
-  /** @throws {DumpFailure} when a broker would rebuild the index. */
+  /** @throws {DumpFailure} If a broker would rebuild the index. */
   sanityCheck(): void {
     this.checkEnd(this.entries === 0 ? this.baseOffset : this.entry(this.entries - 1).offset);
   }
 }
 
-/** The offset whose batch brought the greatest timestamp so far. */
+/** A time index entry: the largest timestamp so far and the offset of its batch. */
 export interface TimestampOffset {
   readonly timestamp: bigint;
   readonly offset: bigint;
 }
 
+/** A read-only `.timeindex` file. */
 export class TimeIndexFile extends IndexFile {
   constructor(file: DiskFile, baseOffset: bigint) {
     super(file, baseOffset, TIME_ENTRY_SIZE);
   }
 
   entry(i: number): TimestampOffset {
-    const bytes = this.bytesOf(i);
-    return { timestamp: bytes.readBigInt64BE(0), offset: this.absolute(bytes.readInt32BE(8)) };
+    const bytes = this.readEntryBytes(i);
+    return { timestamp: bytes.readBigInt64BE(0), offset: this.toAbsoluteOffset(bytes.readInt32BE(8)) };
   }
 
-  /** @throws {DumpFailure} when a broker would rebuild the index. */
+  /** @throws {DumpFailure} If a broker would rebuild the index. */
   sanityCheck(): void {
     if (this.entries === 0) {
       this.checkEnd(this.baseOffset);

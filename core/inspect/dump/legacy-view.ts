@@ -1,16 +1,16 @@
 /**
- * A message of format version 0 or 1 as Kafka's tools look at it, valid or not: nothing is checked before it is asked for.
+ * Reads v0 and v1 messages as Kafka's tools do, validating each field only on access.
  *
  *   0     4       5            6 (timestamp:int64, not in version 0)    key: size:int32 bytes   value: size:int32 bytes
  *   crc   magic   attributes
  *
- * (source: LegacyRecord, AbstractLegacyRecordBatch)
+ * @see Kafka's `LegacyRecord`, `AbstractLegacyRecordBatch`
  */
 
-import { DecodeError } from '#core/protocol/reader.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { CODEC, DECOMPRESSED_SIZE_MAX, decompress } from '#core/protocol/compression/compression.ts';
+import { decompressLz4 } from '#core/protocol/compression/lz4.ts';
 import { crc32 } from '#core/protocol/records/checksum.ts';
-import { CODEC, DECOMPRESSED_SIZE_MAX, decompress } from '#core/protocol/records/compression.ts';
-import { decompressLz4 } from '#core/protocol/records/compression-lz4.ts';
 import { BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
 
 const MAGIC_AT = 4;
@@ -23,16 +23,16 @@ const CODEC_MASK = 0x07;
 const LOG_APPEND_TIME = 0x08;
 const NO_TIMESTAMP = -1n;
 
-/** Kafka's names of what a timestamp means. */
+/** Kafka's timestamp type names. */
 export type TimestampType = 'NoTimestampType' | 'CreateTime' | 'LogAppendTime';
 
-/** One message, or a wrapper of messages. */
+/** A lazily parsed legacy message or compressed wrapper. */
 export class LegacyView {
   readonly #bytes: Buffer;
-  /** The wrapper's timestamp, where it stands for that of the messages inside. */
+  /** The wrapper's timestamp, if it overrides this message's (LogAppendTime). */
   readonly #wrapperTimestamp: bigint | undefined;
 
-  /** `bytes` begin at the checksum and end with the message. */
+  /** @param bytes The message, starting at its CRC. */
   constructor(bytes: Buffer, wrapperTimestamp?: bigint) {
     this.#bytes = bytes;
     this.#wrapperTimestamp = wrapperTimestamp;
@@ -51,7 +51,7 @@ export class LegacyView {
   get timestamp(): bigint {
     if (this.magic === 0) return NO_TIMESTAMP;
     if (this.#wrapperTimestamp !== undefined) return this.#wrapperTimestamp;
-    this.#need(TIMESTAMP_AT, 8);
+    this.#checkBounds(TIMESTAMP_AT, 8);
     return this.#bytes.readBigInt64BE(TIMESTAMP_AT);
   }
   get crc(): number {
@@ -67,67 +67,67 @@ export class LegacyView {
   get #valueSizeAt(): number {
     return this.#keySizeAt + 4 + Math.max(0, this.keySize);
   }
-  /** As it stands there; negative for null. */
+  /** The stored key size; negative for a null key. */
   get keySize(): number {
-    return this.#int32(this.#keySizeAt);
+    return this.#readInt32(this.#keySizeAt);
   }
   get valueSize(): number {
-    return this.#int32(this.#valueSizeAt);
+    return this.#readInt32(this.#valueSizeAt);
   }
   get key(): Buffer | null {
-    return this.#sized(this.#keySizeAt, this.keySize);
+    return this.#readSizedBytes(this.#keySizeAt, this.keySize);
   }
   get value(): Buffer | null {
-    return this.#sized(this.#valueSizeAt, this.valueSize);
+    return this.#readSizedBytes(this.#valueSizeAt, this.valueSize);
   }
 
-  #int32(at: number): number {
-    this.#need(at, 4);
+  #readInt32(at: number): number {
+    this.#checkBounds(at, 4);
     return this.#bytes.readInt32BE(at);
   }
 
-  #sized(sizeAt: number, size: number): Buffer | null {
+  #readSizedBytes(sizeAt: number, size: number): Buffer | null {
     if (size < 0) return null;
-    this.#need(sizeAt + 4, size);
+    this.#checkBounds(sizeAt + 4, size);
     return this.#bytes.subarray(sizeAt + 4, sizeAt + 4 + size);
   }
 
-  #need(at: number, size: number): void {
+  #checkBounds(at: number, size: number): void {
     if (at + size > this.#bytes.length) {
       throw new DecodeError(`message of ${this.#bytes.length} bytes is too short`, at);
     }
   }
 }
 
-/** A message with the offset it counts as. */
+/** A message with its absolute offset. */
 export interface LegacyEntry {
   readonly offset: bigint;
   readonly message: LegacyView;
 }
 
 /**
- * The messages of one entry of a log: itself, or those it wraps.
- * @throws {DecodeError} at the first that breaks a rule of the format, or when it does not decompress.
+ * Yields the message of a log entry, or its inner messages if it is compressed.
+ * @throws {DecodeError} If decompression fails, or at the first malformed message.
  */
-export function* messagesOf(bytes: Buffer): Generator<LegacyEntry, void> {
+export function* iterateLegacyMessages(bytes: Buffer): Generator<LegacyEntry, void> {
   const offset = bytes.readBigInt64BE(0);
   const outer = new LegacyView(bytes.subarray(BATCH_LOG_OVERHEAD));
   if (outer.codec === CODEC.none) {
     yield { offset, message: outer };
     return;
   }
-  const inner = unwrapped(outer);
-  const last = lastOffset(inner);
-  const base = baseOffset(outer, offset, last);
+  const inner = decompressWrapper(outer);
+  const last = findLastOffset(inner);
+  const base = computeBaseOffset(outer, offset, last);
   const wrapperTimestamp = outer.timestampType === 'LogAppendTime' ? outer.timestamp : undefined;
-  for (const place of places(inner)) {
-    const message = new LegacyView(place.bytes, wrapperTimestamp);
+  for (const entry of splitMessageSet(inner)) {
+    const message = new LegacyView(entry.bytes, wrapperTimestamp);
     if (message.codec !== CODEC.none) throw new DecodeError('a wrapped message is compressed itself', 0);
-    yield { offset: BigInt.asIntN(64, base + place.offset), message };
+    yield { offset: BigInt.asIntN(64, base + entry.offset), message };
   }
 }
 
-function unwrapped(outer: LegacyView): Buffer {
+function decompressWrapper(outer: LegacyView): Buffer {
   const { magic, codec } = outer;
   if (magic !== 0 && magic !== 1) throw new DecodeError(`magic ${magic} wraps no messages`, MAGIC_AT);
   if (codec === CODEC.zstd) throw new DecodeError(`zstd does not exist in version ${magic}`, ATTRIBUTES_AT);
@@ -138,8 +138,10 @@ function unwrapped(outer: LegacyView): Buffer {
     : decompress(codec, value);
 }
 
-/** The run of messages behind each other; one that is cut ends it. */
-function* places(bytes: Buffer): Generator<{ readonly offset: bigint; readonly bytes: Buffer }, void> {
+/** Splits a message set into entries, stopping at a truncated one. */
+function* splitMessageSet(
+  bytes: Buffer,
+): Generator<{ readonly offset: bigint; readonly bytes: Buffer }, void> {
   for (let at = 0; bytes.length - at >= BATCH_LOG_OVERHEAD; ) {
     const size = bytes.readInt32BE(at + LENGTH_AT);
     if (size < SIZE_MIN) throw new DecodeError(`wrapped message claims ${size} bytes`, at + LENGTH_AT);
@@ -150,16 +152,16 @@ function* places(bytes: Buffer): Generator<{ readonly offset: bigint; readonly b
   }
 }
 
-/** Walks the whole run, so that a bad length is found before the first message is shown. */
-function lastOffset(inner: Buffer): bigint {
+/** Returns the last inner offset. Reading all entries also detects an invalid length before any message is printed. */
+function findLastOffset(inner: Buffer): bigint {
   let last: bigint | undefined;
-  for (const { offset } of places(inner)) last = offset;
+  for (const { offset } of splitMessageSet(inner)) last = offset;
   if (last === undefined) throw new DecodeError('compressed message wraps none', 0);
   return last;
 }
 
-/** What has to be added to the offsets of wrapped messages: version 0 wraps absolute ones. */
-function baseOffset(outer: LegacyView, offset: bigint, last: bigint): bigint {
+/** Returns the value to add to inner offsets. In format v0 they are already absolute. */
+function computeBaseOffset(outer: LegacyView, offset: bigint, last: bigint): bigint {
   if (outer.magic === 0 || offset === 0n) return 0n;
   if (offset < last) throw new DecodeError(`wrapper at offset ${offset} holds a message numbered ${last}`, 0);
   return offset - last;

@@ -1,20 +1,16 @@
-/**
- * The text of a `.log` (and of a KRaft snapshot, which has the same format): a line a batch, a line a record.
- * (source: DumpLogSegments.dumpLog)
- */
 import type { Disk } from '#core/base/disk.ts';
-import { codecName } from '#core/protocol/records/compression.ts';
+import { codecName } from '#core/protocol/compression/compression.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { DumpedRecord } from './batch-records.ts';
-import { recordsOf } from './batch-records.ts';
-import type { BatchPlace } from './batch-stream.ts';
-import { BatchStream, isCurrent } from './batch-stream.ts';
-import type { LongPairs } from './complaints.ts';
-import { controlText } from './control-text.ts';
+import { readDumpRecords } from './batch-records.ts';
+import type { BatchStreamEntry } from './batch-stream.ts';
+import { BatchStream, isCurrentFormat } from './batch-stream.ts';
+import type { LongPairs } from './dump-errors.ts';
 import type { DumpFile, DumpOptions, DumpOutput } from './dump-options.ts';
 import { DUMP_DEFAULTS, DumpFailure } from './dump-options.ts';
-import { baseOffsetOf, opened, pathOf } from './files.ts';
-import { incrementSequence, optionalLong } from './java-text.ts';
+import { getPath, parseBaseOffset, withFile } from './files.ts';
+import { formatControlRecord } from './format-control-record.ts';
+import { formatOptionalLong, incrementSequence } from './java-compat.ts';
 import { LegacyView, type TimestampType } from './legacy-view.ts';
 import type { RecordParser } from './record-parser.ts';
 
@@ -22,12 +18,16 @@ const PRODUCER_ID_AT = 43;
 const BASE_TIMESTAMP_AT = 27;
 const MAX_TIMESTAMP_AT = 35;
 
-/** What of a batch shows in the lines of its records. */
+/** The batch attributes that affect how its records are printed. */
 interface BatchTraits {
   readonly timestampType: TimestampType;
   readonly isControl: boolean;
 }
 
+/**
+ * Prints a `.log` segment or a KRaft snapshot, one line per batch and per record.
+ * @see Kafka's `DumpLogSegments.dumpLog`
+ */
 export class LogDump {
   readonly #output: DumpOutput;
   readonly #options: DumpOptions;
@@ -35,7 +35,7 @@ export class LogDump {
   readonly #gaps: () => LongPairs;
   #lastOffset = -1n;
 
-  /** `gaps` takes offsets of records that do not follow each other. */
+  /** @param gaps Returns the list that collects non-consecutive offsets. */
   constructor(output: DumpOutput, options: DumpOptions, parser: RecordParser, gaps: () => LongPairs) {
     this.#output = output;
     this.#options = options;
@@ -43,19 +43,22 @@ export class LogDump {
     this.#gaps = gaps;
   }
 
-  /** @throws {DumpFailure} and {DecodeError} where Kafka's tool ends with an exception. */
+  /**
+   * Prints the file.
+   * @throws {DumpFailure | DecodeError} Where `kafka-dump-log` throws.
+   */
   async print(disk: Disk, source: DumpFile): Promise<void> {
     const { name } = source;
-    this.#output.print(`${title(name)}\n`);
-    await opened(disk, pathOf(source), async (file) => {
+    this.#output.print(`${formatTitle(name)}\n`);
+    await withFile(disk, getPath(source), async (file) => {
       const stream = new BatchStream(file);
       const { maxBytes } = this.#options;
       const end = Math.min(stream.size, maxBytes);
       let position = 0;
-      for (let place = stream.batchAt(0, end); place !== undefined; place = stream.batchAt(position, end)) {
-        const traits = this.#printBatch(stream, place);
-        await this.#printRecords(await recordsOf(stream, place), traits);
-        position += place.size;
+      for (let entry = stream.batchAt(0, end); entry !== undefined; entry = stream.batchAt(position, end)) {
+        const traits = this.#printBatch(stream, entry);
+        await this.#printRecords(await readDumpRecords(stream, entry), traits);
+        position += entry.size;
       }
       if (end > position && maxBytes === DUMP_DEFAULTS.maxBytes) {
         this.#output.print(`Found ${end - position} invalid bytes at the end of ${name}\n`);
@@ -63,32 +66,32 @@ export class LogDump {
     });
   }
 
-  #printBatch(stream: BatchStream, place: BatchPlace): BatchTraits {
-    if (!isCurrent(place)) {
-      this.#output.print(`offset: ${place.offset}`);
-      if (place.magic < 0) {
-        throw new DumpFailure(`the message at byte ${place.position} has magic ${place.magic}`);
+  #printBatch(stream: BatchStream, entry: BatchStreamEntry): BatchTraits {
+    if (!isCurrentFormat(entry)) {
+      this.#output.print(`offset: ${entry.offset}`);
+      if (entry.magic < 0) {
+        throw new DumpFailure(`the message at byte ${entry.position} has magic ${entry.magic}`);
       }
-      const message = new LegacyView(stream.bytes(place).subarray(BATCH_LOG_OVERHEAD));
+      const message = new LegacyView(stream.readBytes(entry).subarray(BATCH_LOG_OVERHEAD));
       const { timestampType, timestamp, codec, crc, isValid } = message;
-      this.#printRest(place, { timestampType, maxTimestamp: timestamp, codec, crc, isValid });
+      this.#printCommonFields(entry, { timestampType, maxTimestamp: timestamp, codec, crc, isValid });
       return { timestampType, isControl: false };
     }
-    const header = stream.header(place);
-    this.#output.print(headerText(header, stream.lastOffset(place)));
+    const header = stream.readHeader(entry);
+    this.#output.print(formatBatchHeader(header, stream.readLastOffset(entry)));
     const timestampType = header.isLogAppendTime ? 'LogAppendTime' : 'CreateTime';
-    this.#printRest(place, {
+    this.#printCommonFields(entry, {
       timestampType,
       maxTimestamp: header.bytes.readBigInt64BE(header.start + MAX_TIMESTAMP_AT),
       codec: header.codec,
       crc: header.crc,
-      isValid: place.size >= BATCH_HEADER_SIZE && new RecordBatch(stream.bytes(place)).isCrcValid,
+      isValid: entry.size >= BATCH_HEADER_SIZE && new RecordBatch(stream.readBytes(entry)).isCrcValid,
     });
     return { timestampType, isControl: header.isControl };
   }
 
-  #printRest(
-    { position, size, magic }: BatchPlace,
+  #printCommonFields(
+    { position, size, magic }: BatchStreamEntry,
     batch: {
       readonly timestampType: TimestampType;
       readonly maxTimestamp: bigint;
@@ -112,7 +115,7 @@ export class LogDump {
       if (record.offset !== this.#lastOffset + 1n) this.#gaps().add(this.#lastOffset, record.offset);
       this.#lastOffset = record.offset;
       this.#printRecord(record, traits);
-      if (this.#output.isFull) await this.#output.taken();
+      if (this.#output.isFull) await this.#output.drain();
     }
   }
 
@@ -130,7 +133,7 @@ export class LogDump {
         output.print(` sequence: ${current.sequence} headerKeys: [${current.headerKeys.join(',')}]`);
       }
       if (legacy !== undefined) output.print(` isValid: ${legacy.isValid} crc: ${legacy.crc}`);
-      if (isControl) output.print(controlText(record.key, record.value));
+      if (isControl) output.print(formatControlRecord(record.key, record.value));
     }
     if (!isControl) {
       const { key, payload } = this.#parser(record);
@@ -148,8 +151,8 @@ export class LogDump {
   }
 }
 
-function title(name: string): string {
-  if (name.endsWith('.log')) return `Log starting offset: ${baseOffsetOf(name)}`;
+function formatTitle(name: string): string {
+  if (name.endsWith('.log')) return `Log starting offset: ${parseBaseOffset(name)}`;
   if (name === 'bootstrap.checkpoint') return 'KRaft bootstrap snapshot';
   const [, offset, epoch] = /^([0-9]{20})-([0-9]{10})\.checkpoint$/.exec(name) ?? [];
   if (offset === undefined || epoch === undefined) {
@@ -158,7 +161,7 @@ function title(name: string): string {
   return `Snapshot end offset: ${BigInt(offset)}, epoch: ${BigInt(epoch)}`;
 }
 
-function headerText(header: RecordBatch, lastOffset: bigint): string {
+function formatBatchHeader(header: RecordBatch, lastOffset: bigint): string {
   const { bytes, start, baseSequence, lastOffsetDelta } = header;
   const lastSequence = baseSequence === -1 ? -1 : incrementSequence(baseSequence, lastOffsetDelta);
   const deleteHorizon = header.hasDeleteHorizon ? bytes.readBigInt64BE(start + BASE_TIMESTAMP_AT) : undefined;
@@ -167,6 +170,6 @@ function headerText(header: RecordBatch, lastOffset: bigint): string {
     ` baseSequence: ${baseSequence} lastSequence: ${lastSequence}` +
     ` producerId: ${bytes.readBigInt64BE(start + PRODUCER_ID_AT)} producerEpoch: ${header.producerEpoch}` +
     ` partitionLeaderEpoch: ${header.partitionLeaderEpoch} isTransactional: ${header.isTransactional}` +
-    ` isControl: ${header.isControl} deleteHorizonMs: ${optionalLong(deleteHorizon)}`
+    ` isControl: ${header.isControl} deleteHorizonMs: ${formatOptionalLong(deleteHorizon)}`
   );
 }

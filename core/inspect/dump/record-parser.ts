@@ -1,17 +1,21 @@
 /**
- * Turns keys and values into text: as they are, or as the records of `__consumer_offsets` and `__transaction_state`.
- * (source: DumpLogSegments.CoordinatorRecordMessageParser, CoordinatorRecordSerde)
+ * Formats keys and values as plain text, or as records of `__consumer_offsets` or `__transaction_state`.
+ * @see Kafka's `DumpLogSegments.CoordinatorRecordMessageParser`, `CoordinatorRecordSerde`
  */
-import type { CoordinatorRecord } from '#core/protocol/stored/coordinator-record.ts';
-import type { StoredProblem } from '../stored/stored-record.ts';
-import { GROUP_RECORDS, readStoredRecord, TRANSACTION_RECORDS } from '../stored/stored-record.ts';
+import type { CoordinatorRecordType } from '#core/protocol/stored/coordinator-record-type.ts';
+import type { RecordDecodeProblem } from '../stored/decode-coordinator-record.ts';
+import {
+  decodeCoordinatorRecord,
+  GROUP_RECORDS,
+  TRANSACTION_RECORDS,
+} from '../stored/decode-coordinator-record.ts';
 import type { DumpedRecord } from './batch-records.ts';
 import type { DumpDecoder } from './dump-options.ts';
 import { DumpFailure } from './dump-options.ts';
-import { javaText } from './java-text.ts';
-import { jsonText } from './stored-json.ts';
+import { decodeJavaUtf8 } from './java-compat.ts';
+import { formatJson } from './record-json.ts';
 
-/** What is printed behind `key:` and `payload:`; undefined prints neither the word nor the text. */
+/** The text printed after `key:` and `payload:`. Undefined omits the label too. */
 export interface ParsedRecord {
   readonly key: string | undefined;
   readonly payload: string | undefined;
@@ -19,46 +23,46 @@ export interface ParsedRecord {
 
 export type RecordParser = (record: DumpedRecord) => ParsedRecord;
 
-/** The parser for a decoder. */
-export function recordParser(decoder: DumpDecoder): RecordParser {
+/** Returns the record parser for a decoder option. */
+export function createRecordParser(decoder: DumpDecoder): RecordParser {
   switch (decoder) {
     case 'text':
       return ({ key, value }) => ({
-        key: key === null ? undefined : javaText(key),
-        payload: value === null ? undefined : javaText(value),
+        key: key === null ? undefined : decodeJavaUtf8(key),
+        payload: value === null ? undefined : decodeJavaUtf8(value),
       });
     case 'offsets':
-      return coordinatorParser(GROUP_RECORDS);
+      return createCoordinatorParser(GROUP_RECORDS);
     case 'transaction-log':
-      return coordinatorParser(TRANSACTION_RECORDS);
+      return createCoordinatorParser(TRANSACTION_RECORDS);
   }
 }
 
-function coordinatorParser(known: readonly CoordinatorRecord[]): RecordParser {
+function createCoordinatorParser(schemas: readonly CoordinatorRecordType[]): RecordParser {
   return ({ offset, key, value }) => {
     if (key === null) {
       throw new DumpFailure(
         `the record at offset ${offset} has no key, so the decoder cannot tell its type; dump this log without a decoder`,
       );
     }
-    // A record that is passed over: the message is printed in place of its key.
-    const passedOver = (problem: StoredProblem): ParsedRecord => ({
-      key: problemText(problem, offset),
+    // For a skipped record, the error message is printed in place of the key.
+    const skipRecord = (problem: RecordDecodeProblem): ParsedRecord => ({
+      key: formatProblem(problem, offset),
       payload: undefined,
     });
-    const read = readStoredRecord(known, { key, value });
-    if (read.kind !== 'record') return passedOver(read);
-    const keyText = `{"type":"${read.record.type}","data":${jsonText(read.key)}}`;
-    if (read.value === null) return { key: keyText, payload: '<DELETE>' };
-    if (read.value.kind !== 'read') return passedOver(read.value);
+    const decoded = decodeCoordinatorRecord(schemas, { key, value });
+    if (decoded.kind !== 'record') return skipRecord(decoded);
+    const keyText = `{"type":"${decoded.record.type}","data":${formatJson(decoded.key)}}`;
+    if (decoded.value === null) return { key: keyText, payload: '<DELETE>' };
+    if (decoded.value.kind !== 'read') return skipRecord(decoded.value);
     return {
       key: keyText,
-      payload: `{"version":"${read.value.version}","data":${jsonText(read.value.node)}}`,
+      payload: `{"version":"${decoded.value.version}","data":${formatJson(decoded.value.node)}}`,
     };
   };
 }
 
-function problemText(problem: StoredProblem, offset: bigint): string {
+function formatProblem(problem: RecordDecodeProblem, offset: bigint): string {
   const skipping = `Error at offset ${offset}, skipping.`;
   switch (problem.kind) {
     case 'unknownType':

@@ -1,79 +1,91 @@
-/** Turns the bytes of one batch, of any format version, into what the inspector works with. */
-import { recordBytesAsync, recordSequence, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
-import { codecName } from '#core/protocol/records/compression.ts';
+/** Decodes a batch of any format version for the inspector. */
+
+import { codecName } from '#core/protocol/compression/compression.ts';
+import {
+  readRecordBytesAsync,
+  recordSequence,
+  recordTimestamp,
+} from '#core/protocol/records/batch-reader.ts';
 import { LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import { NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
-import type { InspectedBatch, InspectedRecord, OpenedBatch } from './inspected.ts';
+import type { InspectedBatch, InspectedRecord, LazyBatch } from './inspected-batch.ts';
 
 const MAGIC_AT = 16;
 
-/** After so many records of a batch others may have their turn. */
-const RECORDS_A_TURN = 500;
+/** Number of records between checks for yielding to the event loop. */
+const RECORDS_PER_YIELD = 500;
 
-/** A promise when others wait. */
-export type Breathe = () => Promise<void> | undefined;
+/** Yields to the event loop if the time slice has expired. The caller must await the promise, if one is returned. */
+export type YieldCallback = () => Promise<void> | undefined;
 
-/** Where a batch lies. */
-export interface BatchPlace {
+/** The segment base offset and byte position of a batch. */
+export interface InspectedBatchPosition {
   readonly segment: number;
   readonly position: number;
 }
 
-type Place = BatchPlace & {
-  /** Gives the thread back between the records. */
-  readonly breathe?: Breathe | undefined;
+type ReadBatchContext = InspectedBatchPosition & {
+  /** Called between records to yield to the event loop. */
+  readonly yieldIfDue?: YieldCallback | undefined;
 };
 
 /**
- * Reads the batch at `start` of `bytes`, which holds all of it.
- * @throws {DecodeError} when its checksum or its records are wrong.
+ * Decodes the complete batch at index `start` of `bytes`.
+ * @throws {DecodeError} If its records are malformed.
  */
-export async function readBatch(bytes: Buffer, start: number, place: Place): Promise<InspectedBatch> {
-  const batch = await openBatch(bytes, start, place);
+export async function readBatch(
+  bytes: Buffer,
+  start: number,
+  context: ReadBatchContext,
+): Promise<InspectedBatch> {
+  const batch = await openBatch(bytes, start, context);
   const records: InspectedRecord[] = [];
   for (const record of batch.records()) {
     records.push(record);
-    const pause = records.length % RECORDS_A_TURN === 0 ? place.breathe?.() : undefined;
+    const pause = records.length % RECORDS_PER_YIELD === 0 ? context.yieldIfDue?.() : undefined;
     if (pause !== undefined) await pause;
   }
   return { ...batch, records };
 }
 
-/** As readBatch: all records can be read, and none is kept. @throws {DecodeError} */
+/**
+ * Like `readBatch`, but validates the records without retaining them.
+ * @throws {DecodeError} If they are malformed.
+ */
 export async function openBatch(
   bytes: Buffer,
   start: number,
-  { breathe, ...place }: Place,
-): Promise<OpenedBatch> {
+  { yieldIfDue, ...context }: ReadBatchContext,
+): Promise<LazyBatch> {
   return bytes.readInt8(start + MAGIC_AT) < 2
-    ? openLegacyBatch(new LegacyMessage(bytes, start), place)
-    : await openCurrentBatch(new RecordBatch(bytes, start), place, breathe);
+    ? openLegacyBatch(new LegacyMessage(bytes, start), context)
+    : await openCurrentBatch(new RecordBatch(bytes, start), context, yieldIfDue);
 }
 
-function nameOfCodec(codec: number): string {
+function formatCodec(codec: number): string {
   return codecName(codec) ?? `codec ${codec}`;
 }
 
 async function openCurrentBatch(
   batch: RecordBatch,
-  place: BatchPlace,
-  breathe: Breathe | undefined,
-): Promise<OpenedBatch> {
-  const bytes = await recordBytesAsync(batch);
+  context: InspectedBatchPosition,
+  yieldIfDue: YieldCallback | undefined,
+): Promise<LazyBatch> {
+  const bytes = await readRecordBytesAsync(batch);
   const cursor = new RecordCursor(bytes, batch.recordCount);
   while (cursor.next()) {
-    const pause = cursor.index % RECORDS_A_TURN === 0 ? breathe?.() : undefined;
+    const pause = cursor.index % RECORDS_PER_YIELD === 0 ? yieldIfDue?.() : undefined;
     if (pause !== undefined) await pause;
   }
   return {
-    ...place,
+    ...context,
     size: batch.size,
     magic: batch.magic,
     baseOffset: batch.baseOffset,
     lastOffset: batch.lastOffset,
     count: batch.recordCount,
-    codec: nameOfCodec(batch.codec),
+    codec: formatCodec(batch.codec),
     timestampType: batch.isLogAppendTime ? 'LogAppendTime' : 'CreateTime',
     maxTimestamp: batch.maxTimestamp,
     leaderEpoch: batch.partitionLeaderEpoch,
@@ -83,11 +95,11 @@ async function openCurrentBatch(
     transactional: batch.isTransactional,
     control: batch.isControl,
     deleteHorizonMs: batch.hasDeleteHorizon ? batch.baseTimestamp : null,
-    records: () => recordsOf(batch, bytes),
+    records: () => iterateRecords(batch, bytes),
   };
 }
 
-function* recordsOf(batch: RecordBatch, bytes: Buffer): Generator<InspectedRecord, void> {
+function* iterateRecords(batch: RecordBatch, bytes: Buffer): Generator<InspectedRecord, void> {
   const cursor = new RecordCursor(bytes, batch.recordCount);
   const hasSequence = batch.hasProducerId && !batch.isControl;
   while (cursor.next()) {
@@ -102,17 +114,17 @@ function* recordsOf(batch: RecordBatch, bytes: Buffer): Generator<InspectedRecor
   }
 }
 
-function openLegacyBatch(message: LegacyMessage, place: BatchPlace): OpenedBatch {
+function openLegacyBatch(message: LegacyMessage, context: InspectedBatchPosition): LazyBatch {
   const records = readLegacyRecords(message);
   const timestampType = message.isLogAppendTime ? 'LogAppendTime' : 'CreateTime';
   return {
-    ...place,
+    ...context,
     size: message.size,
     magic: message.magic,
     baseOffset: records[0]?.offset ?? message.offset,
     lastOffset: message.offset,
     count: records.length,
-    codec: nameOfCodec(message.codec),
+    codec: formatCodec(message.codec),
     timestampType: message.magic === 0 ? 'NoTimestampType' : timestampType,
     maxTimestamp: message.timestamp,
     leaderEpoch: NONE,

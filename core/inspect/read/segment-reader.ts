@@ -1,18 +1,13 @@
-/**
- * Reads a `.log` file batch by batch with positioned reads: memory stays at one chunk, or one batch where that is larger.
- * Stops at the first place that cannot be trusted and says what was expected there.
- */
-
 import type { Disk } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
-import { DecodeError } from '#core/protocol/reader.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { nextBatchSize, SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_LOG_OVERHEAD, RecordBatch } from '#core/protocol/records/record-batch.ts';
-import type { Damage, InspectedBatch, OpenedBatch } from './inspected.ts';
+import { describeIoError } from './file-access.ts';
+import type { InspectedBatch, LazyBatch, SegmentReadFailure } from './inspected-batch.ts';
 import { checkUnusedTail, type LogFile } from './preallocation.ts';
-import { type Breathe, openBatch, readBatch } from './read-batch.ts';
-import { refusalOf } from './unreadable.ts';
+import { openBatch, readBatch, type YieldCallback } from './read-batch.ts';
 
 const CHUNK_SIZE = 1 << 20;
 const LENGTH_AT = 8;
@@ -21,27 +16,30 @@ const MAGIC_AT = 16;
 interface ReadingOptions {
   /** Byte position of a batch. */
   readonly from?: number;
-  readonly breathe?: Breathe;
+  readonly yieldIfDue?: YieldCallback;
 }
 
-/** What ends the reading of a file, as a sentence. @throws what is neither of its bytes nor of its disk. */
-function reasonOf(error: unknown): string {
+/** Returns a user-facing reason for a decode or I/O error. Rethrows other errors. */
+function describeReadError(error: unknown): string {
   if (error instanceof DecodeError) return error.message;
-  if (isDiskError(error)) return `it cannot be read: ${refusalOf(error)}`;
+  if (isDiskError(error)) return `it cannot be read: ${describeIoError(error)}`;
   throw error;
 }
 
-/** Reads one `.log`; `damage` says, after the last batch, where reading stopped. */
+/**
+ * Reads a `.log` batch by batch and stops at the first corruption, which it records in `failure`. Holds one chunk or
+ * one batch in memory, whichever is larger.
+ */
 export class SegmentReader {
   readonly #file: LogFile;
   readonly #segment: number;
   readonly #size: number;
   #chunk = Buffer.alloc(0);
-  #chunkAt = 0;
+  #chunkPosition = 0;
   /** Set when reading stopped before the end of the file. */
-  damage: Damage | null = null;
-  /** Set besides when it was the disk that refused, not the bytes that were wrong. */
-  refusal: Error | null = null;
+  failure: SegmentReadFailure | null = null;
+  /** Set in addition to `failure` if the cause was an I/O error. */
+  ioError: Error | null = null;
 
   /** `segment` is the base offset in the file's name. */
   constructor(file: LogFile, segment: number) {
@@ -51,7 +49,7 @@ export class SegmentReader {
   }
 
   /** Opens the file, hands the reader to `use`, and closes the file again. */
-  static async reading<T>(
+  static async withFile<T>(
     disk: Disk,
     path: string,
     segment: number,
@@ -65,33 +63,33 @@ export class SegmentReader {
     }
   }
 
-  /** The batches from `from` on. Each stays valid: its bytes are not reused. `breathe` gives the thread back within large ones. */
-  batches({ from = 0, breathe }: ReadingOptions = {}): AsyncGenerator<InspectedBatch, void> {
-    return this.#walk(from, breathe, (start, position) =>
-      readBatch(this.#bytes, start, { segment: this.#segment, position, breathe }),
+  /** Yields the batches from byte position `from`. Buffers are not reused, so the batches stay valid. */
+  batches({ from = 0, yieldIfDue }: ReadingOptions = {}): AsyncGenerator<InspectedBatch, void> {
+    return this.#walk(from, yieldIfDue, (start, position) =>
+      readBatch(this.#bytes, start, { segment: this.#segment, position, yieldIfDue }),
     );
   }
 
-  /** The same, and no record is kept. */
-  openedBatches({ from = 0, breathe }: ReadingOptions = {}): AsyncGenerator<OpenedBatch, void> {
-    return this.#walk(from, breathe, (start, position) =>
-      openBatch(this.#bytes, start, { segment: this.#segment, position, breathe }),
+  /** Like `batches`, but does not retain the decoded records. */
+  lazyBatches({ from = 0, yieldIfDue }: ReadingOptions = {}): AsyncGenerator<LazyBatch, void> {
+    return this.#walk(from, yieldIfDue, (start, position) =>
+      openBatch(this.#bytes, start, { segment: this.#segment, position, yieldIfDue }),
     );
   }
 
   async *#walk<T extends { readonly size: number }>(
     from: number,
-    breathe: Breathe | undefined,
+    yieldIfDue: YieldCallback | undefined,
     read: (start: number, position: number) => Promise<T>,
   ): AsyncGenerator<T, void> {
     for (let position = from; position < this.#size; ) {
       let batch: T;
       try {
-        if (this.#file.isPreallocated && (await this.#isUnusedFrom(position, breathe))) return;
-        batch = await read(this.#startOf(position), position);
+        if (this.#file.isPreallocated && (await this.#isUnusedFrom(position, yieldIfDue))) return;
+        batch = await read(this.#loadBatch(position), position);
       } catch (error) {
-        this.damage = { file: this.#file.path, position, reason: reasonOf(error) };
-        if (isDiskError(error)) this.refusal = error;
+        this.failure = { file: this.#file.path, position, reason: describeReadError(error) };
+        if (isDiskError(error)) this.ioError = error;
         return;
       }
       yield batch;
@@ -99,30 +97,33 @@ export class SegmentReader {
     }
   }
 
-  async #isUnusedFrom(position: number, breathe: Breathe | undefined): Promise<boolean> {
+  async #isUnusedFrom(position: number, yieldIfDue: YieldCallback | undefined): Promise<boolean> {
     const length = Math.min(SIZE_UP_TO_MAGIC, this.#size - position);
-    const start = this.#bytesAt(position, length);
+    const start = this.#ensureBuffered(position, length);
     if (this.#bytes.subarray(start, start + length).some((byte) => byte !== 0)) return false;
     const check = checkUnusedTail(this.#file, position);
     for (let step = check.next(); ; step = check.next()) {
       if (step.done) return step.value;
-      await breathe?.();
+      await yieldIfDue?.();
     }
   }
 
-  /** Where in the chunk the batch at `position` begins, which is whole. @throws {DecodeError} */
-  #startOf(position: number): number {
+  /**
+   * Buffers the batch at `position` and returns its index in the chunk.
+   * @throws {DecodeError} If it is malformed, truncated or fails its CRC.
+   */
+  #loadBatch(position: number): number {
     const remaining = this.#size - position;
     if (remaining < SIZE_UP_TO_MAGIC)
       throw new DecodeError(`${remaining} bytes are left, too few for a batch`, position);
-    const head = this.#bytesAt(position, SIZE_UP_TO_MAGIC);
-    const claimed = this.#bytes.readInt32BE(head + LENGTH_AT) + BATCH_LOG_OVERHEAD;
-    // Checks the header fields; a batch that runs past the end of the file is damage here, not an end.
-    const size = nextBatchSize(this.#bytes, head, head + Math.max(claimed, SIZE_UP_TO_MAGIC));
+    const head = this.#ensureBuffered(position, SIZE_UP_TO_MAGIC);
+    const declaredSize = this.#bytes.readInt32BE(head + LENGTH_AT) + BATCH_LOG_OVERHEAD;
+    // Validate the header. A batch that extends past the end of the file counts as corruption here.
+    const size = nextBatchSize(this.#bytes, head, head + Math.max(declaredSize, SIZE_UP_TO_MAGIC));
     if (size === 0 || size > remaining) {
-      throw new DecodeError(`batch claims ${claimed} bytes, ${remaining} are left`, position);
+      throw new DecodeError(`batch claims ${declaredSize} bytes, ${remaining} are left`, position);
     }
-    const start = this.#bytesAt(position, size);
+    const start = this.#ensureBuffered(position, size);
     this.#checkCrc(start, position);
     return start;
   }
@@ -144,15 +145,15 @@ export class SegmentReader {
     );
   }
 
-  /** Makes sure that `length` bytes at `position` are in the chunk; answers where in it they begin. */
-  #bytesAt(position: number, length: number): number {
-    const start = position - this.#chunkAt;
+  /** Buffers `length` bytes from `position` and returns their index in the chunk. */
+  #ensureBuffered(position: number, length: number): number {
+    const start = position - this.#chunkPosition;
     if (start >= 0 && start + length <= this.#chunk.length) return start;
-    const wanted = Math.min(Math.max(length, CHUNK_SIZE), this.#size - position);
-    const chunk = Buffer.allocUnsafe(wanted);
-    const read = this.#file.read(position, chunk, 0, wanted);
+    const readSize = Math.min(Math.max(length, CHUNK_SIZE), this.#size - position);
+    const chunk = Buffer.allocUnsafe(readSize);
+    const read = this.#file.read(position, chunk, 0, readSize);
     this.#chunk = chunk.subarray(0, read);
-    this.#chunkAt = position;
+    this.#chunkPosition = position;
     if (read < length) throw new DecodeError(`${length} bytes are needed, ${read} could be read`, position);
     return 0;
   }

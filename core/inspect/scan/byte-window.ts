@@ -1,4 +1,4 @@
-/** A sliding window over a file: positioned reads into one buffer that is used again and again. */
+/** A sliding window over a file, backed by one reusable buffer. */
 import type { DiskFile } from '#core/base/disk.ts';
 
 export class ByteWindow {
@@ -6,10 +6,10 @@ export class ByteWindow {
   readonly #chunkSize: number;
   #bytes: Buffer;
   /** Position of the first byte in the window. */
-  #at = 0;
-  /** Bytes of the window that are filled. */
+  #position = 0;
+  /** Number of valid bytes in the buffer. */
   #filled = 0;
-  /** Read from disk so far. */
+  /** Total bytes read from disk. */
   readBytes = 0;
 
   constructor(file: DiskFile, chunkSize: number) {
@@ -23,27 +23,28 @@ export class ByteWindow {
   }
 
   /**
-   * Makes sure that `length` bytes from `position` on are in the window, and reads at least `ahead` where it reads at all; answers
-   * where in `bytes` they begin, −1 when the file has fewer. What was in `bytes` before is gone then.
+   * Buffers `length` bytes from `position`, which may overwrite the previous contents.
+   * @param ahead Read-ahead in bytes, capped at the chunk size.
+   * @returns The index of the range in `bytes`, or −1 if the file is too short.
    */
-  want(position: number, length: number, ahead = this.#chunkSize): number {
-    const start = position - this.#at;
+  ensureBuffered(position: number, length: number, ahead = this.#chunkSize): number {
+    const start = position - this.#position;
     if (start >= 0 && start + length <= this.#filled) return start;
     const size = Math.max(length, Math.min(ahead, this.#chunkSize));
     if (size > this.#bytes.length) this.#bytes = Buffer.allocUnsafe(size);
     else if (this.#bytes.length > this.#chunkSize && size <= this.#chunkSize) {
-      // One large batch must not keep its memory.
+      // Shrink the buffer again after an oversized batch.
       this.#bytes = Buffer.allocUnsafe(this.#chunkSize);
     }
     this.#filled = this.#file.read(position, this.#bytes, 0, size);
-    this.#at = position;
+    this.#position = position;
     this.readBytes += this.#filled;
     return this.#filled < length ? -1 : 0;
   }
 
-  /** Bytes in the window from `position` on; 0 when it is not in the window. */
+  /** Returns the number of buffered bytes from `position`, or 0 if it is outside the window. */
   availableAt(position: number): number {
-    const start = position - this.#at;
+    const start = position - this.#position;
     return start >= 0 && start < this.#filled ? this.#filled - start : 0;
   }
 }

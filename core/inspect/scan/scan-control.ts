@@ -1,11 +1,10 @@
-/** Lets whoever waits for a scan follow it, and end it. */
 import type { Clock } from '#core/base/clock.ts';
 
-/** How long a scan may hold the thread it runs on. */
+/** Default time for which a scan may block the event loop. */
 const SLICE_MS = 4;
-const PROGRESS_MS = 100;
+const PROGRESS_INTERVAL_MS = 100;
 
-/** A scan that was cancelled. */
+/** Thrown when a scan is cancelled. */
 export class ScanCancelled extends Error {
   override readonly name = 'ScanCancelled';
   constructor() {
@@ -15,24 +14,24 @@ export class ScanCancelled extends Error {
 
 export interface ScanControlOptions {
   readonly clock: Clock;
-  /** How long the thread may be held at a time, in ms. */
+  /** Time between yields to the event loop, in ms. */
   readonly sliceMs?: number;
   /** Called at the end of a slice, at most every 100 ms. */
   readonly onProgress?: (progress: { readonly doneBytes: number; readonly totalBytes: number }) => void;
 }
 
-/** All that a reader needs of whoever waits for it. */
-export type ScanPulse = Pick<ScanControl, 'pulse'>;
+/** The part of `ScanControl` that scanning code calls. */
+export type ScanYielder = Pick<ScanControl, 'yieldIfDue'>;
 
-/** Counts what is read, and gives the thread back in time. */
+/** Progress reporting, cancellation and cooperative yielding for a scan. */
 export class ScanControl {
   readonly #options: ScanControlOptions;
   readonly #sliceMs: number;
   #sliceStartMs: number;
   #isCancelled = false;
-  #progressMs = 0;
+  #lastProgressMs = 0;
   doneBytes = 0;
-  /** Set by the scan, as soon as it knows. */
+  /** Set by the scan once the total is known. */
   totalBytes = 0;
 
   constructor(options: ScanControlOptions) {
@@ -41,27 +40,28 @@ export class ScanControl {
     this.#sliceStartMs = options.clock.monotonicMs();
   }
 
-  /** The scan ends at its next pulse. */
+  /** Requests cancellation, which takes effect when the scan next reports progress. */
   cancel(): void {
     this.#isCancelled = true;
   }
 
   /**
-   * Called after some bytes were read. Must be awaited when it answers a promise.
+   * Records the bytes read and yields to the event loop if the time slice has expired. The caller must await the
+   * promise, if one is returned.
    * @throws {ScanCancelled}
    */
-  pulse(bytes: number): Promise<void> | undefined {
+  yieldIfDue(bytes: number): Promise<void> | undefined {
     this.doneBytes += bytes;
     if (this.#isCancelled) throw new ScanCancelled();
     if (this.#options.clock.monotonicMs() - this.#sliceStartMs < this.#sliceMs) return undefined;
-    return this.#rest();
+    return this.#yieldToEventLoop();
   }
 
-  async #rest(): Promise<void> {
+  async #yieldToEventLoop(): Promise<void> {
     const { clock, onProgress } = this.#options;
     const nowMs = clock.monotonicMs();
-    if (nowMs - this.#progressMs >= PROGRESS_MS) {
-      this.#progressMs = nowMs;
+    if (nowMs - this.#lastProgressMs >= PROGRESS_INTERVAL_MS) {
+      this.#lastProgressMs = nowMs;
       onProgress?.({ doneBytes: this.doneBytes, totalBytes: this.totalBytes });
     }
     await new Promise<void>((resolve) => clock.schedule(0, resolve));

@@ -1,8 +1,7 @@
-/** Long scans, run where they hold nobody up: a process of their own in the lab, slices of the event loop where there is none. */
 import type { Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
-import type { CensusView } from '#core/lab-api/opened-views.ts';
-import { type CensusOptions, takeCensus } from '../census/census.ts';
+import type { OffsetSummaryView } from '#core/lab-api/views/log-source-views.ts';
+import { computeOffsetSummary, type OffsetSummaryOptions } from '../summary/offset-summary.ts';
 import { ScanControl } from './scan-control.ts';
 
 export interface ScanProgress {
@@ -11,20 +10,24 @@ export interface ScanProgress {
 }
 
 export interface RunningScan<T> {
-  /** @throws {ScanCancelled} and {NotALogError} (as rejections). */
+  /** Rejects with `ScanCancelled` or `NotALogError`. */
   readonly result: Promise<T>;
-  /** Ends it soon; harmless when it is over. */
+  /** Requests cancellation. Has no effect once the scan has finished. */
   cancel(): void;
 }
 
+/** Runs long scans without blocking the caller, either in a child process or in time slices on the event loop. */
 export interface ScanWorker {
-  /** `onProgress` is called a few times a second. */
-  census(options: CensusOptions, onProgress: (progress: ScanProgress) => void): RunningScan<CensusView>;
-  /** Ends what runs. */
+  /** Starts an offset summary. `onProgress` is called a few times per second. */
+  startSummary(
+    options: OffsetSummaryOptions,
+    onProgress: (progress: ScanProgress) => void,
+  ): RunningScan<OffsetSummaryView>;
+  /** Cancels all running scans. */
   close(): Promise<void>;
 }
 
-/** Runs scans in slices between everything else. */
+/** Runs scans in time slices on the current event loop. */
 export class InlineScanWorker implements ScanWorker {
   readonly #platform: { readonly disk: Disk; readonly clock: Clock };
   readonly #running = new Set<RunningScan<unknown>>();
@@ -33,10 +36,15 @@ export class InlineScanWorker implements ScanWorker {
     this.#platform = platform;
   }
 
-  census(options: CensusOptions, onProgress: (progress: ScanProgress) => void): RunningScan<CensusView> {
+  startSummary(
+    options: OffsetSummaryOptions,
+    onProgress: (progress: ScanProgress) => void,
+  ): RunningScan<OffsetSummaryView> {
     const control = new ScanControl({ clock: this.#platform.clock, onProgress });
     const running = {
-      result: takeCensus(this.#platform, options, control).finally(() => this.#running.delete(running)),
+      result: computeOffsetSummary(this.#platform, options, control).finally(() =>
+        this.#running.delete(running),
+      ),
       cancel: () => control.cancel(),
     };
     this.#running.add(running);

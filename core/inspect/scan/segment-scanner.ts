@@ -1,94 +1,95 @@
 /**
- * Walks a `.log` from batch to batch, with positioned reads and in bounded memory, and goes on behind damage: it looks for the next
- * place where a batch begins whose checksum is right and whose offsets fit.
+ * Scans a `.log` batch by batch in bounded memory. After corruption, it searches for the next batch with a valid CRC
+ * and plausible offsets.
  *
- *   next() → 'batch'      `head` is filled; its bytes lie in the window
- *          → 'checking'   a piece of a large batch was looked at; neither it nor `head` is to be used yet
- *          → 'damage'     `fault` says what is wrong; what follows is a search
- *          → 'searching'  a stretch was searched
- *          → 'found'      the search is over: `resumed` says where reading goes on
- *          → 'end'        the end of the file; after a search without result, `resumed` is null
+ *   next() → 'batch'      `head` describes the next batch
+ *          → 'checking'   part of a large batch or unused tail was verified; `head` is not valid yet
+ *          → 'damage'     `corruption` describes the problem; a search may follow
+ *          → 'searching'  part of the file was searched
+ *          → 'found'      the search succeeded; `resumed` is the next valid batch
+ *          → 'end'        end of file; `resumed` is null if the search failed
  *
- * Base offset and leader epoch lie outside the checksum. A batch whose base offset goes back, or jumps over the batch behind it, is
- * damage of kind 'order': reading goes on right behind it. A file that the disk refuses is damage of kind 'unreadable', and ends there.
+ * The CRC does not cover the base offset or leader epoch. A batch whose base offset decreases, or overtakes the
+ * following batch, is reported as 'order' and skipped. An I/O error is reported as 'unreadable' and ends the scan.
  */
 
 import { isDiskError } from '#core/base/disk-error.ts';
-import { DecodeError } from '#core/protocol/reader.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { LENGTH, MAGIC } from '#core/protocol/records/batch-layout.ts';
 import { canReadSync, openRecords, openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import { SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_HEADER_SIZE, RecordBatch, readLong } from '#core/protocol/records/record-batch.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
+import { describeIoError } from '../read/file-access.ts';
 import { checkUnusedTail, type LogFile } from '../read/preallocation.ts';
-import { refusalOf } from '../read/unreadable.ts';
-import { BatchCheck, WHOLE_SIZE_MAX } from './batch-check.ts';
-import { BatchHead } from './batch-head.ts';
+import { BatchTooLargeError, isTooLarge } from './batch-too-large-error.ts';
+import { BatchVerifier, LOADABLE_BATCH_SIZE_MAX } from './batch-verifier.ts';
 import { ByteWindow } from './byte-window.ts';
-import type { Fault, TrustedPlace } from './damage.ts';
-import { isTooLarge, NotUnfolded } from './too-large.ts';
+import type { ResumePosition, SegmentCorruption } from './corruption.ts';
+import { MutableBatchHeader } from './mutable-batch-header.ts';
 
 const CHUNK_SIZE = 1 << 20;
-/** Read at a time where only headers are wanted and batches are large. */
+/** Read size for header-only scans of large batches. */
 const HEADER_CHUNK_SIZE = 1 << 12;
-/** A segment's offsets fit into four bytes, counted from its base. */
+/** Offsets relative to a segment's base offset must fit in an int32. */
 const RELATIVE_OFFSET_MAX = 2147483647;
-/** Bytes whose checksum a search may compute in vain; a file made to be slow is given up on. */
+/** Maximum bytes that a search may checksum before giving up. Guards against maliciously crafted files. */
 const SEARCH_BUDGET = 1 << 28;
-/** The same within one step: the thread is given back in time. */
+/** Maximum bytes checksummed per search step, so that the caller can yield in time. */
 const STEP_BUDGET = 1 << 23;
 const MAGIC_CURRENT = 2;
-/** Zeros are passed over so many at a time. */
+/** Block size for skipping runs of zeros. */
 const ZEROS_SIZE = 1 << 12;
 const ZEROS = Buffer.alloc(ZEROS_SIZE + SIZE_UP_TO_MAGIC);
-/** Bytes behind the length field of the smallest old message. */
-const OLD_LENGTH_MIN = 14;
+/** Length field of the smallest legacy message. */
+const LEGACY_LENGTH_MIN = 14;
 
 export type ScanStep = 'batch' | 'checking' | 'damage' | 'searching' | 'found' | 'end';
 
 export interface SegmentScannerOptions {
-  /** Base offset of the segment: that of the file's name. */
+  /** Base offset from the segment's file name. */
   readonly segment: number;
-  /** `headers` trusts contents; `contents` compares checksums. */
+  /** `headers` reads only batch headers; `contents` also verifies CRCs. */
   readonly depth: 'headers' | 'contents';
-  /** Where to begin; the start of a batch. */
+  /** Byte position of the first batch to read. */
   readonly from?: number;
-  /** The first offset that may occur; the segment's base when left out. */
+  /** Lowest valid offset. Defaults to the segment's base offset. */
   readonly fromOffset?: number;
-  /** Bytes to look at; all when left out. */
+  /** Exclusive end position. Defaults to the file size. */
   readonly size?: number;
-  /** Read at a time, 1 MiB when left out: less gives the thread back sooner. */
+  /** Bytes per read; defaults to 1 MiB. Smaller chunks let the caller yield sooner. */
   readonly chunkSize?: number;
 }
 
-/** For scans on a thread that others wait for: the batches of a chunk are looked at in a few ms, however small they are. */
+/** Chunk size for scans on a shared event loop. A chunk takes only a few ms, even with tiny batches. */
 export const SMALL_CHUNK_SIZE = 1 << 18;
 
+/** A corruption-tolerant cursor over the batches of one segment. Call `next` until it returns 'end'. */
 export class SegmentScanner {
-  readonly head = new BatchHead();
+  readonly head = new MutableBatchHeader();
   readonly #segment: number;
   readonly #depth: 'headers' | 'contents';
   readonly #file: LogFile;
   readonly #window: ByteWindow;
-  readonly #check: BatchCheck;
-  readonly #searchCheck: BatchCheck;
-  readonly #candidate = new BatchHead();
+  readonly #verifier: BatchVerifier;
+  readonly #searchVerifier: BatchVerifier;
+  readonly #candidate = new MutableBatchHeader();
   readonly #end: number;
   #position: number;
   #nextOffset: number;
   #tailCheck: Generator<number, boolean> | undefined;
   #tailBytes = 0;
   #searchAt = -1;
-  /** Where a batch begins, if the damaged one has the length it claims; −1 when that is known. */
-  #behind = -1;
-  /** No batch of version 2 was read so far. */
-  #isOldLog = true;
+  /** End of the corrupt batch according to its length field, while the batch there is being verified. Otherwise −1. */
+  #declaredEnd = -1;
+  /** True unless the last batch read was in format v2. */
+  #mayBeLegacyLog = true;
   #budget = SEARCH_BUDGET;
-  /** The newest damage. */
-  fault: Fault | null = null;
-  /** Where reading went on behind it. */
-  resumed: TrustedPlace | null = null;
+  /** The most recent corruption. */
+  corruption: SegmentCorruption | null = null;
+  /** The first valid batch after that corruption, if found. */
+  resumed: ResumePosition | null = null;
 
   constructor(file: LogFile, options: SegmentScannerOptions) {
     this.#segment = options.segment;
@@ -96,50 +97,58 @@ export class SegmentScanner {
     this.#file = file;
     this.#window = new ByteWindow(file, options.chunkSize ?? CHUNK_SIZE);
     this.#end = options.size ?? file.size();
-    this.#check = new BatchCheck(this.#window, this.head, this.#end);
-    this.#searchCheck = new BatchCheck(this.#window, this.#candidate, this.#end);
+    this.#verifier = new BatchVerifier(this.#window, this.head, this.#end);
+    this.#searchVerifier = new BatchVerifier(this.#window, this.#candidate, this.#end);
     this.#position = options.from ?? 0;
     this.#nextOffset = options.fromOffset ?? options.segment;
   }
 
-  /** The newest damage is a batch that is cut, and more of the file is there by now: a broker is writing it. */
+  /**
+   * True if the last corruption is a truncated batch and the file has since grown, meaning that a broker is appending.
+   */
   get isAtGrowingEnd(): boolean {
-    return this.fault?.kind === 'cut' && this.#file.size() > this.#end;
+    return this.corruption?.kind === 'cut' && this.#file.size() > this.#end;
   }
 
-  /** Position behind the last batch or search. */
+  /** Byte position at which the next batch is expected. */
   get position(): number {
     return this.#position;
   }
-  /** The least offset that the next batch may have. */
+  /** Lowest valid base offset of the next batch. */
   get nextOffset(): number {
     return this.#nextOffset;
   }
   get readBytes(): number {
     return this.#window.readBytes + this.#tailBytes;
   }
-  /** What is looked at; see `start`. */
+  /** The read buffer. Accessing `start` may replace it. */
   get bytes(): Buffer {
     return this.#window.bytes;
   }
-  /** Where the batch of `head` begins in `bytes`. Reads it whole. */
+  /** Loads the whole current batch and returns its index in `bytes`. */
   get start(): number {
-    return this.#window.want(this.head.position, this.head.size);
+    return this.#window.ensureBuffered(this.head.position, this.head.size);
   }
 
   next(): ScanStep {
     try {
       return this.#step();
     } catch (error) {
-      if (isDiskError(error)) return this.#refused(error);
+      if (isDiskError(error)) return this.#handleIoError(error);
       throw error;
     }
   }
 
-  /** What lies behind is not tried: each attempt may take a device that fails many seconds. */
-  #refused(error: Error & { readonly code: string }): ScanStep {
-    const found = `it cannot be read: ${refusalOf(error)}`;
-    this.fault = { kind: 'unreadable', position: this.#position, at: this.#position, expected: '', found };
+  /** Ends the scan after an I/O error, because each further read of a failing device can take seconds. */
+  #handleIoError(error: Error & { readonly code: string }): ScanStep {
+    const found = `it cannot be read: ${describeIoError(error)}`;
+    this.corruption = {
+      kind: 'unreadable',
+      position: this.#position,
+      at: this.#position,
+      expected: '',
+      found,
+    };
     this.resumed = null;
     this.#searchAt = -1;
     this.#position = this.#end;
@@ -151,49 +160,57 @@ export class SegmentScanner {
     const position = this.#position;
     if (position >= this.#end) return 'end';
     const isSkipping = this.#depth === 'headers' && this.head.size > HEADER_CHUNK_SIZE;
-    const isStructure =
-      this.#check.isChecking(position) ||
-      this.#check.structure(position, isSkipping ? HEADER_CHUNK_SIZE : undefined);
-    const isTrusting = this.#depth === 'headers' && this.head.magic === MAGIC_CURRENT;
-    const isWhole = isStructure && (isTrusting || this.#check.contents());
-    if (isWhole === undefined) return 'checking';
-    if (!isWhole) return this.#handleFault(this.#check.fault as Fault);
-    const misplaced = this.#misplaced();
+    const hasValidStructure =
+      this.#verifier.isChecking(position) ||
+      this.#verifier.checkStructure(position, isSkipping ? HEADER_CHUNK_SIZE : undefined);
+    const skipsCrc = this.#depth === 'headers' && this.head.magic === MAGIC_CURRENT;
+    const isValid = hasValidStructure && (skipsCrc || this.#verifier.checkContents());
+    if (isValid === undefined) return 'checking';
+    if (!isValid) return this.#handleInvalidBatch(this.#verifier.corruption as SegmentCorruption);
+    const offsetError = this.#checkOffsets();
     this.#position = position + this.head.size;
-    if (misplaced !== null) {
-      this.fault = misplaced;
+    if (offsetError !== null) {
+      this.corruption = offsetError;
       this.resumed = null;
       return 'damage';
     }
     this.#nextOffset = this.head.lastOffset + 1;
-    this.#isOldLog = this.head.magic < MAGIC_CURRENT;
+    this.#mayBeLegacyLog = this.head.magic < MAGIC_CURRENT;
     return 'batch';
   }
 
-  /** The batch of `head`, of version 2, whole; valid until the next step. @throws {DecodeError} when it is too large for memory. */
+  /**
+   * Returns the current v2 batch, valid until the next step.
+   * @throws {DecodeError} If it is too large to load or truncated.
+   */
   batch(): RecordBatch {
     const { size } = this.head;
-    if (size > WHOLE_SIZE_MAX) throw new NotUnfolded(size);
+    if (size > LOADABLE_BATCH_SIZE_MAX) throw new BatchTooLargeError(size);
     const { start } = this;
     if (start < 0) throw new DecodeError(`a batch of ${size} bytes is cut`, 0);
     return new RecordBatch(this.bytes, start);
   }
 
-  /** The records of the batch of `head`, one after the other. @throws {DecodeError} */
+  /**
+   * Returns a cursor over the records of the current batch.
+   * @throws {DecodeError} If the batch cannot be loaded or decompressed.
+   */
   records(): RecordCursor | Promise<RecordCursor> {
     const batch = this.batch();
     return canReadSync(batch) ? openRecords(batch) : openRecordsAsync(batch);
   }
 
-  /** The old message of `head`. */
+  /** Returns the current legacy message. */
   message(): LegacyMessage {
     return new LegacyMessage(this.bytes, this.start);
   }
 
-  /** Reports damage of the batch of `head` that its checksum did not tell; reading goes on behind it. */
-  reject(error: DecodeError): void {
+  /**
+   * Records a decode error in the current batch that its CRC did not reveal. The scan continues with the next batch.
+   */
+  reportDecodeError(error: DecodeError): void {
     const { position } = this.head;
-    this.fault = {
+    this.corruption = {
       kind: isTooLarge(error) ? 'too-large' : 'records',
       position,
       at: position + error.at,
@@ -204,85 +221,90 @@ export class SegmentScanner {
   }
 
   /** Ends the scan at the unused space of a preallocated segment, which takes several steps to verify. */
-  #handleFault(fault: Fault): ScanStep {
-    this.#tailCheck ??= checkUnusedTail(this.#file, fault.position);
+  #handleInvalidBatch(corruption: SegmentCorruption): ScanStep {
+    this.#tailCheck ??= checkUnusedTail(this.#file, corruption.position);
     const { done, value } = this.#tailCheck.next();
     if (!done) {
       this.#tailBytes += value;
       return 'checking';
     }
     this.#tailCheck = undefined;
-    return value ? 'end' : this.#damaged(fault);
+    return value ? 'end' : this.#reportCorruption(corruption);
   }
 
-  #damaged(fault: Fault): ScanStep {
-    this.fault = fault;
+  #reportCorruption(corruption: SegmentCorruption): ScanStep {
+    this.corruption = corruption;
     this.resumed = null;
-    // Where contents are damaged the length may still be right; otherwise every byte is tried.
-    const isSizeKnown = fault.kind === 'crc' || fault.kind === 'records' || fault.kind === 'magic';
-    const behind = fault.position + (isSizeKnown ? this.#claimedSize(fault.position) : 0);
-    const isBehind = behind > fault.position && (behind === this.#end || this.#isTrusted(behind));
-    if (isBehind === true) {
-      this.resumed = behind === this.#end ? null : placeOf(this.#candidate);
-      this.#position = behind;
+    // If only the contents are corrupt, the length field may still lead to the next batch. Otherwise search byte by
+    // byte.
+    const isSizeKnown =
+      corruption.kind === 'crc' || corruption.kind === 'records' || corruption.kind === 'magic';
+    const next = corruption.position + (isSizeKnown ? this.#readDeclaredSize(corruption.position) : 0);
+    const isNextValid = next > corruption.position && (next === this.#end || this.#isValidBatchAt(next));
+    if (isNextValid === true) {
+      this.resumed = next === this.#end ? null : toResumePosition(this.#candidate);
+      this.#position = next;
       return 'damage';
     }
-    this.#behind = isBehind === undefined ? behind : -1;
-    this.#searchAt = fault.position + 1;
+    this.#declaredEnd = isNextValid === undefined ? next : -1;
+    this.#searchAt = corruption.position + 1;
     this.#budget = SEARCH_BUDGET;
     return 'damage';
   }
 
-  #claimedSize(position: number): number {
-    const start = this.#window.want(position, Math.min(this.#end - position, BATCH_HEADER_SIZE));
+  #readDeclaredSize(position: number): number {
+    const start = this.#window.ensureBuffered(position, Math.min(this.#end - position, BATCH_HEADER_SIZE));
     if (start < 0 || this.#end - position < 12) return 0;
     const size = this.#window.bytes.readInt32BE(start + 8) + 12;
     return size > 0 && position + size <= this.#end ? size : 0;
   }
 
-  /** Null, or why this batch cannot stand here. */
-  #misplaced(): Fault | null {
+  /** Returns a corruption if the current batch's offsets are out of order or outside the segment, otherwise null. */
+  #checkOffsets(): SegmentCorruption | null {
     const { baseOffset, lastOffset, position, size } = this.head;
-    const fail = (kind: 'order' | 'below-segment' | 'outside-segment', expected: string): Fault => ({
+    const fail = (
+      kind: 'order' | 'below-segment' | 'outside-segment',
+      expected: string,
+    ): SegmentCorruption => ({
       kind,
       position,
       at: position,
       expected,
-      found: `offset ${this.#exactOffset()}`,
+      found: `offset ${this.#formatBaseOffset()}`,
     });
-    const fits = `an offset from ${this.#segment} on that fits into the segment`;
-    if (baseOffset < this.#segment) return fail('below-segment', fits);
-    if (lastOffset - this.#segment > RELATIVE_OFFSET_MAX) return fail('outside-segment', fits);
+    const expectedRange = `an offset from ${this.#segment} on that fits into the segment`;
+    if (baseOffset < this.#segment) return fail('below-segment', expectedRange);
+    if (lastOffset - this.#segment > RELATIVE_OFFSET_MAX) return fail('outside-segment', expectedRange);
     if (baseOffset < this.#nextOffset) return fail('order', `an offset from ${this.#nextOffset} on`);
     if (baseOffset === this.#nextOffset) return null;
-    const behind = this.#offsetAt(position + size);
-    if (behind === undefined || behind > lastOffset || behind < this.#nextOffset) return null;
-    return fail('order', `an offset from ${this.#nextOffset} on, below ${behind}`);
+    const next = this.#peekBaseOffset(position + size);
+    if (next === undefined || next > lastOffset || next < this.#nextOffset) return null;
+    return fail('order', `an offset from ${this.#nextOffset} on, below ${next}`);
   }
 
-  /** The base offset of the batch of `head` as it stands there: beyond 2^53 a number is not exact. */
-  #exactOffset(): string {
+  /** Formats the current batch's base offset without losing precision above 2^53. */
+  #formatBaseOffset(): string {
     const { position, size, baseOffset } = this.head;
-    const start = this.#window.want(position, Math.min(size, BATCH_HEADER_SIZE));
+    const start = this.#window.ensureBuffered(position, Math.min(size, BATCH_HEADER_SIZE));
     return start < 0 ? String(baseOffset) : String(this.#window.bytes.readBigInt64BE(start));
   }
 
-  /** The base offset that the header at `position` claims; undefined when none can be there. */
-  #offsetAt(position: number): number | undefined {
+  /** Returns the base offset in the header at `position`, or undefined if no header fits there. */
+  #peekBaseOffset(position: number): number | undefined {
     if (this.#end - position < BATCH_HEADER_SIZE) return undefined;
     const { position: at, size } = this.head;
-    const start = this.#window.want(position, BATCH_HEADER_SIZE);
+    const start = this.#window.ensureBuffered(position, BATCH_HEADER_SIZE);
     const offset = start < 0 ? undefined : readLong(this.#window.bytes, start);
-    // The window may have moved: the batch comes back.
-    this.#window.want(at, Math.min(size, BATCH_HEADER_SIZE));
+    // The read may have moved the window, so restore the current batch's header.
+    this.#window.ensureBuffered(at, Math.min(size, BATCH_HEADER_SIZE));
     return offset;
   }
 
   #search(): ScanStep {
-    if (this.#behind >= 0) {
-      const isBehind = this.#isTrusted(this.#behind);
-      if (isBehind === true) return this.#found(this.#behind);
-      if (isBehind === false) this.#behind = -1;
+    if (this.#declaredEnd >= 0) {
+      const isNextValid = this.#isValidBatchAt(this.#declaredEnd);
+      if (isNextValid === true) return this.#resumeAt(this.#declaredEnd);
+      if (isNextValid === false) this.#declaredEnd = -1;
       return 'searching';
     }
     const from = this.#searchAt;
@@ -290,22 +312,22 @@ export class SegmentScanner {
     const last = this.#end - SIZE_UP_TO_MAGIC + 1;
     const to = Math.min(last, from + CHUNK_SIZE / 2);
     for (let position = from; position < to; ) {
-      const start = this.#window.want(position, SIZE_UP_TO_MAGIC);
+      const start = this.#window.ensureBuffered(position, SIZE_UP_TO_MAGIC);
       if (start < 0) return this.#giveUp();
-      const places = Math.min(to - position, this.#window.availableAt(position) - MAGIC);
-      const hit = this.#candidateIn(start, places);
+      const positionCount = Math.min(to - position, this.#window.availableAt(position) - MAGIC);
+      const hit = this.#findCandidate(start, positionCount);
       if (hit < 0) {
-        position += places;
+        position += positionCount;
         continue;
       }
       position += hit;
-      const isTrusted = this.#isTrusted(position);
-      if (isTrusted === true) return this.#found(position);
-      if (isTrusted === false) {
+      const isValid = this.#isValidBatchAt(position);
+      if (isValid === true) return this.#resumeAt(position);
+      if (isValid === false) {
         if (this.#budget <= 0) return this.#giveUp();
         position++;
       }
-      if (isTrusted === undefined || budget - this.#budget > STEP_BUDGET) {
+      if (isValid === undefined || budget - this.#budget > STEP_BUDGET) {
         this.#searchAt = position;
         return 'searching';
       }
@@ -315,39 +337,42 @@ export class SegmentScanner {
     return 'searching';
   }
 
-  #found(position: number): 'found' {
+  #resumeAt(position: number): 'found' {
     this.#position = position;
     this.#searchAt = -1;
-    this.#behind = -1;
-    this.resumed = placeOf(this.#candidate);
+    this.#declaredEnd = -1;
+    this.resumed = toResumePosition(this.#candidate);
     return 'found';
   }
 
-  /** The first of `places` places from `start` on where a batch may begin, by its magic; −1 when there is none. */
-  #candidateIn(start: number, places: number): number {
+  /** Returns the first of `positionCount` positions, relative to `start`, that has a plausible magic byte, or −1. */
+  #findCandidate(start: number, positionCount: number): number {
     const { bytes } = this.#window;
     const magics = start + MAGIC;
-    if (!this.#isOldLog) return bytes.subarray(magics, magics + places).indexOf(MAGIC_CURRENT);
-    for (let block = 0; block < places; block += ZEROS_SIZE) {
-      const end = Math.min(places, block + ZEROS_SIZE);
-      // Gigabytes of them stand behind the last batch of a file that was preallocated.
+    if (!this.#mayBeLegacyLog) return bytes.subarray(magics, magics + positionCount).indexOf(MAGIC_CURRENT);
+    for (let block = 0; block < positionCount; block += ZEROS_SIZE) {
+      const end = Math.min(positionCount, block + ZEROS_SIZE);
+      // A preallocated segment can end in gigabytes of zeros.
       if (isZeros(bytes, start + block, start + end + MAGIC)) continue;
       for (let i = block; i < end; i++) {
         const magic = bytes[magics + i] as number;
-        if (magic === MAGIC_CURRENT || (magic < MAGIC_CURRENT && this.#mayBeOld(start + i))) return i;
+        if (magic === MAGIC_CURRENT || (magic < MAGIC_CURRENT && this.#mayBeLegacyMessage(start + i)))
+          return i;
       }
     }
     return -1;
   }
 
-  /** Old messages are looked for where nothing newer was read: their magic, 0 or 1, is everywhere. */
-  #mayBeOld(start: number): boolean {
+  /**
+   * Checks the offset and length of a possible legacy message, because magic bytes 0 and 1 are too common to rely on.
+   */
+  #mayBeLegacyMessage(start: number): boolean {
     const { bytes } = this.#window;
     const offset = readLong(bytes, start);
     return (
       offset >= this.#nextOffset &&
       offset - this.#segment <= RELATIVE_OFFSET_MAX &&
-      bytes.readInt32BE(start + LENGTH) >= OLD_LENGTH_MIN
+      bytes.readInt32BE(start + LENGTH) >= LEGACY_LENGTH_MIN
     );
   }
 
@@ -358,16 +383,16 @@ export class SegmentScanner {
   }
 
   /**
-   * True when a batch begins there whose checksum is right and whose offsets fit; it lies in the candidate then. Undefined when it is
-   * large: to be asked again.
+   * Returns true if a batch with a valid CRC and plausible offsets starts at `position`, leaving its header in
+   * `#candidate`. Returns undefined if a large batch needs further calls.
    */
-  #isTrusted(position: number): boolean | undefined {
-    const check = this.#searchCheck;
-    const isBegun = check.isChecking(position);
-    if (!isBegun && !check.structure(position)) return false;
+  #isValidBatchAt(position: number): boolean | undefined {
+    const verifier = this.#searchVerifier;
+    const isInProgress = verifier.isChecking(position);
+    if (!isInProgress && !verifier.checkStructure(position)) return false;
     const head = this.#candidate;
     if (head.magic === MAGIC_CURRENT) {
-      const isSensible =
+      const isPlausible =
         head.attributes >= 0 &&
         head.attributes < 0x80 &&
         head.codec <= 4 &&
@@ -377,20 +402,20 @@ export class SegmentScanner {
         head.lastOffset - this.#segment <= RELATIVE_OFFSET_MAX &&
         head.count >= 0 &&
         head.count <= head.lastOffset - head.baseOffset + 1;
-      if (!isSensible) return false;
+      if (!isPlausible) return false;
     }
-    if (!isBegun) this.#budget -= head.size;
-    const isRight = check.contents();
-    if (isRight !== true) return isRight;
+    if (!isInProgress) this.#budget -= head.size;
+    const isCrcValid = verifier.checkContents();
+    if (isCrcValid !== true) return isCrcValid;
     return head.baseOffset >= this.#nextOffset && head.lastOffset - this.#segment <= RELATIVE_OFFSET_MAX;
   }
 }
 
-/** True when the bytes from `start` to before `end`, at most a block and a header, are zeros. */
+/** Returns true if all bytes in [start, end) are zero. The range must not be longer than `ZEROS`. */
 function isZeros(bytes: Buffer, start: number, end: number): boolean {
   return bytes.compare(ZEROS, 0, end - start, start, end) === 0;
 }
 
-function placeOf({ position, baseOffset }: BatchHead): TrustedPlace {
+function toResumePosition({ position, baseOffset }: MutableBatchHeader): ResumePosition {
   return { position, baseOffset };
 }

@@ -1,7 +1,10 @@
-/** Kafka's names of states that the internal topics keep as numbers. */
+/** Maps the numeric states stored in internal topics to Kafka's names. */
 
-/** As the transaction coordinator numbers them. (source: TransactionState) */
-const TRANSACTION = [
+/**
+ * Indexed by state ID.
+ * @see Kafka's `TransactionState`
+ */
+const TRANSACTION_STATES = [
   'Empty',
   'Ongoing',
   'PrepareCommit',
@@ -12,20 +15,23 @@ const TRANSACTION = [
   'PrepareEpochFence',
 ];
 
-/** Of a member of a consumer, share or streams group. (source: MemberState) */
-const MEMBER: { readonly [state: string]: string } = {
+/**
+ * Member states of consumer, share and streams groups.
+ * @see Kafka's `MemberState`
+ */
+const MEMBER_STATES: { readonly [state: string]: string } = {
   0: 'STABLE',
   1: 'UNREVOKED_PARTITIONS',
   2: 'UNRELEASED_PARTITIONS',
   127: 'UNKNOWN',
 };
 
-/** The state of a transaction that is stored as `id`; the number alone when there is none. */
-export function transactionStateName(id: number): string {
-  return TRANSACTION[id] ?? String(id);
+/** Returns the name of a transaction state, or the ID itself if it is unknown. */
+export function formatTransactionState(id: number): string {
+  return TRANSACTION_STATES[id] ?? String(id);
 }
 
-/** The state of a member that is stored as `id`. */
-export function memberStateName(id: string): string {
-  return MEMBER[id] ?? id;
+/** Returns the name of a member state, or the ID itself if it is unknown. */
+export function formatMemberState(id: string): string {
+  return MEMBER_STATES[id] ?? id;
 }

@@ -1,5 +1,5 @@
 /** Scenario texts by language. */
-import type { ClaimId } from '../scenario-views.ts';
+import type { ClaimId } from '../views/scenario-views.ts';
 import { batchingEn } from './batching-en.ts';
 import { batchingKo } from './batching-ko.ts';
 import { deliveryEn } from './delivery-en.ts';
@@ -17,8 +17,8 @@ const CHAPTERS: { readonly [L in ScenarioLanguage]: readonly ChapterText[] } = {
   ko: [partitionerKo, batchingKo, deliveryKo, transactionsKo],
 };
 
-/** What the course says in one sentence, and the truth of it. */
-export function claimText(language: ScenarioLanguage, claim: ClaimId): ClaimText | undefined {
+/** Returns the text of a claim, or undefined if the language has none. */
+export function findClaimText(language: ScenarioLanguage, claim: ClaimId): ClaimText | undefined {
   for (const { claims } of CHAPTERS[language]) {
     const text = claims[claim];
     if (text !== undefined) return text;
@@ -26,8 +26,8 @@ export function claimText(language: ScenarioLanguage, claim: ClaimId): ClaimText
   return undefined;
 }
 
-/** The texts of a scenario. */
-export function scenarioText(language: ScenarioLanguage, scenario: string): ScenarioText | undefined {
+/** Returns the text of a scenario, or undefined if the language has none. */
+export function findScenarioText(language: ScenarioLanguage, scenario: string): ScenarioText | undefined {
   for (const { scenarios } of CHAPTERS[language]) {
     const text = scenarios[scenario];
     if (text !== undefined) return text;

@@ -1,25 +1,25 @@
-/** The sentences of scenarios and claims: one table a language, for the window and for the command line. */
-import type { ClaimId } from '../scenario-views.ts';
+/** Types for the translations of scenarios and claims, shared by the renderer and the CLI. */
+import type { ClaimId } from '../views/scenario-views.ts';
 
-/** What the course says, and what is true when that depends on the version. */
+/** A claim from the course notes, with a correction if it depends on the Kafka version. */
 export type ClaimText = {
   readonly says: string;
-  /** The same in a few words, for a list. */
+  /** A short form for lists. */
   readonly short?: string;
-  /** Null where the sentence is simply true. */
+  /** The correction, or null if the claim holds as stated. */
   readonly truth: string | null;
 };
 
 export type QuestionText = {
   readonly ask: string;
-  /** By option: what can be chosen, and what is said to who chose it wrongly. */
+  /** Each option's label, and the explanation shown if it is the wrong choice. */
   readonly options: { readonly [option: string]: { readonly label: string; readonly why: string } };
 };
 
-/** Texts of one scenario. `{name}` stands for a fact of the run. */
+/** The texts of one scenario. `{name}` is a placeholder for a value recorded during the run. */
 export type ScenarioText = {
   readonly title: string;
-  /** One or two sentences: what will be done. */
+  /** A summary of the scenario in one or two sentences. */
   readonly intro: string;
   readonly steps: { readonly [step: string]: string };
   readonly checks: { readonly [check: string]: string };

@@ -1,29 +1,30 @@
-/** Brokers as operating system processes of their own, for scenarios in which one is killed. core/host starts real ones. */
-import type { TransactionVersion } from '#core/lab-api/views.ts';
+import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 
+/** A broker running in its own OS process. */
 export interface LaunchedBroker {
   readonly osPid: number;
   readonly port: number;
-  /** Ends it at once (kill -9); resolves when it is gone. */
+  /** Sends SIGKILL and resolves when the process has exited. */
   kill(): Promise<void>;
 }
 
-/** A temporary data directory, and the brokers that run on it one after the other. */
-export interface BrokerHome {
+/** A temporary data directory that is used by one broker process at a time. */
+export interface BrokerDirectory {
   readonly directory: string;
   /**
-   * Starts a broker on the directory; resolves when it accepts connections. Port 0 picks a free one.
-   * @throws {Error} that says why when it does not start.
+   * Starts a broker on the directory and resolves when it accepts connections. Port 0 selects a free port.
+   * @throws {Error} If the broker fails to start.
    */
   start(options: {
     readonly port: number;
     readonly transactionVersion: TransactionVersion;
   }): Promise<LaunchedBroker>;
-  /** Kills what runs on the directory, and removes it. Calling it again does nothing. */
+  /** Kills any broker running on the directory and deletes the directory. Idempotent. */
   remove(): Promise<void>;
 }
 
+/** Launches broker processes for scenarios that kill a broker. Implemented in core/host. */
 export interface BrokerLauncher {
-  /** An empty directory. */
-  home(): BrokerHome;
+  /** Creates an empty data directory. */
+  createDirectory(): BrokerDirectory;
 }

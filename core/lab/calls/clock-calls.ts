@@ -1,7 +1,8 @@
 import type { Lab } from '../lab.ts';
-import type { CallsOf } from './calls-of.ts';
+import type { NamespaceHandlers } from './handler-support.ts';
 
-export function clockCalls(lab: Lab): CallsOf<'clock'> {
+/** Returns the handlers of the `clock.*` calls. */
+export function createClockCalls(lab: Lab): NamespaceHandlers<'clock'> {
   return {
     'clock.advance': async ({ byMs }) => {
       await lab.clock.advance(byMs);

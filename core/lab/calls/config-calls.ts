@@ -1,21 +1,21 @@
-import { javaUtf8 } from '#core/base/utf8.ts';
-import { movedShare, placeKeys } from '#core/client/keys/key-places.ts';
-import { examineConfig } from '#core/config/examine-config.ts';
-import type { KeyInput, KeyPlacesView, PlaceInput } from '#core/lab-api/config-views.ts';
+import { encodeJavaUtf8 } from '#core/base/utf8.ts';
+import { estimateMovedFraction, partitionKeys } from '#core/client/keys/partition-keys.ts';
+import { analyzeConfig } from '#core/config/analysis/analyze-config.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import type { CallsOf } from './calls-of.ts';
+import type { KeyInput, KeyPartitionsView, PartitionKeysInput } from '#core/lab-api/views/config-views.ts';
+import type { NamespaceHandlers } from './handler-support.ts';
 
-/** The config doctor and the key tester: they ask nothing of the running lab. */
-export function configCalls(): CallsOf<'config' | 'keys'> {
+/** Returns the handlers of the config doctor and the key tester. Neither depends on the running lab. */
+export function createConfigCalls(): NamespaceHandlers<'config' | 'keys'> {
   return {
-    'config.examine': ({ text, profile, client }) => examineConfig(text, profile, client),
-    'keys.place': placesView,
+    'config.examine': ({ text, profile, client }) => analyzeConfig(text, profile, client),
+    'keys.place': computeKeyPartitions,
   };
 }
 
-function placesView({ keys, partitions, partitionsAfter }: PlaceInput): KeyPlacesView {
-  const bytes = keys.map(bytesOf);
-  const { places, sums } = placeKeys(bytes, partitions, partitionsAfter);
+function computeKeyPartitions({ keys, partitions, partitionsAfter }: PartitionKeysInput): KeyPartitionsView {
+  const bytes = keys.map(encodeKey);
+  const { places, sums } = partitionKeys(bytes, partitions, partitionsAfter);
   return {
     partitions,
     partitionsAfter,
@@ -25,13 +25,13 @@ function placesView({ keys, partitions, partitionsAfter }: PlaceInput): KeyPlace
       hex: bytes[index]?.toString('hex') ?? null,
       places: places[index] ?? [],
     })),
-    movedShare: partitionsAfter === null ? null : movedShare(partitions, partitionsAfter),
+    movedShare: partitionsAfter === null ? null : estimateMovedFraction(partitions, partitionsAfter),
   };
 }
 
-function bytesOf(key: KeyInput): Buffer | null {
+function encodeKey(key: KeyInput): Buffer | null {
   if (key.kind === 'null') return null;
-  if (key.kind === 'text') return javaUtf8(key.value);
+  if (key.kind === 'text') return encodeJavaUtf8(key.value);
   const digits = key.value.replaceAll(/\s/g, '');
   if (/^([0-9a-f]{2})*$/i.test(digits)) return Buffer.from(digits, 'hex');
   throw labError(

@@ -1,12 +1,17 @@
 import type { Lab } from '../lab.ts';
-import { type CallsOf, snapshot } from './calls-of.ts';
+import { type NamespaceHandlers, withSequence } from './handler-support.ts';
 
-export function experimentCalls({ experiments, scenarios, bus }: Lab): CallsOf<'experiments'> {
+/** Returns the handlers of the `experiments.*` calls. */
+export function createExperimentCalls({
+  experiments,
+  scenarios,
+  bus,
+}: Lab): NamespaceHandlers<'experiments'> {
   return {
-    'experiments.describe': () => snapshot(bus, experiments.describe()),
+    'experiments.describe': () => withSequence(bus, experiments.describe()),
     'experiments.run': ({ experiment }) => {
       // Scenarios also run loads in the experiment workspace, and each would distort the other's timings.
-      scenarios.demandIdle();
+      scenarios.assertIdle();
       experiments.start(experiment);
       return null;
     },

@@ -1,34 +1,34 @@
 import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { Lab } from '../lab.ts';
-import { clockCalls } from './clock-calls.ts';
-import { configCalls } from './config-calls.ts';
-import { demoCalls } from './demo-calls.ts';
-import { evidenceCalls } from './evidence-calls.ts';
-import { experimentCalls } from './experiment-calls.ts';
-import { labCalls } from './lab-calls.ts';
-import { logCalls } from './log-calls.ts';
-import { openedCalls } from './opened-calls.ts';
-import { producerCalls } from './producer-calls.ts';
-import { scenarioCalls } from './scenario-calls.ts';
-import { transactionCalls } from './transaction-calls.ts';
-import { wireCalls } from './wire-calls.ts';
-import { xrayCalls } from './xray-calls.ts';
+import { createClockCalls } from './clock-calls.ts';
+import { createConfigCalls } from './config-calls.ts';
+import { createDemoCalls } from './demo-calls.ts';
+import { createExperimentCalls } from './experiment-calls.ts';
+import { createLabCalls } from './lab-calls.ts';
+import { createLogCalls } from './log-calls.ts';
+import { createOpenedCalls } from './opened-calls.ts';
+import { createProducerCalls } from './producer-calls.ts';
+import { createScenarioCalls } from './scenario-calls.ts';
+import { createSnapshotCalls } from './snapshot-calls.ts';
+import { createTraceCalls } from './trace-calls.ts';
+import { createTransactionCalls } from './transaction-calls.ts';
+import { createWireCalls } from './wire-calls.ts';
 
-/** Every call of the contract, by its area. */
-export function labHandlers(lab: Lab): LabHandlers {
+/** Returns the handlers of all lab API calls. */
+export function createLabHandlers(lab: Lab): LabHandlers {
   return {
-    ...labCalls(lab),
-    ...clockCalls(lab),
-    ...experimentCalls(lab),
-    ...scenarioCalls(lab),
-    ...demoCalls(lab),
-    ...producerCalls(lab),
-    ...logCalls(lab),
-    ...openedCalls(lab),
-    ...transactionCalls(lab),
-    ...wireCalls(lab),
-    ...evidenceCalls(lab),
-    ...xrayCalls(lab),
-    ...configCalls(),
+    ...createLabCalls(lab),
+    ...createClockCalls(lab),
+    ...createExperimentCalls(lab),
+    ...createScenarioCalls(lab),
+    ...createDemoCalls(lab),
+    ...createProducerCalls(lab),
+    ...createLogCalls(lab),
+    ...createOpenedCalls(lab),
+    ...createTransactionCalls(lab),
+    ...createWireCalls(lab),
+    ...createSnapshotCalls(lab),
+    ...createTraceCalls(lab),
+    ...createConfigCalls(),
   };
 }

@@ -1,15 +1,16 @@
-import type { LabView } from '#core/lab-api/views.ts';
+import type { LabView } from '#core/lab-api/views/lab-views.ts';
 import { WINDOW_SETTINGS } from '#core/lab-api/window-settings.ts';
 import type { Lab } from '../lab.ts';
-import type { CallsOf } from './calls-of.ts';
+import type { NamespaceHandlers } from './handler-support.ts';
 
-/** The version of Apache Kafka whose behaviour the broker has. */
+/** The Apache Kafka version whose behaviour the broker implements. */
 const KAFKA_VERSION = '4.3.1';
 const WINDOW_SETTINGS_KEY = 'windowSettings';
 
-export function labCalls(lab: Lab): CallsOf<'lab'> {
+/** Returns the handlers of the `lab.*` calls. */
+export function createLabCalls(lab: Lab): NamespaceHandlers<'lab'> {
   return {
-    'lab.describe': () => labView(lab),
+    'lab.describe': () => toLabView(lab),
     'lab.ownership': () => lab.workspaces.describe(),
     'lab.reset': async (options) => {
       await lab.reset(options);
@@ -23,14 +24,14 @@ export function labCalls(lab: Lab): CallsOf<'lab'> {
       return null;
     },
     'lab.setTransactionVersion': ({ transactionVersion }) => {
-      lab.scenarios.demandIdle();
+      lab.scenarios.assertIdle();
       lab.transactionVersion = transactionVersion;
-      return labView(lab);
+      return toLabView(lab);
     },
   };
 }
 
-function labView(lab: Lab): LabView {
+function toLabView(lab: Lab): LabView {
   return {
     startedAtMs: lab.startedAtMs,
     nowMs: lab.clock.nowMs(),
@@ -42,8 +43,8 @@ function labView(lab: Lab): LabView {
     windowSettings: lab.state.read(WINDOW_SETTINGS_KEY, WINDOW_SETTINGS) ?? {},
     kafkaVersion: KAFKA_VERSION,
     transactionVersion: lab.transactionVersion,
-    hasSignals: lab.freezesBy === 'signal',
+    hasSignals: lab.pauseMethod === 'signal',
     hasUnknownSettings: lab.broker.warnings.length > 0,
-    given: lab.given,
+    given: lab.launchTarget,
   };
 }

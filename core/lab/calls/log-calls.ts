@@ -1,26 +1,29 @@
 import { partitionName } from '#core/base/topic-partition.ts';
-import { isInternalTopic } from '#core/broker/topic-names.ts';
+import { isInternalTopic } from '#core/broker/topics/topic-names.ts';
 import { annotateFile } from '#core/inspect/annotate/annotate-file.ts';
 import { explainBatch } from '#core/inspect/annotate/explain-batch.ts';
-import { findRecord } from '#core/inspect/browse/one-record.ts';
-import { type ContentsAsked, recordContents } from '#core/inspect/record-contents.ts';
+import { findRecord } from '#core/inspect/pages/find-record.ts';
+import { type RecordContentsRequest, toRecordContentsView } from '#core/inspect/record-contents.ts';
 import { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import type { RecordContentsView } from '#core/lab-api/record-views.ts';
-import type { ByteView, FileKind, PartitionView } from '#core/lab-api/views.ts';
+import type { ByteView, FileKind, PartitionView } from '#core/lab-api/views/lab-views.ts';
+import type { RecordContentsView } from '#core/lab-api/views/record-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { Lab } from '../lab.ts';
-import { readWindow, readWindowBefore } from '../logs/batch-window.ts';
-import { PARTITION_FILES, partitionView } from '../views/partition-view.ts';
-import { type CallsOf, snapshotOf } from './calls-of.ts';
+import { readBatchWindow, readBatchWindowBefore } from '../logs/batch-window.ts';
+import { PARTITION_FILES, toPartitionView } from '../views/partition-view.ts';
+import { type NamespaceHandlers, readWithSequence } from './handler-support.ts';
 
-/** The most that one byte ruler shows. */
-const RULER_BYTES_MAX = 64 * 1024;
-/** The most that is read of a file to explain what is shown: a batch and a checksum need more than the picture has. */
+const HEX_VIEW_BYTES_MAX = 64 * 1024;
+/**
+ * Maximum bytes read for annotation. Decoding a batch or verifying a checksum can need more bytes than the hex view
+ * shows.
+ */
 const READ_BYTES_MAX = 16 * 1024 * 1024;
 
-export function logCalls(lab: Lab): CallsOf<'log' | 'topics'> {
+/** Returns the handlers of the `log.*` and `topics.*` calls, which operate on the running broker's logs. */
+export function createLogCalls(lab: Lab): NamespaceHandlers<'log' | 'topics'> {
   const { bus, history } = lab;
   return {
     'topics.create': async ({ topic, partitions }) => {
@@ -28,20 +31,23 @@ export function logCalls(lab: Lab): CallsOf<'log' | 'topics'> {
       await lab.createTopic(topic, partitions);
       return null;
     },
-    'log.partitions': () => snapshotOf(bus, () => partitionsOf(lab)),
+    'log.partitions': () => readWithSequence(bus, () => listPartitionViews(lab)),
     'log.lanes': ({ topics, recordsMax }) =>
-      snapshotOf(bus, () => {
-        const named = topics.length === 0 ? lab.topicNames() : topics;
-        for (const topic of named) lab.watch(topic);
+      readWithSequence(bus, () => {
+        const topicNames = topics.length === 0 ? lab.topicNames() : topics;
+        for (const topic of topicNames) lab.watch(topic);
         return Promise.all(
-          named.flatMap((topic) => lab.logsOf(topic)).map((log) => lab.lanes.read(log, recordsMax)),
+          topicNames.flatMap((topic) => lab.getLogs(topic)).map((log) => lab.lanes.read(log, recordsMax)),
         );
       }),
-    'log.batches': ({ topic, partition, direction, ...asked }) =>
-      snapshotOf(bus, () => {
-        const read = direction === 'up' ? readWindow : readWindowBefore;
+    'log.batches': ({ topic, partition, direction, ...request }) =>
+      readWithSequence(bus, () => {
+        const read = direction === 'up' ? readBatchWindow : readBatchWindowBefore;
         const control = new ScanControl({ clock: lab.platform.clock });
-        return read({ log: lab.log(topic, partition), history, breathe: () => control.pulse(0) }, asked);
+        return read(
+          { log: lab.log(topic, partition), history, yieldIfDue: () => control.yieldIfDue(0) },
+          request,
+        );
       }),
     'log.rejectedWrite': ({ id }) => lab.rejectedWrites.find(id),
     'log.rejectedWithoutLane': () =>
@@ -49,11 +55,11 @@ export function logCalls(lab: Lab): CallsOf<'log' | 'topics'> {
         .listLatest()
         .filter((write) => isInternalTopic(write.topic) || lab.broker.topics.log(write) === undefined),
     'log.record': ({ topic, partition, offset, bytesMax }) =>
-      recordOf(lab, lab.log(topic, partition), { topic, offset, bytesMax }),
+      readRecordContents(lab, lab.log(topic, partition), { topic, offset, bytesMax }),
     'log.batchBytes': ({ topic, partition, baseOffset }) =>
-      batchBytes(lab, lab.log(topic, partition), { topic, baseOffset }),
+      readBatchBytes(lab, lab.log(topic, partition), { topic, baseOffset }),
     'log.fileBytes': ({ topic, partition, segment, kind, position }) =>
-      fileBytes(lab, lab.log(topic, partition), { segment, kind, position }),
+      readFileBytes(lab, lab.log(topic, partition), { segment, kind, position }),
     'log.offsetForTime': async ({ topic, partition, timestampMs }) => {
       const found = await lab.log(topic, partition).offsetForTimestamp(timestampMs, 'log-end');
       return { offset: found?.offset ?? null, timestampMs: found?.timestamp ?? -1 };
@@ -61,33 +67,40 @@ export function logCalls(lab: Lab): CallsOf<'log' | 'topics'> {
   };
 }
 
-/** By topic and number. In slices: the internal topics alone are a hundred partitions, and each asks the disk for all its files. */
-async function partitionsOf(lab: Lab): Promise<readonly PartitionView[]> {
+/**
+ * Lists all partitions, sorted by topic and partition. Yields periodically, because the internal topics alone have 100
+ * partitions and every file needs a stat call.
+ */
+async function listPartitionViews(lab: Lab): Promise<readonly PartitionView[]> {
   const { disk, clock } = lab.platform;
   const control = new ScanControl({ clock });
   const views: PartitionView[] = [];
-  for (const log of [...lab.broker.topics.all()].flatMap((topic) => lab.logsOf(topic.name))) {
+  for (const log of [...lab.broker.topics.all()].flatMap((topic) => lab.getLogs(topic.name))) {
     // The topic may have been deleted meanwhile.
     if (lab.broker.topics.log(log.topicPartition) !== log) continue;
-    views.push(partitionView(log, lab.history, (path) => disk.stat(path)?.size));
-    const pause = control.pulse(0);
+    views.push(toPartitionView(log, lab.history, (path) => disk.stat(path)?.size));
+    const pause = control.yieldIfDue(0);
     if (pause !== undefined) await pause;
   }
   return views.sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
 }
 
-async function recordOf(lab: Lab, log: PartitionLog, asked: ContentsAsked): Promise<RecordContentsView> {
-  const { offset } = asked;
+async function readRecordContents(
+  lab: Lab,
+  log: PartitionLog,
+  request: RecordContentsRequest,
+): Promise<RecordContentsView> {
+  const { offset } = request;
   const control = new ScanControl({ clock: lab.platform.clock });
   const [batch] = log.batchesFrom(offset);
   const name = partitionName(log.topicPartition);
-  const record = batch === undefined ? null : await findRecord(batch, offset, () => control.pulse(0));
-  if (batch === undefined || record === null) throw noRecord(name, offset);
-  return recordContents(record, { ...asked, isControl: batch.isControl });
+  const record = batch === undefined ? null : await findRecord(batch, offset, () => control.yieldIfDue(0));
+  if (batch === undefined || record === null) throw createNoRecordError(name, offset);
+  return toRecordContentsView(record, { ...request, isControl: batch.isControl });
 }
 
-/** There is no record at an offset. */
-export function noRecord(partition: string, offset: number): Error {
+/** Creates the error for an offset that has no record. */
+export function createNoRecordError(partition: string, offset: number): Error {
   return labError(
     'NO_SUCH_RECORD',
     `${partition} has no record at offset ${offset}.`,
@@ -95,45 +108,45 @@ export function noRecord(partition: string, offset: number): Error {
   );
 }
 
-async function batchBytes(
+async function readBatchBytes(
   lab: Lab,
   log: PartitionLog,
   { topic, baseOffset }: { readonly topic: string; readonly baseOffset: number },
 ): Promise<ByteView> {
   const control = new ScanControl({ clock: lab.platform.clock });
 
-  const place = log.locate(baseOffset);
+  const location = log.locate(baseOffset);
   const [batch] = log.batchesFrom(baseOffset);
-  if (place === undefined || batch?.baseOffset !== baseOffset) {
+  if (location === undefined || batch?.baseOffset !== baseOffset) {
     throw labError(
       'NO_SUCH_BATCH',
       `No batch begins at offset ${baseOffset}.`,
       'It may have been deleted meanwhile.',
     );
   }
-  const segment = log.segments().find((one) => one.baseOffset === place.segment);
-  const bytes = batch.whole.subarray(0, RULER_BYTES_MAX);
+  const segment = log.segments().find((candidate) => candidate.baseOffset === location.segment);
+  const bytes = batch.batchBytes.subarray(0, HEX_VIEW_BYTES_MAX);
   return {
     file: segment?.files.find((file) => file.kind === 'log')?.name ?? '',
-    position: place.position,
+    position: location.position,
     fileSize: segment?.sizeBytes ?? 0,
-    wholeSize: batch.whole.length,
+    wholeSize: batch.batchBytes.length,
     hex: bytes.toString('hex'),
-    ...(await explainBatch(batch.whole, {
-      shownMax: RULER_BYTES_MAX,
+    ...(await explainBatch(batch.batchBytes, {
+      shownMax: HEX_VIEW_BYTES_MAX,
       topic,
-      breathe: () => control.pulse(0),
+      yieldIfDue: () => control.yieldIfDue(0),
     })),
   };
 }
 
-function fileBytes(
+function readFileBytes(
   lab: Lab,
   log: PartitionLog,
-  asked: { readonly segment: number; readonly kind: FileKind; readonly position: number },
+  request: { readonly segment: number; readonly kind: FileKind; readonly position: number },
 ): ByteView {
-  const { segment, kind, position } = asked;
-  const segmentFiles = log.segments().find((one) => one.baseOffset === segment)?.files ?? [];
+  const { segment, kind, position } = request;
+  const segmentFiles = log.segments().find((candidate) => candidate.baseOffset === segment)?.files ?? [];
   const name = [...segmentFiles, ...PARTITION_FILES].find((file) => file.kind === kind)?.name;
   const { disk } = lab.platform;
   const path = `${log.directory}/${name ?? ''}`;
@@ -150,17 +163,17 @@ function fileBytes(
     const wholeSize = Math.max(0, fileSize - position);
     const bytes = Buffer.alloc(Math.min(READ_BYTES_MAX, wholeSize));
     file.read(position, bytes, 0, bytes.length);
-    const context = { baseOffset: segment, position, shownMax: RULER_BYTES_MAX };
-    const hex = bytes.toString('hex', 0, Math.min(bytes.length, RULER_BYTES_MAX));
-    const explained = kind === 'log' ? firstBatch(bytes) : bytes;
+    const context = { baseOffset: segment, position, shownMax: HEX_VIEW_BYTES_MAX };
+    const hex = bytes.toString('hex', 0, Math.min(bytes.length, HEX_VIEW_BYTES_MAX));
+    const explained = kind === 'log' ? sliceFirstBatch(bytes) : bytes;
     return { file: name, position, fileSize, wholeSize, hex, ...annotateFile(kind, explained, context) };
   } finally {
     file.close();
   }
 }
 
-/** The batch that bytes of a `.log` begin with, as far as they have it. */
-function firstBatch(bytes: Buffer): Buffer {
+/** Returns the first batch in a buffer of `.log` data. The batch may be truncated. */
+function sliceFirstBatch(bytes: Buffer): Buffer {
   if (bytes.length < BATCH_HEADER_SIZE) return bytes;
   return bytes.subarray(0, Math.max(BATCH_HEADER_SIZE, new RecordBatch(bytes).size));
 }

@@ -1,20 +1,21 @@
 import type { Lab } from '../lab.ts';
-import { type CallsOf, snapshot } from './calls-of.ts';
+import { type NamespaceHandlers, withSequence } from './handler-support.ts';
 
-export function scenarioCalls({ scenarios, experiments, bus }: Lab): CallsOf<'scenarios'> {
+/** Returns the handlers of the `scenarios.*` calls. */
+export function createScenarioCalls({ scenarios, experiments, bus }: Lab): NamespaceHandlers<'scenarios'> {
   return {
-    'scenarios.list': () => snapshot(bus, scenarios.list()),
+    'scenarios.list': () => withSequence(bus, scenarios.list()),
     'scenarios.run': ({ scenario, variant }) => {
-      experiments.demandIdle();
-      const { book } = scenarios.start({
+      experiments.assertIdle();
+      const { scenarioRun } = scenarios.start({
         scenario,
-        hasPerson: true,
+        isInteractive: true,
         ...(variant === null ? {} : { variant }),
       });
-      return book.view();
+      return scenarioRun.view();
     },
     'scenarios.runAll': () => {
-      experiments.demandIdle();
+      experiments.assertIdle();
       scenarios.startAll();
       return null;
     },
@@ -22,7 +23,7 @@ export function scenarioCalls({ scenarios, experiments, bus }: Lab): CallsOf<'sc
       scenarios.answer(option);
       return null;
     },
-    'scenarios.evidence': ({ run }) => scenarios.evidenceOf(run),
+    'scenarios.evidence': ({ run }) => scenarios.getExport(run),
     'scenarios.cancel': async () => {
       await scenarios.cancel();
       return null;

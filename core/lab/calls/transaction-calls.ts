@@ -1,19 +1,20 @@
-import { TimeSlices } from '#core/log/cleaner/time-slices.ts';
+import { TimeSlices } from '#core/log/scheduling/time-slices.ts';
 import type { Lab } from '../lab.ts';
-import { transactionRecordViews } from '../views/transaction-records.ts';
-import { transactionView } from '../views/transaction-views.ts';
-import { type CallsOf, snapshot } from './calls-of.ts';
+import { readTransactionRecords } from '../views/transaction-records.ts';
+import { toTransactionView } from '../views/transaction-views.ts';
+import { type NamespaceHandlers, withSequence } from './handler-support.ts';
 
 const STATE_TOPIC = '__transaction_state';
 
-export function transactionCalls(lab: Lab): CallsOf<'transactions'> {
-  const { bus, ladders, stage } = lab;
+/** Returns the handlers of the `transactions.*` calls. */
+export function createTransactionCalls(lab: Lab): NamespaceHandlers<'transactions'> {
+  const { bus, epochHistory, processes } = lab;
   return {
     'transactions.list': () => {
       const views = lab.broker.transactions
         .transactions()
-        .map((transaction) => transactionView(transaction, ladders, stage.all()));
-      return snapshot(
+        .map((transaction) => toTransactionView(transaction, epochHistory, processes.all()));
+      return withSequence(
         bus,
         views.sort((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1)),
       );
@@ -25,10 +26,10 @@ export function transactionCalls(lab: Lab): CallsOf<'transactions'> {
     'transactions.records': async ({ transactionalId }) => {
       const partition = lab.broker.transactions.partitionFor(transactionalId);
       const log = lab.broker.topics.log({ topic: STATE_TOPIC, partition });
-      if (log === undefined) return snapshot(bus, []);
-      return snapshot(
+      if (log === undefined) return withSequence(bus, []);
+      return withSequence(
         bus,
-        await transactionRecordViews(log, transactionalId, new TimeSlices(lab.platform.clock)),
+        await readTransactionRecords(log, transactionalId, new TimeSlices(lab.platform.clock)),
       );
     },
   };

@@ -1,36 +1,40 @@
 import { annotateFrame } from '#core/inspect/annotate/annotate-frame.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import type { ByteView, TimelineItem } from '#core/lab-api/views.ts';
+import type { ByteView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { Lab } from '../lab.ts';
-import { timelineItems } from '../views/timeline-items.ts';
-import type { CallsOf } from './calls-of.ts';
+import { toTimelineItems } from '../views/timeline-items.ts';
+import type { NamespaceHandlers } from './handler-support.ts';
 
 const ITEMS_MAX = 5_000;
-const RULER_BYTES_MAX = 64 * 1024;
+const HEX_VIEW_BYTES_MAX = 64 * 1024;
 
-export function wireCalls(lab: Lab): CallsOf<'timeline' | 'wire'> {
+/** Returns the handlers that read the timeline and the captured request and response frames. */
+export function createWireCalls(lab: Lab): NamespaceHandlers<'timeline' | 'wire'> {
   return {
     'timeline.read': ({ sinceSeq }) => readTimeline(lab, sinceSeq),
-    'wire.frameBytes': ({ frame, side }) => frameBytes(lab, frame, side),
+    'wire.frameBytes': ({ frame, side }) => readFrameBytes(lab, frame, side),
   };
 }
 
-/** A full answer ends with the items of one event; its `seq` is where the next one goes on. */
+/**
+ * Returns a page of timeline items after `sinceSeq`. A page never splits an event; its `seq` is the cursor for the next
+ * page.
+ */
 function readTimeline(
-  { bus, journal, stage }: Lab,
+  { bus, journal, processes }: Lab,
   sinceSeq: number,
 ): { readonly seq: number; readonly value: readonly TimelineItem[] } {
   const items: TimelineItem[] = [];
   for (const event of journal.since(sinceSeq)) {
-    items.push(...timelineItems(event, (clientId) => stage.processOf(clientId)));
+    items.push(...toTimelineItems(event, (clientId) => processes.findProcessId(clientId)));
     if (items.length >= ITEMS_MAX) return { seq: event.seq, value: items };
   }
   return { seq: bus.seq, value: items };
 }
 
-function frameBytes({ frames }: Lab, frame: number, side: 'request' | 'response'): ByteView {
+function readFrameBytes({ frames }: Lab, frame: number, side: 'request' | 'response'): ByteView {
   const stored = frames.get(frame);
-  const whole = stored?.[side];
+  const fullFrame = stored?.[side];
   if (stored === undefined) {
     throw labError(
       'NO_SUCH_FRAME',
@@ -38,21 +42,21 @@ function frameBytes({ frames }: Lab, frame: number, side: 'request' | 'response'
       'The lab keeps the newest 32 MB.',
     );
   }
-  if (whole === null || whole === undefined) {
+  if (fullFrame === null || fullFrame === undefined) {
     throw labError('NO_RESPONSE', `Frame ${frame} was never answered.`);
   }
-  const bytes = whole.subarray(0, RULER_BYTES_MAX);
+  const bytes = fullFrame.subarray(0, HEX_VIEW_BYTES_MAX);
   return {
     file: `frame ${frame} ${side}`,
     position: 0,
-    fileSize: whole.length,
-    wholeSize: whole.length,
+    fileSize: fullFrame.length,
+    wholeSize: fullFrame.length,
     hex: bytes.toString('hex'),
-    ...annotateFrame(whole, {
+    ...annotateFrame(fullFrame, {
       apiKey: stored.apiKey,
       version: stored.version,
       side,
-      shownMax: RULER_BYTES_MAX,
+      shownMax: HEX_VIEW_BYTES_MAX,
     }),
   };
 }

@@ -1,6 +1,6 @@
-import type { DemoRole } from '#core/lab-api/demo-views.ts';
-import type { AnyEvent } from '#core/observe/event-bus.ts';
-import type { EventOf } from '#core/observe/events.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { EventPayload } from '#core/events/events.ts';
+import type { DemoRole } from '#core/lab-api/views/demo-views.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import type { ObservedRejection, ObservedTransaction } from './observation.ts';
 
@@ -29,7 +29,7 @@ export class DemoRecorder {
   readonly #topic: string;
   readonly #transactionalId: string;
   readonly #findClient: (clientId: string | null) => ClientRecord | undefined;
-  #coordinator: EventOf<'txn.stateChanged'> | undefined;
+  #coordinator: EventPayload<'txn.stateChanged'> | undefined;
   /** The producer that initialized last, and thus the only one that can begin a transaction. */
   #owner: DemoRole = 'A';
 
@@ -54,7 +54,7 @@ export class DemoRecorder {
       this.#recordRequest(data);
   }
 
-  #recordState(change: EventOf<'txn.stateChanged'>): void {
+  #recordState(change: EventPayload<'txn.stateChanged'>): void {
     const { to, cause, producerEpoch } = change;
     const status = this.transactions.at(-1)?.status;
     this.#coordinator = change;
@@ -67,7 +67,7 @@ export class DemoRecorder {
     }
   }
 
-  #recordAppend(append: EventOf<'log.appended'>): void {
+  #recordAppend(append: EventPayload<'log.appended'>): void {
     const { topic, partition, producerId, baseOffset, lastOffset } = append;
     if (topic !== this.#topic || partition !== 0 || producerId !== this.#coordinator?.producerId) return;
     if (append.marker === '') {
@@ -77,7 +77,7 @@ export class DemoRecorder {
     }
   }
 
-  #recordRequest(request: EventOf<'frame.exchanged'>): void {
+  #recordRequest(request: EventPayload<'frame.exchanged'>): void {
     const { api, errorCode } = request;
     const client = this.#findClient(request.clientId);
     if (api === 'InitProducerId') this.#recordInit(client, errorCode);
@@ -102,7 +102,7 @@ export class DemoRecorder {
     }
   }
 
-  #recordWrite(client: ClientRecord, request: EventOf<'frame.exchanged'>): void {
+  #recordWrite(client: ClientRecord, request: EventPayload<'frame.exchanged'>): void {
     const error = [request, ...request.partitionErrors].find(({ errorCode }) =>
       EPOCH_ERRORS.includes(errorCode),
     );

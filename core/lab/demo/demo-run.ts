@@ -1,10 +1,10 @@
 import { assert, unreachable } from '#core/base/assert.ts';
 import type { Cancel } from '#core/base/clock.ts';
-import type { DemoAction, DemoRole } from '#core/lab-api/demo-views.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { EventPayload } from '#core/events/events.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
-import type { AnyEvent } from '#core/observe/event-bus.ts';
-import type { EventOf } from '#core/observe/events.ts';
-import type { PlacedRecord } from '../lab-clients.ts';
+import type { DemoAction, DemoRole } from '#core/lab-api/views/demo-views.ts';
+import type { PartitionedRecord } from '../lab-clients.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
 import type { DemoContext } from './demo-context.ts';
 import { type ClientRecord, DemoRecorder } from './demo-recorder.ts';
@@ -62,7 +62,7 @@ export class DemoRun {
     return {
       topic,
       transactionalId,
-      log: this.#isTopicDeleted ? undefined : this.#lab.logsOf(topic)[0],
+      log: this.#isTopicDeleted ? undefined : this.#lab.getLogs(topic)[0],
       consumerPosition: this.#lab.delivery(topic, 0, 'read_committed')?.position,
       coordinator: this.#lab.transaction(transactionalId),
       producers: this.#producers.map(observeProducer),
@@ -86,12 +86,12 @@ export class DemoRun {
       case 'kill':
         return process.kill();
       case 'pause':
-        await process.freeze();
+        await process.pause();
         return;
       case 'resume':
-        return process.thaw();
+        return process.resume();
       case 'restart':
-        await this.#lab.stage.restart(process);
+        await this.#lab.processes.restart(process);
         return;
       case 'skipToTimeout':
         return this.#lab.skipToTimeout(this.transactionalId);
@@ -117,7 +117,7 @@ export class DemoRun {
       // Keeps records that are sent together in one batch.
       config: { 'linger.ms': '20' },
     };
-    const { process, ready } = await this.#lab.stage.start(settings, { workspace: 'demo' });
+    const { process, ready } = await this.#lab.processes.start(settings, { workspace: 'demo' });
     const producer = { role, process, initCount: 0, ...INITIAL_STATE };
     this.#producers.push(producer);
     this.#track(producer, role === 'A' ? ready.then(() => this.#leaveOpen(process)) : ready);
@@ -171,33 +171,33 @@ export class DemoRun {
   }
 
   /** Moves the topic to the sandbox once another client has written to it, so that the next run does not delete those records. */
-  #protectExternalWrite({ producerId, recordCount, marker }: EventOf<'log.appended'>): void {
+  #protectExternalWrite({ producerId, recordCount, marker }: EventPayload<'log.appended'>): void {
     const isOwn =
       !this.#recorder.isIdTaken && producerId === this.#lab.transaction(this.transactionalId)?.producerId;
     if (isOwn || marker !== '' || this.#isTopicDeleted) return;
     this.#otherRecordCount += recordCount;
     if (this.#otherRecordCount <= PLAIN_ORDERS.length) return;
-    this.#lab.workspaces.release('topicId', this.#lab.logsOf(this.topic)[0]?.topicId);
+    this.#lab.workspaces.release('topicId', this.#lab.getLogs(this.topic)[0]?.topicId);
   }
 }
 
 function observeProducer({ process, initCount, ...recorded }: DemoProducer): ObservedProducer {
-  const { state, belief } = process;
+  const { state, reportedState } = process;
   return {
     ...recorded,
     state,
     osPid: process.osPid ?? undefined,
     epoch:
-      state === 'starting' || belief === undefined || belief.producerEpoch < 0
+      state === 'starting' || reportedState === undefined || reportedState.producerEpoch < 0
         ? undefined
-        : belief.producerEpoch,
+        : reportedState.producerEpoch,
     isRestarted: initCount > 1,
   };
 }
 
 /** Sends records, beginning a transaction first unless the client has one open. */
-async function send(process: LabProcess, records: readonly PlacedRecord[]): Promise<void> {
-  if (process.belief?.state === 'READY') await process.command({ kind: 'begin' });
+async function send(process: LabProcess, records: readonly PartitionedRecord[]): Promise<void> {
+  if (process.reportedState?.state === 'READY') await process.command({ kind: 'begin' });
   await process.command({ kind: 'send', count: 0, records });
 }
 
@@ -206,7 +206,7 @@ async function sendAsZombie(process: LabProcess): Promise<void> {
   try {
     await send(process, ZOMBIE_ORDERS);
   } catch (error) {
-    if (process.belief?.state !== 'ABORTABLE_ERROR') throw error;
+    if (process.reportedState?.state !== 'ABORTABLE_ERROR') throw error;
     await process.command({ kind: 'abort' });
   }
 }

@@ -1,13 +1,13 @@
 import { sleep } from '#core/base/clock.ts';
+import { LabError } from '#core/lab-api/lab-error.ts';
 import {
   type DemoAction,
   type DemoCheckpoint,
   type DemoStep,
   type DemoView,
   isInProgress,
-} from '#core/lab-api/demo-views.ts';
-import { LabError } from '#core/lab-api/lab-error.ts';
-import { toProcessView, transactionView } from '../views/transaction-views.ts';
+} from '#core/lab-api/views/demo-views.ts';
+import { toProcessView, toTransactionView } from '../views/transaction-views.ts';
 import type { DemoContext } from './demo-context.ts';
 import { DemoRun } from './demo-run.ts';
 import { narrate } from './narrate.ts';
@@ -120,14 +120,15 @@ export class Demo {
   async #createCheckpoint(view: DemoView): Promise<DemoCheckpoint> {
     const lab = this.#lab;
     const { topic, transactionalId } = view.values;
-    const processes = lab.stage.all().filter(({ workspace }) => workspace === 'demo');
+    const processes = lab.processes.all().filter(({ workspace }) => workspace === 'demo');
     const transaction = lab.transaction(transactionalId);
     return {
       atMs: lab.clock.nowMs(),
       view,
       processes: processes.map((process) => toProcessView(process, lab.history, () => transaction)),
-      transaction: transaction === undefined ? null : transactionView(transaction, lab.ladders, processes),
-      lanes: await Promise.all(lab.logsOf(topic).map((log) => lab.lanes.read(log, CHECKPOINT_RECORDS))),
+      transaction:
+        transaction === undefined ? null : toTransactionView(transaction, lab.epochHistory, processes),
+      lanes: await Promise.all(lab.getLogs(topic).map((log) => lab.lanes.read(log, CHECKPOINT_RECORDS))),
     };
   }
 }

@@ -9,7 +9,7 @@ import type {
   DemoSentence,
   DemoSituation,
   DemoValues,
-} from '#core/lab-api/demo-views.ts';
+} from '#core/lab-api/views/demo-views.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import type { DemoObservation, ObservedProducer, ObservedTransaction } from './observation.ts';
 
@@ -96,7 +96,9 @@ function classifyOpenTransaction(observed: DemoObservation): Classification | un
 
 function classifyZombie(observed: DemoObservation): Classification | undefined {
   if (observed.rejection !== undefined) return offer('rejected', observed.rejection.producer);
-  const zombie = observed.producers.find((one) => one.state === 'running' && isStale(observed, one));
+  const zombie = observed.producers.find(
+    (candidate) => candidate.state === 'running' && isStale(observed, candidate),
+  );
   return zombie && offer('zombie', zombie.role, 'send');
 }
 
@@ -106,7 +108,7 @@ function classifyRecovery(observed: DemoObservation): Classification {
   const newest = producers.at(-1);
   if (newest === undefined) return offer('ready', 'A', 'start');
   const last = transactions.at(-1);
-  const stale = producers.find((one) => isStale(observed, one));
+  const stale = producers.find((candidate) => isStale(observed, candidate));
   if (last?.status === 'committed' && findLatest(observed, 'aborted') !== undefined) {
     if (stale === undefined) return offer('recovered', last.writer);
     return { situation: 'committed', role: last.writer, actions: [{ kind: 'resume', producer: stale.role }] };

@@ -1,6 +1,6 @@
 /** The input of the demo's narration: plain data, read from the lab at one instant. Offsets refer to partition 0. */
-import type { DemoRole } from '#core/lab-api/demo-views.ts';
-import type { ProcessState } from '#core/lab-api/views.ts';
+import type { DemoRole } from '#core/lab-api/views/demo-views.ts';
+import type { ProcessState } from '#core/lab-api/views/lab-views.ts';
 
 /** The latest process in one role. */
 export interface ObservedProducer {

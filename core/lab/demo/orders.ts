@@ -1,29 +1,29 @@
 /** The records that the demo writes. */
-import type { PlacedRecord } from '../lab-clients.ts';
+import type { PartitionedRecord } from '../lab-clients.ts';
 
 /** Non-transactional records, present from the start. */
-export const PLAIN_ORDERS: readonly PlacedRecord[] = [
+export const PLAIN_ORDERS: readonly PartitionedRecord[] = [
   { partition: 0, key: 'o-15', value: '{"eur":12}' },
   { partition: 0, key: 'o-16', value: '{"eur":7}' },
   { partition: 1, key: 'o-14', value: '{"eur":31}' },
 ];
 
 /** The first transaction, which A commits. */
-export const FIRST_ORDERS: readonly PlacedRecord[] = [
+export const FIRST_ORDERS: readonly PartitionedRecord[] = [
   { partition: 0, key: 'o-17', value: '{"eur":40}' },
   { partition: 0, key: 'o-18', value: '{"eur":9}' },
   { partition: 1, key: 'o-19', value: '{"eur":5}' },
 ];
 
 /** The transaction that A leaves open. Its successor writes the same records again. */
-export const OPEN_ORDERS: readonly PlacedRecord[] = [
+export const OPEN_ORDERS: readonly PartitionedRecord[] = [
   { partition: 0, key: 'o-20', value: '{"eur":88}' },
   { partition: 0, key: 'o-21', value: '{"eur":3}' },
   { partition: 1, key: 'o-22', value: '{"eur":64}' },
 ];
 
 /** The batch that is sent with an old epoch. */
-export const ZOMBIE_ORDERS: readonly PlacedRecord[] = [
+export const ZOMBIE_ORDERS: readonly PartitionedRecord[] = [
   { partition: 0, key: 'o-23', value: '{"eur":17}' },
   { partition: 0, key: 'o-24', value: '{"eur":2}' },
 ];

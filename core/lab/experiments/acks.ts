@@ -1,21 +1,21 @@
 /**
- * C19: what waiting for an acknowledgement costs. The same load with acks=0, 1 and all, as fast as it goes and at a rate; the
- * broker is one, so `all` waits for nobody more than `1` does.
+ * Claim C19: the cost of waiting for acknowledgements. Runs the same load with acks=0, 1 and all, both unthrottled and
+ * at a fixed rate. With a single broker, `all` waits for no more replicas than `1`.
  */
-import type { AcksResult } from '#core/lab-api/experiment-views.ts';
-import type { ContenderPlan } from './contest.ts';
-import { contest } from './contest.ts';
+import type { AcksResult } from '#core/lab-api/views/experiment-views.ts';
+import type { ExperimentContext } from './experiment-context.ts';
 import type { ExperimentControl } from './experiment-control.ts';
-import type { ExperimentWorld } from './experiment-world.ts';
+import type { BenchmarkVariantPlan } from './run-benchmark.ts';
+import { runBenchmark } from './run-benchmark.ts';
 
 export interface AcksOptions {
   readonly rounds: number;
   readonly valueSize: number;
-  /** Records of a run that goes as fast as it can … */
+  /** Records per throughput run. */
   readonly count: number;
-  /** … or fewer, where they take longer than this; without a limit when left out. */
+  /** Time limit per throughput run; unlimited if omitted. */
   readonly runMsMax?: number;
-  /** Records a second, and for how long, of a run that measures latency. */
+  /** Records per second in a latency run, which lasts `durationMs`. */
   readonly ratePerSecond: number;
   readonly durationMs: number;
 }
@@ -28,41 +28,44 @@ export const ACKS_DEFAULTS: AcksOptions = {
   durationMs: 2_000,
 };
 
-/** Records that are enough for a run at a rate. */
+/** Maximum warm-up records before a latency run. */
 const LATENCY_WARMUP_MAX = 5_000;
 
-/** Idempotence is off for all of them: it needs acks=all, and only acks is compared here. */
-const CONTENDERS: readonly ContenderPlan[] = ['0', '1', 'all'].map((acks) => ({
+/** Idempotence requires acks=all, so it is disabled in all variants to isolate the effect of acks. */
+const VARIANTS: readonly BenchmarkVariantPlan[] = ['0', '1', 'all'].map((acks) => ({
   id: `acks-${acks}`,
   config: { acks, 'enable.idempotence': 'false', 'linger.ms': '0' },
 }));
 
-/** Measures both loads for the three settings of acks. @throws {ExperimentCancelled} */
+/**
+ * Measures throughput and latency for each acks setting.
+ * @throws {ExperimentCancelled}
+ */
 export async function measureAcks(
-  world: ExperimentWorld,
+  context: ExperimentContext,
   options: Partial<AcksOptions> = {},
   { signal, progress }: ExperimentControl = {},
 ): Promise<AcksResult> {
   const { rounds, valueSize, count, runMsMax, ratePerSecond, durationMs } = { ...ACKS_DEFAULTS, ...options };
   const limit = runMsMax === undefined ? {} : { durationMs: runMsMax };
   const warmupCount = Math.round(count / 4);
-  const common = { experiment: 'acks', contenders: CONTENDERS, partitions: 1, rounds };
+  const common = { experiment: 'acks', contenders: VARIANTS, partitions: 1, rounds };
   const load = { keys: 'none', valueSize, valueKind: 'json' } as const;
-  const runs = CONTENDERS.length * rounds;
-  const half = (before: number): ExperimentControl => ({
+  const runs = VARIANTS.length * rounds;
+  const createPhaseControl = (completedRuns: number): ExperimentControl => ({
     signal,
-    progress: ({ done, label }) => progress?.({ done: before + done, total: 2 * runs, label }),
+    progress: ({ done, label }) => progress?.({ done: completedRuns + done, total: 2 * runs, label }),
   });
-  const throughput = await contest(
-    world,
+  const throughput = await runBenchmark(
+    context,
     {
       ...common,
       load: { ...load, ...limit, count, warmupCount, ratePerSecond: 0, inFlightMax: 10_000 },
     },
-    half(0),
+    createPhaseControl(0),
   );
-  const latency = await contest(
-    world,
+  const latency = await runBenchmark(
+    context,
     {
       ...common,
       load: {
@@ -73,7 +76,7 @@ export async function measureAcks(
         inFlightMax: 10_000,
       },
     },
-    half(runs),
+    createPhaseControl(runs),
   );
   return { throughput, latency };
 }

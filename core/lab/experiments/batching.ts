@@ -1,12 +1,12 @@
 /**
- * C15: batch.size and linger.ms, each pair of them as fast as it goes and at a rate. Each cell has a process of its own, which ends
- * before the next one starts.
+ * Claim C15: measures each combination of batch.size and linger.ms, both unthrottled and at a fixed rate. Each
+ * combination uses its own process, which exits before the next one starts.
  */
-import type { BatchingCell, BatchingResult, RunFigures } from '#core/lab-api/experiment-views.ts';
-import { Contender } from './contender.ts';
+import type { BatchingCell, BatchingResult, RunMetrics } from '#core/lab-api/views/experiment-views.ts';
+import { BenchmarkVariant } from './benchmark-variant.ts';
+import type { ExperimentContext } from './experiment-context.ts';
 import type { ExperimentControl } from './experiment-control.ts';
-import type { ExperimentWorld } from './experiment-world.ts';
-import { contenderView } from './spread.ts';
+import { toVariantView } from './summary-stats.ts';
 
 export interface BatchingOptions {
   readonly batchSizes: readonly number[];
@@ -14,9 +14,9 @@ export interface BatchingOptions {
   readonly rounds: number;
   readonly valueSize: number;
   readonly partitions: number;
-  /** Records of a run that goes as fast as it can. */
+  /** Records per throughput run. */
   readonly count: number;
-  /** Records a second, and for how long, of a run that measures latency. */
+  /** Records per second in a latency run, which lasts `durationMs`. */
   readonly ratePerSecond: number;
   readonly durationMs: number;
 }
@@ -32,24 +32,27 @@ export const BATCHING_DEFAULTS: BatchingOptions = {
   durationMs: 1_500,
 };
 
-/** @throws {ExperimentCancelled} */
+/**
+ * Measures throughput and latency for each cell of the batch.size × linger.ms grid.
+ * @throws {ExperimentCancelled}
+ */
 export async function measureBatching(
-  world: ExperimentWorld,
+  context: ExperimentContext,
   options: Partial<BatchingOptions> = {},
   control: ExperimentControl = {},
 ): Promise<BatchingResult> {
-  const whole = { ...BATCHING_DEFAULTS, ...options };
-  const pairs = whole.batchSizes.flatMap((batchSize) =>
-    whole.lingersMs.map((lingerMs) => ({ batchSize, lingerMs })),
+  const settings = { ...BATCHING_DEFAULTS, ...options };
+  const pairs = settings.batchSizes.flatMap((batchSize) =>
+    settings.lingersMs.map((lingerMs) => ({ batchSize, lingerMs })),
   );
-  const total = pairs.length * whole.rounds;
+  const total = pairs.length * settings.rounds;
   const cells: BatchingCell[] = [];
   for (const [index, pair] of pairs.entries()) {
     cells.push(
-      await measureCell(world, pair, whole, {
+      await measureCell(context, pair, settings, {
         signal: control.signal,
         progress: ({ done, label }) =>
-          control.progress?.({ done: index * whole.rounds + done, total, label }),
+          control.progress?.({ done: index * settings.rounds + done, total, label }),
       }),
     );
   }
@@ -58,7 +61,7 @@ export async function measureBatching(
 }
 
 async function measureCell(
-  world: ExperimentWorld,
+  context: ExperimentContext,
   { batchSize, lingerMs }: Pick<BatchingCell, 'batchSize' | 'lingerMs'>,
   options: BatchingOptions,
   { signal, progress }: ExperimentControl,
@@ -67,29 +70,29 @@ async function measureCell(
   const id = `${batchSize}-${lingerMs}`;
   const config = { 'batch.size': String(batchSize), 'linger.ms': String(lingerMs) };
   const load = { keys: 'none', valueSize, valueKind: 'json', inFlightMax: 10_000 } as const;
-  const contender = await Contender.start(world, {
+  const variant = await BenchmarkVariant.start(context, {
     experiment: 'batching',
     id,
     config,
     profile: '4.x',
     partitions,
   });
-  const throughput: RunFigures[] = [];
-  const latency: RunFigures[] = [];
+  const throughput: RunMetrics[] = [];
+  const latency: RunMetrics[] = [];
   try {
     for (let round = 0; round < rounds; round++) {
       progress?.({ done: round, total: rounds, label: id });
       const warmupCount = round === 0 ? Math.round(count / 2) : 0;
-      throughput.push(await contender.run({ ...load, count, warmupCount, ratePerSecond: 0 }, signal));
-      latency.push(await contender.run({ ...load, durationMs, ratePerSecond }, signal));
+      throughput.push(await variant.run({ ...load, count, warmupCount, ratePerSecond: 0 }, signal));
+      latency.push(await variant.run({ ...load, durationMs, ratePerSecond }, signal));
     }
   } finally {
-    await contender.close();
+    await variant.close();
   }
   return {
     batchSize,
     lingerMs,
-    throughput: contenderView(contender.options, throughput),
-    latency: contenderView(contender.options, latency),
+    throughput: toVariantView(variant.options, throughput),
+    latency: toVariantView(variant.options, latency),
   };
 }

@@ -1,11 +1,11 @@
 /**
- * C16: the codecs on the same data. How well and how fast each compresses is measured on one block of records, many times, in the
- * lab; what that means for a record is measured end to end, with a producer process for each.
+ * Claim C16: compares the compression codecs on the same data. Ratio and speed are measured in the lab process by
+ * repeatedly compressing one block. Record latency is measured end to end, with one producer process per codec.
  */
 import { type Clock, sleep } from '#core/base/clock.ts';
 import type { Random } from '#core/base/random.ts';
-import type { CodecRow, CodecsResult } from '#core/lab-api/experiment-views.ts';
-import type { CodecName } from '#core/protocol/records/compression.ts';
+import type { CodecRow, CodecsResult } from '#core/lab-api/views/experiment-views.ts';
+import type { CodecName } from '#core/protocol/compression/compression.ts';
 import {
   CODEC,
   CODECS,
@@ -13,18 +13,18 @@ import {
   compressAsync,
   decompress,
   decompressAsync,
-  hasSyncForm,
-} from '#core/protocol/records/compression.ts';
+  hasSyncSupport,
+} from '#core/protocol/compression/compression.ts';
 import { LoadValues } from '../producers/load-values.ts';
-import { contest } from './contest.ts';
+import type { ExperimentContext } from './experiment-context.ts';
 import { ExperimentCancelled, type ExperimentControl } from './experiment-control.ts';
-import type { ExperimentWorld } from './experiment-world.ts';
-import { spread } from './spread.ts';
+import { runBenchmark } from './run-benchmark.ts';
+import { computeSummaryStats } from './summary-stats.ts';
 
 export interface CodecsOptions {
-  /** Bytes of records that are compressed at once; batch.size. */
+  /** Size of the uncompressed block; also used as batch.size. */
   readonly blockBytes: number;
-  /** How often a block is compressed and decompressed. */
+  /** Number of times the block is compressed and decompressed. */
   readonly repeats: number;
   readonly rounds: number;
   readonly valueSize: number;
@@ -41,26 +41,29 @@ export const CODECS_DEFAULTS: CodecsOptions = {
   durationMs: 2_000,
 };
 
-/** Work between two turns of the event loop, ms. */
+/** Time after which the measurement yields to the event loop. */
 const SLICE_MS = 4;
 
-type BlockFigures = Pick<CodecRow, 'ratio' | 'compressMicros' | 'decompressMicros'>;
+type BlockMetrics = Pick<CodecRow, 'ratio' | 'compressMicros' | 'decompressMicros'>;
 
-/** @throws {ExperimentCancelled} */
+/**
+ * Measures compression ratio, speed and producer latency for each codec.
+ * @throws {ExperimentCancelled}
+ */
 export async function measureCodecs(
-  world: ExperimentWorld & { readonly platform: { readonly random: Random } },
+  context: ExperimentContext & { readonly platform: { readonly random: Random } },
   options: Partial<CodecsOptions> = {},
   control: ExperimentControl = {},
 ): Promise<CodecsResult> {
   const { blockBytes, repeats, rounds, ...rest } = { ...CODECS_DEFAULTS, ...options };
   const { valueSize, ratePerSecond, durationMs } = rest;
-  const block = blockOf(world.platform.random, valueSize, blockBytes);
-  const blocks = new Map<CodecName, BlockFigures>();
+  const block = createBlock(context.platform.random, valueSize, blockBytes);
+  const blocks = new Map<CodecName, BlockMetrics>();
   for (const codec of CODECS) {
-    blocks.set(codec, await measureBlock(world.clock, CODEC[codec], block, repeats, control.signal));
+    blocks.set(codec, await measureBlock(context.clock, CODEC[codec], block, repeats, control.signal));
   }
-  const contenders = await contest(
-    world,
+  const variants = await runBenchmark(
+    context,
     {
       experiment: 'codecs',
       contenders: CODECS.map((codec) => ({
@@ -81,16 +84,16 @@ export async function measureCodecs(
     },
     control,
   );
-  const codecs = contenders.map((producer) => ({
+  const codecs = variants.map((producer) => ({
     codec: producer.id,
-    ...(blocks.get(producer.id as CodecName) as BlockFigures),
+    ...(blocks.get(producer.id as CodecName) as BlockMetrics),
     producer,
   }));
   return { blockBytes, codecs };
 }
 
-/** Values of a load, one after the other, as records hold them. */
-function blockOf(random: Random, valueSize: number, blockBytes: number): Buffer {
+/** Concatenates generated record values into a block of `blockBytes` bytes. */
+function createBlock(random: Random, valueSize: number, blockBytes: number): Buffer {
   const values = new LoadValues(random, 'json', valueSize);
   const parts = Array.from({ length: Math.ceil(blockBytes / valueSize) }, () => values.next());
   return Buffer.concat(parts).subarray(0, blockBytes);
@@ -102,17 +105,18 @@ async function measureBlock(
   block: Buffer,
   repeats: number,
   signal: AbortSignal | undefined,
-): Promise<BlockFigures> {
-  const isSync = hasSyncForm(codec);
-  const pack = (): Buffer | Promise<Buffer> => (isSync ? compress : compressAsync)(codec, block);
-  const compressed = await pack();
-  const unpack = (): Buffer | Promise<Buffer> => (isSync ? decompress : decompressAsync)(codec, compressed);
+): Promise<BlockMetrics> {
+  const isSync = hasSyncSupport(codec);
+  const compressBlock = (): Buffer | Promise<Buffer> => (isSync ? compress : compressAsync)(codec, block);
+  const compressed = await compressBlock();
+  const decompressBlock = (): Buffer | Promise<Buffer> =>
+    (isSync ? decompress : decompressAsync)(codec, compressed);
   const compressMicros: number[] = [];
   const decompressMicros: number[] = [];
   let sliceMs = clock.monotonicMs();
   for (let i = 0; i < repeats; i++) {
-    compressMicros.push(await microsOf(clock, pack));
-    decompressMicros.push(await microsOf(clock, unpack));
+    compressMicros.push(await measureMicros(clock, compressBlock));
+    decompressMicros.push(await measureMicros(clock, decompressBlock));
     if (clock.monotonicMs() - sliceMs < SLICE_MS) continue;
     if (signal?.aborted === true) throw new ExperimentCancelled();
     await sleep(clock, 0);
@@ -120,15 +124,15 @@ async function measureBlock(
   }
   return {
     ratio: block.length / compressed.length,
-    compressMicros: spread(compressMicros),
-    decompressMicros: spread(decompressMicros),
+    compressMicros: computeSummaryStats(compressMicros),
+    decompressMicros: computeSummaryStats(decompressMicros),
   };
 }
 
-/** A result that is there at once is not waited for: a turn of the event loop would be measured with it. */
-async function microsOf(clock: Clock, work: () => Buffer | Promise<Buffer>): Promise<number> {
+/** Times an operation. A synchronous result is not awaited, to keep scheduling delay out of the measurement. */
+async function measureMicros(clock: Clock, operation: () => Buffer | Promise<Buffer>): Promise<number> {
   const startedMs = clock.monotonicMs();
-  const result = work();
+  const result = operation();
   if (result instanceof Promise) await result;
   return (clock.monotonicMs() - startedMs) * 1000;
 }

@@ -1,14 +1,14 @@
-import type { ExperimentProgress } from '#core/lab-api/experiment-views.ts';
+import type { ExperimentProgress } from '#core/lab-api/views/experiment-views.ts';
 
-/** How whoever started an experiment watches and ends it. */
+/** Cancellation and progress reporting for an experiment. */
 export interface ExperimentControl {
-  /** Aborted: the load under way ends with its process, and the experiment rejects. */
+  /** Aborting it kills the process of the current run and rejects the experiment's promise. */
   readonly signal?: AbortSignal | undefined;
-  /** Called before each run, and once when all are over. */
+  /** Called before each run and once after the last. */
   readonly progress?: ((progress: ExperimentProgress) => void) | undefined;
 }
 
-/** Somebody ended the experiment. */
+/** Thrown when an experiment is cancelled. */
 export class ExperimentCancelled extends Error {
   override readonly name = 'ExperimentCancelled';
 }

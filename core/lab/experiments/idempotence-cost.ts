@@ -1,33 +1,37 @@
 /**
- * C25: what idempotence costs in throughput. Both sides wait for acks=all, have five requests in flight and differ in nothing but
- * enable.idempotence. Both are warm before anything counts.
+ * Claim C25: the throughput cost of idempotence. Both variants use acks=all and five in-flight requests, differ only in
+ * enable.idempotence, and are warmed up first.
  *
- * A pair is some runs of each side in turn: one, the other, the other, the one, and so on, so that a machine that slows down
- * meanwhile wrongs neither. Many short runs rather than two long ones: whatever else the machine does comes and goes within
- * seconds, and meets both sides. A side's throughput in a pair is the median of its runs, which a run that was held up does not
- * move; every pair has processes of its own, because one may be compiled worse than another for all its life. The cost is computed pair by pair. What the producer's processor time for a record grew by is told beside it, since that
- * does not depend on who else wanted the processor.
+ * The cost is computed per pair. A pair consists of several short runs of each variant in ABBA order, so that drift and
+ * transient background load affect both alike. A variant's throughput in a pair is the median of its runs, which
+ * ignores outliers. Each pair gets new processes, because JIT optimisation can differ between processes for their whole
+ * lifetime. The increase in producer CPU time per record is also reported, because it does not depend on CPU
+ * contention.
  */
-import { present } from '#core/base/assert.ts';
-import type { ContenderView, IdempotenceResult, RunFigures } from '#core/lab-api/experiment-views.ts';
-import type { ContestOptions } from './contest.ts';
-import { contest } from './contest.ts';
+import { requireNonNull } from '#core/base/assert.ts';
+import type {
+  BenchmarkVariantView,
+  IdempotenceResult,
+  RunMetrics,
+} from '#core/lab-api/views/experiment-views.ts';
+import type { ExperimentContext } from './experiment-context.ts';
 import type { ExperimentControl } from './experiment-control.ts';
-import type { ExperimentWorld } from './experiment-world.ts';
-import { joined, spread } from './spread.ts';
+import type { BenchmarkOptions } from './run-benchmark.ts';
+import { runBenchmark } from './run-benchmark.ts';
+import { computeSummaryStats, mergeVariantResults } from './summary-stats.ts';
 
 export interface IdempotenceOptions {
   readonly pairs: number;
-  /** Of each side; even, so that each side begins as often as the other. */
+  /** Runs per variant in a pair. Should be even, so that each variant goes first equally often. */
   readonly runsPerPair: number;
-  /** The processes of the first pair make the runs of all: quicker, but one that was compiled badly counts in every pair. */
+  /** Reuses the same processes for all pairs. Faster, but a poorly optimised process then biases every pair. */
   readonly keepsProcesses: boolean;
   readonly valueSize: number;
-  /** Sent by each side before its first run counts. */
+  /** Records that each variant sends before its first measured run. */
   readonly warmupCount: number;
-  /** Records of each run … */
+  /** Records per run. */
   readonly count: number;
-  /** … or fewer, where they take longer than this; without a limit when left out. */
+  /** Time limit per run; unlimited if omitted. */
   readonly runMsMax?: number;
   readonly partitions: number;
 }
@@ -42,9 +46,12 @@ export const IDEMPOTENCE_DEFAULTS: IdempotenceOptions = {
   partitions: 3,
 };
 
-/** Measures the pairs. @throws {ExperimentCancelled} */
+/**
+ * Measures the throughput and CPU cost of idempotence, in percent.
+ * @throws {ExperimentCancelled}
+ */
 export async function measureIdempotenceCost(
-  world: ExperimentWorld,
+  context: ExperimentContext,
   options: Partial<IdempotenceOptions> = {},
   control: ExperimentControl = {},
 ): Promise<IdempotenceResult> {
@@ -58,18 +65,18 @@ export async function measureIdempotenceCost(
     runMsMax,
     partitions,
   } = { ...IDEMPOTENCE_DEFAULTS, ...options };
-  const contests = keepsProcesses ? 1 : pairCount;
+  const benchmarkCount = keepsProcesses ? 1 : pairCount;
   const total = 2 * runsPerPair * pairCount;
-  const [idempotents, plains]: [ContenderView[], ContenderView[]] = [[], []];
-  for (let i = 0; i < contests; i++) {
-    const options: ContestOptions = {
+  const [idempotentResults, plainResults]: [BenchmarkVariantView[], BenchmarkVariantView[]] = [[], []];
+  for (let i = 0; i < benchmarkCount; i++) {
+    const options: BenchmarkOptions = {
       experiment: 'idempotence',
       contenders: ['true', 'false'].map((enabled) => ({
         id: enabled === 'true' ? 'idempotent' : 'plain',
         config: { acks: 'all', 'enable.idempotence': enabled },
       })),
       partitions,
-      rounds: (runsPerPair * pairCount) / contests,
+      rounds: (runsPerPair * pairCount) / benchmarkCount,
       load: {
         ...(runMsMax === undefined ? {} : { durationMs: runMsMax }),
         count,
@@ -81,29 +88,39 @@ export async function measureIdempotenceCost(
         inFlightMax: 10_000,
       },
     };
-    const before = (i * total) / contests;
-    const [idempotent, plain] = await contest(world, options, {
+    const completedRuns = (i * total) / benchmarkCount;
+    const [idempotent, plain] = await runBenchmark(context, options, {
       ...control,
-      progress: ({ done, label }) => control.progress?.({ done: before + done, total, label }),
+      progress: ({ done, label }) => control.progress?.({ done: completedRuns + done, total, label }),
     });
-    idempotents.push(present(idempotent, 'the side with idempotence'));
-    plains.push(present(plain, 'the side without'));
+    idempotentResults.push(requireNonNull(idempotent, 'the side with idempotence'));
+    plainResults.push(requireNonNull(plain, 'the side without'));
   }
-  const idempotent = joined(idempotents);
-  const plain = joined(plains);
+  const idempotent = mergeVariantResults(idempotentResults);
+  const plain = mergeVariantResults(plainResults);
   const pairs = Array.from({ length: pairCount }, (_, i) => {
     const [from, to] = [i * runsPerPair, (i + 1) * runsPerPair];
     return { with: idempotent.runs.slice(from, to), without: plain.runs.slice(from, to) };
   });
-  const costs = pairs.map((pair) => (1 - recordsPerSecond(pair.with) / recordsPerSecond(pair.without)) * 100);
-  const cpu = pairs.map((pair) => (cpuPerRecord(pair.with) / cpuPerRecord(pair.without) - 1) * 100);
-  return { idempotent, plain, pairs: costs, costPercent: spread(costs), cpuPercent: spread(cpu) };
+  const costs = pairs.map(
+    (pair) => (1 - computeMedianThroughput(pair.with) / computeMedianThroughput(pair.without)) * 100,
+  );
+  const cpu = pairs.map(
+    (pair) => (computeMedianCpuPerRecord(pair.with) / computeMedianCpuPerRecord(pair.without) - 1) * 100,
+  );
+  return {
+    idempotent,
+    plain,
+    pairs: costs,
+    costPercent: computeSummaryStats(costs),
+    cpuPercent: computeSummaryStats(cpu),
+  };
 }
 
-function recordsPerSecond(runs: readonly RunFigures[]): number {
-  return spread(runs.map((run) => run.recordsPerSecond)).median;
+function computeMedianThroughput(runs: readonly RunMetrics[]): number {
+  return computeSummaryStats(runs.map((run) => run.recordsPerSecond)).median;
 }
 
-function cpuPerRecord(runs: readonly RunFigures[]): number {
-  return spread(runs.map(({ cpuMs, acknowledged }) => cpuMs / acknowledged)).median;
+function computeMedianCpuPerRecord(runs: readonly RunMetrics[]): number {
+  return computeSummaryStats(runs.map(({ cpuMs, acknowledged }) => cpuMs / acknowledged)).median;
 }

@@ -1,31 +1,35 @@
 /**
- * C05 and C07: round robin, the sticky partitioner of 2.4 to 3.2, and the built-in one, with the same bursts of records without keys.
- * Each burst is acknowledged before the next one goes, so that batches and requests are the same on any machine, and only what they
- * cost is measured.
+ * Claims C05 and C07: compares round robin, the sticky partitioner of Kafka 2.4 to 3.2 and the built-in partitioner on
+ * identical bursts of keyless records. Each burst is acknowledged before the next is sent, so batch and request counts
+ * are the same on any machine.
  *
- * The partitions are led by several brokers, as far as the producers see: with one, a round-robin producer would send the batches of
- * all partitions in one request, which no cluster spares it. Round robin is today's class, without the gaps of KAFKA-9965.
+ * Several partition leaders are emulated. With only one, a round-robin producer would send all partitions' batches in a
+ * single request, unlike in a real cluster. Round robin uses the 4.x implementation, which does not skip partitions
+ * (KAFKA-9965).
  */
-import type { ContenderView, FigureName, PartitionersResult } from '#core/lab-api/experiment-views.ts';
-import type { ContenderPlan } from './contest.ts';
-import { contest } from './contest.ts';
+import type {
+  BenchmarkVariantView,
+  MetricName,
+  PartitionersResult,
+} from '#core/lab-api/views/experiment-views.ts';
+import type { ExperimentContext } from './experiment-context.ts';
 import type { ExperimentControl } from './experiment-control.ts';
-import type { ExperimentWorld } from './experiment-world.ts';
+import type { BenchmarkVariantPlan } from './run-benchmark.ts';
+import { runBenchmark } from './run-benchmark.ts';
 
 export interface PartitionersOptions {
   readonly partitions: number;
   readonly brokers: number;
   readonly rounds: number;
   readonly valueSize: number;
-  /** Records that are sent in one go; the next go when all are acknowledged. */
+  /** Records per burst. */
   readonly burst: number;
-  /** Goes of a run. */
+  /** Bursts per run. */
   readonly bursts: number;
   readonly lingerMs: number;
   readonly compression: string;
 }
 
-/** Goes before the first run, for a process that is new. */
 const WARMUP_BURSTS = 40;
 
 export const PARTITIONERS_DEFAULTS: PartitionersOptions = {
@@ -39,8 +43,10 @@ export const PARTITIONERS_DEFAULTS: PartitionersOptions = {
   compression: 'none',
 };
 
-/** The three partitioners; `config` is common to them. */
-export function partitionerPlans(config: { readonly [key: string]: string }): readonly ContenderPlan[] {
+/** Returns a benchmark variant for each of the three partitioners, based on a shared `config`. */
+export function createPartitionerVariants(config: {
+  readonly [key: string]: string;
+}): readonly BenchmarkVariantPlan[] {
   return [
     { id: 'roundRobin', config: { ...config, 'partitioner.class': 'RoundRobinPartitioner' } },
     { id: 'sticky', config: { ...config, acks: 'all', 'enable.idempotence': 'true' }, release: '3.2' },
@@ -48,20 +54,23 @@ export function partitionerPlans(config: { readonly [key: string]: string }): re
   ];
 }
 
-/** @throws {ExperimentCancelled} */
+/**
+ * Measures batching, latency and CPU time for each partitioner.
+ * @throws {ExperimentCancelled}
+ */
 export async function measurePartitioners(
-  world: ExperimentWorld,
+  context: ExperimentContext,
   options: Partial<PartitionersOptions> = {},
   control: ExperimentControl = {},
 ): Promise<PartitionersResult> {
   const { partitions, brokers, rounds, ...rest } = { ...PARTITIONERS_DEFAULTS, ...options };
   const { valueSize, burst, bursts, lingerMs, compression } = rest;
   const config = { 'linger.ms': String(lingerMs), 'compression.type': compression };
-  const contenders = await contest(
-    world,
+  const variants = await runBenchmark(
+    context,
     {
       experiment: 'partitioner',
-      contenders: partitionerPlans(config),
+      contenders: createPartitionerVariants(config),
       partitions,
       brokers,
       rounds,
@@ -81,18 +90,18 @@ export async function measurePartitioners(
   return {
     partitions,
     brokers,
-    contenders,
-    p50LowerPercent: lowerPercent(contenders, 'p50Ms'),
-    cpuLowerPercent: lowerPercent(contenders, 'cpuMs'),
+    contenders: variants,
+    p50LowerPercent: computeReductionPercent(variants, 'p50Ms'),
+    cpuLowerPercent: computeReductionPercent(variants, 'cpuMs'),
   };
 }
 
-/** How much lower the median of a figure is than that of the first contender, percent. */
-function lowerPercent(
-  contenders: readonly ContenderView[],
-  figure: FigureName,
+/** Returns the percentage by which each variant's median is lower than the first variant's. */
+function computeReductionPercent(
+  variants: readonly BenchmarkVariantView[],
+  metric: MetricName,
 ): { readonly [id: string]: number } {
-  const [first, ...others] = contenders;
-  const base = first?.summary[figure].median ?? Number.NaN;
-  return Object.fromEntries(others.map(({ id, summary }) => [id, (1 - summary[figure].median / base) * 100]));
+  const [first, ...others] = variants;
+  const base = first?.summary[metric].median ?? Number.NaN;
+  return Object.fromEntries(others.map(({ id, summary }) => [id, (1 - summary[metric].median / base) * 100]));
 }

@@ -1,22 +1,23 @@
 /**
- * C08: one of several brokers answers late. The sticky partitioner of 2.4 to 3.2 leaves a partition when a new batch is begun; a
- * batch for the slow broker waits in the accumulator, and takes records until it is full, so that the slow broker gets more than its
- * share. The built-in one counts bytes and looks at the queues (KIP-794).
+ * Claim C08: one of several brokers responds slowly. The sticky partitioner of Kafka 2.4 to 3.2 switches partition only
+ * when a new batch is created. Batches for the slow broker wait in the accumulator and keep filling, so that broker
+ * receives more than its share. The built-in partitioner switches by bytes produced and considers queue sizes
+ * (KIP-794).
  */
 import type { Cancel } from '#core/base/clock.ts';
 import type { Broker } from '#core/broker/broker.ts';
-import { PASS } from '#core/broker/interceptor.ts';
-import type { RunFigures, SlowBrokerResult } from '#core/lab-api/experiment-views.ts';
+import { PASS } from '#core/broker/network/interceptor.ts';
+import type { RunMetrics, SlowBrokerResult } from '#core/lab-api/views/experiment-views.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
-import type { RequestOf } from '#core/protocol/schema/api.ts';
-import { contest } from './contest.ts';
+import type { RequestData } from '#core/protocol/schema/api.ts';
+import type { ExperimentContext } from './experiment-context.ts';
 import type { ExperimentControl } from './experiment-control.ts';
-import type { ExperimentWorld } from './experiment-world.ts';
-import { partitionerPlans } from './partitioners.ts';
-import { spread } from './spread.ts';
+import { createPartitionerVariants } from './partitioners.ts';
+import { runBenchmark } from './run-benchmark.ts';
+import { computeSummaryStats } from './summary-stats.ts';
 
 export interface SlowBrokerOptions {
-  /** As many as partitions: each leads one. */
+  /** Number of emulated brokers. Each leads one partition. */
   readonly brokers: number;
   readonly delayMs: number;
   readonly rounds: number;
@@ -36,8 +37,8 @@ export const SLOW_BROKER_DEFAULTS: SlowBrokerOptions = {
 
 const EXPERIMENT = 'slow-broker';
 /**
- * One request in flight, so that a broker that answers 20 ms late is far behind the others, however busy the machine is; and small
- * batches, so that the partition is chosen often enough for its share to mean something.
+ * With one in-flight request, a 20 ms delay creates a backlog even on a busy machine. Small batches produce enough
+ * partition choices for a meaningful share.
  */
 const CONFIG = {
   'linger.ms': '0',
@@ -46,23 +47,26 @@ const CONFIG = {
 } as const;
 const SLOW_PARTITION = 0;
 
-/** @throws {ExperimentCancelled} */
+/**
+ * Measures the share of records that each partitioner sends to the slow broker.
+ * @throws {ExperimentCancelled}
+ */
 export async function measureSlowBroker(
-  world: ExperimentWorld,
+  context: ExperimentContext,
   options: Partial<SlowBrokerOptions> = {},
   control: ExperimentControl = {},
 ): Promise<SlowBrokerResult> {
   const { brokers, delayMs, rounds, ...rest } = { ...SLOW_BROKER_DEFAULTS, ...options };
   const { valueSize, ratePerSecond, durationMs } = rest;
-  const contenders = await contest(
-    world,
+  const variants = await runBenchmark(
+    context,
     {
       experiment: EXPERIMENT,
-      contenders: partitionerPlans(CONFIG),
+      contenders: createPartitionerVariants(CONFIG),
       partitions: brokers,
       brokers,
       rounds,
-      injectFault: (clientIds) => slowDown(world.broker, clientIds, delayMs),
+      injectFault: (clientIds) => delaySlowPartition(context.broker, clientIds, delayMs),
       load: {
         durationMs,
         keys: 'none',
@@ -75,21 +79,21 @@ export async function measureSlowBroker(
     control,
   );
   const slowShare = Object.fromEntries(
-    contenders.map(({ id, runs }) => [id, spread(runs.map(shareOfSlow))] as const),
+    variants.map(({ id, runs }) => [id, computeSummaryStats(runs.map(computeSlowShare))] as const),
   );
-  return { delayMs, brokers, contenders, slowShare };
+  return { delayMs, brokers, contenders: variants, slowShare };
 }
 
-function shareOfSlow({ recordsByPartition }: RunFigures): number {
+function computeSlowShare({ recordsByPartition }: RunMetrics): number {
   const total = recordsByPartition.reduce((sum, count) => sum + count, 0);
   return (recordsByPartition[SLOW_PARTITION] ?? 0) / total;
 }
 
-/** Every Produce request of the contenders to the slow partition's leader waits so long. */
-function slowDown(broker: Broker, clientIds: ReadonlySet<string | null>, delayMs: number): Cancel {
+/** Delays the given clients' Produce requests that include the slow partition. */
+function delaySlowPartition(broker: Broker, clientIds: ReadonlySet<string | null>, delayMs: number): Cancel {
   return broker.interceptor.onRequest(Produce.key, ({ clientId, request }) => {
     if (!clientIds.has(clientId)) return PASS;
-    const { topicData } = request as unknown as RequestOf<typeof Produce>;
+    const { topicData } = request as unknown as RequestData<typeof Produce>;
     const isSlow = topicData.some(({ partitionData }) =>
       partitionData.some(({ index }) => index === SLOW_PARTITION),
     );

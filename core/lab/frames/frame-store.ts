@@ -1,26 +1,29 @@
-/** The bytes of the newest exchanges, for the window to open; bounded. The event `frame.exchanged` has the summary. */
-import type { AnsweredExchange } from '#core/broker/interceptor.ts';
-import { isReaderClient } from '../readers/reader-client-id.ts';
+import type { CompletedExchange } from '#core/broker/network/interceptor.ts';
+import { isLabConsumer } from '../consumers/consumer-client-id.ts';
 
 const BYTES_MAX = 32 * 1024 * 1024;
 const FRAMES_MAX = 50_000;
 
-/** One exchange. Frames are without the size prefix. */
+/** A request and its response, both without the size prefix. */
 export interface StoredFrame {
   readonly frame: number;
   readonly connection: number;
-  /** When the request was taken up. */
+  /** Time at which the request was received. */
   readonly atMs: number;
   readonly tookMs: number;
   readonly apiKey: number;
   readonly version: number;
   readonly request: Buffer;
-  /** Null when nothing was answered. */
+  /** Null if no response was sent. */
   readonly response: Buffer | null;
 }
 
+/**
+ * A bounded store of recent request and response bytes for the hex view. Their summaries are in `frame.exchanged`
+ * events.
+ */
 export class FrameStore {
-  /** Insertion order is age. */
+  /** Oldest first. */
   readonly #frames = new Map<number, StoredFrame>();
   readonly #bytesMax: number;
   #bytes = 0;
@@ -33,7 +36,7 @@ export class FrameStore {
     return this.#frames.get(frame);
   }
 
-  /** Bytes that are kept now. */
+  /** Total size of the stored frames. */
   get sizeBytes(): number {
     return this.#bytes;
   }
@@ -44,15 +47,15 @@ export class FrameStore {
     this.#bytes = 0;
   }
 
-  /** Keeps an exchange, and forgets the oldest ones that no longer fit. The lab's own readers are not what a person watches. */
-  keep(exchange: AnsweredExchange): void {
-    if (isReaderClient(exchange.clientId)) return;
+  /** Stores an exchange and evicts the oldest ones that exceed the limits. Ignores the lab's own consumers. */
+  add(exchange: CompletedExchange): void {
+    if (isLabConsumer(exchange.clientId)) return;
     const { frame, api, version, requestFrame, responseFrame } = exchange;
 
     const response = responseFrame === null ? null : Buffer.concat(responseFrame);
     const { connection, receivedAtMs: atMs, tookMs } = exchange;
-    const place = { frame, connection, atMs, tookMs, apiKey: api.key, version };
-    this.#frames.set(frame, { ...place, request: requestFrame, response });
+    const metadata = { frame, connection, atMs, tookMs, apiKey: api.key, version };
+    this.#frames.set(frame, { ...metadata, request: requestFrame, response });
     this.#bytes += requestFrame.length + (response?.length ?? 0);
     for (const [oldest, stored] of this.#frames) {
       if (this.#bytes <= this.#bytesMax && this.#frames.size <= FRAMES_MAX) break;

@@ -1,7 +1,7 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { MarkerCause } from '#core/lab-api/views.ts';
-import type { AnyEvent } from '#core/observe/event-bus.ts';
-import type { EventOf } from '#core/observe/events.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { EventPayload } from '#core/events/events.ts';
+import type { MarkerCause } from '#core/lab-api/views/lab-views.ts';
 
 const MARKERS_MAX = 50_000;
 
@@ -25,7 +25,7 @@ export class MarkerCauses {
     else if (type === 'log.appended' && data.marker !== '') this.#recordMarker(data);
   }
 
-  #recordDecision(change: EventOf<'txn.stateChanged'>): void {
+  #recordDecision(change: EventPayload<'txn.stateChanged'>): void {
     const { transactionalId, producerId, to } = change;
     if (to === 'PrepareCommit' || to === 'PrepareAbort') {
       this.#prepared.set(producerId, toMarkerCause(change));
@@ -36,7 +36,7 @@ export class MarkerCauses {
     }
   }
 
-  #recordMarker(append: EventOf<'log.appended'>): void {
+  #recordMarker(append: EventPayload<'log.appended'>): void {
     const decided = this.#prepared.get(append.producerId);
     // Apart from the coordinator, only a WriteTxnMarkers request can write a marker (KIP-664).
     this.#causes.set(toKey(append, append.baseOffset), decided === undefined ? 'admin' : decided);
@@ -46,7 +46,7 @@ export class MarkerCauses {
   }
 }
 
-function toMarkerCause({ cause, to }: EventOf<'txn.stateChanged'>): MarkerCause | null {
+function toMarkerCause({ cause, to }: EventPayload<'txn.stateChanged'>): MarkerCause | null {
   if (cause === 'endTxn') return to === 'PrepareCommit' ? 'commit' : 'abort';
   return cause === 'fence' || cause === 'timeout' || cause === 'admin' ? cause : null;
 }

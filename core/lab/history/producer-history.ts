@@ -1,146 +1,148 @@
-/**
- * Who is behind a producer id and epoch, and what became of it: joins what processes say they believe with what was seen on the
- * wire and in the logs. Answers "which process wrote this batch" and "how did its last transaction end".
- */
-
 import type { Cancel } from '#core/base/clock.ts';
 import { comparePartitions, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
-import type { ProducerStanding } from '#core/lab-api/views.ts';
-import type { AnyEvent, EventBus, LabEvent } from '#core/observe/event-bus.ts';
+import type { AnyEvent, EventBus, LabEvent } from '#core/events/event-bus.ts';
+import type { ProducerStatusView } from '#core/lab-api/views/lab-views.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 import { ANY_API } from '../producers/output-tone.ts';
 import { MarkerCauses } from './marker-causes.ts';
 
-/** Producer ids that are remembered; the oldest are forgotten. */
+/** Producer IDs retained; the oldest are evicted. */
 const PRODUCERS_MAX = 20_000;
 
-type EndMarker = NonNullable<ProducerStanding['lastMarker']>;
+type EndMarker = NonNullable<ProducerStatusView['lastMarker']>;
 
 interface KnownProducer {
   transactionalId: string | null;
   /** Process by epoch. */
   readonly processes: Map<number, string>;
-  /** The transaction that was written to last. */
+  /** Ordinal of the latest transaction that wrote records. */
   transaction: number;
-  /** Its partitions that have no marker yet, and the epoch that wrote to each: a marker itself may carry a higher one. */
-  readonly unended: Map<string, number>;
+  /** The data epoch for each partition that has no marker yet. The marker may carry a higher epoch. */
+  readonly openPartitions: Map<string, number>;
   /** How the last transaction of each process ended. */
-  readonly endings: Map<string, { readonly transaction: number; readonly marker: EndMarker }>;
+  readonly lastMarkers: Map<string, { readonly transaction: number; readonly marker: EndMarker }>;
 }
 
+/**
+ * Tracks which lab process used each producer ID and epoch, and how its last transaction ended. Combines the state that
+ * processes report with observed requests and appends.
+ */
 export class ProducerHistory {
   readonly markerCauses = new MarkerCauses();
   readonly #producers = new Map<number, KnownProducer>();
-  /** Newest exchange by client id, API and error code (of the answer or of one of its partitions). */
+  /** The latest frame number by client ID, API and error code (top-level or per partition). */
   readonly #lastFrames = new Map<string, number>();
-  readonly #processOf: (clientId: string | null) => string | null;
-  readonly #recordedIdOf: (producerId: number) => string | undefined;
+  readonly #findProcessId: (clientId: string | null) => string | null;
+  readonly #findStoredId: (producerId: number) => string | undefined;
   readonly #unsubscribe: Cancel;
   #revision = 0;
 
-  /** `recordedIdOf`: what the coordinator has on record, also of sessions before this one. */
+  /** @param findStoredId Looks up a transactional ID in the coordinator's state, which includes earlier sessions. */
   constructor(
     bus: EventBus,
-    processOf: (clientId: string | null) => string | null,
-    recordedIdOf: (producerId: number) => string | undefined = () => undefined,
+    findProcessId: (clientId: string | null) => string | null,
+    findStoredId: (producerId: number) => string | undefined = () => undefined,
   ) {
-    this.#processOf = processOf;
-    this.#recordedIdOf = recordedIdOf;
-    this.#unsubscribe = bus.subscribe((event) => this.#take(event));
+    this.#findProcessId = findProcessId;
+    this.#findStoredId = findStoredId;
+    this.#unsubscribe = bus.subscribe((event) => this.#onEvent(event));
   }
 
   close(): void {
     this.#unsubscribe();
   }
 
-  /** Grows whenever `processOf` or `transactionalIdOf` may answer otherwise than before. */
+  /** Increases whenever the result of `findProcessId` or `findTransactionalId` may have changed. */
   get revision(): number {
     return this.#revision;
   }
 
-  /** The lab process that writes, or wrote, under this epoch; null for strangers. */
-  processOf(producerId: number, epoch: number): string | null {
+  /** Returns the ID of the lab process that used a producer ID and epoch, or null for an external client. */
+  findProcessId(producerId: number, epoch: number): string | null {
     return this.#producers.get(producerId)?.processes.get(epoch) ?? null;
   }
 
-  transactionalIdOf(producerId: number): string | null {
-    return this.#producers.get(producerId)?.transactionalId ?? this.#recordedIdOf(producerId) ?? null;
+  findTransactionalId(producerId: number): string | null {
+    return this.#producers.get(producerId)?.transactionalId ?? this.#findStoredId(producerId) ?? null;
   }
 
-  /** The marker that ended the last transaction of a process, in the first partition the process wrote to. */
-  lastMarkerOf(producerId: number, process: string): ProducerStanding['lastMarker'] {
-    return this.#producers.get(producerId)?.endings.get(process)?.marker ?? null;
+  /** Returns the marker that ended a process's last transaction, taken from the partition that sorts first. */
+  findLastMarker(producerId: number, process: string): ProducerStatusView['lastMarker'] {
+    return this.#producers.get(producerId)?.lastMarkers.get(process)?.marker ?? null;
   }
 
-  /** Number of the newest exchange in which `clientId` called `api`; with `errorCode`, of the newest that answered so. */
-  lastFrame(clientId: string, api: string, errorCode?: number): number | null {
-    return this.#lastFrames.get(frameKey(clientId, api, errorCode)) ?? null;
+  /**
+   * Returns the frame number of a client's latest request to `api`, optionally restricted to responses with
+   * `errorCode`.
+   */
+  findLastFrame(clientId: string, api: string, errorCode?: number): number | null {
+    return this.#lastFrames.get(toFrameKey(clientId, api, errorCode)) ?? null;
   }
 
-  #take(event: AnyEvent): void {
+  #onEvent(event: AnyEvent): void {
     this.markerCauses.record(event);
     switch (event.type) {
       case 'process.belief': {
         const { process, producerId, producerEpoch } = event.data;
-        this.#credit(producerId, producerEpoch, process);
+        this.#attribute(producerId, producerEpoch, process);
         return;
       }
       case 'frame.exchanged':
-        this.#takeFrame(event.data);
+        this.#onFrame(event.data);
         return;
       case 'txn.stateChanged':
-        this.#name(event.data.producerId, event.data.transactionalId);
+        this.#setTransactionalId(event.data.producerId, event.data.transactionalId);
         return;
       case 'log.appended':
-        this.#takeAppend(event.data);
+        this.#onAppend(event.data);
         return;
       case 'topic.deleted':
-        this.#forgetTopic(event.data.topic);
+        this.#removeTopic(event.data.topic);
         return;
       default:
         return;
     }
   }
 
-  #takeFrame(frame: LabEvent<'frame.exchanged'>['data']): void {
+  #onFrame(frame: LabEvent<'frame.exchanged'>['data']): void {
     const { clientId, api, errorCode, partitionErrors, transactionalId, producerId } = frame;
-    const process = this.#processOf(clientId);
+    const process = this.#findProcessId(clientId);
     if (clientId === null || process === null) return;
-    this.#lastFrames.set(frameKey(clientId, api), frame.frame);
+    this.#lastFrames.set(toFrameKey(clientId, api), frame.frame);
     for (const code of new Set([errorCode, ...partitionErrors.map((error) => error.errorCode)])) {
-      this.#lastFrames.set(frameKey(clientId, api, code), frame.frame);
-      this.#lastFrames.set(frameKey(clientId, ANY_API, code), frame.frame);
+      this.#lastFrames.set(toFrameKey(clientId, api, code), frame.frame);
+      this.#lastFrames.set(toFrameKey(clientId, ANY_API, code), frame.frame);
     }
     if (producerId < 0) return;
-    this.#credit(producerId, frame.producerEpoch, process);
-    if (transactionalId !== null) this.#name(producerId, transactionalId);
+    this.#attribute(producerId, frame.producerEpoch, process);
+    if (transactionalId !== null) this.#setTransactionalId(producerId, transactionalId);
   }
 
-  #name(producerId: number, transactionalId: string): void {
+  #setTransactionalId(producerId: number, transactionalId: string): void {
     if (producerId < 0) return;
-    const producer = this.#producer(producerId);
+    const producer = this.#getOrCreateProducer(producerId);
     if (producer.transactionalId === transactionalId) return;
     producer.transactionalId = transactionalId;
     this.#revision++;
   }
 
-  #takeAppend(append: LabEvent<'log.appended'>['data']): void {
+  #onAppend(append: LabEvent<'log.appended'>['data']): void {
     const { topic, partition, baseOffset: offset, marker: type, producerId, producerEpoch } = append;
-    // Offsets in a transaction put a marker on __consumer_offsets too; people look at data.
+    // Transactional offset commits also put a marker in __consumer_offsets, but only data partitions are shown.
     if (topic.startsWith('__') || !append.isTransactional) return;
-    const producer = this.#producer(producerId);
-    const { unended, endings } = producer;
-    const place = partitionName({ topic, partition });
+    const producer = this.#getOrCreateProducer(producerId);
+    const { openPartitions, lastMarkers } = producer;
+    const partitionKey = partitionName({ topic, partition });
     if (type === '') {
-      if (unended.size === 0) producer.transaction++;
-      unended.set(place, producerEpoch);
+      if (openPartitions.size === 0) producer.transaction++;
+      openPartitions.set(partitionKey, producerEpoch);
       return;
     }
-    const process = producer.processes.get(unended.get(place) ?? NONE);
-    unended.delete(place);
+    const process = producer.processes.get(openPartitions.get(partitionKey) ?? NONE);
+    openPartitions.delete(partitionKey);
     if (process === undefined) return;
     const { transaction } = producer;
-    const known = endings.get(process);
+    const existing = lastMarkers.get(process);
     const marker: EndMarker = {
       type,
       cause: this.markerCauses.find(append, offset),
@@ -148,48 +150,49 @@ export class ProducerHistory {
       partition,
       offset,
     };
-    // Of the markers that end one transaction, the first partition's stands for all.
-    if (known?.transaction !== transaction || comparePartitions(marker, known.marker) < 0) {
-      endings.set(process, { transaction, marker });
+    // The marker in the partition that sorts first represents the transaction.
+    if (existing?.transaction !== transaction || comparePartitions(marker, existing.marker) < 0) {
+      lastMarkers.set(process, { transaction, marker });
     }
   }
 
-  #forgetTopic(topic: string): void {
-    for (const { unended, endings } of this.#producers.values()) {
-      for (const place of unended.keys()) {
-        if (parsePartitionName(place)?.topic === topic) unended.delete(place);
+  #removeTopic(topic: string): void {
+    for (const { openPartitions, lastMarkers } of this.#producers.values()) {
+      for (const partitionKey of openPartitions.keys()) {
+        if (parsePartitionName(partitionKey)?.topic === topic) openPartitions.delete(partitionKey);
       }
-      for (const [process, { marker }] of endings) if (marker.topic === topic) endings.delete(process);
+      for (const [process, { marker }] of lastMarkers)
+        if (marker.topic === topic) lastMarkers.delete(process);
     }
   }
 
-  /** The first process that is seen with an epoch has it: a zombie that still uses it later is the same process. */
-  #credit(producerId: number, epoch: number, process: string): void {
+  /** Attributes an epoch to the first process seen using it. A zombie that uses it later is that same process. */
+  #attribute(producerId: number, epoch: number, process: string): void {
     if (producerId < 0 || epoch < 0) return;
-    const { processes } = this.#producer(producerId);
+    const { processes } = this.#getOrCreateProducer(producerId);
     if (processes.has(epoch)) return;
     processes.set(epoch, process);
     this.#revision++;
   }
 
-  #producer(producerId: number): KnownProducer {
-    let known = this.#producers.get(producerId);
-    if (known === undefined) {
-      known = {
+  #getOrCreateProducer(producerId: number): KnownProducer {
+    let existing = this.#producers.get(producerId);
+    if (existing === undefined) {
+      existing = {
         transactionalId: null,
         processes: new Map(),
         transaction: 0,
-        unended: new Map(),
-        endings: new Map(),
+        openPartitions: new Map(),
+        lastMarkers: new Map(),
       };
-      this.#producers.set(producerId, known);
+      this.#producers.set(producerId, existing);
       const [oldest] = this.#producers.keys();
       if (this.#producers.size > PRODUCERS_MAX && oldest !== undefined) this.#producers.delete(oldest);
     }
-    return known;
+    return existing;
   }
 }
 
-function frameKey(clientId: string, api: string, errorCode?: number): string {
+function toFrameKey(clientId: string, api: string, errorCode?: number): string {
   return `${clientId}\0${api}\0${errorCode ?? ''}`;
 }

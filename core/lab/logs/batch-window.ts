@@ -8,211 +8,226 @@ import {
   findAbortEntry,
   type TrackedBatch,
   TransactionTracker,
-} from '#core/inspect/browse/transaction-tracker.ts';
+} from '#core/inspect/pages/transaction-tracker.ts';
 import {
-  legacyRecordViews,
-  type RecordReading,
-  recordViews,
-  rowsOfBatch,
+  countBatchRows,
+  type RecordViewOptions,
+  readLegacyRecordViews,
+  readRecordViews,
 } from '#core/inspect/record-views.ts';
-import { BatchHead } from '#core/inspect/scan/batch-head.ts';
-import type { BatchView } from '#core/lab-api/views.ts';
+import { MutableBatchHeader } from '#core/inspect/scan/mutable-batch-header.ts';
+import type { BatchView } from '#core/lab-api/views/lab-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
-import { isOldFormat, lastOffsetOf } from '#core/log/stored-batch.ts';
+import { getLastOffset, isLegacyFormat } from '#core/log/segment/stored-batch.ts';
 import { readMarker } from '#core/protocol/records/control-record.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';
-import { type Place, PlaceWalker } from './locate.ts';
+import { type BatchFilePosition, BatchPositionTracker } from './batch-position-tracker.ts';
 
 /** Limits for reading before and after the range to find the bounds of its transactions. */
 const LOOK_AROUND_OFFSETS = 2_000;
 const LOOK_AROUND_BYTES = 8 * 1024 * 1024;
-/** Small batches are many. */
+/** Limits the work when batches are small. */
 const LOOK_AROUND_BATCHES = 4_000;
-/** Downwards, something is answered after so many times the offsets asked for, if it is less: a batch has many. */
-const STRETCH_MAX = { records: 64, batches: 4096 } as const;
+/** A backward read returns a partial result after scanning `recordsMax` times this many offsets. */
+const BACKWARD_SCAN_FACTOR = { records: 64, batches: 4096 } as const;
 
-export interface WindowRequest {
-  /** First offset shown; the batch that holds it is shown whole. */
+export interface BatchRangeRequest {
+  /** First offset, inclusive. The result starts with the batch that contains it. */
   readonly fromOffset: number;
-  /** The stretch ends behind the batch with the so-manieth record; markers count as one. Unlimited when left out. */
+  /**
+   * The range ends with the batch that reaches this record count. A marker counts as one record. Unlimited if omitted.
+   */
   readonly recordsMax?: number;
-  /** Last offset shown, likewise; to the log end when left out. */
+  /** Last offset, inclusive. Defaults to the end of the log. */
   readonly untilOffset?: number;
-  /** `batches`: `recordsMax` counts them, and their records are left out. `records` when left out. */
+  /** The unit of `recordsMax`; defaults to `records`. With `batches`, the records are not decoded. */
   readonly unit?: 'records' | 'batches' | undefined;
 }
 
-/** A stretch that ends at `fromOffset`. */
-export interface WindowBefore {
+/** A request to read backwards from `fromOffset`. */
+export interface BackwardRangeRequest {
   readonly fromOffset: number;
   readonly recordsMax: number;
   readonly unit?: 'records' | 'batches' | undefined;
 }
 
 /** A batch within the requested range. */
-interface Shown {
+interface SelectedBatch {
   readonly batch: RecordBatch;
   readonly view: TrackedBatch;
 }
 
 /** The log to read, and the callback that yields to the event loop. */
-export interface WindowSource {
+export interface BatchRangeSource {
   readonly log: PartitionLog;
   readonly history: ProducerHistory;
-  readonly breathe: RecordReading['breathe'];
+  readonly yieldIfDue: RecordViewOptions['yieldIfDue'];
 }
 
-/** What is shown of large batches. */
-interface Stretch {
+/** A request with its defaults applied. Also selects the records to show from large batches. */
+interface ReadRange {
   readonly fromOffset: number;
   readonly untilOffset: number;
   readonly recordsMax: number;
   readonly isDown: boolean;
-  readonly unit: WindowRequest['unit'];
+  readonly unit: BatchRangeRequest['unit'];
 }
 
-export async function readWindow(
-  source: WindowSource,
-  request: WindowRequest,
+/** Returns the batches of an offset range in ascending order. */
+export async function readBatchWindow(
+  source: BatchRangeSource,
+  request: BatchRangeRequest,
 ): Promise<readonly BatchView[]> {
   const { fromOffset, untilOffset = Infinity, recordsMax = Infinity, unit } = request;
-  const stretch = { fromOffset, untilOffset, recordsMax, isDown: false, unit };
-  return viewsOf(source, await walk(source, stretch), stretch);
+  const range = { fromOffset, untilOffset, recordsMax, isDown: false, unit };
+  return toBatchViews(source, await scanRange(source, range), range);
 }
 
-/** The newest batches up to an offset that hold `recordsMax`, newest first; empty when nothing is there. */
-export async function readWindowBefore(
-  source: WindowSource,
-  { fromOffset: untilOffset, recordsMax, unit }: WindowBefore,
+/** Returns the latest batches up to an offset that together hold `recordsMax` records, newest first. */
+export async function readBatchWindowBefore(
+  source: BatchRangeSource,
+  { fromOffset: untilOffset, recordsMax, unit }: BackwardRangeRequest,
 ): Promise<readonly BatchView[]> {
   const { log } = source;
-  const stretch = { fromOffset: 0, untilOffset, recordsMax, isDown: true, unit };
-  // Where records were removed, and where batches are counted, more offsets have to be gone through.
+  const range = { fromOffset: 0, untilOffset, recordsMax, isDown: true, unit };
+  // Widen the range until it holds enough. Offset gaps, or counting by batch, require more offsets than `recordsMax`.
   for (let offsets = recordsMax; ; offsets *= 4) {
     const start = Math.max(log.logStartOffset, untilOffset - offsets + 1);
-    const shown = newest(
-      await walk(source, { ...stretch, fromOffset: start, recordsMax: Infinity }),
-      stretch,
+    const shown = takeNewest(
+      await scanRange(source, { ...range, fromOffset: start, recordsMax: Infinity }),
+      range,
     );
     const isEnough =
       shown.size >= recordsMax ||
       start === log.logStartOffset ||
-      (shown.size > 0 && offsets >= recordsMax * STRETCH_MAX[unit ?? 'records']);
-    if (isEnough) return viewsOf(source, shown.batches, stretch);
+      (shown.size > 0 && offsets >= recordsMax * BACKWARD_SCAN_FACTOR[unit ?? 'records']);
+    if (isEnough) return toBatchViews(source, shown.batches, range);
   }
 }
 
-function sizeOf(batch: BatchView, stretch: Stretch): number {
-  return stretch.unit === 'batches' ? 1 : rowsOfBatch(batch, stretch);
+function countRows(batch: BatchView, range: ReadRange): number {
+  return range.unit === 'batches' ? 1 : countBatchRows(batch, range);
 }
 
-function newest(
-  walked: readonly Shown[],
-  stretch: Stretch,
-): { readonly batches: readonly Shown[]; readonly size: number } {
-  const batches: Shown[] = [];
+function takeNewest(
+  scanned: readonly SelectedBatch[],
+  range: ReadRange,
+): { readonly batches: readonly SelectedBatch[]; readonly size: number } {
+  const batches: SelectedBatch[] = [];
   let size = 0;
-  for (const one of walked.toReversed()) {
-    if (size >= stretch.recordsMax) break;
-    batches.push(one);
-    size += sizeOf(one.view, stretch);
+  for (const entry of scanned.toReversed()) {
+    if (size >= range.recordsMax) break;
+    batches.push(entry);
+    size += countRows(entry.view, range);
   }
   return { batches, size };
 }
 
-async function viewsOf(
-  { log, history, breathe }: WindowSource,
-  shown: readonly Shown[],
-  stretch: Stretch,
+async function toBatchViews(
+  { log, history, yieldIfDue }: BatchRangeSource,
+  shown: readonly SelectedBatch[],
+  range: ReadRange,
 ): Promise<readonly BatchView[]> {
   const { topic } = log.topicPartition;
   const views: BatchView[] = [];
   let size = 0;
   for (const { batch, view } of shown) {
-    const recordsMax = Math.max(1, stretch.recordsMax - size);
-    const asked = { ...stretch, recordsMax };
-    if (stretch.unit !== 'batches') {
-      if (isOldFormat(batch))
-        Object.assign(view, legacyRecordViews(new LegacyMessage(batch.bytes, batch.start), asked, topic));
-      else if (!batch.isControl) Object.assign(view, await recordViews(batch, asked, { topic, breathe }));
+    const recordsMax = Math.max(1, range.recordsMax - size);
+    const recordRange = { ...range, recordsMax };
+    if (range.unit !== 'batches') {
+      if (isLegacyFormat(batch))
+        Object.assign(
+          view,
+          readLegacyRecordViews(new LegacyMessage(batch.bytes, batch.start), recordRange, topic),
+        );
+      else if (!batch.isControl)
+        Object.assign(view, await readRecordViews(batch, recordRange, { topic, yieldIfDue }));
     }
     views.push(addHistory(view, log.topicPartition, history));
-    size += Math.min(recordsMax, sizeOf(view, stretch));
-    const pause = breathe();
+    size += Math.min(recordsMax, countRows(view, range));
+    const pause = yieldIfDue();
     if (pause !== undefined) await pause;
   }
   return views;
 }
 
 /** Collects the batches of a range. After each yield it seeks again, because segments may have been deleted or replaced. */
-async function walk({ log, breathe }: WindowSource, stretch: Stretch): Promise<readonly Shown[]> {
-  let next: number | null = Math.max(log.firstSegmentOffset, stretch.fromOffset - LOOK_AROUND_OFFSETS);
+async function scanRange(
+  { log, yieldIfDue }: BatchRangeSource,
+  range: ReadRange,
+): Promise<readonly SelectedBatch[]> {
+  let next: number | null = Math.max(log.firstSegmentOffset, range.fromOffset - LOOK_AROUND_OFFSETS);
   const tracker = new TransactionTracker(next === log.firstSegmentOffset);
-  const walking = new Walk(
-    { ...stretch, fromOffset: Math.max(stretch.fromOffset, log.logStartOffset) },
+  const scan = new RangeScan(
+    { ...range, fromOffset: Math.max(range.fromOffset, log.logStartOffset) },
     tracker,
   );
   while (next !== null) {
-    const place = log.locate(next);
-    if (place === undefined) break;
-    const walker = new PlaceWalker(log, place);
+    const location = log.locate(next);
+    if (location === undefined) break;
+    const positions = new BatchPositionTracker(log, location);
     let pause: Promise<void> | undefined;
     const from: number = next;
     next = null;
     for (const batch of log.batchesFrom(from)) {
-      if (!walking.take(batch, walker.next(batch))) break;
-      pause = breathe();
+      if (!scan.add(batch, positions.next(batch))) break;
+      pause = yieldIfDue();
       if (pause === undefined) continue;
-      next = lastOffsetOf(batch) + 1;
+      next = getLastOffset(batch) + 1;
       break;
     }
     if (pause !== undefined) await pause;
   }
-  completeStatuses(log, tracker, walking.shown);
-  return walking.shown;
+  completeStatuses(log, tracker, scan.shown);
+  return scan.shown;
 }
 
 /** The state of one pass over a range. */
-class Walk {
-  readonly shown: Shown[] = [];
+class RangeScan {
+  readonly shown: SelectedBatch[] = [];
   readonly #tracker: TransactionTracker;
-  readonly #head = new BatchHead();
-  readonly #stretch: Stretch;
+  readonly #head = new MutableBatchHeader();
+  readonly #range: ReadRange;
   #size = 0;
-  #bytesBehind = 0;
-  #batchesBehind = 0;
+  #bytesAfterRange = 0;
+  #batchesAfterRange = 0;
 
-  constructor(stretch: Stretch, tracker: TransactionTracker) {
+  constructor(range: ReadRange, tracker: TransactionTracker) {
     this.#tracker = tracker;
-    this.#stretch = stretch;
+    this.#range = range;
   }
 
   /** Adds the next batch. Returns false when no further batch is needed. */
-  take(batch: RecordBatch, place: Place): boolean {
-    const { fromOffset, recordsMax, untilOffset } = this.#stretch;
+  add(batch: RecordBatch, location: BatchFilePosition): boolean {
+    const { fromOffset, recordsMax, untilOffset } = this.#range;
     const head = this.#head;
-    if (isOldFormat(batch)) head.readLegacy(batch.bytes, batch.start, place.position);
-    else head.readCurrent(batch.bytes, batch.start, place.position);
+    if (isLegacyFormat(batch)) head.readLegacy(batch.bytes, batch.start, location.position);
+    else head.readCurrent(batch.bytes, batch.start, location.position);
     const isFull = this.#size >= recordsMax || head.baseOffset > untilOffset;
     if (isFull) {
-      this.#bytesBehind += batch.size;
-      const isFar = this.#bytesBehind > LOOK_AROUND_BYTES || ++this.#batchesBehind > LOOK_AROUND_BATCHES;
+      this.#bytesAfterRange += batch.size;
+      const isFar =
+        this.#bytesAfterRange > LOOK_AROUND_BYTES || ++this.#batchesAfterRange > LOOK_AROUND_BATCHES;
       if (isFar || !this.#tracker.hasUndecided) return false;
     }
     const marker = head.isControl ? readMarker(batch) : undefined;
     const isShown = !isFull && head.lastOffset >= fromOffset;
-    const view = this.#tracker.add(head, { marker, segment: place.segment, isShown });
+    const view = this.#tracker.add(head, { marker, segment: location.segment, isShown });
     if (!isShown) return true;
     this.shown.push({ batch, view });
-    this.#size += sizeOf(view, this.#stretch);
+    this.#size += countRows(view, this.#range);
     return true;
   }
 }
 
 /** Decides the batches whose marker was not read, and flags aborts that the transaction index lacks. */
-function completeStatuses(log: PartitionLog, tracker: TransactionTracker, shown: readonly Shown[]): void {
+function completeStatuses(
+  log: PartitionLog,
+  tracker: TransactionTracker,
+  shown: readonly SelectedBatch[],
+): void {
   const candidates = shown
     .map(({ view }) => view)
     .filter(({ verdict }) => verdict === 'open' || verdict === 'aborted');
@@ -237,7 +252,7 @@ function addHistory(view: BatchView, partition: TopicPartition, history: Produce
   return {
     ...view,
     marker: marker && { ...marker, cause: history.markerCauses.find(partition, baseOffset) },
-    process: history.processOf(producerId, producerEpoch),
-    transactionalId: history.transactionalIdOf(producerId),
+    process: history.findProcessId(producerId, producerEpoch),
+    transactionalId: history.findTransactionalId(producerId),
   };
 }

@@ -1,6 +1,6 @@
 import { partitionName } from '#core/base/topic-partition.ts';
-import type { RejectedWriteDetails, RejectedWriteView } from '#core/lab-api/views.ts';
-import type { EventBus, LabEvent } from '#core/observe/event-bus.ts';
+import type { EventBus, LabEvent } from '#core/events/event-bus.ts';
+import type { RejectedWriteDetails, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 
 const WRITES_PER_PARTITION_MAX = 50;

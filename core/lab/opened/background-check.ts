@@ -1,32 +1,39 @@
-/**
- * Reads every batch of what was opened without being asked, one partition after the other, where long scans run. What has changed
- * is read again from the first changed segment on, and seldom: a live broker changes its files all the time.
- */
 import type { Cancel, Clock } from '#core/base/clock.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import type { ListedPartition, Listing } from '#core/inspect/browse/listing.ts';
+import type { ListedPartition, PathListing } from '#core/inspect/pages/listing.ts';
 import { ScanCancelled } from '#core/inspect/scan/scan-control.ts';
 import type { RunningScan, ScanProgress, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
-import type { CensusView, CheckView, DamageView, KnownHolesView } from '#core/lab-api/opened-views.ts';
-import { type FileTimes, fileTimesOf, firstChanged } from './file-times.ts';
+import type {
+  CorruptionView,
+  IntegrityCheckView,
+  KnownGapsView,
+  OffsetSummaryView,
+} from '#core/lab-api/views/log-source-views.ts';
+import {
+  computeSegmentSignatures,
+  findFirstChangedSegment,
+  type SegmentSignatures,
+} from './segment-signatures.ts';
 
-/** More than this is not read unasked: half a minute of a fast disk, minutes of a slow one. */
+/**
+ * Larger sources are not checked automatically. This size takes about 30 s on a fast disk and minutes on a slow one.
+ */
 const CHECK_BYTES_MAX = 4 * 1024 ** 3;
-/** What was opened is drawn first, for which the window needs the processor. */
-const BEGIN_AFTER_MS = 300;
-/** What has changed is read again in at most a twentieth of the time. */
-const AGAIN_SHARE = 20;
-const AGAIN_MIN_MS = 2_000;
-/** Holes that are kept, of all partitions together: beyond that a census that is asked for tells of them. */
-const HOLES_MAX = 100_000;
+/** Leaves the CPU to the window while it first renders the source. */
+const START_DELAY_MS = 300;
+/** Limits rechecks to about 1/20 of the elapsed time. */
+const RECHECK_DELAY_FACTOR = 20;
+const RECHECK_DELAY_MIN_MS = 2_000;
+/** Offset gaps retained across all partitions. Further gaps are only available from an explicit offset summary. */
+const GAPS_MAX = 100_000;
 
-/** What a check found, and what the files looked like then. */
-interface Verdict {
-  readonly times: FileTimes;
-  readonly damages: readonly DamageView[];
-  /** Null when only its end was read again, or when there are too many to keep. */
-  readonly holes: KnownHolesView | null;
-  /** It could not be read. */
+/** The result of checking a partition, with the state of its files at that time. */
+interface PartitionCheckResult {
+  readonly times: SegmentSignatures;
+  readonly damages: readonly CorruptionView[];
+  /** Null after a partial recheck, or if there are too many gaps to retain. */
+  readonly holes: KnownGapsView | null;
+  /** True if the partition could not be read. */
   readonly hasFailed: boolean;
 }
 
@@ -34,115 +41,129 @@ export interface BackgroundCheckOptions {
   readonly clock: Clock;
   readonly scans: ScanWorker;
   readonly onProgress: (progress: ScanProgress) => void;
-  /** A partition was checked. */
+  /** Called after each partition is checked. */
   readonly onChange: () => void;
 }
 
+/**
+ * Verifies every batch of an opened log source on the scan worker, one partition at a time. A changed partition is
+ * rechecked from its first changed segment. Rechecks are throttled, because a running broker changes its files
+ * constantly.
+ */
 export class BackgroundCheck {
   readonly #options: BackgroundCheckOptions;
-  readonly #verdicts = new Map<string, Verdict>();
-  /** What lies there now, by name. */
+  readonly #results = new Map<string, PartitionCheckResult>();
+  /** The partitions of the current listing, by name. */
   #partitions: ReadonlyMap<string, ListedPartition> = new Map();
-  /** Those of them that were never read, in order. */
+  /** The partitions that have never been checked, in listing order. */
   readonly #unread = new Map<string, ListedPartition>();
-  #listing: Listing;
-  #running: RunningScan<CensusView> | undefined;
+  #listing: PathListing;
+  #running: RunningScan<OffsetSummaryView> | undefined;
   #isLooping = false;
-  /** Whoever the loop gave way to is done before the loop has ended. */
-  #isDue = false;
+  /** True if the check was resumed before the cancelled loop had exited. */
+  #needsRestart = false;
   #isClosed = false;
-  /** Censuses that were asked for: the check waits for them. */
-  #givesWayTo = 0;
+  /** Number of explicit offset summaries in progress. The check is suspended while this is positive. */
+  #suspendCount = 0;
   #preferred: string | undefined;
   #doneBytes = 0;
   #scanBytes = 0;
-  #againAtMs = 0;
-  #again: Cancel | undefined;
+  #recheckAtMs = 0;
+  #cancelRecheck: Cancel | undefined;
   #hasBegun = false;
-  #beginning: Cancel | undefined;
+  #cancelStart: Cancel | undefined;
 
-  constructor(options: BackgroundCheckOptions, listing: Listing) {
+  constructor(options: BackgroundCheckOptions, listing: PathListing) {
     this.#options = options;
     this.#listing = listing;
-    this.#take(listing);
+    this.#applyListing(listing);
   }
 
-  /** Checks what lies there now, as far as that is not known. */
-  look(listing: Listing): void {
-    this.#take(listing);
+  /** Applies a listing and schedules a check of its new and changed partitions. */
+  update(listing: PathListing): void {
+    this.#applyListing(listing);
     if (this.#hasBegun) {
       void this.#run();
       return;
     }
-    this.#beginning ??= this.#options.clock.schedule(BEGIN_AFTER_MS, () => {
+    this.#cancelStart ??= this.#options.clock.schedule(START_DELAY_MS, () => {
       this.#hasBegun = true;
       void this.#run();
     });
   }
 
-  #take(listing: Listing): void {
+  #applyListing(listing: PathListing): void {
     this.#listing = listing;
     this.#partitions = new Map(listing.partitions.map((listed) => [partitionName(listed.files), listed]));
-    for (const name of this.#verdicts.keys()) if (!this.#partitions.has(name)) this.#verdicts.delete(name);
+    for (const name of this.#results.keys()) if (!this.#partitions.has(name)) this.#results.delete(name);
     this.#unread.clear();
     for (const [name, listed] of this.#partitions) {
-      // Where nothing can be read, the listing says why.
+      // The listing itself reports why a partition is unreadable.
       const isReadable = listed.files.segments.length > 0;
-      if (isReadable && !this.#verdicts.has(name)) this.#unread.set(name, listed);
+      if (isReadable && !this.#results.has(name)) this.#unread.set(name, listed);
     }
   }
 
-  /** Someone looks at this partition: it is the next one. */
-  prefer(place: TopicPartition): void {
-    this.#preferred = partitionName(place);
+  /** Moves a partition that the user is viewing to the front of the queue. */
+  prioritize(topicPartition: TopicPartition): void {
+    this.#preferred = partitionName(topicPartition);
   }
 
-  view(): CheckView {
-    const left = [...this.#unread.values()].reduce((sum, listed) => sum + sizeOf(listed), 0);
+  view(): IntegrityCheckView {
+    const remainingBytes = [...this.#unread.values()].reduce(
+      (sum, listed) => sum + sumSegmentSizes(listed),
+      0,
+    );
     return {
       state: this.#state(),
       doneBytes: this.#doneBytes + this.#scanBytes,
-      totalBytes: this.#doneBytes + left,
+      totalBytes: this.#doneBytes + remainingBytes,
     };
   }
 
-  #state(): CheckView['state'] {
+  #state(): IntegrityCheckView['state'] {
     if (this.#unread.size > 0) return this.#isTooLarge ? 'too-large' : 'running';
-    for (const { hasFailed } of this.#verdicts.values()) if (hasFailed) return 'failed';
+    for (const { hasFailed } of this.#results.values()) if (hasFailed) return 'failed';
     return 'done';
   }
 
-  /** Whether all batches of a partition were read, and its damage; `atEnds` is what a look at its ends found. */
-  of(
+  /**
+   * Returns whether a partition has been fully checked, and its corruptions. `quickFindings`, from reading only the
+   * ends of the log, covers the unchecked segments.
+   */
+  getResult(
     listed: ListedPartition,
-    atEnds: readonly DamageView[],
-  ): { readonly isChecked: boolean; readonly damages: readonly DamageView[] } {
-    const verdict = this.#verdicts.get(partitionName(listed.files));
-    if (verdict === undefined || verdict.hasFailed) return { isChecked: false, damages: atEnds };
-    const from = firstChanged(verdict.times, listed);
-    if (from === undefined) return { isChecked: true, damages: verdict.damages };
-    const kept = verdict.damages.filter((damage) => isBefore(damage, from));
-    const fresh = atEnds.filter((damage) => !isBefore(damage, from));
+    quickFindings: readonly CorruptionView[],
+  ): { readonly isChecked: boolean; readonly damages: readonly CorruptionView[] } {
+    const result = this.#results.get(partitionName(listed.files));
+    if (result === undefined || result.hasFailed) return { isChecked: false, damages: quickFindings };
+    const from = findFirstChangedSegment(result.times, listed);
+    if (from === undefined) return { isChecked: true, damages: result.damages };
+    const kept = result.damages.filter((corruption) => isBefore(corruption, from));
+    const fresh = quickFindings.filter((corruption) => !isBefore(corruption, from));
     return { isChecked: !this.#isTooLarge, damages: [...kept, ...fresh] };
   }
 
-  /** Offsets of a partition that nobody receives; null unless all its batches were read as they are now. */
-  holesOf(listed: ListedPartition): KnownHolesView | null {
-    const verdict = this.#verdicts.get(partitionName(listed.files));
-    if (verdict === undefined || firstChanged(verdict.times, listed) !== undefined) return null;
-    return verdict.holes;
+  /** Returns a partition's offset gaps, or null unless a full check of its current files recorded them. */
+  findGaps(listed: ListedPartition): KnownGapsView | null {
+    const result = this.#results.get(partitionName(listed.files));
+    if (result === undefined || findFirstChangedSegment(result.times, listed) !== undefined) return null;
+    return result.holes;
   }
 
-  /** A census was asked for: the check waits until it is over, and learns from what it found. */
-  giveWay(): { readonly learn: (census: CensusView) => void; readonly goOn: () => void } {
+  /**
+   * Suspends the check for an explicit offset summary. The returned callbacks store that summary's results and resume
+   * the check.
+   */
+  suspend(): { readonly recordSummary: (summary: OffsetSummaryView) => void; readonly resume: () => void } {
     const partitions = this.#partitions;
-    this.#givesWayTo++;
+    this.#suspendCount++;
     this.#running?.cancel();
     return {
-      learn: (census) => this.#learn(census, partitions),
-      goOn: () => {
-        this.#givesWayTo--;
-        this.#isDue = this.#isLooping;
+      recordSummary: (summary) => this.#recordSummary(summary, partitions),
+      resume: () => {
+        this.#suspendCount--;
+        this.#needsRestart = this.#isLooping;
         void this.#run();
       },
     };
@@ -150,33 +171,33 @@ export class BackgroundCheck {
 
   close(): void {
     this.#isClosed = true;
-    this.#beginning?.();
-    this.#again?.();
+    this.#cancelStart?.();
+    this.#cancelRecheck?.();
     this.#running?.cancel();
   }
 
-  #learn({ partitions }: CensusView, listed: ReadonlyMap<string, ListedPartition>): void {
-    for (const { damages, holes, holesLeftOut, ...place } of partitions) {
-      const name = partitionName(place);
-      const one = listed.get(name);
-      if (one === undefined) continue;
+  #recordSummary({ partitions }: OffsetSummaryView, listed: ReadonlyMap<string, ListedPartition>): void {
+    for (const { damages, holes, holesLeftOut, ...topicPartition } of partitions) {
+      const name = partitionName(topicPartition);
+      const listedPartition = listed.get(name);
+      if (listedPartition === undefined) continue;
       const found = { damages, holes: { holes, holesLeftOut }, hasFailed: false };
-      this.#settle(name, { ...found, times: fileTimesOf(one) });
+      this.#storeResult(name, { ...found, times: computeSegmentSignatures(listedPartition) });
     }
   }
 
-  #settle(name: string, verdict: Verdict): void {
-    // It may have been deleted meanwhile.
+  #storeResult(name: string, result: PartitionCheckResult): void {
+    // The partition may have been deleted during the check.
     if (!this.#partitions.has(name)) return;
-    this.#verdicts.delete(name);
-    this.#verdicts.set(name, this.#hasRoomFor(verdict.holes) ? verdict : { ...verdict, holes: null });
+    this.#results.delete(name);
+    this.#results.set(name, this.#hasRoomFor(result.holes) ? result : { ...result, holes: null });
     this.#unread.delete(name);
   }
 
-  #hasRoomFor(known: KnownHolesView | null): boolean {
+  #hasRoomFor(known: KnownGapsView | null): boolean {
     let count = known?.holes.length ?? 0;
-    for (const { holes } of this.#verdicts.values()) count += holes?.holes.length ?? 0;
-    return count <= HOLES_MAX;
+    for (const { holes } of this.#results.values()) count += holes?.holes.length ?? 0;
+    return count <= GAPS_MAX;
   }
 
   get #isTooLarge(): boolean {
@@ -188,18 +209,18 @@ export class BackgroundCheck {
     if (preferred !== undefined) return preferred;
     for (const listed of this.#unread.values()) return listed;
     const { clock } = this.#options;
-    const changed = this.#listing.partitions.find((listed) => this.#fromOf(listed) !== undefined);
-    const waitMs = this.#againAtMs - clock.monotonicMs();
+    const changed = this.#listing.partitions.find((listed) => this.#findStartSegment(listed) !== undefined);
+    const waitMs = this.#recheckAtMs - clock.monotonicMs();
     if (changed === undefined || waitMs <= 0) return changed;
-    this.#again?.();
-    this.#again = clock.schedule(waitMs, () => void this.#run());
+    this.#cancelRecheck?.();
+    this.#cancelRecheck = clock.schedule(waitMs, () => void this.#run());
     return undefined;
   }
 
-  /** The segment from which it has to be read; undefined when nothing has changed since. */
-  #fromOf(listed: ListedPartition): number | undefined {
-    const verdict = this.#verdicts.get(partitionName(listed.files));
-    if (verdict !== undefined) return firstChanged(verdict.times, listed);
+  /** Returns the base offset of the first segment to check, or undefined if there is nothing to check. */
+  #findStartSegment(listed: ListedPartition): number | undefined {
+    const result = this.#results.get(partitionName(listed.files));
+    if (result !== undefined) return findFirstChangedSegment(result.times, listed);
     return listed.files.segments.length > 0 ? 0 : undefined;
   }
 
@@ -207,31 +228,31 @@ export class BackgroundCheck {
     if (this.#isLooping) return;
     this.#isLooping = true;
     try {
-      while (!this.#isClosed && this.#givesWayTo === 0 && !this.#isTooLarge) {
+      while (!this.#isClosed && this.#suspendCount === 0 && !this.#isTooLarge) {
         const listed = this.#next();
         if (listed === undefined) break;
         await this.#check(listed);
       }
     } catch (error) {
-      // Whoever cancelled it lets it go on, or has closed it.
+      // Cancelled by `close`, or by `suspend`, whose caller resumes the check.
       if (!(error instanceof ScanCancelled)) throw error;
     } finally {
       this.#isLooping = false;
       this.#running = undefined;
       this.#scanBytes = 0;
     }
-    if (!this.#isDue) return;
-    this.#isDue = false;
+    if (!this.#needsRestart) return;
+    this.#needsRestart = false;
     await this.#run();
   }
 
   async #check(listed: ListedPartition): Promise<void> {
     const { clock, onChange } = this.#options;
     const name = partitionName(listed.files);
-    const known = this.#verdicts.get(name);
-    const fromSegment = this.#fromOf(listed) ?? 0;
+    const known = this.#results.get(name);
+    const fromSegment = this.#findStartSegment(listed) ?? 0;
     const startMs = clock.monotonicMs();
-    // What is read again, is read quietly.
+    // Rechecks do not report progress.
     this.#running = this.#scan(listed, { fromSegment, isQuiet: known !== undefined });
     const found = await this.#running.result.then(
       ({ partitions: [partition] }) => {
@@ -243,13 +264,17 @@ export class BackgroundCheck {
         return { damages: [], holes: null, hasFailed: true };
       },
     );
-    const kept = known?.damages.filter((damage) => isBefore(damage, fromSegment)) ?? [];
-    this.#settle(name, { ...found, times: fileTimesOf(listed), damages: [...kept, ...found.damages] });
+    const kept = known?.damages.filter((corruption) => isBefore(corruption, fromSegment)) ?? [];
+    this.#storeResult(name, {
+      ...found,
+      times: computeSegmentSignatures(listed),
+      damages: [...kept, ...found.damages],
+    });
     this.#scanBytes = 0;
-    if (known === undefined) this.#doneBytes += sizeOf(listed);
+    if (known === undefined) this.#doneBytes += sumSegmentSizes(listed);
     else {
       const nowMs = clock.monotonicMs();
-      this.#againAtMs = nowMs + Math.max(AGAIN_MIN_MS, (nowMs - startMs) * AGAIN_SHARE);
+      this.#recheckAtMs = nowMs + Math.max(RECHECK_DELAY_MIN_MS, (nowMs - startMs) * RECHECK_DELAY_FACTOR);
     }
     onChange();
   }
@@ -257,11 +282,11 @@ export class BackgroundCheck {
   #scan(
     { files }: ListedPartition,
     { fromSegment, isQuiet }: { readonly fromSegment: number; readonly isQuiet: boolean },
-  ): RunningScan<CensusView> {
+  ): RunningScan<OffsetSummaryView> {
     const { scans, onProgress } = this.#options;
     const path = this.#listing.kind === 'file' ? this.#listing.path : files.directory;
     const options = { path, topic: null, partition: 0, depth: 'records', fromSegment } as const;
-    return scans.census(options, ({ doneBytes }) => {
+    return scans.startSummary(options, ({ doneBytes }) => {
       if (isQuiet) return;
       this.#scanBytes = doneBytes;
       const { state, ...progress } = this.view();
@@ -270,11 +295,11 @@ export class BackgroundCheck {
   }
 }
 
-function sizeOf({ files }: ListedPartition): number {
+function sumSegmentSizes({ files }: ListedPartition): number {
   return files.segments.reduce((sum, { size }) => sum + size, 0);
 }
 
-/** Whether it is of a segment before this one; files without a base offset belong to all. */
-function isBefore({ file, segment }: DamageView, from: number): boolean {
+/** Returns true if a corruption is in a segment before `from`. Always false for files without a base offset. */
+function isBefore({ file, segment }: CorruptionView, from: number): boolean {
   return segment >= 0 && /^[0-9]{20}\./.test(file) && segment < from;
 }

@@ -1,10 +1,10 @@
 /**
- * What happens in a producer's accumulator, told by the process and announced in the lab. Only where it was asked for: a load would
- * otherwise measure its own telling.
+ * Forwards accumulator events from a producer process to the lab. Opt-in, because the reporting overhead would distort
+ * benchmarks.
  */
 import type { ClientObserver } from '#core/client/client-observer.ts';
-import type { EventBus } from '#core/observe/event-bus.ts';
-import type { EventOf } from '#core/observe/events.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
+import type { EventPayload } from '#core/events/events.ts';
 
 type NoticeType =
   | 'producer.batchCreated'
@@ -13,39 +13,42 @@ type NoticeType =
   | 'producer.batchCompleted'
   | 'producer.memoryWaited';
 
-/** One notice as it crosses the process's channel. */
+/** An accumulator event as sent over IPC. */
 export type BatchNotice = {
-  [T in NoticeType]: { readonly type: T; readonly data: Omit<EventOf<T>, 'process'> };
+  [T in NoticeType]: { readonly type: T; readonly data: Omit<EventPayload<T>, 'process'> };
 }[NoticeType];
 
-/** An observer that tells of every batch. */
-export function batchObserver(tell: (notice: BatchNotice) => void): ClientObserver {
+/** Creates a client observer that reports batch lifecycle events and waits for buffer memory. */
+export function createBatchObserver(report: (notice: BatchNotice) => void): ClientObserver {
   return {
     onBatchCreated: ({ topic, partition, batch, reservedBytes }) =>
-      tell({ type: 'producer.batchCreated', data: { topic, partition, batch, reservedBytes } }),
+      report({ type: 'producer.batchCreated', data: { topic, partition, batch, reservedBytes } }),
     onBatchClosed: ({ topic, partition, batch, reason, recordCount, estimatedBytes, waitedMs }) =>
-      tell({
+      report({
         type: 'producer.batchClosed',
         data: { topic, partition, batch, reason, recordCount, sizeBytes: estimatedBytes, waitedMs },
       }),
     onBatchSent: ({ topic, partition, batch, attempt, correlationId, recordCount, sizeBytes }) =>
-      tell({
+      report({
         type: 'producer.batchSent',
         data: { topic, partition, batch, attempt, correlationId, recordCount, sizeBytes },
       }),
     onBatchCompleted: ({ topic, partition, batch, error, baseOffset, attempts }) =>
-      tell({
+      report({
         type: 'producer.batchCompleted',
         data: { topic, partition, batch, error, baseOffset, attempts },
       }),
     onBufferMemory: ({ what, bytes, waitedMs, availableBytes, waitingCount }) => {
       if (what === 'freed') return;
-      tell({ type: 'producer.memoryWaited', data: { what, bytes, waitedMs, availableBytes, waitingCount } });
+      report({
+        type: 'producer.memoryWaited',
+        data: { what, bytes, waitedMs, availableBytes, waitingCount },
+      });
     },
   };
 }
 
-/** Announces what the process told. */
+/** Publishes a process's accumulator event on the lab's event bus. */
 export function publishNotice(bus: EventBus, process: string, { type, data }: BatchNotice): void {
-  bus.publish(type, { process, ...data } as EventOf<typeof type>);
+  bus.publish(type, { process, ...data } as EventPayload<typeof type>);
 }

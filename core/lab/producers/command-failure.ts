@@ -1,8 +1,8 @@
 import { IllegalStateError, KafkaError } from '#core/protocol/kafka-error.ts';
 import type { CommandFailure } from './producer-messages.ts';
 
-/** Why a command failed, as it crosses to the lab. */
-export function describeError(error: unknown): CommandFailure {
+/** Converts a command's error to a form that can be sent over IPC. */
+export function toCommandFailure(error: unknown): CommandFailure {
   if (error instanceof KafkaError) {
     return { code: error.code, error: error.error, exception: error.exception, message: error.message };
   }

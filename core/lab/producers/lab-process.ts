@@ -1,32 +1,36 @@
-/**
- * The lab's handle on one producer process: its lifecycle state, output, reported producer state and pending commands.
- *
- *   starting → running ⇄ frozen      any → fenced (a fatal error; the process lives on)      any → dead → starting (restart)
- */
-
 import { type Clock, sleep } from '#core/base/clock.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
+import type { Json } from '#core/events/events.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import type { OutputLine, ProcessState, ProcessView, ProducerSettings } from '#core/lab-api/views.ts';
+import type {
+  OutputLine,
+  ProcessState,
+  ProcessView,
+  ProducerSettings,
+} from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
-import type { EventBus } from '#core/observe/event-bus.ts';
-import type { Json } from '#core/observe/events.ts';
+import { availableCommands } from './available-commands.ts';
 import { publishNotice } from './batch-notices.ts';
 import type { LaunchedProcess, ProcessExit, ProcessLauncher, ProcessListener } from './launcher.ts';
-import { toneOf } from './output-tone.ts';
-import { type Answer, PendingCommands } from './pending-commands.ts';
-import { goneError } from './process-errors.ts';
-import type { Acknowledged, ProducerCommand, ProducerReport, ReportMessage } from './producer-messages.ts';
-import { sensibleCommands } from './sensible-commands.ts';
+import { classifyOutputLine } from './output-tone.ts';
+import { PendingCommands, type ProducerCommandResult } from './pending-commands.ts';
+import { createProcessEndedError } from './process-errors.ts';
+import type {
+  AcknowledgedRecord,
+  ProducerCommand,
+  ProducerReport,
+  ReportMessage,
+} from './producer-messages.ts';
 
-/** Lines of output that are kept; older ones go. */
+/** Output lines retained; the oldest are dropped. */
 const LINES_MAX = 300;
-/** Lines that a card is given: views are read many times a second. */
+/** Output lines included in a view. Kept small, because views are read many times per second. */
 const SHOWN_LINES_MAX = 80;
-/** A machine under load may need a while to run a process; nobody waits longer for it to say that it froze or awoke. */
-const SAY_WAIT_MS = 1_000;
+/** Maximum wait for a process to confirm a pause or resume, which can be slow on a loaded machine. */
+const CONFIRMATION_TIMEOUT_MS = 1_000;
 
-/** What one process believes about itself. */
-export interface Belief {
+/** The producer ID, epoch and transaction state that a process last reported. */
+export interface ReportedProducerState {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly state: string;
@@ -40,13 +44,20 @@ export interface LabProcessOptions {
   readonly settings: ProducerSettings;
   readonly clock: Clock;
   readonly bus: EventBus;
-  /** The exchange that a line of output speaks of; null when none is known. */
-  readonly frameOf: (clientId: string, line: string) => number | null;
+  /** Returns the number of the frame that an output line refers to, or null. */
+  readonly findFrame: (clientId: string, line: string) => number | null;
 }
 
-type Without<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
-type Command = Without<ProducerCommand, 'id'>;
+type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
+type Command = DistributiveOmit<ProducerCommand, 'id'>;
 
+/**
+ * The lab's handle on one producer process: its lifecycle state, output, reported producer state and pending commands.
+ *
+ *   starting → running ⇄ frozen (paused)
+ *   any → fenced (fatal producer error; the process keeps running)
+ *   any → dead → starting (restart)
+ */
 export class LabProcess implements ProcessListener {
   readonly id: string;
   /** The display name, such as `A`. */
@@ -60,26 +71,26 @@ export class LabProcess implements ProcessListener {
   readonly #bootstrap: string;
   readonly #clock: Clock;
   readonly #bus: EventBus;
-  readonly #frameOf: LabProcessOptions['frameOf'];
+  readonly #findFrame: LabProcessOptions['findFrame'];
   readonly #commands: PendingCommands;
   readonly #output: OutputLine[] = [];
   #settings: ProducerSettings;
   #launched: LaunchedProcess | undefined;
-  #freezesBy: 'signal' | 'pipe' = 'signal';
+  #pauseMethod: 'signal' | 'pipe' = 'signal';
   readonly #reports: ReportMessage[] = [];
   #linesArrived = 0;
   #state: ProcessState = 'starting';
-  /** What a thaw goes back to. */
-  #stateBeforeFreeze: ProcessState = 'running';
+  /** The state to restore on resume. */
+  #stateBeforePause: ProcessState = 'running';
   #sinceMs: number;
-  #belief: Belief | undefined;
+  #reportedState: ReportedProducerState | undefined;
   #exit: ProcessExit | null = null;
   #endedAtMs: number | null = null;
   #isKillRequested = false;
   #ended: Promise<void> = Promise.resolve();
   #resolveEnded: () => void = () => undefined;
-  #onAwake: () => void = () => undefined;
-  #onFrozen: () => void = () => undefined;
+  #onResumed: () => void = () => undefined;
+  #onPaused: () => void = () => undefined;
 
   constructor(options: LabProcessOptions) {
     this.id = options.id;
@@ -91,7 +102,7 @@ export class LabProcess implements ProcessListener {
     this.#settings = options.settings;
     this.#clock = options.clock;
     this.#bus = options.bus;
-    this.#frameOf = options.frameOf;
+    this.#findFrame = options.findFrame;
     this.startedAtMs = this.#clock.nowMs();
     this.#sinceMs = this.startedAtMs;
   }
@@ -99,15 +110,15 @@ export class LabProcess implements ProcessListener {
   get settings(): ProducerSettings {
     return this.#settings;
   }
-  /** Transactions a second in auto mode, as the process was told. */
+  /** Records the rate, in transactions per second, that was set for auto mode. */
   set rate(transactionsPerSecond: number) {
     this.#settings = { ...this.#settings, transactionsPerSecond };
   }
   get state(): ProcessState {
     return this.#state;
   }
-  get belief(): Belief | undefined {
-    return this.#belief;
+  get reportedState(): ReportedProducerState | undefined {
+    return this.#reportedState;
   }
   get osPid(): number | null {
     return this.#launched?.osPid ?? null;
@@ -122,7 +133,7 @@ export class LabProcess implements ProcessListener {
 
   /** Spawns the OS process, initially or after it has died. `ready` resolves when the producer is initialised. */
   async launch(launcher: ProcessLauncher): Promise<{ readonly ready: Promise<unknown> }> {
-    this.#freezesBy = launcher.freezesBy;
+    this.#pauseMethod = launcher.pauseMethod;
     this.#prepareLaunch();
     try {
       this.#launched = await launcher.launch(this);
@@ -138,8 +149,8 @@ export class LabProcess implements ProcessListener {
     });
     const { clientId, settings } = this;
     const ready = this.command({ kind: 'start', bootstrap: this.#bootstrap, clientId, settings }).then(() => {
-      if (this.#state === 'starting') this.#enter('running');
-      this.#stateBeforeFreeze = 'running';
+      if (this.#state === 'starting') this.#transitionTo('running');
+      this.#stateBeforePause = 'running';
     });
     // Callers need not await `ready`: a failure also appears in the process output.
     ready.catch(() => undefined);
@@ -152,7 +163,7 @@ export class LabProcess implements ProcessListener {
     this.#state = 'starting';
     this.#sinceMs = this.#clock.nowMs();
     this.#launched = undefined;
-    this.#belief = undefined;
+    this.#reportedState = undefined;
     this.#exit = null;
     this.#endedAtMs = null;
     this.#linesArrived = 0;
@@ -162,51 +173,52 @@ export class LabProcess implements ProcessListener {
     });
   }
 
-  /** Sends a command; resolves when the process has done it. A frozen process does it when thawed. */
-  async command(command: Command): Promise<readonly Acknowledged[]> {
-    return (await this.#ask(command)).acknowledged;
+  /** Sends a command and resolves when it completes. A paused process runs it after resuming. */
+  async command(command: Command): Promise<readonly AcknowledgedRecord[]> {
+    return (await this.#send(command)).acknowledged;
   }
 
-  /** Sends a command that answers something, e.g. `load`. */
+  /** Sends a command, such as `load`, and returns its result. */
   async request(command: Command): Promise<Json> {
-    return (await this.#ask(command)).result;
+    return (await this.#send(command)).result;
   }
 
-  #ask(command: Command): Promise<Answer> {
-    if (this.#launched === undefined || this.#state === 'dead') return Promise.reject(goneError(this.label));
+  #send(command: Command): Promise<ProducerCommandResult> {
+    if (this.#launched === undefined || this.#state === 'dead')
+      return Promise.reject(createProcessEndedError(this.label));
     return this.#commands.send((id) => this.#launched?.send({ ...command, id } as Json));
   }
 
-  /** Stops the process; answers the state letter the system shows, null where there is none. */
-  async freeze(): Promise<string | null> {
-    this.#stateBeforeFreeze = this.#state;
+  /** Pauses the process. Returns the state letter that the OS reports, or null if unavailable. */
+  async pause(): Promise<string | null> {
+    this.#stateBeforePause = this.#state;
     const stopped = new Promise<void>((resolve) => {
-      this.#onFrozen = resolve;
+      this.#onPaused = resolve;
     });
-    const letter = await this.#live().freeze();
-    this.pausedOsState = letter;
-    if (this.#freezesBy === 'pipe') await this.#waitFor(stopped);
-    const open = this.#belief?.state === 'IN_TRANSACTION' ? 'transaction open' : 'no transaction open';
-    this.#print(`${this.#freezesBy === 'signal' ? 'SIGSTOP' : 'pause'}: stopped, ${open}`);
-    if (this.#state !== 'dead') this.#enter('frozen');
-    return letter;
+    const osState = await this.#requireAlive().pause();
+    this.pausedOsState = osState;
+    if (this.#pauseMethod === 'pipe') await this.#waitFor(stopped);
+    const open = this.#reportedState?.state === 'IN_TRANSACTION' ? 'transaction open' : 'no transaction open';
+    this.#print(`${this.#pauseMethod === 'signal' ? 'SIGSTOP' : 'pause'}: stopped, ${open}`);
+    if (this.#state !== 'dead') this.#transitionTo('frozen');
+    return osState;
   }
 
-  /** Lets the process go on; resolves when it says that it is awake. */
-  async thaw(): Promise<void> {
-    const launched = this.#live();
-    const awake = new Promise<void>((resolve) => {
-      this.#onAwake = resolve;
+  /** Resumes the process and waits for its confirmation. */
+  async resume(): Promise<void> {
+    const launched = this.#requireAlive();
+    const resumed = new Promise<void>((resolve) => {
+      this.#onResumed = resolve;
     });
-    // Before the signal: what the process does from then on must not find it frozen.
-    this.#enter(this.#stateBeforeFreeze);
-    await launched.thaw();
-    await this.#waitFor(awake);
+    // Update the state before signalling, because the process may report a state change immediately.
+    this.#transitionTo(this.#stateBeforePause);
+    await launched.resume();
+    await this.#waitFor(resumed);
   }
 
-  /** For something that the process is about to say; not for ever. */
-  async #waitFor(said: Promise<void>): Promise<void> {
-    await Promise.race([said, this.#ended, sleep(this.#clock, SAY_WAIT_MS)]);
+  /** Waits for a confirmation, the process's exit or a timeout, whichever comes first. */
+  async #waitFor(confirmation: Promise<void>): Promise<void> {
+    await Promise.race([confirmation, this.#ended, sleep(this.#clock, CONFIRMATION_TIMEOUT_MS)]);
   }
 
   /** Kills the process, even if it is still being spawned, and resolves when it has exited. Does nothing if it is dead. */
@@ -220,32 +232,32 @@ export class LabProcess implements ProcessListener {
 
   onMessage(message: Json): void {
     this.#reports.push(message as ReportMessage);
-    this.#takeReports();
+    this.#drainReports();
   }
 
   onLine(text: string, stream: 'stdout' | 'stderr'): void {
     if (stream === 'stdout') this.#linesArrived++;
     this.#print(text, stream);
-    this.#takeReports();
+    this.#drainReports();
   }
 
-  /** Takes the reports before which everything printed has arrived. */
-  #takeReports(): void {
+  /** Handles the queued reports whose preceding stdout lines have all arrived. */
+  #drainReports(): void {
     for (let next = this.#reports[0]; next !== undefined; next = this.#reports[0]) {
       if (next.printedLines > this.#linesArrived) return;
       this.#reports.shift();
-      this.#take(next.report);
+      this.#handleReport(next.report);
     }
   }
 
-  #take(report: ProducerReport): void {
+  #handleReport(report: ProducerReport): void {
     switch (report.kind) {
       case 'done':
         this.#commands.settle(report);
         return;
       case 'belief': {
         const { producerId, producerEpoch, state } = report;
-        this.#belief = { producerId, producerEpoch, state };
+        this.#reportedState = { producerId, producerEpoch, state };
         this.#bus.publish('process.belief', { process: this.id, producerId, producerEpoch, state });
         return;
       }
@@ -253,30 +265,30 @@ export class LabProcess implements ProcessListener {
         publishNotice(this.#bus, this.id, report.notice);
         return;
       case 'frozen':
-        this.#onFrozen();
+        this.#onPaused();
         return;
       case 'awake':
-        this.#onAwake();
+        this.#onResumed();
         return;
       case 'fatal':
-        this.#enter('fenced');
+        this.#transitionTo('fenced');
         return;
     }
   }
 
   onExit(exit: ProcessExit): void {
-    // Nothing more will arrive.
+    // No more output will arrive, so release all queued reports.
     this.#linesArrived = Infinity;
-    this.#takeReports();
+    this.#drainReports();
     this.#exit = exit;
     this.#endedAtMs = this.#clock.nowMs();
-    this.#enter('dead');
-    this.#commands.end();
+    this.#transitionTo('dead');
+    this.#commands.rejectAll();
     this.#resolveEnded();
   }
 
   view(brokerState: Pick<ProcessView, 'brokerKnows' | 'openTransaction'>): ProcessView {
-    const belief = this.#belief;
+    const reported = this.#reportedState;
     return {
       id: this.id,
       workspace: this.workspace,
@@ -289,33 +301,37 @@ export class LabProcess implements ProcessListener {
       exit: this.#exit === null ? null : { code: this.#exit.code, signal: this.#exit.signal },
       settings: this.settings,
       believes:
-        belief === undefined || belief.producerId < 0
+        reported === undefined || reported.producerId < 0
           ? null
           : {
-              producerId: belief.producerId,
-              epoch: belief.producerEpoch,
-              transaction: belief.state,
+              producerId: reported.producerId,
+              epoch: reported.producerEpoch,
+              transaction: reported.state,
               lastMarker: null,
             },
       ...brokerState,
-      freezesBy: this.#freezesBy,
+      freezesBy: this.#pauseMethod,
       output: this.#output.slice(-SHOWN_LINES_MAX),
-      can: this.can(),
+      can: this.availableCommands(),
     };
   }
 
-  /** Commands that make sense now. */
-  can(): ProcessView['can'] {
+  /** Returns the commands that are valid in the current state. */
+  availableCommands(): ProcessView['can'] {
     const isTransactional = this.#settings.transactionalId !== null;
-    return sensibleCommands({ state: this.#state, isTransactional, transaction: this.#belief?.state });
+    return availableCommands({
+      state: this.#state,
+      isTransactional,
+      transaction: this.#reportedState?.state,
+    });
   }
 
-  #live(): LaunchedProcess {
-    if (this.#launched === undefined || this.#state === 'dead') throw goneError(this.label);
+  #requireAlive(): LaunchedProcess {
+    if (this.#launched === undefined || this.#state === 'dead') throw createProcessEndedError(this.label);
     return this.#launched;
   }
 
-  #enter(state: ProcessState): void {
+  #transitionTo(state: ProcessState): void {
     if (state === this.#state) return;
     this.#state = state;
     this.#sinceMs = this.#clock.nowMs();
@@ -328,8 +344,8 @@ export class LabProcess implements ProcessListener {
   }
 
   #print(text: string, stream: 'stdout' | 'stderr' = 'stdout'): void {
-    const frame = this.#frameOf(this.clientId, text);
-    const tone = stream === 'stderr' ? 'refused' : toneOf(text);
+    const frame = this.#findFrame(this.clientId, text);
+    const tone = stream === 'stderr' ? 'refused' : classifyOutputLine(text);
     this.#output.push({ atMs: this.#clock.nowMs(), text, tone, frame });
     if (this.#output.length > LINES_MAX) this.#output.shift();
     this.#bus.publish('process.output', { process: this.id, text });

@@ -1,5 +1,5 @@
-/** Operating system processes, as the lab sees them. core/host starts real ones. */
-import type { Json } from '#core/observe/events.ts';
+/** The lab's interfaces to OS processes. Implemented in core/host. */
+import type { Json } from '#core/events/events.ts';
 
 export interface ProcessExit {
   readonly code: number | null;
@@ -8,32 +8,32 @@ export interface ProcessExit {
 
 export interface ProcessListener {
   onMessage(message: Json): void;
-  /** A line of its own output, without the line end. */
+  /** Called for each output line, without its line terminator. */
   onLine(text: string, stream: 'stdout' | 'stderr'): void;
-  /** Called once, after its last message and line. */
+  /** Called once, after the last message and output line. */
   onExit(exit: ProcessExit): void;
 }
 
 export interface LaunchedProcess {
   readonly osPid: number;
-  /** A message to a frozen process waits for it; one to an ended process is lost. */
+  /** Sends an IPC message. It is queued if the process is paused and dropped if the process has exited. */
   send(message: Json): void;
-  /**
-   * Stops it in the middle of whatever it does; resolves when it has stopped.
-   * Answers the state that the system shows (`T` on Linux), or null where it cannot be asked.
-   */
-  freeze(): Promise<string | null>;
-  /** Lets it go on; resolves when it has left the stopped state. */
-  thaw(): Promise<void>;
-  /** Ends it at once, also when frozen. */
+  /** Pauses the process. Resolves with the state that the OS reports (`T` on Linux), or null if unavailable. */
+  pause(): Promise<string | null>;
+  /** Resumes the process and resolves when it has left the stopped state. */
+  resume(): Promise<void>;
+  /** Kills the process, even if it is paused. */
   kill(): void;
 }
 
 export interface ProcessLauncher {
-  /** `signal`: SIGSTOP and SIGCONT. `pipe`: the process waits on a pipe; where there are no such signals. */
-  readonly freezesBy: 'signal' | 'pipe';
-  /** @throws the system's error (with `code`, e.g. EAGAIN) when the process cannot be started. */
+  /** `signal` uses SIGSTOP and SIGCONT. `pipe` blocks the process on a pipe, for platforms without these signals. */
+  readonly pauseMethod: 'signal' | 'pipe';
+  /**
+   * Spawns a process.
+   * @throws The OS error, with a `code` such as EAGAIN, if spawning fails.
+   */
   launch(listener: ProcessListener): Promise<LaunchedProcess>;
-  /** Kills every process that still runs and resolves when they are gone. */
+  /** Kills all remaining processes and resolves when they have exited. */
   close(): Promise<void>;
 }

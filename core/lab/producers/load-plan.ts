@@ -1,50 +1,50 @@
-/** A load that a producer process is told to make, and what it says of it afterwards. Both cross the process's channel. */
+/** The parameters and result of a load that a producer process generates. Both are sent over IPC. */
 import type { LatencySummary } from './latency-histogram.ts';
 
 export type LoadPlan = {
-  /** The process's own topic when left out. */
+  /** Defaults to the process's topic. */
   readonly topic?: string;
-  /** So many records … */
+  /** Number of records to send. */
   readonly count?: number;
-  /** … or as many as fit into this time. One of the two is given; with both, whichever comes first. */
+  /** Time limit. At least one of `count` and `durationMs` must be set; the load stops at whichever is reached first. */
   readonly durationMs?: number;
-  /** Records sent before `count` and the clocks start, so that a new process is not measured warming up. */
+  /** Records sent before the measurement starts, in addition to `count`. */
   readonly warmupCount?: number;
-  /** `sequential`: each its own. `distinct`: so many keys in turn. */
+  /** `sequential` gives each record a unique key. `distinct` cycles through that many keys. */
   readonly keys: 'none' | 'sequential' | { readonly distinct: number };
-  /** Bytes of a record's value. */
+  /** Size of each record value in bytes. */
   readonly valueSize: number;
-  /** `json`: orders, which compress as such data does. `random`: bytes that do not compress. `repeated`: one letter. */
+  /** `json`: realistically compressible orders. `random`: incompressible bytes. `repeated`: one repeated letter. */
   readonly valueKind: 'json' | 'random' | 'repeated';
-  /** Records a second; 0 is as fast as it can. */
+  /** Records per second; 0 means unthrottled. */
   readonly ratePerSecond: number;
-  /** Records that may wait for their acknowledgement at once. */
+  /** Maximum number of unacknowledged records. */
   readonly inFlightMax: number;
   /**
-   * Records sent in one go, the next go when all of them are acknowledged, as an application does that answers requests: what is put
-   * together depends on settings alone, never on how fast the machine is. One after the other when left out. The rate has no say then.
+   * If set, sends this many records at once and waits for all acknowledgements before the next burst, ignoring
+   * `ratePerSecond`. Batching then depends only on the configuration, not on machine speed.
    */
   readonly burst?: number;
-  /** Where they go; the partitioner decides when left out. */
+  /** The target partition; chosen by the partitioner if omitted. */
   readonly partition?: number;
 };
 
-/** What a load came to. Times in milliseconds, of the load after its warm-up. */
+/** The measurements of a load, excluding its warm-up. */
 export type LoadResult = {
   readonly acknowledged: number;
   readonly failed: number;
-  /** How often each error came, by Java's name of it. */
+  /** Error counts by Java exception name. */
   readonly errors: { readonly [error: string]: number };
   /** From the first send to the last acknowledgement. */
   readonly elapsedMs: number;
-  /** Of the process, all its threads. */
+  /** User CPU time of all threads in the process. */
   readonly cpuUserMs: number;
   readonly cpuSystemMs: number;
   /** From send() to the acknowledgement of the record. */
   readonly latencyMs: LatencySummary;
-  /** Of keys and values. */
+  /** Total size of the acknowledged keys and values. */
   readonly bytes: number;
-  /** Produce requests on the wire, and their sizes together. */
+  /** Number of Produce requests sent. */
   readonly requests: number;
   readonly requestBytes: number;
 };

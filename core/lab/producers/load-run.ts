@@ -1,31 +1,31 @@
 /**
- * One load: an application that sends records in a loop, as kafka-producer-perf-test does, and keeps the books of it.
+ * A load generator similar to kafka-producer-perf-test.
  *
- * As fast as it can means: it fills up to `inFlightMax` records, goes on when acknowledgements have made room, and lets the event
- * loop turn in between. At a rate it sends whatever is due each time a timer comes, so that a late timer makes up for it. In bursts
- * it sends so many in one turn, and waits for all of them.
+ * Unthrottled, it keeps up to `inFlightMax` records unacknowledged and yields to the event loop between sends. At a
+ * fixed rate, each timer sends all records that are due, so a late timer catches up. In burst mode, it sends a burst in
+ * one tick and waits for all acknowledgements.
  */
 import { type Clock, sleep } from '#core/base/clock.ts';
 import type { CpuMeter } from '#core/base/cpu-meter.ts';
 import type { Producer } from '#core/client/producer/producer.ts';
 import { LatencyHistogram } from './latency-histogram.ts';
 import type { LoadPlan, LoadResult } from './load-plan.ts';
-import { type LoadRandom, LoadValues, loadKey } from './load-values.ts';
+import { createLoadKey, type LoadRandom, LoadValues } from './load-values.ts';
 
-/** Records sent in one turn of the event loop; more would delay the answers. */
+/** Maximum records sent per event loop tick; more would delay response handling. */
 const BURST_MAX = 500;
 
-export interface LoadSurroundings {
+export interface LoadContext {
   readonly clock: Clock;
   readonly random: LoadRandom;
   readonly cpu: CpuMeter;
   readonly producer: Producer;
-  /** Produce requests so far, and their sizes together. */
+  /** Returns the number and total size of the Produce requests sent so far. */
   readonly requests: () => { readonly count: number; readonly bytes: number };
 }
 
-/** What has been acknowledged, since the clocks started. */
-interface Tally {
+/** The counters of the current measurement. */
+interface LoadCounters {
   acknowledged: number;
   failed: number;
   bytes: number;
@@ -34,35 +34,35 @@ interface Tally {
 }
 
 /** Sends the load to `topic`; resolves when every record is acknowledged or has failed. */
-export async function runLoad(around: LoadSurroundings, topic: string, plan: LoadPlan): Promise<LoadResult> {
-  const run = new LoadRun(around, topic, plan);
+export async function runLoad(context: LoadContext, topic: string, plan: LoadPlan): Promise<LoadResult> {
+  const run = new LoadRun(context, topic, plan);
   if (plan.warmupCount !== undefined && plan.warmupCount > 0) {
     await run.send({ count: plan.warmupCount, untilMs: Number.POSITIVE_INFINITY });
   }
-  return run.measured();
+  return run.measure();
 }
 
 class LoadRun {
-  readonly #around: LoadSurroundings;
+  readonly #context: LoadContext;
   readonly #topic: string;
   readonly #plan: LoadPlan;
   readonly #values: LoadValues;
-  #tally = newTally();
-  #number = 0;
+  #counters = createCounters();
+  #recordIndex = 0;
   #outstanding = 0;
-  #onRoom: (() => void) | undefined;
+  #onCapacity: (() => void) | undefined;
 
-  constructor(around: LoadSurroundings, topic: string, plan: LoadPlan) {
-    this.#around = around;
+  constructor(context: LoadContext, topic: string, plan: LoadPlan) {
+    this.#context = context;
     this.#topic = topic;
     this.#plan = plan;
-    this.#values = new LoadValues(around.random, plan.valueKind, plan.valueSize);
+    this.#values = new LoadValues(context.random, plan.valueKind, plan.valueSize);
   }
 
-  async measured(): Promise<LoadResult> {
-    const { clock, cpu, requests } = this.#around;
+  async measure(): Promise<LoadResult> {
+    const { clock, cpu, requests } = this.#context;
     const { count = Number.POSITIVE_INFINITY, durationMs = Number.POSITIVE_INFINITY } = this.#plan;
-    this.#tally = newTally();
+    this.#counters = createCounters();
     const requestsBefore = requests();
     const cpuBefore = cpu.usage();
     const startedMs = clock.monotonicMs();
@@ -70,7 +70,7 @@ class LoadRun {
     const elapsedMs = clock.monotonicMs() - startedMs;
     const cpuAfter = cpu.usage();
     const requestsAfter = requests();
-    const { acknowledged, failed, bytes, errors, latency } = this.#tally;
+    const { acknowledged, failed, bytes, errors, latency } = this.#counters;
     return {
       acknowledged,
       failed,
@@ -87,29 +87,29 @@ class LoadRun {
 
   /** Sends up to `count` records until the monotonic time `untilMs`, and waits for the last acknowledgement. */
   async send({ count, untilMs }: { readonly count: number; readonly untilMs: number }): Promise<void> {
-    const { clock } = this.#around;
+    const { clock } = this.#context;
     const { burst } = this.#plan;
     if (burst !== undefined) return this.#sendInBursts({ count, untilMs, burst });
     const { ratePerSecond, inFlightMax } = this.#plan;
     const startedMs = clock.monotonicMs();
     let sent = 0;
-    // A process that was descheduled for the whole duration still sends once, so that the run has figures.
+    // A process that was descheduled for the whole duration still sends once, so that the run has measurements.
     while (sent < count && (sent === 0 || clock.monotonicMs() < untilMs)) {
       const due =
         ratePerSecond === 0
           ? count
           : Math.min(count, 1 + Math.floor(((clock.monotonicMs() - startedMs) * ratePerSecond) / 1000));
-      const now = Math.min(due - sent, inFlightMax - this.#outstanding, BURST_MAX);
-      for (let i = 0; i < now; i++) this.#sendOne();
-      sent += Math.max(now, 0);
-      if (this.#outstanding >= inFlightMax) await this.#room(inFlightMax - 1);
+      const sendCount = Math.min(due - sent, inFlightMax - this.#outstanding, BURST_MAX);
+      for (let i = 0; i < sendCount; i++) this.#sendOne();
+      sent += Math.max(sendCount, 0);
+      if (this.#outstanding >= inFlightMax) await this.#waitForOutstanding(inFlightMax - 1);
       else if (sent < due) await sleep(clock, 0);
       else if (sent < count)
         await sleep(clock, startedMs + (sent * 1000) / ratePerSecond - clock.monotonicMs());
     }
     if (this.#outstanding === 0) return;
-    const { producer } = this.#around;
-    await Promise.all([this.#room(0), producer.flush()]);
+    const { producer } = this.#context;
+    await Promise.all([this.#waitForOutstanding(0), producer.flush()]);
   }
 
   async #sendInBursts(plan: {
@@ -118,61 +118,61 @@ class LoadRun {
     readonly burst: number;
   }): Promise<void> {
     const { count, untilMs, burst } = plan;
-    for (let sent = 0; sent < count && this.#around.clock.monotonicMs() < untilMs; sent += burst) {
+    for (let sent = 0; sent < count && this.#context.clock.monotonicMs() < untilMs; sent += burst) {
       for (let i = Math.min(burst, count - sent); i > 0; i--) this.#sendOne();
-      await this.#room(0);
+      await this.#waitForOutstanding(0);
     }
   }
 
   #sendOne(): void {
-    const { producer, clock } = this.#around;
-    const key = loadKey(this.#plan.keys, this.#number);
+    const { producer, clock } = this.#context;
+    const key = createLoadKey(this.#plan.keys, this.#recordIndex);
     const value = this.#values.next();
-    this.#number++;
+    this.#recordIndex++;
     this.#outstanding++;
-    const tally = this.#tally;
+    const counters = this.#counters;
     const sentMs = clock.monotonicMs();
     const size = (key?.length ?? 0) + value.length;
     producer.send({ topic: this.#topic, partition: this.#plan.partition, key, value }).then(
       () => {
-        tally.acknowledged++;
-        tally.bytes += size;
-        tally.latency.record(clock.monotonicMs() - sentMs);
-        this.#ended();
+        counters.acknowledged++;
+        counters.bytes += size;
+        counters.latency.record(clock.monotonicMs() - sentMs);
+        this.#onSendCompleted();
       },
       (error: unknown) => {
-        tally.failed++;
-        const name = nameOf(error);
-        tally.errors.set(name, (tally.errors.get(name) ?? 0) + 1);
-        this.#ended();
+        counters.failed++;
+        const name = getErrorName(error);
+        counters.errors.set(name, (counters.errors.get(name) ?? 0) + 1);
+        this.#onSendCompleted();
       },
     );
   }
 
-  #ended(): void {
+  #onSendCompleted(): void {
     this.#outstanding--;
-    this.#onRoom?.();
+    this.#onCapacity?.();
   }
 
-  /** Resolves when no more than `outstanding` records wait for their acknowledgement. */
-  #room(outstanding: number): Promise<void> {
+  /** Resolves when at most `outstanding` records are unacknowledged. */
+  #waitForOutstanding(outstanding: number): Promise<void> {
     return new Promise((resolve) => {
-      this.#onRoom = () => {
+      this.#onCapacity = () => {
         if (this.#outstanding > outstanding) return;
-        this.#onRoom = undefined;
+        this.#onCapacity = undefined;
         resolve();
       };
-      this.#onRoom();
+      this.#onCapacity();
     });
   }
 }
 
-function newTally(): Tally {
+function createCounters(): LoadCounters {
   return { acknowledged: 0, failed: 0, bytes: 0, errors: new Map(), latency: new LatencyHistogram() };
 }
 
-/** Java's name where there is one. */
-function nameOf(error: unknown): string {
+/** Returns the Java exception name if there is one, otherwise the JavaScript error name. */
+function getErrorName(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const { exception } = error as { readonly exception?: unknown };
   return typeof exception === 'string' ? exception : error.name;

@@ -1,4 +1,3 @@
-/** Keys and values of a load. Values are made before it starts, and then taken in turn: making them is not what is measured. */
 import type { Random } from '#core/base/random.ts';
 import type { LoadPlan } from './load-plan.ts';
 
@@ -10,14 +9,15 @@ const REPEATED = 'x';
 
 export type LoadRandom = Pick<Random, 'nextInt' | 'nextBytes'>;
 
+/** A cyclic pool of record values, generated in advance so that generating them is not measured. */
 export class LoadValues {
   readonly #pool: readonly Buffer[];
   #next = 0;
 
   constructor(random: LoadRandom, kind: LoadPlan['valueKind'], size: number) {
     const length = Math.max(1, Math.min(POOL_MAX, Math.floor(POOL_BYTES_MAX / Math.max(size, 1))));
-    this.#pool = Array.from({ length: kind === 'repeated' ? 1 : length }, (_, number) =>
-      valueLike(random, kind, size, number),
+    this.#pool = Array.from({ length: kind === 'repeated' ? 1 : length }, (_, index) =>
+      createValue(random, kind, size, index),
     );
   }
 
@@ -28,27 +28,27 @@ export class LoadValues {
   }
 }
 
-/** The key of the `number`th record, from 0; null for none. */
-export function loadKey(keys: LoadPlan['keys'], number: number): string | null {
+/** Returns the key of the record with a zero-based index, or null for a keyless load. */
+export function createLoadKey(keys: LoadPlan['keys'], index: number): string | null {
   if (keys === 'none') return null;
-  return keys === 'sequential' ? `order-${number}` : `customer-${number % keys.distinct}`;
+  return keys === 'sequential' ? `order-${index}` : `customer-${index % keys.distinct}`;
 }
 
-function valueLike(random: LoadRandom, kind: LoadPlan['valueKind'], size: number, number: number): Buffer {
+function createValue(random: LoadRandom, kind: LoadPlan['valueKind'], size: number, index: number): Buffer {
   if (kind === 'random') return random.nextBytes(size);
   if (kind === 'repeated') return Buffer.alloc(size, REPEATED);
-  return Buffer.from(jsonOf(random, size, number));
+  return Buffer.from(createJsonValue(random, size, index));
 }
 
-/** Orders of exactly `size` ASCII characters; below some twenty of them no longer valid JSON, but still of that look. */
-function jsonOf(random: LoadRandom, size: number, number: number): string {
+/** Returns JSON orders truncated to exactly `size` ASCII characters. The result is usually not valid JSON. */
+function createJsonValue(random: LoadRandom, size: number, index: number): string {
   const items: string[] = [];
   let text = '';
   do {
     const city = CITIES[random.nextInt(CITIES.length)];
     const state = STATES[random.nextInt(STATES.length)];
     items.push(
-      `{"order":${100_000 + number + items.length},"customer":${random.nextInt(5_000)},` +
+      `{"order":${100_000 + index + items.length},"customer":${random.nextInt(5_000)},` +
         `"city":"${city}","state":"${state}","cents":${random.nextInt(100_000)}}`,
     );
     text = items.length === 1 ? (items[0] as string) : `[${items.join(',')}]`;

@@ -1,20 +1,22 @@
-import type { OutputLine } from '#core/lab-api/views.ts';
+import type { OutputLine } from '#core/lab-api/views/lab-views.ts';
 
-/** How a line of a producer's output is set: its words are our own producer's, see ProducerWorker. */
-export function toneOf(text: string): OutputLine['tone'] {
+/** Returns the display style of a line printed by `ProducerWorker`. */
+export function classifyOutputLine(text: string): OutputLine['tone'] {
   if (/^(SIG[A-Z]+|pause|resume): /.test(text)) return 'signal';
   if (/^txn \d+ committed/.test(text)) return 'good';
   if (/Exception|^[A-Za-z]+: -?\d+ [A-Z_]+$/.test(text)) return 'refused';
   return 'normal';
 }
 
-/** Stands for whichever API an error code came from: a line about a retry has no room for its name. */
+/** Matches any API. Used for retry lines, which do not name the API. */
 export const ANY_API = '';
 
-/** The answer that a line speaks of: its API and error code. Undefined when it speaks of none. */
-export function apiOf(text: string): { readonly api: string; readonly errorCode: number } | undefined {
-  const refusal = /^([A-Za-z]+): (-?\d+) [A-Z_]+/.exec(text);
-  if (refusal !== null) return { api: refusal[1] ?? '', errorCode: Number(refusal[2]) };
+/** Returns the API and error code of the response that an output line refers to, or undefined if there is none. */
+export function parseResponseLine(
+  text: string,
+): { readonly api: string; readonly errorCode: number } | undefined {
+  const rejection = /^([A-Za-z]+): (-?\d+) [A-Z_]+/.exec(text);
+  if (rejection !== null) return { api: rejection[1] ?? '', errorCode: Number(rejection[2]) };
   const retried = /^(\d+) [A-Z_]+, retry$/.exec(text);
   if (retried !== null) return { api: ANY_API, errorCode: Number(retried[1]) };
   if (text.startsWith('acked ')) return { api: 'Produce', errorCode: 0 };

@@ -1,23 +1,23 @@
-/** Commands that a process still has to answer. */
+import type { Json } from '#core/events/events.ts';
 import type { LabError } from '#core/lab-api/lab-error.ts';
-import type { Json } from '#core/observe/events.ts';
-import { commandError, goneError } from './process-errors.ts';
-import type { Acknowledged, ProducerReport } from './producer-messages.ts';
+import { createCommandError, createProcessEndedError } from './process-errors.ts';
+import type { AcknowledgedRecord, ProducerReport } from './producer-messages.ts';
 
-/** What a command came to. */
-export interface Answer {
-  readonly acknowledged: readonly Acknowledged[];
+/** The result of a successful command. */
+export interface ProducerCommandResult {
+  readonly acknowledged: readonly AcknowledgedRecord[];
   readonly result: Json;
 }
 
-interface Waiting {
-  readonly resolve: (answer: Answer) => void;
+interface PendingCommand {
+  readonly resolve: (result: ProducerCommandResult) => void;
   readonly reject: (error: LabError) => void;
 }
 
+/** Correlates the commands sent to a producer process with their responses. */
 export class PendingCommands {
   readonly #process: string;
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #waiting = new Map<number, PendingCommand>();
   #nextId = 1;
 
   /** @param process The process label, used in error messages. */
@@ -25,12 +25,12 @@ export class PendingCommands {
     this.#process = process;
   }
 
-  /** Sends a command under a new number; resolves when it is answered. */
-  send(sendIt: (id: number) => void): Promise<Answer> {
+  /** Sends a command with a new ID and resolves when the process responds. */
+  send(sendWithId: (id: number) => void): Promise<ProducerCommandResult> {
     const id = this.#nextId++;
     return new Promise((resolve, reject) => {
       this.#waiting.set(id, { resolve, reject });
-      sendIt(id);
+      sendWithId(id);
     });
   }
 
@@ -38,12 +38,12 @@ export class PendingCommands {
     const waiting = this.#waiting.get(id);
     this.#waiting.delete(id);
     if (failure === null) waiting?.resolve({ acknowledged, result });
-    else waiting?.reject(commandError(this.#process, failure));
+    else waiting?.reject(createCommandError(this.#process, failure));
   }
 
-  /** The process is gone: nothing more is answered. */
-  end(): void {
-    for (const { reject } of this.#waiting.values()) reject(goneError(this.#process));
+  /** Rejects all pending commands after the process has exited. */
+  rejectAll(): void {
+    for (const { reject } of this.#waiting.values()) reject(createProcessEndedError(this.#process));
     this.#waiting.clear();
   }
 }

@@ -1,14 +1,16 @@
-import { failureOf, LabError, labError } from '#core/lab-api/lab-error.ts';
+import { createLabFailure, LabError, labError } from '#core/lab-api/lab-error.ts';
 import type { CommandFailure } from './producer-messages.ts';
 
-/** A command to a process that is no more. */
-export function goneError(process: string): LabError {
+/** Creates the error for a command sent to a process that has exited. */
+export function createProcessEndedError(process: string): LabError {
   return labError('PROCESS_ENDED', `Process ${process} has ended.`, 'Restart it or remove it.');
 }
 
-/** A command that the process could not do, in Kafka's words. */
-export function commandError(process: string, failure: CommandFailure): LabError {
+/** Converts a command failure to a `LabError`, keeping Kafka's error name and message. */
+export function createCommandError(process: string, failure: CommandFailure): LabError {
   const code = failure.code === null ? '' : `${failure.code} ${failure.error}: `;
   const message = `${process}: ${code}${failure.message}`;
-  return new LabError(failureOf({ code: failure.error, exception: failure.exception, message, hint: null }));
+  return new LabError(
+    createLabFailure({ code: failure.error, exception: failure.exception, message, hint: null }),
+  );
 }

@@ -1,11 +1,12 @@
-/** What the lab and a producer process say to each other over the process's channel. */
-import type { ProducerSettings } from '#core/lab-api/views.ts';
-import type { Json } from '#core/observe/events.ts';
+/** The IPC messages between the lab and a producer process. */
+
+import type { Json } from '#core/events/events.ts';
+import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { BatchNotice } from './batch-notices.ts';
 import type { LoadPlan } from './load-plan.ts';
-import type { PipelinePlan } from './pipeline-run.ts';
+import type { PipelinePlan } from './pipeline.ts';
 
-/** A record that a command names; the partitioner decides where `partition` is null. */
+/** A record to send. If `partition` is null, the partitioner chooses one. */
 export type PlannedRecord = {
   readonly partition: number | null;
   readonly key: string | null;
@@ -21,11 +22,11 @@ export type ProducerCommand =
       readonly settings: ProducerSettings;
     }
   | { readonly kind: 'begin' | 'commit' | 'abort' | 'close'; readonly id: number }
-  /** Done at once, also while another command is under way: it ends the wait of what that one sent. */
+  /** Bypasses the command queue, so that it can flush the records of a pending `send`. */
   | { readonly kind: 'flush'; readonly id: number }
-  /** Answered with the producer's metrics by Java's names. */
+  /** Returns the producer's metrics under the Java client's names. */
   | { readonly kind: 'metrics'; readonly id: number }
-  /** `records`: exactly these; null: `count` made-up ones. */
+  /** Sends `records`, or `count` generated records if `records` is null. */
   | {
       readonly kind: 'send';
       readonly id: number;
@@ -33,30 +34,30 @@ export type ProducerCommand =
       readonly records: readonly PlannedRecord[] | null;
     }
   | { readonly kind: 'setRate'; readonly id: number; readonly transactionsPerSecond: number }
-  /** Answered with a LoadResult when it is over. */
+  /** Runs a load and returns a `LoadResult`. */
   | { readonly kind: 'load'; readonly id: number; readonly load: LoadPlan }
-  /** One round of it; answered with a PipelineResult. */
+  /** Runs one pipeline round and returns a `PipelineResult`. */
   | { readonly kind: 'pipeline'; readonly id: number; readonly plan: PipelinePlan };
 
-/** Why a command failed, in Kafka's words. */
+/** A command's error, with Kafka's error and exception names. */
 export type CommandFailure = {
-  /** Kafka's error code; null for misuse and for mistakes. */
+  /** The Kafka error code; null for other errors, such as API misuse. */
   readonly code: number | null;
   readonly error: string;
   readonly exception: string;
   readonly message: string;
 };
 
-/** Where an acknowledged record lies. */
-export type Acknowledged = { readonly partition: number; readonly offset: number };
+/** The partition and offset of an acknowledged record. */
+export type AcknowledgedRecord = { readonly partition: number; readonly offset: number };
 
 export type ProducerReport =
   | {
       readonly kind: 'done';
       readonly id: number;
       readonly failure: CommandFailure | null;
-      readonly acknowledged: readonly Acknowledged[];
-      /** What the command answers; null for most. */
+      readonly acknowledged: readonly AcknowledgedRecord[];
+      /** The command's return value; null for most commands. */
       readonly result: Json;
     }
   | {
@@ -65,14 +66,14 @@ export type ProducerReport =
       readonly producerEpoch: number;
       readonly state: string;
     }
-  /** Something happened in its accumulator. */
+  /** An accumulator event. */
   | { readonly kind: 'noticed'; readonly notice: BatchNotice }
-  /** It is about to wait on its pipe: frozen without signals. */
+  /** The process is about to block on its pipe, to pause without signals. */
   | { readonly kind: 'frozen' }
-  /** It was thawed, after not having run for so long. */
+  /** The process has resumed after `pausedMs`. */
   | { readonly kind: 'awake'; readonly pausedMs: number }
-  /** It has met an error that only a new producer can get over, and closes. */
+  /** The producer is closing after a fatal error. */
   | { readonly kind: 'fatal'; readonly exception: string };
 
-/** A report as it crosses: it counts once so many lines of the process's output have arrived. */
+/** The IPC envelope of a report. The lab handles the report only after `printedLines` lines of stdout have arrived. */
 export type ReportMessage = { readonly report: ProducerReport; readonly printedLines: number };

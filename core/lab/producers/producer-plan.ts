@@ -2,17 +2,20 @@ import type { PlannedRecord, ProducerCommand } from './producer-messages.ts';
 
 const AMOUNTS = [40, 9, 5, 88, 3, 64, 17, 2, 31, 12, 7, 52] as const;
 
-/** A made-up order: the `number`th of this process, from 1. The partitioner decides where it goes. */
-export function made(number: number): PlannedRecord {
+/** Generates a sample order from a one-based order number. The partitioner chooses its partition. */
+export function createSampleOrder(orderNumber: number): PlannedRecord {
   return {
     partition: null,
-    key: `o-${number}`,
-    value: `{"eur":${AMOUNTS[number % AMOUNTS.length]}}`,
+    key: `o-${orderNumber}`,
+    value: `{"eur":${AMOUNTS[orderNumber % AMOUNTS.length]}}`,
   };
 }
 
-/** producer.properties of a lab producer. What the person set wins, except where the lab must know it. */
-export function producerConfig({
+/**
+ * Returns a lab producer's configuration: the user's properties, overridden by the connection and transaction settings
+ * that the lab manages.
+ */
+export function buildProducerConfig({
   bootstrap,
   clientId,
   settings,

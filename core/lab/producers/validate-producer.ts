@@ -1,11 +1,11 @@
 import type { Broker } from '#core/broker/broker.ts';
-import { isInternalTopic } from '#core/broker/topic-names.ts';
+import { isInternalTopic } from '#core/broker/topics/topic-names.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { ConfigException } from '#core/config/config-exception.ts';
-import type { ProducerValidationView } from '#core/lab-api/config-views.ts';
-import type { ProducerSettings } from '#core/lab-api/views.ts';
+import { ConfigException } from '#core/config/definition/config-exception.ts';
+import type { ProducerValidationView } from '#core/lab-api/views/config-views.ts';
+import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { LabClientOptions } from '../lab-clients.ts';
-import { producerConfig } from './producer-plan.ts';
+import { buildProducerConfig } from './producer-plan.ts';
 
 /** Validates settings with the constructor that the producer process calls. The producer is closed before it can connect. */
 export async function validateProducer(
@@ -15,7 +15,7 @@ export async function validateProducer(
   const topicError = findTopicError(broker, settings.topic);
   const errors = topicError === undefined ? [] : [topicError];
   try {
-    const config = producerConfig({ bootstrap, clientId: settings.name, settings });
+    const config = buildProducerConfig({ bootstrap, clientId: settings.name, settings });
     const producer = new KafkaProducer({ platform, config, clientVersion: settings.profile });
     await producer.close(0);
     return { errors, notes: producer.configNotes };

@@ -1,28 +1,31 @@
-/** Partitions as lanes. A lane is read again only when something in it has changed: windows ask many times a second. */
 import type { Clock } from '#core/base/clock.ts';
 import { ScanControl } from '#core/inspect/scan/scan-control.ts';
-import type { BatchView, LaneView } from '#core/lab-api/views.ts';
+import type { BatchView, LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
+import type { ConsumerPool } from '../consumers/consumer-pool.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';
-import { readWindow } from '../logs/batch-window.ts';
+import { readBatchWindow } from '../logs/batch-window.ts';
 import type { RejectedWrites } from '../logs/rejected-writes.ts';
-import type { ReaderPool } from '../readers/reader-pool.ts';
-import { partitionView } from './partition-view.ts';
+import { toPartitionView } from './partition-view.ts';
 
 export interface LaneSources {
   readonly clock: Clock;
   readonly history: ProducerHistory;
   readonly rejectedWrites: RejectedWrites;
-  readonly readers: ReaderPool;
-  readonly sizeOf: (path: string) => number | undefined;
+  readonly consumers: ConsumerPool;
+  readonly getFileSize: (path: string) => number | undefined;
 }
 
-/** The batches of a lane as they were when its offsets were these. */
+/** A lane's batches, valid while the partition state encoded in `key` is unchanged. */
 interface CachedBatches {
   readonly key: string;
   readonly batches: Promise<readonly BatchView[]>;
 }
 
+/**
+ * Builds the lane view of each partition. Batches are cached until the partition changes, because windows request lanes
+ * many times per second.
+ */
 export class LaneViews {
   readonly #sources: LaneSources;
   readonly #cache = new WeakMap<PartitionLog, CachedBatches>();
@@ -31,25 +34,25 @@ export class LaneViews {
     this.#sources = sources;
   }
 
-  /** The newest `recordsMax` records of a partition. */
+  /** Returns a lane that covers the last `recordsMax` offsets of a partition. */
   async read(log: PartitionLog, recordsMax: number): Promise<LaneView> {
-    const { history, rejectedWrites, readers, sizeOf } = this.#sources;
+    const { history, rejectedWrites, consumers, getFileSize } = this.#sources;
     const { topic, partition } = log.topicPartition;
     const fromOffset = Math.max(log.logStartOffset, log.logEndOffset - recordsMax);
     // Taken before reading yields, so that the offsets and the batches describe the same records.
-    const view = partitionView(log, history, sizeOf);
-    const batches = await this.#batches(log, fromOffset);
+    const view = toPartitionView(log, history, getFileSize);
+    const batches = await this.#readBatches(log, fromOffset);
     const first = batches[0]?.slice?.from ?? batches[0]?.baseOffset ?? fromOffset;
     return {
       ...view,
       fromOffset: first,
       batches,
       refused: rejectedWrites.list(topic, partition),
-      readers: readers.views(log, first),
+      readers: consumers.views(log, first),
     };
   }
 
-  #batches(log: PartitionLog, fromOffset: number): Promise<readonly BatchView[]> {
+  #readBatches(log: PartitionLog, fromOffset: number): Promise<readonly BatchView[]> {
     const { logStartOffset, lastStableOffset, highWatermark, logEndOffset, sizeBytes } = log;
     const { history, clock } = this.#sources;
     const { revision } = history;
@@ -66,8 +69,8 @@ export class LaneViews {
     const cached = this.#cache.get(log);
     if (cached?.key === key) return cached.batches;
     const control = new ScanControl({ clock });
-    const batches = readWindow(
-      { log, history, breathe: () => control.pulse(0) },
+    const batches = readBatchWindow(
+      { log, history, yieldIfDue: () => control.yieldIfDue(0) },
       { fromOffset, untilOffset: logEndOffset - 1 },
     );
     this.#cache.set(log, { key, batches });

@@ -1,22 +1,22 @@
-import type { FileKind, PartitionView } from '#core/lab-api/views.ts';
+import type { FileKind, PartitionView } from '#core/lab-api/views/lab-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';
 
-/** Files of the partition itself, which every segment shares. */
+/** The files that belong to a partition rather than to one segment. */
 export const PARTITION_FILES: readonly { readonly name: string; readonly kind: FileKind }[] = [
   { name: 'leader-epoch-checkpoint', kind: 'leader-epoch-checkpoint' },
   { name: 'partition.metadata', kind: 'partition-metadata' },
 ];
 
-/** A partition's offsets, segments and open transactions. */
-export function partitionView(
+/** Returns a partition's offsets, segments and open transactions. */
+export function toPartitionView(
   log: PartitionLog,
   history: ProducerHistory,
-  sizeOf: (path: string) => number | undefined,
+  getFileSize: (path: string) => number | undefined,
 ): PartitionView {
   const { topic, partition } = log.topicPartition;
   const shared = PARTITION_FILES.flatMap(({ name, kind }) => {
-    const sizeBytes = sizeOf(`${log.directory}/${name}`);
+    const sizeBytes = getFileSize(`${log.directory}/${name}`);
     return sizeBytes === undefined ? [] : [{ name, kind, sizeBytes }];
   });
   return {
@@ -43,7 +43,7 @@ export function partitionView(
         producerId,
         epoch: producerEpoch,
         firstOffset: currentTxnStartOffset,
-        process: history.processOf(producerId, producerEpoch),
+        process: history.findProcessId(producerId, producerEpoch),
       }))
       .sort((a, b) => a.firstOffset - b.firstOffset),
   };

@@ -1,10 +1,10 @@
-import type { FrameView, ProcessState, TimelineItem } from '#core/lab-api/views.ts';
-import type { AnyEvent, LabEvent } from '#core/observe/event-bus.ts';
+import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import type { FrameView, ProcessState, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 
-type ProcessOf = (clientId: string | null) => string | null;
+type ProcessLookup = (clientId: string | null) => string | null;
 
-/** Returns the timeline marks of an event. */
-export function timelineItems(event: AnyEvent, processOf: ProcessOf): readonly TimelineItem[] {
+/** Converts an event to its timeline items, if any. */
+export function toTimelineItems(event: AnyEvent, findProcessId: ProcessLookup): readonly TimelineItem[] {
   const { seq, atMs } = event;
   const id = `e${seq}`;
   switch (event.type) {
@@ -15,7 +15,9 @@ export function timelineItems(event: AnyEvent, processOf: ProcessOf): readonly T
       return [{ kind: 'process', id, seq, atMs, process, state: state as ProcessState }];
     }
     case 'frame.exchanged':
-      return [{ kind: 'frame', id, seq, atMs: event.data.receivedAtMs, frame: frameView(event, processOf) }];
+      return [
+        { kind: 'frame', id, seq, atMs: event.data.receivedAtMs, frame: toFrameView(event, findProcessId) },
+      ];
     case 'produce.rejected': {
       const { topic, partition, producerId, producerEpoch } = event.data;
       const position = { topic, partition, baseOffset: -1, lastOffset: -1 };
@@ -28,18 +30,18 @@ export function timelineItems(event: AnyEvent, processOf: ProcessOf): readonly T
       ];
     }
     case 'log.appended':
-      return [appendItem(event)];
+      return [toAppendItem(event)];
     case 'log.duplicate': {
       const { topic, partition, baseOffset, producerId, producerEpoch } = event.data;
-      const place = { topic, partition, baseOffset, lastOffset: baseOffset };
-      return [{ kind: 'append', id, seq, atMs, ...place, producerId, producerEpoch, mark: 'duplicate' }];
+      const position = { topic, partition, baseOffset, lastOffset: baseOffset };
+      return [{ kind: 'append', id, seq, atMs, ...position, producerId, producerEpoch, mark: 'duplicate' }];
     }
     default:
       return [];
   }
 }
 
-function appendItem({ seq, atMs, data }: LabEvent<'log.appended'>): TimelineItem {
+function toAppendItem({ seq, atMs, data }: LabEvent<'log.appended'>): TimelineItem {
   const { topic, partition, baseOffset, lastOffset, producerId, producerEpoch, marker, isTransactional } =
     data;
   const mark =
@@ -50,19 +52,19 @@ function appendItem({ seq, atMs, data }: LabEvent<'log.appended'>): TimelineItem
         : isTransactional
           ? 'transactional'
           : 'plain';
-  const place = { topic, partition, baseOffset, lastOffset };
-  return { kind: 'append', id: `e${seq}`, seq, atMs, ...place, producerId, producerEpoch, mark };
+  const position = { topic, partition, baseOffset, lastOffset };
+  return { kind: 'append', id: `e${seq}`, seq, atMs, ...position, producerId, producerEpoch, mark };
 }
 
-/** The row of the wire. A code inside the answer counts when there is none at its top. */
-function frameView({ data }: LabEvent<'frame.exchanged'>, processOf: ProcessOf): FrameView {
+/** Converts an exchange to a row of the request list. Uses the first partition error if there is no top-level error. */
+function toFrameView({ data }: LabEvent<'frame.exchanged'>, findProcessId: ProcessLookup): FrameView {
   return {
     frame: data.frame,
     atMs: data.receivedAtMs,
     tookMs: data.tookMs,
     connection: data.connection,
     clientId: data.clientId,
-    process: processOf(data.clientId),
+    process: findProcessId(data.clientId),
     apiKey: data.apiKey,
     api: data.api,
     version: data.version,

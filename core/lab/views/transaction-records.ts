@@ -3,60 +3,63 @@ import {
   decodeTransactionRecord,
   type TransactionRecord,
 } from '#core/coordinator/transaction/transaction-record.ts';
-import type { TransactionRecordView } from '#core/lab-api/views.ts';
+import type { TransactionRecordView } from '#core/lab-api/views/lab-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
-import { lastOffsetOf } from '#core/log/stored-batch.ts';
+import { getLastOffset } from '#core/log/segment/stored-batch.ts';
 import {
   canReadSync,
   readRecords,
   readRecordsAsync,
   recordTimestamp,
 } from '#core/protocol/records/batch-reader.ts';
-import type { Record } from '#core/protocol/records/record.ts';
+import type { DefaultRecord } from '#core/protocol/records/record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 
-/** Records about one id that are answered; the newest. */
+/** Maximum records returned per transactional ID; the latest are kept. */
 const RECORDS_MAX = 1_000;
 
-/** Offsets before the end of a partition that are looked at in one turn. */
+/** Number of offsets at the end of a partition that the synchronous read covers. */
 const NEWEST_OFFSETS = 1_000;
 
-/** Gives others their turn when it is time: what `TimeSlices` says. */
-export interface Turns {
-  readonly isOver: boolean;
-  rest(): Promise<void>;
+/** The part of `TimeSlices` that a long read uses to yield to the event loop. */
+export interface TimeSliceControl {
+  readonly shouldYield: boolean;
+  yieldNow(): Promise<void>;
 }
 
 /**
- * What a partition of __transaction_state holds about one transactional id, oldest first. The partition may be large, so it is read in
- * turns; what is written, compacted or deleted between them may or may not be in the answer.
+ * Returns the records of one transactional ID in a __transaction_state partition, oldest first. Yields periodically, so
+ * concurrent appends, compaction and deletion may or may not be reflected.
  */
-export async function transactionRecordViews(
+export async function readTransactionRecords(
   log: PartitionLog,
   transactionalId: string,
-  turns: Turns,
+  slices: TimeSliceControl,
 ): Promise<readonly TransactionRecordView[]> {
   const views: TransactionRecordView[] = [];
   const end = log.logEndOffset;
   for (let from = log.logStartOffset; from < end; ) {
-    // The segments of before may be gone after a rest: the walk is begun anew where it was.
+    // Seek again after each yield, because segments may have been deleted.
     let next = end;
     for (const batch of log.batchesFrom(from)) {
       const records = canReadSync(batch) ? readRecords(batch) : await readRecordsAsync(batch);
       if (!batch.isControl) addViews(views, { log, transactionalId, batch, records });
       if (views.length >= 2 * RECORDS_MAX) views.splice(0, views.length - RECORDS_MAX);
-      if (!turns.isOver) continue;
-      next = lastOffsetOf(batch) + 1;
+      if (!slices.shouldYield) continue;
+      next = getLastOffset(batch) + 1;
       break;
     }
     from = next;
-    if (from < end) await turns.rest();
+    if (from < end) await slices.yieldNow();
   }
   return views.slice(-RECORDS_MAX);
 }
 
-/** As `transactionRecordViews`, within the caller's turn: only of the last 1,000 offsets, for scenarios, which have just written them. */
-export function newestTransactionRecordViews(
+/**
+ * Like `readTransactionRecords`, but synchronous and limited to the last 1,000 offsets. For scenarios, which have just
+ * written them.
+ */
+export function readRecentTransactionRecords(
   log: PartitionLog,
   transactionalId: string,
 ): readonly TransactionRecordView[] {
@@ -79,7 +82,7 @@ function addViews(
     readonly log: PartitionLog;
     readonly transactionalId: string;
     readonly batch: RecordBatch;
-    readonly records: Iterable<Record>;
+    readonly records: Iterable<DefaultRecord>;
   },
 ): void {
   for (const record of records) {
@@ -91,12 +94,12 @@ function addViews(
       timestampMs: recordTimestamp(batch, record),
       transactionalId,
       version: decoded.version,
-      value: valueViewOf(decoded),
+      value: toValueView(decoded),
     });
   }
 }
 
-function valueViewOf({ metadata }: TransactionRecord): TransactionRecordView['value'] {
+function toValueView({ metadata }: TransactionRecord): TransactionRecordView['value'] {
   if (metadata === null) return null;
   return {
     state: metadata.state,

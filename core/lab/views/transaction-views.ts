@@ -1,18 +1,18 @@
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { TransactionDescription } from '#core/coordinator/transaction/list-transactions.ts';
-import type { EpochRung, ProcessView, TransactionView } from '#core/lab-api/views.ts';
-import type { EpochLadders } from '../history/epoch-ladders.ts';
+import type { EpochHistoryEntry, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import type { EpochHistory } from '../history/epoch-history.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
 
-/** What the coordinator knows of one transactional id, with the processes that use it. */
-export function transactionView(
+/** Returns the coordinator's state for a transactional ID, with its epoch history and the processes that use it. */
+export function toTransactionView(
   transaction: TransactionDescription,
-  ladders: EpochLadders,
+  epochHistory: EpochHistory,
   processes: readonly LabProcess[],
 ): TransactionView {
   const { transactionalId } = transaction;
-  const own = processes.filter((process) => process.settings.transactionalId === transactionalId);
+  const instances = processes.filter((process) => process.settings.transactionalId === transactionalId);
   return {
     transactionalId,
     state: transaction.state,
@@ -25,29 +25,32 @@ export function transactionView(
     coordinatorPartition: transaction.coordinatorPartition,
     coordinatorEpoch: transaction.coordinatorEpoch,
     clientTransactionVersion: transaction.clientTransactionVersion,
-    processes: own.map((process) => process.id),
-    ladder: ladder(transaction, ladders, own),
+    processes: instances.map((process) => process.id),
+    ladder: listEpochEntries(transaction, epochHistory, instances),
   };
 }
 
-/** An id that was there before this lab began has one rung whose cause nobody saw. */
-function ladder(
+/** Returns the epoch history of an ID. An ID from before this lab session has a single entry with an unknown cause. */
+function listEpochEntries(
   { transactionalId, producerId, producerEpoch, lastUpdateMs }: TransactionDescription,
-  ladders: EpochLadders,
+  epochHistory: EpochHistory,
   processes: readonly LabProcess[],
-): readonly EpochRung[] {
-  const laid = ladders.of(transactionalId);
-  const unseen = {
+): readonly EpochHistoryEntry[] {
+  const recorded = epochHistory.list(transactionalId);
+  const fallback = {
     producerId,
     epoch: producerEpoch,
     atMs: lastUpdateMs,
     cause: 'unknown',
     process: null,
   } as const;
-  return (laid.length > 0 ? laid : [unseen]).map((rung) => ({
-    ...rung,
+  return (recorded.length > 0 ? recorded : [fallback]).map((entry) => ({
+    ...entry,
     standing: processes
-      .filter(({ belief }) => belief?.producerId === rung.producerId && belief.producerEpoch === rung.epoch)
+      .filter(
+        ({ reportedState }) =>
+          reportedState?.producerId === entry.producerId && reportedState.producerEpoch === entry.epoch,
+      )
       .map(({ id }) => id),
   }));
 }
@@ -62,8 +65,8 @@ export function toProcessView(
   const transaction = transactionalId === null ? undefined : lookUp(transactionalId);
   if (transaction === undefined) return process.view({ brokerKnows: null, openTransaction: null });
   const { producerId, producerEpoch: epoch, state, startedAtMs, timeoutMs } = transaction;
-  const lastMarker = history.lastMarkerOf(process.belief?.producerId ?? producerId, process.id);
-  const isOwnTransaction = state === 'Ongoing' && history.processOf(producerId, epoch) === process.id;
+  const lastMarker = history.findLastMarker(process.reportedState?.producerId ?? producerId, process.id);
+  const isOwnTransaction = state === 'Ongoing' && history.findProcessId(producerId, epoch) === process.id;
   return process.view({
     brokerKnows: { producerId, epoch, transaction: state, lastMarker },
     openTransaction: isOwnTransaction ? { startedAtMs, timeoutMs } : null,

@@ -1,35 +1,36 @@
 /**
- * What is left of one batch: all of it, some records, only its header, or nothing.
+ * Filters a batch during compaction, retaining all of it, some records, only the header or nothing.
  *
- *   offset and sequence range   never change; records inside keep their offsets, so there are holes
- *   only the header             61 bytes, for a producer id's last batch, and for the last batch of the round
- *   delete horizon              set when a tombstone, or a marker that ends nothing any more, is first seen: the base timestamp then
- *                               says when it may go, and the records keep their timestamps by other deltas
+ * - The offset and sequence ranges never change. Records keep their offsets, which leaves gaps.
+ * - An empty 61-byte batch is retained for a producer's last batch and for the last batch of the cleaning round.
+ * - The delete horizon is set on first encountering a tombstone or the marker of an empty transaction. The base
+ *   timestamp then holds the earliest deletion time, and timestamp deltas are adjusted to preserve the record
+ *   timestamps.
  *
- * (source: Cleaner.cleanInto, MemoryRecords.filterTo)
+ * @see Kafka's `Cleaner.cleanInto`, `MemoryRecords.filterTo`
  */
 import { BatchBuilder, NO_PRODUCER } from '#core/protocol/records/batch-builder.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { BATCH_HEADER_SIZE, NONE, writeBatchHeader } from '#core/protocol/records/record-batch.ts';
-import type { LastRecord } from '../producer-state.ts';
-import { isOldFormat, lastOffsetOf, leaderEpochOf, maxTimestampOf } from '../stored-batch.ts';
-import type { CleanedTransactions } from './cleaned-transactions.ts';
+import type { LastRecord } from '../producer-state/producer-state-manager.ts';
+import type { TimeSlices } from '../scheduling/time-slices.ts';
+import { getLastOffset, getLeaderEpoch, getMaxTimestamp, isLegacyFormat } from '../segment/stored-batch.ts';
+import type { CleanedTransactionMetadata } from './cleaned-transaction-metadata.ts';
 import type { OffsetMap } from './offset-map.ts';
 import type { StoredRecord } from './stored-records.ts';
-import { RECORDS_AT_ONCE, visitRecords } from './stored-records.ts';
-import type { TimeSlices } from './time-slices.ts';
+import { RECORDS_PER_YIELD_CHECK, visitRecords } from './stored-records.ts';
 
-/** What one round knows, and counts. */
+/** The state and counters of one cleaning round. */
 export interface FilterContext {
   readonly offsetMap: OffsetMap;
-  readonly transactions: CleanedTransactions;
+  readonly transactions: CleanedTransactionMetadata;
   readonly lastRecords: ReadonlyMap<number, LastRecord>;
-  /** The batch that ends here is the last one of the round. */
+  /** End offset of the cleaning round, exclusive. */
   readonly roundEndOffset: number;
   readonly nowMs: number;
   readonly deleteRetentionMs: number;
-  /** Tombstones of old formats, which have no delete horizon, are kept: the segment is too young. */
+  /** True if the segment is recent enough to retain legacy tombstones, which have no delete horizon. */
   readonly keepsOldTombstones: boolean;
   readonly slices: TimeSlices;
   readonly counts: RecordCounts;
@@ -40,114 +41,123 @@ export interface RecordCounts {
   recordsAfter: number;
 }
 
-/** Which of a batch's records stay, and what follows for it. */
-interface Verdict {
-  /** No record of it may stay. */
+/** The batch-level retention decision. */
+interface BatchRetention {
+  /** All records of the batch are discarded. */
   readonly discardsRecords: boolean;
-  /** A header stays even when no record does. */
-  readonly keepsHeader: boolean;
-  /** It is a marker, and no batch of its transaction is left. */
-  readonly isMarkerOfNothing: boolean;
+  /** An empty batch is retained if no record remains. */
+  readonly retainsEmpty: boolean;
+  /** The batch is a marker whose transaction has no remaining batches. */
+  readonly isMarkerForEmptyTxn: boolean;
 }
 
-/** The bytes to write, perhaps the batch's own; undefined for none. Rejects with a DecodeError when the batch does not parse. */
+/**
+ * Returns the bytes to retain, which may be a view of the original batch, or undefined to delete the batch.
+ * @throws {DecodeError} If the batch is malformed.
+ */
 export async function filterBatch(batch: RecordBatch, context: FilterContext): Promise<Buffer | undefined> {
-  const verdict = judge(batch, context);
-  if (verdict.discardsRecords && !verdict.keepsHeader) return undefined;
-  const isOld = isOldFormat(batch);
-  const kept: StoredRecord[] = [];
+  const retention = checkBatchRetention(batch, context);
+  if (retention.discardsRecords && !retention.retainsEmpty) return undefined;
+  const isLegacy = isLegacyFormat(batch);
+  const retained: StoredRecord[] = [];
   let count = 0;
   let hasTombstones = false;
   await visitRecords(batch, context.slices, (record) => {
     count++;
-    if (!verdict.discardsRecords && staysIn(batch, record, context)) {
-      kept.push(record);
+    if (!retention.discardsRecords && shouldRetainRecord(batch, record, context)) {
+      retained.push(record);
       hasTombstones ||= record.value === null;
     }
     return true;
   });
   context.counts.recordsBefore += count;
-  context.counts.recordsAfter += kept.length;
-  if (kept.length === 0) return verdict.keepsHeader ? emptied(batch) : undefined;
-  const hasHorizon = !isOld && batch.hasDeleteHorizon;
-  const needsHorizon = (hasTombstones || verdict.isMarkerOfNothing) && !hasHorizon;
-  if (kept.length === count && !needsHorizon && !isOld) return batch.whole;
+  context.counts.recordsAfter += retained.length;
+  if (retained.length === 0) return retention.retainsEmpty ? buildEmptyBatch(batch) : undefined;
+  const hasHorizon = !isLegacy && batch.hasDeleteHorizon;
+  const needsHorizon = (hasTombstones || retention.isMarkerForEmptyTxn) && !hasHorizon;
+  if (retained.length === count && !needsHorizon && !isLegacy) return batch.batchBytes;
   const horizonMs = needsHorizon ? context.nowMs + context.deleteRetentionMs : batch.baseTimestamp;
-  return rewritten(batch, {
-    records: kept,
+  return buildRetainedRecords(batch, {
+    records: retained,
     deleteHorizonMs: needsHorizon || hasHorizon ? horizonMs : undefined,
     slices: context.slices,
   });
 }
 
-function judge(batch: RecordBatch, context: FilterContext): Verdict {
-  const isLast = lastOffsetOf(batch) + 1 === context.roundEndOffset;
-  if (isOldFormat(batch)) return { discardsRecords: false, keepsHeader: isLast, isMarkerOfNothing: false };
-  const keepsHeader = isLast || isLastOfProducer(batch, context.lastRecords.get(batch.producerId));
+function checkBatchRetention(batch: RecordBatch, context: FilterContext): BatchRetention {
+  const isLast = getLastOffset(batch) + 1 === context.roundEndOffset;
+  if (isLegacyFormat(batch))
+    return { discardsRecords: false, retainsEmpty: isLast, isMarkerForEmptyTxn: false };
+  const retainsEmpty = isLast || isLastBatchOfProducer(batch, context.lastRecords.get(batch.producerId));
   if (batch.isControl) {
-    const isMarkerOfNothing = context.transactions.onControlBatch(batch);
+    const isMarkerForEmptyTxn = context.transactions.onControlBatchRead(batch);
     const isExpired = batch.hasDeleteHorizon && batch.baseTimestamp <= context.nowMs;
-    return { discardsRecords: isMarkerOfNothing && isExpired, keepsHeader, isMarkerOfNothing };
+    return { discardsRecords: isMarkerForEmptyTxn && isExpired, retainsEmpty, isMarkerForEmptyTxn };
   }
   return {
-    discardsRecords: context.transactions.onBatch(batch),
-    keepsHeader,
-    isMarkerOfNothing: false,
+    discardsRecords: context.transactions.onBatchRead(batch),
+    retainsEmpty,
+    isMarkerForEmptyTxn: false,
   };
 }
 
-/** Its header carries the last sequence of its producer id; where there is no data batch any more, a marker carries the epoch. */
-function isLastOfProducer(batch: RecordBatch, last: LastRecord | undefined): boolean {
+/**
+ * Returns whether the batch is needed to preserve its producer's last sequence number or, if there is no data batch,
+ * its epoch.
+ */
+function isLastBatchOfProducer(batch: RecordBatch, last: LastRecord | undefined): boolean {
   if (last === undefined || !batch.hasProducerId) return false;
   if (last.lastDataOffset !== undefined) return batch.lastOffset === last.lastDataOffset;
   return batch.isControl && batch.producerEpoch === last.producerEpoch;
 }
 
-function staysIn(batch: RecordBatch, record: StoredRecord, context: FilterContext): boolean {
+function shouldRetainRecord(batch: RecordBatch, record: StoredRecord, context: FilterContext): boolean {
   const { offsetMap, nowMs } = context;
-  const isOld = isOldFormat(batch);
-  if (!isOld && batch.isControl) return true;
+  const isLegacy = isLegacyFormat(batch);
+  if (!isLegacy && batch.isControl) return true;
   if (record.offset > offsetMap.latestOffset) return true;
   if (record.key === null || record.offset < offsetMap.get(record.key)) return false;
   if (record.value !== null) return true;
-  if (isOld) return context.keepsOldTombstones;
+  if (isLegacy) return context.keepsOldTombstones;
   return !batch.hasDeleteHorizon || nowMs < batch.baseTimestamp;
 }
 
-/** The batch without its records, never compressed; not even the delete horizon stays. */
-function emptied(batch: RecordBatch): Buffer {
-  const isOld = isOldFormat(batch);
+/** Builds an empty, uncompressed copy of the batch without a delete horizon. */
+function buildEmptyBatch(batch: RecordBatch): Buffer {
+  const isLegacy = isLegacyFormat(batch);
   return writeBatchHeader(Buffer.allocUnsafe(BATCH_HEADER_SIZE), {
-    producerId: isOld ? NONE : batch.producerId,
-    producerEpoch: isOld ? NONE : batch.producerEpoch,
-    baseSequence: isOld ? NONE : batch.baseSequence,
-    isTransactional: !isOld && batch.isTransactional,
-    baseOffset: isOld ? lastOffsetOf(batch) : batch.baseOffset,
-    partitionLeaderEpoch: leaderEpochOf(batch),
+    producerId: isLegacy ? NONE : batch.producerId,
+    producerEpoch: isLegacy ? NONE : batch.producerEpoch,
+    baseSequence: isLegacy ? NONE : batch.baseSequence,
+    isTransactional: !isLegacy && batch.isTransactional,
+    baseOffset: isLegacy ? getLastOffset(batch) : batch.baseOffset,
+    partitionLeaderEpoch: getLeaderEpoch(batch),
     codec: 0,
-    isLogAppendTime: !isOld && batch.isLogAppendTime,
-    isControl: !isOld && batch.isControl,
+    isLogAppendTime: !isLegacy && batch.isLogAppendTime,
+    isControl: !isLegacy && batch.isControl,
     hasDeleteHorizon: false,
-    lastOffsetDelta: isOld ? 0 : batch.lastOffsetDelta,
+    lastOffsetDelta: isLegacy ? 0 : batch.lastOffsetDelta,
     baseTimestamp: NONE,
-    maxTimestamp: maxTimestampOf(batch),
+    maxTimestamp: getMaxTimestamp(batch),
     recordCount: 0,
   }).bytes;
 }
 
-/** Old formats become format 2. */
-async function rewritten(batch: RecordBatch, from: RewriteOptions): Promise<Buffer> {
-  const isOld = isOldFormat(batch);
-  const baseOffset = isOld ? (from.records[0]?.offset ?? batch.baseOffset) : batch.baseOffset;
-  const { deleteHorizonMs } = from;
-  const builder = isOld ? upgrading(batch, baseOffset, deleteHorizonMs) : refilling(batch, deleteHorizonMs);
-  for (const [index, record] of from.records.entries()) {
+/** Rebuilds a batch from its retained records, converting legacy formats to v2. */
+async function buildRetainedRecords(batch: RecordBatch, options: RewriteOptions): Promise<Buffer> {
+  const isLegacy = isLegacyFormat(batch);
+  const baseOffset = isLegacy ? (options.records[0]?.offset ?? batch.baseOffset) : batch.baseOffset;
+  const { deleteHorizonMs } = options;
+  const builder = isLegacy
+    ? createUpconvertingBuilder(batch, baseOffset, deleteHorizonMs)
+    : createBuilder(batch, deleteHorizonMs);
+  for (const [index, record] of options.records.entries()) {
     builder.append({ ...record, offsetDelta: record.offset - baseOffset });
-    if (index % RECORDS_AT_ONCE === 0 && from.slices.isOver) await from.slices.rest();
+    if (index % RECORDS_PER_YIELD_CHECK === 0 && options.slices.shouldYield) await options.slices.yieldNow();
   }
-  if (builder.canCloseSync) return builder.close(isOld ? NO_PRODUCER : batch);
-  const bytes = await builder.closeAsync(isOld ? NO_PRODUCER : batch);
-  from.slices.restart();
+  if (builder.canCloseSync) return builder.close(isLegacy ? NO_PRODUCER : batch);
+  const bytes = await builder.closeAsync(isLegacy ? NO_PRODUCER : batch);
+  options.slices.restart();
   return bytes;
 }
 
@@ -157,7 +167,7 @@ interface RewriteOptions {
   readonly slices: TimeSlices;
 }
 
-function refilling(batch: RecordBatch, deleteHorizonMs: number | undefined): BatchBuilder {
+function createBuilder(batch: RecordBatch, deleteHorizonMs: number | undefined): BatchBuilder {
   return new BatchBuilder({
     codec: batch.codec,
     baseOffset: batch.baseOffset,
@@ -169,7 +179,7 @@ function refilling(batch: RecordBatch, deleteHorizonMs: number | undefined): Bat
   });
 }
 
-function upgrading(
+function createUpconvertingBuilder(
   batch: RecordBatch,
   baseOffset: number,
   deleteHorizonMs: number | undefined,

@@ -1,23 +1,33 @@
-/** Which part of a log could be cleaned, and whether it is worth it. (source: LogCleanerManager.cleanableOffsets, LogToClean) */
-import type { LogSegment } from '../log-segment.ts';
+/**
+ * Determines the cleanable range of a log and whether it is due for compaction.
+ * @see Kafka's `LogCleanerManager.cleanableOffsets`, `LogToClean`
+ */
+
 import type { LogState } from '../log-state.ts';
+import type { LogSegment } from '../segment/log-segment.ts';
 
 export interface CleanableRange {
-  /** Up to here an earlier round has gone. */
+  /** The first offset that has not been cleaned yet. */
   readonly firstDirtyOffset: number;
-  /** The checkpointed offset lies outside of the log: it has to be written anew. */
+  /** True if the checkpointed offset is outside the log and must be reset. */
   readonly resetsCheckpoint: boolean;
-  /** Base of the first segment that stays as it is. */
+  /** Base offset of the first segment that must not be cleaned. */
   readonly firstUncleanableOffset: number;
   readonly cleanableBytes: number;
-  /** Share of the cleanable bytes among them and those that are clean; 0 when there are none. */
+  /** Cleanable bytes divided by clean plus cleanable bytes, or 0 if nothing is cleanable. */
   readonly dirtyRatio: number;
-  /** The dirty ratio is above the topic's least, or records have waited for `max.compaction.lag.ms`. */
+  /**
+   * True if the dirty ratio exceeds `min.cleanable.dirty.ratio` or dirty records are older than
+   * `max.compaction.lag.ms`.
+   */
   readonly isDue: boolean;
 }
 
-/** `checkpointed`: where the last round ended, if there was one. */
-export function cleanableRange(state: LogState, checkpointed: number | undefined): CleanableRange {
+/**
+ * Computes the cleanable range of a log.
+ * @param checkpointed End offset of the previous cleaning round, if any.
+ */
+export function computeCleanableRange(state: LogState, checkpointed: number | undefined): CleanableRange {
   const { segments, logStartOffset, logEndOffset, config } = state;
   const resetsCheckpoint =
     checkpointed !== undefined && (checkpointed < logStartOffset || checkpointed > logEndOffset);
@@ -28,12 +38,12 @@ export function cleanableRange(state: LogState, checkpointed: number | undefined
     Math.min(
       state.lastStableOffset,
       segments.active.baseOffset,
-      firstYoungOffset(state, firstDirtyOffset, nowMs),
+      findFirstOffsetWithinMinLag(state, firstDirtyOffset, nowMs),
     ),
   );
   const firstUncleanableOffset = (segments.inactiveFrom(uncleanable)[0] ?? segments.active).baseOffset;
-  const cleanableBytes = sizeOf(segments.between(firstDirtyOffset, firstUncleanableOffset));
-  const cleanBytes = sizeOf(segments.all().filter((segment) => segment.baseOffset < firstDirtyOffset));
+  const cleanableBytes = sumSizes(segments.between(firstDirtyOffset, firstUncleanableOffset));
+  const cleanBytes = sumSizes(segments.all().filter((segment) => segment.baseOffset < firstDirtyOffset));
   const dirtyRatio = cleanableBytes === 0 ? 0 : cleanableBytes / (cleanBytes + cleanableBytes);
   return {
     firstDirtyOffset,
@@ -43,20 +53,28 @@ export function cleanableRange(state: LogState, checkpointed: number | undefined
     dirtyRatio,
     isDue:
       dirtyRatio > config['min.cleanable.dirty.ratio'] ||
-      (cleanableBytes > 0 && isOverdue(state, firstDirtyOffset, nowMs)),
+      (cleanableBytes > 0 && exceedsMaxCompactionLag(state, firstDirtyOffset, nowMs)),
   };
 }
 
-/** Base of the first dirty segment with a record younger than `min.compaction.lag.ms`; Infinity when there is none. */
-function firstYoungOffset({ segments, config }: LogState, firstDirtyOffset: number, nowMs: number): number {
+/** Returns the base offset of the first dirty segment with a record newer than `min.compaction.lag.ms`, or Infinity. */
+function findFirstOffsetWithinMinLag(
+  { segments, config }: LogState,
+  firstDirtyOffset: number,
+  nowMs: number,
+): number {
   const lagMs = config['min.compaction.lag.ms'];
   if (lagMs <= 0) return Infinity;
-  const isYoung = (segment: LogSegment): boolean => segment.largestTimestamp > nowMs - lagMs;
-  return segments.inactiveFrom(firstDirtyOffset).find(isYoung)?.baseOffset ?? Infinity;
+  const isWithinMinLag = (segment: LogSegment): boolean => segment.largestTimestamp > nowMs - lagMs;
+  return segments.inactiveFrom(firstDirtyOffset).find(isWithinMinLag)?.baseOffset ?? Infinity;
 }
 
-/** Judged by the first batch of each dirty segment. */
-function isOverdue({ segments, config }: LogState, firstDirtyOffset: number, nowMs: number): boolean {
+/** Returns whether the first batch of any dirty segment is older than `max.compaction.lag.ms`. */
+function exceedsMaxCompactionLag(
+  { segments, config }: LogState,
+  firstDirtyOffset: number,
+  nowMs: number,
+): boolean {
   const limit = nowMs - config['max.compaction.lag.ms'];
   if (limit <= 0) return false;
   return segments.inactiveFrom(firstDirtyOffset).some(({ firstTimestamp }) => {
@@ -64,6 +82,6 @@ function isOverdue({ segments, config }: LogState, firstDirtyOffset: number, now
   });
 }
 
-function sizeOf(segments: readonly LogSegment[]): number {
+function sumSizes(segments: readonly LogSegment[]): number {
   return segments.reduce((size, segment) => size + segment.size, 0);
 }

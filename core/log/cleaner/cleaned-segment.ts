@@ -1,16 +1,16 @@
-/**
- * A segment that a cleaner writes: files with the suffix `.cleaned`, which nobody reads before they take the place of others.
- * (source: LocalLog.createNewCleanedSegment)
- */
 import type { Disk, DiskFile } from '#core/base/disk.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { CLEANED_SUFFIX, segmentFileName } from '../file-names.ts';
-import { SegmentIndexes } from '../segment-indexes.ts';
+import { SegmentIndexes } from '../indexes/segment-indexes.ts';
+import type { AbortedTxn } from '../indexes/transaction-index.ts';
 import { syncFile } from '../sync-file.ts';
-import type { AbortedTxn } from '../transaction-index.ts';
 
-const KINDS = ['log', 'index', 'timeindex', 'txnindex'] as const;
+const FILE_KINDS = ['log', 'index', 'timeindex', 'txnindex'] as const;
 
+/**
+ * The cleaner's output segment. Its files have the `.cleaned` suffix and are not read until they replace the originals.
+ * @see Kafka's `LocalLog.createNewCleanedSegment`
+ */
 export class CleanedSegment {
   readonly baseOffset: number;
   readonly #disk: Disk;
@@ -20,7 +20,10 @@ export class CleanedSegment {
   readonly #file: DiskFile;
   #size = 0;
 
-  /** Creates the files, empty; what an earlier attempt left is removed. @throws the platform's error. */
+  /**
+   * Creates empty files, replacing any left by an earlier attempt.
+   * @throws On an I/O error.
+   */
   constructor(
     disk: Disk,
     options: { readonly directory: string; readonly baseOffset: number; readonly intervalBytes: number },
@@ -30,7 +33,7 @@ export class CleanedSegment {
     this.#directory = options.directory;
     this.#intervalBytes = options.intervalBytes;
     this.#indexes = new SegmentIndexes(disk, options.directory, options.baseOffset, CLEANED_SUFFIX);
-    for (const kind of KINDS) disk.remove(this.#path(kind, CLEANED_SUFFIX));
+    for (const kind of FILE_KINDS) disk.remove(this.#path(kind, CLEANED_SUFFIX));
     this.#file = disk.open(this.#path('log', CLEANED_SUFFIX), 'write');
     try {
       this.#indexes.offsets.create();
@@ -42,12 +45,15 @@ export class CleanedSegment {
     }
   }
 
-  /** Bytes of the `.log`. */
+  /** Size of the `.log` file in bytes. */
   get size(): number {
     return this.#size;
   }
 
-  /** Writes a batch behind the last one. @throws the platform's error. */
+  /**
+   * Appends a batch and updates the indexes.
+   * @throws On an I/O error.
+   */
   append(bytes: Buffer): void {
     this.#file.write(this.#size, bytes);
     this.#indexes.onAppended(new RecordBatch(bytes), this.#size, this.#intervalBytes);
@@ -59,39 +65,41 @@ export class CleanedSegment {
   }
 
   /**
-   * Resolves when everything is in the files and on the device; the files then look as if last written at `modifiedMs`.
-   * Rejects with the platform's error.
+   * Closes and fsyncs the files, then sets their modification time to `modifiedMs`.
+   * @throws On an I/O error.
    */
   async finish(modifiedMs: number): Promise<void> {
     this.#indexes.seal();
     this.close();
-    await Promise.all(KINDS.map((kind) => syncFile(this.#disk, this.#path(kind, CLEANED_SUFFIX))));
-    // So that segments without timestamps do not look younger than they are.
+    await Promise.all(FILE_KINDS.map((kind) => syncFile(this.#disk, this.#path(kind, CLEANED_SUFFIX))));
+    // Retention uses the modification time for segments without timestamps, so cleaning must preserve it.
     for (const kind of ['log', 'index', 'timeindex'] as const) {
       const path = this.#path(kind, CLEANED_SUFFIX);
       if (this.#disk.exists(path)) this.#disk.setModified(path, modifiedMs);
     }
   }
 
-  /** Gives the files another suffix, the `.log` first: without it, indexes count for nothing. @throws the platform's error. */
-  rename(from: string, to: string): void {
-    for (const kind of KINDS) {
+  /**
+   * Changes the file suffixes. The `.log` is renamed first, because recovery ignores orphaned indexes.
+   * @throws On an I/O error.
+   */
+  changeFileSuffixes(from: string, to: string): void {
+    for (const kind of FILE_KINDS) {
       if (!this.#disk.exists(this.#path(kind, from))) continue;
       this.#disk.rename(this.#path(kind, from), this.#path(kind, to));
     }
   }
 
-  /** Closes the file; what is in it stays. */
   close(): void {
     this.#file.close();
   }
 
-  /** Removes what was written. */
+  /** Deletes the `.cleaned` files. */
   remove(): void {
-    for (const kind of KINDS) this.#disk.remove(this.#path(kind, CLEANED_SUFFIX));
+    for (const kind of FILE_KINDS) this.#disk.remove(this.#path(kind, CLEANED_SUFFIX));
   }
 
-  #path(kind: (typeof KINDS)[number], suffix: string): string {
+  #path(kind: (typeof FILE_KINDS)[number], suffix: string): string {
     return `${this.#directory}/${segmentFileName(this.baseOffset, kind)}${suffix}`;
   }
 }

@@ -1,47 +1,52 @@
 /**
- * One round of cleaning over one log: the offset map from its dirty part, then every segment from the beginning of the log up to
- * where the map got, rewritten group by group. (source: Cleaner)
+ * One round of log compaction: builds the offset map from the dirty range, then rewrites the segments, group by group,
+ * from the start of the log to the last mapped offset.
  *
- * Runs in slices. Appends, reads and everything else go on between them, but nobody takes segments away meanwhile
- * (`isBeingCleaned`), and a log that is closed or deleted ends the round.
+ * The round yields regularly, so appends and reads continue. Retention is suspended meanwhile (`isBeingCleaned`), and
+ * closing or deleting the log cancels the round.
+ * @see Kafka's `Cleaner`
  */
 import { assert } from '#core/base/assert.ts';
-import type { LogSegment } from '../log-segment.ts';
+import type { AbortedTxn } from '../indexes/transaction-index.ts';
 import type { LogState } from '../log-state.ts';
-import type { AbortedTxn } from '../transaction-index.ts';
+import { TimeSlices } from '../scheduling/time-slices.ts';
+import type { LogSegment } from '../segment/log-segment.ts';
 import type { FilterContext, RecordCounts } from './batch-filter.ts';
 import { filterBatch } from './batch-filter.ts';
+import { buildOffsetMap } from './build-offset-map.ts';
 import type { CleanableRange } from './cleanable-range.ts';
 import { CleanedSegment } from './cleaned-segment.ts';
-import { CleanedTransactions } from './cleaned-transactions.ts';
-import { readDirtyKeys } from './dirty-keys.ts';
+import { CleanedTransactionMetadata } from './cleaned-transaction-metadata.ts';
 import { OffsetMap } from './offset-map.ts';
-import { groupSegments } from './segment-groups.ts';
-import { swapIn } from './segment-swap.ts';
-import { TimeSlices } from './time-slices.ts';
+import { groupSegmentsBySize } from './segment-groups.ts';
+import { replaceSegments } from './segment-swap.ts';
 
-/** What a round came to. */
+/** The statistics of a completed cleaning round. */
 export interface CleaningResult extends Readonly<RecordCounts> {
-  /** The next round begins here. */
+  /** The first dirty offset of the next round. */
   readonly endOffset: number;
   readonly bytesBefore: number;
   readonly bytesAfter: number;
 }
 
-export interface RoundOptions {
+export interface CleaningOptions {
   readonly range: CleanableRange;
-  /** Keys that the offset map takes; its default when left out. */
+  /** Overrides the maximum number of keys in the offset map. */
   readonly keysMax?: number | undefined;
-  /** True when the cleaner stops. */
+  /** Returns true once the cleaner is shutting down. */
   readonly isCancelled: () => boolean;
 }
 
 /**
- * Cleans the log; undefined when the round was ended early, and what it had not swapped in is undone.
- * Rejects with the platform's error (the same round can be tried again), with a SwapError, or with a DecodeError or
- * CorruptBatchError when a batch does not parse.
+ * Compacts a log. If cancelled, deletes any output that was not swapped in and resolves to undefined.
+ * @throws {SwapError} If replacing the segments fails.
+ * @throws {DecodeError | CorruptBatchError} If a batch is malformed.
+ * @throws On any other I/O error. The round can then be retried.
  */
-export async function cleanLog(state: LogState, options: RoundOptions): Promise<CleaningResult | undefined> {
+export async function cleanLog(
+  state: LogState,
+  options: CleaningOptions,
+): Promise<CleaningResult | undefined> {
   state.isBeingCleaned = true;
   try {
     return await new CleaningRound(state, options).run();
@@ -58,10 +63,10 @@ class CleaningRound {
   readonly #isCancelled: () => boolean;
   readonly #nowMs: number;
   readonly #counts = { recordsBefore: 0, recordsAfter: 0, bytesBefore: 0, bytesAfter: 0 };
-  /** Where the aborted transactions of the group that is being written are told. */
+  /** The segment being written, which receives the retained transaction index entries. */
   #output: CleanedSegment | undefined;
 
-  constructor(state: LogState, { range, keysMax, isCancelled }: RoundOptions) {
+  constructor(state: LogState, { range, keysMax, isCancelled }: CleaningOptions) {
     this.#state = state;
     this.#range = range;
     this.#offsetMap = new OffsetMap(keysMax);
@@ -73,9 +78,9 @@ class CleaningRound {
   async run(): Promise<CleaningResult | undefined> {
     const { segments, config } = this.#state;
     const { firstDirtyOffset, firstUncleanableOffset } = this.#range;
-    const aborted = this.#abortedTransactions();
-    const oldHorizonMs = this.#oldTombstoneHorizon();
-    await readDirtyKeys(this.#state, {
+    const aborted = this.#collectAbortedTransactions();
+    const legacyDeleteHorizonMs = this.#getLegacyDeleteHorizonMs();
+    await buildOffsetMap(this.#state, {
       range: this.#range,
       aborted,
       offsetMap: this.#offsetMap,
@@ -85,40 +90,46 @@ class CleaningRound {
     if (this.#isCancelled()) return undefined;
     const endOffset = this.#offsetMap.latestOffset + 1;
     assert(endOffset > firstDirtyOffset, 'a round gets on');
-    const groups = groupSegments(segments.between(0, endOffset), {
+    const groups = groupSegmentsBySize(segments.between(0, endOffset), {
       segmentBytes: config['segment.bytes'],
       indexBytes: config['segment.index.bytes'],
       firstUncleanableOffset,
     });
-    const transactions = new CleanedTransactions(aborted, (txn) => this.#output?.appendAborted(txn));
+    const transactions = new CleanedTransactionMetadata(aborted, (txn) => this.#output?.appendAborted(txn));
     for (const group of groups) {
-      if (!(await this.#cleanGroup(group, transactions, oldHorizonMs))) return undefined;
+      if (!(await this.#cleanGroup(group, transactions, legacyDeleteHorizonMs))) return undefined;
     }
     return { endOffset, ...this.#counts };
   }
 
-  /** All that have batches in what is cleaned. They have ended: nothing at or beyond the last stable offset is cleaned. */
-  #abortedTransactions(): AbortedTxn[] {
+  /**
+   * Returns the aborted transactions that overlap the cleaned range. None is ongoing, because cleaning stops below the
+   * last stable offset.
+   */
+  #collectAbortedTransactions(): AbortedTxn[] {
     const found: AbortedTxn[] = [];
     const { segments, logStartOffset } = this.#state;
     for (const segment of segments.all()) {
       const { transactions } = segment.indexes;
-      if (transactions.collect(logStartOffset, this.#range.firstUncleanableOffset, found)) break;
+      if (transactions.collectAbortedTxns(logStartOffset, this.#range.firstUncleanableOffset, found)) break;
     }
     return found;
   }
 
-  /** Tombstones of old formats go when their segment was last written before this; in ms. */
-  #oldTombstoneHorizon(): number {
+  /**
+   * Returns the delete horizon for legacy tombstones. They are removed from segments last modified at or before this
+   * time.
+   */
+  #getLegacyDeleteHorizonMs(): number {
     const clean = this.#state.segments.between(0, this.#range.firstDirtyOffset).at(-1);
     return clean === undefined ? 0 : clean.modifiedMs - this.#state.config['delete.retention.ms'];
   }
 
-  /** False when the round was ended early. */
+  /** Cleans a group of segments into one and swaps it in. Resolves to false if cancelled. */
   async #cleanGroup(
     group: readonly LogSegment[],
-    transactions: CleanedTransactions,
-    oldHorizonMs: number,
+    transactions: CleanedTransactionMetadata,
+    legacyDeleteHorizonMs: number,
   ): Promise<boolean> {
     const { environment, directory, config, producers } = this.#state;
     const output = new CleanedSegment(environment.disk, {
@@ -131,18 +142,18 @@ class CleaningRound {
     try {
       const lastRecords = producers.lastRecords();
       for (const segment of group) {
-        const keepsOldTombstones = segment.modifiedMs > oldHorizonMs;
-        const context = { ...this.#context(transactions), lastRecords, keepsOldTombstones };
-        if (!(await this.#cleanSegment(segment, output, context))) return false;
+        const keepsOldTombstones = segment.modifiedMs > legacyDeleteHorizonMs;
+        const context = { ...this.#createFilterContext(transactions), lastRecords, keepsOldTombstones };
+        if (!(await this.#cleanInto(segment, output, context))) return false;
       }
       await output.finish(group.at(-1)?.modifiedMs ?? this.#nowMs);
-      // The flush of a segment just rolled looks for its files by name.
+      // A pending flush of a rolled segment opens files by name, so it must finish before they are renamed.
       await this.#state.flushing;
       this.#slices.restart();
       if (this.#isCancelled()) return false;
       isFinished = true;
-      this.#count(group, output);
-      swapIn(this.#state, output, group);
+      this.#countBytes(group, output);
+      replaceSegments(this.#state, output, group);
       return true;
     } finally {
       if (!isFinished) {
@@ -152,7 +163,9 @@ class CleaningRound {
     }
   }
 
-  #context(transactions: CleanedTransactions): Omit<FilterContext, 'lastRecords' | 'keepsOldTombstones'> {
+  #createFilterContext(
+    transactions: CleanedTransactionMetadata,
+  ): Omit<FilterContext, 'lastRecords' | 'keepsOldTombstones'> {
     return {
       offsetMap: this.#offsetMap,
       transactions,
@@ -164,19 +177,19 @@ class CleaningRound {
     };
   }
 
-  /** False when the round was ended early. */
-  async #cleanSegment(segment: LogSegment, output: CleanedSegment, context: FilterContext): Promise<boolean> {
-    const walker = segment.walk({ position: 0, want: 'contents', reusesWindow: true });
+  /** Appends a segment's retained batches to `output`. Resolves to false if cancelled. */
+  async #cleanInto(segment: LogSegment, output: CleanedSegment, context: FilterContext): Promise<boolean> {
+    const walker = segment.walk({ position: 0, mode: 'contents', reusesBuffer: true });
     for (let batch = walker.next(); batch !== undefined; batch = walker.next()) {
       const bytes = await filterBatch(batch, context);
-      if (this.#slices.isOver) await this.#slices.rest();
+      if (this.#slices.shouldYield) await this.#slices.yieldNow();
       if (this.#isCancelled()) return false;
       if (bytes !== undefined) output.append(bytes);
     }
     return true;
   }
 
-  #count(group: readonly LogSegment[], output: CleanedSegment): void {
+  #countBytes(group: readonly LogSegment[], output: CleanedSegment): void {
     for (const segment of group) this.#counts.bytesBefore += segment.size;
     this.#counts.bytesAfter += output.size;
   }

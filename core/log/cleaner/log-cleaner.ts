@@ -1,63 +1,62 @@
-/**
- * Keeps compacted topics compact: again and again the dirtiest log that is due is cleaned, one at a time; when none is due the
- * cleaner pauses. In between it does for compacted logs what retention does for the others. (source: LogCleaner, LogCleanerManager)
- *
- * `cleaner-offset-checkpoint` says up to where each log has been cleaned.
- */
 import type { Cancel } from '#core/base/clock.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
-import { CLEANER_CHECKPOINT, offsetCheckpointText } from '../checkpoint-file.ts';
-import { ignoringDisk } from '../delayed-tasks.ts';
+import { CLEANER_CHECKPOINT, formatOffsetCheckpoint } from '../directory/checkpoint-file.ts';
 import type { LogEnvironment } from '../log-state.ts';
 import type { PartitionLog } from '../partition-log.ts';
+import { ignoreDiskErrors } from '../scheduling/delayed-tasks.ts';
 import type { CleanableRange } from './cleanable-range.ts';
 
 export interface LogCleanerOptions {
   readonly environment: LogEnvironment;
   /** The data directory. */
   readonly directory: string;
-  /** Offsets by partition name, from the checkpoint. */
-  readonly cleanedTo: ReadonlyMap<string, number>;
+  /** The checkpointed first dirty offsets, by partition name. */
+  readonly firstDirtyOffsets: ReadonlyMap<string, number>;
   readonly logs: () => Iterable<PartitionLog>;
 }
 
-interface DueLog {
+interface LogToClean {
   readonly log: PartitionLog;
   readonly range: CleanableRange;
 }
 
+/**
+ * Compacts logs one at a time, dirtiest first. When no log is due, it applies retention to the compacted logs and backs
+ * off. Progress is stored in `cleaner-offset-checkpoint`.
+ * @see Kafka's `LogCleaner`, `LogCleanerManager`
+ */
 export class LogCleaner {
   readonly #options: LogCleanerOptions;
-  readonly #cleanedTo: Map<string, number>;
+  readonly #firstDirtyOffsets: Map<string, number>;
   /** Logs that could not be cleaned. */
   readonly #uncleanable = new WeakSet<PartitionLog>();
   #cancelNext: Cancel = () => undefined;
   #isClosed = false;
-  /** Between two rounds; false where the cleaner is off. */
-  #isPausing = false;
-  #working: Promise<void> = Promise.resolve();
+  /** True while waiting for the next run. False if the cleaner is disabled. */
+  #isBackingOff = false;
+  #currentRun: Promise<void> = Promise.resolve();
 
   constructor(options: LogCleanerOptions) {
     this.#options = options;
-    this.#cleanedTo = new Map(options.cleanedTo);
+    this.#firstDirtyOffsets = new Map(options.firstDirtyOffsets);
   }
 
-  /** Begins to clean, after one pause. */
+  /** Schedules the next run after `log.cleaner.backoff.ms`. */
   start(): void {
-    this.#isPausing = true;
+    this.#isBackingOff = true;
     this.#cancelNext = this.#options.environment.clock.schedule(
       this.#options.environment.settings.cleanerBackoffMs,
       () => {
-        this.#isPausing = false;
-        this.#working = this.#work();
-        this.#working.then(
+        this.#isBackingOff = false;
+        this.#currentRun = this.#cleanDueLogs();
+        this.#currentRun.then(
           () => {
             if (!this.#isClosed) this.start();
           },
           (error: unknown) => {
-            // Nothing that `#work` expects: let it be seen as what it is.
+            // Expected errors are handled in `#cleanDueLogs`, so surface this one as an unhandled rejection.
             throw error;
           },
         );
@@ -65,60 +64,70 @@ export class LogCleaner {
     );
   }
 
-  /** The pause has another length: one that has begun begins anew. (source: LogCleaner.reconfigure) */
+  /**
+   * Restarts a pending backoff with the current `log.cleaner.backoff.ms`.
+   * @see Kafka's `LogCleaner.reconfigure`
+   */
   reconfigure(): void {
-    if (!this.#isPausing) return;
+    if (!this.#isBackingOff) return;
     this.#cancelNext();
     this.start();
   }
 
-  /** Resolves when no round is under way. While the files are held, none begins. */
-  idle(): Promise<void> {
-    return this.#working;
+  /** Resolves when no cleaning round is running. No new round starts while a file hold is active. */
+  whenIdle(): Promise<void> {
+    return this.#currentRun;
   }
 
-  /** Stops. A round that is under way ends with its next slice; what it wrote is removed then, or at the next start. */
+  /**
+   * Stops the cleaner. A running round is cancelled at its next yield; its output is deleted then or at the next
+   * startup.
+   */
   close(): void {
     this.#isClosed = true;
-    this.#isPausing = false;
+    this.#isBackingOff = false;
     this.#cancelNext();
   }
 
-  /** The partition is deleted: a new one of that name has to be cleaned from its beginning. */
-  forget(partition: TopicPartition): void {
-    if (this.#cleanedTo.delete(partitionName(partition))) ignoringDisk(() => this.#writeCheckpoint());
+  /** Removes a deleted partition's checkpoint, so that a new partition with the same name is cleaned from the start. */
+  removeCheckpoint(partition: TopicPartition): void {
+    if (this.#firstDirtyOffsets.delete(partitionName(partition)))
+      ignoreDiskErrors(() => this.#writeCheckpoint());
   }
 
-  /** Cleans until nothing is due. */
-  async #work(): Promise<void> {
-    for (let due = this.#dirtiest(); due !== undefined; due = this.#dirtiest()) {
-      const hasGotOn = await this.#clean(due);
+  /** Cleans logs until none is due, then applies retention. */
+  async #cleanDueLogs(): Promise<void> {
+    for (let due = this.#findDirtiestLog(); due !== undefined; due = this.#findDirtiestLog()) {
+      const canContinue = await this.#clean(due);
       if (this.#isClosed) return;
-      if (!hasGotOn) break;
+      if (!canContinue) break;
     }
-    for (const log of this.#compacted()) ignoringDisk(() => log.applyRetention());
+    for (const log of this.#listCompactedLogs()) ignoreDiskErrors(() => log.applyRetention());
   }
 
-  #dirtiest(): DueLog | undefined {
-    let dirtiest: DueLog | undefined;
+  #findDirtiestLog(): LogToClean | undefined {
+    let dirtiest: LogToClean | undefined;
     if (this.#options.environment.holds.areHeld) return undefined;
-    for (const log of this.#compacted()) {
-      const range = log.cleanableRange(this.#cleanedTo.get(partitionName(log.topicPartition)));
-      if (range.resetsCheckpoint) this.#advance(log, range.firstDirtyOffset);
+    for (const log of this.#listCompactedLogs()) {
+      const range = log.cleanableRange(this.#firstDirtyOffsets.get(partitionName(log.topicPartition)));
+      if (range.resetsCheckpoint) this.#updateCheckpoint(log, range.firstDirtyOffset);
       if (!range.isDue) continue;
       if (dirtiest === undefined || range.dirtyRatio > dirtiest.range.dirtyRatio) dirtiest = { log, range };
     }
     return dirtiest;
   }
 
-  *#compacted(): Generator<PartitionLog, void> {
+  *#listCompactedLogs(): Generator<PartitionLog, void> {
     for (const log of this.#options.logs()) {
       if (log.config['cleanup.policy'].includes('compact') && !this.#uncleanable.has(log)) yield log;
     }
   }
 
-  /** False when the disk refused: there is nothing for it but to wait. */
-  async #clean({ log, range }: DueLog): Promise<boolean> {
+  /**
+   * Cleans one log. Resolves to false after an I/O error so that the cleaner backs off. Other errors mark the log
+   * uncleanable.
+   */
+  async #clean({ log, range }: LogToClean): Promise<boolean> {
     try {
       const result = await log.clean({ range, isCancelled: () => this.#isClosed });
       if (result === undefined) return true;
@@ -128,7 +137,7 @@ export class LogCleaner {
         firstDirtyOffset,
         ...result,
       });
-      this.#advance(log, result.endOffset);
+      this.#updateCheckpoint(log, result.endOffset);
       return true;
     } catch (error) {
       if (isDiskError(error)) return false;
@@ -139,20 +148,20 @@ export class LogCleaner {
     }
   }
 
-  #advance(log: PartitionLog, offset: number): void {
-    this.#cleanedTo.set(partitionName(log.topicPartition), offset);
-    ignoringDisk(() => this.#writeCheckpoint());
+  #updateCheckpoint(log: PartitionLog, offset: number): void {
+    this.#firstDirtyOffsets.set(partitionName(log.topicPartition), offset);
+    ignoreDiskErrors(() => this.#writeCheckpoint());
   }
 
-  /** What is lost of it is only work. */
+  /** Writes the cleaner checkpoint. Losing it only causes logs to be cleaned again. */
   #writeCheckpoint(): void {
     const { environment, directory, logs } = this.#options;
     const offsets = [];
     for (const { topicPartition: partition } of logs()) {
-      const offset = this.#cleanedTo.get(partitionName(partition));
+      const offset = this.#firstDirtyOffsets.get(partitionName(partition));
       if (offset !== undefined) offsets.push({ partition, offset });
     }
     offsets.sort((a, b) => comparePartitions(a.partition, b.partition));
-    environment.disk.replace(`${directory}/${CLEANER_CHECKPOINT}`, offsetCheckpointText(offsets));
+    environment.disk.replace(`${directory}/${CLEANER_CHECKPOINT}`, formatOffsetCheckpoint(offsets));
   }
 }

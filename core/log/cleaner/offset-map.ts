@@ -1,40 +1,40 @@
-/**
- * Key → greatest offset, for the dirty part of a log. Kafka keeps hashes of keys in a buffer of fixed size; here it is the keys
- * themselves, and what is bounded is their number and size. (source: SkimpyOffsetMap)
- */
-
-/** Keys that fit; more are left for the next round. */
+/** Maximum number of keys. The rest of the dirty range is left for the next round. */
 const KEYS_MAX = 1_000_000;
-/** Bytes of all keys together. */
+/** Maximum total size of the keys. */
 const KEY_BYTES_MAX = 67_108_864;
 
+/**
+ * Maps each key in the dirty range to its latest offset. Kafka stores key hashes in a fixed-size buffer; this map
+ * stores the keys and limits their count and total size.
+ * @see Kafka's `SkimpyOffsetMap`
+ */
 export class OffsetMap {
   readonly #keysMax: number;
   readonly #offsets = new Map<string, number>();
   #keyBytes = 0;
   #latestOffset = -1;
 
-  /** `keysMax`: 1 or more. */
+  /** @param keysMax The capacity, at least 1. */
   constructor(keysMax = KEYS_MAX) {
     this.#keysMax = keysMax;
   }
 
-  /** Up to which offset records have been taken into account, −1 when none have. */
+  /** The last offset that the map covers, or −1 if none. */
   get latestOffset(): number {
     return this.#latestOffset;
   }
 
-  /** As in Kafka, a full map does not take a greater offset for a key it has, either. */
+  /** Whether the map is full. As in Kafka, a full map accepts no updates to existing keys either. */
   get isFull(): boolean {
     return this.#offsets.size >= this.#keysMax || this.#keyBytes >= KEY_BYTES_MAX;
   }
 
-  /** The offset of `key`; −1 when it is not there. */
+  /** Returns the latest offset of `key`, or −1 if it is absent. */
   get(key: Buffer): number {
     return this.#offsets.get(key.toString('latin1')) ?? -1;
   }
 
-  /** Sets the offset of `key`; the map is not full. */
+  /** Sets the offset of `key`. The map must not be full. */
   put(key: Buffer, offset: number): void {
     const text = key.toString('latin1');
     const before = this.#offsets.size;

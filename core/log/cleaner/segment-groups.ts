@@ -1,29 +1,40 @@
-/** Which segments are rewritten into one: neighbours, as long as log and indexes stay within bounds. (source: Cleaner.groupSegmentsBySize) */
-import type { LogSegment } from '../log-segment.ts';
-import { RELATIVE_OFFSET_MAX } from '../offset-index.ts';
+/**
+ * Groups consecutive segments that compaction merges into one.
+ * @see Kafka's `Cleaner.groupSegmentsBySize`
+ */
 
-export interface GroupLimits {
+import { RELATIVE_OFFSET_MAX } from '../indexes/offset-index.ts';
+import type { LogSegment } from '../segment/log-segment.ts';
+
+export interface SegmentGroupLimits {
   readonly segmentBytes: number;
   readonly indexBytes: number;
-  /** Bounds the offsets of the last segment. */
+  /** Exclusive upper bound for the offsets of the last segment. */
   readonly firstUncleanableOffset: number;
 }
 
-/** Groups of one or more, in order; judged by what the segments have before they are cleaned. */
-export function groupSegments(segments: readonly LogSegment[], limits: GroupLimits): LogSegment[][] {
+/** Groups segments in order, so that each group's log and index sizes before cleaning stay within the limits. */
+export function groupSegmentsBySize(
+  segments: readonly LogSegment[],
+  limits: SegmentGroupLimits,
+): LogSegment[][] {
   const groups: LogSegment[][] = [];
-  let sizes = NOTHING;
-  segments.forEach((segment, at) => {
+  let sizes = ZERO_SIZES;
+  segments.forEach((segment, index) => {
     const group = groups.at(-1);
-    const own = sizesOf(segment);
-    const joined = sum(sizes, own);
-    const lastOffset = (segments[at + 1]?.baseOffset ?? limits.firstUncleanableOffset) - 1;
-    if (group !== undefined && isWithin(joined, limits) && reaches(group, segment, lastOffset)) {
+    const segmentSizes = getSizes(segment);
+    const combined = sum(sizes, segmentSizes);
+    const lastOffset = (segments[index + 1]?.baseOffset ?? limits.firstUncleanableOffset) - 1;
+    if (
+      group !== undefined &&
+      isWithinLimits(combined, limits) &&
+      fitsRelativeOffset(group, segment, lastOffset)
+    ) {
       group.push(segment);
-      sizes = joined;
+      sizes = combined;
     } else {
       groups.push([segment]);
-      sizes = own;
+      sizes = segmentSizes;
     }
   });
   return groups;
@@ -35,9 +46,9 @@ interface Sizes {
   readonly timeIndex: number;
 }
 
-const NOTHING: Sizes = { log: 0, index: 0, timeIndex: 0 };
+const ZERO_SIZES: Sizes = { log: 0, index: 0, timeIndex: 0 };
 
-function sizesOf({ size, indexes }: LogSegment): Sizes {
+function getSizes({ size, indexes }: LogSegment): Sizes {
   return { log: size, index: indexes.offsets.sizeBytes, timeIndex: indexes.times.sizeBytes };
 }
 
@@ -45,11 +56,13 @@ function sum(a: Sizes, b: Sizes): Sizes {
   return { log: a.log + b.log, index: a.index + b.index, timeIndex: a.timeIndex + b.timeIndex };
 }
 
-function isWithin(sizes: Sizes, { segmentBytes, indexBytes }: GroupLimits): boolean {
+function isWithinLimits(sizes: Sizes, { segmentBytes, indexBytes }: SegmentGroupLimits): boolean {
   return sizes.log <= segmentBytes && sizes.index <= indexBytes && sizes.timeIndex <= indexBytes;
 }
 
-/** True when the last offset can be told relative to the group's base. An empty segment has no offset to tell. */
-function reaches(group: readonly LogSegment[], segment: LogSegment, lastOffset: number): boolean {
+/**
+ * Returns whether the last offset fits an int32 relative to the group's base offset. Always true for an empty segment.
+ */
+function fitsRelativeOffset(group: readonly LogSegment[], segment: LogSegment, lastOffset: number): boolean {
   return segment.size === 0 || lastOffset - (group[0]?.baseOffset ?? 0) <= RELATIVE_OFFSET_MAX;
 }

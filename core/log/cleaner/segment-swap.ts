@@ -1,38 +1,47 @@
 /**
- * Puts a cleaned segment in the place of those it was made from.
+ * Replaces segments with their cleaned segment in three crash-safe steps:
  *
- *   1  .cleaned → .swap      until this is done, a crash undoes all of it
- *   2  originals → .deleted  from here on, a restart completes it
- *   3  .swap → live
+ * 1. Rename `.cleaned` to `.swap`. After a crash before this completes, recovery discards the cleaned segment.
+ * 2. Rename the originals to `.deleted`. After a crash from here on, recovery completes the swap.
+ * 3. Remove the `.swap` suffix.
  *
- * All of it in one turn of the event loop, so that a reader finds either the old segments or the new one. (source:
- * LocalLog.replaceSegments)
+ * The steps run synchronously, so a fetch sees either the old segments or the new one.
+ * @see Kafka's `LocalLog.replaceSegments`
  */
 import { CLEANED_SUFFIX, SWAP_SUFFIX } from '../file-names.ts';
-import type { LogSegment } from '../log-segment.ts';
 import type { LogState } from '../log-state.ts';
+import type { LogSegment } from '../segment/log-segment.ts';
 import type { CleanedSegment } from './cleaned-segment.ts';
 
-/** The disk refused in the middle of a swap. Reads go on from the old files; the next start completes it. */
+/**
+ * Thrown when a segment swap fails midway. Reads continue from the old files, and the next startup recovers the swap.
+ */
 export class SwapError extends Error {
   override readonly name = 'SwapError';
 }
 
-/** @throws {SwapError} */
-export function swapIn(state: LogState, cleaned: CleanedSegment, originals: readonly LogSegment[]): void {
+/**
+ * Replaces the original segments and schedules their deletion.
+ * @throws {SwapError} If a step fails.
+ */
+export function replaceSegments(
+  state: LogState,
+  cleaned: CleanedSegment,
+  originals: readonly LogSegment[],
+): void {
   try {
-    cleaned.rename(CLEANED_SUFFIX, SWAP_SUFFIX);
-    const marked = originals.flatMap((segment) => {
+    cleaned.changeFileSuffixes(CLEANED_SUFFIX, SWAP_SUFFIX);
+    const deletedPaths = originals.flatMap((segment) => {
       const snapshot =
         segment.baseOffset === cleaned.baseOffset
           ? undefined
           : state.snapshots.markDeleted(segment.baseOffset);
       return [...segment.markDeleted(), ...(snapshot === undefined ? [] : [snapshot])];
     });
-    cleaned.rename(SWAP_SUFFIX, '');
+    cleaned.changeFileSuffixes(SWAP_SUFFIX, '');
     for (const segment of originals) state.segments.remove(segment);
-    state.segments.add(state.segmentAt(cleaned.baseOffset));
-    state.environment.removeLater(marked, state.config['file.delete.delay.ms']);
+    state.segments.add(state.openSegment(cleaned.baseOffset));
+    state.environment.removeLater(deletedPaths, state.config['file.delete.delay.ms']);
   } catch (error) {
     throw new SwapError(`segment ${cleaned.baseOffset} could not be replaced`, { cause: error });
   }

@@ -1,4 +1,4 @@
-/** The records of a batch on disk, whatever its version, for a cleaner that keeps some of them. */
+/** Record iteration for the log cleaner, for every message format. */
 
 import type { AppendableRecord } from '#core/protocol/records/batch-builder.ts';
 import {
@@ -10,13 +10,13 @@ import {
 import { LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
-import { isOldFormat } from '../stored-batch.ts';
-import type { TimeSlices } from './time-slices.ts';
+import type { TimeSlices } from '../scheduling/time-slices.ts';
+import { isLegacyFormat } from '../segment/stored-batch.ts';
 
-/** Records between two looks at the clock. */
-export const RECORDS_AT_ONCE = 256;
+/** Number of records to process between checks of the time slice. */
+export const RECORDS_PER_YIELD_CHECK = 256;
 
-/** A record, with views into the batch's bytes. */
+/** A record whose key and value are views of the batch's buffer. */
 export interface StoredRecord extends AppendableRecord {
   readonly offset: number;
   readonly key: Buffer | null;
@@ -24,8 +24,8 @@ export interface StoredRecord extends AppendableRecord {
 }
 
 /**
- * Calls `visit` for each record, resting between them when a slice is over; ends when it answers false.
- * Rejects with a DecodeError when the batch does not parse.
+ * Calls `visit` for each record until it returns false, yielding to the event loop periodically.
+ * @throws {DecodeError} If the batch is malformed.
  */
 export async function visitRecords(
   batch: RecordBatch,
@@ -33,22 +33,22 @@ export async function visitRecords(
   visit: (record: StoredRecord) => boolean,
 ): Promise<void> {
   let count = 0;
-  for (const record of await recordsOf(batch, slices)) {
+  for (const record of await readStoredRecords(batch, slices)) {
     if (!visit(record)) return;
     count++;
-    if (count % RECORDS_AT_ONCE === 0 && slices.isOver) await slices.rest();
+    if (count % RECORDS_PER_YIELD_CHECK === 0 && slices.shouldYield) await slices.yieldNow();
   }
 }
 
-async function recordsOf(batch: RecordBatch, slices: TimeSlices): Promise<Iterable<StoredRecord>> {
-  if (isOldFormat(batch)) return readLegacyRecords(new LegacyMessage(batch.bytes, batch.start));
-  if (canReadSync(batch)) return recordsIn(batch, openRecords(batch));
+async function readStoredRecords(batch: RecordBatch, slices: TimeSlices): Promise<Iterable<StoredRecord>> {
+  if (isLegacyFormat(batch)) return readLegacyRecords(new LegacyMessage(batch.bytes, batch.start));
+  if (canReadSync(batch)) return iterateRecords(batch, openRecords(batch));
   const cursor = await openRecordsAsync(batch);
   slices.restart();
-  return recordsIn(batch, cursor);
+  return iterateRecords(batch, cursor);
 }
 
-function* recordsIn(batch: RecordBatch, cursor: RecordCursor): Generator<StoredRecord, void> {
+function* iterateRecords(batch: RecordBatch, cursor: RecordCursor): Generator<StoredRecord, void> {
   const { baseOffset } = batch;
   while (cursor.next()) {
     yield {

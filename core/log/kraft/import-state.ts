@@ -1,22 +1,22 @@
 /** Derives the cluster state of a log directory that Kafka wrote, so that no default of this broker overrides what it records. */
 import type { Disk } from '#core/base/disk.ts';
+import { getOwn } from '#core/base/get-own.ts';
 import { groupBy } from '#core/base/group-by.ts';
-import { own } from '#core/base/own.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
-import { BROKER_CONFIG } from '#core/config/broker-config.ts';
-import { type ConfigTable, parseConfig } from '#core/config/config-def.ts';
-import { ConfigException } from '#core/config/config-exception.ts';
-import { GROUP_CONFIG } from '#core/config/group-config.ts';
-import { TOPIC_CONFIG } from '#core/config/topic-config.ts';
+import { BROKER_CONFIG } from '#core/config/broker/broker-config.ts';
+import { GROUP_CONFIG } from '#core/config/broker/group-config.ts';
+import { TOPIC_CONFIG } from '#core/config/broker/topic-config.ts';
+import { type ConfigTable, parseConfig } from '#core/config/definition/config-def.ts';
+import { ConfigException } from '#core/config/definition/config-exception.ts';
 import {
   type ClusterState,
   EMPTY_CLUSTER_STATE,
   NO_LEADER_EPOCH,
   type StoredTopic,
-} from '../cluster-file.ts';
-import type { Pulse } from '../load-pace.ts';
-import { readMetaProperties } from '../meta-properties.ts';
-import { readTopicId } from '../partition-metadata.ts';
+} from '../directory/cluster-file.ts';
+import { readMetaProperties } from '../directory/meta-properties.ts';
+import { readTopicId } from '../directory/partition-metadata.ts';
+import type { YieldingTask } from '../recovery/log-load-task.ts';
 import type { MetadataImage } from './metadata-image.ts';
 import { readKraftMetadata } from './metadata-log.ts';
 
@@ -34,19 +34,18 @@ export interface ImportedState {
 }
 
 /**
- * Combines the state stored in `fencepost.json`, if any, with the directory's KRaft metadata. Writes nothing.
+ * Combines the state stored in `fencepost.json`, if any, with the directory's KRaft metadata, without writing to disk.
  * The stored state takes precedence unless Kafka has appended metadata since the last import.
- *
- * @throws The platform's error if the directory cannot be read.
+ * @throws On an I/O error while reading the directory.
  */
 export async function importClusterState(
   disk: Disk,
   directory: string,
-  { stored, pace }: { readonly stored: ClusterState | undefined; readonly pace: Pulse },
+  { stored, task }: { readonly stored: ClusterState | undefined; readonly task: YieldingTask },
 ): Promise<ImportedState> {
   const partitions = listPartitionDirectories(disk, directory);
   const base = stored ?? { ...EMPTY_CLUSTER_STATE, hasUnknownDefaults: partitions.size > 0 };
-  const { image, endOffset, failure } = await readKraftMetadata(disk, directory, pace);
+  const { image, endOffset, failure } = await readKraftMetadata(disk, directory, task);
   const warnings = failure === undefined ? [] : [`cannot read Kafka's cluster metadata (${failure})`];
   const isComplete = failure === undefined && endOffset > 0;
   if (stored !== undefined && !(isComplete && endOffset !== stored.importedMetadataOffset))
@@ -63,7 +62,7 @@ export async function importClusterState(
     // A directory with a different ID belongs to an earlier topic of this name, whose configuration is gone.
     const isLocal = partitions.get(name)?.every(({ path }) => (readTopicId(disk, path) ?? id) === id);
     if (isLocal) topics.set(name, { name, id, leaderEpochs, configs: {}, hasUnknownConfigs: true });
-    await pace.pulse();
+    await task.yieldIfDue();
   }
   const state: ClusterState = {
     ...base,
@@ -130,10 +129,10 @@ function selectSupported(
 ): StoredTopic['configs'] {
   const supported: { [key: string]: string } = {};
   for (const [key, value] of configs) {
-    const row = own(table, key);
-    if (row === undefined) continue;
+    const definition = getOwn(table, key);
+    if (definition === undefined) continue;
     try {
-      parseConfig({ [key]: row }, { [key]: value });
+      parseConfig({ [key]: definition }, { [key]: value });
       supported[key] = value;
     } catch (error) {
       if (!(error instanceof ConfigException)) throw error;

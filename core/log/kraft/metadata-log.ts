@@ -1,21 +1,21 @@
 /** Reads the KRaft metadata of a log directory, without modifying it: the latest snapshot, then the log after it. */
 import type { Disk } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
-import { DecodeError } from '#core/protocol/reader.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { readRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import { readControlKey } from '#core/protocol/records/control-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { decodeMetadataRecord } from '#core/protocol/stored/metadata-records.ts';
-import { BatchWalker, CorruptBatchError } from '../batch-walker.ts';
+import { CLEAN_SHUTDOWN_FILE } from '../directory/log-directory.ts';
 import { parseSegmentFileName } from '../file-names.ts';
-import type { Pulse } from '../load-pace.ts';
-import { CLEAN_SHUTDOWN_FILE } from '../log-directory.ts';
-import { isIntact } from '../stored-batch.ts';
+import type { YieldingTask } from '../recovery/log-load-task.ts';
+import { BatchWalker, CorruptBatchError } from '../segment/batch-walker.ts';
+import { isIntact } from '../segment/stored-batch.ts';
 import { MetadataImage } from './metadata-image.ts';
 
 const METADATA_DIRECTORY = '__cluster_metadata-0';
 const BOOTSTRAP_FILE = 'bootstrap.checkpoint';
-/** End offset (exclusive) and leader epoch. */
+/** Matches a KRaft snapshot file name: the end offset (exclusive) and the leader epoch. */
 const SNAPSHOT_NAME = /^[0-9]{20}-[0-9]{10}\.checkpoint$/;
 /** Twice KRaft's batch size limit. Bounds the memory that a corrupt length field can claim. */
 const BATCH_BYTES_MAX = 16 * 1024 * 1024;
@@ -31,22 +31,22 @@ export interface KraftMetadata {
 }
 
 /** Replays the metadata in a log directory. Corruption and disk errors are reported in the result. */
-export function readKraftMetadata(disk: Disk, directory: string, pace: Pulse): Promise<KraftMetadata> {
-  return new MetadataLoader(disk, directory, pace).load();
+export function readKraftMetadata(disk: Disk, directory: string, task: YieldingTask): Promise<KraftMetadata> {
+  return new MetadataLoader(disk, directory, task).load();
 }
 
 class MetadataLoader {
   readonly #disk: Disk;
   readonly #directory: string;
-  readonly #pace: Pulse;
+  readonly #task: YieldingTask;
   readonly #image = new MetadataImage();
   #endOffset = 0;
   #currentFile = METADATA_DIRECTORY;
 
-  constructor(disk: Disk, directory: string, pace: Pulse) {
+  constructor(disk: Disk, directory: string, task: YieldingTask) {
     this.#disk = disk;
     this.#directory = directory;
-    this.#pace = pace;
+    this.#task = task;
   }
 
   async load(): Promise<KraftMetadata> {
@@ -114,7 +114,7 @@ class MetadataLoader {
   }
 
   async #replayBatch(batch: RecordBatch, fromOffset: number): Promise<void> {
-    await this.#pace.pulse();
+    await this.#task.yieldIfDue();
     if (batch.isControl || batch.lastOffset < fromOffset) return;
     for (const { offsetDelta, value } of await readRecordsAsync(batch)) {
       if (value === null || batch.baseOffset + offsetDelta < fromOffset) continue;
@@ -134,12 +134,12 @@ class MetadataLoader {
       const walker = new BatchWalker((position, target, length) => file.read(position, target, 0, length), {
         position: 0,
         end,
-        want: 'contents',
+        mode: 'contents',
         contentsMax: BATCH_BYTES_MAX,
-        reusesWindow: true,
+        reusesBuffer: true,
       });
       for (let batch = walker.next(); batch !== undefined; batch = walker.next()) {
-        const position = walker.positionOf(batch);
+        const position = walker.getPosition(batch);
         if (batch.size > BATCH_BYTES_MAX || !isIntact(batch))
           throw new CorruptBatchError(position, 'corrupt batch');
         yield { batch, position };

@@ -28,7 +28,7 @@ const UNKNOWN_START_TIME = '-';
 const UV_FS_O_EXLOCK = 0x1000_0000;
 
 /** Locks held by this process. Any other lock file with our process ID is stale. */
-const heldHere = new Set<string>();
+const heldLocks = new Set<string>();
 
 /**
  * Takes the lock. Releasing it more than once has no effect.
@@ -36,7 +36,7 @@ const heldHere = new Set<string>();
  * @throws {Error} With `code` 'ELOCKED' and the process ID in `holder` if a live process holds the lock, or with `code` 'EBUSY' if
  *   the guard file cannot be acquired.
  */
-export function takeLock(file: string): { release(): void } {
+export function acquireLock(file: string): { release(): void } {
   const path = toCanonicalPath(file);
   const contents = `${process.pid} ${readProcessStartTime(process.pid) ?? UNKNOWN_START_TIME}\n`;
   acquireGuard(`${path}.guard`);
@@ -46,14 +46,14 @@ export function takeLock(file: string): { release(): void } {
       throw Object.assign(new Error(`${path} is held by process ${holder}`), { code: 'ELOCKED', holder });
     }
     writeFileSync(path, contents);
-    return hold(path);
+    return createLockHandle(path);
   } finally {
     removeFile(`${path}.guard`);
   }
 }
 
 /** Returns the process ID of the lock's live holder, or undefined if the lock is free or the file does not exist. */
-export function lockHolder(file: string): number | undefined {
+export function findLockHolder(file: string): number | undefined {
   try {
     return findLiveHolder(toCanonicalPath(file));
   } catch (error) {
@@ -66,15 +66,15 @@ function toCanonicalPath(file: string): string {
   return join(realpathSync(dirname(file)), basename(file));
 }
 
-function hold(path: string): { release(): void } {
+function createLockHandle(path: string): { release(): void } {
   const fd = process.platform === 'win32' ? openSync(path, 'r') : undefined;
   let isHeld = true;
-  heldHere.add(path);
+  heldLocks.add(path);
   return {
     release: () => {
       if (!isHeld) return;
       isHeld = false;
-      heldHere.delete(path);
+      heldLocks.delete(path);
       try {
         // Kafka also leaves an empty file.
         truncateSync(path);
@@ -95,7 +95,7 @@ function findLiveHolder(path: string): number | undefined {
   const [pidText, startTime] = contents.trim().split(' ');
   const osPid = Number(pidText);
   if (!Number.isInteger(osPid) || osPid <= 0) return undefined;
-  if (osPid === process.pid) return heldHere.has(path) ? osPid : undefined;
+  if (osPid === process.pid) return heldLocks.has(path) ? osPid : undefined;
   if (!isProcessAlive(osPid)) return undefined;
   const isHolder = process.platform === 'win32' ? isOpenElsewhere(path) : matchesStartTime(osPid, startTime);
   return isHolder ? osPid : undefined;

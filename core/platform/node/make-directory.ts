@@ -1,11 +1,10 @@
-/** Making folders. */
 import { mkdirSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 
 /**
- * Makes a folder, and those above it that are missing; one that is there is left alone. Level by level, because `mkdir` of Node with
- * `recursive` tries for ever where a folder is there and nothing can be made in it, as in /proc.
- * @throws the system's error for the first folder that cannot be made.
+ * Creates a directory and any missing parents. Does not use Node's recursive `mkdir`, which loops forever if the parent
+ * exists but allows no new entries, as in /proc.
+ * @throws The file system error for the first directory that cannot be created.
  */
 export function makeDirectory(path: string): void {
   const missing = [resolve(path)];

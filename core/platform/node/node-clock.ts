@@ -1,9 +1,9 @@
 import type { Cancel, Clock } from '#core/base/clock.ts';
 
-/** The longest delay setTimeout understands; above it Node would fire after 1 ms. */
+/** The maximum delay of `setTimeout`. Node treats a larger value as 1 ms. */
 const TIMEOUT_MS_MAX = 2 ** 31 - 1;
 
-/** The machine's clock. */
+/** A `Clock` backed by the system clock and Node's timers. */
 export class NodeClock implements Clock {
   nowMs(): number {
     return Date.now();

@@ -1,6 +1,6 @@
 import type { CpuMeter, CpuTime } from '#core/base/cpu-meter.ts';
 
-/** Processor time of this process, all threads. */
+/** Measures the CPU time of this process across all threads. */
 export class NodeCpuMeter implements CpuMeter {
   usage(): CpuTime {
     const { user, system } = process.cpuUsage();

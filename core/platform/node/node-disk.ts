@@ -22,11 +22,11 @@ import {
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import type { Disk, DiskEntry, DiskFile, DiskStat } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
-import { lockHolder, takeLock } from './lock-file.ts';
+import { acquireLock, findLockHolder } from './lock-file.ts';
 import { makeDirectory } from './make-directory.ts';
 import { removeFile, removeRecursively } from './remove.ts';
 
-/** Without waiting: a pipe that lies among somebody's files must not hold us until somebody writes to it. Windows has no such flag. */
+/** O_NONBLOCK prevents `open` from blocking on a named pipe in a user's directory. Windows has no such flag. */
 const READ_ONLY = constants.O_RDONLY | (constants.O_NONBLOCK ?? 0);
 
 /** Windows reports these while another process, typically a virus scanner, has the file open. */
@@ -48,9 +48,9 @@ class NodeDiskFile implements DiskFile {
   read(position: number, target: Uint8Array, targetStart: number, length: number): number {
     let done = 0;
     while (done < length) {
-      const got = readSync(this.#fd, target, targetStart + done, length - done, position + done);
-      if (got === 0) break;
-      done += got;
+      const bytesRead = readSync(this.#fd, target, targetStart + done, length - done, position + done);
+      if (bytesRead === 0) break;
+      done += bytesRead;
     }
     return done;
   }
@@ -73,7 +73,7 @@ class NodeDiskFile implements DiskFile {
   sync(): Promise<void> {
     return new Promise((resolve, reject) => {
       fdatasync(this.#fd, (error) => {
-        // The owner may close the file while the kernel writes; closing does not lose what was handed over.
+        // Ignore errors caused by closing the file during the sync. Closing does not discard written data.
         if (error && !this.#isClosed) reject(error);
         else resolve();
       });
@@ -91,7 +91,7 @@ class NodeDiskFile implements DiskFile {
   }
 }
 
-/** The machine's file system. */
+/** A `Disk` backed by the local file system. */
 export class NodeDisk implements Disk {
   #noRetriesUntilMs = 0;
 
@@ -99,7 +99,7 @@ export class NodeDisk implements Disk {
     return new NodeDiskFile(path, mode === 'read' ? openSync(path, READ_ONLY) : openForWriting(path));
   }
 
-  readWhole(path: string): Buffer {
+  readFile(path: string): Buffer {
     return readFileSync(path);
   }
 
@@ -134,19 +134,19 @@ export class NodeDisk implements Disk {
   }
 
   realPath(path: string): string {
-    const whole = resolve(path);
-    for (let there = whole; ; there = dirname(there)) {
+    const absolutePath = resolve(path);
+    for (let ancestor = absolutePath; ; ancestor = dirname(ancestor)) {
       try {
-        return join(realpathSync.native(there), relative(there, whole)).replaceAll(sep, '/');
+        return join(realpathSync.native(ancestor), relative(ancestor, absolutePath)).replaceAll(sep, '/');
       } catch (error) {
-        if (dirname(there) === there) throw error;
+        if (dirname(ancestor) === ancestor) throw error;
       }
     }
   }
 
   list(path: string): readonly DiskEntry[] {
     return readdirSync(path, { withFileTypes: true })
-      .map((entry) => entryOf(path, entry))
+      .map((entry) => toDiskEntry(path, entry))
       .sort((a, b) => (a.name < b.name ? -1 : 1));
   }
 
@@ -176,7 +176,7 @@ export class NodeDisk implements Disk {
     utimesSync(path, modifiedMs / 1000, modifiedMs / 1000);
   }
 
-  volumeOf(path: string): { readonly totalBytes: number; readonly usableBytes: number } {
+  statVolume(path: string): { readonly totalBytes: number; readonly usableBytes: number } {
     const { bsize, blocks, bavail } = statfsSync(path);
     return { totalBytes: blocks * bsize, usableBytes: bavail * bsize };
   }
@@ -190,16 +190,19 @@ export class NodeDisk implements Disk {
   }
 
   lockHolder(path: string): number | undefined {
-    return lockHolder(path);
+    return findLockHolder(path);
   }
 
   lock(path: string): { release(): void } {
-    return takeLock(path);
+    return acquireLock(path);
   }
 }
 
-/** A link is what it leads to; one that leads nowhere, or that nobody may follow, is neither file nor folder. */
-function entryOf(folder: string, entry: Dirent): DiskEntry {
+/**
+ * Converts a directory entry, following symbolic links. A dangling or inaccessible link is neither a file nor a
+ * directory.
+ */
+function toDiskEntry(folder: string, entry: Dirent): DiskEntry {
   const { name } = entry;
   if (!entry.isSymbolicLink()) return { name, isDirectory: entry.isDirectory(), isFile: entry.isFile() };
   try {
@@ -210,7 +213,10 @@ function entryOf(folder: string, entry: Dirent): DiskEntry {
   }
 }
 
-/** Read and write, created if missing, contents kept. Not 'a+': on Linux it would ignore the position of a write. */
+/**
+ * Opens a file for reading and writing, creating it if missing. Mode 'a+' is unsuitable because Linux would ignore
+ * write positions.
+ */
 function openForWriting(path: string): number {
   try {
     return openSync(path, 'r+');
@@ -220,7 +226,7 @@ function openForWriting(path: string): number {
   }
 }
 
-/** Makes a rename durable. Windows cannot open a folder, and needs no such thing. */
+/** Fsyncs a directory to make a rename durable. Skipped on Windows, which neither supports nor needs it. */
 function syncDirectory(path: string): void {
   if (process.platform === 'win32') return;
   const fd = openSync(path, 'r');

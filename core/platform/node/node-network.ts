@@ -1,13 +1,13 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import type { Listener, Network, Wire } from '#core/base/network.ts';
+import type { Listener, Network, NetworkSocket } from '#core/base/network.ts';
 
 const LOOPBACK = '127.0.0.1';
 
 /**
- * One TCP connection. What is written in one turn leaves in one system call: the socket is corked by the first write and
- * uncorked when the turn's own code is through.
+ * A TCP connection. The first write corks the socket until the next tick, so that writes in the same tick share one
+ * system call.
  */
-class NodeWire implements Wire {
+class NodeSocket implements NetworkSocket {
   readonly remoteAddress: string;
   readonly localAddress: string;
   readonly #socket: Socket;
@@ -19,7 +19,7 @@ class NodeWire implements Wire {
     this.remoteAddress = `${socket.remoteAddress ?? LOOPBACK}:${socket.remotePort ?? 0}`;
     this.localAddress = `${socket.localAddress ?? LOOPBACK}:${socket.localPort ?? 0}`;
     socket.setNoDelay(true);
-    // Without a listener a reset by the peer would end the process; `onClose` carries the reason.
+    // Without an error listener, a connection reset would crash the process. `onClose` reports the error.
     socket.on('error', (error) => {
       this.#error = error;
     });
@@ -49,9 +49,9 @@ class NodeWire implements Wire {
       socket.cork();
       process.nextTick(this.#uncork);
     }
-    let hasRoom = true;
-    for (const chunk of chunks) hasRoom = socket.write(chunk);
-    return hasRoom;
+    let canWriteMore = true;
+    for (const chunk of chunks) canWriteMore = socket.write(chunk);
+    return canWriteMore;
   }
 
   pause(): void {
@@ -76,37 +76,37 @@ class NodeWire implements Wire {
   };
 }
 
-/** TCP on 127.0.0.1 for listening; connecting goes wherever the caller says. */
+/** A TCP `Network` that listens only on 127.0.0.1 but can connect to any host. */
 export class NodeNetwork implements Network {
-  listen(port: number, onConnection: (wire: Wire) => void): Promise<Listener> {
-    const server = createServer((socket) => onConnection(new NodeWire(socket)));
+  listen(port: number, onConnection: (socket: NetworkSocket) => void): Promise<Listener> {
+    const server = createServer((socket) => onConnection(new NodeSocket(socket)));
     return new Promise((resolve, reject) => {
       server.once('error', reject);
       server.listen(port, LOOPBACK, () => {
         server.off('error', reject);
-        resolve({ port: portOf(server), close: () => stopListening(server) });
+        resolve({ port: getPort(server), close: () => stopListening(server) });
       });
     });
   }
 
-  connect(host: string, port: number): Promise<Wire> {
+  connect(host: string, port: number): Promise<NetworkSocket> {
     return new Promise((resolve, reject) => {
       const socket = connect({ host, port });
       socket.once('error', reject);
       socket.once('connect', () => {
         socket.off('error', reject);
-        resolve(new NodeWire(socket));
+        resolve(new NodeSocket(socket));
       });
     });
   }
 }
 
-function portOf(server: Server): number {
+function getPort(server: Server): number {
   const address = server.address();
   return typeof address === 'object' && address !== null ? address.port : 0;
 }
 
-/** Resolves when no further connection can be accepted. Open connections are their owner's to end. */
+/** Resolves once the server no longer accepts connections. The caller must close existing connections. */
 function stopListening(server: Server): Promise<void> {
   return new Promise((resolve) => {
     server.close();

@@ -1,23 +1,23 @@
 import { createHash } from 'node:crypto';
 import zlib from 'node:zlib';
-import type { Deflater, Digest, Inflater, Packing } from '#core/base/packing.ts';
+import type { ArchiveCodecs, Deflater, Digest, Inflater } from '#core/base/archive-codecs.ts';
 
-/** A zlib stream, spoken to one piece at a time. */
-class ZlibPieces {
+/** A promise-based wrapper that processes a zlib stream one chunk at a time. */
+class ChunkedZlibStream {
   readonly #stream: zlib.DeflateRaw | zlib.InflateRaw;
-  #out: Buffer[] = [];
+  #outputChunks: Buffer[] = [];
   #failure: Error | undefined;
   #reject: ((error: Error) => void) | undefined;
-  /** Deflated data may end before the bytes do; nothing comes after that. */
-  #isOver = false;
-  #whenOver: () => void = () => undefined;
+  /** True once the stream has ended. An inflate stream can end before its input does. */
+  #hasEnded = false;
+  #onEnd: () => void = () => undefined;
 
   constructor(stream: zlib.DeflateRaw | zlib.InflateRaw) {
     this.#stream = stream;
-    stream.on('data', (piece: Buffer) => this.#out.push(piece));
+    stream.on('data', (chunk: Buffer) => this.#outputChunks.push(chunk));
     stream.on('end', () => {
-      this.#isOver = true;
-      this.#whenOver();
+      this.#hasEnded = true;
+      this.#onEnd();
     });
     stream.on('error', (error: Error) => {
       this.#failure = error;
@@ -25,19 +25,19 @@ class ZlibPieces {
     });
   }
 
-  /** Bytes that were taken in; behind the end of deflated data nothing is. */
-  get bytesTaken(): number {
+  /** The number of input bytes consumed, excluding any after the end of the deflate stream. */
+  get bytesConsumed(): number {
     return this.#stream.bytesWritten;
   }
 
   push(bytes: Buffer): Promise<Buffer> {
-    return this.#do((done) => this.#stream.write(bytes, done));
+    return this.#run((done) => this.#stream.write(bytes, done));
   }
 
   end(): Promise<Buffer> {
-    return this.#do((done) => {
-      if (this.#isOver) return done();
-      this.#whenOver = done;
+    return this.#run((done) => {
+      if (this.#hasEnded) return done();
+      this.#onEnd = done;
       this.#stream.end();
     });
   }
@@ -46,15 +46,15 @@ class ZlibPieces {
     this.#stream.destroy();
   }
 
-  #do(start: (done: () => void) => void): Promise<Buffer> {
+  #run(start: (done: () => void) => void): Promise<Buffer> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure);
     return new Promise((resolve, reject) => {
       this.#reject = reject;
       start(() => {
         if (this.#failure !== undefined) return;
         this.#reject = undefined;
-        const out = this.#out;
-        this.#out = [];
+        const out = this.#outputChunks;
+        this.#outputChunks = [];
         resolve(out.length === 1 && out[0] !== undefined ? out[0] : Buffer.concat(out));
       });
     });
@@ -62,29 +62,29 @@ class ZlibPieces {
 }
 
 class NodeInflater implements Inflater {
-  readonly #pieces = new ZlibPieces(zlib.createInflateRaw());
-  #given = 0;
+  readonly #stream = new ChunkedZlibStream(zlib.createInflateRaw());
+  #bytesPushed = 0;
 
   push(bytes: Buffer): Promise<Buffer> {
-    this.#given += bytes.length;
-    return this.#pieces.push(bytes);
+    this.#bytesPushed += bytes.length;
+    return this.#stream.push(bytes);
   }
 
   async end(): Promise<Buffer> {
-    const rest = await this.#pieces.end();
-    if (this.#pieces.bytesTaken !== this.#given) throw new Error('bytes behind the end of the data');
+    const rest = await this.#stream.end();
+    if (this.#stream.bytesConsumed !== this.#bytesPushed) throw new Error('bytes behind the end of the data');
     return rest;
   }
 
   close(): void {
-    this.#pieces.close();
+    this.#stream.close();
   }
 }
 
-/** Node's zlib and OpenSSL. */
-export class NodePacking implements Packing {
+/** Deflate and SHA-256 backed by Node's zlib and crypto modules. */
+export class NodePacking implements ArchiveCodecs {
   deflater(level: number): Deflater {
-    return new ZlibPieces(zlib.createDeflateRaw({ level }));
+    return new ChunkedZlibStream(zlib.createDeflateRaw({ level }));
   }
 
   inflater(): Inflater {

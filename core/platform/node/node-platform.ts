@@ -4,8 +4,8 @@ import { NodeDisk } from './node-disk.ts';
 import { NodeNetwork } from './node-network.ts';
 import { NodeRandom } from './node-random.ts';
 
-/** This machine. */
-export function nodePlatform(): Platform {
+/** Creates a `Platform` backed by the real clock, file system, network and random number generator. */
+export function createNodePlatform(): Platform {
   return {
     clock: new NodeClock(),
     disk: new NodeDisk(),

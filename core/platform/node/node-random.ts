@@ -3,7 +3,7 @@ import type { Random } from '#core/base/random.ts';
 
 const FRACTION_STEPS = 2 ** 47;
 
-/** The machine's chance; not repeatable. */
+/** A non-deterministic `Random` backed by Node's crypto module. */
 export class NodeRandom implements Random {
   nextInt(bound: number): number {
     return randomInt(bound);

@@ -1,9 +1,3 @@
-/**
- * Time that passes only when told to. Due timers run in (time, order of scheduling); between two of them everything that is
- * ready to run does, so that a run with the same inputs is the same run.
- *
- * Wall and monotonic time differ on purpose: a mix-up shows.
- */
 import type { Cancel, Clock } from '#core/base/clock.ts';
 
 interface Timer {
@@ -12,13 +6,19 @@ interface Timer {
   readonly task: () => void;
 }
 
+/**
+ * A deterministic clock that moves only through `advance`. Timers run by due time, then in scheduling order, and
+ * microtasks are drained between them.
+ *
+ * Wall-clock and monotonic time have different origins so that tests detect code that confuses them.
+ */
 export class SimClock implements Clock {
   readonly #startMs: number;
   #elapsedMs = 0;
   #order = 0;
   readonly #timers = new Set<Timer>();
 
-  /** `startMs`: the wall clock's first reading, ms since the Unix epoch. */
+  /** @param startMs The initial wall-clock time, in ms since the Unix epoch. */
   constructor(startMs = 1_700_000_000_000) {
     this.#startMs = startMs;
   }
@@ -31,7 +31,7 @@ export class SimClock implements Clock {
     return this.#elapsedMs;
   }
 
-  /** How many timers wait. */
+  /** The number of pending timers. */
   get pendingCount(): number {
     return this.#timers.size;
   }
@@ -42,15 +42,15 @@ export class SimClock implements Clock {
     return () => this.#timers.delete(timer);
   }
 
-  /** Lets `byMs` pass and runs what falls due on the way. */
+  /** Advances the clock by `byMs`, running the timers that become due. */
   async advance(byMs: number): Promise<void> {
     const untilMs = this.#elapsedMs + byMs;
-    await settle();
+    await drainMicrotasks();
     for (let timer = this.#nextDue(untilMs); timer !== undefined; timer = this.#nextDue(untilMs)) {
       this.#timers.delete(timer);
       this.#elapsedMs = Math.max(this.#elapsedMs, timer.atMs);
       timer.task();
-      await settle();
+      await drainMicrotasks();
     }
     this.#elapsedMs = untilMs;
   }
@@ -71,8 +71,8 @@ export class SimClock implements Clock {
   }
 }
 
-/** Runs every microtask that is ready, and those which they make ready. */
-function settle(): Promise<void> {
+/** Resolves once the microtask queue is empty. */
+function drainMicrotasks(): Promise<void> {
   return new Promise((resolve) => {
     setImmediate(resolve);
   });

@@ -1,25 +1,21 @@
-/**
- * Connections inside one process: bytes arrive in order, in a later turn of the clock than they were sent. A side that is paused
- * lets bytes pile up with its peer, whose `write` then answers false until they are taken.
- */
 import type { Clock } from '#core/base/clock.ts';
-import type { Listener, Network, Wire } from '#core/base/network.ts';
+import type { Listener, Network, NetworkSocket } from '#core/base/network.ts';
 
-/** Bytes under way from which a writer is told to wait: about what a socket holds. */
+/** Unread bytes above which `write` returns false. Roughly the size of a socket buffer. */
 const WINDOW_BYTES = 65536;
 const FIRST_FREE_PORT = 40_000;
 
-class SimWire implements Wire {
+class SimSocket implements NetworkSocket {
   readonly remoteAddress: string;
   readonly localAddress: string;
   readonly #clock: Clock;
   readonly #onBytes: ((chunk: Buffer) => void)[] = [];
   readonly #onClose: ((error?: Error) => void)[] = [];
   readonly #onDrain: (() => void)[] = [];
-  /** Sent by the peer and not taken yet. */
+  /** Chunks received from the peer but not yet delivered. */
   #inbound: Buffer[] = [];
   #inboundBytes = 0;
-  #peer: SimWire | undefined;
+  #peer: SimSocket | undefined;
   #isPaused = false;
   #isScheduled = false;
   #isFull = false;
@@ -32,10 +28,10 @@ class SimWire implements Wire {
     this.remoteAddress = addresses.remote;
   }
 
-  /** Ties two ends together. */
-  static join(one: SimWire, other: SimWire): void {
-    one.#peer = other;
-    other.#peer = one;
+  /** Connects two sockets to each other. */
+  static pair(first: SimSocket, second: SimSocket): void {
+    first.#peer = second;
+    second.#peer = first;
   }
 
   onBytes(listener: (chunk: Buffer) => void): void {
@@ -102,12 +98,12 @@ class SimWire implements Wire {
     }
     if (this.#inbound.length > 0 || this.#isClosed) return;
     const peer = this.#peer;
-    if (peer !== undefined) peer.#drained();
-    // The peer closed its side and everything is read: a socket without half-open closes as well.
+    if (peer !== undefined) peer.#emitDrain();
+    // The peer has closed its side and all data is delivered, so close this side too (no half-open connections).
     if (this.#peerHasEnded && !this.#isPaused) this.destroy();
   }
 
-  #drained(): void {
+  #emitDrain(): void {
     if (!this.#isFull) return;
     this.#isFull = false;
     for (const listener of this.#onDrain) listener();
@@ -124,40 +120,44 @@ class SimWire implements Wire {
   }
 }
 
+/**
+ * An in-process `Network` that delivers bytes in order on a later clock tick. It simulates backpressure: once too much
+ * data is unread, `write` returns false until the receiver drains it.
+ */
 export class SimNetwork implements Network {
   readonly #clock: Clock;
-  readonly #listening = new Map<number, (wire: Wire) => void>();
+  readonly #listeners = new Map<number, (socket: NetworkSocket) => void>();
   #nextPort = FIRST_FREE_PORT;
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  listen(port: number, onConnection: (wire: Wire) => void): Promise<Listener> {
-    const chosen = port === 0 ? this.#nextPort++ : port;
-    if (this.#listening.has(chosen)) {
-      return Promise.reject(Object.assign(new Error(`port ${chosen} is taken`), { code: 'EADDRINUSE' }));
+  listen(port: number, onConnection: (socket: NetworkSocket) => void): Promise<Listener> {
+    const boundPort = port === 0 ? this.#nextPort++ : port;
+    if (this.#listeners.has(boundPort)) {
+      return Promise.reject(Object.assign(new Error(`port ${boundPort} is taken`), { code: 'EADDRINUSE' }));
     }
-    this.#listening.set(chosen, onConnection);
+    this.#listeners.set(boundPort, onConnection);
     return Promise.resolve({
-      port: chosen,
+      port: boundPort,
       close: async () => {
-        this.#listening.delete(chosen);
+        this.#listeners.delete(boundPort);
       },
     });
   }
 
-  connect(_host: string, port: number): Promise<Wire> {
-    const onConnection = this.#listening.get(port);
+  connect(_host: string, port: number): Promise<NetworkSocket> {
+    const onConnection = this.#listeners.get(port);
     if (onConnection === undefined) {
       return Promise.reject(Object.assign(new Error(`port ${port} is closed`), { code: 'ECONNREFUSED' }));
     }
     const server = `127.0.0.1:${port}`;
     const client = `127.0.0.1:${this.#nextPort++}`;
-    const ours = new SimWire(this.#clock, { local: client, remote: server });
-    const theirs = new SimWire(this.#clock, { local: server, remote: client });
-    SimWire.join(ours, theirs);
-    onConnection(theirs);
-    return Promise.resolve(ours);
+    const clientSocket = new SimSocket(this.#clock, { local: client, remote: server });
+    const serverSocket = new SimSocket(this.#clock, { local: server, remote: client });
+    SimSocket.pair(clientSocket, serverSocket);
+    onConnection(serverSocket);
+    return Promise.resolve(clientSocket);
   }
 }

@@ -1,8 +1,6 @@
 /**
- * Produce (0): a producer hands record batches to the partitions' leader.
- *
- * v7 allows zstd · v8 names the records that were refused · v11 knows TRANSACTION_ABORTABLE · v12 adds the partition to the
- * transaction by itself (KIP-890) · v13 addresses topics by id
+ * Produce (API key 0): appends record batches to partitions. v7 allows zstd, v8 adds per-record errors, v11 adds
+ * TRANSACTION_ABORTABLE, v12 implicitly adds the partition to the transaction (KIP-890), and v13 uses topic IDs.
  */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, int32, int64, records, string, struct, uuid } from '../schema/field.ts';

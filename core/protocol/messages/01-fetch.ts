@@ -1,8 +1,6 @@
 /**
- * Fetch (1): a consumer or follower asks for batches from an offset on.
- *
- * v4 isolation level and aborted transactions · v7 fetch sessions (KIP-227) · v9 leader epoch check · v12 flexible ·
- * v13 addresses topics by id
+ * Fetch (API key 1): reads record batches for a consumer or follower. v4 adds the isolation level and aborted
+ * transactions, v7 fetch sessions (KIP-227), v9 leader epoch validation, v12 flexible encoding, and v13 topic IDs.
  */
 import { defineApi } from '../schema/api.ts';
 import { array, int8, int16, int32, int64, records, string, struct, uuid } from '../schema/field.ts';

@@ -1,7 +1,6 @@
 /**
- * ListOffsets (2): the offset that belongs to a point in time, or to one of the special times.
- *
- * v2 isolation level · v7 maximum timestamp · v8 to v11 the special times of tiered storage
+ * ListOffsets (API key 2): looks up an offset by timestamp or by a sentinel such as earliest or latest. v2 adds the
+ * isolation level, v7 the max timestamp lookup, and v8 to v11 the tiered storage lookups.
  */
 import { defineApi } from '../schema/api.ts';
 import { array, int8, int16, int32, int64, string, struct } from '../schema/field.ts';

@@ -1,7 +1,6 @@
 /**
- * Metadata (3): which topics there are, and where their partitions live.
- *
- * v10 topic ids · v13 a top-level error
+ * Metadata (API key 3): returns brokers, topics, and partition leaders and replicas. v10 adds topic IDs and v13 a
+ * top-level error code.
  */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, int16, int32, string, struct, uuid } from '../schema/field.ts';

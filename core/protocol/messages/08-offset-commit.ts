@@ -1,7 +1,6 @@
 /**
- * OffsetCommit (8): a group's next offsets to read.
- *
- * v7 static members · v9 the consumer protocol (KIP-848) · v10 topic ids
+ * OffsetCommit (API key 8): commits a group's offsets. v7 adds static membership, v9 the consumer protocol (KIP-848),
+ * and v10 topic IDs.
  */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, int32, int64, string, struct, uuid } from '../schema/field.ts';

@@ -1,7 +1,6 @@
 /**
- * OffsetFetch (9): what a group has committed.
- *
- * v7 requireStable · v8 several groups at once · v10 topic ids
+ * OffsetFetch (API key 9): returns a group's committed offsets. v7 adds requireStable, v8 multiple groups, and v10
+ * topic IDs.
  */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, int16, int32, int64, string, struct, uuid } from '../schema/field.ts';

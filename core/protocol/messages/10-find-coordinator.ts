@@ -1,6 +1,4 @@
-/**
- * FindCoordinator (10): which broker coordinates a group or a transactional id. v4 asks for several at once.
- */
+/** FindCoordinator (API key 10): finds the coordinator of a group or transactional ID. v4 adds batching. */
 import { defineApi } from '../schema/api.ts';
 import { array, int8, int16, int32, string, struct } from '../schema/field.ts';
 

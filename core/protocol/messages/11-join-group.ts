@@ -1,6 +1,4 @@
-/**
- * JoinGroup (11): a member enters or re-enters a classic group. v4 demands a member id first · v5 static members.
- */
+/** JoinGroup (API key 11): joins or rejoins a classic group. v4 adds MEMBER_ID_REQUIRED and v5 static membership. */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, bytes, int16, int32, string, struct } from '../schema/field.ts';
 

@@ -1,6 +1,4 @@
-/**
- * Heartbeat (12): a classic member says that it lives.
- */
+/** Heartbeat (API key 12): keeps a classic member's session alive. */
 import { defineApi } from '../schema/api.ts';
 import { int16, int32, string, struct } from '../schema/field.ts';
 

@@ -1,6 +1,4 @@
-/**
- * LeaveGroup (13): members leave a classic group. v3 takes several at once.
- */
+/** LeaveGroup (API key 13): removes members from a classic group. v3 adds batching. */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, int32, string, struct } from '../schema/field.ts';
 

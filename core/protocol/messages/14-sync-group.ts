@@ -1,6 +1,4 @@
-/**
- * SyncGroup (14): the leader hands out, and every member fetches, the assignment of a generation.
- */
+/** SyncGroup (API key 14): distributes the leader's assignment to the members of a generation. */
 import { defineApi } from '../schema/api.ts';
 import { array, bytes, int16, int32, string, struct } from '../schema/field.ts';
 

@@ -1,6 +1,4 @@
-/**
- * DescribeGroups (15): state and members of classic groups. v6 answers GROUP_ID_NOT_FOUND.
- */
+/** DescribeGroups (API key 15): returns the state and members of classic groups. v6 adds GROUP_ID_NOT_FOUND. */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, bytes, int16, int32, string, struct } from '../schema/field.ts';
 

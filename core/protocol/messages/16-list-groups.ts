@@ -1,6 +1,4 @@
-/**
- * ListGroups (16): the groups a broker coordinates, by state and type.
- */
+/** ListGroups (API key 16): lists the groups that a broker coordinates, filtered by state and type. */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, int32, string, struct } from '../schema/field.ts';
 

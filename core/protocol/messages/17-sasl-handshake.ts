@@ -1,6 +1,4 @@
-/**
- * SaslHandshake (17): the choice of a SASL mechanism. Refused: the lab's listener has no authentication.
- */
+/** SaslHandshake (API key 17): negotiates a SASL mechanism. Always rejected, because the lab has no authentication. */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, string, struct } from '../schema/field.ts';
 

@@ -1,8 +1,6 @@
 /**
- * ApiVersions (18): which APIs and versions a broker speaks, and which features are finalized.
- *
- * The one API that is answered at a version the broker does not know (with version 0), and whose response header never
- * carries tags.
+ * ApiVersions (API key 18): returns a broker's supported API versions and finalized features. Unlike with other APIs, a
+ * request with an unsupported version receives a v0 response, and the response header never has tagged fields.
  */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, int16, int32, int64, string, struct } from '../schema/field.ts';

@@ -1,6 +1,4 @@
-/**
- * CreateTopics (19): new topics. v5 answers with their configuration · v7 with their id.
- */
+/** CreateTopics (API key 19): creates topics. The response includes their configs from v5 and their IDs from v7. */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, int8, int16, int32, string, struct, uuid } from '../schema/field.ts';
 

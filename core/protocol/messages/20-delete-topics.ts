@@ -1,6 +1,4 @@
-/**
- * DeleteTopics (20): topics to delete, by name; since v6 also by id.
- */
+/** DeleteTopics (API key 20): deletes topics by name or, from v6, by ID. */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, int32, string, struct, uuid } from '../schema/field.ts';
 

@@ -1,6 +1,4 @@
-/**
- * DeleteRecords (21): raises the log start offset of partitions.
- */
+/** DeleteRecords (API key 21): advances the log start offset of partitions. */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, int32, int64, string, struct } from '../schema/field.ts';
 

@@ -1,7 +1,7 @@
 /**
- * InitProducerId (22): a producer id and epoch; for a transactional id, fences whoever had it before.
- *
- * v3 carries the expected id and epoch (KIP-360) · v4 knows PRODUCER_FENCED · v6 is two-phase commit (KIP-939), not stable
+ * InitProducerId (API key 22): assigns a producer ID and epoch, fencing any earlier producer with the same
+ * transactional ID. v3 adds the expected ID and epoch (KIP-360), v4 PRODUCER_FENCED, and v6 (unstable) two-phase commit
+ * (KIP-939).
  */
 import { defineApi } from '../schema/api.ts';
 import { bool, int16, int32, int64, string, struct } from '../schema/field.ts';

@@ -1,5 +1,5 @@
 /**
- * OffsetForLeaderEpoch (23): where a leader epoch ended: how a reader notices truncation.
+ * OffsetForLeaderEpoch (API key 23): returns the end offset of a leader epoch, which is used to detect log truncation.
  */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, int32, int64, string, struct } from '../schema/field.ts';

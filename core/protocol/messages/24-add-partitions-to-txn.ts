@@ -1,7 +1,6 @@
 /**
- * AddPartitionsToTxn (24): registers partitions with the transaction coordinator.
- *
- * v0 to v3 are a producer's, for one transaction · v4 and later a broker's, for several, also to verify only (KIP-890)
+ * AddPartitionsToTxn (API key 24): adds partitions to a transaction. Producers send v0 to v3. Brokers send v4 and
+ * later, which support multiple transactions and a verify-only mode (KIP-890).
  */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, int16, int32, int64, string, struct } from '../schema/field.ts';

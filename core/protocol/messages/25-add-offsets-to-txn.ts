@@ -1,6 +1,4 @@
-/**
- * AddOffsetsToTxn (25): registers a group's offsets partition with the transaction coordinator.
- */
+/** AddOffsetsToTxn (API key 25): adds a group's __consumer_offsets partition to a transaction. */
 import { defineApi } from '../schema/api.ts';
 import { int16, int32, int64, string, struct } from '../schema/field.ts';
 

@@ -1,5 +1,6 @@
 /**
- * WriteTxnMarkers (27): the coordinator has markers written. v2 says under which transaction.version (KIP-1228).
+ * WriteTxnMarkers (API key 27): writes transaction markers for the coordinator. v2 adds the transaction version
+ * (KIP-1228).
  */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, int8, int16, int32, int64, string, struct } from '../schema/field.ts';

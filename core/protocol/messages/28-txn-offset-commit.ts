@@ -1,7 +1,6 @@
 /**
- * TxnOffsetCommit (28): a group's offsets as part of a transaction.
- *
- * v3 is fenced by generation and member (KIP-447) · v5 registers the offsets partition by itself (KIP-890)
+ * TxnOffsetCommit (API key 28): commits a group's offsets in a transaction. v3 adds fencing by generation and member ID
+ * (KIP-447); v5 implicitly adds the offsets partition to the transaction (KIP-890).
  */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, int32, int64, string, struct } from '../schema/field.ts';

@@ -1,6 +1,4 @@
-/**
- * DescribeAcls (29): access rules. Refused: the lab has no authorizer.
- */
+/** DescribeAcls (API key 29): lists ACLs. Always rejected, because the lab has no authorizer. */
 import { defineApi } from '../schema/api.ts';
 import { array, int8, int16, int32, string, struct } from '../schema/field.ts';
 

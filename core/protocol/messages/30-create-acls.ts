@@ -1,6 +1,4 @@
-/**
- * CreateAcls (30): new access rules. Refused: the lab has no authorizer.
- */
+/** CreateAcls (API key 30): creates ACLs. Always rejected, because the lab has no authorizer. */
 import { defineApi } from '../schema/api.ts';
 import { array, int8, int16, int32, string, struct } from '../schema/field.ts';
 

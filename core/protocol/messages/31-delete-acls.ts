@@ -1,6 +1,4 @@
-/**
- * DeleteAcls (31): access rules to delete. Refused: the lab has no authorizer.
- */
+/** DeleteAcls (API key 31): deletes ACLs. Always rejected, because the lab has no authorizer. */
 import { defineApi } from '../schema/api.ts';
 import { array, int8, int16, int32, string, struct } from '../schema/field.ts';
 

@@ -1,6 +1,4 @@
-/**
- * DescribeConfigs (32): settings of topics, brokers and groups, with where each value comes from.
- */
+/** DescribeConfigs (API key 32): returns topic, broker and group configs with the source of each value. */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, int8, int16, int32, string, struct } from '../schema/field.ts';
 

@@ -1,6 +1,4 @@
-/**
- * AlterConfigs (33): replaces all dynamic settings of a resource.
- */
+/** AlterConfigs (API key 33): replaces all dynamic configs of a resource. */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, int8, int16, int32, string, struct } from '../schema/field.ts';
 

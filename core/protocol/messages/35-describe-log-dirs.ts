@@ -1,6 +1,4 @@
-/**
- * DescribeLogDirs (35): sizes of the log directories and of what lies in them.
- */
+/** DescribeLogDirs (API key 35): returns the sizes of log directories and their partitions. */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, int16, int32, int64, string, struct } from '../schema/field.ts';
 

@@ -1,6 +1,4 @@
-/**
- * SaslAuthenticate (36): the exchange of a SASL mechanism. Refused: the lab's listener has no authentication.
- */
+/** SaslAuthenticate (API key 36): exchanges SASL tokens. Always rejected, because the lab has no authentication. */
 import { defineApi } from '../schema/api.ts';
 import { bytes, int16, int64, string, struct } from '../schema/field.ts';
 

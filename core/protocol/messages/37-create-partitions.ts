@@ -1,6 +1,4 @@
-/**
- * CreatePartitions (37): raises the partition count of topics.
- */
+/** CreatePartitions (API key 37): increases the partition count of topics. */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, int16, int32, string, struct } from '../schema/field.ts';
 

@@ -1,6 +1,4 @@
-/**
- * DeleteGroups (42): groups to delete, which must be empty.
- */
+/** DeleteGroups (API key 42): deletes empty groups. */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, int32, string, struct } from '../schema/field.ts';
 

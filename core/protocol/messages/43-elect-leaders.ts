@@ -1,6 +1,4 @@
-/**
- * ElectLeaders (43): asks for another leader among the replicas.
- */
+/** ElectLeaders (API key 43): triggers partition leader elections. */
 import { defineApi } from '../schema/api.ts';
 import { array, int8, int16, int32, string, struct } from '../schema/field.ts';
 

@@ -1,6 +1,4 @@
-/**
- * IncrementalAlterConfigs (44): sets, deletes, appends to or subtracts from single settings.
- */
+/** IncrementalAlterConfigs (API key 44): sets, deletes, appends to or subtracts from individual configs. */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, int8, int16, int32, string, struct } from '../schema/field.ts';
 

@@ -1,6 +1,4 @@
-/**
- * AlterPartitionReassignments (45): moves replicas between brokers.
- */
+/** AlterPartitionReassignments (API key 45): moves replicas between brokers. */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, int16, int32, string, struct } from '../schema/field.ts';
 

@@ -1,6 +1,4 @@
-/**
- * ListPartitionReassignments (46): moves that are under way.
- */
+/** ListPartitionReassignments (API key 46): lists reassignments in progress. */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, int32, string, struct } from '../schema/field.ts';
 

@@ -1,6 +1,4 @@
-/**
- * OffsetDelete (47): committed offsets of a group to delete. Has errorCode before throttleTimeMs.
- */
+/** OffsetDelete (API key 47): deletes a group's committed offsets. Unusually, errorCode precedes throttleTimeMs. */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, int32, string, struct } from '../schema/field.ts';
 

@@ -1,6 +1,4 @@
-/**
- * DescribeClientQuotas (48): client quotas.
- */
+/** DescribeClientQuotas (API key 48): lists the client quotas that match a filter. */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, float64, int8, int16, int32, string, struct } from '../schema/field.ts';
 

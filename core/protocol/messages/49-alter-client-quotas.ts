@@ -1,6 +1,4 @@
-/**
- * AlterClientQuotas (49): changes client quotas.
- */
+/** AlterClientQuotas (API key 49): sets or removes client quotas. */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, float64, int16, int32, string, struct } from '../schema/field.ts';
 

@@ -1,6 +1,4 @@
-/**
- * DescribeUserScramCredentials (50): SCRAM credentials.
- */
+/** DescribeUserScramCredentials (API key 50): returns the SCRAM mechanisms and iteration counts of users. */
 import { defineApi } from '../schema/api.ts';
 import { array, int8, int16, int32, string, struct } from '../schema/field.ts';
 

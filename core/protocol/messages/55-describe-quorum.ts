@@ -1,6 +1,4 @@
-/**
- * DescribeQuorum (55): state of the metadata quorum.
- */
+/** DescribeQuorum (API key 55): returns the state of the KRaft metadata quorum. */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, int32, int64, string, struct, uint16, uuid } from '../schema/field.ts';
 

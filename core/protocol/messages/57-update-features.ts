@@ -1,6 +1,4 @@
-/**
- * UpdateFeatures (57): finalizes feature levels, such as transaction.version.
- */
+/** UpdateFeatures (API key 57): finalizes feature levels, such as transaction.version. */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, int8, int16, int32, string, struct } from '../schema/field.ts';
 

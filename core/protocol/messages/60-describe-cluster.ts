@@ -1,6 +1,4 @@
-/**
- * DescribeCluster (60): the brokers of the cluster.
- */
+/** DescribeCluster (API key 60): returns the cluster ID and brokers. */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, int8, int16, int32, string, struct } from '../schema/field.ts';
 

@@ -1,6 +1,4 @@
-/**
- * DescribeProducers (61): what a partition's leader knows of its producers (KIP-664).
- */
+/** DescribeProducers (API key 61): returns the producer state of partitions (KIP-664). */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, int32, int64, string, struct } from '../schema/field.ts';
 

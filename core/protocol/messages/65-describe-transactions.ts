@@ -1,6 +1,4 @@
-/**
- * DescribeTransactions (65): what the coordinator knows of transactional ids (KIP-664).
- */
+/** DescribeTransactions (API key 65): returns the coordinator's state of transactional IDs (KIP-664). */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, int32, int64, string, struct } from '../schema/field.ts';
 

@@ -1,5 +1,6 @@
 /**
- * ListTransactions (66): transactional ids by state, producer id, duration and, since v2, pattern.
+ * ListTransactions (API key 66): lists transactional IDs, filtered by state, producer ID, duration and, from v2,
+ * pattern.
  */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, int32, int64, string, struct } from '../schema/field.ts';

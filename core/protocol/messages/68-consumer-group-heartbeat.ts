@@ -1,6 +1,4 @@
-/**
- * ConsumerGroupHeartbeat (68): the one request of the consumer protocol: joins, leaves, acknowledges, is assigned (KIP-848).
- */
+/** ConsumerGroupHeartbeat (API key 68): manages membership and assignments under the consumer protocol (KIP-848). */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, int32, string, struct, uuid } from '../schema/field.ts';
 

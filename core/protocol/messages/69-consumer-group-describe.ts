@@ -1,6 +1,4 @@
-/**
- * ConsumerGroupDescribe (69): state and members of groups of the consumer protocol.
- */
+/** ConsumerGroupDescribe (API key 69): returns the state and members of consumer protocol groups. */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, int8, int16, int32, string, struct, uuid } from '../schema/field.ts';
 

@@ -1,6 +1,4 @@
-/**
- * GetTelemetrySubscriptions (71): which client metrics the broker wants.
- */
+/** GetTelemetrySubscriptions (API key 71): returns the metrics that a client should push. */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, int8, int16, int32, string, struct, uuid } from '../schema/field.ts';
 

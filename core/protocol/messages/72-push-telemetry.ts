@@ -1,6 +1,4 @@
-/**
- * PushTelemetry (72): client metrics.
- */
+/** PushTelemetry (API key 72): sends client metrics to the broker. */
 import { defineApi } from '../schema/api.ts';
 import { bool, bytes, int8, int16, int32, struct, uuid } from '../schema/field.ts';
 

@@ -1,6 +1,4 @@
-/**
- * ListConfigResources (74): resources that have settings of their own.
- */
+/** ListConfigResources (API key 74): lists resources that have their own configs. */
 import { defineApi } from '../schema/api.ts';
 import { array, int8, int16, int32, string, struct } from '../schema/field.ts';
 

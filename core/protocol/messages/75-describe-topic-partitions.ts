@@ -1,6 +1,4 @@
-/**
- * DescribeTopicPartitions (75): topics and partitions, page by page.
- */
+/** DescribeTopicPartitions (API key 75): returns topic and partition metadata with pagination. */
 import { defineApi } from '../schema/api.ts';
 import { array, bool, int16, int32, string, struct, uuid } from '../schema/field.ts';
 

@@ -1,55 +1,55 @@
-/**
- * Writes a batch record by record, straight into one growing Buffer whose first 61 bytes wait for the header.
- *
- * Room is judged as Kafka's producer does: `writeLimit` bounds the batch by an estimate of its compressed size, the record to come
- * counts uncompressed, and one record always fits, whatever its size. (source: MemoryRecordsBuilder)
- */
 import { assert } from '#core/base/assert.ts';
-import { CODEC, canCompressSync, compress, compressAsync } from './compression.ts';
-import type { RecordContent, RecordPlace } from './record.ts';
-import { bodySizeOf, contentSizeOf, recordSizeOf, recordSizeUpperBound, writeRecord } from './record.ts';
+import { CODEC, canCompressSync, compress, compressAsync } from '../compression/compression.ts';
+import type { RecordContent, RecordDeltas } from './record.ts';
+import {
+  computeBodySize,
+  computeContentSize,
+  computeRecordSize,
+  recordSizeUpperBound,
+  writeRecord,
+} from './record.ts';
 import type { ProducerState } from './record-batch.ts';
-import { BATCH_HEADER_SIZE, NONE, writeBatchHeader, writeUnsummedHeader } from './record-batch.ts';
+import { BATCH_HEADER_SIZE, NONE, writeBatchHeader, writeBatchHeaderWithoutCrc } from './record-batch.ts';
 
-/** Kafka's guard against a compression ratio that turns out too hopeful. It reckons with floats: so does this, to the bit. */
+/** Kafka's safety margin on the estimated compression ratio. `Math.fround` reproduces its float arithmetic exactly. */
 const RATIO_ESTIMATION_FACTOR = Math.fround(1.05);
-/** Memory to begin with, in bytes: the limit where there is one, but not much more than an ordinary batch needs. */
+/** Bounds of the initial buffer size in bytes, which otherwise follows the write limit. */
 const CAPACITY_MIN = 1024;
 const CAPACITY_MAX = 16384;
 
-/** A record to be put into a batch. */
+/** A record to append to a batch. */
 export interface AppendableRecord extends RecordContent {
   /** In ms; −1 for none. */
   readonly timestamp: number;
-  /** Offset within the batch, when it does not follow the record before: compaction leaves holes. */
+  /** Explicit offset delta, for gaps left by compaction. Defaults to the previous delta plus 1. */
   readonly offsetDelta?: number | undefined;
-  /** What `contentSizeOf` answers; whoever asks for it more than once keeps it here. Computed when left out. */
+  /** Cached result of `computeContentSize`. Computed if omitted. */
   readonly contentSize?: number | undefined;
 }
 
 export interface BatchBuilderOptions {
-  /** Number of the codec; none when left out. */
+  /** Compression codec ID; uncompressed by default. */
   readonly codec?: number | undefined;
-  /** Of the codec; its default when left out. */
+  /** Compression level; the codec's default if omitted. */
   readonly level?: number | undefined;
-  /** Bytes that the batch should stay within; without a limit when left out. */
+  /** Soft limit on the batch size in bytes; unlimited by default. */
   readonly writeLimit?: number | undefined;
-  /** Compressed size over uncompressed size, as expected; 1 when left out. */
+  /** Estimated ratio of compressed to uncompressed size; 1 by default. */
   readonly compressionRatio?: number | undefined;
   readonly baseOffset?: number | undefined;
   readonly partitionLeaderEpoch?: number | undefined;
   readonly isControl?: boolean | undefined;
-  /** Makes a LogAppendTime batch; every record is read with this timestamp. */
+  /** If set, the batch uses LogAppendTime and every record has this timestamp. */
   readonly logAppendTime?: number | undefined;
-  /** Base timestamp of a batch that the log cleaner has given a delete horizon. */
+  /** The log cleaner's delete horizon, which is stored as the base timestamp. */
   readonly deleteHorizonMs?: number | undefined;
-  /** Last offset of a compacted batch, whose last records may be gone; that of the last record when left out. */
+  /** Overrides the last offset delta, for a compacted batch whose last records were removed. */
   readonly lastOffsetDelta?: number | undefined;
-  /** The checksum is left at 0: the producer state comes later, and whoever sets it renews the checksum once. */
-  readonly isUnsummed?: boolean | undefined;
+  /** Leaves the CRC at 0. The caller must update it after setting the producer state. */
+  readonly deferCrc?: boolean | undefined;
 }
 
-/** Header fields of a batch that no producer id stands behind. */
+/** Producer fields of a batch without a producer ID. */
 export const NO_PRODUCER: ProducerState = {
   producerId: NONE,
   producerEpoch: NONE,
@@ -57,11 +57,21 @@ export const NO_PRODUCER: ProducerState = {
   isTransactional: false,
 };
 
-/** The most bytes that a batch with this one record can take, uncompressed. (source: DefaultRecordBatch.estimateBatchSizeUpperBound) */
+/**
+ * Returns the maximum uncompressed size in bytes of a batch with only this record.
+ * @see Kafka's `DefaultRecordBatch.estimateBatchSizeUpperBound`
+ */
 export function batchSizeUpperBound(record: RecordContent & Pick<AppendableRecord, 'contentSize'>): number {
-  return BATCH_HEADER_SIZE + recordSizeUpperBound(record.contentSize ?? contentSizeOf(record));
+  return BATCH_HEADER_SIZE + recordSizeUpperBound(record.contentSize ?? computeContentSize(record));
 }
 
+/**
+ * Builds a record batch in one growing Buffer, reserving the first 61 bytes for the header.
+ *
+ * As in Kafka's producer, `writeLimit` applies to the estimated compressed size plus the uncompressed size of the next
+ * record, and the first record always fits.
+ * @see Kafka's `MemoryRecordsBuilder`
+ */
 export class BatchBuilder {
   readonly #options: BatchBuilderOptions;
   readonly #codec: number;
@@ -91,17 +101,17 @@ export class BatchBuilder {
   get recordCount(): number {
     return this.#recordCount;
   }
-  /** Bytes of the records so far, uncompressed and without the batch's header. */
+  /** Uncompressed size of the records in bytes, excluding the batch header. */
   get recordsSize(): number {
     return this.#size - BATCH_HEADER_SIZE;
   }
-  /** Bytes that the batch is expected to have when it is closed. */
+  /** Estimated size of the closed batch in bytes. */
   get estimatedSize(): number {
     if (this.#codec === CODEC.none) return this.#size;
     const expectedSize = Math.fround(Math.fround(this.recordsSize) * this.#compressionRatio);
     return BATCH_HEADER_SIZE + Math.trunc(Math.fround(expectedSize * RATIO_ESTIMATION_FACTOR));
   }
-  /** No further record fits: the batch is closed, or has reached its limit. */
+  /** True if the batch is closed or has reached its write limit. */
   get isFull(): boolean {
     return this.#isClosed || (this.#recordCount > 0 && this.#writeLimit <= this.estimatedSize);
   }
@@ -112,65 +122,65 @@ export class BatchBuilder {
   get maxTimestamp(): number {
     return this.#maxTimestamp;
   }
-  /** Compressed over uncompressed size of the records: the expectation, and once the batch is closed what it came to. */
+  /** Ratio of compressed to uncompressed size: estimated while the batch is open, actual after it is closed. */
   get compressionRatio(): number {
     return this.#compressionRatio;
   }
-  /** True when `close` may be called; otherwise `closeAsync` must be. */
+  /** True if `close` may be used; otherwise use `closeAsync`. */
   get canCloseSync(): boolean {
     return canCompressSync(this.#codec, this.recordsSize);
   }
 
-  /** True when the record may be appended: it is the first one, or stays within the limit. */
+  /** Returns true if the record is the first or fits within the write limit. */
   hasRoomFor(record: AppendableRecord): boolean {
     if (this.isFull) return false;
-    return this.#recordCount === 0 || this.#isWithinLimit(this.#bodySizeOf(record));
+    return this.#recordCount === 0 || this.#isWithinLimit(this.#computeBodySize(record));
   }
 
-  /** Appends the record if it has room; answers its offset within the batch, or undefined. */
+  /** Appends the record and returns its offset delta, or returns undefined if it does not fit. */
   tryAppend(record: AppendableRecord): number | undefined {
     if (this.isFull) return undefined;
     if (this.#recordCount === 0) return this.append(record);
-    const bodySize = this.#bodySizeOf(record);
+    const bodySize = this.#computeBodySize(record);
     return this.#isWithinLimit(bodySize) ? this.#write(record, bodySize) : undefined;
   }
 
-  /** Appends the record without asking for room; answers its offset within the batch. */
+  /** Appends the record regardless of the write limit and returns its offset delta. */
   append(record: AppendableRecord): number {
     assert(!this.#isClosed, 'a closed batch takes no record');
     if (this.#recordCount === 0 && this.#options.deleteHorizonMs === undefined)
       this.#baseTimestamp = record.timestamp;
-    return this.#write(record, this.#bodySizeOf(record));
+    return this.#write(record, this.#computeBodySize(record));
   }
 
-  #bodySizeOf(record: AppendableRecord): number {
-    return bodySizeOf(this.#placeOf(record), record.contentSize ?? contentSizeOf(record));
+  #computeBodySize(record: AppendableRecord): number {
+    return computeBodySize(this.#computeDeltas(record), record.contentSize ?? computeContentSize(record));
   }
 
   #isWithinLimit(bodySize: number): boolean {
-    return this.#writeLimit >= this.estimatedSize + recordSizeOf(bodySize);
+    return this.#writeLimit >= this.estimatedSize + computeRecordSize(bodySize);
   }
 
-  #placeOf(record: AppendableRecord): RecordPlace {
+  #computeDeltas(record: AppendableRecord): RecordDeltas {
     return {
-      offsetDelta: this.#offsetDeltaOf(record),
+      offsetDelta: this.#nextOffsetDelta(record),
       timestampDelta: record.timestamp - this.#baseTimestamp,
     };
   }
 
   #write(record: AppendableRecord, bodySize: number): number {
     const { timestamp } = record;
-    const place = this.#placeOf(record);
-    const { offsetDelta } = place;
-    this.#reserve(recordSizeOf(bodySize));
-    this.#size = writeRecord({ target: this.#bytes, offset: this.#size }, record, place, bodySize);
+    const deltas = this.#computeDeltas(record);
+    const { offsetDelta } = deltas;
+    this.#reserve(computeRecordSize(bodySize));
+    this.#size = writeRecord({ target: this.#bytes, offset: this.#size }, record, deltas, bodySize);
     if (timestamp > this.#maxTimestamp) this.#maxTimestamp = timestamp;
     this.#recordCount++;
     this.#lastOffsetDelta = offsetDelta;
     return offsetDelta;
   }
 
-  #offsetDeltaOf({ offsetDelta }: AppendableRecord): number {
+  #nextOffsetDelta({ offsetDelta }: AppendableRecord): number {
     if (offsetDelta === undefined) return this.#lastOffsetDelta + 1;
     assert(offsetDelta > this.#lastOffsetDelta, 'offsets within a batch increase');
     return offsetDelta;
@@ -184,18 +194,18 @@ export class BatchBuilder {
     this.#bytes = grown;
   }
 
-  /** The finished batch. `state` may be stamped anew later: `RecordBatch.setProducerState`. */
+  /** Finishes and returns the batch. `RecordBatch.setProducerState` can change `state` later. */
   close(state: ProducerState = NO_PRODUCER): Buffer {
     const records = this.#finish();
-    if (this.#codec === CODEC.none) return this.#stamp(this.#bytes.subarray(0, this.#size), state);
-    return this.#stampCompressed(compress(this.#codec, records, this.#options.level), state);
+    if (this.#codec === CODEC.none) return this.#writeHeader(this.#bytes.subarray(0, this.#size), state);
+    return this.#wrapCompressed(compress(this.#codec, records, this.#options.level), state);
   }
 
-  /** The finished batch; a large one is compressed in the thread pool. */
+  /** Finishes and returns the batch, compressing a large one in the thread pool. */
   async closeAsync(state: ProducerState = NO_PRODUCER): Promise<Buffer> {
     if (this.canCloseSync) return this.close(state);
     const records = this.#finish();
-    return this.#stampCompressed(await compressAsync(this.#codec, records, this.#options.level), state);
+    return this.#wrapCompressed(await compressAsync(this.#codec, records, this.#options.level), state);
   }
 
   #finish(): Buffer {
@@ -205,16 +215,16 @@ export class BatchBuilder {
     return this.#bytes.subarray(BATCH_HEADER_SIZE, this.#size);
   }
 
-  #stampCompressed(compressed: Buffer, state: ProducerState): Buffer {
+  #wrapCompressed(compressed: Buffer, state: ProducerState): Buffer {
     this.#compressionRatio = Math.fround(compressed.length / this.recordsSize);
     const bytes = Buffer.allocUnsafe(BATCH_HEADER_SIZE + compressed.length);
     compressed.copy(bytes, BATCH_HEADER_SIZE);
-    return this.#stamp(bytes, state);
+    return this.#writeHeader(bytes, state);
   }
 
-  #stamp(bytes: Buffer, state: ProducerState): Buffer {
+  #writeHeader(bytes: Buffer, state: ProducerState): Buffer {
     const { baseOffset, partitionLeaderEpoch, isControl, logAppendTime, deleteHorizonMs } = this.#options;
-    const write = this.#options.isUnsummed === true ? writeUnsummedHeader : writeBatchHeader;
+    const write = this.#options.deferCrc === true ? writeBatchHeaderWithoutCrc : writeBatchHeader;
     return write(bytes, {
       producerId: state.producerId,
       producerEpoch: state.producerEpoch,
@@ -234,21 +244,21 @@ export class BatchBuilder {
   }
 }
 
-/** What a whole batch is made of. */
+/** The records and options of a complete batch. */
 export interface BatchInit extends Omit<BatchBuilderOptions, 'writeLimit' | 'compressionRatio'> {
   readonly records: readonly AppendableRecord[];
-  /** No producer id when left out. */
+  /** Defaults to no producer ID. */
   readonly producerState?: ProducerState | undefined;
 }
 
-/** A batch of these records, of which there is at least one. Not for zstd where it has no synchronous form. */
+/** Builds a batch from one or more records. The codec must have synchronous support, which zstd may lack. */
 export function buildBatch({ records, producerState, ...options }: BatchInit): Buffer {
   const builder = new BatchBuilder(options);
   for (const record of records) builder.append(record);
   return builder.close(producerState);
 }
 
-/** The same, for any codec and size. */
+/** Like `buildBatch`, but supports every codec and batch size. */
 export function buildBatchAsync({ records, producerState, ...options }: BatchInit): Promise<Buffer> {
   const builder = new BatchBuilder(options);
   for (const record of records) builder.append(record);

@@ -1,4 +1,7 @@
-/** Where the fields of a batch's header lie, in bytes from its start, and the bits of its attributes. (source: DefaultRecordBatch) */
+/**
+ * Byte positions of the record batch header fields, and the attribute bit masks.
+ * @see Kafka's `DefaultRecordBatch`
+ */
 
 export const LENGTH = 8;
 export const LEADER_EPOCH = 12;

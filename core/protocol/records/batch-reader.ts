@@ -1,72 +1,82 @@
 /**
- * The records of a batch, out of its bytes. A batch whose header makes sense can still hold records that do not: every function
- * here throws a DecodeError then (a CompressionError when the codec fails).
+ * Reads the records of a batch. Even with a valid header, reading can throw `DecodeError` for malformed records or
+ * `CompressionError` if decompression fails.
  *
- * Large compressed batches, and zstd on Node before 22.15, have to be read with the functions that end in Async: see `canReadSync`.
- * (source: DefaultRecordBatch.iterator)
+ * Large compressed batches, and zstd before Node 22.15, need the `*Async` functions; see `canReadSync`.
+ * @see Kafka's `DefaultRecordBatch.iterator`
  */
-import { canDecompressSync, DECOMPRESSED_SIZE_MAX, decompress, decompressAsync } from './compression.ts';
-import type { Record } from './record.ts';
+import {
+  canDecompressSync,
+  DECOMPRESSED_SIZE_MAX,
+  decompress,
+  decompressAsync,
+} from '../compression/compression.ts';
+import type { DefaultRecord } from './record.ts';
 import type { RecordBatch } from './record-batch.ts';
 import { addSequence, NONE } from './record-batch.ts';
 import { RecordCursor } from './record-cursor.ts';
 
-const NOTHING = Buffer.alloc(0);
+const EMPTY_BUFFER = Buffer.alloc(0);
 
-/** True when the batch may be read without waiting; its codec's speed and the batch's size decide. */
+/** Returns true if the batch's codec and size allow it to be read synchronously. */
 export function canReadSync(batch: RecordBatch): boolean {
   return canDecompressSync(batch.codec, batch.size);
 }
 
-/** The batch's records as bytes, decompressed to at most `maxSize` bytes. */
-export function recordBytes(batch: RecordBatch, maxSize = DECOMPRESSED_SIZE_MAX): Buffer {
-  return batch.recordCount === 0 ? NOTHING : decompress(batch.codec, batch.payload, maxSize);
+/** Returns the batch's serialised records, decompressed to at most `maxSize` bytes. */
+export function readRecordBytes(batch: RecordBatch, maxSize = DECOMPRESSED_SIZE_MAX): Buffer {
+  return batch.recordCount === 0 ? EMPTY_BUFFER : decompress(batch.codec, batch.payload, maxSize);
 }
 
-export async function recordBytesAsync(batch: RecordBatch, maxSize = DECOMPRESSED_SIZE_MAX): Promise<Buffer> {
-  if (batch.recordCount === 0) return NOTHING;
+/** Like `readRecordBytes`, but supports every codec and batch size. */
+export async function readRecordBytesAsync(
+  batch: RecordBatch,
+  maxSize = DECOMPRESSED_SIZE_MAX,
+): Promise<Buffer> {
+  if (batch.recordCount === 0) return EMPTY_BUFFER;
   if (canReadSync(batch)) return decompress(batch.codec, batch.payload, maxSize);
   return decompressAsync(batch.codec, batch.payload, maxSize);
 }
 
-/** A cursor before the first record. */
+/** Returns a cursor positioned before the first record. */
 export function openRecords(batch: RecordBatch, maxSize = DECOMPRESSED_SIZE_MAX): RecordCursor {
-  return new RecordCursor(recordBytes(batch, maxSize), batch.recordCount);
+  return new RecordCursor(readRecordBytes(batch, maxSize), batch.recordCount);
 }
 
+/** Like `openRecords`, but supports every codec and batch size. */
 export async function openRecordsAsync(
   batch: RecordBatch,
   maxSize = DECOMPRESSED_SIZE_MAX,
 ): Promise<RecordCursor> {
-  return new RecordCursor(await recordBytesAsync(batch, maxSize), batch.recordCount);
+  return new RecordCursor(await readRecordBytesAsync(batch, maxSize), batch.recordCount);
 }
 
-/** The records, one at a time. */
-export function* readRecords(batch: RecordBatch): Generator<Record, void> {
+/** Yields the records of a batch, decoding each on demand. */
+export function* readRecords(batch: RecordBatch): Generator<DefaultRecord, void> {
   const cursor = openRecords(batch);
   while (cursor.next()) yield cursor.record();
 }
 
-/** All records, of a batch of any codec and size. */
-export async function readRecordsAsync(batch: RecordBatch): Promise<Record[]> {
+/** Returns all records of a batch of any codec and size. */
+export async function readRecordsAsync(batch: RecordBatch): Promise<DefaultRecord[]> {
   const cursor = await openRecordsAsync(batch);
-  const records: Record[] = [];
+  const records: DefaultRecord[] = [];
   while (cursor.next()) records.push(cursor.record());
   return records;
 }
 
 /** Calls `visit` for each record. */
-export function forEachRecord(batch: RecordBatch, visit: (record: Record) => void): void {
+export function forEachRecord(batch: RecordBatch, visit: (record: DefaultRecord) => void): void {
   const cursor = openRecords(batch);
   while (cursor.next()) visit(cursor.record());
 }
 
-/** The record's timestamp in ms, as a consumer sees it; −1 when it has none. */
+/** Returns the record's timestamp in ms, as delivered to a consumer, or −1 if it has none. */
 export function recordTimestamp(batch: RecordBatch, record: { readonly timestampDelta: number }): number {
   return batch.isLogAppendTime ? batch.maxTimestamp : batch.baseTimestamp + record.timestampDelta;
 }
 
-/** The record's sequence; −1 when the batch has none. */
+/** Returns the record's sequence number, or −1 if the batch has none. */
 export function recordSequence(batch: RecordBatch, record: { readonly offsetDelta: number }): number {
   const base = batch.baseSequence;
   return base === NONE ? NONE : addSequence(base, record.offsetDelta);

@@ -1,20 +1,20 @@
 /**
- * Control records: one alone in a control batch, uncompressed.
+ * Control records. A control batch contains a single uncompressed record:
  *
  *   key    version:int16 = 0   type:int16
- *   value  version:int16 = 0   coordinatorEpoch:int32        (of the two that end transactions)
+ *   value  version:int16 = 0   coordinatorEpoch:int32        (COMMIT and ABORT)
  *
- * A batch is recognised as a marker by its attributes and never by its size: 78 bytes as written, more once the log cleaner has
- * given it a delete horizon, 61 when it has been emptied. Versions above 0 are read as 0.
- * (source: ControlRecordType, EndTransactionMarker)
+ * Markers are identified by the batch attributes, never by size: a marker batch has 78 bytes when written, more with a
+ * delete horizon, and 61 after the log cleaner empties it. Later versions are parsed as version 0.
+ * @see Kafka's `ControlRecordType`, `EndTransactionMarker`
  */
-import { ByteReader, DecodeError } from '../reader.ts';
+import { ByteReader, DecodeError } from '../byte-reader.ts';
 import { buildBatch } from './batch-builder.ts';
 import { openRecords } from './batch-reader.ts';
 import type { RecordBatch } from './record-batch.ts';
 import { NONE } from './record-batch.ts';
 
-/** Kafka's names; the index is the number in the key. */
+/** Control record type names, indexed by the type ID in the key. */
 export const CONTROL_TYPES = [
   'ABORT',
   'COMMIT',
@@ -31,7 +31,7 @@ export type MarkerType = 'COMMIT' | 'ABORT';
 const KEY_SIZE_MIN = 4;
 const VALUE_SIZE = 6;
 
-/** What a transaction marker says, and of whom. */
+/** The fields of a transaction marker to write. */
 export interface MarkerInit {
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -41,8 +41,8 @@ export interface MarkerInit {
   readonly timestamp: number;
 }
 
-/** The control batch that ends a producer's transaction on one partition. */
-export function markerBatch(marker: MarkerInit): Buffer {
+/** Builds the control batch that ends a producer's transaction on one partition. */
+export function buildMarkerBatch(marker: MarkerInit): Buffer {
   const key = Buffer.alloc(KEY_SIZE_MIN);
   key.writeInt16BE(CONTROL_TYPES.indexOf(marker.type), 2);
   const value = Buffer.alloc(VALUE_SIZE);
@@ -59,15 +59,18 @@ export function markerBatch(marker: MarkerInit): Buffer {
   });
 }
 
-/** What the key of a control record says. */
+/** The decoded key of a control record. */
 export interface ControlKey {
   readonly version: number;
-  /** The number as it stands there; see `name`. */
+  /** The raw type ID; see `name`. */
   readonly type: number;
   readonly name: ControlType;
 }
 
-/** @throws {DecodeError} on a key that is null or too short, or has a negative version. */
+/**
+ * Decodes the key of a control record.
+ * @throws {DecodeError} If it is null, is too short or has a negative version.
+ */
 export function readControlKey(key: Buffer | null): ControlKey {
   if (key === null || key.length < KEY_SIZE_MIN) {
     throw new DecodeError(`control record key of ${key?.length ?? 0} bytes, ${KEY_SIZE_MIN} are needed`, 0);
@@ -78,7 +81,10 @@ export function readControlKey(key: Buffer | null): ControlKey {
   return { version, type, name: CONTROL_TYPES[type] ?? 'UNKNOWN' };
 }
 
-/** The coordinator epoch in the value of an ABORT or COMMIT record. @throws {DecodeError} when it does not parse. */
+/**
+ * Returns the coordinator epoch from the value of an ABORT or COMMIT record.
+ * @throws {DecodeError} If the value is malformed.
+ */
 export function readMarkerValue(value: Buffer | null): number {
   const reader = new ByteReader(value ?? Buffer.alloc(0));
   const version = reader.int16();
@@ -86,15 +92,15 @@ export function readMarkerValue(value: Buffer | null): number {
   return reader.int32();
 }
 
-/** A transaction marker as it is read. */
+/** A decoded transaction marker. */
 export interface Marker {
   readonly type: MarkerType;
   readonly coordinatorEpoch: number;
 }
 
 /**
- * The marker in the batch; undefined when it is not a control batch, has been emptied by the cleaner, or controls something else.
- * @throws {DecodeError} when the record does not parse.
+ * Returns the batch's transaction marker, or undefined for a data batch, an emptied batch or another control type.
+ * @throws {DecodeError} If the record is malformed.
  */
 export function readMarker(batch: RecordBatch): Marker | undefined {
   if (!batch.isControl) return undefined;

@@ -1,68 +1,70 @@
 /**
- * Messages of format version 0 and 1, read in place. Brokers of version 4 write neither, but old segments hold them.
+ * Zero-copy reader for message formats v0 and v1. Kafka 4 writes neither, but old segments can contain them.
  *
- *   0       8       12    16     17          18                26 (18 in version 0)
+ *   0       8       12    16     17          18                26 (18 in v0)
  *   offset  size    crc   magic  attributes  timestamp (v1)    keySize:int32 key valueSize:int32 value
  *
- * `size` counts what follows it; the checksum is CRC-32 (not CRC-32C) from the magic byte on. A compressed message wraps others: its
- * value is a run of messages, and its offset is that of the last of them. Version 1 numbers the inner ones from 0.
- * (source: LegacyRecord, AbstractLegacyRecordBatch)
+ * `size` counts the bytes after it. The checksum is CRC-32 (not CRC-32C), starting at the magic byte. A compressed
+ * message is a wrapper: its value is a message set and its offset is that of the last inner message. In v1, inner
+ * offsets are relative and start at 0.
+ * @see Kafka's `LegacyRecord`, `AbstractLegacyRecordBatch`
  */
 
-import { ByteReader, DecodeError } from '../reader.ts';
+import { ByteReader, DecodeError } from '../byte-reader.ts';
+import { CODEC, DECOMPRESSED_SIZE_MAX, decompress } from '../compression/compression.ts';
+import { decompressLz4 } from '../compression/lz4.ts';
 import { crc32 } from './checksum.ts';
-import { CODEC, DECOMPRESSED_SIZE_MAX, decompress } from './compression.ts';
-import { decompressLz4 } from './compression-lz4.ts';
 import { BATCH_LOG_OVERHEAD, NONE, readLong } from './record-batch.ts';
 
-const SIZE_AT = 8;
-const CRC_AT = 12;
-const MAGIC_AT = 16;
-const ATTRIBUTES_AT = 17;
-const TIMESTAMP_AT = 18;
-const KEY_AT = [18, 26] as const;
+const SIZE_OFFSET = 8;
+const CRC_OFFSET = 12;
+const MAGIC_OFFSET = 16;
+const ATTRIBUTES_OFFSET = 17;
+const TIMESTAMP_OFFSET = 18;
+const KEY_SIZE_OFFSET = [18, 26] as const;
 /** `size` of a message with null key and null value, by version. */
 const SIZE_MIN = [14, 22] as const;
 
 const CODEC_MASK = 0x07;
 const LOG_APPEND_TIME = 0x08;
 
-/** A message, or a wrapper of messages, as it lies in a segment. */
+/** A view of a v0 or v1 message, which may be a compressed wrapper. */
 export class LegacyMessage {
   readonly bytes: Buffer;
   readonly start: number;
 
-  /** @throws {DecodeError} when no whole message of version 0 or 1 lies at `start`. */
+  /** @throws {DecodeError} If there is no complete v0 or v1 message at `start`. */
   constructor(bytes: Buffer, start = 0) {
     this.bytes = bytes;
     this.start = start;
     const remaining = bytes.length - start;
-    if (remaining < KEY_AT[0]) throw new DecodeError(`message header is cut after ${remaining} bytes`, start);
+    if (remaining < KEY_SIZE_OFFSET[0])
+      throw new DecodeError(`message header is cut after ${remaining} bytes`, start);
     const { magic } = this;
     if (magic !== 0 && magic !== 1)
-      throw new DecodeError(`magic ${magic} is not of an old message`, start + MAGIC_AT);
-    const size = bytes.readInt32BE(start + SIZE_AT);
+      throw new DecodeError(`magic ${magic} is not of an old message`, start + MAGIC_OFFSET);
+    const size = bytes.readInt32BE(start + SIZE_OFFSET);
     if (size < SIZE_MIN[magic] || size > remaining - BATCH_LOG_OVERHEAD) {
-      throw new DecodeError(`message claims ${size} bytes`, start + SIZE_AT);
+      throw new DecodeError(`message claims ${size} bytes`, start + SIZE_OFFSET);
     }
   }
 
-  /** Its offset; of a wrapper, the offset of its last message. */
+  /** The message's offset. For a wrapper, the offset of its last inner message. */
   get offset(): number {
     return readLong(this.bytes, this.start);
   }
-  /** Bytes of the whole message. */
+  /** Total size in bytes, including the offset and size fields. */
   get size(): number {
-    return this.bytes.readInt32BE(this.start + SIZE_AT) + BATCH_LOG_OVERHEAD;
+    return this.bytes.readInt32BE(this.start + SIZE_OFFSET) + BATCH_LOG_OVERHEAD;
   }
   get crc(): number {
-    return this.bytes.readUInt32BE(this.start + CRC_AT);
+    return this.bytes.readUInt32BE(this.start + CRC_OFFSET);
   }
   get magic(): number {
-    return this.bytes.readInt8(this.start + MAGIC_AT);
+    return this.bytes.readInt8(this.start + MAGIC_OFFSET);
   }
   get attributes(): number {
-    return this.bytes.readInt8(this.start + ATTRIBUTES_AT);
+    return this.bytes.readInt8(this.start + ATTRIBUTES_OFFSET);
   }
   get codec(): number {
     return this.attributes & CODEC_MASK;
@@ -73,50 +75,53 @@ export class LegacyMessage {
   }
   /** In ms; −1 in version 0. */
   get timestamp(): number {
-    return this.magic === 0 ? NONE : readLong(this.bytes, this.start + TIMESTAMP_AT);
+    return this.magic === 0 ? NONE : readLong(this.bytes, this.start + TIMESTAMP_OFFSET);
   }
-  /** The checksum of the contents as they are. */
+  /** Computes the CRC-32 of the current contents. */
   computeCrc(): number {
-    return crc32(this.bytes.subarray(this.start + MAGIC_AT, this.start + this.size)) >>> 0;
+    return crc32(this.bytes.subarray(this.start + MAGIC_OFFSET, this.start + this.size)) >>> 0;
   }
   get isCrcValid(): boolean {
     return this.crc === this.computeCrc();
   }
 
-  /** Key and value; of a wrapper, the value is the compressed messages. @throws {DecodeError} when a length does not fit. */
+  /**
+   * Returns the key and value. A wrapper's value is the compressed message set.
+   * @throws {DecodeError} If a length is out of bounds.
+   */
   content(): { readonly key: Buffer | null; readonly value: Buffer | null } {
-    const at = this.start + KEY_AT[this.magic === 0 ? 0 : 1];
-    const reader = new ByteReader(this.bytes, at, this.start + this.size);
-    return { key: readSized(reader), value: readSized(reader) };
+    const position = this.start + KEY_SIZE_OFFSET[this.magic === 0 ? 0 : 1];
+    const reader = new ByteReader(this.bytes, position, this.start + this.size);
+    return { key: readSizeDelimited(reader), value: readSizeDelimited(reader) };
   }
 }
 
-function readSized(reader: ByteReader): Buffer | null {
+function readSizeDelimited(reader: ByteReader): Buffer | null {
   const size = reader.int32();
   return size < 0 ? null : reader.view(size);
 }
 
-/** One record of an old format. */
+/** A decoded v0 or v1 record. */
 export interface LegacyRecord {
   readonly offset: number;
-  /** In ms, as a consumer sees it; −1 when it has none. */
+  /** In ms, as delivered to a consumer; −1 if there is none. */
   readonly timestamp: number;
   readonly key: Buffer | null;
   readonly value: Buffer | null;
 }
 
 /**
- * The records of a message: itself, or those it wraps.
- * @throws {DecodeError} when the wrapped messages break a rule of the format or do not decompress.
+ * Returns the message as a record, or the inner records of a wrapper.
+ * @throws {DecodeError} If the inner messages are malformed or cannot be decompressed.
  */
 export function readLegacyRecords(message: LegacyMessage, maxSize = DECOMPRESSED_SIZE_MAX): LegacyRecord[] {
   const { codec, offset, timestamp } = message;
   if (codec === CODEC.none) return [{ offset, timestamp, ...message.content() }];
 
-  const inner = messagesIn(decompressed(message, maxSize));
+  const inner = parseMessageSet(decompressWrapper(message, maxSize));
   const last = inner.at(-1);
   if (last === undefined) throw new DecodeError('compressed message wraps none', message.start);
-  const base = baseOffset(message, last);
+  const base = computeBaseOffset(message, last);
   return inner.map((wrapped) => {
     if (wrapped.codec !== CODEC.none)
       throw new DecodeError('a wrapped message is compressed itself', wrapped.start);
@@ -128,9 +133,9 @@ export function readLegacyRecords(message: LegacyMessage, maxSize = DECOMPRESSED
   });
 }
 
-/** What has to be added to the offsets of wrapped messages. */
-function baseOffset(wrapper: LegacyMessage, last: LegacyMessage): number {
-  // Version 0 wraps absolute offsets. A wrapper with offset 0 was produced by an early librdkafka, which set none.
+/** Returns the base that makes the offsets of inner messages absolute. */
+function computeBaseOffset(wrapper: LegacyMessage, last: LegacyMessage): number {
+  // v0 inner offsets are already absolute. Early librdkafka versions left the wrapper offset at 0.
   if (wrapper.magic === 0 || wrapper.offset === 0) return 0;
   if (wrapper.offset < last.offset) {
     throw new DecodeError(
@@ -142,15 +147,16 @@ function baseOffset(wrapper: LegacyMessage, last: LegacyMessage): number {
 }
 
 /**
- * What has to be added to the offsets of the messages that a wrapper holds: they are `inner`, decompressed.
- * @throws {DecodeError} as `readLegacyRecords`.
+ * Returns the base that makes a wrapper's inner offsets absolute.
+ * @param inner The decompressed message set.
+ * @throws {DecodeError} If the inner messages are malformed.
  */
-export function wrappedOffsetBase(wrapper: LegacyMessage, inner: Buffer): number {
-  const last = messagesIn(inner).at(-1);
-  return last === undefined ? 0 : baseOffset(wrapper, last);
+export function computeInnerBaseOffset(wrapper: LegacyMessage, inner: Buffer): number {
+  const last = parseMessageSet(inner).at(-1);
+  return last === undefined ? 0 : computeBaseOffset(wrapper, last);
 }
 
-function decompressed(message: LegacyMessage, maxSize: number): Buffer {
+function decompressWrapper(message: LegacyMessage, maxSize: number): Buffer {
   const { codec, magic, start } = message;
   const { value } = message.content();
   if (value === null) throw new DecodeError('compressed message without a value', start);
@@ -159,17 +165,17 @@ function decompressed(message: LegacyMessage, maxSize: number): Buffer {
   return decompress(codec, value, maxSize);
 }
 
-/** The messages of a run; one that is cut ends it silently. */
-function messagesIn(bytes: Buffer): LegacyMessage[] {
+/** Parses a message set, ignoring a truncated last message. */
+function parseMessageSet(bytes: Buffer): LegacyMessage[] {
   const messages: LegacyMessage[] = [];
-  let at = 0;
-  while (bytes.length - at >= BATCH_LOG_OVERHEAD) {
-    const size = bytes.readInt32BE(at + SIZE_AT);
-    if (size < SIZE_MIN[0]) throw new DecodeError(`message claims ${size} bytes`, at + SIZE_AT);
-    if (size > bytes.length - at - BATCH_LOG_OVERHEAD) break;
-    const message = new LegacyMessage(bytes, at);
+  let position = 0;
+  while (bytes.length - position >= BATCH_LOG_OVERHEAD) {
+    const size = bytes.readInt32BE(position + SIZE_OFFSET);
+    if (size < SIZE_MIN[0]) throw new DecodeError(`message claims ${size} bytes`, position + SIZE_OFFSET);
+    if (size > bytes.length - position - BATCH_LOG_OVERHEAD) break;
+    const message = new LegacyMessage(bytes, position);
     messages.push(message);
-    at += message.size;
+    position += message.size;
   }
   return messages;
 }

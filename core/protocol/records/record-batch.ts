@@ -1,13 +1,14 @@
 /**
- * A record batch (magic 2), read in place.
+ * The record batch format (magic 2). Fields by byte position:
  *
- *   0        8        12       16    17    21          23               27             35
- *   baseOffset length  epoch    magic crc   attributes  lastOffsetDelta  baseTimestamp  maxTimestamp
- *   43         51            53            57           61
- *   producerId producerEpoch baseSequence  recordCount  records …
+ *   0           8       12     16     17   21          23               27             35
+ *   baseOffset  length  epoch  magic  crc  attributes  lastOffsetDelta  baseTimestamp  maxTimestamp
+ *   43          51             53            57           61
+ *   producerId  producerEpoch  baseSequence  recordCount  records …
  *
- * Base offset, length and partition leader epoch lie outside the checksum, so a leader assigns them without recomputing it.
- * (source: DefaultRecordBatch)
+ * The CRC excludes the base offset, length and partition leader epoch, so a leader can assign them without recomputing
+ * it.
+ * @see Kafka's `DefaultRecordBatch`
  */
 
 import {
@@ -32,43 +33,43 @@ import {
 import { crc32c } from './checksum.ts';
 
 export const BATCH_HEADER_SIZE = 61;
-/** Bytes before and including the length field; `length` counts what follows. */
+/** Size of the base offset and length fields, which `length` excludes. */
 export const BATCH_LOG_OVERHEAD = 12;
 
-/** "No timestamp", "no producer id", "no sequence", "no epoch": Kafka writes −1 for each. */
+/** Kafka's sentinel for a missing timestamp, producer ID, sequence number or epoch. */
 export const NONE = -1;
 
 export const SEQUENCE_MAX = 2147483647;
 
-/** `sequence` + `increment` in the ring 0 … 2^31 − 1. */
+/** Increments a sequence number, wrapping from 2^31 − 1 to 0. */
 export function addSequence(sequence: number, increment: number): number {
   return sequence > SEQUENCE_MAX - increment
     ? increment - (SEQUENCE_MAX - sequence) - 1
     : sequence + increment;
 }
 
-/** `sequence` − `decrement` in the same ring. */
+/** Decrements a sequence number, wrapping from 0 to 2^31 − 1. */
 export function subtractSequence(sequence: number, decrement: number): number {
   return sequence < decrement ? SEQUENCE_MAX - (decrement - sequence) + 1 : sequence - decrement;
 }
 
-/** A 64-bit value as a number; beyond ±2^53 it is rounded. */
-export function readLong(bytes: Buffer, at: number): number {
-  return bytes.readInt32BE(at) * 4294967296 + bytes.readUInt32BE(at + 4);
+/** Reads a big-endian int64 as a number. Values beyond ±2^53 are rounded. */
+export function readLong(bytes: Buffer, position: number): number {
+  return bytes.readInt32BE(position) * 4294967296 + bytes.readUInt32BE(position + 4);
 }
 
-function writeLong(bytes: Buffer, at: number, value: number): void {
+function writeLong(bytes: Buffer, position: number, value: number): void {
   const high = Math.floor(value / 4294967296);
-  bytes.writeInt32BE(high, at);
-  bytes.writeUInt32BE(value - high * 4294967296, at + 4);
+  bytes.writeInt32BE(high, position);
+  bytes.writeUInt32BE(value - high * 4294967296, position + 4);
 }
 
-/** The header of the batch that starts at `start` of `bytes`. Nothing is copied; setters write into the same memory. */
+/** A zero-copy view of the record batch at position `start` of `bytes`. Setters modify the underlying buffer. */
 export class RecordBatch {
   readonly bytes: Buffer;
   readonly start: number;
 
-  /** The caller makes sure that a whole header is there. */
+  /** The caller must ensure that the buffer contains a complete header. */
   constructor(bytes: Buffer, start = 0) {
     this.bytes = bytes;
     this.start = start;
@@ -80,7 +81,7 @@ export class RecordBatch {
   set baseOffset(offset: number) {
     writeLong(this.bytes, this.start, offset);
   }
-  /** Bytes of the whole batch. */
+  /** Total size of the batch in bytes. */
   get size(): number {
     return this.bytes.readInt32BE(this.start + LENGTH) + BATCH_LOG_OVERHEAD;
   }
@@ -112,7 +113,7 @@ export class RecordBatch {
   get isControl(): boolean {
     return (this.attributes & CONTROL) !== 0;
   }
-  /** The base timestamp is a delete horizon: the log cleaner was here. */
+  /** True if the log cleaner has replaced the base timestamp with a delete horizon. */
   get hasDeleteHorizon(): boolean {
     return (this.attributes & DELETE_HORIZON) !== 0;
   }
@@ -154,12 +155,12 @@ export class RecordBatch {
   get payload(): Buffer {
     return this.bytes.subarray(this.start + BATCH_HEADER_SIZE, this.start + this.size);
   }
-  /** The whole batch. */
-  get whole(): Buffer {
+  /** A view of the batch's bytes, including the header. */
+  get batchBytes(): Buffer {
     return this.bytes.subarray(this.start, this.start + this.size);
   }
 
-  /** The checksum of the contents as they are. */
+  /** Computes the CRC-32C of the current contents. */
   computeCrc(): number {
     return crc32c(this.bytes.subarray(this.start + ATTRIBUTES, this.start + this.size)) >>> 0;
   }
@@ -167,7 +168,7 @@ export class RecordBatch {
     return this.crc === this.computeCrc();
   }
 
-  /** Sets the greatest timestamp and the kind of timestamp, and renews the checksum. */
+  /** Sets the max timestamp and the timestamp type, and updates the CRC. */
   setMaxTimestamp(timestamp: number, isLogAppendTime: boolean): void {
     const attributes = isLogAppendTime
       ? this.attributes | LOG_APPEND_TIME
@@ -175,10 +176,10 @@ export class RecordBatch {
     if (timestamp === this.maxTimestamp && attributes === this.attributes) return;
     this.bytes.writeInt16BE(attributes, this.start + ATTRIBUTES);
     writeLong(this.bytes, this.start + MAX_TIMESTAMP, timestamp);
-    this.renewCrc();
+    this.updateCrc();
   }
 
-  /** Producer state of a batch that has not been sent yet. The checksum has to be renewed before it is. */
+  /** Sets the producer fields. Call `updateCrc` before sending the batch. */
   setProducerState(state: ProducerState): void {
     this.bytes.writeInt16BE(
       state.isTransactional ? this.attributes | TRANSACTIONAL : this.attributes & ~TRANSACTIONAL,
@@ -189,12 +190,12 @@ export class RecordBatch {
     this.bytes.writeInt32BE(state.baseSequence, this.start + BASE_SEQUENCE);
   }
 
-  renewCrc(): void {
+  updateCrc(): void {
     this.bytes.writeUInt32BE(this.computeCrc(), this.start + CRC);
   }
 }
 
-/** Who wrote a batch, and as which part of what. */
+/** The producer fields of a batch header. */
 export interface ProducerState {
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -202,7 +203,7 @@ export interface ProducerState {
   readonly isTransactional: boolean;
 }
 
-/** Everything a batch header says, for writing one. */
+/** The fields needed to write a batch header. */
 export interface BatchHeader extends ProducerState {
   readonly baseOffset: number;
   readonly partitionLeaderEpoch: number;
@@ -216,15 +217,15 @@ export interface BatchHeader extends ProducerState {
   readonly recordCount: number;
 }
 
-/** Writes header and checksum in front of records that already lie at `BATCH_HEADER_SIZE` of `bytes`, whose end is the batch's. */
+/** Writes the header and CRC. The records must already occupy `bytes` from `BATCH_HEADER_SIZE` to the end. */
 export function writeBatchHeader(bytes: Buffer, header: BatchHeader): RecordBatch {
-  const batch = writeUnsummedHeader(bytes, header);
-  batch.renewCrc();
+  const batch = writeBatchHeaderWithoutCrc(bytes, header);
+  batch.updateCrc();
   return batch;
 }
 
-/** The same with 0 for the checksum, for a batch whose producer state is not known yet. */
-export function writeUnsummedHeader(bytes: Buffer, header: BatchHeader): RecordBatch {
+/** Like `writeBatchHeader`, but leaves the CRC at 0, for a batch whose producer state is set later. */
+export function writeBatchHeaderWithoutCrc(bytes: Buffer, header: BatchHeader): RecordBatch {
   writeLong(bytes, 0, header.baseOffset);
   bytes.writeInt32BE(bytes.length - BATCH_LOG_OVERHEAD, LENGTH);
   bytes.writeInt32BE(header.partitionLeaderEpoch, LEADER_EPOCH);

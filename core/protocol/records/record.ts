@@ -1,5 +1,9 @@
-/** One record of a batch: length, attributes, deltas, key, value, headers; all lengths zig-zag varints. (source: DefaultRecord) */
-import { asJavaEncodes } from '#core/base/utf8.ts';
+/**
+ * The v2 record format: length, attributes, timestamp and offset deltas, key, value and headers. Lengths are zig-zag
+ * varints.
+ * @see Kafka's `DefaultRecord`
+ */
+import { replaceLoneSurrogates } from '#core/base/utf8.ts';
 import { varintSize, varlongSize, writeVarint, writeVarlong } from '../varint.ts';
 
 export interface RecordHeader {
@@ -7,94 +11,96 @@ export interface RecordHeader {
   readonly value: Buffer | null;
 }
 
-/** What a producer puts into a record. */
+/** The key, value and headers of a record to write. */
 export interface RecordContent {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
-  /** None when left out. */
   readonly headers?: readonly { readonly key: string; readonly value: Uint8Array | null }[] | undefined;
 }
 
-/** Where a record stands in its batch: offsets and timestamps are relative to the batch. */
-export interface RecordPlace {
+/** A record's offset and timestamp relative to the base values of its batch. */
+export interface RecordDeltas {
   readonly offsetDelta: number;
   readonly timestampDelta: number;
 }
 
-/** What is read. Key, value and header values are views into the batch's (decompressed) bytes. */
-export interface Record {
+/** A decoded record. The key, value and header values are views of the batch's decompressed bytes. */
+export interface DefaultRecord {
   readonly offsetDelta: number;
   readonly timestampDelta: number;
   readonly key: Buffer | null;
   readonly value: Buffer | null;
   readonly headers: readonly RecordHeader[];
-  /** Where the record lies, in the bytes it was read from. */
+  /** Position of the record in the buffer that it was read from. */
   readonly start: number;
   readonly end: number;
 }
 
-/** Length (5), attributes (1), timestamp delta (10), offset delta (5) at their largest. */
+/** Maximum size of the length (5), attributes (1), timestamp delta (10) and offset delta (5). */
 const RECORD_OVERHEAD_MAX = 21;
 
-/** Bytes of key, value and headers with their lengths: what is the same wherever in a batch the record lies. */
-export function contentSizeOf({ key, value, headers }: RecordContent): number {
-  let size = sizeOf(key) + sizeOf(value);
+/**
+ * Returns the size in bytes of the key, value and headers with their length prefixes. It does not depend on the
+ * record's deltas.
+ */
+export function computeContentSize({ key, value, headers }: RecordContent): number {
+  let size = computeFieldSize(key) + computeFieldSize(value);
   if (headers === undefined) return size + 1;
   size += varintSize(headers.length);
   for (const header of headers) {
-    const keySize = Buffer.byteLength(asJavaEncodes(header.key));
-    size += varintSize(keySize) + keySize + sizeOf(header.value);
+    const keySize = Buffer.byteLength(replaceLoneSurrogates(header.key));
+    size += varintSize(keySize) + keySize + computeFieldSize(header.value);
   }
   return size;
 }
 
-function sizeOf(bytes: Uint8Array | null): number {
+function computeFieldSize(bytes: Uint8Array | null): number {
   return bytes === null ? 1 : varintSize(bytes.length) + bytes.length;
 }
 
-/** Bytes of a record with `contentSize` bytes of content, after its length field. */
-export function bodySizeOf({ offsetDelta, timestampDelta }: RecordPlace, contentSize: number): number {
+/** Returns a record's size in bytes, excluding its length field. */
+export function computeBodySize({ offsetDelta, timestampDelta }: RecordDeltas, contentSize: number): number {
   return 1 + varlongSize(timestampDelta) + varintSize(offsetDelta) + contentSize;
 }
 
-/** Bytes of the whole record, its length field included. */
-export function recordSizeOf(bodySize: number): number {
+/** Returns a record's size in bytes, including its length field. */
+export function computeRecordSize(bodySize: number): number {
   return varintSize(bodySize) + bodySize;
 }
 
-/** The most bytes that a record with `contentSize` bytes of content can take, wherever in a batch it lies. */
+/** Returns an upper bound on a record's size in bytes, for any offset and timestamp delta. */
 export function recordSizeUpperBound(contentSize: number): number {
   return RECORD_OVERHEAD_MAX + contentSize;
 }
 
-/** Writes the record, whose body has `bodySize` bytes, into `target`, which has room for it; answers the offset behind it. */
+/** Writes a record into a buffer that has room for it. Returns the position after the record. */
 export function writeRecord(
-  to: { readonly target: Buffer; readonly offset: number },
+  destination: { readonly target: Buffer; readonly offset: number },
   record: RecordContent,
-  place: RecordPlace,
+  deltas: RecordDeltas,
   bodySize: number,
 ): number {
-  const { target } = to;
-  let at = writeVarint(target, to.offset, bodySize);
-  target[at++] = 0;
-  at = writeVarlong(target, at, place.timestampDelta);
-  at = writeVarint(target, at, place.offsetDelta);
-  at = writeBytes(target, at, record.key);
-  at = writeBytes(target, at, record.value);
-  if (record.headers === undefined) return writeVarint(target, at, 0);
-  at = writeVarint(target, at, record.headers.length);
+  const { target } = destination;
+  let position = writeVarint(target, destination.offset, bodySize);
+  target[position++] = 0;
+  position = writeVarlong(target, position, deltas.timestampDelta);
+  position = writeVarint(target, position, deltas.offsetDelta);
+  position = writeBytes(target, position, record.key);
+  position = writeBytes(target, position, record.value);
+  if (record.headers === undefined) return writeVarint(target, position, 0);
+  position = writeVarint(target, position, record.headers.length);
   for (const header of record.headers) {
-    const key = asJavaEncodes(header.key);
-    at = writeVarint(target, at, Buffer.byteLength(key));
-    at += target.write(key, at, 'utf8');
-    at = writeBytes(target, at, header.value);
+    const key = replaceLoneSurrogates(header.key);
+    position = writeVarint(target, position, Buffer.byteLength(key));
+    position += target.write(key, position, 'utf8');
+    position = writeBytes(target, position, header.value);
   }
-  return at;
+  return position;
 }
 
 function writeBytes(target: Buffer, offset: number, bytes: Uint8Array | null): number {
   if (bytes === null) return writeVarint(target, offset, -1);
-  const at = writeVarint(target, offset, bytes.length);
-  target.set(bytes, at);
-  return at + bytes.length;
+  const position = writeVarint(target, offset, bytes.length);
+  target.set(bytes, position);
+  return position + bytes.length;
 }

@@ -1,12 +1,12 @@
 /**
- * Decodes a message and says which bytes each field came from: what the byte ruler shows of a frame. A walk over the same tables as
- * `compile`, for one message at a time; speed does not matter here, and damage ends the walk instead of throwing.
+ * Maps each field of a message to its byte range, for the hex view. Interprets the same schemas as compile.ts, but is
+ * not optimised for speed and reports malformed input instead of throwing.
  */
-import type { ByteReader } from '../reader.ts';
-import { DecodeError } from '../reader.ts';
+import type { ByteReader } from '../byte-reader.ts';
+import { DecodeError } from '../byte-reader.ts';
 import type { Field, Shape } from './field.ts';
 
-/** One field (or length, tag, count) and the bytes it takes. */
+/** A field, length, tag or count with its byte range. */
 export interface FieldSpan {
   readonly at: number;
   readonly size: number;
@@ -17,7 +17,7 @@ export interface FieldSpan {
   readonly value: string;
 }
 
-/** What could be read, in wire order, and where reading stopped. */
+/** The decoded fields in wire order, and the position and reason of any decoding failure. */
 export interface AnnotatedMessage {
   readonly fields: readonly FieldSpan[];
   readonly stop: { readonly at: number; readonly reason: string } | null;
@@ -59,7 +59,7 @@ class Annotator {
       case 'string':
       case 'bytes':
       case 'records':
-        this.#sized(name, type.kind, depth);
+        this.#lengthPrefixed(name, type.kind, depth);
         return;
       case 'array': {
         const count = this.#length(4);
@@ -89,13 +89,13 @@ class Annotator {
     return plainSize === 2 ? this.#reader.int16() : this.#reader.int32();
   }
 
-  #sized(name: string, kind: 'string' | 'bytes' | 'records', depth: number): void {
+  #lengthPrefixed(name: string, kind: 'string' | 'bytes' | 'records', depth: number): void {
     const at = this.#reader.offset;
     const size = this.#length(kind === 'string' ? 2 : 4);
     if (size < 0) {
       this.#add(at, depth, name, kind, 'null');
     } else if (kind === 'string') {
-      this.#add(at, depth, name, kind, clip(this.#reader.text(size)));
+      this.#add(at, depth, name, kind, truncate(this.#reader.text(size)));
     } else {
       this.#reader.skip(size);
       this.#add(at, depth, name, kind, `${size} bytes`);
@@ -123,11 +123,11 @@ class Annotator {
   }
 }
 
-function clip(text: string): string {
+function truncate(text: string): string {
   return text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text;
 }
 
-/** Annotates the struct at the reader's place; stops, and says so, where it does not parse. */
+/** Annotates the struct at the reader's position. Reports malformed input in `stop`. */
 export function annotateStruct(
   reader: ByteReader,
   shape: Shape,

@@ -1,11 +1,11 @@
 import type { DecodedShape, EncodableShape, Field, Shape } from './field.ts';
 
-/** One API of the protocol: its request and response at every version. */
+/** The request and response schemas of a Kafka API, for all versions. */
 export interface ApiDefinition<Req extends Shape = Shape, Res extends Shape = Shape> {
-  /** The api key. */
+  /** The API key. */
   readonly key: number;
   readonly name: string;
-  /** First and last version this table describes. */
+  /** The range of versions that the schemas cover, inclusive. */
   readonly versions: readonly [min: number, max: number];
   /** First version with compact lengths and tagged fields; undefined when there is none. */
   readonly flexibleSince: number | undefined;
@@ -13,7 +13,7 @@ export interface ApiDefinition<Req extends Shape = Shape, Res extends Shape = Sh
   readonly response: Res;
 }
 
-/** A record that lies on disk, described in the same language. Its version is written before it, as an int16. */
+/** The schema of a stored record, which is serialised with an int16 version prefix. */
 export interface StoredDefinition<S extends Shape = Shape> {
   readonly name: string;
   readonly versions: readonly [min: number, max: number];
@@ -37,8 +37,8 @@ export function defineApi<Req extends Shape, Res extends Shape>(definition: {
     name: definition.name,
     versions: definition.versions,
     flexibleSince: definition.flexibleSince,
-    request: shapeOf(definition.request),
-    response: shapeOf(definition.response),
+    request: getStructShape(definition.request),
+    response: getStructShape(definition.response),
   };
 }
 
@@ -49,23 +49,23 @@ export function defineStored<S extends Shape>(definition: {
   readonly flexibleSince?: number;
   readonly shape: StructField<S>;
 }): StoredDefinition<S> {
-  return { ...definition, flexibleSince: definition.flexibleSince, shape: shapeOf(definition.shape) };
+  return { ...definition, flexibleSince: definition.flexibleSince, shape: getStructShape(definition.shape) };
 }
 
-function shapeOf<S extends Shape>(field: StructField<S>): S {
+function getStructShape<S extends Shape>(field: StructField<S>): S {
   if (field.type.kind !== 'struct') throw new TypeError('a message is a struct');
   return field.type.shape as S;
 }
 
-/** What a broker decodes: every field present. */
-export type RequestOf<A> = A extends ApiDefinition<infer Req, Shape> ? DecodedShape<Req> : never;
-/** What a client encodes. */
-export type RequestInit<A> = A extends ApiDefinition<infer Req, Shape> ? EncodableShape<Req> : never;
-/** What a client decodes: every field present. */
-export type ResponseOf<A> = A extends ApiDefinition<Shape, infer Res> ? DecodedShape<Res> : never;
-/** What a broker encodes: a handler that forgets a required field does not compile. */
-export type ResponseInit<A> = A extends ApiDefinition<Shape, infer Res> ? EncodableShape<Res> : never;
+/** A decoded request, with every field present. */
+export type RequestData<A> = A extends ApiDefinition<infer Req, Shape> ? DecodedShape<Req> : never;
+/** A request to encode. */
+export type EncodableRequest<A> = A extends ApiDefinition<infer Req, Shape> ? EncodableShape<Req> : never;
+/** A decoded response, with every field present. */
+export type ResponseData<A> = A extends ApiDefinition<Shape, infer Res> ? DecodedShape<Res> : never;
+/** A response to encode. Omitting a required field is a compile error. */
+export type EncodableResponse<A> = A extends ApiDefinition<Shape, infer Res> ? EncodableShape<Res> : never;
 /** A stored record, decoded. */
-export type StoredOf<D> = D extends StoredDefinition<infer S> ? DecodedShape<S> : never;
+export type StoredData<D> = D extends StoredDefinition<infer S> ? DecodedShape<S> : never;
 /** A stored record, to be encoded. */
-export type StoredInit<D> = D extends StoredDefinition<infer S> ? EncodableShape<S> : never;
+export type EncodableStored<D> = D extends StoredDefinition<infer S> ? EncodableShape<S> : never;

@@ -1,27 +1,26 @@
 /**
- * Turns a field description into a codec for one version. Every version question is answered here, once; what is left are
- * closures that read and write (ADR 0004: closures instead of generated source).
+ * Compiles a schema into read and write closures for one version, so that version checks run only once (ADR 0004).
  *
- * Decoding defends itself: lengths against what is left, counts against the remaining bytes, null against nullability.
- * Encoding never loses data silently: a value that the version cannot carry is an error, unless the field is ignorable.
+ * Decoding validates lengths, counts and nullability. Encoding throws if the version cannot represent a value, unless
+ * the field is ignorable.
  */
-import { asJavaEncodes } from '#core/base/utf8.ts';
-import type { ByteReader } from '../reader.ts';
+import { replaceLoneSurrogates } from '#core/base/utf8.ts';
+import type { ByteReader } from '../byte-reader.ts';
+import type { ByteWriter } from '../byte-writer.ts';
+import { ByteWriter as Writer } from '../byte-writer.ts';
 import { ZERO_UUID } from '../uuid.ts';
-import type { ByteWriter } from '../writer.ts';
-import { ByteWriter as Writer } from '../writer.ts';
 import type { Field, FieldOptions, PrimitiveKind, Shape } from './field.ts';
 
-/** Reads and writes one type at one version. Types are erased here and restored by `codecFor`. */
+/** Reads and writes one type at one version. Types are erased here and restored in codec.ts. */
 export interface Codec<Read = unknown, Write = unknown> {
   read(reader: ByteReader): Read;
   write(writer: ByteWriter, value: Write): void;
 }
 
 /**
- * What a field holds when neither side says anything. Frozen, because every message that is decoded without the field shares it.
+ * Returns a field's default value. Implicit array and struct defaults are frozen, because decoded messages share them.
  */
-export function defaultOf(field: Field): unknown {
+export function getDefaultValue(field: Field): unknown {
   const { options, type } = field;
   if ('default' in options) return options.default;
   switch (type.kind) {
@@ -41,7 +40,7 @@ export function defaultOf(field: Field): unknown {
       return Object.freeze([]);
     case 'struct':
       return Object.freeze(
-        Object.fromEntries(Object.entries(type.shape).map(([name, inner]) => [name, defaultOf(inner)])),
+        Object.fromEntries(Object.entries(type.shape).map(([name, inner]) => [name, getDefaultValue(inner)])),
       );
     default:
       return 0;
@@ -56,7 +55,7 @@ function isNullable({ nullable }: FieldOptions, version: number): boolean {
   return nullable === true || (nullable !== undefined && version >= nullable);
 }
 
-const FIXED: {
+const FIXED_SIZE_CODECS: {
   readonly [K in Exclude<PrimitiveKind, 'string' | 'bytes' | 'records'>]: Codec<unknown, never>;
 } = {
   bool: { read: (r) => r.bool(), write: (w, v: boolean) => w.bool(v) },
@@ -70,51 +69,51 @@ const FIXED: {
   uuid: { read: (r) => r.uuid(), write: (w, v: string) => w.uuid(v) },
 };
 
-/** How lengths are written: compact (size + 1 as a varint, 0 is null) or plain (−1 is null). */
-interface Lengths {
+/** A length encoding: compact (varint of size + 1, 0 for null) or fixed-width (−1 for null). */
+interface LengthCodec {
   read(reader: ByteReader): number;
   write(writer: ByteWriter, length: number): void;
 }
 
-const COMPACT: Lengths = {
+const COMPACT_LENGTH: LengthCodec = {
   read: (r) => r.unsignedVarint() - 1,
   write: (w, length) => w.unsignedVarint(length + 1),
 };
-const PLAIN16: Lengths = { read: (r) => r.int16(), write: (w, length) => w.int16(length) };
-const PLAIN32: Lengths = { read: (r) => r.int32(), write: (w, length) => w.int32(length) };
+const INT16_LENGTH: LengthCodec = { read: (r) => r.int16(), write: (w, length) => w.int16(length) };
+const INT32_LENGTH: LengthCodec = { read: (r) => r.int32(), write: (w, length) => w.int32(length) };
 
-function sized<T>(
-  lengths: Lengths,
+function lengthPrefixedCodec<T>(
+  lengths: LengthCodec,
   nullable: boolean,
-  what: string,
+  fieldName: string,
   read: (reader: ByteReader, length: number) => T,
-  write: (writer: ByteWriter, value: T, lengths: Lengths) => void,
+  write: (writer: ByteWriter, value: T, lengths: LengthCodec) => void,
 ): Codec {
   return {
     read(reader) {
       const length = lengths.read(reader);
       if (length >= 0) return read(reader, length);
-      // Kafka takes any negative length for null.
-      return nullable ? null : reader.fail(`${what} must not be null`);
+      // Kafka treats any negative length as null.
+      return nullable ? null : reader.fail(`${fieldName} must not be null`);
     },
     write(writer, value) {
       if (value !== null) write(writer, value as T, lengths);
       else if (nullable) lengths.write(writer, -1);
-      else throw new TypeError(`${what} must not be null`);
+      else throw new TypeError(`${fieldName} must not be null`);
     },
   };
 }
 
-function arrayCodec(name: string, element: Codec, lengths: Lengths, nullable: boolean): Codec {
-  return sized<readonly unknown[]>(
+function arrayCodec(name: string, element: Codec, lengths: LengthCodec, nullable: boolean): Codec {
+  return lengthPrefixedCodec<readonly unknown[]>(
     lengths,
     nullable,
     name,
     (reader, count) => {
-      // Every element takes at least one byte, but for empty structs, which Kafka does not have.
+      // Every element takes at least one byte, since Kafka has no empty structs.
       if (count > reader.remaining)
         reader.fail(`${name} claims ${count} elements, ${reader.remaining} bytes remain`);
-      // Grown by what is really there: a count alone must not claim memory.
+      // Do not preallocate: the count is untrusted.
       const values: unknown[] = [];
       for (let i = 0; i < count; i++) values.push(element.read(reader));
       return values;
@@ -126,8 +125,8 @@ function arrayCodec(name: string, element: Codec, lengths: Lengths, nullable: bo
   );
 }
 
-/** Null is an int8 below 0; of a tagged struct, the varint 0. */
-function nullableStruct(name: string, inner: Codec, isTagged: boolean): Codec {
+/** Adds a null marker to a struct: a negative int8, or the varint 0 if the struct is tagged. */
+function nullableStructCodec(name: string, inner: Codec, isTagged: boolean): Codec {
   return {
     read(reader) {
       const isNull = isTagged ? reader.unsignedVarint() === 0 : reader.int8() < 0;
@@ -142,19 +141,19 @@ function nullableStruct(name: string, inner: Codec, isTagged: boolean): Codec {
   };
 }
 
-/** The codec of one field at one version; `name` appears in errors. */
+/** Compiles the codec of a field for one version. `name` is used in error messages. */
 export function compileField(name: string, field: Field, version: number, flexible: boolean): Codec {
   const nullable = isNullable(field.options, version);
   const { type } = field;
   switch (type.kind) {
     case 'string':
-      return sized<string>(
-        flexible ? COMPACT : PLAIN16,
+      return lengthPrefixedCodec<string>(
+        flexible ? COMPACT_LENGTH : INT16_LENGTH,
         nullable,
         name,
         (reader, length) => reader.text(length),
         (writer, value, lengths) => {
-          const text = asJavaEncodes(value);
+          const text = replaceLoneSurrogates(value);
           const size = Buffer.byteLength(text);
           if (size > 32767) throw new RangeError(`${name} is ${size} bytes, a string holds 32767`);
           lengths.write(writer, size);
@@ -163,8 +162,8 @@ export function compileField(name: string, field: Field, version: number, flexib
       );
     case 'bytes':
     case 'records':
-      return sized<Buffer>(
-        flexible ? COMPACT : PLAIN32,
+      return lengthPrefixedCodec<Buffer>(
+        flexible ? COMPACT_LENGTH : INT32_LENGTH,
         nullable,
         name,
         (reader, length) => reader.view(length),
@@ -177,77 +176,77 @@ export function compileField(name: string, field: Field, version: number, flexib
       return arrayCodec(
         name,
         compileField(name, type.of, version, flexible),
-        flexible ? COMPACT : PLAIN32,
+        flexible ? COMPACT_LENGTH : INT32_LENGTH,
         nullable,
       );
     case 'struct': {
       const inner = compileStruct(type.shape, version, flexible);
-      return nullable ? nullableStruct(name, inner, field.options.tag !== undefined) : inner;
+      return nullable ? nullableStructCodec(name, inner, field.options.tag !== undefined) : inner;
     }
     default:
-      return FIXED[type.kind] as Codec;
+      return FIXED_SIZE_CODECS[type.kind] as Codec;
   }
 }
 
-type Row = { [name: string]: unknown };
-interface Plan {
+type StructValue = { [name: string]: unknown };
+interface CompiledField {
   readonly name: string;
   readonly codec: Codec;
   readonly fallback: unknown;
 }
-interface TaggedPlan extends Plan {
+interface CompiledTaggedField extends CompiledField {
   readonly tag: number;
 }
-interface AbsentPlan {
+interface AbsentField {
   readonly name: string;
   readonly fallback: unknown;
   readonly ignorable: boolean;
 }
 
-/** The codec of a struct at one version. */
+/** Compiles the codec of a struct for one version. */
 export function compileStruct(shape: Shape, version: number, flexible: boolean): Codec {
-  const plain: Plan[] = [];
-  const tagged: TaggedPlan[] = [];
-  const absent: AbsentPlan[] = [];
+  const untagged: CompiledField[] = [];
+  const tagged: CompiledTaggedField[] = [];
+  const absent: AbsentField[] = [];
   for (const [name, field] of Object.entries(shape)) {
-    const fallback = defaultOf(field);
+    const fallback = getDefaultValue(field);
     if (!hasField(field.options, version)) {
       absent.push({ name, fallback, ignorable: field.options.ignorable === true });
       continue;
     }
     const codec = compileField(name, field, version, flexible);
-    if (field.options.tag === undefined) plain.push({ name, codec, fallback });
+    if (field.options.tag === undefined) untagged.push({ name, codec, fallback });
     else tagged.push({ name, codec, fallback, tag: field.options.tag });
   }
   tagged.sort((a, b) => a.tag - b.tag);
-  return structCodec(plain, tagged, absent, flexible, version);
+  return structCodec(untagged, tagged, absent, flexible, version);
 }
 
 function structCodec(
-  plain: readonly Plan[],
-  tagged: readonly TaggedPlan[],
-  absent: readonly AbsentPlan[],
+  untagged: readonly CompiledField[],
+  tagged: readonly CompiledTaggedField[],
+  absent: readonly AbsentField[],
   flexible: boolean,
   version: number,
 ): Codec {
   return {
     read(reader) {
-      const row: Row = {};
-      for (const { name, codec } of plain) row[name] = codec.read(reader);
-      for (const { name, fallback } of tagged) row[name] = fallback;
-      if (flexible) readTags(reader, row, tagged);
-      for (const { name, fallback } of absent) row[name] = fallback;
-      return row;
+      const fields: StructValue = {};
+      for (const { name, codec } of untagged) fields[name] = codec.read(reader);
+      for (const { name, fallback } of tagged) fields[name] = fallback;
+      if (flexible) readTags(reader, fields, tagged);
+      for (const { name, fallback } of absent) fields[name] = fallback;
+      return fields;
     },
     write(writer, value) {
-      const row = value as Row;
-      for (const { name, codec, fallback } of plain) {
-        const given = row[name];
-        codec.write(writer, given === undefined ? fallback : given);
+      const fields = value as StructValue;
+      for (const { name, codec, fallback } of untagged) {
+        const fieldValue = fields[name];
+        codec.write(writer, fieldValue === undefined ? fallback : fieldValue);
       }
-      if (flexible) writeTags(writer, row, tagged);
+      if (flexible) writeTags(writer, fields, tagged);
       for (const { name, fallback, ignorable } of absent) {
-        if (!ignorable && row[name] !== undefined && !sameAsDefault(row[name], fallback)) {
+        if (!ignorable && fields[name] !== undefined && !isDefaultValue(fields[name], fallback)) {
           throw new RangeError(`version ${version} cannot carry ${name}`);
         }
       }
@@ -255,43 +254,43 @@ function structCodec(
   };
 }
 
-function readTags(reader: ByteReader, row: Row, tagged: readonly TaggedPlan[]): void {
+function readTags(reader: ByteReader, fields: StructValue, tagged: readonly CompiledTaggedField[]): void {
   for (let count = reader.unsignedVarint(); count > 0; count--) {
     const tag = reader.unsignedVarint();
     const size = reader.unsignedVarint();
     if (size > reader.remaining) reader.fail(`tagged field ${tag} claims ${size} bytes`);
     const next = reader.offset + size;
-    const plan = tagged.find((candidate) => candidate.tag === tag);
-    if (plan === undefined) {
+    const field = tagged.find((candidate) => candidate.tag === tag);
+    if (field === undefined) {
       reader.offset = next;
       continue;
     }
-    row[plan.name] = plan.codec.read(reader);
+    fields[field.name] = field.codec.read(reader);
     if (reader.offset !== next) reader.fail(`tagged field ${tag} is not ${size} bytes`);
   }
 }
 
-function writeTags(writer: ByteWriter, row: Row, tagged: readonly TaggedPlan[]): void {
+function writeTags(writer: ByteWriter, fields: StructValue, tagged: readonly CompiledTaggedField[]): void {
   const present = tagged.filter(
-    ({ name, fallback }) => row[name] !== undefined && !sameAsDefault(row[name], fallback),
+    ({ name, fallback }) => fields[name] !== undefined && !isDefaultValue(fields[name], fallback),
   );
   writer.unsignedVarint(present.length);
   for (const { name, tag, codec } of present) {
     const inner = new Writer();
-    codec.write(inner, row[name]);
+    codec.write(inner, fields[name]);
     writer.unsignedVarint(tag);
     writer.unsignedVarint(inner.size);
     for (const chunk of inner.finish()) writer.bytes(chunk);
   }
 }
 
-function sameAsDefault(value: unknown, fallback: unknown): boolean {
+function isDefaultValue(value: unknown, fallback: unknown): boolean {
   if (Object.is(value, fallback) || value === fallback) return true;
   if (Array.isArray(value) || Buffer.isBuffer(value)) return value.length === 0 && fallback !== null;
   if (typeof value === 'object' && value !== null && typeof fallback === 'object' && fallback !== null) {
     return Object.entries(fallback).every(([name, inner]) => {
-      const given = (value as Row)[name];
-      return given === undefined || sameAsDefault(given, inner);
+      const fieldValue = (value as StructValue)[name];
+      return fieldValue === undefined || isDefaultValue(fieldValue, inner);
     });
   }
   return false;

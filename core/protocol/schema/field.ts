@@ -1,9 +1,9 @@
 /**
- * The vocabulary in which Kafka's messages are written down: a field, its type, the versions that have it.
+ * The schema DSL for Kafka messages. Each field has a type and a version range:
  *
  *   struct({ transactionalId: string(), producerId: int64({ since: 5, default: -1, ignorable: true }) })
  *
- * Field order is wire order. Names are Kafka's, in lower camel case.
+ * Fields are declared in wire order, with Kafka's names in lower camel case.
  */
 
 /** Versions and defaults of a field. Versions are those of the message and inclusive. */
@@ -12,13 +12,13 @@ export interface FieldOptions {
   readonly since?: number;
   /** Last version that has the field. */
   readonly until?: number;
-  /** Null is legal: always, or from this version on. */
+  /** True if the field is always nullable, or the first version in which it is. */
   readonly nullable?: true | number;
-  /** What a reader gets, and a writer may leave out. Without one, Kafka's zero of the type is used. */
+  /** The value used when the field is absent or omitted. Defaults to Kafka's zero value for the type. */
   readonly default?: unknown;
   /** Tagged field number; the field is then in the tag section of every version that has it. */
   readonly tag?: number;
-  /** A value that a version cannot carry is dropped silently instead of being an error. */
+  /** If true, versions without the field drop its value instead of throwing. */
   readonly ignorable?: true;
 }
 
@@ -36,7 +36,7 @@ export type PrimitiveKind =
   | 'bytes'
   | 'records';
 
-/** Structs keep their fields in wire order. */
+/** The fields of a struct, in wire order. */
 export type Shape = { readonly [name: string]: Field };
 
 export type FieldType =
@@ -45,8 +45,8 @@ export type FieldType =
   | { readonly kind: 'struct'; readonly shape: Shape };
 
 /**
- * One field. The three type parameters exist only for inference: what decoding yields, what encoding accepts, and whether
- * encoding may leave it out.
+ * A field definition. The type parameters, used only for inference, are the decoded type, the encodable type and
+ * whether the field may be omitted when encoding.
  */
 export interface Field<Read = unknown, Write = unknown, Optional extends boolean = boolean> {
   readonly type: FieldType;
@@ -56,7 +56,7 @@ export interface Field<Read = unknown, Write = unknown, Optional extends boolean
 }
 
 type OrNull<T, O> = O extends { readonly nullable: true | number } ? T | null : T;
-type MayBeLeftOut<O> = O extends { readonly default: unknown }
+type IsOptional<O> = O extends { readonly default: unknown }
   ? true
   : O extends { readonly tag: number } | { readonly since: number } | { readonly until: number }
     ? true
@@ -65,7 +65,7 @@ type MayBeLeftOut<O> = O extends { readonly default: unknown }
 function primitive<T>(kind: PrimitiveKind) {
   return <const O extends FieldOptions = Record<never, never>>(
     options?: O,
-  ): Field<OrNull<T, O>, OrNull<T, O>, MayBeLeftOut<O>> => ({ type: { kind }, options: options ?? {} });
+  ): Field<OrNull<T, O>, OrNull<T, O>, IsOptional<O>> => ({ type: { kind }, options: options ?? {} });
 }
 
 export const bool = primitive<boolean>('bool');
@@ -73,27 +73,28 @@ export const int8 = primitive<number>('int8');
 export const int16 = primitive<number>('int16');
 export const uint16 = primitive<number>('uint16');
 export const int32 = primitive<number>('int32');
-/** A checked number; see ByteReader.int64. */
+/** An int64 as a number; see `ByteReader.int64` for precision. */
 export const int64 = primitive<number>('int64');
-/** An int64 of which every bit counts: a hash. */
+/** An int64 as a bigint, for values such as hashes that must not be rounded. */
 export const exactInt64 = primitive<bigint>('exactInt64');
 export const float64 = primitive<number>('float64');
-/** Kafka's text form: base64url, 22 characters. */
+/** A UUID in Kafka's string form: base64url, 22 characters. */
 export const uuid = primitive<string>('uuid');
 export const string = primitive<string>('string');
-/** A view into the frame it came from. */
+/** A byte array, decoded as a view of the source buffer. */
 export const bytes = primitive<Buffer>('bytes');
-/** Record batches, still encoded: a view into the frame it came from. */
+/** Serialised record batches, decoded as a view of the source buffer. */
 export const records = primitive<Buffer>('records');
 
+/** Defines an array field with the given element type. */
 export function array<R, W, B extends boolean, const O extends FieldOptions = Record<never, never>>(
   of: Field<R, W, B>,
   options?: O,
-): Field<OrNull<R[], O>, OrNull<readonly W[], O>, MayBeLeftOut<O>> {
+): Field<OrNull<R[], O>, OrNull<readonly W[], O>, IsOptional<O>> {
   return { type: { kind: 'array', of }, options: options ?? {} };
 }
 
-/** What decoding a struct yields: every field, absent ones with their default. */
+/** A decoded struct. Absent fields have their default values. */
 export type DecodedShape<S extends Shape> = {
   -readonly [K in keyof S]: S[K] extends Field<infer R> ? R : never;
 };
@@ -101,16 +102,17 @@ export type DecodedShape<S extends Shape> = {
 type RequiredKeys<S extends Shape> = {
   [K in keyof S]: S[K] extends Field<unknown, unknown, false> ? K : never;
 }[keyof S];
-type WriteOf<F> = F extends Field<infer _R, infer W> ? W : never;
+type EncodableValue<F> = F extends Field<infer _R, infer W> ? W : never;
 
-/** What encoding a struct accepts: fields with a default, a tag or a version range may be left out. */
-export type EncodableShape<S extends Shape> = { readonly [K in RequiredKeys<S>]: WriteOf<S[K]> } & {
-  readonly [K in Exclude<keyof S, RequiredKeys<S>>]?: WriteOf<S[K]> | undefined;
+/** A struct to encode. Fields with a default, a tag or a version range are optional. */
+export type EncodableShape<S extends Shape> = { readonly [K in RequiredKeys<S>]: EncodableValue<S[K]> } & {
+  readonly [K in Exclude<keyof S, RequiredKeys<S>>]?: EncodableValue<S[K]> | undefined;
 };
 
+/** Defines a struct field whose members are declared in wire order. */
 export function struct<S extends Shape, const O extends FieldOptions = Record<never, never>>(
   shape: S,
   options?: O,
-): Field<OrNull<DecodedShape<S>, O>, OrNull<EncodableShape<S>, O>, MayBeLeftOut<O>> {
+): Field<OrNull<DecodedShape<S>, O>, OrNull<EncodableShape<S>, O>, IsOptional<O>> {
   return { type: { kind: 'struct', shape }, options: options ?? {} };
 }

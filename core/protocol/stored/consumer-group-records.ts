@@ -1,7 +1,7 @@
 import { defineStored } from '../schema/api.ts';
 import { array, bytes, exactInt64, int8, int32, int64, string, struct, uuid } from '../schema/field.ts';
-import type { CoordinatorRecord } from './coordinator-record.ts';
-import { groupKey, memberKey } from './coordinator-record.ts';
+import type { CoordinatorRecordType } from './coordinator-record-type.ts';
+import { defineGroupKey, defineMemberKey } from './coordinator-record-type.ts';
 
 const V0 = { versions: [0, 0], flexibleSince: 0 } as const;
 
@@ -13,7 +13,7 @@ const assignedPartitions = array(
   }),
 );
 
-/** What a member has said about itself. */
+/** A member's client details and subscription. */
 export const ConsumerGroupMemberMetadataValue = defineStored({
   name: 'ConsumerGroupMemberMetadataValue',
   ...V0,
@@ -36,7 +36,7 @@ export const ConsumerGroupMemberMetadataValue = defineStored({
   }),
 });
 
-/** The subscribed topics, as Kafka 4.0 kept them; later versions only delete it. */
+/** Metadata of the subscribed topics, written by Kafka 4.0. Later versions write only its tombstone. */
 export const ConsumerGroupPartitionMetadataValue = defineStored({
   name: 'ConsumerGroupPartitionMetadataValue',
   ...V0,
@@ -58,14 +58,14 @@ export const ConsumerGroupRegularExpressionKey = defineStored({
   shape: struct({ groupId: string(), regularExpression: string() }),
 });
 
-/** The epoch of a group, and the hash of the topics it reads. */
+/** The group epoch and the metadata hash of the subscribed topics. */
 export const ConsumerGroupMetadataValue = defineStored({
   name: 'ConsumerGroupMetadataValue',
   ...V0,
   shape: struct({ epoch: int32(), metadataHash: exactInt64({ default: 0n, tag: 0 }) }),
 });
 
-/** The epoch for which the targets of all members were computed. */
+/** The group epoch for which the target assignment was computed. */
 export const ConsumerGroupTargetAssignmentMetadataValue = defineStored({
   name: 'ConsumerGroupTargetAssignmentMetadataValue',
   ...V0,
@@ -75,14 +75,14 @@ export const ConsumerGroupTargetAssignmentMetadataValue = defineStored({
   }),
 });
 
-/** What a member shall have. */
+/** A member's target assignment. */
 export const ConsumerGroupTargetAssignmentMemberValue = defineStored({
   name: 'ConsumerGroupTargetAssignmentMemberValue',
   ...V0,
   shape: struct({ topicPartitions: array(struct({ topicId: uuid(), partitions: array(int32()) })) }),
 });
 
-/** What a member has, and what it still has to give up. */
+/** A member's assigned partitions and partitions pending revocation. */
 export const ConsumerGroupCurrentMemberAssignmentValue = defineStored({
   name: 'ConsumerGroupCurrentMemberAssignmentValue',
   ...V0,
@@ -95,28 +95,31 @@ export const ConsumerGroupCurrentMemberAssignmentValue = defineStored({
   }),
 });
 
-/** The topics that a pattern stands for. */
+/** The topics that a regex subscription resolves to. */
 export const ConsumerGroupRegularExpressionValue = defineStored({
   name: 'ConsumerGroupRegularExpressionValue',
   ...V0,
   shape: struct({ topics: array(string()), version: int64(), timestamp: int64() }),
 });
 
-export const ConsumerGroupMetadataKey = groupKey('ConsumerGroupMetadataKey', 3);
-export const ConsumerGroupPartitionMetadataKey = groupKey('ConsumerGroupPartitionMetadataKey', 4);
-export const ConsumerGroupMemberMetadataKey = memberKey('ConsumerGroupMemberMetadataKey', 5);
-export const ConsumerGroupTargetAssignmentMetadataKey = groupKey(
+export const ConsumerGroupMetadataKey = defineGroupKey('ConsumerGroupMetadataKey', 3);
+export const ConsumerGroupPartitionMetadataKey = defineGroupKey('ConsumerGroupPartitionMetadataKey', 4);
+export const ConsumerGroupMemberMetadataKey = defineMemberKey('ConsumerGroupMemberMetadataKey', 5);
+export const ConsumerGroupTargetAssignmentMetadataKey = defineGroupKey(
   'ConsumerGroupTargetAssignmentMetadataKey',
   6,
 );
-export const ConsumerGroupTargetAssignmentMemberKey = memberKey('ConsumerGroupTargetAssignmentMemberKey', 7);
-export const ConsumerGroupCurrentMemberAssignmentKey = memberKey(
+export const ConsumerGroupTargetAssignmentMemberKey = defineMemberKey(
+  'ConsumerGroupTargetAssignmentMemberKey',
+  7,
+);
+export const ConsumerGroupCurrentMemberAssignmentKey = defineMemberKey(
   'ConsumerGroupCurrentMemberAssignmentKey',
   8,
 );
 
-/** Records of groups of the consumer protocol (KIP-848) in __consumer_offsets, as Kafka 4.3 writes them. */
-export const CONSUMER_GROUP_RECORDS: readonly CoordinatorRecord[] = [
+/** Records of consumer groups (KIP-848) in __consumer_offsets, as Kafka 4.3 writes them. */
+export const CONSUMER_GROUP_RECORDS: readonly CoordinatorRecordType[] = [
   { type: 3, key: ConsumerGroupMetadataKey, value: ConsumerGroupMetadataValue },
   { type: 4, key: ConsumerGroupPartitionMetadataKey, value: ConsumerGroupPartitionMetadataValue },
   { type: 5, key: ConsumerGroupMemberMetadataKey, value: ConsumerGroupMemberMetadataValue },

@@ -1,7 +1,7 @@
 import { defineStored } from '../schema/api.ts';
 import { array, bytes, int32, string, struct } from '../schema/field.ts';
 
-/** What a classic consumer tells the group leader, inside JoinGroup. */
+/** The subscription that a classic consumer sends to the group leader in JoinGroup. */
 export const ConsumerProtocolSubscription = defineStored({
   name: 'ConsumerProtocolSubscription',
   versions: [0, 3],
@@ -20,7 +20,7 @@ export const ConsumerProtocolSubscription = defineStored({
   }),
 });
 
-/** What the group leader assigns, inside SyncGroup. */
+/** The assignment that the group leader sends to a member in SyncGroup. */
 export const ConsumerProtocolAssignment = defineStored({
   name: 'ConsumerProtocolAssignment',
   versions: [0, 3],

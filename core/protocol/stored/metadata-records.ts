@@ -3,8 +3,8 @@
  *
  * @see Kafka's `MetadataRecordSerde`, KIP-631, KIP-868
  */
-import { ByteReader } from '../reader.ts';
-import { defineStored, type StoredOf } from '../schema/api.ts';
+import { ByteReader } from '../byte-reader.ts';
+import { defineStored, type StoredData } from '../schema/api.ts';
 import { readStored } from '../schema/codec.ts';
 import { array, int8, int16, int32, int64, type Shape, string, struct, uuid } from '../schema/field.ts';
 
@@ -56,7 +56,7 @@ type Definitions = typeof RECORDS;
 export type MetadataRecord = {
   [Key in keyof Definitions]: {
     readonly type: Definitions[Key]['name'];
-    readonly data: StoredOf<Definitions[Key]>;
+    readonly data: StoredData<Definitions[Key]>;
   };
 }[keyof Definitions];
 

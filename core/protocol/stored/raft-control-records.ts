@@ -27,7 +27,7 @@ export const SnapshotFooterRecord = defineStored({
   shape: struct({ version: int16() }),
 });
 
-/** The kraft.version in force from here on. */
+/** The kraft.version in effect from this record's offset. */
 export const KRaftVersionRecord = defineStored({
   name: 'KRaftVersionRecord',
   versions: [0, 0],
@@ -35,7 +35,7 @@ export const KRaftVersionRecord = defineStored({
   shape: struct({ version: int16(), kRaftVersion: int16() }),
 });
 
-/** The voters of the quorum from here on. */
+/** The quorum's voter set in effect from this record's offset. */
 export const VotersRecord = defineStored({
   name: 'VotersRecord',
   versions: [0, 0],

@@ -1,7 +1,7 @@
 import { defineStored } from '../schema/api.ts';
 import { array, int8, int32, int64, string, struct, uuid } from '../schema/field.ts';
-import type { CoordinatorRecord } from './coordinator-record.ts';
-import { groupKey, memberKey } from './coordinator-record.ts';
+import type { CoordinatorRecordType } from './coordinator-record-type.ts';
+import { defineGroupKey, defineMemberKey } from './coordinator-record-type.ts';
 
 const V0 = { versions: [0, 0], flexibleSince: 0 } as const;
 
@@ -9,10 +9,10 @@ const topicPartitions = array(struct({ topicId: uuid(), partitions: array(int32(
 const namedPartitions = array(struct({ topicId: uuid(), topicName: string(), partitions: array(int32()) }));
 
 /** Records of share groups (KIP-932) in __consumer_offsets, as Kafka 4.3 writes them. */
-export const SHARE_GROUP_RECORDS: readonly CoordinatorRecord[] = [
+export const SHARE_GROUP_RECORDS: readonly CoordinatorRecordType[] = [
   {
     type: 10,
-    key: memberKey('ShareGroupMemberMetadataKey', 10),
+    key: defineMemberKey('ShareGroupMemberMetadataKey', 10),
     value: defineStored({
       name: 'ShareGroupMemberMetadataValue',
       ...V0,
@@ -26,7 +26,7 @@ export const SHARE_GROUP_RECORDS: readonly CoordinatorRecord[] = [
   },
   {
     type: 11,
-    key: groupKey('ShareGroupMetadataKey', 11),
+    key: defineGroupKey('ShareGroupMetadataKey', 11),
     value: defineStored({
       name: 'ShareGroupMetadataValue',
       ...V0,
@@ -35,7 +35,7 @@ export const SHARE_GROUP_RECORDS: readonly CoordinatorRecord[] = [
   },
   {
     type: 12,
-    key: groupKey('ShareGroupTargetAssignmentMetadataKey', 12),
+    key: defineGroupKey('ShareGroupTargetAssignmentMetadataKey', 12),
     value: defineStored({
       name: 'ShareGroupTargetAssignmentMetadataValue',
       ...V0,
@@ -47,7 +47,7 @@ export const SHARE_GROUP_RECORDS: readonly CoordinatorRecord[] = [
   },
   {
     type: 13,
-    key: memberKey('ShareGroupTargetAssignmentMemberKey', 13),
+    key: defineMemberKey('ShareGroupTargetAssignmentMemberKey', 13),
     value: defineStored({
       name: 'ShareGroupTargetAssignmentMemberValue',
       ...V0,
@@ -56,7 +56,7 @@ export const SHARE_GROUP_RECORDS: readonly CoordinatorRecord[] = [
   },
   {
     type: 14,
-    key: memberKey('ShareGroupCurrentMemberAssignmentKey', 14),
+    key: defineMemberKey('ShareGroupCurrentMemberAssignmentKey', 14),
     value: defineStored({
       name: 'ShareGroupCurrentMemberAssignmentValue',
       ...V0,
@@ -70,7 +70,7 @@ export const SHARE_GROUP_RECORDS: readonly CoordinatorRecord[] = [
   },
   {
     type: 15,
-    key: groupKey('ShareGroupStatePartitionMetadataKey', 15),
+    key: defineGroupKey('ShareGroupStatePartitionMetadataKey', 15),
     value: defineStored({
       name: 'ShareGroupStatePartitionMetadataValue',
       ...V0,

@@ -1,7 +1,7 @@
 import { defineStored } from '../schema/api.ts';
 import { array, int8, int16, int32, int64, string, struct, uint16 } from '../schema/field.ts';
-import type { CoordinatorRecord } from './coordinator-record.ts';
-import { groupKey, memberKey } from './coordinator-record.ts';
+import type { CoordinatorRecordType } from './coordinator-record-type.ts';
+import { defineGroupKey, defineMemberKey } from './coordinator-record-type.ts';
 
 const V0 = { versions: [0, 0], flexibleSince: 0 } as const;
 
@@ -87,16 +87,16 @@ const StreamsGroupTopologyValue = defineStored({
 });
 
 /** Records of streams groups (KIP-1071) in __consumer_offsets, as Kafka 4.3 writes them. */
-export const STREAMS_GROUP_RECORDS: readonly CoordinatorRecord[] = [
-  { type: 17, key: groupKey('StreamsGroupMetadataKey', 17), value: StreamsGroupMetadataValue },
+export const STREAMS_GROUP_RECORDS: readonly CoordinatorRecordType[] = [
+  { type: 17, key: defineGroupKey('StreamsGroupMetadataKey', 17), value: StreamsGroupMetadataValue },
   {
     type: 19,
-    key: memberKey('StreamsGroupMemberMetadataKey', 19),
+    key: defineMemberKey('StreamsGroupMemberMetadataKey', 19),
     value: StreamsGroupMemberMetadataValue,
   },
   {
     type: 20,
-    key: groupKey('StreamsGroupTargetAssignmentMetadataKey', 20),
+    key: defineGroupKey('StreamsGroupTargetAssignmentMetadataKey', 20),
     value: defineStored({
       name: 'StreamsGroupTargetAssignmentMetadataValue',
       ...V0,
@@ -108,7 +108,7 @@ export const STREAMS_GROUP_RECORDS: readonly CoordinatorRecord[] = [
   },
   {
     type: 21,
-    key: memberKey('StreamsGroupTargetAssignmentMemberKey', 21),
+    key: defineMemberKey('StreamsGroupTargetAssignmentMemberKey', 21),
     value: defineStored({
       name: 'StreamsGroupTargetAssignmentMemberValue',
       ...V0,
@@ -117,8 +117,8 @@ export const STREAMS_GROUP_RECORDS: readonly CoordinatorRecord[] = [
   },
   {
     type: 22,
-    key: memberKey('StreamsGroupCurrentMemberAssignmentKey', 22),
+    key: defineMemberKey('StreamsGroupCurrentMemberAssignmentKey', 22),
     value: StreamsGroupCurrentMemberAssignmentValue,
   },
-  { type: 23, key: groupKey('StreamsGroupTopologyKey', 23), value: StreamsGroupTopologyValue },
+  { type: 23, key: defineGroupKey('StreamsGroupTopologyKey', 23), value: StreamsGroupTopologyValue },
 ];

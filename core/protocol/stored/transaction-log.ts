@@ -10,7 +10,10 @@ export const TransactionLogKey = defineStored({
   }),
 });
 
-/** Value in __transaction_state; a null value forgets the transactional id. v1 is written from transaction.version 1 on. */
+/**
+ * Value in __transaction_state; a null value deletes the transactional ID. v1 is written if transaction.version is at
+ * least 1.
+ */
 export const TransactionLogValue = defineStored({
   name: 'TransactionLogValue',
   versions: [0, 1],

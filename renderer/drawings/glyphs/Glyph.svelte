@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** One glyph in its own colour. Decorative: the word beside it carries the name. */
+  /** A status icon. It is hidden from screen readers, so it needs an adjacent label. */
   import { GLYPH_COLOURS, type GlyphName } from './glyph-name.ts';
   import { GLYPH_SHAPES } from './glyph-shapes.ts';
 
@@ -7,14 +7,14 @@
     readonly name: GlyphName;
     /** Pixels: 9, 12, 14 or 24. */
     readonly size?: number;
-    /** Takes the colour of the text around it. */
+    /** Uses the surrounding text colour instead of the glyph's default. */
     readonly isInherited?: boolean;
   }
 
   const { name, size = 12, isInherited = false }: Props = $props();
 
-  const paint = (what: 'ink' | 'cut' | undefined) =>
-    what === 'ink' ? 'currentColor' : what === 'cut' ? 'var(--v-on)' : 'none';
+  const toSvgPaint = (role: 'ink' | 'cut' | undefined) =>
+    role === 'ink' ? 'currentColor' : role === 'cut' ? 'var(--v-on)' : 'none';
 </script>
 
 <svg
@@ -28,8 +28,8 @@
   {#each GLYPH_SHAPES[name] as shape (shape.d)}
     <path
       d={shape.d}
-      fill={paint(shape.fill)}
-      stroke={paint(shape.stroke)}
+      fill={toSvgPaint(shape.fill)}
+      stroke={toSvgPaint(shape.stroke)}
       stroke-width={shape.width}
       stroke-dasharray={shape.dash}
       stroke-linecap={shape.dash ? 'butt' : 'round'}

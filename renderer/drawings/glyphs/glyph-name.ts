@@ -1,11 +1,11 @@
-/** Every picture on the 12 px grid, and the colour that goes with it. Shape carries the meaning, colour repeats it. */
-import type { ProcessState, Verdict } from '#core/lab-api/views.ts';
+/** Glyph names and colours. The shape conveys the status, so that it never depends on colour alone. */
+import type { ProcessState, RecordStatus } from '#core/lab-api/views/lab-views.ts';
 
 /** Outcome of a check. */
 export type CheckOutcome = 'holds' | 'depends' | 'fails' | 'inconclusive' | 'observed' | 'notRun';
 
-/** Anything that has a glyph: verdicts, process states, outcomes of checks, and a clock for what waits. */
-export type GlyphName = Verdict | ProcessState | CheckOutcome | 'waiting';
+/** A status that has a glyph: a record's transaction status, a process state, a check outcome, or waiting. */
+export type GlyphName = RecordStatus | ProcessState | CheckOutcome | 'waiting';
 
 /** Token (without `--`) of each glyph's colour. */
 export const GLYPH_COLOURS: Readonly<Record<GlyphName, string>> = {
@@ -33,8 +33,8 @@ export const GLYPH_COLOURS: Readonly<Record<GlyphName, string>> = {
   waiting: 'v-open',
 };
 
-/** Token of the wash behind a chip of this glyph. */
-export const GLYPH_WASHES: Readonly<Record<GlyphName, string>> = {
+/** Background colour token for a chip that shows each glyph. */
+export const GLYPH_BACKGROUNDS: Readonly<Record<GlyphName, string>> = {
   plain: 'v-plain-wash',
   open: 'v-open-wash',
   committed: 'v-committed-wash',

@@ -1,6 +1,6 @@
 /**
- * The shapes of every glyph on a 12 × 12 grid, as data: components draw them as SVG, the canvas painter with Path2D.
- * `ink` is the glyph's own colour, `cut` the colour seen through a filled glyph.
+ * One path of a glyph on a 12 × 12 grid, rendered as SVG or with Path2D. `ink` is the glyph's colour, and `cut` is the
+ * contrasting colour drawn on a filled glyph.
  */
 import type { GlyphName } from './glyph-name.ts';
 
@@ -12,29 +12,29 @@ export interface GlyphShape {
   readonly dash?: string;
 }
 
-/** A circle as a path, so that every shape is one kind of thing. */
-function circle(cx: number, cy: number, r: number): string {
+/** Returns the SVG path of a circle. */
+function createCirclePath(cx: number, cy: number, r: number): string {
   return `M${cx - r} ${cy}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0z`;
 }
 
-/** A rounded rectangle as a path. */
-function box(x: number, y: number, size: number, radius: number): string {
+/** Returns the SVG path of a rounded square. */
+function createSquarePath(x: number, y: number, size: number, radius: number): string {
   const side = size - 2 * radius;
   const arc = (dx: number, dy: number) => `a${radius} ${radius} 0 0 1 ${dx} ${dy}`;
   return `M${x + radius} ${y}h${side}${arc(radius, radius)}v${side}${arc(-radius, radius)}h${-side}${arc(-radius, -radius)}v${-side}${arc(radius, -radius)}z`;
 }
 
-const RING: readonly GlyphShape[] = [{ d: circle(6, 6, 3.8), stroke: 'ink', width: 1.4 }];
+const RING: readonly GlyphShape[] = [{ d: createCirclePath(6, 6, 3.8), stroke: 'ink', width: 1.4 }];
 
 export const GLYPH_SHAPES: Readonly<Record<GlyphName, readonly GlyphShape[]>> = {
-  plain: [{ d: circle(6, 6, 2.2), fill: 'ink' }],
-  open: [{ d: circle(6, 6, 4.2), stroke: 'ink', width: 1.6, dash: '2.6 1.8' }],
+  plain: [{ d: createCirclePath(6, 6, 2.2), fill: 'ink' }],
+  open: [{ d: createCirclePath(6, 6, 4.2), stroke: 'ink', width: 1.6, dash: '2.6 1.8' }],
   committed: [
-    { d: box(1, 1, 10, 2), fill: 'ink' },
+    { d: createSquarePath(1, 1, 10, 2), fill: 'ink' },
     { d: 'M3.4 6.2l1.9 1.9 3.5-4', stroke: 'cut', width: 1.7 },
   ],
   aborted: [
-    { d: box(1.6, 1.6, 8.8, 2), stroke: 'ink', width: 1.4 },
+    { d: createSquarePath(1.6, 1.6, 8.8, 2), stroke: 'ink', width: 1.4 },
     { d: 'M.8 11.2 11.2 .8', stroke: 'ink', width: 1.7 },
   ],
   'marker-commit': [
@@ -46,16 +46,16 @@ export const GLYPH_SHAPES: Readonly<Record<GlyphName, readonly GlyphShape[]>> = 
     { d: 'M1.5 4.5l9 4M10.5 4.5l-9 4', stroke: 'ink', width: 1.5 },
   ],
   refused: [
-    { d: circle(6, 6, 4.6), stroke: 'ink', width: 1.5 },
+    { d: createCirclePath(6, 6, 4.6), stroke: 'ink', width: 1.5 },
     { d: 'M3.2 6h5.6', stroke: 'ink', width: 2 },
   ],
   duplicate: [
-    { d: box(1, 1, 7, 1.5), stroke: 'ink', width: 1.3 },
-    { d: box(4, 4, 7, 1.5), fill: 'ink' },
+    { d: createSquarePath(1, 1, 7, 1.5), stroke: 'ink', width: 1.3 },
+    { d: createSquarePath(4, 4, 7, 1.5), fill: 'ink' },
   ],
-  hole: [{ d: box(1.5, 1.5, 9, 2), stroke: 'ink', width: 1.2, dash: '1.2 2' }],
+  hole: [{ d: createSquarePath(1.5, 1.5, 9, 2), stroke: 'ink', width: 1.2, dash: '1.2 2' }],
   notStarted: RING,
-  starting: [{ d: circle(6, 6, 3.8), stroke: 'ink', width: 1.4, dash: '3 2' }],
+  starting: [{ d: createCirclePath(6, 6, 3.8), stroke: 'ink', width: 1.4, dash: '3 2' }],
   running: [{ d: 'M3.5 2.2v7.6L10 6z', fill: 'ink' }],
   frozen: [
     {
@@ -76,16 +76,16 @@ export const GLYPH_SHAPES: Readonly<Record<GlyphName, readonly GlyphShape[]>> = 
   depends: [{ d: 'M6 11V6.5M6 6.5 2.5 2M6 6.5 9.5 2', stroke: 'ink', width: 1.7 }],
   fails: [
     { d: 'M6 1.5v5.5', stroke: 'ink', width: 2.2 },
-    { d: circle(6, 10, 1.3), fill: 'ink' },
+    { d: createCirclePath(6, 10, 1.3), fill: 'ink' },
   ],
   inconclusive: [
     { d: 'M3.6 3.8a2.4 2.4 0 1 1 3.6 2C6.4 6.3 6 6.6 6 7.4', stroke: 'ink', width: 1.6 },
-    { d: circle(6, 10.3, 1.1), fill: 'ink' },
+    { d: createCirclePath(6, 10.3, 1.1), fill: 'ink' },
   ],
   observed: [{ d: 'M2.5 10V6.5M6 10V2M9.5 10V4.5', stroke: 'ink', width: 1.8 }],
   notRun: RING,
   waiting: [
-    { d: circle(6, 6, 4.5), stroke: 'ink', width: 1.4 },
+    { d: createCirclePath(6, 6, 4.5), stroke: 'ink', width: 1.4 },
     { d: 'M6 3.5V6l1.7 1.2', stroke: 'ink', width: 1.4 },
   ],
 };

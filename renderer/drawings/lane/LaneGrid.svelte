@@ -1,12 +1,12 @@
 <script lang="ts">
   /**
-   * The cells over a lane's picture: names, focus, selection and clicks, one an offset. One stop for the keyboard; only cells that
-   * are seen, and the one with the focus, are in the document.
+   * An accessible grid over a lane, with one cell per offset, that handles focus and selection. It is a single tab
+   * stop. Only the visible cells and the focused cell are rendered.
    */
   import { tick } from 'svelte';
-  import type { BatchView } from '#core/lab-api/views.ts';
+  import type { BatchView } from '#core/lab-api/views/lab-views.ts';
   import { getShortcutKey } from '../../ui/shortcuts.ts';
-  import { cellForKey } from './lane-cells.ts';
+  import { findCellForKey } from './lane-cells.ts';
   import type { LaneCell } from './lane-scene.ts';
   import type { LaneTarget } from './lane-target.ts';
 
@@ -21,7 +21,7 @@
     readonly onSelect: ((target: LaneTarget) => void) | undefined;
     readonly onOpen: ((target: LaneTarget) => void) | undefined;
     readonly onTable: (() => void) | undefined;
-    /** Scrolls so that a cell is seen. */
+    /** Scrolls a cell into view. */
     readonly onReveal: (cell: LaneCell) => void;
   }
 
@@ -57,7 +57,7 @@
   function onKeyDown(event: KeyboardEvent): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const cell = cells[focusIndex];
-    const next = cellForKey(cells, focusIndex, event.key);
+    const next = findCellForKey(cells, focusIndex, event.key);
     if (next !== undefined) void focusCell(cells[next]);
     else if (event.key === ' ' && cell) select(cell);
     else if (event.key === 'Enter' && cell) open(cell);
@@ -68,7 +68,7 @@
   }
 </script>
 
-<!-- biome-ignore lint/a11y/useSemanticElements: cells lie over a picture, at the places of offsets; no table can -->
+<!-- biome-ignore lint/a11y/useSemanticElements: table cells cannot be positioned over a drawing -->
 <div
   bind:this={grid}
   class="grid"
@@ -79,12 +79,12 @@
   aria-rowcount={1}
   aria-colcount={cells.length}
 >
-  <!-- biome-ignore lint/a11y/useSemanticElements: as the grid -->
+  <!-- biome-ignore lint/a11y/useSemanticElements: part of the ARIA grid above -->
   <div role="row" aria-rowindex={1} tabindex="-1">
     {#each cells as cell, index (cell.key)}
       {#if (cell.x + cell.width > view.from && cell.x < view.to) || index === focusIndex}
         {@const isChosen = cell.target !== null && isSelected(cell.target)}
-        <!-- biome-ignore lint/a11y/useSemanticElements: as the grid -->
+        <!-- biome-ignore lint/a11y/useSemanticElements: part of the ARIA grid above -->
         <div
           role="gridcell"
           class={[

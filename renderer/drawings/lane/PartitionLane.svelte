@@ -1,42 +1,42 @@
 <script lang="ts">
   /**
-   * One partition: batches on their offsets, a rail from the first record of a transaction to its post, the three offsets as
-   * flags, two readers below, and writes that were refused to the right of the log end.
+   * Draws one partition: batches by offset, a span from each transaction's first record to its marker, flags for the
+   * LSO, high watermark and LEO, two consumer rows, and rejected writes to the right of the log end.
    *
-   * The picture is hidden from assistive technology; over it lies a grid with one cell an offset, the same for SVG and canvas.
+   * The drawing is hidden from assistive technology, which uses the overlaid `LaneGrid` instead.
    */
   import { untrack } from 'svelte';
-  import type { BatchView, LaneView, RejectedWriteView } from '#core/lab-api/views.ts';
-  import { useText } from '../../text/use-text.svelte.ts';
-  import FollowButton from '../../ui/FollowButton.svelte';
+  import type { BatchView, LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import FollowButton from '../../ui/controls/FollowButton.svelte';
   import Marks from '../marks/Marks.svelte';
+  import LaneDrawing from './LaneDrawing.svelte';
   import LaneGrid from './LaneGrid.svelte';
-  import LanePicture from './LanePicture.svelte';
+  import { LaneAnimator } from './lane-animator.ts';
   import { layoutLane } from './lane-layout.ts';
-  import { LaneMotion } from './lane-motion.ts';
   import type { IncomingBatch, LaneCell } from './lane-scene.ts';
   import type { LaneSize, LaneTarget } from './lane-target.ts';
-  import { visiblePart } from './visible-part.ts';
+  import { getVisiblePart } from './visible-part.ts';
 
   interface Props {
     readonly lane: LaneView;
     readonly size?: LaneSize;
-    /** Cells that must fit, so that lanes under each other share one cell width; the lane's own count when left out. */
+    /** Number of cells to fit, so that stacked lanes share one cell width. Defaults to this lane's count. */
     readonly cellCount?: number | undefined;
-    /** Pixels of one offset instead of what fits. */
+    /** Fixed width of one offset in pixels. Overrides the fitted width. */
     readonly cellWidth?: number | undefined;
     readonly hasReaders?: boolean;
     readonly isSelected?: (target: LaneTarget) => boolean;
-    /** Same transaction as what is selected. */
+    /** Whether a batch belongs to the same transaction as the selection. */
     readonly isLinked?: (batch: BatchView) => boolean;
-    /** Refused writes to draw; all the view has when left out. */
+    /** Rejected writes to draw. Defaults to all those in `lane`. */
     readonly refused?: readonly RejectedWriteView[] | undefined;
     /** A batch that is about to be sent. */
     readonly incoming?: IncomingBatch | null;
     readonly onSelect?: ((target: LaneTarget) => void) | undefined;
-    /** Double click or Enter. */
+    /** Called on double click or Enter. */
     readonly onOpen?: ((target: LaneTarget) => void) | undefined;
-    /** L: the same records as a table. */
+    /** Called on the L key to show the records as a table. */
     readonly onTable?: (() => void) | undefined;
   }
 
@@ -57,7 +57,7 @@
 
   const text = useText();
   const hatchId = $props.id();
-  const motion = new LaneMotion();
+  const motion = new LaneAnimator();
   const MARGIN = 120;
   const SCROLLBAR_HEIGHT = 10;
 
@@ -65,9 +65,9 @@
   let scrollLeft = $state(0);
   let scroller: HTMLElement | undefined = $state();
   let isFollowing = $state(true);
-  let endWhenLeft = $state(0);
+  let lastFollowedEndOffset = $state(0);
   let isBurst = $state(false);
-  let hasNewPost = $state(false);
+  let hasNewMarker = $state(false);
 
   const name = $derived(`${lane.topic}-${lane.partition}`);
   const scene = $derived(
@@ -86,34 +86,34 @@
   );
   const visibleWidth = $derived(Math.max(0, width - scene.labelWidth));
   const view = $derived({ from: scrollLeft - MARGIN, to: scrollLeft + visibleWidth + MARGIN });
-  const part = $derived(visiblePart(scene, view));
+  const part = $derived(getVisiblePart(scene, view));
   const scrolls = $derived(scene.trackWidth > visibleWidth + 1);
-  const newCount = $derived(isFollowing ? 0 : Math.max(0, lane.logEndOffset - endWhenLeft));
+  const newCount = $derived(isFollowing ? 0 : Math.max(0, lane.logEndOffset - lastFollowedEndOffset));
 
   $effect.pre(() => {
     motion.observe({
       name,
       logEndOffset: lane.logEndOffset,
-      refusedCount: (refused ?? lane.refused).at(-1)?.ordinal ?? 0,
+      rejectedCount: (refused ?? lane.refused).at(-1)?.ordinal ?? 0,
       nowMs: performance.now(),
     });
     isBurst = motion.isBurst;
-    hasNewPost = lane.batches.some((batch) => batch.marker !== null && motion.isFresh(batch.baseOffset));
+    hasNewMarker = lane.batches.some((batch) => batch.marker !== null && motion.isFresh(batch.baseOffset));
   });
 
-  let fromBefore = untrack(() => lane.fromOffset);
-  let reachBefore = 0;
+  let previousFromOffset = untrack(() => lane.fromOffset);
+  let previousMaxScroll = 0;
   $effect(() => {
-    const moved = (lane.fromOffset - fromBefore) * scene.cellWidth;
-    fromBefore = lane.fromOffset;
+    const moved = (lane.fromOffset - previousFromOffset) * scene.cellWidth;
+    previousFromOffset = lane.fromOffset;
     if (!scroller) return;
     if (untrack(() => isFollowing)) {
-      // Setting the place makes the browser lay everything out at once: only when there is a new end to go to.
-      const reach = scene.trackWidth - visibleWidth;
-      if (reach !== reachBefore) scroller.scrollLeft = scene.trackWidth;
-      reachBefore = reach;
+      // Setting scrollLeft forces a synchronous layout, so set it only when the scroll range changes.
+      const maxScroll = scene.trackWidth - visibleWidth;
+      if (maxScroll !== previousMaxScroll) scroller.scrollLeft = scene.trackWidth;
+      previousMaxScroll = maxScroll;
     } else {
-      reachBefore = 0;
+      previousMaxScroll = 0;
       if (moved !== 0) scroller.scrollLeft -= moved;
     }
   });
@@ -122,7 +122,7 @@
     if (!scroller) return;
     scrollLeft = scroller.scrollLeft;
     const isAtEnd = scroller.scrollLeft + scroller.clientWidth >= scroller.scrollWidth - 8;
-    if (isFollowing && !isAtEnd) endWhenLeft = lane.logEndOffset;
+    if (isFollowing && !isAtEnd) lastFollowedEndOffset = lane.logEndOffset;
     isFollowing = isAtEnd;
   }
 
@@ -160,7 +160,15 @@
     </svg>
     <div class={['scroller', { scrolls }]} bind:this={scroller} onscroll={onScroll}>
       <div class="track" style:width="{scene.trackWidth}px" style:height="{scene.height}px">
-        <LanePicture {part} {hatchId} {motion} {isBurst} {hasNewPost} width={visibleWidth} {scrollLeft} />
+        <LaneDrawing
+          {part}
+          {hatchId}
+          {motion}
+          {isBurst}
+          hasNewPost={hasNewMarker}
+          width={visibleWidth}
+          {scrollLeft}
+        />
         <LaneGrid
           {name}
           describedBy="{hatchId}-says"

@@ -1,46 +1,48 @@
-/** Batches as joined rows of cells, markers as posts. */
-import type { Verdict } from '#core/lab-api/views.ts';
-import { GLYPH_COLOURS, GLYPH_WASHES } from '../glyphs/glyph-name.ts';
-import { cellPath, circlePath, type Mark } from '../marks/mark.ts';
-import { fitText, textWidth } from '../marks/text-width.ts';
+/** Draws the batches and transaction markers of a lane. */
+import type { RecordStatus } from '#core/lab-api/views/lab-views.ts';
+import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
+import { createCellPath, createCirclePath, type Mark } from '../marks/mark.ts';
+import { fitText, measureText } from '../marks/text-width.ts';
 import type { LaneColumn } from './lane-columns.ts';
 import { BATCH_GAP, CELL_WIDTH_BAR, CELL_WIDTH_MIN, CELL_WIDTH_NARROW } from './lane-geometry.ts';
-import { type LaneBlock, type LaneFrame, lazyGroup } from './lane-scene.ts';
+import { createLazyGroup, type LaneBlock, type LaneContext } from './lane-scene.ts';
 
 const RADIUS = 3;
-/** Cells of a long batch that are drawn or left out together. */
+/** Number of cells per group when a long batch is split for viewport culling. */
 const PART_CELLS = 8;
 
-/** Look of a cell by its verdict: edge first, colour second. */
-const CELL_LOOKS: Readonly<Partial<Record<Verdict, { fill?: string; width: number; dash?: string }>>> = {
-  plain: { fill: 'bg-3', width: 1.2 },
-  open: { fill: 'bg-2', width: 1.4, dash: '4 3' },
-  committed: { fill: GLYPH_WASHES.committed, width: 1.4 },
-  aborted: { fill: 'hatch-aborted', width: 1.2 },
-  refused: { fill: GLYPH_WASHES.refused, width: 1.4, dash: '2 3' },
-  duplicate: { fill: GLYPH_WASHES.duplicate, width: 1.4, dash: '2 3' },
-};
+/** Cell styles by transaction status. The borders differ as well as the colours. */
+const CELL_STYLES: Readonly<Partial<Record<RecordStatus, { fill?: string; width: number; dash?: string }>>> =
+  {
+    plain: { fill: 'bg-3', width: 1.2 },
+    open: { fill: 'bg-2', width: 1.4, dash: '4 3' },
+    committed: { fill: GLYPH_BACKGROUNDS.committed, width: 1.4 },
+    aborted: { fill: 'hatch-aborted', width: 1.2 },
+    refused: { fill: GLYPH_BACKGROUNDS.refused, width: 1.4, dash: '2 3' },
+    duplicate: { fill: GLYPH_BACKGROUNDS.duplicate, width: 1.4, dash: '2 3' },
+  };
 
-const HOLE_LOOK = { width: 1.2, dash: '1.2 2.4' } as const;
+const GAP_STYLE = { width: 1.2, dash: '1.2 2.4' } as const;
 
-/** A cell of the block row, with its key and glyph as far as there is room. */
+/** The position and content of one record cell. */
 export interface CellBox {
   readonly x: number;
   readonly width: number;
-  readonly verdict: Verdict;
+  readonly verdict: RecordStatus;
   readonly isFirst: boolean;
   readonly isLast: boolean;
   readonly text: string | null;
 }
 
-export function cellMarks(frame: LaneFrame, cell: CellBox): Mark[] {
-  const { blockY: y, blockHeight: h } = frame.geometry;
-  const { x, width, verdict } = cell;
-  const look = CELL_LOOKS[verdict] ?? HOLE_LOOK;
+/** Draws a cell, including its key and glyph if they fit. */
+export function drawCell(context: LaneContext, cell: CellBox): Mark[] {
+  const { blockY: y, blockHeight: h } = context.geometry;
+  const { x, width, verdict: status } = cell;
+  const style = CELL_STYLES[status] ?? GAP_STYLE;
   const marks: Mark[] = [
     {
       kind: 'path',
-      d: cellPath({
+      d: createCellPath({
         x,
         y,
         w: width,
@@ -48,52 +50,52 @@ export function cellMarks(frame: LaneFrame, cell: CellBox): Mark[] {
         left: cell.isFirst ? RADIUS : 0,
         right: cell.isLast ? RADIUS : 0,
       }),
-      stroke: verdict === 'plain' ? 'line-strong' : GLYPH_COLOURS[verdict],
-      ...look,
+      stroke: status === 'plain' ? 'line-strong' : GLYPH_COLOURS[status],
+      ...style,
     },
   ];
-  if (frame.cellWidth >= CELL_WIDTH_BAR) marks.push(...cellInside(frame, cell));
+  if (context.cellWidth >= CELL_WIDTH_BAR) marks.push(...drawCellContent(context, cell));
   return marks;
 }
 
 /**
- * Key left, glyph right. Where the key does not fit beside the glyph it stands above it; below `CELL_WIDTH_MIN` only the glyph is
- * left.
+ * Draws the key on the left and the glyph on the right, or stacked if they do not fit on one line. Below
+ * `CELL_WIDTH_MIN` only the glyph is drawn.
  */
-function cellInside(frame: LaneFrame, cell: CellBox): Mark[] {
-  const { geometry, cellWidth } = frame;
+function drawCellContent(context: LaneContext, cell: CellBox): Mark[] {
+  const { geometry, cellWidth } = context;
   const isNarrow = cellWidth < CELL_WIDTH_NARROW;
   const glyphSize = isNarrow ? Math.min(9.5, geometry.glyphSize) : geometry.glyphSize;
   const middle = geometry.blockY + geometry.blockHeight / 2;
   if (cellWidth < CELL_WIDTH_MIN || cell.text === null) {
     const x =
       cell.x + (cellWidth < CELL_WIDTH_MIN ? (cell.width - glyphSize) / 2 : cell.width - glyphSize - 4);
-    return glyphMarks(cell.verdict, { x, y: middle - glyphSize / 2, size: glyphSize });
+    return drawGlyph(cell.verdict, { x, y: middle - glyphSize / 2, size: glyphSize });
   }
   const text = cell.text;
   const start = cell.x + (isNarrow ? 5 : 7);
   const glyphX = cell.x + cell.width - glyphSize - 4;
   const room = glyphX - start - 2;
   const sizes = isNarrow ? [11] : [geometry.keySize, 12, 11];
-  const fitting = sizes.find((one) => textWidth(text, { size: one }) <= room);
+  const fitting = sizes.find((fontSize) => measureText(text, { size: fontSize }) <= room);
   const size = fitting ?? 11;
   const isStacked = fitting === undefined;
   const textRoom = isStacked ? cell.x + cell.width - 4 - start : room;
   const baseline = isStacked ? middle - 2.5 : middle + size * 0.35;
   const glyphY = isStacked ? middle + 2 : middle - glyphSize / 2;
   return [
-    ...keyMarks(cell, { x: start, y: baseline, text: fitText(text, textRoom, { size }), size }),
-    ...glyphMarks(cell.verdict, { x: glyphX, y: glyphY, size: glyphSize }),
+    ...drawKey(cell, { x: start, y: baseline, text: fitText(text, textRoom, { size }), size }),
+    ...drawGlyph(cell.verdict, { x: glyphX, y: glyphY, size: glyphSize }),
   ];
 }
 
-function keyMarks(
+function drawKey(
   cell: CellBox,
   key: { readonly x: number; readonly y: number; readonly text: string; readonly size: number },
 ): Mark[] {
   const { x, y, text, size } = key;
   const isOnHatch = cell.verdict === 'aborted';
-  const words: Mark = {
+  const label: Mark = {
     kind: 'text',
     x,
     y,
@@ -103,67 +105,69 @@ function keyMarks(
     fill: isOnHatch || cell.verdict === 'refused' ? GLYPH_COLOURS[cell.verdict] : 'text-1',
     ...(isOnHatch ? { isStruck: true } : {}),
   };
-  if (!isOnHatch) return [words];
-  const w = textWidth(text, { size }) + 5;
-  return [{ kind: 'rect', x: x - 3, y: y - size + 1, w, h: size + 3, radius: 2, fill: 'bg-2' }, words];
+  if (!isOnHatch) return [label];
+  const w = measureText(text, { size }) + 5;
+  return [{ kind: 'rect', x: x - 3, y: y - size + 1, w, h: size + 3, radius: 2, fill: 'bg-2' }, label];
 }
 
-function glyphMarks(
-  verdict: Verdict,
-  place: { readonly x: number; readonly y: number; readonly size: number },
+function drawGlyph(
+  status: RecordStatus,
+  bounds: { readonly x: number; readonly y: number; readonly size: number },
 ): Mark[] {
-  const { x, y, size } = place;
-  const glyph: Mark = { kind: 'glyph', name: verdict, x, y, size };
-  if (verdict !== 'aborted') return [glyph];
+  const { x, y, size } = bounds;
+  const glyph: Mark = { kind: 'glyph', name: status, x, y, size };
+  if (status !== 'aborted') return [glyph];
   return [{ kind: 'rect', x: x - 1.5, y: y - 2, w: size + 3, h: size + 4, radius: 2, fill: 'bg-2' }, glyph];
 }
 
-/** Blocks of a lane, in offset order: one a marker, one a batch or a part of it when it is long. Offsets that are not there are dotted cells of no batch. */
-export function laneBlocks(frame: LaneFrame): { blocks: LaneBlock[]; holes: Mark[] } {
+/**
+ * Returns a block for each marker, batch or part of a long batch, in offset order, and dotted cells for offset gaps.
+ */
+export function layoutBlocks(context: LaneContext): { blocks: LaneBlock[]; gaps: Mark[] } {
   const blocks: LaneBlock[] = [];
-  const holes: Mark[] = [];
-  const { columns } = frame.columns;
+  const gaps: Mark[] = [];
+  const { columns } = context.columns;
   for (let index = 0; index < columns.length; ) {
     const start = columns[index];
     if (start === undefined) break;
     let end = index;
     while (end + 1 < columns.length && columns[end + 1]?.batch === start.batch) end++;
     const run = columns.slice(index, end + 1);
-    if (start.batch === null) holes.push(...run.flatMap((column) => holeMarks(frame, column)));
-    else blocks.push(...blocksOf(frame, start.batch, run));
+    if (start.batch === null) gaps.push(...run.flatMap((column) => drawGap(context, column)));
+    else blocks.push(...createBlocks(context, start.batch, run));
     index = end + 1;
   }
-  return { blocks, holes };
+  return { blocks, gaps };
 }
 
-function blocksOf(
-  frame: LaneFrame,
+function createBlocks(
+  context: LaneContext,
   batch: LaneBlock['batch'],
   run: readonly LaneColumn[],
 ): readonly LaneBlock[] {
   if (batch.marker !== null) {
     const x = run[0]?.x ?? 0;
-    const place = { key: String(batch.baseOffset), x, width: run.length * frame.cellWidth };
-    const group = lazyGroup(place, () => postMarks(frame, x, batch));
+    const bounds = { key: String(batch.baseOffset), x, width: run.length * context.cellWidth };
+    const group = createLazyGroup(bounds, () => drawMarker(context, x, batch));
     return [Object.assign(group, { kind: 'post' as const, batch })];
   }
   const blocks: LaneBlock[] = [];
   for (let from = 0; from < run.length; from += PART_CELLS) {
     const count = Math.min(PART_CELLS, run.length - from);
-    const place = {
+    const bounds = {
       key: from === 0 ? String(batch.baseOffset) : `${batch.baseOffset}+${from}`,
       x: run[from]?.x ?? 0,
-      width: count * frame.cellWidth,
+      width: count * context.cellWidth,
     };
-    const group = lazyGroup(place, () => batchMarks(frame, batch, { run, from, count }));
+    const group = createLazyGroup(bounds, () => drawBatch(context, batch, { run, from, count }));
     blocks.push(Object.assign(group, { kind: 'batch' as const, batch }));
   }
   return blocks;
 }
 
-/** Marks of `count` cells of a batch's run, joined to those beside them. */
-function batchMarks(
-  frame: LaneFrame,
+/** Draws `count` adjoining cells of a batch. */
+function drawBatch(
+  context: LaneContext,
   batch: LaneBlock['batch'],
   part: { readonly run: readonly LaneColumn[]; readonly from: number; readonly count: number },
 ): Mark[] {
@@ -172,9 +176,9 @@ function batchMarks(
     const isFirst = from + at === 0;
     const isLast = from + at === run.length - 1;
     const inset = isFirst ? 1 : 0;
-    return cellMarks(frame, {
+    return drawCell(context, {
       x: column.x + inset,
-      width: frame.cellWidth - inset - (isLast ? BATCH_GAP : 0),
+      width: context.cellWidth - inset - (isLast ? BATCH_GAP : 0),
       verdict: column.record === null ? 'hole' : batch.verdict,
       isFirst,
       isLast,
@@ -183,11 +187,11 @@ function batchMarks(
   });
 }
 
-function holeMarks(frame: LaneFrame, column: LaneColumn): Mark[] {
+function drawGap(context: LaneContext, column: LaneColumn): Mark[] {
   const count = column.last - column.first + 1;
-  return cellMarks(frame, {
+  return drawCell(context, {
     x: column.x + 1,
-    width: frame.cellWidth - 1 - BATCH_GAP,
+    width: context.cellWidth - 1 - BATCH_GAP,
     verdict: 'hole',
     isFirst: true,
     isLast: true,
@@ -195,25 +199,25 @@ function holeMarks(frame: LaneFrame, column: LaneColumn): Mark[] {
   });
 }
 
-/** Places of a post: a picket 15 px wide, 4 px from the left edge of its offset (2 px in narrow cells). */
-export function postX(frame: LaneFrame, x: number): number {
-  if (frame.cellWidth < CELL_WIDTH_BAR) return x;
-  return x + (frame.cellWidth < CELL_WIDTH_NARROW ? 2 : 4);
+/** Returns the left edge of a 15 px marker symbol, inset 4 px from its column (2 px in narrow cells). */
+export function getMarkerX(context: LaneContext, x: number): number {
+  if (context.cellWidth < CELL_WIDTH_BAR) return x;
+  return x + (context.cellWidth < CELL_WIDTH_NARROW ? 2 : 4);
 }
 
-function postMarks(frame: LaneFrame, x: number, batch: LaneBlock['batch']): Mark[] {
-  const { geometry, cellWidth } = frame;
-  const left = postX(frame, x);
+function drawMarker(context: LaneContext, x: number, batch: LaneBlock['batch']): Mark[] {
+  const { geometry, cellWidth } = context;
+  const left = getMarkerX(context, x);
   const top = geometry.railY - 13;
   const end = geometry.blockY + geometry.blockHeight + 4;
   const isCommit = batch.marker?.type === 'COMMIT';
   const colour = isCommit ? 'v-committed' : 'v-aborted';
   const marks = isCommit
-    ? picket(left, top, end, geometry.railY)
-    : brokenPlank(left, top, end, geometry.railY);
+    ? drawCommitMarker(left, top, end, geometry.railY)
+    : drawAbortMarker(left, top, end, geometry.railY);
   const room = cellWidth - (left - x) - 18.5;
   const size = [10.5, 9.5, 8.5].find(
-    (one) => textWidth('COMMIT', { size: one, weight: 600 }) <= room - (one > 9 ? 2 : 1),
+    (fontSize) => measureText('COMMIT', { size: fontSize, weight: 600 }) <= room - (fontSize > 9 ? 2 : 1),
   );
   const middle = geometry.blockY + geometry.blockHeight / 2;
   if (size !== undefined) {
@@ -228,24 +232,24 @@ function postMarks(frame: LaneFrame, x: number, batch: LaneBlock['batch']): Mark
     });
   }
   const epoch = `e${batch.producerEpoch}`;
-  if (textWidth(epoch, { size: 10 }) <= room) {
+  if (measureText(epoch, { size: 10 }) <= room) {
     const y = size === undefined ? middle + 4 : middle + 10;
     marks.push({ kind: 'text', x: left + 18.5, y, text: epoch, size: 10, fill: 'text-2' });
   }
   return marks;
 }
 
-/** COMMIT: a whole picket, filled, its tip in the colour of the verdict. */
-function picket(x: number, top: number, end: number, railY: number): Mark[] {
+/** Draws a COMMIT marker: a filled bar with a pointed, coloured tip. */
+function drawCommitMarker(x: number, top: number, end: number, railY: number): Mark[] {
   return [
     { kind: 'path', d: `M${x} ${end}V${top + 10}l7.5-10 7.5 10V${end}z`, fill: 'post' },
     { kind: 'path', d: `M${x} ${top + 10}l7.5-10 7.5 10v4h-15z`, fill: 'v-committed' },
-    { kind: 'path', d: circlePath(x + 7.5, railY + 4, 1.3), fill: 'bg-2' },
+    { kind: 'path', d: createCirclePath(x + 7.5, railY + 4, 1.3), fill: 'bg-2' },
   ];
 }
 
-/** ABORT: a hollow plank with a broken top and a cross brace. */
-function brokenPlank(x: number, top: number, end: number, railY: number): Mark[] {
+/** Draws an ABORT marker: a crossed-out hollow bar with a jagged top. */
+function drawAbortMarker(x: number, top: number, end: number, railY: number): Mark[] {
   return [
     {
       kind: 'path',

@@ -1,12 +1,12 @@
-/** The places of a lane that the pointer and the keys reach, in reading order. */
+/** Returns the focusable cells of a lane in reading order. */
 import { BATCH_GAP } from './lane-geometry.ts';
-import { refusalBox } from './lane-refused.ts';
-import type { LaneCell, LaneFrame } from './lane-scene.ts';
-import { cellName, refusalName } from './lane-words.ts';
+import { formatCellName, formatRejectionName } from './lane-labels.ts';
+import { getRejectedWriteBounds } from './lane-rejected-writes.ts';
+import type { LaneCell, LaneContext } from './lane-scene.ts';
 
-export function laneCells(frame: LaneFrame): LaneCell[] {
-  const { geometry, cellWidth } = frame;
-  const { columns } = frame.columns;
+export function layoutCells(context: LaneContext): LaneCell[] {
+  const { geometry, cellWidth } = context;
+  const { columns } = context.columns;
   const cells: LaneCell[] = columns.map((column, index) => {
     const { batch } = column;
     const isFirst = columns[index - 1]?.batch !== batch || batch === null;
@@ -21,15 +21,15 @@ export function laneCells(frame: LaneFrame): LaneCell[] {
       width: Math.max(2, cellWidth - inset - (isLast ? BATCH_GAP : 0)),
       height: geometry.blockY + geometry.blockHeight - top + (isMarker ? 4 : 0),
       get name() {
-        return cellName(frame.name, column, frame.t);
+        return formatCellName(context.name, column, context.t);
       },
       target: batch === null ? null : { kind: 'batch', batch, offset: column.first },
       isMarker,
       isJoined: !isFirst,
     };
   });
-  const box = refusalBox(frame);
-  const newest = frame.refused.at(-1);
+  const box = getRejectedWriteBounds(context);
+  const newest = context.rejectedWrites.at(-1);
   if (box !== undefined && newest !== undefined) {
     cells.push({
       key: `r${newest.id}`,
@@ -37,7 +37,7 @@ export function laneCells(frame: LaneFrame): LaneCell[] {
       y: geometry.blockY,
       width: box.width - BATCH_GAP + 1,
       height: geometry.blockHeight,
-      name: refusalName(frame.name, newest, frame.t),
+      name: formatRejectionName(context.name, newest, context.t),
       target: { kind: 'refused', refused: newest },
       isMarker: false,
       isJoined: false,
@@ -46,8 +46,8 @@ export function laneCells(frame: LaneFrame): LaneCell[] {
   return cells;
 }
 
-/** Index of the cell a key leads to; undefined when the key does nothing here. */
-export function cellForKey(cells: readonly LaneCell[], current: number, key: string): number | undefined {
+/** Returns the index of the cell that a key press moves to, or undefined if the key is not handled. */
+export function findCellForKey(cells: readonly LaneCell[], current: number, key: string): number | undefined {
   const last = cells.length - 1;
   switch (key) {
     case 'ArrowRight':

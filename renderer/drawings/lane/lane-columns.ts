@@ -1,27 +1,24 @@
-/**
- * Where each offset stands. An offset has one width; only a long run of missing offsets is folded into one column, since nothing
- * is known of each of them but that it is not there.
- */
-import type { BatchView, RecordView } from '#core/lab-api/views.ts';
+import type { BatchView, RecordView } from '#core/lab-api/views/lab-views.ts';
 import { SEGMENT_GAP, TRACK_START } from './lane-geometry.ts';
 
 /** Runs of missing offsets longer than this take one column. */
-const HOLE_RUN_MAX = 8;
+const EXPANDED_GAP_MAX = 8;
 
-/** One column: an offset, or a folded run of holes. */
+/** A column for one offset or for a collapsed offset gap. */
 export interface LaneColumn {
   readonly first: number;
   readonly last: number;
-  /** Null: between batches, where nothing is. */
+  /** Null in a gap between batches. */
   readonly batch: BatchView | null;
-  /** Null: a marker, or an offset that is not there. */
+  /** Null for a marker or a missing offset. */
   readonly record: RecordView | null;
   /** Distance from the left edge of the track. */
   readonly x: number;
-  /** The segment starts here and is not the first one drawn. */
+  /** Whether a segment, other than the first one drawn, starts here. */
   readonly startsSegment: boolean;
 }
 
+/** Maps offsets to x positions. Each offset has one column of equal width, but a long offset gap collapses into one. */
 export class LaneColumns {
   readonly columns: readonly LaneColumn[];
   readonly cellWidth: number;
@@ -44,31 +41,31 @@ export class LaneColumns {
       x += cellWidth;
       next = column.last + 1;
     };
-    const pushHoles = (until: number, batch: BatchView | null) => {
-      if (until - next > HOLE_RUN_MAX) push({ first: next, last: until - 1, batch, record: null });
+    const pushGaps = (until: number, batch: BatchView | null) => {
+      if (until - next > EXPANDED_GAP_MAX) push({ first: next, last: until - 1, batch, record: null });
       while (next < until) push({ first: next, last: next, batch, record: null });
     };
     for (const batch of batches) {
       const { from, to } = batch.slice ?? { from: batch.baseOffset, to: batch.lastOffset };
-      pushHoles(from, null);
+      pushGaps(from, null);
       const startsSegment = segment !== undefined && batch.segment !== segment;
       if (startsSegment) x += SEGMENT_GAP;
       segment = batch.segment;
       for (const record of batch.records) {
-        pushHoles(record.offset, batch);
+        pushGaps(record.offset, batch);
         const isFirst = startsSegment && record.offset === batch.baseOffset;
         push({ first: record.offset, last: record.offset, batch, record }, isFirst);
       }
-      pushHoles(to + 1, batch);
+      pushGaps(to + 1, batch);
     }
-    pushHoles(bounds.logEndOffset, null);
+    pushGaps(bounds.logEndOffset, null);
     this.columns = columns;
     this.endOffset = Math.max(next, bounds.logEndOffset);
     this.endX = x;
   }
 
-  /** Left edge of an offset; beyond the ends it goes on in cells. */
-  xOf(offset: number): number {
+  /** Returns the left edge of an offset. Clamps below the first column and extrapolates after the last. */
+  getX(offset: number): number {
     const first = this.columns[0];
     if (first === undefined || offset >= this.endOffset) {
       return this.endX + (offset - this.endOffset) * this.cellWidth;
@@ -77,7 +74,7 @@ export class LaneColumns {
     return this.columns[this.indexOf(offset)]?.x ?? this.endX;
   }
 
-  /** Index of the column that holds an offset between the first and the end. */
+  /** Returns the index of the column that contains an offset, which must be in range. */
   indexOf(offset: number): number {
     let low = 0;
     let high = this.columns.length - 1;

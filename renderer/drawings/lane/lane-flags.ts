@@ -1,7 +1,7 @@
-/** The three offsets of a partition as flags. LSO is a swallow-tailed pennant on a solid pole and the only coloured one. */
+/** Draws the LSO, high watermark and LEO as flags. The LSO flag has a distinct shape and colour. */
 import type { Mark } from '../marks/mark.ts';
-import { textWidth } from '../marks/text-width.ts';
-import type { LaneFlag, LaneFrame } from './lane-scene.ts';
+import { measureText } from '../marks/text-width.ts';
+import type { LaneContext, LaneFlag } from './lane-scene.ts';
 
 const STYLE = { size: 10.5, weight: 600 } as const;
 const HEIGHT = 15;
@@ -14,8 +14,8 @@ interface FlagPlan {
 }
 
 /** Equal offsets share one flag: `LSO = HW = LEO 11`. */
-function plans(frame: LaneFrame): FlagPlan[] {
-  const { lastStableOffset: lso, highWatermark: hw, logEndOffset: leo } = frame.lane;
+function planFlags(context: LaneContext): FlagPlan[] {
+  const { lastStableOffset: lso, highWatermark: hw, logEndOffset: leo } = context.lane;
   const ends: FlagPlan[] =
     hw === leo
       ? [{ key: 'leo', terms: ['HW', 'LEO'], offset: leo, isPennant: false }]
@@ -33,29 +33,30 @@ function formatLabel({ terms, offset }: FlagPlan): string {
   return `${terms.join(' = ')} ${offset}`;
 }
 
-export function laneFlags(frame: LaneFrame, bottom: number): LaneFlag[] {
-  if (frame.columns.columns.length === 0 && frame.lane.logEndOffset === 0) return [];
-  const placed = plans(frame).map((plan) => ({
+/** Positions the offset flags. A flag points left if its label does not fit on the right. */
+export function layoutFlags(context: LaneContext, bottom: number): LaneFlag[] {
+  if (context.columns.columns.length === 0 && context.lane.logEndOffset === 0) return [];
+  const placed = planFlags(context).map((plan) => ({
     plan,
-    x: frame.columns.xOf(plan.offset) - (plan.isPennant ? 3 : 1),
-    w: textWidth(formatLabel(plan), STYLE) + 12,
+    x: context.columns.getX(plan.offset) - (plan.isPennant ? 3 : 1),
+    w: measureText(formatLabel(plan), STYLE) + 12,
   }));
   return placed.map(({ plan, x, w }, index) => {
     const next = placed[index + 1];
-    const room = (next ? next.x : frame.trackWidth) - x;
+    const room = (next ? next.x : context.trackWidth) - x;
     const fliesLeft = w > room && x - w >= 0;
-    const y = frame.geometry.flagY;
-    const text = plan.terms.map((term) => frame.t(`term.${term}`)).join('\n');
+    const y = context.geometry.flagY;
+    const text = plan.terms.map((term) => context.t(`term.${term}`)).join('\n');
     const hint = { x: fliesLeft ? x - w : x, y, width: w, text };
-    return { key: plan.key, x, hint, marks: flagMarks(plan, { w, fliesLeft, y, bottom }) };
+    return { key: plan.key, x, hint, marks: drawFlag(plan, { w, fliesLeft, y, bottom }) };
   });
 }
 
-function flagMarks(
+function drawFlag(
   plan: FlagPlan,
-  place: { readonly w: number; readonly fliesLeft: boolean; readonly y: number; readonly bottom: number },
+  bounds: { readonly w: number; readonly fliesLeft: boolean; readonly y: number; readonly bottom: number },
 ): Mark[] {
-  const { w, y, bottom, fliesLeft } = place;
+  const { w, y, bottom, fliesLeft } = bounds;
   const toward = fliesLeft ? -1 : 1;
   const pole: Mark = {
     kind: 'line',
@@ -68,7 +69,7 @@ function flagMarks(
     ...(plan.isPennant ? {} : { dash: '1 3' }),
     hasRoundCaps: true,
   };
-  const cloth: Mark = plan.isPennant
+  const background: Mark = plan.isPennant
     ? {
         kind: 'path',
         d: `M0 ${y}h${toward * w}l${-toward * 5} 7.5 ${toward * 5} 7.5h${-toward * w}z`,
@@ -77,7 +78,7 @@ function flagMarks(
     : { kind: 'path', d: `M0 ${y + 0.5}h${toward * w}v${HEIGHT - 1}h${-toward * w}z`, fill: 'bg-4' };
   return [
     pole,
-    cloth,
+    background,
     {
       kind: 'text',
       x: fliesLeft ? 6 - w : 6,

@@ -1,14 +1,14 @@
 /**
- * Vertical places of a lane, in pixels at 100 %.
+ * Vertical positions in a lane, in pixels at 100 % zoom. For the normal size:
  *
  *     0  flags ────────────────────────────────
- *    27  label of a transaction   A, epoch 1
- *    31  rails        ════════════════╗
- *    38  blocks       [ o-20 ][ o-21 ]║   the ground is at blockY + blockHeight
+ *    27  transaction label        A, epoch 1
+ *    31  span (rail)  ════════════════╗
+ *    38  blocks       [ o-20 ][ o-21 ]║   the baseline is at blockY + blockHeight
  *    87  offsets      5        6      7
  *    94  read_committed   ·  skips · · · ·
  *   112  read_uncommitted  o-20   o-21
- *   129  end                                   (numbers of the normal size)
+ *   129  end
  */
 import type { LaneSize } from './lane-target.ts';
 
@@ -21,8 +21,8 @@ export interface LaneGeometry {
   readonly blockHeight: number;
   /** Baseline of the offsets. */
   readonly offsetY: number;
-  readonly readerY: readonly [committed: number, uncommitted: number];
-  readonly readerHeight: number;
+  readonly consumerY: readonly [committed: number, uncommitted: number];
+  readonly consumerHeight: number;
   readonly height: number;
   /** Text size of keys in wide cells. */
   readonly keySize: number;
@@ -37,8 +37,8 @@ export const LANE_GEOMETRY: Readonly<Record<LaneSize, LaneGeometry>> = {
     blockY: 34,
     blockHeight: 28,
     offsetY: 75,
-    readerY: [81, 97],
-    readerHeight: 14,
+    consumerY: [81, 97],
+    consumerHeight: 14,
     height: 113,
     keySize: 12,
     glyphSize: 11,
@@ -50,8 +50,8 @@ export const LANE_GEOMETRY: Readonly<Record<LaneSize, LaneGeometry>> = {
     blockY: 38,
     blockHeight: 36,
     offsetY: 87,
-    readerY: [94, 112],
-    readerHeight: 15,
+    consumerY: [94, 112],
+    consumerHeight: 15,
     height: 129,
     keySize: 12,
     glyphSize: 11,
@@ -63,47 +63,47 @@ export const LANE_GEOMETRY: Readonly<Record<LaneSize, LaneGeometry>> = {
     blockY: 46,
     blockHeight: 46,
     offsetY: 109,
-    readerY: [119, 141],
-    readerHeight: 19,
+    consumerY: [119, 141],
+    consumerHeight: 19,
     height: 163,
     keySize: 14,
     glyphSize: 13,
   },
 };
 
-/** From the left edge of the track to the first cell. */
+/** Padding before the first cell. */
 export const TRACK_START = 12;
-/** Kept free at the right edge. */
+/** Padding after the last cell. */
 export const TRACK_END = 8;
 export const CELL_WIDTH_MAX = 92;
-/** Below this the lane scrolls. */
+/** Minimum fitted cell width. The lane scrolls instead of shrinking further. */
 export const CELL_WIDTH_MIN = 44;
-/** Below this the key is smaller. */
+/** Narrower cells use a smaller font for the key. */
 export const CELL_WIDTH_NARROW = 57;
-/** Below this a cell is a bar of colour and edge. */
+/** Narrower cells are drawn without a key or glyph. */
 export const CELL_WIDTH_BAR = 18;
-/** Between two batches, taken from the last cell of the first. */
+/** Spacing between batches, subtracted from each batch's last cell. */
 export const BATCH_GAP = 4;
-/** Between two segments. */
+/** Spacing between segments. */
 export const SEGMENT_GAP = 10;
 /** Height of the folder tabs under a lane with more than one segment. */
 export const SEGMENT_BAR_HEIGHT = 16;
-/** Cells a refused write takes beyond the log end. */
-export const REFUSED_CELLS = 2.7;
+/** Width, in cells, reserved for a rejected write after the log end. */
+export const REJECTED_WRITE_CELLS = 2.7;
 
-/** Between what stands in the label column and the track. */
+/** Spacing between the label column's text and the track. */
 export const LABEL_GAP = 8;
 
-/** Width of the column with the partition's name, where there is room. */
+/** Width of the label column in a wide lane. */
 export const LABEL_WIDTH = 136;
 
-/** Width of the column with the partition's name: `read_uncommitted` and a count of three digits, at least. */
-export function labelWidth(laneWidth: number): number {
+/** Returns the width of the label column, which fits at least `read_uncommitted` and a three-digit count. */
+export function getLabelWidth(laneWidth: number): number {
   return laneWidth < 900 ? 128 : LABEL_WIDTH;
 }
 
-/** Width of one offset so that `cells` of them fit, between the two bounds. */
-export function cellWidthFor(options: { readonly trackWidth: number; readonly cells: number }): number {
+/** Returns the cell width that fits `cells` columns, clamped to `CELL_WIDTH_MIN` and `CELL_WIDTH_MAX`. */
+export function fitCellWidth(options: { readonly trackWidth: number; readonly cells: number }): number {
   const space = options.trackWidth - TRACK_START - TRACK_END;
   return Math.max(CELL_WIDTH_MIN, Math.min(CELL_WIDTH_MAX, space / Math.max(1, options.cells)));
 }

@@ -1,20 +1,20 @@
-/** What stands under the blocks: offsets, the two readers, and the tabs of the segments. */
-import type { ReaderView } from '#core/lab-api/views.ts';
+/** Draws the rows below the batches: offsets, the two consumers and the segment tabs. */
+import type { ConsumerView } from '#core/lab-api/views/lab-views.ts';
 import type { Mark } from '../marks/mark.ts';
-import { circlePath } from '../marks/mark.ts';
-import { firstFitting, fitText, textWidth } from '../marks/text-width.ts';
+import { createCirclePath } from '../marks/mark.ts';
+import { findFittingLabel, fitText, measureText } from '../marks/text-width.ts';
 import type { LaneColumn } from './lane-columns.ts';
 import { CELL_WIDTH_MIN } from './lane-geometry.ts';
-import { type LaneFrame, lazyGroup, type MarkGroup } from './lane-scene.ts';
+import { createLazyGroup, type LaneContext, type MarkGroup } from './lane-scene.ts';
 
 const SMALL = 10.5;
 
-export const READERS = ['read_committed', 'read_uncommitted'] as const;
+export const ISOLATION_LEVELS = ['read_committed', 'read_uncommitted'] as const;
 
-/** Offsets, as many as can be read; the first always. */
-export function offsetGroups(frame: LaneFrame): MarkGroup[] {
-  const { columns, geometry, cellWidth } = frame;
-  const widest = textWidth(String(columns.endOffset), { size: SMALL }) + 10;
+/** Draws offset labels from the first column, skipping columns where labels would overlap. */
+export function drawOffsets(context: LaneContext): MarkGroup[] {
+  const { columns, geometry, cellWidth } = context;
+  const widest = measureText(String(columns.endOffset), { size: SMALL }) + 10;
   const every = Math.max(1, Math.ceil(widest / cellWidth));
   return columns.columns
     .filter((_, index) => index % every === 0)
@@ -35,42 +35,49 @@ export function offsetGroups(frame: LaneFrame): MarkGroup[] {
     }));
 }
 
-export function readerOf(frame: LaneFrame, isolation: ReaderView['isolation']): ReaderView | undefined {
-  return frame.lane.readers.find((reader) => reader.isolation === isolation);
+/** Returns the lane's consumer with an isolation level, if any. */
+export function findConsumer(
+  context: LaneContext,
+  isolation: ConsumerView['isolation'],
+): ConsumerView | undefined {
+  return context.lane.readers.find((consumer) => consumer.isolation === isolation);
 }
 
-export function readerGroups(frame: LaneFrame): MarkGroup[] {
-  if (!frame.hasReaders) return [];
-  return READERS.flatMap((isolation, row) => {
-    const reader = readerOf(frame, isolation);
-    return reader === undefined ? [] : readerRow(frame, reader, frame.geometry.readerY[row as 0 | 1]);
+/** Draws a row per consumer that shows the records it received, skipped or is waiting for. */
+export function drawConsumerRows(context: LaneContext): MarkGroup[] {
+  if (!context.hasConsumers) return [];
+  return ISOLATION_LEVELS.flatMap((isolation, row) => {
+    const consumer = findConsumer(context, isolation);
+    return consumer === undefined
+      ? []
+      : drawConsumerRow(context, consumer, context.geometry.consumerY[row as 0 | 1]);
   });
 }
 
-function readerRow(frame: LaneFrame, reader: ReaderView, y: number): MarkGroup[] {
-  const delivered = new Set(reader.delivered);
+function drawConsumerRow(context: LaneContext, consumer: ConsumerView, y: number): MarkGroup[] {
+  const delivered = new Set(consumer.delivered);
   const groups: MarkGroup[] = [];
-  const waitsAt = reader.waitsAt;
-  if (waitsAt !== null && waitsAt < frame.lane.logEndOffset) {
-    groups.push(waitingGroup(frame, { y, waitsAt }));
+  const waitsAt = consumer.waitsAt;
+  if (waitsAt !== null && waitsAt < context.lane.logEndOffset) {
+    groups.push(drawWaitingRange(context, { y, waitsAt }));
   }
-  const { columns } = frame.columns;
+  const { columns } = context.columns;
   columns.forEach((column, index) => {
     if (waitsAt !== null && column.first >= waitsAt) return;
-    const cell: ReaderCell = {
+    const cell: ConsumerCell = {
       y,
       column,
       isFirst: columns[index - 1]?.batch !== column.batch,
       isDelivered: delivered.has(column.first),
-      isPast: column.first < reader.position,
+      isPast: column.first < consumer.position,
     };
-    const place = { key: `${reader.isolation}${column.first}`, x: column.x, width: frame.cellWidth };
-    groups.push(lazyGroup(place, () => readerMarks(frame, cell)));
+    const bounds = { key: `${consumer.isolation}${column.first}`, x: column.x, width: context.cellWidth };
+    groups.push(createLazyGroup(bounds, () => drawConsumerCell(context, cell)));
   });
   return groups;
 }
 
-interface ReaderCell {
+interface ConsumerCell {
   readonly y: number;
   readonly column: LaneColumn;
   /** First column of its batch. */
@@ -79,47 +86,47 @@ interface ReaderCell {
   readonly isPast: boolean;
 }
 
-function readerMarks(frame: LaneFrame, cell: ReaderCell): Mark[] {
+function drawConsumerCell(context: LaneContext, cell: ConsumerCell): Mark[] {
   const { column, y } = cell;
-  const middle = y + frame.geometry.readerHeight / 2;
+  const middle = y + context.geometry.consumerHeight / 2;
   if (column.batch?.marker) {
-    return [{ kind: 'path', d: circlePath(column.x + 12, middle, 1.6), fill: 'text-3' }];
+    return [{ kind: 'path', d: createCirclePath(column.x + 12, middle, 1.6), fill: 'text-3' }];
   }
-  if (cell.isDelivered) return deliveredMarks(frame, cell);
+  if (cell.isDelivered) return drawDelivered(context, cell);
   if (cell.isPast && column.batch?.verdict === 'aborted' && column.record !== null) {
-    return skippedMarks(frame, cell);
+    return drawSkipped(context, cell);
   }
   return [];
 }
 
-function deliveredMarks(frame: LaneFrame, { column, y }: ReaderCell): Mark[] {
-  const { cellWidth, geometry } = frame;
-  const verdict = column.batch?.verdict;
-  const isUncertain = verdict === 'aborted' || verdict === 'open';
+function drawDelivered(context: LaneContext, { column, y }: ConsumerCell): Mark[] {
+  const { cellWidth, geometry } = context;
+  const status = column.batch?.verdict;
+  const isUncertain = status === 'aborted' || status === 'open';
   const w = Math.max(1, cellWidth - 5);
   const x = column.x + 1;
-  const middle = y + geometry.readerHeight / 2;
-  const fill = isUncertain ? `v-${verdict}-wash` : 'bg-4';
-  const marks: Mark[] = [{ kind: 'rect', x, y, w, h: geometry.readerHeight, radius: 2, fill }];
+  const middle = y + geometry.consumerHeight / 2;
+  const fill = isUncertain ? `v-${status}-wash` : 'bg-4';
+  const marks: Mark[] = [{ kind: 'rect', x, y, w, h: geometry.consumerHeight, radius: 2, fill }];
   if (cellWidth < CELL_WIDTH_MIN) return marks;
   const key = column.record?.key ?? column.record?.value ?? '';
-  const hasGlyph = isUncertain && textWidth(key, { size: SMALL }) <= w - 21;
+  const hasGlyph = isUncertain && measureText(key, { size: SMALL }) <= w - 21;
   marks.push({
     kind: 'text',
     x: x + 6,
     y: middle + 3.7,
     text: fitText(key, w - (hasGlyph ? 21 : 9), { size: SMALL }),
     size: SMALL,
-    fill: isUncertain ? `v-${verdict}` : 'text-1',
+    fill: isUncertain ? `v-${status}` : 'text-1',
   });
-  if (hasGlyph) marks.push({ kind: 'glyph', name: verdict, x: x + w - 13, y: middle - 4.5, size: 9 });
+  if (hasGlyph) marks.push({ kind: 'glyph', name: status, x: x + w - 13, y: middle - 4.5, size: 9 });
   return marks;
 }
 
-function skippedMarks(frame: LaneFrame, { column, y, isFirst }: ReaderCell): Mark[] {
-  const middle = y + frame.geometry.readerHeight / 2;
+function drawSkipped(context: LaneContext, { column, y, isFirst }: ConsumerCell): Mark[] {
+  const middle = y + context.geometry.consumerHeight / 2;
   const x = column.x + 1;
-  const w = frame.cellWidth - 5;
+  const w = context.cellWidth - 5;
   const marks: Mark[] = [
     {
       kind: 'line',
@@ -132,16 +139,16 @@ function skippedMarks(frame: LaneFrame, { column, y, isFirst }: ReaderCell): Mar
       dash: '2 3',
     },
   ];
-  const text = frame.t('lane.skips');
-  const width = textWidth(text, { size: SMALL });
-  if (isFirst && width + 12 < frame.cellWidth) {
+  const text = context.t('lane.skips');
+  const width = measureText(text, { size: SMALL });
+  if (isFirst && width + 12 < context.cellWidth) {
     marks.push(
       {
         kind: 'rect',
         x: column.x + 5,
         y: y + 1,
         w: width + 6,
-        h: frame.geometry.readerHeight - 2,
+        h: context.geometry.consumerHeight - 2,
         fill: 'bg-2',
       },
       { kind: 'text', x: column.x + 8, y: middle + 3.7, text, size: SMALL, fill: 'v-aborted' },
@@ -150,18 +157,21 @@ function skippedMarks(frame: LaneFrame, { column, y, isFirst }: ReaderCell): Mar
   return marks;
 }
 
-function waitingGroup(frame: LaneFrame, place: { readonly y: number; readonly waitsAt: number }): MarkGroup {
-  const { columns, geometry } = frame;
-  const { y, waitsAt } = place;
-  const x = columns.xOf(waitsAt);
-  const w = Math.max(8, columns.xOf(frame.lane.logEndOffset) - x - 4);
+function drawWaitingRange(
+  context: LaneContext,
+  bounds: { readonly y: number; readonly waitsAt: number },
+): MarkGroup {
+  const { columns, geometry } = context;
+  const { y, waitsAt } = bounds;
+  const x = columns.getX(waitsAt);
+  const w = Math.max(8, columns.getX(context.lane.logEndOffset) - x - 4);
   const marks: Mark[] = [
     {
       kind: 'rect',
       x,
       y: y + 1,
       w,
-      h: geometry.readerHeight - 2,
+      h: geometry.consumerHeight - 2,
       radius: 2,
       fill: 'hatch-waiting',
       stroke: 'v-open',
@@ -169,17 +179,17 @@ function waitingGroup(frame: LaneFrame, place: { readonly y: number; readonly wa
       dash: '3 3',
     },
   ];
-  const words = [frame.t('lane.waitsAt', { offset: waitsAt }), `LSO ${waitsAt}`, String(waitsAt)];
-  const text = firstFitting(words, w - 14, { size: SMALL });
+  const labels = [context.t('lane.waitsAt', { offset: waitsAt }), `LSO ${waitsAt}`, String(waitsAt)];
+  const text = findFittingLabel(labels, w - 14, { size: SMALL });
   if (text !== undefined) {
-    const middle = y + geometry.readerHeight / 2;
+    const middle = y + geometry.consumerHeight / 2;
     marks.push(
       {
         kind: 'rect',
         x: x + 5,
         y: y + 2,
-        w: textWidth(text, { size: SMALL }) + 8,
-        h: geometry.readerHeight - 4,
+        w: measureText(text, { size: SMALL }) + 8,
+        h: geometry.consumerHeight - 4,
         fill: 'bg-2',
       },
       { kind: 'text', x: x + 9, y: middle + 3.7, text, size: SMALL, fill: 'v-open' },
@@ -188,9 +198,9 @@ function waitingGroup(frame: LaneFrame, place: { readonly y: number; readonly wa
   return { key: `wait${y}`, x, width: w, marks };
 }
 
-/** Folder tabs of the segments, when the lane shows more than one. */
-export function segmentGroups(frame: LaneFrame, y: number): MarkGroup[] {
-  const { columns, endX } = frame.columns;
+/** Draws a tab per segment if the lane shows more than one. */
+export function drawSegmentTabs(context: LaneContext, y: number): MarkGroup[] {
+  const { columns, endX } = context.columns;
   const starts = columns.filter((column, index) => index === 0 || column.startsSegment);
   if (starts.length < 2) return [];
   return starts.map((start, index) => {
@@ -199,8 +209,8 @@ export function segmentGroups(frame: LaneFrame, y: number): MarkGroup[] {
     const w = (next ? next.x - 10 : endX) - x;
     const base = start.batch?.segment ?? start.first;
     const names = [`${String(base).padStart(20, '0')}.log`, `${base}.log`, String(base)];
-    const text = firstFitting(names, w - 24, { size: SMALL }) ?? '';
-    const tab = Math.min(w - 8, textWidth(text, { size: SMALL }) + 12);
+    const text = findFittingLabel(names, w - 24, { size: SMALL }) ?? '';
+    const tab = Math.min(w - 8, measureText(text, { size: SMALL }) + 12);
     return {
       key: `segment${base}`,
       x,

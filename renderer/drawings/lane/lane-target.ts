@@ -1,5 +1,5 @@
-/** What a pointer or a key can reach on a lane. */
-import type { BatchView, RejectedWriteView } from '#core/lab-api/views.ts';
+/** A selectable item in a lane. */
+import type { BatchView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 
 export type LaneTarget =
   | { readonly kind: 'batch'; readonly batch: BatchView; readonly offset: number }

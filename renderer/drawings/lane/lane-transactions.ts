@@ -1,5 +1,5 @@
-/** The transactions of a lane: which batches belong together, where each is closed, and how high its rails run. */
-import type { BatchView } from '#core/lab-api/views.ts';
+/** A transaction as drawn in a lane: its batches, its marker and the level of its span. */
+import type { BatchView } from '#core/lab-api/views/lab-views.ts';
 
 export interface LaneTransaction {
   readonly key: string;
@@ -7,26 +7,26 @@ export interface LaneTransaction {
   readonly data: readonly BatchView[];
   readonly marker: BatchView | null;
   readonly firstOffset: number;
-  /** After the last own record in view; `firstOffset` when none is in view. */
+  /** Offset after the transaction's last record in view, or `firstOffset` if none is in view. */
   readonly ownEnd: number;
   /** Offset of the marker, or the log end while it is open. */
   readonly closeOffset: number;
   readonly verdict: 'open' | 'committed' | 'aborted';
-  /** Records of others lie between its last own record and its post: one line goes over them, at this height; null: none do. */
+  /** Stacking level of the line over other records between the last record and the marker. Null if there are none. */
   readonly level: number | null;
 }
 
-/** Lines over others that are drawn; more become a count. */
+/** Maximum number of stacked lines. Further transactions are shown as a count. */
 export const LEVELS_MAX = 3;
 
-/** Transactions in order of their first offset. */
-export function laneTransactions(batches: readonly BatchView[], logEndOffset: number): LaneTransaction[] {
+/** Groups batches into transactions, ordered by first offset. */
+export function groupTransactions(batches: readonly BatchView[], logEndOffset: number): LaneTransaction[] {
   const groups = new Map<string, { data: BatchView[]; marker: BatchView | null; first: number }>();
   for (const batch of batches) {
     // The first offset of a long transaction may be unknown; its marker identifies it then.
     const markerOffset = batch.marker === null ? batch.markerOffset : batch.baseOffset;
     const key = `${batch.producerId}:${batch.transactionFirstOffset ?? markerOffset}`;
-    const first = groups.get(key)?.first ?? firstOffsetOf(batch);
+    const first = groups.get(key)?.first ?? getFirstOffset(batch);
     if (first === null || batch.verdict === 'hole') continue;
     let group = groups.get(key);
     if (group === undefined) {
@@ -39,25 +39,25 @@ export function laneTransactions(batches: readonly BatchView[], logEndOffset: nu
   const found = [...groups].map(([key, { data, marker, first }]) => {
     const ownEnd = (data.at(-1)?.lastOffset ?? first - 1) + 1;
     const closeOffset = marker?.baseOffset ?? logEndOffset;
-    return { key, data, marker, firstOffset: first, ownEnd, closeOffset, verdict: verdictOf(data, marker) };
+    return { key, data, marker, firstOffset: first, ownEnd, closeOffset, verdict: getStatus(data, marker) };
   });
   found.sort((a, b) => a.firstOffset - b.firstOffset);
-  return withLevels(found);
+  return assignLevels(found);
 }
 
-function firstOffsetOf(batch: BatchView): number | null {
+function getFirstOffset(batch: BatchView): number | null {
   if (batch.marker !== null) return batch.transactionFirstOffset;
   return batch.isTransactional ? (batch.transactionFirstOffset ?? batch.baseOffset) : null;
 }
 
-function verdictOf(data: readonly BatchView[], marker: BatchView | null): LaneTransaction['verdict'] {
+function getStatus(data: readonly BatchView[], marker: BatchView | null): LaneTransaction['verdict'] {
   if (marker?.marker) return marker.marker.type === 'COMMIT' ? 'committed' : 'aborted';
-  const verdict = data[0]?.verdict;
-  return verdict === 'committed' || verdict === 'aborted' ? verdict : 'open';
+  const status = data[0]?.verdict;
+  return status === 'committed' || status === 'aborted' ? status : 'open';
 }
 
-function withLevels(transactions: readonly Omit<LaneTransaction, 'level'>[]): LaneTransaction[] {
-  /** Offset until which each level is taken. */
+function assignLevels(transactions: readonly Omit<LaneTransaction, 'level'>[]): LaneTransaction[] {
+  /** The last offset at which each level is occupied. */
   const takenUntil: number[] = [];
   return transactions.map((transaction) => {
     if (transaction.closeOffset <= transaction.ownEnd) return { ...transaction, level: null };

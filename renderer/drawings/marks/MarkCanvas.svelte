@@ -1,15 +1,15 @@
 <script lang="ts">
-  /** Marks on a canvas of the visible size, moved by the scroll position. */
+  /** Paints marks on a viewport-sized canvas, translated by the scroll position. */
   import type { Mark } from './mark.ts';
-  import { Palette, paintMarks } from './paint-marks.ts';
-  import { themeVersion } from './theme-watch.svelte.ts';
+  import { CanvasPalette, paintMarks } from './paint-marks.ts';
+  import { getThemeVersion } from './theme-version.svelte.ts';
 
   interface Props {
     readonly marks: readonly Mark[];
     /** Visible size in pixels. */
     readonly width: number;
     readonly height: number;
-    /** Left edge of what is seen. */
+    /** Horizontal scroll position in pixels. */
     readonly offsetX?: number;
   }
 
@@ -19,12 +19,12 @@
   $effect(() => {
     const context = canvas?.getContext('2d');
     if (!canvas || !context) return;
-    themeVersion();
+    getThemeVersion();
     const ratio = window.devicePixelRatio;
     canvas.width = Math.max(1, Math.round(width * ratio));
     canvas.height = Math.max(1, Math.round(height * ratio));
     context.setTransform(ratio, 0, 0, ratio, -offsetX * ratio, 0);
-    paintMarks(context, marks, new Palette(canvas, context));
+    paintMarks(context, marks, new CanvasPalette(canvas, context));
   });
 </script>
 

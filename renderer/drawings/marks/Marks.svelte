@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Marks as SVG elements. Stands inside an `svg` that also has `Hatches` with the same `hatchId`. */
+  /** Renders marks as SVG elements. The enclosing `svg` must contain `Hatches` with the same `hatchId`. */
   import { GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
   import { GLYPH_SHAPES } from '../glyphs/glyph-shapes.ts';
   import { isHatch, type Mark, type Paint } from './mark.ts';
@@ -11,9 +11,9 @@
 
   const { marks, hatchId }: Props = $props();
 
-  function paint(what: Paint | undefined): string {
-    if (what === undefined) return 'none';
-    return isHatch(what) ? `url(#${hatchId}-${what})` : `var(--${what})`;
+  function toSvgPaint(value: Paint | undefined): string {
+    if (value === undefined) return 'none';
+    return isHatch(value) ? `url(#${hatchId}-${value})` : `var(--${value})`;
   }
 </script>
 
@@ -21,8 +21,8 @@
   {#if mark.kind === 'path'}
     <path
       d={mark.d}
-      fill={paint(mark.fill)}
-      stroke={paint(mark.stroke)}
+      fill={toSvgPaint(mark.fill)}
+      stroke={toSvgPaint(mark.stroke)}
       stroke-width={mark.width}
       stroke-dasharray={mark.dash}
       stroke-linejoin="round"
@@ -35,7 +35,7 @@
       y1={mark.y1}
       x2={mark.x2}
       y2={mark.y2}
-      stroke={paint(mark.stroke)}
+      stroke={toSvgPaint(mark.stroke)}
       stroke-width={mark.width}
       stroke-dasharray={mark.dash}
       stroke-linecap={mark.hasRoundCaps ? 'round' : undefined}
@@ -48,8 +48,8 @@
       width={mark.w}
       height={mark.h}
       rx={mark.radius}
-      fill={paint(mark.fill)}
-      stroke={paint(mark.stroke)}
+      fill={toSvgPaint(mark.fill)}
+      stroke={toSvgPaint(mark.stroke)}
       stroke-width={mark.width}
       stroke-dasharray={mark.dash}
       opacity={mark.opacity}
@@ -61,7 +61,7 @@
       y={mark.y}
       font-size={mark.size}
       font-weight={mark.weight}
-      fill={paint(mark.fill)}
+      fill={toSvgPaint(mark.fill)}
       text-anchor={mark.anchor}
       text-decoration={mark.isStruck ? 'line-through' : undefined}
     >

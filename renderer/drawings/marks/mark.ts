@@ -1,13 +1,13 @@
 /**
- * What drawings are made of. Layouts produce marks from data, without a browser; `Marks.svelte` draws them as SVG and
- * `paint-marks.ts` on a canvas, from the same numbers.
+ * Marks are drawing primitives. Layout functions produce them without the DOM; `Marks.svelte` renders them as SVG and
+ * `paint-marks.ts` on a canvas.
  */
 import type { GlyphName } from '../glyphs/glyph-name.ts';
 
 /** A token of tokens.css without `--`, or one of the hatches. */
 export type Paint = string;
 
-/** Hatches that stand for a paint. */
+/** Hatch patterns that can be used as a `Paint`. */
 export const HATCHES = {
   'hatch-aborted': { colour: 'v-aborted', spacing: 5, width: 1.6, opacity: 0.42, angle: -45, ground: null },
   'hatch-waiting': { colour: 'v-open', spacing: 7, width: 1.2, opacity: 0.5, angle: 45, ground: null },
@@ -24,31 +24,32 @@ export const HATCHES = {
 
 export type HatchName = keyof typeof HATCHES;
 
+/** Returns whether a paint names a hatch pattern. */
 export function isHatch(paint: Paint): paint is HatchName {
   return Object.hasOwn(HATCHES, paint);
 }
 
-export interface ShapeLook {
+export interface ShapeStyle {
   readonly fill?: Paint;
   readonly stroke?: Paint;
-  /** Stroke width in pixels; 1 when left out. */
+  /** Stroke width in pixels. Defaults to 1. */
   readonly width?: number;
-  /** As `stroke-dasharray`. */
+  /** Dash pattern in `stroke-dasharray` syntax. */
   readonly dash?: string;
   readonly opacity?: number;
   readonly hasRoundCaps?: boolean;
 }
 
 export type Mark =
-  | (ShapeLook & { readonly kind: 'path'; readonly d: string })
-  | (ShapeLook & {
+  | (ShapeStyle & { readonly kind: 'path'; readonly d: string })
+  | (ShapeStyle & {
       readonly kind: 'line';
       readonly x1: number;
       readonly y1: number;
       readonly x2: number;
       readonly y2: number;
     })
-  | (ShapeLook & {
+  | (ShapeStyle & {
       readonly kind: 'rect';
       readonly x: number;
       readonly y: number;
@@ -75,20 +76,20 @@ export type Mark =
       readonly x: number;
       readonly y: number;
       readonly size: number;
-      /** Instead of the glyph's own colour. */
+      /** Overrides the glyph's default colour. */
       readonly colour?: Paint;
     };
 
 /** Above this many marks a drawing is painted on a canvas. */
 export const SVG_MARKS_MAX = 400;
 
-/** A circle as a path. */
-export function circlePath(cx: number, cy: number, r: number): string {
+/** Returns the SVG path of a circle. */
+export function createCirclePath(cx: number, cy: number, r: number): string {
   return `M${cx - r} ${cy}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0z`;
 }
 
-/** A rectangle whose left and right corners are rounded apart, so that joined cells are round only at their ends. */
-export function cellPath(box: {
+/** Returns the SVG path of a rectangle with separate radii for its `left` and `right` corners. */
+export function createCellPath(box: {
   readonly x: number;
   readonly y: number;
   readonly w: number;

@@ -1,10 +1,10 @@
-/** Marks on a canvas, for drawings with more of them than SVG carries well. The same geometry, to the pixel. */
+/** Canvas rendering for drawings with too many marks for SVG. The geometry is identical in both. */
 import { GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
 import { GLYPH_SHAPES } from '../glyphs/glyph-shapes.ts';
-import { HATCHES, type HatchName, isHatch, type Mark, type Paint, type ShapeLook } from './mark.ts';
+import { HATCHES, type HatchName, isHatch, type Mark, type Paint, type ShapeStyle } from './mark.ts';
 
-/** Where colours and fonts come from: the computed style of the element that holds the canvas. */
-export class Palette {
+/** Resolves colour and font tokens from an element's computed style. */
+export class CanvasPalette {
   readonly #style: CSSStyleDeclaration;
   readonly #context: CanvasRenderingContext2D;
   readonly #values = new Map<string, string>();
@@ -15,8 +15,8 @@ export class Palette {
     this.#context = context;
   }
 
-  /** The value of a token, read once. */
-  tokenValue(token: string): string {
+  /** Returns the value of a token and caches it. */
+  resolveToken(token: string): string {
     let value = this.#values.get(token);
     if (value === undefined) {
       value = this.#style.getPropertyValue(`--${token}`).trim();
@@ -25,53 +25,57 @@ export class Palette {
     return value;
   }
 
-  font(mark: { readonly size: number; readonly weight?: number; readonly font?: 'mono' | 'ui' }): string {
-    const family = this.tokenValue(mark.font === 'ui' ? 'font-ui' : 'font-mono');
+  resolveFont(mark: {
+    readonly size: number;
+    readonly weight?: number;
+    readonly font?: 'mono' | 'ui';
+  }): string {
+    const family = this.resolveToken(mark.font === 'ui' ? 'font-ui' : 'font-mono');
     return `${mark.weight ?? 400} ${mark.size}px ${family}`;
   }
 
-  paint(paint: Paint): CanvasPattern | string {
-    return isHatch(paint) ? this.#hatch(paint) : this.tokenValue(paint);
+  resolvePaint(paint: Paint): CanvasPattern | string {
+    return isHatch(paint) ? this.#getHatch(paint) : this.resolveToken(paint);
   }
 
-  #hatch(name: HatchName): CanvasPattern | string {
-    const known = this.#hatches.get(name);
-    if (known !== undefined) return known;
+  #getHatch(name: HatchName): CanvasPattern | string {
+    const cached = this.#hatches.get(name);
+    if (cached !== undefined) return cached;
     const { colour, spacing, width, opacity, angle, ground } = HATCHES[name];
     const tile = new OffscreenCanvas(spacing * 4, spacing * 4);
     const context = tile.getContext('2d');
-    if (context === null) return this.tokenValue(colour);
+    if (context === null) return this.resolveToken(colour);
     context.scale(4, 4);
     if (ground !== null) {
-      context.fillStyle = this.tokenValue(ground);
+      context.fillStyle = this.resolveToken(ground);
       context.fillRect(0, 0, spacing, spacing);
     }
     context.globalAlpha = opacity;
-    context.fillStyle = this.tokenValue(colour);
+    context.fillStyle = this.resolveToken(colour);
     context.fillRect(0, 0, width / 2, spacing);
     context.fillRect(spacing - width / 2, 0, width / 2, spacing);
     const pattern = this.#context.createPattern(tile, 'repeat');
-    if (pattern === null) return this.tokenValue(colour);
+    if (pattern === null) return this.resolveToken(colour);
     pattern.setTransform(new DOMMatrix().rotate(angle).scale(0.25));
     this.#hatches.set(name, pattern);
     return pattern;
   }
 }
 
-/** Paints marks in order. The context is already moved and scaled to the drawing's own pixels. */
+/** Paints marks in order. The context must already be transformed to the drawing's coordinates. */
 export function paintMarks(
   context: CanvasRenderingContext2D,
   marks: readonly Mark[],
-  palette: Palette,
+  palette: CanvasPalette,
 ): void {
   for (const mark of marks) {
     if (mark.kind === 'text') paintText(context, mark, palette);
     else if (mark.kind === 'glyph') paintGlyph(context, mark, palette);
-    else paintShape(context, shapePath(mark), mark, palette);
+    else paintShape(context, toPath(mark), mark, palette);
   }
 }
 
-function shapePath(mark: Mark & { readonly kind: 'path' | 'line' | 'rect' }): Path2D {
+function toPath(mark: Mark & { readonly kind: 'path' | 'line' | 'rect' }): Path2D {
   if (mark.kind === 'path') return new Path2D(mark.d);
   const path = new Path2D();
   if (mark.kind === 'line') {
@@ -86,20 +90,20 @@ function shapePath(mark: Mark & { readonly kind: 'path' | 'line' | 'rect' }): Pa
 function paintShape(
   context: CanvasRenderingContext2D,
   path: Path2D,
-  look: ShapeLook,
-  palette: Palette,
+  style: ShapeStyle,
+  palette: CanvasPalette,
 ): void {
-  context.globalAlpha = look.opacity ?? 1;
-  if (look.fill !== undefined) {
-    context.fillStyle = palette.paint(look.fill);
+  context.globalAlpha = style.opacity ?? 1;
+  if (style.fill !== undefined) {
+    context.fillStyle = palette.resolvePaint(style.fill);
     context.fill(path);
   }
-  if (look.stroke !== undefined) {
-    context.strokeStyle = palette.paint(look.stroke);
-    context.lineWidth = look.width ?? 1;
+  if (style.stroke !== undefined) {
+    context.strokeStyle = palette.resolvePaint(style.stroke);
+    context.lineWidth = style.width ?? 1;
     context.lineJoin = 'round';
-    context.lineCap = look.hasRoundCaps ? 'round' : 'butt';
-    context.setLineDash(look.dash === undefined ? [] : look.dash.split(' ').map(Number));
+    context.lineCap = style.hasRoundCaps ? 'round' : 'butt';
+    context.setLineDash(style.dash === undefined ? [] : style.dash.split(' ').map(Number));
     context.stroke(path);
     context.setLineDash([]);
   }
@@ -109,11 +113,11 @@ function paintShape(
 function paintText(
   context: CanvasRenderingContext2D,
   mark: Mark & { readonly kind: 'text' },
-  palette: Palette,
+  palette: CanvasPalette,
 ): void {
-  context.font = palette.font(mark);
+  context.font = palette.resolveFont(mark);
   context.textRendering = 'geometricPrecision';
-  context.fillStyle = palette.paint(mark.fill);
+  context.fillStyle = palette.resolvePaint(mark.fill);
   context.textAlign = mark.anchor === 'middle' ? 'center' : (mark.anchor ?? 'start');
   context.textBaseline = 'alphabetic';
   context.fillText(mark.text, mark.x, mark.y);
@@ -126,9 +130,9 @@ function paintText(
 function paintGlyph(
   context: CanvasRenderingContext2D,
   mark: Mark & { readonly kind: 'glyph' },
-  palette: Palette,
+  palette: CanvasPalette,
 ): void {
-  const ink = palette.tokenValue(mark.colour ?? GLYPH_COLOURS[mark.name]);
+  const ink = palette.resolveToken(mark.colour ?? GLYPH_COLOURS[mark.name]);
   context.save();
   context.translate(mark.x, mark.y);
   context.scale(mark.size / 12, mark.size / 12);
@@ -140,7 +144,7 @@ function paintGlyph(
       context.fill(path);
     }
     if (shape.stroke) {
-      context.strokeStyle = shape.stroke === 'ink' ? ink : palette.tokenValue('v-on');
+      context.strokeStyle = shape.stroke === 'ink' ? ink : palette.resolveToken('v-on');
       context.lineWidth = shape.width ?? 1;
       context.lineCap = shape.dash === undefined ? 'round' : 'butt';
       context.setLineDash(shape.dash === undefined ? [] : shape.dash.split(' ').map(Number));

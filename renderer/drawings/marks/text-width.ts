@@ -1,6 +1,6 @@
 /**
- * Widths of labels without a browser: IBM Plex Mono is 0.6 em wide, IBM Plex Sans has the advances below (thousandths of an em,
- * regular weight, U+0020 to U+007E), a Hangul or other wide character is one em. Strong text is taken as 3 % wider.
+ * Text measurement without the DOM. IBM Plex Mono is 0.6 em wide, and Hangul and other wide characters are 1 em. IBM
+ * Plex Sans uses the advances below (thousandths of an em, regular weight, U+0020 to U+007E), plus 3 % when bold.
  */
 const SANS_ADVANCES = [
   236, 284, 419, 713, 598, 927, 694, 242, 335, 335, 450, 600, 272, 399, 272, 383, 600, 600, 600, 600, 600,
@@ -21,7 +21,7 @@ export interface TextStyle {
   readonly weight?: number;
 }
 
-/** Characters that take a whole em: Hangul, Kana, Han and full-width forms. */
+/** Returns whether a character is one em wide: Hangul, Kana, Han and full-width forms. */
 function isWide(code: number): boolean {
   return (
     (code >= 0x1100 && code <= 0x11ff) ||
@@ -30,8 +30,8 @@ function isWide(code: number): boolean {
   );
 }
 
-/** Width of a text in pixels. */
-export function textWidth(text: string, style: TextStyle): number {
+/** Estimates the width of a string in pixels. */
+export function measureText(text: string, style: TextStyle): number {
   const isMono = style.font !== 'ui';
   const scale = !isMono && (style.weight ?? 400) >= 600 ? 1.03 : 1;
   let thousandths = 0;
@@ -44,35 +44,38 @@ export function textWidth(text: string, style: TextStyle): number {
   return (thousandths * scale * style.size) / 1000;
 }
 
-/** The text, or as much of it as fits with an ellipsis; empty when not even one character does. For data, never for labels. */
+/**
+ * Truncates text with an ellipsis to fit a width. Returns an empty string if nothing fits. For labels use
+ * `findFittingLabel`.
+ */
 export function fitText(text: string, width: number, style: TextStyle): string {
-  if (textWidth(text, style) <= width) return text;
+  if (measureText(text, style) <= width) return text;
   const characters = [...text];
   while (characters.length > 0) {
     characters.pop();
     const shorter = `${characters.join('')}…`;
-    if (characters.length > 0 && textWidth(shorter, style) <= width) return shorter;
+    if (characters.length > 0 && measureText(shorter, style) <= width) return shorter;
   }
   return '';
 }
 
-/** As `fitText`, but the end stays too: names that differ in their last characters remain different. */
+/** Truncates text in the middle, so that names that differ only at the end stay distinct. */
 export function fitMiddle(text: string, width: number, style: TextStyle): string {
-  if (textWidth(text, style) <= width) return text;
+  if (measureText(text, style) <= width) return text;
   const characters = [...text];
   for (let kept = characters.length - 1; kept > 2; kept--) {
     const tail = Math.floor(kept * 0.4);
     const shorter = `${characters.slice(0, kept - tail).join('')}…${characters.slice(-tail).join('')}`;
-    if (textWidth(shorter, style) <= width) return shorter;
+    if (measureText(shorter, style) <= width) return shorter;
   }
   return fitText(text, width, style);
 }
 
-/** The first of several wordings that fits; undefined when none does. Labels give up words, they are not cut. */
-export function firstFitting(
-  wordings: readonly string[],
+/** Returns the first candidate that fits without truncation, or undefined if none does. */
+export function findFittingLabel(
+  candidates: readonly string[],
   width: number,
   style: TextStyle,
 ): string | undefined {
-  return wordings.find((wording) => textWidth(wording, style) <= width);
+  return candidates.find((candidate) => measureText(candidate, style) <= width);
 }

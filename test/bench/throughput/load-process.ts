@@ -1,19 +1,19 @@
 /**
- * One producer that writes records of 100 bytes as fast as it can, and prints what it took: a line of JSON.
+ * Produces 100-byte records at full speed with one client and prints the timings as a line of JSON.
  *
  *   node --import tsx load-process.ts CLIENT BOOTSTRAP TOPIC RECORDS LIBRARIES
  *
- * Every client waits for acks=all, has at most five requests in flight and puts about 16 KB into a batch. kafkajs and platformatic
- * send what one call is given, so they are given as many records as fit; ours gathers them itself, under linger.ms.
+ * All clients use acks=all, at most five in-flight requests and batches of about 16 KB. KafkaJS and Platformatic send
+ * one batch per call, so each call passes a full batch. Fencepost's producer batches by `linger.ms`.
  */
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { nodePlatform } from '#core/platform/node/node-platform.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 
 const VALUE = Buffer.alloc(100, 'x');
-/** Of this many records a batch has a little less than 16384 bytes. */
+/** Fills a batch to just under 16384 bytes. */
 const RECORDS_PER_BATCH = 150;
 const IN_FLIGHT = 5;
 
@@ -21,7 +21,7 @@ interface Load {
   readonly bootstrap: string;
   readonly topic: string;
   readonly records: number;
-  /** Folder whose node_modules has the other clients. */
+  /** The directory in which the third-party clients are installed. */
   readonly libraries: string;
 }
 
@@ -31,21 +31,21 @@ interface Client {
   close(): Promise<void>;
 }
 
-/** Calls `send` with whole batches, some of them at a time. */
-async function inBatches(records: number, send: (count: number) => Promise<unknown>): Promise<void> {
-  let left = records;
+/** Calls `send` once per batch, with up to `IN_FLIGHT` concurrent calls. */
+async function sendInBatches(records: number, send: (count: number) => Promise<unknown>): Promise<void> {
+  let remaining = records;
   const worker = async (): Promise<void> => {
-    while (left > 0) {
-      const count = Math.min(left, RECORDS_PER_BATCH);
-      left -= count;
+    while (remaining > 0) {
+      const count = Math.min(remaining, RECORDS_PER_BATCH);
+      remaining -= count;
       await send(count);
     }
   };
   await Promise.all(Array.from({ length: IN_FLIGHT }, worker));
 }
 
-/** A client of somebody else: no dependency of ours, so it comes from where the bench has installed it. */
-function library(folder: string, name: string) {
+/** Imports a third-party client from the benchmark's install directory. */
+function importLibrary(folder: string, name: string) {
   const path = createRequire(join(folder, 'package.json')).resolve(name);
   return import(pathToFileURL(path).href);
 }
@@ -53,7 +53,7 @@ function library(folder: string, name: string) {
 const CLIENTS: { readonly [name: string]: (load: Load) => Promise<Client> } = {
   async fencepost({ bootstrap, topic }) {
     const producer = new KafkaProducer({
-      platform: nodePlatform(),
+      platform: createNodePlatform(),
       config: { 'bootstrap.servers': bootstrap, 'linger.ms': '5' },
     });
     let failures = 0;
@@ -63,8 +63,8 @@ const CLIENTS: { readonly [name: string]: (load: Load) => Promise<Client> } = {
     return {
       async write(records) {
         for (let i = 0; i < records; i++) {
-          const waits = producer.send({ topic, value: VALUE }, onDone);
-          if (waits !== undefined) await waits;
+          const backpressure = producer.send({ topic, value: VALUE }, onDone);
+          if (backpressure !== undefined) await backpressure;
         }
         await producer.flush();
         if (failures > 0) throw new Error(`${failures} records failed`);
@@ -74,7 +74,7 @@ const CLIENTS: { readonly [name: string]: (load: Load) => Promise<Client> } = {
   },
 
   async kafkajs({ bootstrap, topic, libraries }) {
-    const { Kafka, logLevel, Partitioners } = await library(libraries, 'kafkajs');
+    const { Kafka, logLevel, Partitioners } = await importLibrary(libraries, 'kafkajs');
     const kafka = new Kafka({ brokers: [bootstrap], logLevel: logLevel.ERROR });
     const producer = kafka.producer({
       createPartitioner: Partitioners.DefaultPartitioner,
@@ -83,7 +83,7 @@ const CLIENTS: { readonly [name: string]: (load: Load) => Promise<Client> } = {
     await producer.connect();
     return {
       write: (records) =>
-        inBatches(records, (count) =>
+        sendInBatches(records, (count) =>
           producer.send({
             topic,
             acks: -1,
@@ -95,7 +95,7 @@ const CLIENTS: { readonly [name: string]: (load: Load) => Promise<Client> } = {
   },
 
   async platformatic({ bootstrap, topic, libraries }) {
-    const { Producer } = await library(libraries, '@platformatic/kafka');
+    const { Producer } = await importLibrary(libraries, '@platformatic/kafka');
     const producer = new Producer({
       clientId: 'bench',
       bootstrapBrokers: [bootstrap],
@@ -103,7 +103,7 @@ const CLIENTS: { readonly [name: string]: (load: Load) => Promise<Client> } = {
     });
     return {
       write: (records) =>
-        inBatches(records, (count) =>
+        sendInBatches(records, (count) =>
           producer.send({
             acks: -1,
             messages: Array.from({ length: count }, () => ({ topic, value: VALUE })),
@@ -115,11 +115,11 @@ const CLIENTS: { readonly [name: string]: (load: Load) => Promise<Client> } = {
 };
 
 const [, , name = '', bootstrap = '', topic = '', records = '0', libraries = ''] = process.argv;
-const make = CLIENTS[name];
-if (make === undefined) throw new Error(`no client ${name}`);
+const createClient = CLIENTS[name];
+if (createClient === undefined) throw new Error(`no client ${name}`);
 const load = { bootstrap, topic, records: Number(records), libraries };
-const client = await make(load);
-// Once to connect, and to let the code become warm.
+const client = await createClient(load);
+// Warm-up: opens the connection and triggers JIT compilation.
 await client.write(load.records / 10);
 const cpu = process.cpuUsage();
 const startMs = performance.now();

@@ -1,9 +1,9 @@
-/** The memory of a process and of all it has started, sampled; Linux only. */
+/** Samples the resident memory of a process and its descendants. Linux only. */
 import { readdirSync, readFileSync } from 'node:fs';
 
-const EVERY_MS = 50;
+const SAMPLE_INTERVAL_MS = 50;
 
-function statusOf(pid: number): { readonly parent: number; readonly rssKb: number } | undefined {
+function readStatus(pid: number): { readonly parent: number; readonly rssKb: number } | undefined {
   try {
     const status = readFileSync(`/proc/${pid}/status`, 'utf8');
     const read = (name: string) => Number(new RegExp(`^${name}:\\s+(\\d+)`, 'm').exec(status)?.[1] ?? 0);
@@ -13,17 +13,17 @@ function statusOf(pid: number): { readonly parent: number; readonly rssKb: numbe
   }
 }
 
-export interface Memory {
-  /** The process alone, and with its children, in MB. */
+export interface ProcessMemory {
+  /** Resident memory of the process in MiB. `treeMb` includes its descendants. */
   readonly ownMb: number;
   readonly treeMb: number;
 }
 
-function memoryOf(root: number): Memory {
+function measureMemory(root: number): ProcessMemory {
   const all = new Map<number, { readonly parent: number; readonly rssKb: number }>();
   for (const name of readdirSync('/proc')) {
     const pid = Number(name);
-    const status = Number.isInteger(pid) ? statusOf(pid) : undefined;
+    const status = Number.isInteger(pid) ? readStatus(pid) : undefined;
     if (status !== undefined) all.set(pid, status);
   }
   const isInTree = (pid: number): boolean => {
@@ -36,17 +36,17 @@ function memoryOf(root: number): Memory {
   return { ownMb: (all.get(root)?.rssKb ?? 0) / 1024, treeMb: treeKb / 1024 };
 }
 
-/** Samples from now on; what it returns ends it and answers the most. */
-export function watchMemory(root: number): () => Memory {
+/** Starts sampling. The returned function stops it and returns the peak values. */
+export function watchMemory(root: number): () => ProcessMemory {
   let ownMb = 0;
   let treeMb = 0;
   const sample = (): void => {
-    const now = memoryOf(root);
+    const now = measureMemory(root);
     ownMb = Math.max(ownMb, now.ownMb);
     treeMb = Math.max(treeMb, now.treeMb);
   };
   sample();
-  const timer = setInterval(sample, EVERY_MS);
+  const timer = setInterval(sample, SAMPLE_INTERVAL_MS);
   return () => {
     clearInterval(timer);
     return { ownMb, treeMb };

@@ -1,17 +1,14 @@
-/**
- * What the window's thread does while it is driven: gaps between its frames, tasks above 50 ms, and the processor time of its longest
- * task, which alone says what the window costs while others load the machine.
- */
 import type { Page } from '@playwright/test';
 
-export interface Watched {
+/** Responsiveness of the renderer's main thread. Only the CPU time is independent of other load on the machine. */
+export interface PageMetrics {
   readonly frames: number;
   readonly longestFrameMs: number;
   /** Frames that came more than 50 ms after the one before. */
   readonly lateFrames: number;
   /** Tasks above 50 ms, as the browser reports them. */
   readonly longTasksMs: readonly number[];
-  /** Processor time of the longest task, in ms; 0 where the browser does not tell. */
+  /** CPU time of the longest task, or 0 if the browser does not report it. */
   readonly longestTaskCpuMs: number;
 }
 
@@ -20,20 +17,20 @@ interface TraceEvent {
   readonly pid: number;
   readonly tid: number;
   readonly args: { readonly name?: string };
-  /** Processor time in µs. */
+  /** CPU time in microseconds. */
   readonly tdur?: number;
 }
 
-function longestTask(trace: Buffer): number {
+function findLongestTaskMs(trace: Buffer): number {
   const { traceEvents } = JSON.parse(trace.toString()) as { readonly traceEvents: readonly TraceEvent[] };
-  const threadOf = ({ pid, tid }: TraceEvent): string => `${pid} ${tid}`;
+  const toThreadKey = ({ pid, tid }: TraceEvent): string => `${pid} ${tid}`;
   const windows = new Set(
     traceEvents
       .filter(({ name, args }) => name === 'thread_name' && args.name === 'CrRendererMain')
-      .map(threadOf),
+      .map(toThreadKey),
   );
   return traceEvents
-    .filter((event) => event.name.endsWith('RunTask') && windows.has(threadOf(event)))
+    .filter((event) => event.name.endsWith('RunTask') && windows.has(toThreadKey(event)))
     .reduce((longest, { tdur = 0 }) => Math.max(longest, tdur / 1000), 0);
 }
 
@@ -49,6 +46,7 @@ declare global {
   }
 }
 
+/** Starts recording frame intervals and long tasks in the page. */
 export async function startWatching(page: Page): Promise<void> {
   await page.evaluate(() => {
     const watch: Watch = { last: performance.now(), gaps: [], tasks: [] };
@@ -66,8 +64,8 @@ export async function startWatching(page: Page): Promise<void> {
   });
 }
 
-/** What happened while `act` ran. */
-export async function watched(page: Page, act: () => Promise<void>): Promise<Watched> {
+/** Returns the renderer's metrics for the duration of `act`. */
+export async function measurePage(page: Page, act: () => Promise<void>): Promise<PageMetrics> {
   const browser = page.context().browser();
   await browser?.startTracing(page, { categories: ['toplevel'] });
   await page.evaluate(() => {
@@ -78,7 +76,7 @@ export async function watched(page: Page, act: () => Promise<void>): Promise<Wat
   // Long tasks are reported a little later.
   await page.waitForTimeout(200);
   const trace = await browser?.stopTracing();
-  const longestTaskCpuMs = trace === undefined ? 0 : longestTask(trace);
+  const longestTaskCpuMs = trace === undefined ? 0 : findLongestTaskMs(trace);
   const seen = await page.evaluate(() => {
     const { gaps = [], tasks = [] } = window.watch ?? {};
     return {
@@ -91,8 +89,8 @@ export async function watched(page: Page, act: () => Promise<void>): Promise<Wat
   return { ...seen, longestTaskCpuMs };
 }
 
-/** Types into the jump field; resolves with the ms from Enter until a row that begins with `offset` is drawn. */
-export async function jumpTook(page: Page, to: string, offset: number): Promise<number> {
+/** Enters a seek target and returns the milliseconds from pressing Enter until the row for `offset` is rendered. */
+export async function measureSeek(page: Page, to: string, offset: number): Promise<number> {
   const field = page.getByRole('searchbox', { name: 'Jump to an offset or a time' });
   await field.fill(to);
   const drawn = page.evaluate(
@@ -102,13 +100,13 @@ export async function jumpTook(page: Page, to: string, offset: number): Promise<
           'keydown',
           () => {
             const start = performance.now();
-            const look = (): void => {
+            const poll = (): void => {
               const cells = [...document.querySelectorAll('[role="grid"] tbody tr td:first-child')];
               const isShown = cells.some(({ textContent }) => textContent.trim() === text);
               if (isShown) resolve(performance.now() - start);
-              else requestAnimationFrame(look);
+              else requestAnimationFrame(poll);
             };
-            requestAnimationFrame(look);
+            requestAnimationFrame(poll);
           },
           { capture: true, once: true },
         );

@@ -1,10 +1,10 @@
-/** The two brokers that the tools are run against: an Apache Kafka and the one under test. */
+/** Starts the two brokers that the tools run against: Apache Kafka and Fencepost. */
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** Of both: the same node, the same defaults, and transactions can be made to hang. */
+/** Settings shared by both brokers. Partition verification is off so that a test can create a hanging transaction. */
 const SETTINGS = [
   'node.id=0',
   'num.partitions=3',
@@ -24,7 +24,7 @@ export interface Cluster {
   stop(): Promise<void>;
 }
 
-/** Starts an Apache Kafka through a command that knows `start DIR PORT [key=value…]` and `stop DIR`. */
+/** Starts Apache Kafka through a command that supports `start DIR PORT [key=value…]` and `stop DIR`. */
 export async function startKafka(oracle: string, port: number): Promise<Cluster> {
   const directory = mkdtempSync(join(tmpdir(), 'compat-kafka-'));
   const settings = [...SETTINGS, `controller.quorum.voters=0@127.0.0.1:${port + 1}`];

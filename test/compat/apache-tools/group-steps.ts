@@ -1,6 +1,6 @@
-/** Groups: offsets, members of both protocols, every verb of consumer-groups. */
+/** Steps that cover `kafka-consumer-groups`: offsets, and members under both group protocols. */
 
-import { sorted } from './normalise.ts';
+import { sortLines } from './normalise.ts';
 import type { Step } from './step.ts';
 import { step } from './step.ts';
 
@@ -9,25 +9,25 @@ const EMPTY_GROUP: readonly Step[] = [
   step('console-producer --topic read --reader-property parse.key=true --reader-property key.separator=:', {
     input: 'k:a\nk:b\nk:c\nk:d\nk:e\n',
   }),
-  step('consumer-groups --list', { also: sorted }),
+  step('consumer-groups --list', { transform: sortLines }),
   step('consumer-groups --describe --group nobody'),
   step('consumer-groups --describe --group nobody --members'),
   step('consumer-groups --describe --group nobody --state'),
   step('console-consumer --topic read --group gone --from-beginning --max-messages 5', {
-    also: sorted,
+    transform: sortLines,
   }),
-  step('consumer-groups --list', { also: sorted }),
-  step('consumer-groups --list --state', { also: sorted }),
-  step('consumer-groups --list --state Empty', { also: sorted }),
-  step('consumer-groups --list --state Stable', { also: sorted }),
-  step('consumer-groups --list --state Bogus', { also: sorted }),
-  step('consumer-groups --list --type', { also: sorted }),
-  step('consumer-groups --list --type classic', { also: sorted }),
-  step('consumer-groups --list --type bogus', { also: sorted }),
+  step('consumer-groups --list', { transform: sortLines }),
+  step('consumer-groups --list --state', { transform: sortLines }),
+  step('consumer-groups --list --state Empty', { transform: sortLines }),
+  step('consumer-groups --list --state Stable', { transform: sortLines }),
+  step('consumer-groups --list --state Bogus', { transform: sortLines }),
+  step('consumer-groups --list --type', { transform: sortLines }),
+  step('consumer-groups --list --type classic', { transform: sortLines }),
+  step('consumer-groups --list --type bogus', { transform: sortLines }),
 ];
 
-/** `--describe` in all its forms. */
-function described(group: string): Step[] {
+/** Returns a step for each variant of `--describe`. */
+function createDescribeSteps(group: string): Step[] {
   return [
     '',
     ' --offsets',
@@ -36,9 +36,9 @@ function described(group: string): Step[] {
     ' --state',
     ' --state --verbose',
     ' --offsets --verbose',
-  ].map((how) =>
-    step(`consumer-groups --describe --group ${group}${how}`, {
-      also: sorted,
+  ].map((flags) =>
+    step(`consumer-groups --describe --group ${group}${flags}`, {
+      transform: sortLines,
     }),
   );
 }
@@ -64,9 +64,9 @@ const RESET: readonly Step[] = [
   step('consumer-groups --group moved --topic read:9 --reset-offsets --to-earliest --execute'),
   step('consumer-groups --group moved --topic read --reset-offsets --to-earliest'),
   step('consumer-groups --all-groups --topic read --reset-offsets --to-earliest --dry-run', {
-    also: sorted,
+    transform: sortLines,
   }),
-  ...described('moved'),
+  ...createDescribeSteps('moved'),
   step('consumer-groups --group moved --topic read:0 --delete-offsets'),
   step('consumer-groups --group moved --topic read:7 --delete-offsets'),
   step('consumer-groups --group moved --topic missing --delete-offsets'),
@@ -77,18 +77,18 @@ const RESET: readonly Step[] = [
   step('consumer-groups --describe --group moved'),
 ];
 
-/** A member that stays while the tools look at it. */
-function withMember(group: string, protocol: 'classic' | 'consumer', also = ''): Step[] {
+/** Returns steps that inspect a group with an active member, and again after it leaves. */
+function createMemberSteps(group: string, protocol: 'classic' | 'consumer', extraConfig = ''): Step[] {
   return [
-    step(`client-join ${group} read ${protocol}${also}`),
-    ...described(group),
-    step('consumer-groups --list --state', { also: sorted }),
-    step('consumer-groups --list --type', { also: sorted }),
+    step(`client-join ${group} read ${protocol}${extraConfig}`),
+    ...createDescribeSteps(group),
+    step('consumer-groups --list --state', { transform: sortLines }),
+    step('consumer-groups --list --type', { transform: sortLines }),
     step(`consumer-groups --delete --group ${group}`),
     step(`consumer-groups --group ${group} --topic read --reset-offsets --to-earliest --execute`),
     step(`consumer-groups --group ${group} --topic read --delete-offsets`),
     step(`client-leave ${group}`),
-    ...described(group),
+    ...createDescribeSteps(group),
     step(`consumer-groups --delete --group ${group}`),
     step(`consumer-groups --delete --group ${group}`),
   ];
@@ -96,13 +96,15 @@ function withMember(group: string, protocol: 'classic' | 'consumer', also = ''):
 
 export const GROUP_STEPS = [
   ...EMPTY_GROUP,
-  ...described('gone'),
+  ...createDescribeSteps('gone'),
   ...RESET,
-  ...withMember('classical', 'classic'),
-  ...withMember('static', 'classic', ' group.instance.id=one'),
-  ...withMember('modern', 'consumer'),
-  ...withMember('modern-static', 'consumer', ' group.instance.id=one group.remote.assignor=range'),
-  step('groups --list', { also: sorted }),
-  step('consumer-groups --delete --all-groups', { also: (text) => sorted(text.replace(/(?:: |, )/g, '\n')) }),
-  step('consumer-groups --list', { also: sorted }),
+  ...createMemberSteps('classical', 'classic'),
+  ...createMemberSteps('static', 'classic', ' group.instance.id=one'),
+  ...createMemberSteps('modern', 'consumer'),
+  ...createMemberSteps('modern-static', 'consumer', ' group.instance.id=one group.remote.assignor=range'),
+  step('groups --list', { transform: sortLines }),
+  step('consumer-groups --delete --all-groups', {
+    transform: (text) => sortLines(text.replace(/(?:: |, )/g, '\n')),
+  }),
+  step('consumer-groups --list', { transform: sortLines }),
 ];

@@ -1,4 +1,4 @@
-/** A step: one tool with its arguments, or something that has to happen between the tools. */
+/** A tool invocation, or a custom action between invocations. */
 import type { Cluster } from './clusters.ts';
 
 export interface Step {
@@ -6,36 +6,40 @@ export interface Step {
   readonly line: string;
   readonly args: readonly string[];
   readonly input: string;
-  readonly also: (text: string) => string;
-  /** Kafka may say more: of parts that are not here. What is said here, it has to say too. */
+  readonly transform: (text: string) => string;
+  /** Whether Fencepost's output need only be a subset of Kafka's, which also covers unimplemented features. */
   readonly isSubset: boolean;
-  /** Done instead of a tool. */
+  /** An action to run instead of a tool. */
   readonly act?: (cluster: Cluster) => Promise<void>;
 }
 
 export interface StepOptions {
-  /** What the tool reads from its standard input. */
+  /** The tool's standard input. */
   readonly input?: string;
-  /** Makes the outputs comparable beyond what every output needs. */
-  readonly also?: (text: string) => string;
+  /** Additional normalisation for this step's output. */
+  readonly transform?: (text: string) => string;
   readonly isSubset?: boolean;
 }
 
-/** `line` is split at spaces, but for those between single quotes. `{broker}` stands for the address, else it is the first option. */
+/**
+ * Creates a step from a command line, split at spaces outside single quotes. Adds `--bootstrap-server` unless the line
+ * contains `{broker}`.
+ */
 export function step(line: string, options: StepOptions = {}): Step {
-  const [tool = '', ...given] = (line.match(/(?:'[^']*'|[^ ])+/g) ?? []).map((word) =>
+  const [tool = '', ...toolArgs] = (line.match(/(?:'[^']*'|[^ ])+/g) ?? []).map((word) =>
     word.replaceAll("'", ''),
   );
-  const args = line.includes('{broker}') ? given : ['--bootstrap-server', '{broker}', ...given];
+  const args = line.includes('{broker}') ? toolArgs : ['--bootstrap-server', '{broker}', ...toolArgs];
   return {
     line,
     args: [tool, ...args],
     input: options.input ?? '',
-    also: options.also ?? ((text) => text),
+    transform: options.transform ?? ((text) => text),
     isSubset: options.isSubset ?? false,
   };
 }
 
-export function between(line: string, act: (cluster: Cluster) => Promise<void>): Step {
-  return { line, args: [], input: '', also: (text) => text, isSubset: false, act };
+/** Creates a step that runs a custom action. */
+export function actionStep(line: string, act: (cluster: Cluster) => Promise<void>): Step {
+  return { line, args: [], input: '', transform: (text) => text, isSubset: false, act };
 }

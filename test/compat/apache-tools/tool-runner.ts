@@ -1,30 +1,30 @@
-/** Apache's command-line tools, all in one JVM: see java/ToolRunner.java. */
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
 const SOURCE = fileURLToPath(new URL('../java/ToolRunner.java', import.meta.url));
 
-/** What a tool left behind; code −1 when it was not over in time. */
-export interface Outcome {
+/** A tool's exit code and output. The code is −1 on timeout. */
+export interface ToolResult {
   readonly code: number;
   readonly out: string;
   readonly err: string;
 }
 
-function decoded(field: string | undefined): string {
+function decodeBase64(field: string | undefined): string {
   return Buffer.from(field ?? '', 'base64').toString('utf8');
 }
 
+/** Runs Apache Kafka's CLI tools in one long-lived JVM. See java/ToolRunner.java. */
 export class ToolRunner {
   readonly #java: ChildProcessWithoutNullStreams;
   readonly #waiting: ((line: string) => void)[] = [];
-  #rest = '';
+  #partialLine = '';
 
   /** `oracle` is a command whose `java ARGS…` has Kafka's jars on its class path. */
   static async start(oracle: string): Promise<ToolRunner> {
     const runner = new ToolRunner(oracle);
-    await runner.#line();
+    await runner.#readLine();
     return runner;
   }
 
@@ -32,11 +32,11 @@ export class ToolRunner {
     this.#java = spawn(oracle, ['java', '--add-opens', 'java.base/java.lang=ALL-UNNAMED', SOURCE], {
       stdio: ['pipe', 'pipe', 'pipe'],
     });
-    // The tools log there; only what they print is compared.
+    // Discard the tools' log output, which is not compared.
     this.#java.stderr.resume();
     this.#java.stdout.on('data', (chunk: Buffer) => {
-      const lines = (this.#rest + chunk.toString('latin1')).split('\n');
-      this.#rest = lines.pop() ?? '';
+      const lines = (this.#partialLine + chunk.toString('latin1')).split('\n');
+      this.#partialLine = lines.pop() ?? '';
       for (const line of lines) this.#waiting.shift()?.(line);
     });
     this.#java.once('exit', () => {
@@ -44,16 +44,16 @@ export class ToolRunner {
     });
   }
 
-  #line(): Promise<string> {
+  #readLine(): Promise<string> {
     return new Promise((resolve) => this.#waiting.push(resolve));
   }
 
-  async run(tool: string, args: readonly string[], input = ''): Promise<Outcome> {
-    const answer = this.#line();
+  async run(tool: string, args: readonly string[], input = ''): Promise<ToolResult> {
+    const response = this.#readLine();
     const fields = [input, tool, ...args].map((field) => Buffer.from(field).toString('base64'));
     this.#java.stdin.write(`${fields.join('\t')}\n`);
-    const [code, out, err] = (await answer).split('\t');
-    return { code: Number(code), out: decoded(out), err: decoded(err) };
+    const [code, out, err] = (await response).split('\t');
+    return { code: Number(code), out: decodeBase64(out), err: decodeBase64(err) };
   }
 
   close(): void {

@@ -1,5 +1,5 @@
-/** Topics, their settings, their records: everything that needs neither groups nor transactions. */
-import { sorted, withoutMeasurements } from './normalise.ts';
+/** Steps that cover topics, configuration and records. */
+import { maskMeasurements, sortLines } from './normalise.ts';
 import type { Step } from './step.ts';
 import { step } from './step.ts';
 
@@ -160,9 +160,12 @@ const DELETE_RECORDS: readonly Step[] = [
 ];
 
 const ONE_BROKER: readonly Step[] = [
-  step('cluster cluster-id {broker-after}', { also: (text) => text.replace(/ID: \S+/, 'ID: <cluster>') }),
+  step('cluster cluster-id {broker-after}', {
+    transform: (text) => text.replace(/ID: \S+/, 'ID: <cluster>'),
+  }),
   step('log-dirs --describe --topic-list words', {
-    also: (text) => text.replace(/"(logDir)":"[^"]*"/g, '"$1":"<dir>"').replace(/"size":\d+/g, '"size":<n>'),
+    transform: (text) =>
+      text.replace(/"(logDir)":"[^"]*"/g, '"$1":"<dir>"').replace(/"size":\d+/g, '"size":<n>'),
   }),
   step('leader-election --election-type preferred --topic words --partition 0'),
   step('leader-election --election-type unclean --topic words --partition 0'),
@@ -170,33 +173,35 @@ const ONE_BROKER: readonly Step[] = [
   step('leader-election --election-type preferred --topic missing --partition 0'),
 ];
 
-/** That the start is complete is said by another thread than what was sent. */
-function sentInAnyOrder(text: string): string {
-  return sorted(text.replace(/"avg_throughput":[^,}]*/g, '"avg_throughput":<n>'));
+/** Masks throughput and sorts lines, because different threads print the start-up and send events. */
+function normaliseProducerEvents(text: string): string {
+  return sortLines(text.replace(/"avg_throughput":[^,}]*/g, '"avg_throughput":<n>'));
 }
 
 const PERFORMANCE: readonly Step[] = [
   step('topics --create --topic fast --partitions 1'),
   step('producer-perf --topic fast --num-records 1000 --record-size 100 --throughput -1', {
-    also: withoutMeasurements,
+    transform: maskMeasurements,
   }),
   step(
     'producer-perf --topic fast --num-records 500 --record-size 50 --throughput 2000 --transactional-id perf',
     {
-      also: withoutMeasurements,
+      transform: maskMeasurements,
     },
   ),
   step(
     'producer-perf --topic fast --num-records 100 --record-size 50 --throughput -1 --transaction-duration-ms 50',
     {
-      also: withoutMeasurements,
+      transform: maskMeasurements,
     },
   ),
   step('get-offsets --topic fast --time earliest'),
-  step('consumer-perf --topic fast --num-records 1600 --group perf-readers', { also: withoutMeasurements }),
-  step('verifiable-producer --topic fast --max-messages 3 --value-prefix 7', { also: sentInAnyOrder }),
+  step('consumer-perf --topic fast --num-records 1600 --group perf-readers', { transform: maskMeasurements }),
+  step('verifiable-producer --topic fast --max-messages 3 --value-prefix 7', {
+    transform: normaliseProducerEvents,
+  }),
   step('verifiable-producer --topic fast --max-messages 2 --acks 1 --repeating-keys 2', {
-    also: sentInAnyOrder,
+    transform: normaliseProducerEvents,
   }),
 ];
 

@@ -1,12 +1,15 @@
-/** What is written, topic by topic and phase by phase. Each phase begins a segment; after phases 1, 3 and 5 the log is cleaned. */
-import type { ClusterClients, Said } from './clients.ts';
+/**
+ * Compaction workloads, one per topic. Each phase starts a new segment, and the log is compacted after phases 1, 3 and
+ * 5.
+ */
+import type { ClusterClients, RecordTuple } from './clients.ts';
 
 type Settings = { readonly [key: string]: string };
 
-export interface Case {
+export interface CompactionCase {
   readonly topic: string;
   readonly settings: Settings;
-  /** Batches are compressed: two implementations of a codec need not agree on bytes. */
+  /** Whether batches are compressed. If so, sizes are not compared, because codec implementations can differ. */
   readonly isCompressed?: boolean;
   /** Too large to be kept as a fixture. */
   readonly isLarge?: boolean;
@@ -23,34 +26,34 @@ const BASE = {
   'file.delete.delay.ms': '100',
   'index.interval.bytes': '150',
 };
-const TOMBSTONES_GO_AT_ONCE = { 'delete.retention.ms': '0' };
+const NO_TOMBSTONE_RETENTION = { 'delete.retention.ms': '0' };
 
-function keys(phase: number, count: number, from = 0): Said[] {
+function createRecords(phase: number, count: number, from = 0): RecordTuple[] {
   return Array.from({ length: count }, (_, i) => [`k${from + i}`, `v${phase}-${from + i}`]);
 }
 
 async function writePlain(clients: ClusterClients, topic: string, phase: number): Promise<void> {
-  const steady = await clients.writer(topic, 'steady');
-  await steady.batch(...keys(phase, 4));
-  await steady.batch([`only-${phase}`, 'kept', `phase ${phase}`], ['k0', `again ${phase}`], ['k1', null]);
-  const passing = await clients.writer(topic, `passing-${phase}`);
-  await passing.batch(...keys(phase, 2, 2));
-  await passing.batch(['k2', null], [`gone-${phase - 1}`, null]);
-  await steady.batch([`gone-${phase}`, 'goes with the next phase']);
-  const bare = await clients.writer(topic, 'bare', { 'enable.idempotence': 'false' });
-  await bare.batch(['k9', `bare ${phase}`], ['k8', phase % 2 === 0 ? null : 'odd']);
+  const longLived = await clients.writer(topic, 'steady');
+  await longLived.batch(...createRecords(phase, 4));
+  await longLived.batch([`only-${phase}`, 'kept', `phase ${phase}`], ['k0', `again ${phase}`], ['k1', null]);
+  const shortLived = await clients.writer(topic, `passing-${phase}`);
+  await shortLived.batch(...createRecords(phase, 2, 2));
+  await shortLived.batch(['k2', null], [`gone-${phase - 1}`, null]);
+  await longLived.batch([`gone-${phase}`, 'goes with the next phase']);
+  const nonIdempotent = await clients.writer(topic, 'bare', { 'enable.idempotence': 'false' });
+  await nonIdempotent.batch(['k9', `bare ${phase}`], ['k8', phase % 2 === 0 ? null : 'odd']);
 }
 
 async function writeTransactions(clients: ClusterClients, topic: string, phase: number): Promise<void> {
   const a = await clients.writer(topic, 'a', { 'transactional.id': `a-${topic}` });
   const b = await clients.writer(topic, 'b', { 'transactional.id': `b-${topic}` });
-  // Left open by the phase before.
+  // Finish the transaction that the previous phase left open.
   if (phase > 0) {
     await b.batch(['k5', `b goes on ${phase}`]);
     await (phase % 2 === 0 ? b.commit() : b.abort());
   }
   a.begin();
-  await a.batch(...keys(phase, 3));
+  await a.batch(...createRecords(phase, 3));
   await a.commit();
   b.begin();
   a.begin();
@@ -68,34 +71,34 @@ async function writeTransactions(clients: ClusterClients, topic: string, phase: 
   await b.commit();
 }
 
-/** The transaction that phase 2 begins stays open to the end. */
+/** Writes records around a transaction that starts in phase 2 and never ends. */
 async function writeAroundOpen(clients: ClusterClients, topic: string, phase: number): Promise<void> {
-  const steady = await clients.writer(topic, 'steady');
-  await steady.batch(...keys(phase, 3));
+  const longLived = await clients.writer(topic, 'steady');
+  await longLived.batch(...createRecords(phase, 3));
   if (phase === 2) {
     const open = await clients.writer(topic, 'open', { 'transactional.id': `open-${topic}` });
     open.begin();
     await open.batch(['k0', 'open']);
   }
-  await steady.batch(...keys(phase + 10, 2, 1));
+  await longLived.batch(...createRecords(phase + 10, 2, 1));
 }
 
 async function writeCompressed(clients: ClusterClients, topic: string, phase: number): Promise<void> {
   const codec = { 'compression.type': topic.replace('codec-', '') };
-  const steady = await clients.writer(topic, 'steady', codec);
-  await steady.batch(...keys(phase, 20), [`only-${phase}`, 'x'.repeat(300)], ['k3', null]);
-  await steady.batch(...keys(phase + 10, 5, phase * 3));
+  const longLived = await clients.writer(topic, 'steady', codec);
+  await longLived.batch(...createRecords(phase, 20), [`only-${phase}`, 'x'.repeat(300)], ['k3', null]);
+  await longLived.batch(...createRecords(phase + 10, 5, phase * 3));
 }
 
-/** Segments are filled by size; timestamps are the broker's where the topic says so. */
+/** Writes records large enough to roll segments by size. */
 async function writeLarge(clients: ClusterClients, topic: string, phase: number): Promise<void> {
-  const steady = await clients.writer(topic, 'steady');
-  await steady.batch(['large', String(phase).repeat(600_000)]);
-  await steady.batch(...keys(phase, 3), [`kept-${phase}`, 'z'.repeat(150_000)]);
-  await steady.batch(['k1', null], [`only-${phase}`, 'kept']);
+  const longLived = await clients.writer(topic, 'steady');
+  await longLived.batch(['large', String(phase).repeat(600_000)]);
+  await longLived.batch(...createRecords(phase, 3), [`kept-${phase}`, 'z'.repeat(150_000)]);
+  await longLived.batch(['k1', null], [`only-${phase}`, 'kept']);
 }
 
-function codecCase(codec: string): Case {
+function codecCase(codec: string): CompactionCase {
   const topic = `codec-${codec}`;
   return {
     topic,
@@ -112,17 +115,17 @@ const LARGE = {
   'max.message.bytes': '1048588',
 };
 
-export const CASES: readonly Case[] = [
+export const CASES: readonly CompactionCase[] = [
   { topic: 'plain', settings: BASE, write: (clients, phase) => writePlain(clients, 'plain', phase) },
   {
     topic: 'plain-short',
-    settings: { ...BASE, ...TOMBSTONES_GO_AT_ONCE },
+    settings: { ...BASE, ...NO_TOMBSTONE_RETENTION },
     write: (clients, phase) => writePlain(clients, 'plain-short', phase),
   },
   { topic: 'txn', settings: BASE, write: (clients, phase) => writeTransactions(clients, 'txn', phase) },
   {
     topic: 'txn-short',
-    settings: { ...BASE, ...TOMBSTONES_GO_AT_ONCE },
+    settings: { ...BASE, ...NO_TOMBSTONE_RETENTION },
     write: (clients, phase) => writeTransactions(clients, 'txn-short', phase),
   },
   { topic: 'open', settings: BASE, write: (clients, phase) => writeAroundOpen(clients, 'open', phase) },

@@ -1,32 +1,30 @@
-/** The clients that write to one cluster: what they send depends on nothing but the order of calls, timestamps included. */
-
 import { setTimeout as sleep } from 'node:timers/promises';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import { createClientCore } from '#core/client/network/client-core.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { ADMIN_CONFIG } from '#core/config/admin-config.ts';
-import { readClientConfig } from '#core/config/cross-checks.ts';
-import { nodePlatform } from '#core/platform/node/node-platform.ts';
+import { ADMIN_CONFIG } from '#core/config/client/admin-config.ts';
+import { readClientConfig } from '#core/config/client/read-client-config.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
 
 type Settings = { readonly [key: string]: string };
 
-/** A record: key, value (null: a tombstone), perhaps a header. */
-export type Said = readonly [key: string, value: string | null, header?: string];
+/** A key, a value (null for a tombstone) and an optional header value. */
+export type RecordTuple = readonly [key: string, value: string | null, header?: string];
 
-/** Phases lie this far apart by their records' timestamps: more than segment.ms, so each begins a segment. */
+/** Timestamp distance between phases. It exceeds `segment.ms`, so each phase starts a new segment. */
 export const PHASE_MS = 3_600_000;
 const TOPIC = 2;
 const SET = 0;
 
-/** One producer of one topic; records go out one batch a call. */
-export class Writer {
+/** A producer for one topic that sends one batch per call. */
+export class BatchProducer {
   readonly #producer: KafkaProducer;
   readonly #topic: string;
-  readonly #world: ClusterClients;
+  readonly #clients: ClusterClients;
 
-  constructor(world: ClusterClients, topic: string, producer: KafkaProducer) {
-    this.#world = world;
+  constructor(clients: ClusterClients, topic: string, producer: KafkaProducer) {
+    this.#clients = clients;
     this.#topic = topic;
     this.#producer = producer;
   }
@@ -35,12 +33,12 @@ export class Writer {
     return this.#producer.producerIdAndEpoch.producerId;
   }
 
-  async batch(...records: readonly Said[]): Promise<void> {
+  async batch(...records: readonly RecordTuple[]): Promise<void> {
     const sent = records.map(([key, value, header]) =>
       this.#producer.send({
         topic: this.#topic,
         partition: 0,
-        timestamp: this.#world.nextTimestamp(),
+        timestamp: this.#clients.nextTimestamp(),
         key,
         value,
         headers: header === undefined ? [] : [{ key: 'h', value: header }],
@@ -56,29 +54,33 @@ export class Writer {
 
   async commit(): Promise<void> {
     await this.#producer.commitTransaction();
-    await this.#untilMarked();
+    await this.#waitForMarker();
   }
 
   async abort(): Promise<void> {
     await this.#producer.abortTransaction();
-    await this.#untilMarked();
+    await this.#waitForMarker();
   }
 
-  /** The answer comes before the marker is in the log; what follows has to be behind it. */
-  async #untilMarked(): Promise<void> {
-    while (await this.#world.hasOpenTransaction(this.#topic, this.producerId)) await sleep(10);
+  /** Waits for the marker, which is written after the EndTxn response, so that later records follow it in the log. */
+  async #waitForMarker(): Promise<void> {
+    while (await this.#clients.hasOpenTransaction(this.#topic, this.producerId)) await sleep(10);
   }
 }
 
+/**
+ * The clients of one cluster. Records and timestamps depend only on the order of calls, so two clusters receive the
+ * same data.
+ */
 export class ClusterClients {
   readonly #bootstrap: string;
-  readonly #platform = nodePlatform();
+  readonly #platform = createNodePlatform();
   readonly #producers: KafkaProducer[] = [];
-  readonly #writers = new Map<string, Writer>();
+  readonly #writers = new Map<string, BatchProducer>();
   readonly #admin: KafkaAdmin;
   readonly #startMs: number;
   #phase = 0;
-  #said = 0;
+  #recordCount = 0;
 
   constructor(bootstrap: string, startMs: number) {
     this.#bootstrap = bootstrap;
@@ -86,14 +88,14 @@ export class ClusterClients {
     this.#admin = new KafkaAdmin({ platform: this.#platform, config: { 'bootstrap.servers': bootstrap } });
   }
 
-  /** Records have timestamps of this phase from now on. */
+  /** Sets the phase from which subsequent timestamps are derived. */
   set phase(phase: number) {
     this.#phase = phase;
-    this.#said = 0;
+    this.#recordCount = 0;
   }
 
   nextTimestamp(): number {
-    return this.#startMs + this.#phase * PHASE_MS + this.#said++ * 10;
+    return this.#startMs + this.#phase * PHASE_MS + this.#recordCount++ * 10;
   }
 
   async hasOpenTransaction(topic: string, producerId: number): Promise<boolean> {
@@ -111,14 +113,14 @@ export class ClusterClients {
     const { values } = readClientConfig(ADMIN_CONFIG, { 'bootstrap.servers': this.#bootstrap });
     const { client, metadata } = createClientCore(this.#platform, values, {
       clientId: 'compaction',
-      inFlightMax: 1,
+      maxInFlightRequests: 1,
       observer: {},
       allowAutoTopicCreation: false,
-      wantedTopics: () => [],
+      metadataTopics: () => [],
     });
     const [host = '', port] = this.#bootstrap.split(':');
     const configs = [{ name, configOperation: SET, value }];
-    const answer = await client.request(
+    const response = await client.request(
       { id: -1, host, port: Number(port) },
       {
         api: IncrementalAlterConfigs,
@@ -130,15 +132,15 @@ export class ClusterClients {
     );
     metadata.close();
     client.close();
-    for (const { errorCode, errorMessage } of answer.body.responses) {
+    for (const { errorCode, errorMessage } of response.body.responses) {
       if (errorCode !== 0) throw new Error(`${name}=${value}: ${errorMessage}`);
     }
   }
 
-  /** The producer of that name; made, and given its producer id, when it is first asked for. */
-  async writer(topic: string, name: string, config: Settings = {}): Promise<Writer> {
-    const known = this.#writers.get(`${topic}/${name}`);
-    if (known !== undefined) return known;
+  /** Returns the named producer, creating and initialising it on first use. */
+  async writer(topic: string, name: string, config: Settings = {}): Promise<BatchProducer> {
+    const existing = this.#writers.get(`${topic}/${name}`);
+    if (existing !== undefined) return existing;
     const producer = new KafkaProducer({
       platform: this.#platform,
       config: {
@@ -152,13 +154,13 @@ export class ClusterClients {
     });
     if (config['transactional.id'] !== undefined) await producer.initTransactions();
     this.#producers.push(producer);
-    const writer = new Writer(this, topic, producer);
+    const writer = new BatchProducer(this, topic, producer);
     this.#writers.set(`${topic}/${name}`, writer);
     return writer;
   }
 
-  /** Name of the producer behind a producer id; the id itself when it is none of ours. */
-  nameOf(producerId: number): string {
+  /** Returns the name of the producer with an ID, or the ID itself if it is unknown. */
+  getProducerName(producerId: number): string {
     for (const [name, writer] of this.#writers) if (writer.producerId === producerId) return name;
     return String(producerId);
   }

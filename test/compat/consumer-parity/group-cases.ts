@@ -1,22 +1,22 @@
-/** Lives of groups by the hundred: the same ones for the same seed. */
-import { chance } from '../producer-parity/setting-cases.ts';
+/** Generates reproducible sequences of consumer group rebalances from a seed. */
+import { createRandom } from '../producer-parity/setting-cases.ts';
 
 const ASSIGNORS = ['range', 'roundrobin', 'sticky', 'cooperative-sticky'] as const;
 
-/** A member as it joins in one round. */
+/** A member's identity and subscription in one rebalance. */
 interface CaseMember {
   readonly memberId: string;
   readonly groupInstanceId: string | null;
   readonly topics: readonly string[];
 }
 
-/** One rebalance: what exists, and who takes part. */
+/** The partition counts and members of one rebalance. */
 export interface CaseRound {
   readonly topics: { readonly [topic: string]: number };
   readonly members: readonly CaseMember[];
 }
 
-/** A group under one assignor, rebalance after rebalance. */
+/** Consecutive rebalances of a group with one assignor. */
 interface GroupCase {
   readonly assignor: (typeof ASSIGNORS)[number];
   readonly rounds: readonly CaseRound[];
@@ -27,19 +27,19 @@ const ROUNDS_MAX = 6;
 const MEMBERS_MAX = 9;
 const PARTITIONS_MAX = 13;
 
-/** `count` lives, the assignors in turn. */
-export function groupCases(seed: number, count: number): readonly GroupCase[] {
-  const next = chance(seed);
+/** Generates `count` cases, cycling through the assignors. */
+export function generateGroupCases(seed: number, count: number): readonly GroupCase[] {
+  const next = createRandom(seed);
   return Array.from({ length: count }, (_, index) =>
-    oneCase(next, ASSIGNORS[index % ASSIGNORS.length] ?? 'range'),
+    generateCase(next, ASSIGNORS[index % ASSIGNORS.length] ?? 'range'),
   );
 }
 
-function oneCase(next: () => number, assignor: GroupCase['assignor']): GroupCase {
-  const below = (limit: number): number => Math.floor(next() * limit);
+function generateCase(next: () => number, assignor: GroupCase['assignor']): GroupCase {
+  const randomInt = (limit: number): number => Math.floor(next() * limit);
   const isMixed = next() < 0.5;
   const topics = new Map(
-    TOPICS.slice(0, 1 + below(TOPICS.length)).map((topic) => [topic, 1 + below(PARTITIONS_MAX)]),
+    TOPICS.slice(0, 1 + randomInt(TOPICS.length)).map((topic) => [topic, 1 + randomInt(PARTITIONS_MAX)]),
   );
   const all = [...topics.keys()];
   const subscription = (): readonly string[] => {
@@ -47,22 +47,22 @@ function oneCase(next: () => number, assignor: GroupCase['assignor']): GroupCase
     return chosen.length === 0 ? all.slice(0, 1) : chosen;
   };
   const members = Array.from(
-    { length: 1 + below(MEMBERS_MAX) },
+    { length: 1 + randomInt(MEMBERS_MAX) },
     (_, i): CaseMember => ({
-      memberId: `consumer-${below(36 ** 4).toString(36)}-${i}`,
-      groupInstanceId: next() < 0.2 ? `i${below(100)}-${i}` : null,
+      memberId: `consumer-${randomInt(36 ** 4).toString(36)}-${i}`,
+      groupInstanceId: next() < 0.2 ? `i${randomInt(100)}-${i}` : null,
       topics: subscription(),
     }),
   );
-  const rounds = Array.from({ length: 1 + below(ROUNDS_MAX) }, (): CaseRound => {
+  const rounds = Array.from({ length: 1 + randomInt(ROUNDS_MAX) }, (): CaseRound => {
     const present = members.filter(() => next() < 0.75);
-    const growing = all[below(all.length)] as string;
+    const growing = all[randomInt(all.length)] as string;
     // A topic never loses partitions.
-    if (next() < 0.2) topics.set(growing, (topics.get(growing) ?? 0) + 1 + below(4));
-    const taking = present.length === 0 ? members.slice(0, 1) : present;
+    if (next() < 0.2) topics.set(growing, (topics.get(growing) ?? 0) + 1 + randomInt(4));
+    const participants = present.length === 0 ? members.slice(0, 1) : present;
     return {
       topics: Object.fromEntries(topics),
-      members: taking.map((member) =>
+      members: participants.map((member) =>
         isMixed && next() < 0.15 ? { ...member, topics: subscription() } : member,
       ),
     };

@@ -1,12 +1,12 @@
-/** How Java's assignors divide partitions. */
+/** Records the output of the Java client's partition assignors. */
 import { runJava } from '../producer-parity/java-clients.ts';
 import type { CaseRound } from './group-cases.ts';
-import { groupCases } from './group-cases.ts';
+import { generateGroupCases } from './group-cases.ts';
 
 const SEED = 20261201;
 const COUNT = 240;
 
-function textOf({ topics, members }: CaseRound): string {
+function formatRound({ topics, members }: CaseRound): string {
   const counts = Object.entries(topics).map(([topic, count]) => `${topic}:${count}`);
   const joined = members.map(
     (member) => `${member.memberId}/${member.groupInstanceId ?? '-'}/${member.topics.join('+')}`,
@@ -14,13 +14,13 @@ function textOf({ topics, members }: CaseRound): string {
   return `${counts.join(',')};${joined.join(',')}`;
 }
 
-/** The fixture: a life is a line with the assignor and its rounds, and below it a line with Java's answer to each. */
+/** Returns the fixture text. Each case has two lines: the assignor with its rebalances, then Java's assignments. */
 export function recordAssignments(release: string): string {
-  const cases = groupCases(SEED, COUNT);
-  const input = cases.map(({ assignor, rounds }) => [assignor, ...rounds.map(textOf)].join('\t'));
-  const answers = runJava(release, 'GroupAssignments.java', [], `${input.join('\n')}\n`)
+  const cases = generateGroupCases(SEED, COUNT);
+  const input = cases.map(({ assignor, rounds }) => [assignor, ...rounds.map(formatRound)].join('\t'));
+  const results = runJava(release, 'GroupAssignments.java', [], `${input.join('\n')}\n`)
     .trimEnd()
     .split('\n');
-  if (answers.length !== cases.length) throw new Error(`${answers.length} answers to ${cases.length} groups`);
-  return `${input.flatMap((line, index) => [line, answers[index]]).join('\n')}\n`;
+  if (results.length !== cases.length) throw new Error(`${results.length} answers to ${cases.length} groups`);
+  return `${input.flatMap((line, index) => [line, results[index]]).join('\n')}\n`;
 }

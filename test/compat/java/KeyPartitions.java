@@ -3,7 +3,7 @@ import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 
 /**
  * Prints keys and their partitions as the producer chooses them: a line a key, the key in base64 and its partition for each of the
- * given numbers of partitions, between tabs. The keys are those of test/support/parity-keys.ts.
+ * given numbers of partitions, between tabs. The keys are those of test/support/client/parity-keys.ts.
  *
  *   java -cp 'kafka-clients/*' KeyPartitions.java SEED COUNT PARTITIONS…
  */

@@ -1,6 +1,6 @@
 /**
- * Partitions of keys as kafkajs chooses them. Standard input: a key in base64 a line. Arguments: the directory of kafkajs, then numbers
- * of partitions. Answer: a line of JSON, partitions by partitioner and number, in the order of the keys.
+ * Prints the partitions that KafkaJS chooses for the keys on stdin (base64, one per line). The arguments are the
+ * KafkaJS directory and partition counts. The output is one line of JSON, keyed by partitioner and count, in key order.
  */
 const { readFileSync } = require('node:fs');
 

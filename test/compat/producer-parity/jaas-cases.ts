@@ -1,5 +1,5 @@
-/** Texts of sasl.jaas.config: right ones, and each way to get one wrong. What the login module itself thinks of them is another matter. */
-import type { Given } from './setting-cases.ts';
+/** Valid and malformed values of `sasl.jaas.config`. They test parsing, not the login module's own validation. */
+import type { ConfigCase } from './setting-cases.ts';
 
 const STRING = 'org.apache.kafka.common.serialization.StringSerializer';
 const DESERIALIZER = 'org.apache.kafka.common.serialization.StringDeserializer';
@@ -51,14 +51,14 @@ const JAAS: readonly string[] = [
   `${PLAIN} required url=http://x/y ${USER};`,
 ];
 
-const SASL: Given = {
+const SASL: ConfigCase = {
   'bootstrap.servers': '127.0.0.1:9',
   'security.protocol': 'SASL_PLAINTEXT',
   'sasl.mechanism': 'PLAIN',
 };
 
-/** Producers that would authenticate with each of them. */
-export function jaasCases(): readonly Given[] {
+/** Returns a producer configuration for each JAAS value. */
+export function createProducerJaasCases(): readonly ConfigCase[] {
   return JAAS.map((jaas) => ({
     ...SASL,
     'key.serializer': STRING,
@@ -67,9 +67,11 @@ export function jaasCases(): readonly Given[] {
   }));
 }
 
-/** Consumers that would, and of what else may be wrong with them something that is seen before, or after. */
-export function consumerJaasCases(): readonly Given[] {
-  const faults: readonly Given[] = [
+/**
+ * Returns consumer configurations that combine each JAAS value with other errors, to record which is reported first.
+ */
+export function createConsumerJaasCases(): readonly ConfigCase[] {
+  const faults: readonly ConfigCase[] = [
     {},
     { 'bootstrap.servers': 'nowhere' },
     { 'group.id': 'g', 'heartbeat.interval.ms': '60000' },

@@ -1,4 +1,4 @@
-/** Releases of kafka-clients, fetched once into the user's cache, and programs that are run with them. */
+/** Downloads kafka-clients releases into the user's cache and runs Java programs with them. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -20,34 +20,34 @@ const pom = (release: string): string => `<project xmlns="http://maven.apache.or
 </project>
 `;
 
-/** The directory with the jars of a release. Needs Maven the first time. */
-function jarsOf(release: string): string {
+/** Returns the directory with a release's jars, downloading them with Maven on first use. */
+function fetchJars(release: string): string {
   const directory = join(CACHE, 'fencepost-compat', `kafka-clients-${release}`);
   const jars = join(directory, 'jars');
-  const isFetched = join(directory, 'fetched');
-  if (existsSync(isFetched)) return jars;
+  const stampFile = join(directory, 'fetched');
+  if (existsSync(stampFile)) return jars;
   mkdirSync(directory, { recursive: true });
   writeFileSync(join(directory, 'pom.xml'), pom(release));
   const goal = ['dependency:copy-dependencies', `-DoutputDirectory=${jars}`];
   execFileSync('mvn', ['-q', '-B', '-f', join(directory, 'pom.xml'), ...goal], {
     stdio: ['ignore', 'ignore', 'inherit'],
   });
-  writeFileSync(isFetched, '');
+  writeFileSync(stampFile, '');
   return jars;
 }
 
-/** How a source file of test/compat/java is run with a release's jars. */
-export function javaCommand(
+/** Returns the command that runs a source file in test/compat/java with a release's jars. */
+export function buildJavaCommand(
   release: string,
   source: string,
   args: readonly string[],
 ): readonly [program: string, ...args: string[]] {
-  return ['java', '-cp', `${jarsOf(release)}/*`, join(JAVA, source), ...args];
+  return ['java', '-cp', `${fetchJars(release)}/*`, join(JAVA, source), ...args];
 }
 
 /** Runs a source file of test/compat/java with a release's jars, gives it `input`, and returns what it printed. */
 export function runJava(release: string, source: string, args: readonly string[], input = ''): string {
-  const [java, ...command] = javaCommand(release, source, args);
+  const [java, ...command] = buildJavaCommand(release, source, args);
   const { status, stdout, stderr } = spawnSync(java, command, {
     input,
     encoding: 'utf8',

@@ -1,31 +1,37 @@
-/** The keys of the course's scenarios (C02, C03) and where real clients of each kind put them: a source file of the scenarios. */
+/** Records the partitions that real clients choose for the keys used in claims C02 and C03. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { runJava } from './java-clients.ts';
 
-const HERE = fileURLToPath(new URL('../key-hashes/', import.meta.url));
+const PROGRAMS_DIRECTORY = fileURLToPath(new URL('../key-hashes/', import.meta.url));
 const COUNT = 1_000;
-/** Of C02, compared among clients. */
+/** Number of keys that C02 compares across clients. */
 const COMPARED = 500;
 
 /**
- * The source text of core/lab/scenarios/partitioner/recorded-partitions.ts. `PYTHON` is a Python with confluent-kafka, `KAFKAJS` the
- * directory of kafkajs.
+ * Generates core/lab/scenarios/partitioner/recorded-partitions.ts. `PYTHON` must name an interpreter with
+ * confluent-kafka, and `KAFKAJS` the KafkaJS directory.
  */
 export function recordCourseKeys(release: string): string {
   const keys = Array.from({ length: COUNT }, (_, n) => Buffer.from(`customer-${n}`).toString('base64'));
-  const [among3 = '', among5 = ''] = runJava(release, 'GivenKeys.java', ['3', '5'], lines(keys)).split('\n');
+  const [among3 = '', among5 = ''] = runJava(release, 'GivenKeys.java', ['3', '5'], joinLines(keys)).split(
+    '\n',
+  );
   const moved = [...among3].filter((partition, n) => partition !== among5[n]).length;
-  const compared = lines(keys.slice(0, COMPARED));
+  const compared = joinLines(keys.slice(0, COMPARED));
   const { PYTHON = 'python3', KAFKAJS = '' } = process.env;
-  const librdkafka = ask(PYTHON, [join(HERE, 'librdkafka.py'), '3'], compared);
-  const kafkajs = ask(process.execPath, [join(HERE, 'kafkajs.cjs'), KAFKAJS, '3'], compared);
+  const librdkafka = runPartitioner(PYTHON, [join(PROGRAMS_DIRECTORY, 'librdkafka.py'), '3'], compared);
+  const kafkajs = runPartitioner(
+    process.execPath,
+    [join(PROGRAMS_DIRECTORY, 'kafkajs.cjs'), KAFKAJS, '3'],
+    compared,
+  );
   const recorded: readonly (readonly [name: string, digits: string])[] = [
     ['java', among3.slice(0, COMPARED)],
-    ['kafkajs', digitsOf(kafkajs['default'])],
-    ['librdkafkaMurmur2Random', digitsOf(librdkafka['murmur2_random'])],
-    ['librdkafkaConsistentRandom', digitsOf(librdkafka['consistent_random'])],
+    ['kafkajs', toDigits(kafkajs['default'])],
+    ['librdkafkaMurmur2Random', toDigits(librdkafka['murmur2_random'])],
+    ['librdkafkaConsistentRandom', toDigits(librdkafka['consistent_random'])],
   ];
   return [
     '/**',
@@ -44,16 +50,16 @@ export function recordCourseKeys(release: string): string {
 
 type Partitions = { readonly [partitioner: string]: { readonly [count: string]: readonly number[] } };
 
-function ask(command: string, args: readonly string[], input: string): Partitions {
+function runPartitioner(command: string, args: readonly string[], input: string): Partitions {
   const { status, stdout, stderr } = spawnSync(command, args, { input, encoding: 'utf8' });
   if (status !== 0) throw new Error(`${command}: ${stderr.slice(-2000)}`);
   return JSON.parse(stdout) as Partitions;
 }
 
-function digitsOf(partitions: Partitions[string] | undefined): string {
+function toDigits(partitions: Partitions[string] | undefined): string {
   return partitions?.['3']?.join('') ?? '';
 }
 
-function lines(texts: readonly string[]): string {
+function joinLines(texts: readonly string[]): string {
   return texts.map((text) => `${text}\n`).join('');
 }

@@ -1,4 +1,4 @@
-/** Partitions of generated keys as Java's producer chooses them, and as the clients of other languages do. */
+/** Records the partitions that the Java producer and other clients choose for generated keys. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync } from 'node:fs';
@@ -6,19 +6,19 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { parityKeys } from '../../support/parity-keys.ts';
+import { generateParityKeys } from '../../support/client/parity-keys.ts';
 import { runJava } from './java-clients.ts';
 
 const SEED = 20261130;
 const COUNT = 10_000;
 const PARTITIONS = [1, 2, 3, 7, 50, 128];
-/** Fewer suffice for the others: one wrong bit of a hash is wrong for every key. */
+/** Fewer keys suffice for the other clients, because a hashing bug affects almost every key. */
 const OTHERS_COUNT = 300;
 const OTHERS_PARTITIONS = ['3', '15', '128'];
-const HERE = fileURLToPath(new URL('../key-hashes/', import.meta.url));
+const PROGRAMS_DIRECTORY = fileURLToPath(new URL('../key-hashes/', import.meta.url));
 const CACHE = process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache');
 
-/** The fixture of Java: for each number of partitions a byte a key, compressed. */
+/** Returns the Java fixture: for each partition count, one byte per key, gzipped. */
 export function recordKeys(release: string): string {
   const args = [SEED, COUNT, ...PARTITIONS].map(String);
   const rows = runJava(release, 'KeyPartitions.java', args)
@@ -26,7 +26,7 @@ export function recordKeys(release: string): string {
     .split('\n')
     .map((line) => line.split('\t'));
   const digest = createHash('sha256');
-  parityKeys(SEED, COUNT).forEach((key, index) => {
+  generateParityKeys(SEED, COUNT).forEach((key, index) => {
     const text = Buffer.from(key).toString('base64');
     if (rows[index]?.[0] !== text)
       throw new Error(`key ${index} is ${rows[index]?.[0]} in Java and ${text} here`);
@@ -43,13 +43,13 @@ export function recordKeys(release: string): string {
 }
 
 /**
- * The fixture of the other clients. They must be there: `PYTHON` is a Python with confluent-kafka, `KAFKAJS` the directory of kafkajs;
- * Go fetches its clients itself.
+ * Returns the fixture for the other clients. `PYTHON` must name an interpreter with confluent-kafka, and `KAFKAJS` the
+ * KafkaJS directory. Go downloads its own modules.
  */
 export function recordOtherKeys(): string {
-  const keys = parityKeys(SEED, OTHERS_COUNT);
+  const keys = generateParityKeys(SEED, OTHERS_COUNT);
   const input = keys.map((key) => `${Buffer.from(key).toString('base64')}\n`).join('');
-  const ask = (command: string, args: readonly string[]): unknown => {
+  const runPartitioner = (command: string, args: readonly string[]): unknown => {
     const { status, stdout, stderr } = spawnSync(command, args, {
       input,
       encoding: 'utf8',
@@ -62,18 +62,22 @@ export function recordOtherKeys(): string {
   const fixture = {
     seed: SEED,
     count: OTHERS_COUNT,
-    librdkafka: ask(PYTHON, [join(HERE, 'librdkafka.py'), ...OTHERS_PARTITIONS]),
-    kafkajs: ask(process.execPath, [join(HERE, 'kafkajs.cjs'), KAFKAJS, ...OTHERS_PARTITIONS]),
-    go: ask(goProgram(), OTHERS_PARTITIONS),
+    librdkafka: runPartitioner(PYTHON, [join(PROGRAMS_DIRECTORY, 'librdkafka.py'), ...OTHERS_PARTITIONS]),
+    kafkajs: runPartitioner(process.execPath, [
+      join(PROGRAMS_DIRECTORY, 'kafkajs.cjs'),
+      KAFKAJS,
+      ...OTHERS_PARTITIONS,
+    ]),
+    go: runPartitioner(buildGoProgram(), OTHERS_PARTITIONS),
   };
   return `${JSON.stringify(fixture)}\n`;
 }
 
 /** Compiles the Go program in the user's cache. */
-function goProgram(): string {
+function buildGoProgram(): string {
   const directory = join(CACHE, 'fencepost-compat', 'key-hashes');
   mkdirSync(directory, { recursive: true });
-  cpSync(join(HERE, 'go'), directory, { recursive: true });
+  cpSync(join(PROGRAMS_DIRECTORY, 'go'), directory, { recursive: true });
   for (const args of [
     ['mod', 'tidy'],
     ['build', '-o', 'key-hashes', '.'],

@@ -1,10 +1,10 @@
-/** How Java reads .properties texts: written ones, and random ones of the signs that mean something there. */
+/** Records how Java parses `.properties` text, for handwritten cases and random sequences of special characters. */
 import { runJava } from './java-clients.ts';
-import { chance } from './setting-cases.ts';
+import { createRandom } from './setting-cases.ts';
 
 const SEED = 8;
 const RANDOM_COUNT = 150;
-const SIGNS = [
+const TOKENS = [
   'a',
   'b',
   'k',
@@ -24,7 +24,7 @@ const SIGNS = [
   'é',
 ];
 
-const WRITTEN = [
+const HANDWRITTEN_CASES = [
   '',
   'acks=all\nretries = 5\nlinger.ms:10\nbatch.size 16384',
   '# a comment\n! another\n\n   \nacks=1',
@@ -56,7 +56,7 @@ const WRITTEN = [
 const encode = (text: string): string => Buffer.from(text, 'utf8').toString('base64');
 const decode = (text: string | undefined): string => Buffer.from(text ?? '', 'base64').toString('utf8');
 
-function readingOf(line: string): { readonly [key: string]: string } | string {
+function parseResult(line: string): { readonly [key: string]: string } | string {
   if (line.startsWith('!')) return decode(line.slice(1));
   const fields = line.split('\t').slice(0, -1).map(decode);
   const pairs: [string, string][] = [];
@@ -64,19 +64,19 @@ function readingOf(line: string): { readonly [key: string]: string } | string {
   return Object.fromEntries(pairs);
 }
 
-/** The text of the fixture: a text with its reading a line; the reading is a sentence where Java refuses. */
+/** Returns the fixture text. Each line has an input and its parsed properties, or Java's error message. */
 export function recordProperties(release: string): string {
-  const next = chance(SEED);
-  const sign = (): string => SIGNS[Math.floor(next() * SIGNS.length)] as string;
+  const next = createRandom(SEED);
+  const randomToken = (): string => TOKENS[Math.floor(next() * TOKENS.length)] as string;
   const random = Array.from({ length: RANDOM_COUNT }, () =>
-    Array.from({ length: 4 + Math.floor(next() * 24) }, sign).join(''),
+    Array.from({ length: 4 + Math.floor(next() * 24) }, randomToken).join(''),
   );
-  const texts = [...WRITTEN, ...random];
-  const answers = runJava(release, 'PropertiesText.java', [], `${texts.map(encode).join('\n')}\n`).split(
+  const texts = [...HANDWRITTEN_CASES, ...random];
+  const results = runJava(release, 'PropertiesText.java', [], `${texts.map(encode).join('\n')}\n`).split(
     '\n',
   );
   const rows = texts.map((text, index) =>
-    JSON.stringify({ text, reading: readingOf(answers[index] as string) }),
+    JSON.stringify({ text, reading: parseResult(results[index] as string) }),
   );
   return `[\n${rows.join(',\n')}\n]\n`;
 }

@@ -1,19 +1,19 @@
-/** What Java producers and consumers make of generated configurations. */
+/** Records how Java producers and consumers handle generated configurations. */
 
-import { consumerJaasCases, jaasCases } from './jaas-cases.ts';
+import { createConsumerJaasCases, createProducerJaasCases } from './jaas-cases.ts';
 import { runJava } from './java-clients.ts';
-import type { Given } from './setting-cases.ts';
-import { consumerCases, producerCases, protocolCases } from './setting-cases.ts';
+import type { ConfigCase } from './setting-cases.ts';
+import { generateConsumerCases, generateProducerCases, generateProtocolCases } from './setting-cases.ts';
 
 const SEED = 20261130;
 const COUNT = 300;
 
-/** What became of one client: text as Java prints it. */
-export type Outcome =
+/** The result of constructing a client, with values as Java prints them. */
+export type JavaClientResult =
   | {
       readonly refused: { readonly exception: string; readonly sentence: string };
       readonly cause: { readonly exception: string; readonly sentence: string } | null;
-      /** What the cause itself was caused by. */
+      /** The exception that `cause` wraps. */
       readonly root?: { readonly exception: string; readonly sentence: string };
     }
   | { readonly started: true }
@@ -29,13 +29,13 @@ export type Outcome =
 const encode = (text: string): string => Buffer.from(text, 'utf8').toString('base64');
 const decode = (text: string | undefined): string => Buffer.from(text ?? '', 'base64').toString('utf8');
 
-function lineOf(given: Given): string {
-  return Object.entries(given)
+function encodeConfig(config: ConfigCase): string {
+  return Object.entries(config)
     .map(([key, value]) => `${encode(key)}:${value === null ? '-' : encode(value)}`)
     .join('\t');
 }
 
-function outcomeOf(line: string): Outcome {
+function parseResult(line: string): JavaClientResult {
   const [kind, ...fields] = line.split('\t').map(decode);
   const [first = '', second = '', third = '', fourth = '', fifth = '', sixth = ''] = fields;
   if (kind === 'refused') {
@@ -49,45 +49,45 @@ function outcomeOf(line: string): Outcome {
     acks: second,
     retries: third,
     inFlight: fourth,
-    // Java numbers the producers of a process.
+    // The default client ID contains a per-process counter.
     clientId: fifth.replace(/^producer-\d+$/, 'producer-#'),
     deliveryTimeoutMs: sixth,
   };
 }
 
-/** The text of a fixture: a case a line. */
-function record(release: string, program: string, cases: readonly Given[]): string {
-  const answers = runJava(release, program, [], `${cases.map(lineOf).join('\n')}\n`);
-  const lines = answers.trim().split('\n');
+/** Runs a Java program on the cases and returns the fixture text, one case per line. */
+function record(release: string, program: string, cases: readonly ConfigCase[]): string {
+  const stdout = runJava(release, program, [], `${cases.map(encodeConfig).join('\n')}\n`);
+  const lines = stdout.trim().split('\n');
   if (lines.length !== cases.length)
     throw new Error(`${lines.length} answers to ${cases.length} configurations`);
-  const rows = cases.map((given, index) =>
-    JSON.stringify({ given, outcome: outcomeOf(lines[index] as string) }),
+  const rows = cases.map((config, index) =>
+    JSON.stringify({ given: config, outcome: parseResult(lines[index] as string) }),
   );
   return `[\n${rows.join(',\n')}\n]\n`;
 }
 
-/** The fixture of a release's producers. */
+/** Returns the producer configuration fixture for a release. */
 export function recordProducers(release: string): string {
-  return record(release, 'ProducerSettings.java', producerCases(SEED, COUNT));
+  return record(release, 'ProducerSettings.java', generateProducerCases(SEED, COUNT));
 }
 
-/** The fixture of a release's consumers. */
+/** Returns the consumer configuration fixture for a release. */
 export function recordConsumers(release: string): string {
-  return record(release, 'ConsumerSettings.java', consumerCases(SEED, COUNT));
+  return record(release, 'ConsumerSettings.java', generateConsumerCases(SEED, COUNT));
 }
 
-/** The fixture of producers of a release that read a JAAS configuration. */
+/** Returns the producer JAAS fixture for a release. */
 export function recordJaas(release: string): string {
-  return record(release, 'ProducerSettings.java', jaasCases());
+  return record(release, 'ProducerSettings.java', createProducerJaasCases());
 }
 
-/** The fixture of consumers of a release that read a JAAS configuration. */
+/** Returns the consumer JAAS fixture for a release. */
 export function recordConsumerJaas(release: string): string {
-  return record(release, 'ConsumerSettings.java', consumerJaasCases());
+  return record(release, 'ConsumerSettings.java', createConsumerJaasCases());
 }
 
-/** The fixture of a release's consumers of either group protocol. */
+/** Returns the `group.protocol` fixture for a release. */
 export function recordProtocols(release: string): string {
-  return record(release, 'ConsumerSettings.java', protocolCases(SEED, COUNT));
+  return record(release, 'ConsumerSettings.java', generateProtocolCases(SEED, COUNT));
 }

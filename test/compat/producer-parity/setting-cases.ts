@@ -1,20 +1,24 @@
-/** Configurations of producers and consumers by the hundred: the same ones for the same seed. */
+/** Generates reproducible producer and consumer configurations from a seed. */
 
-export type Given = { readonly [key: string]: string | null };
+export type ConfigCase = { readonly [key: string]: string | null };
 
-/** Where nobody listens: a producer that starts need not connect. */
+/** A closed port. Constructing a client does not require a connection. */
 const ADDRESS = '127.0.0.1:9';
 const STRING = 'org.apache.kafka.common.serialization.StringSerializer';
 const BYTES = 'org.apache.kafka.common.serialization.ByteArraySerializer';
 const DESERIALIZER = 'org.apache.kafka.common.serialization.StringDeserializer';
 const PARTITIONERS = 'org.apache.kafka.clients.producer';
 const REPORTER = 'org.apache.kafka.common.metrics.JmxReporter';
-const NOBODY = 'com.example.Nowhere';
+const MISSING_CLASS = 'com.example.Nowhere';
 
-const BASE: Given = { 'bootstrap.servers': ADDRESS, 'key.serializer': STRING, 'value.serializer': BYTES };
+const BASE: ConfigCase = {
+  'bootstrap.servers': ADDRESS,
+  'key.serializer': STRING,
+  'value.serializer': BYTES,
+};
 
-/** Values that decide over idempotence: most cases are made of these. */
-const DECIDING: { readonly [key: string]: readonly (string | null)[] } = {
+/** Settings that affect idempotence. Most cases vary these. */
+const IDEMPOTENCE_SETTINGS: { readonly [key: string]: readonly (string | null)[] } = {
   acks: ['all', '-1', '0', '1', '2', 'ALL', ' all ', '', null],
   retries: ['0', '1', '5', '2147483647', '2147483648', '-1', 'many', '', '1.5', '+3', ' 7 ', null],
   'max.in.flight.requests.per.connection': ['1', '5', '6', '10', '0', '-1', 'x', null],
@@ -41,8 +45,8 @@ const OTHERS: { readonly [key: string]: readonly (string | null)[] } = {
     '[::1]:9',
     'a b:9',
   ],
-  'key.serializer': ['', null, NOBODY, DESERIALIZER, 'java.lang.String', ` ${STRING} `],
-  'value.serializer': ['', null, NOBODY, DESERIALIZER, STRING],
+  'key.serializer': ['', null, MISSING_CLASS, DESERIALIZER, 'java.lang.String', ` ${STRING} `],
+  'value.serializer': ['', null, MISSING_CLASS, DESERIALIZER, STRING],
   'partitioner.class': [
     `${PARTITIONERS}.RoundRobinPartitioner`,
     `${PARTITIONERS}.UniformStickyPartitioner`,
@@ -50,13 +54,20 @@ const OTHERS: { readonly [key: string]: readonly (string | null)[] } = {
     'RoundRobinPartitioner',
     'java.lang.Integer',
     'java.lang.String',
-    NOBODY,
+    MISSING_CLASS,
     '',
     STRING,
     null,
   ],
-  'interceptor.classes': ['', NOBODY, 'java.util.List', 'a,,b', 'java.lang.String,java.lang.String', null],
-  'metric.reporters': ['', REPORTER, NOBODY, `${REPORTER},${REPORTER}`, `${REPORTER},`, null],
+  'interceptor.classes': [
+    '',
+    MISSING_CLASS,
+    'java.util.List',
+    'a,,b',
+    'java.lang.String,java.lang.String',
+    null,
+  ],
+  'metric.reporters': ['', REPORTER, MISSING_CLASS, `${REPORTER},${REPORTER}`, `${REPORTER},`, null],
   'compression.type': ['none', 'gzip', 'snappy', 'lz4', 'zstd', 'GZIP', 'brotli', '', ' lz4 ', null],
   'compression.gzip.level': ['0', '-1', '1', '9', '10', null],
   'compression.lz4.level': ['0', '1', '17', '18', 'fast'],
@@ -84,7 +95,7 @@ const OTHERS: { readonly [key: string]: readonly (string | null)[] } = {
   'sasl.login.refresh.window.jitter': ['0.3', '-0.1', '.25'],
   'sasl.login.refresh.buffer.seconds': ['3601', '40000', '-1', '3600'],
   'ssl.enabled.protocols': ['', 'TLSv1.2,TLSv1.2', 'TLSv1.2', ',', null],
-  'ssl.engine.factory.class': [NOBODY],
+  'ssl.engine.factory.class': [MISSING_CLASS],
   'metrics.num.samples': ['0', '1'],
   'metrics.recording.level': ['INFO', 'debug', 'TRACE'],
   'metrics.sample.window.ms': ['-1', '1000'],
@@ -98,7 +109,7 @@ const OTHERS: { readonly [key: string]: readonly (string | null)[] } = {
 };
 
 const CONSUMERS = 'org.apache.kafka.clients.consumer';
-const CONSUMER_BASE: Given = {
+const CONSUMER_BASE: ConfigCase = {
   'bootstrap.servers': ADDRESS,
   'key.deserializer': DESERIALIZER,
   'value.deserializer': DESERIALIZER,
@@ -117,8 +128,8 @@ const GROUPS: { readonly [key: string]: readonly (string | null)[] } = {
 
 const CONSUMER_OTHERS: { readonly [key: string]: readonly (string | null)[] } = {
   'bootstrap.servers': OTHERS['bootstrap.servers'] ?? [],
-  'key.deserializer': ['', null, NOBODY, STRING, 'java.lang.String'],
-  'value.deserializer': [NOBODY, BYTES, null],
+  'key.deserializer': ['', null, MISSING_CLASS, STRING, 'java.lang.String'],
+  'value.deserializer': [MISSING_CLASS, BYTES, null],
   'partition.assignment.strategy': [
     `${CONSUMERS}.RoundRobinAssignor`,
     `${CONSUMERS}.RangeAssignor,${CONSUMERS}.RangeAssignor`,
@@ -146,8 +157,8 @@ const CONSUMER_OTHERS: { readonly [key: string]: readonly (string | null)[] } = 
   'max.partition.fetch.bytes': ['-1', '1048576'],
   'default.api.timeout.ms': ['-1', '0', 'never'],
   'request.timeout.ms': ['-1', '0'],
-  'interceptor.classes': [NOBODY, '', 'java.lang.String'],
-  'metric.reporters': ['', REPORTER, NOBODY],
+  'interceptor.classes': [MISSING_CLASS, '', 'java.lang.String'],
+  'metric.reporters': ['', REPORTER, MISSING_CLASS],
   'security.protocol': ['ssl', 'none', ' '],
   'metadata.max.age.ms': ['१२', '1२'],
   'client.id': ['', 'reader'],
@@ -159,7 +170,7 @@ const CONSUMER_OTHERS: { readonly [key: string]: readonly (string | null)[] } = 
   'client.dns.lookup': ['default', 'x'],
 };
 
-/** What a group's protocol decides over, and what decides over it. */
+/** `group.protocol` and the settings that interact with it. */
 const PROTOCOLS: { readonly [key: string]: readonly (string | null)[] } = {
   'group.protocol': [
     'consumer',
@@ -193,8 +204,8 @@ const PROTOCOLS: { readonly [key: string]: readonly (string | null)[] } = {
   'max.poll.interval.ms': ['0', '60000'],
 };
 
-/** A generator of numbers in [0, 1) (mulberry32). */
-export function chance(seed: number): () => number {
+/** Returns a seeded generator of numbers in [0, 1) (mulberry32). */
+export function createRandom(seed: number): () => number {
   let state = seed | 0;
   return () => {
     state = (state + 0x6d2b79f5) | 0;
@@ -206,42 +217,42 @@ export function chance(seed: number): () => number {
 
 type Pool = { readonly [key: string]: readonly (string | null)[] };
 
-/** Configurations that mostly differ in what is in `often`; the first has nothing but what every client must be given. */
-function casesOf(
-  base: Given,
+/** Generates variations of `base`, mostly of the settings in `often`. The first case is `base` itself. */
+function generateCases(
+  base: ConfigCase,
   often: Pool,
   others: Pool,
   { seed, count }: { seed: number; count: number },
-): readonly Given[] {
-  const next = chance(seed);
+): readonly ConfigCase[] {
+  const next = createRandom(seed);
   const pick = <T>(from: readonly T[]): T => from[Math.floor(next() * from.length)] as T;
-  const cases: Given[] = [base];
+  const cases: ConfigCase[] = [base];
   while (cases.length < count) {
-    const given: { [key: string]: string | null } = { ...base };
+    const config: { [key: string]: string | null } = { ...base };
     const changes = 1 + Math.floor(next() * 4);
     for (let change = 0; change < changes; change++) {
       const pool = next() < 0.7 ? often : others;
       const key = pick(Object.keys(pool));
-      given[key] = pick(pool[key] as readonly (string | null)[]);
+      config[key] = pick(pool[key] as readonly (string | null)[]);
     }
-    if (next() < 0.05) delete given[pick(Object.keys(base))];
-    cases.push(given);
+    if (next() < 0.05) delete config[pick(Object.keys(base))];
+    cases.push(config);
   }
   return cases;
 }
 
-/** `count` configurations of producers. */
-export function producerCases(seed: number, count: number): readonly Given[] {
-  return casesOf(BASE, DECIDING, OTHERS, { seed, count });
+/** Generates `count` producer configurations. */
+export function generateProducerCases(seed: number, count: number): readonly ConfigCase[] {
+  return generateCases(BASE, IDEMPOTENCE_SETTINGS, OTHERS, { seed, count });
 }
 
-/** `count` configurations of consumers. */
-export function consumerCases(seed: number, count: number): readonly Given[] {
-  return casesOf(CONSUMER_BASE, GROUPS, CONSUMER_OTHERS, { seed, count });
+/** Generates `count` consumer configurations. */
+export function generateConsumerCases(seed: number, count: number): readonly ConfigCase[] {
+  return generateCases(CONSUMER_BASE, GROUPS, CONSUMER_OTHERS, { seed, count });
 }
 
-/** `count` configurations of consumers that mostly speak the consumer protocol. */
-export function protocolCases(seed: number, count: number): readonly Given[] {
+/** Generates `count` consumer configurations, most with `group.protocol=consumer`. */
+export function generateProtocolCases(seed: number, count: number): readonly ConfigCase[] {
   const base = { ...CONSUMER_BASE, 'group.id': 'orders', 'group.protocol': 'consumer' };
-  return casesOf(base, PROTOCOLS, CONSUMER_OTHERS, { seed, count });
+  return generateCases(base, PROTOCOLS, CONSUMER_OTHERS, { seed, count });
 }

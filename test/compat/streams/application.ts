@@ -1,4 +1,3 @@
-/** The Kafka Streams application as a process, and the jars that it needs. */
 import type { ChildProcess } from 'node:child_process';
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -10,28 +9,28 @@ const SOURCE = fileURLToPath(new URL('../java/StreamsApp.java', import.meta.url)
 const POM = fileURLToPath(new URL('../java/pom.xml', import.meta.url));
 const CACHE = process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache');
 
-/** Why the application cannot run on this machine; undefined when it can. */
-export function missing(): string | undefined {
-  const isThere = (program: string, option: string): boolean =>
+/** Returns a description of the missing prerequisite, or undefined if Java and Maven are installed. */
+export function findMissingPrerequisite(): string | undefined {
+  const isInstalled = (program: string, option: string): boolean =>
     spawnSync(program, [option], { stdio: 'ignore' }).status === 0;
-  if (!isThere('javac', '-version')) return 'no Java compiler';
-  if (!isThere('mvn', '-version')) return 'no Maven';
+  if (!isInstalled('javac', '-version')) return 'no Java compiler';
+  if (!isInstalled('mvn', '-version')) return 'no Maven';
   return undefined;
 }
 
-/** Fetches Kafka Streams into the user's cache and compiles the application there; the class path of both. */
-export function prepare(): string {
+/** Downloads Kafka Streams and compiles the application in the user's cache. Returns the class path. */
+export function buildApplication(): string {
   const directory = join(CACHE, 'fencepost-compat', 'kafka-streams-4.3.1');
   const jars = join(directory, 'jars');
-  const isFetched = join(directory, 'fetched');
+  const stampFile = join(directory, 'fetched');
   mkdirSync(directory, { recursive: true });
-  if (!existsSync(isFetched)) {
+  if (!existsSync(stampFile)) {
     cpSync(POM, join(directory, 'pom.xml'));
     const goal = ['dependency:copy-dependencies', `-DoutputDirectory=${jars}`];
     execFileSync('mvn', ['-q', '-B', '-f', join(directory, 'pom.xml'), ...goal], {
       stdio: ['ignore', 'ignore', 'inherit'],
     });
-    writeFileSync(isFetched, '');
+    writeFileSync(stampFile, '');
   }
   const classes = join(directory, 'classes');
   execFileSync('javac', ['-cp', `${jars}/*`, '-d', classes, SOURCE], {
@@ -40,20 +39,21 @@ export function prepare(): string {
   return `${classes}:${jars}/*`;
 }
 
-export interface Places {
+export interface StreamsOptions {
   readonly bootstrap: string;
   readonly input: string;
   readonly output: string;
   readonly stateDirectory: string;
 }
 
-export class Application {
+/** Runs the Kafka Streams test application as a child process. */
+export class StreamsApplication {
   readonly #classPath: string;
   readonly #args: readonly string[];
   #process: ChildProcess | undefined;
-  readonly said: string[] = [];
+  readonly outputLines: string[] = [];
 
-  constructor(classPath: string, { bootstrap, input, output, stateDirectory }: Places) {
+  constructor(classPath: string, { bootstrap, input, output, stateDirectory }: StreamsOptions) {
     this.#classPath = classPath;
     this.#args = [bootstrap, input, output, stateDirectory];
   }
@@ -62,7 +62,9 @@ export class Application {
     const started = spawn('java', ['-Xmx256m', '-cp', this.#classPath, 'StreamsApp', ...this.#args], {
       stdio: ['ignore', 'pipe', 'ignore'],
     });
-    started.stdout.on('data', (text: Buffer) => this.said.push(...text.toString('utf8').trim().split('\n')));
+    started.stdout.on('data', (text: Buffer) =>
+      this.outputLines.push(...text.toString('utf8').trim().split('\n')),
+    );
     this.#process = started;
   }
 
@@ -70,7 +72,7 @@ export class Application {
     const process = this.#process;
     if (process === undefined) return;
     if (process.exitCode !== null)
-      throw new Error(`the application ended by itself: ${this.said.join('; ')}`);
+      throw new Error(`the application ended by itself: ${this.outputLines.join('; ')}`);
     const ended = new Promise((resolve) => process.once('exit', resolve));
     process.kill('SIGKILL');
     await ended;

@@ -1,18 +1,18 @@
 /** The actions of the model-based test. Each one operates the page or an external client and updates the ledger. */
 import { expect } from '@playwright/test';
-import type { SeededRandom } from '../../support/seeded-random.ts';
-import { ProcessCard, type TheatrePage } from '../pages/theatre-page.ts';
-import type { Ledger, Producer } from './ledger.ts';
+import type { SeededRandom } from '../../support/fakes/seeded-random.ts';
+import { type LabPage, ProcessCard } from '../pages/lab-page.ts';
+import type { Ledger, LedgerProducer } from './ledger.ts';
 import type { ReferenceClient } from './reference-client.ts';
 
-export interface Context {
-  readonly ui: TheatrePage;
+export interface ModelContext {
+  readonly ui: LabPage;
   readonly client: ReferenceClient;
   readonly ledger: Ledger;
   readonly random: SeededRandom;
 }
 
-export interface Action {
+export interface ModelAction {
   readonly name: string;
   /** Relative probability; 0 if the action is not possible in the current state. */
   readonly weight: number;
@@ -24,11 +24,11 @@ const AREAS = ['Logs', 'Transactions', 'Scenarios', 'Experiments', 'Doctor'];
 const CLAIMS = ['C04', 'C17', 'C20', 'C32', 'C35', 'C39'];
 
 /** Returns the actions that are possible in the ledger's current state. */
-export function listActions(context: Context): Action[] {
+export function listActions(context: ModelContext): ModelAction[] {
   const { ui, ledger, random } = context;
   const liveCount = ledger.producers.filter(({ state }) => state !== 'dead').length;
   const canStart = liveCount < LIVE_PRODUCERS_MAX;
-  const actions: Action[] = [
+  const actions: ModelAction[] = [
     { name: 'add a topic', weight: 2, run: () => addTopic(context) },
     {
       name: 'add a transactional producer',
@@ -51,10 +51,10 @@ export function listActions(context: Context): Action[] {
 }
 
 /** Chooses a possible action at random, in proportion to its weight. */
-export function chooseAction(context: Context): Action {
+export function chooseAction(context: ModelContext): ModelAction {
   return pick(
     context.random,
-    listActions(context).flatMap((action) => Array<Action>(action.weight).fill(action)),
+    listActions(context).flatMap((action) => Array<ModelAction>(action.weight).fill(action)),
   );
 }
 
@@ -63,14 +63,18 @@ function pick<T>(random: SeededRandom, items: readonly T[]): T {
 }
 
 /** Chooses among a few topics, so that transactions interleave in the same partitions. */
-function pickTopic({ ledger: { topics }, random }: Context): string {
+function pickTopic({ ledger: { topics }, random }: ModelContext): string {
   return pick(random, [...topics.slice(0, 2), ...topics.slice(-1)]);
 }
 
-function listProducerActions({ ui, ledger }: Context, producer: Producer, canStart: boolean): Action[] {
+function listProducerActions(
+  { ui, ledger }: ModelContext,
+  producer: LedgerProducer,
+  canStart: boolean,
+): ModelAction[] {
   const { label, state, transaction, transactionalId, isStale } = producer;
   const card = new ProcessCard(ui.page, label);
-  const press = (button: string, weight: number | false, update: () => unknown): Action => ({
+  const press = (button: string, weight: number | false, update: () => unknown): ModelAction => ({
     name: `${label}: ${button}`,
     weight: weight || 0,
     run: async () => {
@@ -112,12 +116,12 @@ function listProducerActions({ ui, ledger }: Context, producer: Producer, canSta
     {
       name: `${label}: Second instance`,
       weight: canStart && isTransactional && transaction === 'written' ? 3 : 0,
-      run: async () => ledger.startProducer({ ...producer, label: (await ui.twinOf(card)).id }),
+      run: async () => ledger.startProducer({ ...producer, label: (await ui.startSecondInstance(card)).id }),
     },
   ];
 }
 
-async function recordSend(ledger: Ledger, producer: Producer, card: ProcessCard): Promise<void> {
+async function recordSend(ledger: Ledger, producer: LedgerProducer, card: ProcessCard): Promise<void> {
   const key = `o-${++producer.sentCount}`;
   if (!producer.isStale) {
     ledger.append(producer.topic, key, producer.transactionalId);
@@ -131,7 +135,7 @@ async function recordSend(ledger: Ledger, producer: Producer, card: ProcessCard)
   else ledger.reject(producer.topic, key);
 }
 
-async function addTopic({ ui, ledger, random }: Context): Promise<void> {
+async function addTopic({ ui, ledger, random }: ModelContext): Promise<void> {
   const topic = `added${ledger.topics.length}`;
   const partitionCount = 1 + random.nextInt(3);
   await ui.button('Add topic').click();
@@ -143,7 +147,7 @@ async function addTopic({ ui, ledger, random }: Context): Promise<void> {
   ledger.addTopic(topic, partitionCount);
 }
 
-async function addProducer(context: Context, transactionalId: string | null): Promise<void> {
+async function addProducer(context: ModelContext, transactionalId: string | null): Promise<void> {
   const topic = pickTopic(context);
   // One record per send and the longest timeout keep the outcome independent of batching and of the machine's speed.
   const card = await context.ui.addProducer({
@@ -155,18 +159,18 @@ async function addProducer(context: Context, transactionalId: string | null): Pr
   context.ledger.startProducer({ label: card.id, topic, transactionalId });
 }
 
-async function switchProtocol({ ui, ledger }: Context): Promise<void> {
+async function switchProtocol({ ui, ledger }: ModelContext): Promise<void> {
   ledger.transactionVersion = ledger.transactionVersion === 1 ? 2 : 1;
   await ui.chooseTransactionVersion(ledger.transactionVersion);
 }
 
-async function visitArea({ ui, random }: Context): Promise<void> {
+async function visitArea({ ui, random }: ModelContext): Promise<void> {
   await ui.area(pick(random, AREAS)).click();
   await expect(ui.page.getByRole('heading', { level: 1 })).not.toHaveText('Sandbox');
   await ui.area('Lab').click();
 }
 
-async function runScenario({ ui, random }: Context): Promise<void> {
+async function runScenario({ ui, random }: ModelContext): Promise<void> {
   await ui.area('Scenarios').click();
   await ui.page.getByRole('option', { name: pick(random, CLAIMS) }).dblclick();
   const skipQuestion = ui.page.getByRole('button', { name: 'Skip', exact: true });
@@ -179,7 +183,10 @@ async function runScenario({ ui, random }: Context): Promise<void> {
   await ui.area('Lab').click();
 }
 
-async function runExternalTransaction(context: Context, ending: 'commit' | 'abort' | 'fence'): Promise<void> {
+async function runExternalTransaction(
+  context: ModelContext,
+  ending: 'commit' | 'abort' | 'fence',
+): Promise<void> {
   const { client, ledger, random } = context;
   const transactionalId = 'external';
   const topic = pickTopic(context);

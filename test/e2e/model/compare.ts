@@ -1,13 +1,13 @@
 /** Compares the ledger, the broker as kafkajs reads it, and the page. */
 import { expect, type Page } from '@playwright/test';
-import type { Context } from './actions.ts';
-import { type Partition, type Producer, type ProducerIdentity, predictFetch } from './ledger.ts';
+import type { ModelContext } from './actions.ts';
+import { type LedgerPartition, type LedgerProducer, type ProducerIdentity, predictFetch } from './ledger.ts';
 
 const POLLING = { intervals: [20, 50, 100] };
 
 /** Waits until all three agree, and fails with their difference if they never do. */
-export async function expectAgreement({ ledger, client, ui }: Context): Promise<void> {
-  const mapPartitions = <T>(map: (partition: Partition) => T) =>
+export async function expectAgreement({ ledger, client, ui }: ModelContext): Promise<void> {
+  const mapPartitions = <T>(map: (partition: LedgerPartition) => T) =>
     Object.fromEntries(ledger.partitions.map((partition) => [formatName(partition), map(partition)]));
 
   await expect
@@ -16,7 +16,7 @@ export async function expectAgreement({ ledger, client, ui }: Context): Promise<
   const fetched = await client.readPartitions(ledger.topics);
   const hasTransactions = ledger.producers.some(({ transactionalId }) => transactionalId !== null);
   const coordinator = hasTransactions ? await client.readCoordinator() : undefined;
-  const findIdentity = ({ transactionalId }: Producer) => coordinator?.get(transactionalId ?? '');
+  const findIdentity = ({ transactionalId }: LedgerProducer) => coordinator?.get(transactionalId ?? '');
   for (const producer of ledger.producers) if (!producer.isStale) producer.identity = findIdentity(producer);
 
   await expect
@@ -30,11 +30,11 @@ export async function expectAgreement({ ledger, client, ui }: Context): Promise<
     });
 }
 
-function formatName({ topic, index }: Partition): string {
+function formatName({ topic, index }: LedgerPartition): string {
   return `${topic}-${index}`;
 }
 
-function predictLane(partition: Partition, epochs: readonly number[]) {
+function predictLane(partition: LedgerPartition, epochs: readonly number[]) {
   const name = formatName(partition);
   const { lastStableOffset, highWatermark, readCommitted, readUncommitted } = predictFetch(partition);
   const waiting = lastStableOffset < highWatermark ? `, waits at LSO ${lastStableOffset}` : '';
@@ -57,7 +57,7 @@ function predictLane(partition: Partition, epochs: readonly number[]) {
 }
 
 function predictCard(
-  { label, state, transactionalId, transaction, isStale, identity }: Producer,
+  { label, state, transactionalId, transaction, isStale, identity }: LedgerProducer,
   coordinator: ProducerIdentity | undefined,
 ) {
   const pattern =

@@ -2,17 +2,17 @@
 import kafkajs from 'kafkajs';
 
 /** One offset of a partition. */
-export interface Entry {
+export interface LedgerEntry {
   status: 'plain' | 'open' | 'committed' | 'aborted' | 'COMMIT marker' | 'ABORT marker';
   /** Null for a marker. */
   readonly key: string | null;
   readonly transactionalId: string | null;
 }
 
-export interface Partition {
+export interface LedgerPartition {
   readonly topic: string;
   readonly index: number;
-  readonly entries: Entry[];
+  readonly entries: LedgerEntry[];
   rejectedCount: number;
 }
 
@@ -22,7 +22,7 @@ export interface ProducerIdentity {
 }
 
 /** A producer process in the sandbox. */
-export interface Producer {
+export interface LedgerProducer {
   readonly label: string;
   readonly topic: string;
   readonly transactionalId: string | null;
@@ -38,9 +38,10 @@ export interface Producer {
 
 const partitioner = kafkajs.Partitioners.DefaultPartitioner();
 
+/** The expected partitions and producers, updated after each action. */
 export class Ledger {
-  readonly partitions: Partition[] = [];
-  readonly producers: Producer[] = [];
+  readonly partitions: LedgerPartition[] = [];
+  readonly producers: LedgerProducer[] = [];
   transactionVersion: 1 | 2 = 2;
 
   get topics(): string[] {
@@ -58,7 +59,7 @@ export class Ledger {
     label,
     topic,
     transactionalId,
-  }: Pick<Producer, 'label' | 'topic' | 'transactionalId'>): void {
+  }: Pick<LedgerProducer, 'label' | 'topic' | 'transactionalId'>): void {
     this.fence(transactionalId);
     const index = this.producers.findIndex((producer) => producer.label === label);
     this.producers[index < 0 ? this.producers.length : index] = {
@@ -104,7 +105,7 @@ export class Ledger {
     }
   }
 
-  #findPartition(topic: string, key: string): Partition {
+  #findPartition(topic: string, key: string): LedgerPartition {
     const partitions = this.partitions.filter((partition) => partition.topic === topic);
     const partitionMetadata = partitions.map(({ index }) => ({
       partitionId: index,
@@ -113,12 +114,14 @@ export class Ledger {
       replicas: [1],
       isr: [1],
     }));
-    return partitions[partitioner({ topic, partitionMetadata, message: { key, value: null } })] as Partition;
+    return partitions[
+      partitioner({ topic, partitionMetadata, message: { key, value: null } })
+    ] as LedgerPartition;
   }
 }
 
 /** Returns the offsets of a partition and the keys that each isolation level must receive. */
-export function predictFetch({ entries }: Partition) {
+export function predictFetch({ entries }: LedgerPartition) {
   const firstOpen = entries.findIndex(({ status }) => status === 'open');
   const lastStableOffset = firstOpen < 0 ? entries.length : firstOpen;
   const stable = entries.slice(0, lastStableOffset).filter(({ status }) => status !== 'aborted');

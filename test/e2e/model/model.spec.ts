@@ -4,10 +4,10 @@
  * `MODEL_SEEDS=7` replays one seed, and `MODEL_SEEDS=1-20` runs a range.
  */
 import { expect } from '@playwright/test';
-import { SeededRandom } from '../../support/seeded-random.ts';
+import { SeededRandom } from '../../support/fakes/seeded-random.ts';
 import { test as labTest } from '../lab-fixture.ts';
-import { TheatrePage } from '../pages/theatre-page.ts';
-import { type Action, type Context, chooseAction, listActions } from './actions.ts';
+import { LabPage } from '../pages/lab-page.ts';
+import { chooseAction, listActions, type ModelAction, type ModelContext } from './actions.ts';
 import { expectAgreement } from './compare.ts';
 import { Ledger } from './ledger.ts';
 import { ReferenceClient } from './reference-client.ts';
@@ -16,13 +16,13 @@ const INITIAL_TOPIC_COUNT = 12;
 const ACTIONS_PER_SEED = 60;
 const [firstSeed = 1, lastSeed = firstSeed] = (process.env['MODEL_SEEDS'] ?? '1-4').split('-').map(Number);
 
-const test = labTest.extend<{ sandbox: Omit<Context, 'random'> }>({
+const test = labTest.extend<{ sandbox: Omit<ModelContext, 'random'> }>({
   sandbox: async ({ page, lab }, use) => {
     const pageErrors: Error[] = [];
     page.on('pageerror', (error) => pageErrors.push(error));
-    const ui = new TheatrePage(page);
+    const ui = new LabPage(page);
     await ui.open(lab.url);
-    await ui.openFreeLab();
+    await ui.openSandbox();
     const address = page.getByRole('banner').getByText(/^127\.0\.0\.1:\d+$/);
     const client = new ReferenceClient((await address.textContent())?.trim() ?? '');
     const ledger = new Ledger();
@@ -40,7 +40,7 @@ const test = labTest.extend<{ sandbox: Omit<Context, 'random'> }>({
 // A lane renders only the offsets that fit, so the window must be wide enough for the longest partition.
 test.use({ viewport: { width: 1920, height: 900 }, contextOptions: { reducedMotion: 'reduce' } });
 
-function perform(context: Context, action: Action, step: number): Promise<void> {
+function perform(context: ModelContext, action: ModelAction, step: number): Promise<void> {
   return test.step(`${step}. ${action.name}`, async () => {
     await action.run();
     await expectAgreement(context);

@@ -1,4 +1,3 @@
-/** Reads and writes the lab's broker through kafkajs, which shares no code with this project. */
 import { createRequire } from 'node:module';
 import kafkajs, { type Broker, type Cluster, type Kafka, type Producer } from 'kafkajs';
 import type { ProducerIdentity } from './ledger.ts';
@@ -35,6 +34,7 @@ const ConsumerBatch: new (
 const READ_UNCOMMITTED = 0;
 const READ_COMMITTED = 1;
 
+/** Reads from and writes to the lab's broker through kafkajs, which shares no code with this project. */
 export class ReferenceClient {
   readonly #kafka: Kafka;
   readonly #cluster: Cluster;

@@ -4,39 +4,42 @@ import type { TextRule } from './text-rules.ts';
 
 const IMPORT = /(?:from|import)\s+['"](\.[^'"]+|#core\/[^'"]+)['"]/g;
 
-function folderOf(file: string): string | undefined {
+function findLayer(file: string): string | undefined {
   return Object.keys(LAYERS).find((folder) => file.startsWith(`${folder}/`));
 }
 
-function targetOf(file: string, specifier: string): string {
+function resolveImport(file: string, specifier: string): string {
   if (specifier.startsWith('#core/')) return `core/${specifier.slice('#core/'.length)}`;
   return path.posix.normalize(path.posix.join(path.posix.dirname(file), specifier));
 }
 
-/** Layers as text: also catches type-only imports inside components, which the layer tool does not see. */
+/**
+ * Checks the layering rules on source text. Unlike dependency-cruiser, this catches type-only imports in Svelte
+ * components.
+ */
 export const importsRespectLayers: TextRule = (file) => {
-  const from = folderOf(file.path);
+  const from = findLayer(file.path);
   if (from === undefined) return [];
   const allowed: readonly string[] = [from, ...(LAYERS[from as keyof typeof LAYERS] as readonly string[])];
   return [...file.text.matchAll(IMPORT)].flatMap(([, specifier]) => {
-    const to = folderOf(targetOf(file.path, specifier as string));
+    const to = findLayer(resolveImport(file.path, specifier as string));
     return to === undefined || allowed.includes(to)
       ? []
       : [`${file.path}: ${from} may not import ${to} (${specifier})`];
   });
 };
 
-/** A border that is crossed is seen: imports across top-level folders of core start with #core/. */
-export const bordersAreSpelled: TextRule = (file) => {
-  const from = folderOf(file.path);
+/** Requires the `#core/` alias for imports between layers of core, and relative paths within a layer. */
+export const crossLayerImportsUseAlias: TextRule = (file) => {
+  const from = findLayer(file.path);
   if (from === undefined || !from.startsWith('core/')) return [];
   return [...file.text.matchAll(IMPORT)].flatMap(([, specifier]) => {
-    const to = folderOf(targetOf(file.path, specifier as string));
-    // What lies in no layer, such as package.json, has no border.
+    const to = findLayer(resolveImport(file.path, specifier as string));
+    // Files outside any layer, such as package.json, are exempt.
     if (to === undefined) return [];
     const crosses = to !== from;
-    const isSpelled = (specifier as string).startsWith('#core/');
-    return crosses === isSpelled
+    const usesAlias = (specifier as string).startsWith('#core/');
+    return crosses === usesAlias
       ? []
       : [`${file.path}: write ${crosses ? '#core/…' : 'a relative path'} for ${specifier}`];
   });

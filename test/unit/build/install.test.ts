@@ -2,7 +2,7 @@ import childProcess from 'node:child_process';
 import fs from 'node:fs';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { downloadElectron } from '../../../build/lib/download-electron.mjs';
-import { stubBuiltin } from '../../support/stub-builtin.ts';
+import { stubBuiltin } from '../../support/system/stub-builtin.ts';
 
 const printed = vi.fn();
 beforeEach(() => {

@@ -4,8 +4,8 @@ import fs from 'node:fs';
 import { PassThrough } from 'node:stream';
 import { afterEach, beforeEach, expect, it, type Mock, vi } from 'vitest';
 import { launch } from '../../../build/lib/launch.mjs';
-import { stubBuiltin } from '../../support/stub-builtin.ts';
-import { stubPlatform } from '../../support/stub-platform.ts';
+import { stubBuiltin } from '../../support/system/stub-builtin.ts';
+import { stubPlatform } from '../../support/system/stub-platform.ts';
 
 class FakeChild extends EventEmitter {
   readonly stderr = new PassThrough();

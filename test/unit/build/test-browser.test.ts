@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { afterEach, expect, it, vi } from 'vitest';
-import { browserExecutable } from '../../support/browser.ts';
-import { stubPlatform } from '../../support/stub-platform.ts';
+import { browserExecutable } from '../../support/system/browser.ts';
+import { stubPlatform } from '../../support/system/stub-platform.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();

@@ -1,4 +1,4 @@
-/** Colours come from tokens.css and from nowhere else. */
+/** Checks that colours are defined only in tokens.css. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,8 +8,8 @@ const root = fileURLToPath(new URL('../../../renderer', import.meta.url));
 const NAMED =
   'white|black|red|green|blue|yellow|orange|purple|grey|gray|silver|navy|teal|maroon|olive|lime|aqua|fuchsia|pink|brown';
 
-/** What counts as a colour in a file of this kind. `transparent` and `currentColor` are no colours of our own. */
-function literals(file: string, text: string): string[] {
+/** Returns the colour literals in a source file. `transparent` and `currentColor` are allowed. */
+function findColourLiterals(file: string, text: string): string[] {
   const hex = '#(?:[0-9a-f]{8}|[0-9a-f]{6}|[0-9a-f]{3,4})';
   const functions = '\\b(?:rgba?|hsla?|hwb|lab|lch|oklab|oklch)\\(';
   if (file.endsWith('.ts'))
@@ -30,7 +30,9 @@ describe('colour literals', () => {
     const found = readdirSync(root, { recursive: true, encoding: 'utf8' })
       .filter((file) => /\.(svelte|ts|css)$/.test(file) && file !== 'tokens.css')
       .flatMap((file) =>
-        literals(file, readFileSync(join(root, file), 'utf8')).map((one) => `${file}: ${one}`),
+        findColourLiterals(file, readFileSync(join(root, file), 'utf8')).map(
+          (literal) => `${file}: ${literal}`,
+        ),
       );
     expect(found).toEqual([]);
   });
@@ -42,8 +44,8 @@ describe('colour literals', () => {
     ['a.svelte', '<path fill="#aabbcc" />'],
     ['a.ts', "const paint = '#aabbcc';"],
     ['a.css', 'p { border: 1px solid hsl(0 0% 0%); }'],
-  ])('are found in %s: %s', (file, text) => {
-    expect(literals(file, text)).not.toEqual([]);
+  ])('are detected in %s: %s', (file, text) => {
+    expect(findColourLiterals(file, text)).not.toEqual([]);
   });
 
   it.each([
@@ -51,8 +53,8 @@ describe('colour literals', () => {
       'a.svelte',
       '{#each rows as row (row)}<i style:color="var(--text-1)"></i>{/each}<style>p { color: transparent; }</style>',
     ],
-    ['a.ts', "import type { A } from '#core/lab-api/views.ts'; class B { #feed = 1; }"],
-  ])('are not seen in %s: %s', (file, text) => {
-    expect(literals(file, text)).toEqual([]);
+    ['a.ts', "import type { A } from '#core/lab-api/views/lab-views.ts'; class B { #feed = 1; }"],
+  ])('are not falsely detected in %s: %s', (file, text) => {
+    expect(findColourLiterals(file, text)).toEqual([]);
   });
 });

@@ -1,4 +1,7 @@
-/** WCAG 2.x contrast of every pair of tokens that meets on the screen, and colour blindness of the verdicts, in both themes. */
+/**
+ * Checks both themes for WCAG 2.x contrast of the token pairs in use, and for status colours that stay distinct with
+ * colour blindness.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
@@ -10,8 +13,8 @@ type Rgb = readonly [number, number, number];
 const TEXT_MIN = 4.5;
 const EDGE_MIN = 3;
 
-/** Colour tokens of the block that starts with this selector. */
-function tokens(selector: RegExp): ReadonlyMap<string, Rgba> {
+/** Parses the colour tokens of the CSS block that starts with `selector`. */
+function parseTokens(selector: RegExp): ReadonlyMap<string, Rgba> {
   const found = selector.exec(css);
   const start = found ? found.index + found[0].length : css.length;
   const block = css.slice(start, css.indexOf('\n}', start));
@@ -34,18 +37,18 @@ function parseColour(value: string): Rgba | undefined {
   return [red, green, blue, alpha];
 }
 
-function over(top: Rgba, ground: Rgba): Rgba {
+function blend(top: Rgba, ground: Rgba): Rgba {
   const mix = (index: 0 | 1 | 2) => top[index] * top[3] + ground[index] * (1 - top[3]);
   return [mix(0), mix(1), mix(2), 1];
 }
 
-function linear(channel: number): number {
+function linearize(channel: number): number {
   const share = channel / 255;
   return share <= 0.04045 ? share / 12.92 : ((share + 0.055) / 1.055) ** 2.4;
 }
 
 function linearRgb(colour: Rgba): Rgb {
-  return [linear(colour[0]), linear(colour[1]), linear(colour[2])];
+  return [linearize(colour[0]), linearize(colour[1]), linearize(colour[2])];
 }
 
 function luminance(colour: Rgba): number {
@@ -53,32 +56,32 @@ function luminance(colour: Rgba): number {
   return 0.2126 * red + 0.7152 * green + 0.0722 * blue;
 }
 
-function ratio(one: Rgba, other: Rgba): number {
-  const [light = 0, dark = 0] = [luminance(one), luminance(other)].sort((a, b) => b - a);
+function contrastRatio(first: Rgba, second: Rgba): number {
+  const [light = 0, dark = 0] = [luminance(first), luminance(second)].sort((a, b) => b - a);
   return (light + 0.05) / (dark + 0.05);
 }
 
-interface Pair {
+interface ContrastPair {
   readonly front: string;
   readonly ground: string;
   readonly least: number;
-  /** Laid over the ground first. */
+  /** Translucent overlay that is blended onto the background first. */
   readonly wash?: string;
 }
 
-const GROUNDS = ['bg-0', 'bg-1', 'bg-2', 'bg-3', 'bg-well'];
-const VERDICTS = ['v-plain', 'v-open', 'v-committed', 'v-aborted', 'v-refused', 'v-duplicate'];
+const BACKGROUNDS = ['bg-0', 'bg-1', 'bg-2', 'bg-3', 'bg-well'];
+const STATUS_TOKENS = ['v-plain', 'v-open', 'v-committed', 'v-aborted', 'v-refused', 'v-duplicate'];
 
-function pairs(): Pair[] {
-  const text = (front: string, ground: string, wash?: string): Pair => ({
+function listContrastPairs(): ContrastPair[] {
+  const text = (front: string, ground: string, wash?: string): ContrastPair => ({
     front,
     ground,
     least: TEXT_MIN,
     ...(wash === undefined ? {} : { wash }),
   });
-  const edge = (front: string, ground: string): Pair => ({ front, ground, least: EDGE_MIN });
+  const edge = (front: string, ground: string): ContrastPair => ({ front, ground, least: EDGE_MIN });
   return [
-    ...['text-1', 'text-2', 'text-3'].flatMap((front) => GROUNDS.map((ground) => text(front, ground))),
+    ...['text-1', 'text-2', 'text-3'].flatMap((front) => BACKGROUNDS.map((ground) => text(front, ground))),
     text('text-1', 'bg-4'),
     text('text-2', 'bg-4'),
     text('post-ink', 'post'),
@@ -90,13 +93,13 @@ function pairs(): Pair[] {
     ...['bg-0', 'bg-1', 'bg-2'].map((ground) => text('chalk', ground)),
     text('chalk-ink', 'chalk'),
     ...['chalk', 'text-1', 'text-3'].map((front) => text(front, 'bg-2', 'chalk-wash')),
-    ...VERDICTS.flatMap((verdict) => [
-      ...['bg-0', 'bg-1', 'bg-2', 'bg-well'].map((ground) => text(verdict, ground)),
-      text(verdict, 'bg-2', `${verdict}-wash`),
-      text(verdict, 'bg-1', `${verdict}-wash`),
-      text('text-1', 'bg-2', `${verdict}-wash`),
-      text('text-2', 'bg-2', `${verdict}-wash`),
-      text('v-on', verdict),
+    ...STATUS_TOKENS.flatMap((status) => [
+      ...['bg-0', 'bg-1', 'bg-2', 'bg-well'].map((ground) => text(status, ground)),
+      text(status, 'bg-2', `${status}-wash`),
+      text(status, 'bg-1', `${status}-wash`),
+      text('text-1', 'bg-2', `${status}-wash`),
+      text('text-2', 'bg-2', `${status}-wash`),
+      text('v-on', status),
     ]),
     ...['s-frozen', 's-fenced', 's-dead'].flatMap((state) => [
       text(state, 'bg-2', `${state}-wash`),
@@ -114,7 +117,7 @@ function pairs(): Pair[] {
   ];
 }
 
-/** Machado 2009, full severity, on linear RGB. */
+/** Colour blindness simulation matrices for linear RGB (Machado 2009, full severity). */
 const SIMULATIONS: Readonly<Record<string, readonly Rgb[]>> = {
   protan: [
     [0.152286, 1.052583, -0.204868],
@@ -133,8 +136,8 @@ const SIMULATIONS: Readonly<Record<string, readonly Rgb[]>> = {
   ],
 };
 
-/** CIE L*a*b* of linear RGB, D65. */
-function lab([red, green, blue]: Rgb): Rgb {
+/** Converts linear RGB to CIE L*a*b* (D65). */
+function toCielab([red, green, blue]: Rgb): Rgb {
   const f = (value: number) => (value > 0.008856 ? Math.cbrt(value) : 7.787 * value + 16 / 116);
   const x = f((0.4124 * red + 0.3576 * green + 0.1805 * blue) / 0.9505);
   const y = f(0.2126 * red + 0.7152 * green + 0.0722 * blue);
@@ -142,45 +145,51 @@ function lab([red, green, blue]: Rgb): Rgb {
   return [116 * y - 16, 500 * (x - y), 200 * (y - z)];
 }
 
-function seen(colour: Rgba, matrix: readonly Rgb[]): Rgb {
+function simulateVision(colour: Rgba, matrix: readonly Rgb[]): Rgb {
   const rgb = linearRgb(colour);
   const [red = 0, green = 0, blue = 0] = matrix.map((row) =>
     Math.min(1, Math.max(0, row[0] * rgb[0] + row[1] * rgb[1] + row[2] * rgb[2])),
   );
-  return lab([red, green, blue]);
+  return toCielab([red, green, blue]);
 }
 
 function smallestDistance(colours: readonly Rgb[]): number {
-  const distances = colours.flatMap((one, index) =>
+  const distances = colours.flatMap((first, index) =>
     colours
       .slice(index + 1)
-      .map((other) => Math.hypot(one[0] - other[0], one[1] - other[1], one[2] - other[2])),
+      .map((second) => Math.hypot(first[0] - second[0], first[1] - second[1], first[2] - second[2])),
   );
   return Math.min(...distances);
 }
 
 const THEMES = [
-  { theme: 'night', map: tokens(/:root,\s*\[data-theme=["']dark["']\]\s*\{/), verdictDistance: 14 },
-  { theme: 'day', map: tokens(/\n\[data-theme=["']light["']\]\s*\{/), verdictDistance: 12 },
+  { theme: 'night', map: parseTokens(/:root,\s*\[data-theme=["']dark["']\]\s*\{/), verdictDistance: 14 },
+  { theme: 'day', map: parseTokens(/\n\[data-theme=["']light["']\]\s*\{/), verdictDistance: 12 },
 ];
 
-describe.each(THEMES)('tokens of the $theme', ({ map, verdictDistance }) => {
+describe.each(THEMES)('the colour tokens of the $theme theme', ({ map, verdictDistance }) => {
   const token = (name: string): Rgba => {
     const colour = map.get(name);
     if (colour === undefined) throw new Error(`--${name} is not a colour of this theme`);
     return colour;
   };
 
-  it.each(pairs())('$front on $ground $wash has at least $least:1', ({ front, ground, least, wash }) => {
-    const base = token(ground);
-    const under = wash === undefined ? base : over(token(wash), base);
-    expect(ratio(token(front), under)).toBeGreaterThanOrEqual(least);
-  });
+  it.each(listContrastPairs())(
+    '$front on $ground $wash has a contrast of at least $least:1',
+    ({ front, ground, least, wash }) => {
+      const base = token(ground);
+      const under = wash === undefined ? base : blend(token(wash), base);
+      expect(contrastRatio(token(front), under)).toBeGreaterThanOrEqual(least);
+    },
+  );
 
-  it.each(Object.entries(SIMULATIONS))('keep verdicts apart for %s eyes', (_, matrix) => {
-    const verdicts = VERDICTS.slice(0, 5).map((name) => seen(token(name), matrix));
-    expect(smallestDistance(verdicts)).toBeGreaterThanOrEqual(verdictDistance);
-    const hues = [1, 2, 3, 4, 5, 6].map((hue) => seen(token(`d-${hue}`), matrix));
-    expect(smallestDistance(hues)).toBeGreaterThanOrEqual(8);
-  });
+  it.each(Object.entries(SIMULATIONS))(
+    'keep status colours distinguishable with %s colour blindness',
+    (_, matrix) => {
+      const statuses = STATUS_TOKENS.slice(0, 5).map((name) => simulateVision(token(name), matrix));
+      expect(smallestDistance(statuses)).toBeGreaterThanOrEqual(verdictDistance);
+      const hues = [1, 2, 3, 4, 5, 6].map((hue) => simulateVision(token(`d-${hue}`), matrix));
+      expect(smallestDistance(hues)).toBeGreaterThanOrEqual(8);
+    },
+  );
 });

@@ -1,12 +1,15 @@
-/** Settings of single groups: what is legal, what is shown, what a member is told, and what is left after a restart. */
+/**
+ * Covers per-group configuration: validation, DescribeConfigs output, the effect on heartbeats, and persistence across
+ * a restart.
+ */
 import { DescribeConfigs } from '#core/protocol/messages/32-describe-configs.ts';
 import { AlterConfigs } from '#core/protocol/messages/33-alter-configs.ts';
 import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
 import { ConsumerGroupHeartbeat } from '#core/protocol/messages/68-consumer-group-heartbeat.ts';
 import { ListConfigResources } from '#core/protocol/messages/74-list-config-resources.ts';
-import type { TestClient } from '../../support/broker-world.ts';
-import type { Transcript, WireSubject } from '../../support/wire-subject.ts';
-import { coordinatorOf, newTopic } from '../../support/wire-subject.ts';
+import type { TestClient } from '../../support/broker/broker-harness.ts';
+import type { BrokerUnderTest, Transcript } from '../../support/protocol/broker-under-test.ts';
+import { createTopicAndWait, waitForGroupCoordinator } from '../../support/protocol/broker-under-test.ts';
 import type { WireScenario } from './scenario.ts';
 
 const GROUP = 32;
@@ -14,7 +17,7 @@ const SET = 0;
 const DELETE = 1;
 const APPEND = 2;
 
-const NUMBERS = [
+const NUMERIC_KEYS = [
   'consumer.session.timeout.ms',
   'consumer.heartbeat.interval.ms',
   'consumer.assignment.interval.ms',
@@ -60,7 +63,7 @@ const VALUES = [
     '2147483648',
   ])
   .concat(['', ' 50000 ', 'abc']);
-const WORDS: readonly (readonly [key: string, values: readonly string[]])[] = [
+const STRING_SETTINGS: readonly (readonly [key: string, values: readonly string[]])[] = [
   [
     'share.auto.offset.reset',
     [
@@ -91,69 +94,69 @@ const WORDS: readonly (readonly [key: string, values: readonly string[]])[] = [
 
 type Config = readonly [name: string, operation: number, value: string | null];
 
-class Player {
-  readonly #subject: WireSubject;
+class GroupConfigDriver {
+  readonly #subject: BrokerUnderTest;
   readonly #transcript: Transcript;
   readonly #client: TestClient;
 
-  constructor(subject: WireSubject, transcript: Transcript, client: TestClient) {
+  constructor(subject: BrokerUnderTest, transcript: Transcript, client: TestClient) {
     this.#subject = subject;
     this.#transcript = transcript;
     this.#client = client;
   }
 
-  async change(group: string, changes: readonly Config[], isReal = false): Promise<void> {
+  async change(group: string, changes: readonly Config[], shouldApply = false): Promise<void> {
     const configs = changes.map(([name, configOperation, value]) => ({ name, configOperation, value }));
-    const resources = [{ resourceType: GROUP, resourceName: this.#named(group), configs }];
+    const resources = [{ resourceType: GROUP, resourceName: this.#toGroupId(group), configs }];
     const { responses } = await this.#subject.settle(
-      this.#client.ask(IncrementalAlterConfigs, 1, { resources, validateOnly: !isReal }),
+      this.#client.request(IncrementalAlterConfigs, 1, { resources, validateOnly: !shouldApply }),
     );
-    const [answer] = responses;
+    const [response] = responses;
     this.#transcript.note(`change ${group} ${JSON.stringify(changes)}`, [
-      answer?.errorCode,
-      answer?.errorMessage,
+      response?.errorCode,
+      response?.errorMessage,
     ]);
   }
 
   async replace(group: string, configs: readonly { readonly name: string; readonly value: string | null }[]) {
-    const resources = [{ resourceType: GROUP, resourceName: this.#named(group), configs }];
+    const resources = [{ resourceType: GROUP, resourceName: this.#toGroupId(group), configs }];
     const { responses } = await this.#subject.settle(
-      this.#client.ask(AlterConfigs, 2, { resources, validateOnly: false }),
+      this.#client.request(AlterConfigs, 2, { resources, validateOnly: false }),
     );
-    const [answer] = responses;
+    const [response] = responses;
     this.#transcript.note(`replace ${group} ${JSON.stringify(configs)}`, [
-      answer?.errorCode,
-      answer?.errorMessage,
+      response?.errorCode,
+      response?.errorMessage,
     ]);
   }
 
   async describe(group: string, configurationKeys: readonly string[] | null = null): Promise<void> {
-    const resources = [{ resourceType: GROUP, resourceName: this.#named(group), configurationKeys }];
+    const resources = [{ resourceType: GROUP, resourceName: this.#toGroupId(group), configurationKeys }];
     const { results } = await this.#subject.settle(
-      this.#client.ask(DescribeConfigs, 4, { resources, includeSynonyms: true }),
+      this.#client.request(DescribeConfigs, 4, { resources, includeSynonyms: true }),
     );
-    const [answer] = results;
-    const configs = [...(answer?.configs ?? [])]
+    const [response] = results;
+    const configs = [...(response?.configs ?? [])]
       .sort((a, b) => (a.name < b.name ? -1 : 1))
       .map(({ documentation: _, ...config }) => config);
-    this.#transcript.note(`describe ${group}`, [answer?.errorCode, answer?.errorMessage, configs]);
+    this.#transcript.note(`describe ${group}`, [response?.errorCode, response?.errorMessage, configs]);
   }
 
   async list(): Promise<void> {
     const { errorCode, configResources } = await this.#subject.settle(
-      this.#client.ask(ListConfigResources, 1, { resourceTypes: [GROUP] }),
+      this.#client.request(ListConfigResources, 1, { resourceTypes: [GROUP] }),
     );
     const names = configResources.map(({ resourceName }) => resourceName);
-    const own = ['alpha', 'beta'].filter((group) => names.includes(this.#named(group)));
+    const own = ['alpha', 'beta'].filter((group) => names.includes(this.#toGroupId(group)));
     this.#transcript.note('list', [errorCode, own]);
   }
 
-  /** How often a new member is to send heartbeats. */
-  async beat(group: string, topic: string): Promise<void> {
-    const groupId = this.#named(group);
-    await coordinatorOf(this.#subject, groupId);
+  /** Joins a group and records the heartbeat interval in the response. */
+  async heartbeat(group: string, topic: string): Promise<void> {
+    const groupId = this.#toGroupId(group);
+    await waitForGroupCoordinator(this.#subject, groupId);
     const { errorCode, heartbeatIntervalMs } = await this.#subject.settle(
-      this.#client.ask(ConsumerGroupHeartbeat, 1, {
+      this.#client.request(ConsumerGroupHeartbeat, 1, {
         groupId,
         memberId: 'AAAAAAAAAAAAAAAAAAAAAg',
         memberEpoch: 0,
@@ -169,48 +172,49 @@ class Player {
     this.#transcript.note(`heartbeat ${group}`, [errorCode, heartbeatIntervalMs]);
   }
 
-  #named(group: string): string {
+  #toGroupId(group: string): string {
     return group === '' ? '' : this.#subject.name(group);
   }
 }
 
-async function checks(player: Player): Promise<void> {
-  for (const key of NUMBERS) for (const value of VALUES) await player.change('alpha', [[key, SET, value]]);
-  for (const [key, values] of WORDS) {
-    for (const value of values) await player.change('alpha', [[key, SET, value]]);
+async function runValidationCases(driver: GroupConfigDriver): Promise<void> {
+  for (const key of NUMERIC_KEYS)
+    for (const value of VALUES) await driver.change('alpha', [[key, SET, value]]);
+  for (const [key, values] of STRING_SETTINGS) {
+    for (const value of values) await driver.change('alpha', [[key, SET, value]]);
   }
-  const [session, heartbeat] = NUMBERS as [string, string];
-  await player.change('alpha', [['no.such', DELETE, null]]);
-  await player.change('alpha', [['no.such', APPEND, '1']]);
-  await player.change('alpha', [[session, APPEND, '45000']]);
-  await player.change('alpha', [[session, SET, null]]);
-  await player.change('alpha', [
+  const [session, heartbeat] = NUMERIC_KEYS as [string, string];
+  await driver.change('alpha', [['no.such', DELETE, null]]);
+  await driver.change('alpha', [['no.such', APPEND, '1']]);
+  await driver.change('alpha', [[session, APPEND, '45000']]);
+  await driver.change('alpha', [[session, SET, null]]);
+  await driver.change('alpha', [
     ['no.such', SET, '1'],
     [session, SET, '-1'],
   ]);
-  await player.change('alpha', [
+  await driver.change('alpha', [
     [session, SET, '1'],
     ['share.session.timeout.ms', SET, '-1'],
   ]);
-  await player.change('alpha', [
+  await driver.change('alpha', [
     [session, SET, '1'],
     [heartbeat, SET, '1'],
   ]);
-  await player.change('', [[session, SET, '45000']]);
+  await driver.change('', [[session, SET, '45000']]);
 }
 
 export const GROUP_SETTINGS: WireScenario = {
   title: 'a group may have settings of its own, within the limits of the broker',
   async run(subject, transcript) {
     const topic = subject.name('read');
-    await newTopic(subject, topic);
-    const player = new Player(subject, transcript, await subject.connect());
-    await checks(player);
-    await player.describe('');
-    await player.describe('alpha');
-    await player.beat('alpha', topic);
-    const [session, heartbeat] = NUMBERS as [string, string];
-    await player.change(
+    await createTopicAndWait(subject, topic);
+    const driver = new GroupConfigDriver(subject, transcript, await subject.connect());
+    await runValidationCases(driver);
+    await driver.describe('');
+    await driver.describe('alpha');
+    await driver.heartbeat('alpha', topic);
+    const [session, heartbeat] = NUMERIC_KEYS as [string, string];
+    await driver.change(
       'alpha',
       [
         [session, SET, '50000'],
@@ -218,21 +222,21 @@ export const GROUP_SETTINGS: WireScenario = {
       ],
       true,
     );
-    await player.change('beta', [['share.isolation.level', SET, 'read_committed']], true);
-    await player.beat('alpha', topic);
-    await player.beat('beta', topic);
-    await player.list();
-    await player.describe('alpha', [session, heartbeat, 'no.such']);
-    await player.replace('beta', [{ name: session, value: '45001' }]);
-    await player.replace('beta', [{ name: session, value: '1' }]);
-    await player.replace('beta', [{ name: 'no.such', value: '1' }]);
-    await player.replace('beta', [{ name: session, value: null }]);
-    await player.describe('beta');
+    await driver.change('beta', [['share.isolation.level', SET, 'read_committed']], true);
+    await driver.heartbeat('alpha', topic);
+    await driver.heartbeat('beta', topic);
+    await driver.list();
+    await driver.describe('alpha', [session, heartbeat, 'no.such']);
+    await driver.replace('beta', [{ name: session, value: '45001' }]);
+    await driver.replace('beta', [{ name: session, value: '1' }]);
+    await driver.replace('beta', [{ name: 'no.such', value: '1' }]);
+    await driver.replace('beta', [{ name: session, value: null }]);
+    await driver.describe('beta');
     await subject.restart();
-    const later = new Player(subject, transcript, await subject.connect());
-    await later.list();
-    await later.beat('alpha', topic);
-    await later.change(
+    const afterRestart = new GroupConfigDriver(subject, transcript, await subject.connect());
+    await afterRestart.list();
+    await afterRestart.heartbeat('alpha', topic);
+    await afterRestart.change(
       'alpha',
       [
         [session, DELETE, null],
@@ -240,9 +244,9 @@ export const GROUP_SETTINGS: WireScenario = {
       ],
       true,
     );
-    await later.replace('beta', []);
-    await later.list();
-    await later.beat('alpha', topic);
-    await later.describe('beta', [session, 'share.isolation.level']);
+    await afterRestart.replace('beta', []);
+    await afterRestart.list();
+    await afterRestart.heartbeat('alpha', topic);
+    await afterRestart.describe('beta', [session, 'share.isolation.level']);
   },
 };

@@ -6,7 +6,7 @@ import { CRASH_IN_EVERY_STATE, RESTART_IN_EVERY_STATE } from './restart-in-every
 import { CRASH_IN_PREPARE, RESTART_IN_PREPARE } from './restart-in-prepare.ts';
 import type { WireScenario } from './scenario.ts';
 
-/** By the name of the recorded answers. */
+/** All wire scenarios, keyed by fixture name. */
 export const SCENARIOS: { readonly [name: string]: WireScenario } = {
   'epoch-exhaustion': EPOCH_EXHAUSTION,
   'last-stable-offset-moves': LAST_STABLE_OFFSET_MOVES,

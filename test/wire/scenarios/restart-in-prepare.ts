@@ -1,13 +1,19 @@
 /**
- * The broker goes down while markers cannot be written, because the topic takes no batch of their size: the outcome is decided,
- * the transaction not complete. What is left, what everybody is told, and how it ends once the markers fit.
+ * Restarts the broker with transactions stuck in PrepareCommit and PrepareAbort because their markers exceed
+ * `max.message.bytes`. Records the recovered state, the responses, and completion after the limit is removed.
  */
 import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
-import type { Versions } from '../../support/wire-producer.ts';
-import { VERSIONS, WireProducer } from '../../support/wire-producer.ts';
-import { batchLines, WireReader } from '../../support/wire-reader.ts';
-import type { Transcript, WireSubject } from '../../support/wire-subject.ts';
-import { completed, leaderOf, newTopic, producersOf, stateOf } from '../../support/wire-subject.ts';
+import type { BrokerUnderTest, Transcript } from '../../support/protocol/broker-under-test.ts';
+import {
+  createTopicAndWait,
+  fetchActiveProducers,
+  fetchTransactionState,
+  waitForCompletion,
+  waitForLeader,
+} from '../../support/protocol/broker-under-test.ts';
+import { formatBatches, WireConsumer } from '../../support/protocol/wire-consumer.ts';
+import type { ClientApiVersions } from '../../support/protocol/wire-producer.ts';
+import { CLIENT_VERSIONS, WireProducer } from '../../support/protocol/wire-producer.ts';
 import type { WireScenario } from './scenario.ts';
 
 const TOPIC = 2;
@@ -15,53 +21,57 @@ const SET = 0;
 const DELETE = 1;
 /** Smaller than a batch with one marker. */
 const TOO_SMALL = '70';
-/** Until a Kafka has tried to write its markers. */
-const SETTLED_MS = 1000;
+/** Time for Kafka to attempt the marker writes. */
+const MARKER_WAIT_MS = 1000;
 
-async function limit(subject: WireSubject, topic: string, value: string | null): Promise<void> {
+async function setMaxMessageBytes(
+  subject: BrokerUnderTest,
+  topic: string,
+  value: string | null,
+): Promise<void> {
   const client = await subject.connect();
   const operation = value === null ? DELETE : SET;
   const configs = [{ name: 'max.message.bytes', configOperation: operation, value }];
   const resources = [{ resourceType: TOPIC, resourceName: topic, configs }];
-  await subject.settle(client.ask(IncrementalAlterConfigs, 1, { resources, validateOnly: false }));
-  await subject.pass(SETTLED_MS);
+  await subject.settle(client.request(IncrementalAlterConfigs, 1, { resources, validateOnly: false }));
+  await subject.advance(MARKER_WAIT_MS);
   client.close();
 }
 
 /** One transactional id and its topic. */
-class Actor {
+class PreparedCase {
   readonly topic: string;
-  readonly #subject: WireSubject;
+  readonly #subject: BrokerUnderTest;
   readonly #transcript: Transcript;
   readonly #label: string;
   readonly #isCommit: boolean;
-  readonly #versions: Versions;
+  readonly #versions: ClientApiVersions;
   readonly #producer: WireProducer;
 
   static async open(
-    world: { readonly subject: WireSubject; readonly transcript: Transcript },
-    role: { readonly isCommit: boolean; readonly client: string; readonly versions: Versions },
-  ): Promise<Actor> {
+    context: { readonly subject: BrokerUnderTest; readonly transcript: Transcript },
+    role: { readonly isCommit: boolean; readonly client: string; readonly versions: ClientApiVersions },
+  ): Promise<PreparedCase> {
     const label = `${role.isCommit ? 'PrepareCommit' : 'PrepareAbort'} ${role.client}`;
-    const name = world.subject.name(label.replace(' ', '-'));
-    await newTopic(world.subject, name);
-    const producer = await WireProducer.ready(world.subject, name, role.versions);
-    world.transcript.id(producer.producerId);
-    return new Actor(world, { ...role, label, name, producer });
+    const name = context.subject.name(label.replace(' ', '-'));
+    await createTopicAndWait(context.subject, name);
+    const producer = await WireProducer.openAndInit(context.subject, name, role.versions);
+    context.transcript.id(producer.producerId);
+    return new PreparedCase(context, { ...role, label, name, producer });
   }
 
   private constructor(
-    world: { readonly subject: WireSubject; readonly transcript: Transcript },
+    context: { readonly subject: BrokerUnderTest; readonly transcript: Transcript },
     init: {
       readonly isCommit: boolean;
-      readonly versions: Versions;
+      readonly versions: ClientApiVersions;
       readonly label: string;
       readonly name: string;
       readonly producer: WireProducer;
     },
   ) {
-    this.#subject = world.subject;
-    this.#transcript = world.transcript;
+    this.#subject = context.subject;
+    this.#transcript = context.transcript;
     this.topic = init.name;
     this.#label = init.label;
     this.#isCommit = init.isCommit;
@@ -70,37 +80,37 @@ class Actor {
   }
 
   /** Ends a transaction whose marker does not fit. */
-  async decide(): Promise<void> {
-    if (this.#versions.end < VERSIONS.tv2.end) this.#note('add', await this.#producer.add(this.topic));
+  async prepare(): Promise<void> {
+    if (this.#versions.end < CLIENT_VERSIONS.tv2.end) this.#note('add', await this.#producer.add(this.topic));
     this.#note('produce', await this.#producer.produce(this.topic, ['decided']));
-    await limit(this.#subject, this.topic, TOO_SMALL);
+    await setMaxMessageBytes(this.#subject, this.topic, TOO_SMALL);
     await this.#end();
-    await this.#subject.pass(SETTLED_MS);
+    await this.#subject.advance(MARKER_WAIT_MS);
   }
 
-  /** What everybody is told while it is not complete. */
-  async ask(): Promise<void> {
-    await leaderOf(this.#subject, this.topic);
-    this.#note('state', await stateOf(this.#subject, this.#transcript, this.topic));
-    await this.#look();
+  /** Records the state and responses while the transaction is still prepared. */
+  async recordWhilePrepared(): Promise<void> {
+    await waitForLeader(this.#subject, this.topic);
+    this.#note('state', await fetchTransactionState(this.#subject, this.#transcript, this.topic));
+    await this.#recordLog();
     await this.#producer.reconnect();
     await this.#end();
-    this.#note('heir', await this.#heir());
+    this.#note('heir', await this.#initSuccessor());
   }
 
-  async goOn(): Promise<void> {
-    await leaderOf(this.#subject, this.topic);
-    this.#note('state', await completed(this.#subject, this.#transcript, this.topic));
-    await this.#look();
+  async recordAfterCompletion(): Promise<void> {
+    await waitForLeader(this.#subject, this.topic);
+    this.#note('state', await waitForCompletion(this.#subject, this.#transcript, this.topic));
+    await this.#recordLog();
     await this.#producer.reconnect();
     await this.#end();
-    this.#note('heir', await this.#heir());
+    this.#note('heir', await this.#initSuccessor());
   }
 
-  async #heir(): Promise<{ readonly error: string; readonly epoch: number }> {
-    const heir = await WireProducer.open(this.#subject, this.topic, this.#versions);
-    const error = await heir.init();
-    return { error, epoch: heir.producerEpoch };
+  async #initSuccessor(): Promise<{ readonly error: string; readonly epoch: number }> {
+    const successor = await WireProducer.open(this.#subject, this.topic, this.#versions);
+    const error = await successor.init();
+    return { error, epoch: successor.producerEpoch };
   }
 
   async #end(): Promise<void> {
@@ -108,44 +118,50 @@ class Actor {
     this.#note('end', { error, epoch: this.#producer.producerEpoch });
   }
 
-  async #look(): Promise<void> {
-    const reader = await WireReader.open(this.#subject, this.topic, { isCommitted: true });
-    const { highWatermark, lastStableOffset, aborted } = await reader.fetch(0);
-    const log = await WireReader.open(this.#subject, this.topic);
-    const batches = batchLines(await log.fetchAll(), (id) => this.#transcript.id(id));
+  async #recordLog(): Promise<void> {
+    const consumer = await WireConsumer.open(this.#subject, this.topic, { isCommitted: true });
+    const { highWatermark, lastStableOffset, aborted } = await consumer.fetch(0);
+    const log = await WireConsumer.open(this.#subject, this.topic);
+    const batches = formatBatches(await log.fetchAll(), (id) => this.#transcript.id(id));
     const firsts = aborted?.map(({ firstOffset }) => firstOffset);
     this.#note('log', { batches, highWatermark, lastStableOffset, aborted: firsts });
-    this.#note('producers', await producersOf(this.#subject, this.#transcript, this.topic));
+    this.#note('producers', await fetchActiveProducers(this.#subject, this.#transcript, this.topic));
   }
 
-  #note(what: string, answer: unknown): void {
-    this.#transcript.note(`${this.#label} · ${what}`, answer);
+  #note(label: string, response: unknown): void {
+    this.#transcript.note(`${this.#label} · ${label}`, response);
   }
 }
 
-function scenario(how: 'restart' | 'crash'): WireScenario {
+function createScenario(mode: 'restart' | 'crash'): WireScenario {
   return {
-    title: `after a ${how} a decided transaction stays decided, and is completed when its markers fit`,
+    title: `after a ${mode} a decided transaction stays decided, and is completed when its markers fit`,
     async run(subject, transcript, transactionVersion) {
-      const clients: [string, Versions][] = [['old', VERSIONS.platformatic]];
-      if (transactionVersion === 2) clients.push(['new', VERSIONS.tv2]);
-      const actors: Actor[] = [];
+      const clients: [string, ClientApiVersions][] = [['old', CLIENT_VERSIONS.platformatic]];
+      if (transactionVersion === 2) clients.push(['new', CLIENT_VERSIONS.tv2]);
+      const cases: PreparedCase[] = [];
       for (const [client, versions] of clients) {
         for (const isCommit of [true, false]) {
-          const actor = await Actor.open({ subject, transcript }, { isCommit, client, versions });
-          await actor.decide();
-          actors.push(actor);
+          const testCase = await PreparedCase.open({ subject, transcript }, { isCommit, client, versions });
+          await testCase.prepare();
+          cases.push(testCase);
         }
       }
-      await subject[how]();
-      for (const actor of actors) await actor.ask();
-      for (const { topic } of actors) await limit(subject, topic, null);
-      await subject[how]();
-      for (const actor of actors) await actor.goOn();
+      await subject[mode]();
+      for (const testCase of cases) await testCase.recordWhilePrepared();
+      for (const { topic } of cases) await setMaxMessageBytes(subject, topic, null);
+      await subject[mode]();
+      for (const testCase of cases) await testCase.recordAfterCompletion();
     },
   };
 }
 
-export const RESTART_IN_PREPARE = scenario('restart');
-/** Kafka sometimes loses the marker when it is killed here (FINDINGS.md): a clean stop says what has to come out. */
-export const CRASH_IN_PREPARE: WireScenario = { ...scenario('crash'), answersOf: 'restart-in-prepare' };
+export const RESTART_IN_PREPARE = createScenario('restart');
+/**
+ * Kafka sometimes loses the marker if it is killed here (see FINDINGS.md), so the clean restart's recording is
+ * expected.
+ */
+export const CRASH_IN_PREPARE: WireScenario = {
+  ...createScenario('crash'),
+  fixtureName: 'restart-in-prepare',
+};

@@ -1,53 +1,62 @@
-/** What every assignor is given and gives. (source: ConsumerPartitionAssignor, AbstractPartitionAssignor) */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 
-/** A member as the leader sees it. */
+/** A member's subscription, as received by the group leader. */
 export interface GroupMember {
   readonly memberId: string;
   readonly groupInstanceId: string | null;
   readonly topics: readonly string[];
-  /** What it says it owned when it joined. */
+  /** The partitions that the member reported owning when it joined. */
   readonly ownedPartitions: readonly TopicPartition[];
-  /** The generation in which it came to own them; −1 when it does not say. */
+  /** The generation in which `ownedPartitions` were assigned, or -1 if not reported. */
   readonly generationId: number;
-  /** What its assignor added to the subscription. */
+  /** Assignor-specific data in the subscription. */
   readonly userData: Buffer | null;
 }
 
-/** Partition counts by topic, without the topics that are not known. */
+/** Partition counts by topic. Topics without metadata are omitted. */
 export type PartitionCounts = ReadonlyMap<string, number>;
 
-/** Partitions by member; every member has an entry. */
+/** Partitions by member ID. Every member has an entry. */
 export type Assignment = Map<string, TopicPartition[]>;
 
-/** How a member of a classic group gives partitions up: all of them before it joins, or only those that go to others. */
+/**
+ * How a classic group member revokes partitions: all before rejoining (`eager`), or only reassigned ones
+ * (`cooperative`).
+ */
 export type RebalanceProtocol = 'eager' | 'cooperative';
 
-/** What a member knows of its own last assignment. */
+/** A member's most recent assignment. */
 export interface LastAssignment {
   readonly partitions: readonly TopicPartition[];
   readonly generationId: number;
 }
 
+/**
+ * A client-side partition assignment strategy for the classic group protocol.
+ * @see Kafka's `ConsumerPartitionAssignor`, `AbstractPartitionAssignor`
+ */
 export interface Assignor {
-  /** Name in the group protocol. */
+  /** The protocol name sent in JoinGroup. */
   readonly name: string;
   readonly protocols: readonly RebalanceProtocol[];
-  /** What the member adds to its subscription; null for nothing. */
+  /** Returns the user data to include in the subscription, or null. */
   userData(last: LastAssignment | undefined): Buffer | null;
   assign(members: readonly GroupMember[], partitionCounts: PartitionCounts): Assignment;
 }
 
-/** As Java's String.compareTo. */
-export function compareText(a: string, b: string): number {
+/** Compares strings in the order of Java's `String.compareTo`. */
+export function compareStrings(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** Members with an instance id stand before those without. (source: AbstractPartitionAssignor.MemberInfo) */
+/**
+ * Sorts static members first, by instance ID, then dynamic members by member ID.
+ * @see Kafka's `AbstractPartitionAssignor.MemberInfo`
+ */
 export function compareMembers(a: GroupMember, b: GroupMember): number {
   if (a.groupInstanceId !== null && b.groupInstanceId !== null)
-    return compareText(a.groupInstanceId, b.groupInstanceId);
+    return compareStrings(a.groupInstanceId, b.groupInstanceId);
   if (a.groupInstanceId !== null) return -1;
   if (b.groupInstanceId !== null) return 1;
-  return compareText(a.memberId, b.memberId);
+  return compareStrings(a.memberId, b.memberId);
 }

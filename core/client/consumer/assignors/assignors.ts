@@ -1,5 +1,4 @@
-/** The assignors that partition.assignment.strategy may name. */
-import { ConfigException } from '#core/config/config-exception.ts';
+import { ConfigException } from '#core/config/definition/config-exception.ts';
 import type { Assignor, RebalanceProtocol } from './assignor.ts';
 import { rangeAssignor } from './range-assignor.ts';
 import { roundRobinAssignor } from './round-robin-assignor.ts';
@@ -7,7 +6,7 @@ import { cooperativeStickyAssignor, stickyAssignor } from './sticky-assignor.ts'
 
 const PACKAGE = 'org.apache.kafka.clients.consumer';
 
-/** By name, and by Java's class. */
+/** The supported values of `partition.assignment.strategy`, by short name and by Java class name. */
 const ASSIGNORS: ReadonlyMap<string, Assignor> = new Map([
   ['range', rangeAssignor],
   ['roundrobin', roundRobinAssignor],
@@ -19,8 +18,11 @@ const ASSIGNORS: ReadonlyMap<string, Assignor> = new Map([
   [`${PACKAGE}.CooperativeStickyAssignor`, cooperativeStickyAssignor],
 ]);
 
-/** In the order given, each once. @throws {ConfigException} for a name that is none. */
-export function assignorsOf(names: readonly string[]): readonly Assignor[] {
+/**
+ * Returns the named assignors in order, without duplicates.
+ * @throws {ConfigException} If a name is unknown.
+ */
+export function resolveAssignors(names: readonly string[]): readonly Assignor[] {
   return [
     ...new Set(
       names.map((name) => {
@@ -36,8 +38,11 @@ export function assignorsOf(names: readonly string[]): readonly Assignor[] {
   ];
 }
 
-/** What all of them can do; cooperative where that is possible. (source: ConsumerCoordinator) */
-export function protocolOf(assignors: readonly Assignor[]): RebalanceProtocol {
+/**
+ * Returns `cooperative` if every assignor supports it, otherwise `eager`.
+ * @see Kafka's `ConsumerCoordinator`
+ */
+export function selectRebalanceProtocol(assignors: readonly Assignor[]): RebalanceProtocol {
   const isCooperative = assignors.every(({ protocols }) => protocols.includes('cooperative'));
   return assignors.length > 0 && isCooperative ? 'cooperative' : 'eager';
 }

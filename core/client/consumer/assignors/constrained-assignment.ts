@@ -5,7 +5,7 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
 import { IllegalStateError } from '#core/protocol/kafka-error.ts';
-import { compareText } from './assignor.ts';
+import { compareStrings } from './assignor.ts';
 import type { StickyBasis } from './sticky-owners.ts';
 import type { StickyAssignment } from './sticky-result.ts';
 
@@ -40,8 +40,8 @@ export function assignConstrained(basis: StickyBasis): StickyAssignment {
   };
   for (const [memberId, partitions] of owned) keepShare(shares, memberId, partitions, claimedTwice);
   const kept = new Set([...shares.assignment.values()].flat().map(partitionName));
-  shares.under.sort(compareText);
-  shares.exactly.sort(compareText);
+  shares.under.sort(compareStrings);
+  shares.exactly.sort(compareStrings);
   const transferring = new Map<string, string>();
   for (const { memberId, partition } of dealOut(shares, unassigned(partitionCounts, kept))) {
     const key = partitionName(partition);
@@ -60,7 +60,7 @@ function keepShare(
   const { least, most, overLeastMax } = shares;
   const mine = partitions
     .filter((partition) => !claimedTwice.has(partitionName(partition)))
-    .sort((a, b) => a.partition - b.partition || compareText(a.topic, b.topic));
+    .sort((a, b) => a.partition - b.partition || compareStrings(a.topic, b.topic));
   let keeps = mine.length;
   if (mine.length < least) {
     shares.under.push(memberId);

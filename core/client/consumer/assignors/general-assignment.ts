@@ -4,7 +4,7 @@
  */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { compareText } from './assignor.ts';
+import { compareStrings } from './assignor.ts';
 import { MembersByLoad } from './members-by-load.ts';
 import { PartitionMovements } from './partition-movements.ts';
 import type { StickyBasis } from './sticky-owners.ts';
@@ -70,7 +70,7 @@ class GeneralAssignment {
   #sortedPartitions(): readonly TopicPartition[] {
     const { partitionCounts } = this.#basis;
     return [...partitionCounts]
-      .sort(([a], [b]) => this.#takers(a).length - this.#takers(b).length || compareText(a, b))
+      .sort(([a], [b]) => this.#takers(a).length - this.#takers(b).length || compareStrings(a, b))
       .flatMap(([topic, count]) => Array.from({ length: count }, (_, partition) => ({ topic, partition })));
   }
 

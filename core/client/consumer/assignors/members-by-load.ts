@@ -1,5 +1,5 @@
 /** Members in order of how many partitions they have, then of their ids. (source: AbstractStickyAssignor.SubscriptionComparator) */
-import { compareText } from './assignor.ts';
+import { compareStrings } from './assignor.ts';
 
 export class MembersByLoad {
   readonly #load: (memberId: string) => number;
@@ -51,6 +51,6 @@ export class MembersByLoad {
   }
 
   #compare(a: string, b: string): number {
-    return this.#load(a) - this.#load(b) || compareText(a, b);
+    return this.#load(a) - this.#load(b) || compareStrings(a, b);
   }
 }

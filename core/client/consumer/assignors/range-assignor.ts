@@ -1,10 +1,10 @@
-/** Topic by topic, in runs. Brokers of different racks are not told apart. (source: RangeAssignor) */
 import type { Assignment, Assignor } from './assignor.ts';
-import { compareMembers, compareText } from './assignor.ts';
+import { compareMembers, compareStrings } from './assignor.ts';
 
 /**
- * Topic by topic: the partitions in order, in as equal runs as possible, to the members in order of their ids; the first members
- * get one more where it does not come out even. Members with an instance id stand before those without.
+ * Assigns each subscriber a contiguous range of each topic's partitions, in `compareMembers` order. If the partitions
+ * do not divide evenly, the first members get one extra. Rack awareness is not implemented.
+ * @see Kafka's `RangeAssignor`
  */
 export const rangeAssignor: Assignor = {
   name: 'range',
@@ -12,16 +12,16 @@ export const rangeAssignor: Assignor = {
   userData: () => null,
   assign(members, partitionCounts) {
     const assignment: Assignment = new Map(members.map(({ memberId }) => [memberId, []]));
-    for (const [topic, count] of [...partitionCounts].sort(([a], [b]) => compareText(a, b))) {
+    for (const [topic, count] of [...partitionCounts].sort(([a], [b]) => compareStrings(a, b))) {
       const subscribers = members.filter(({ topics }) => topics.includes(topic)).sort(compareMembers);
       if (subscribers.length === 0) continue;
-      const least = Math.floor(count / subscribers.length);
-      const withOneMore = count % subscribers.length;
+      const partitionsPerMember = Math.floor(count / subscribers.length);
+      const membersWithExtraPartition = count % subscribers.length;
       let partition = 0;
       for (const [index, { memberId }] of subscribers.entries()) {
-        const share = least + (index < withOneMore ? 1 : 0);
-        const mine = assignment.get(memberId);
-        for (let i = 0; i < share; i++) mine?.push({ topic, partition: partition++ });
+        const share = partitionsPerMember + (index < membersWithExtraPartition ? 1 : 0);
+        const assigned = assignment.get(memberId);
+        for (let i = 0; i < share; i++) assigned?.push({ topic, partition: partition++ });
       }
     }
     return assignment;

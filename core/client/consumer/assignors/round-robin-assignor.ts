@@ -1,10 +1,10 @@
-/** All partitions of all topics, dealt out in turn. (source: RoundRobinAssignor) */
 import type { Assignment, Assignor, GroupMember } from './assignor.ts';
-import { compareMembers, compareText } from './assignor.ts';
+import { compareMembers, compareStrings } from './assignor.ts';
 
 /**
- * The partitions of all topics, in order of topic and number, to the members in order of their ids, one each; who is not subscribed
- * to the topic is passed over.
+ * Assigns all partitions, sorted by topic and number, to the sorted members in round-robin order. Skips members that
+ * are not subscribed to the partition's topic.
+ * @see Kafka's `RoundRobinAssignor`
  */
 export const roundRobinAssignor: Assignor = {
   name: 'roundrobin',
@@ -13,18 +13,18 @@ export const roundRobinAssignor: Assignor = {
   assign(members, partitionCounts) {
     const assignment: Assignment = new Map(members.map(({ memberId }) => [memberId, []]));
     const sorted = members.toSorted(compareMembers);
-    let turn = 0;
-    for (const [topic, count] of [...partitionCounts].sort(([a], [b]) => compareText(a, b))) {
+    let index = 0;
+    for (const [topic, count] of [...partitionCounts].sort(([a], [b]) => compareStrings(a, b))) {
       if (!members.some(({ topics }) => topics.includes(topic))) continue;
       for (let partition = 0; partition < count; partition++) {
-        while (!memberAt(sorted, turn).topics.includes(topic)) turn++;
-        assignment.get(memberAt(sorted, turn++).memberId)?.push({ topic, partition });
+        while (!memberAt(sorted, index).topics.includes(topic)) index++;
+        assignment.get(memberAt(sorted, index++).memberId)?.push({ topic, partition });
       }
     }
     return assignment;
   },
 };
 
-function memberAt(members: readonly GroupMember[], turn: number): GroupMember {
-  return members[turn % members.length] as GroupMember;
+function memberAt(members: readonly GroupMember[], index: number): GroupMember {
+  return members[index % members.length] as GroupMember;
 }

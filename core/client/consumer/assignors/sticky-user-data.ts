@@ -1,8 +1,8 @@
 /** What the sticky assignors add to a subscription. (source: StickyAssignor, CooperativeStickyAssignor) */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { ByteReader, DecodeError } from '#core/protocol/reader.ts';
-import { ByteWriter } from '#core/protocol/writer.ts';
-import { byTopic } from '../../by-topic.ts';
+import { ByteReader, DecodeError } from '#core/protocol/byte-reader.ts';
+import { ByteWriter } from '#core/protocol/byte-writer.ts';
+import { groupByTopic } from '../../group-by-topic.ts';
 import type { LastAssignment } from './assignor.ts';
 import { inHashOrder, javaHash } from './java-hash-order.ts';
 import { NO_GENERATION } from './sticky-owners.ts';
@@ -10,7 +10,7 @@ import { NO_GENERATION } from './sticky-owners.ts';
 /** The assignment and its generation: format 1 of the sticky assignor. */
 export function writeLastAssignment({ partitions, generationId }: LastAssignment): Buffer {
   const writer = new ByteWriter();
-  const topics = inHashOrder(byTopic(partitions), ({ topic }) => javaHash(topic));
+  const topics = inHashOrder(groupByTopic(partitions), ({ topic }) => javaHash(topic));
   writer.int32(topics.length);
   for (const { topic, items } of topics) {
     const name = Buffer.from(topic);

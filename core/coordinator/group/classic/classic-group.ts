@@ -1,26 +1,27 @@
-/**
- * One group of the classic protocol: its members, generation and chosen protocol. Only state and the questions one can ask of it;
- * the two-phase rebalance is in classic-rebalance.ts. (source: ClassicGroup)
- */
-import { assert, present } from '#core/base/assert.ts';
-import { inHashOrder, javaStringHash } from '#core/base/java-hash.ts';
+import { assert, requireNonNull } from '#core/base/assert.ts';
+import { javaStringHash, toHashMapOrder } from '#core/base/java-hash.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { readSubscribedTopics } from '../embedded-protocol.ts';
-import type { JoinAnswer, MemberIdentity, MemberProtocol } from '../group-requests.ts';
+import type { JoinGroupResult, MemberIdentity, MemberProtocol } from '../group-requests.ts';
 import type { ClassicMember } from './classic-member.ts';
 import type { GroupState } from './group-state.ts';
-import { GROUP_ENTERED_FROM } from './group-state.ts';
+import { VALID_PREVIOUS_GROUP_STATES } from './group-state.ts';
 
-/** The type of the protocol that consumers speak among themselves. */
-export const CONSUMER = 'consumer';
+/** The protocol type that consumers send in JoinGroup. */
+export const CONSUMER_PROTOCOL_TYPE = 'consumer';
 
+/**
+ * The state of a classic group: its members, generation and selected protocol. `ClassicRebalance` drives its
+ * rebalances.
+ * @see Kafka's `ClassicGroup`
+ */
 export class ClassicGroup {
   readonly type = 'classic';
   readonly groupId: string;
   readonly members = new Map<string, ClassicMember>();
   /** Group instance id → member id. */
   readonly staticMembers = new Map<string, string>();
-  /** Ids that were handed out with MEMBER_ID_REQUIRED and have not come back. */
+  /** Member IDs issued with MEMBER_ID_REQUIRED whose clients have not rejoined yet. */
   readonly pendingMembers = new Set<string>();
   /** Members that have not sent SyncGroup in this generation. */
   readonly pendingSyncMembers = new Set<string>();
@@ -32,9 +33,9 @@ export class ClassicGroup {
   protocolType: string | null = null;
   protocolName: string | null = null;
   leaderId: string | null = null;
-  /** Topics that the members of this generation read; undefined when they do not say so in a way that can be read. */
+  /** Topics subscribed to in this generation; undefined if the member metadata is not a valid consumer subscription. */
   subscribedTopics: ReadonlySet<string> | undefined;
-  /** A member joined since the initial delay was last extended. */
+  /** True if a member joined since the initial rebalance delay was last extended. */
   hasNewMember = false;
 
   constructor(groupId: string, nowMs: number) {
@@ -44,7 +45,7 @@ export class ClassicGroup {
 
   transitionTo(state: GroupState, nowMs: number): void {
     assert(
-      GROUP_ENTERED_FROM[state].includes(this.state),
+      VALID_PREVIOUS_GROUP_STATES[state].includes(this.state),
       `group ${this.groupId} cannot go from ${this.state} to ${state}`,
     );
     this.previousState = this.state;
@@ -52,17 +53,17 @@ export class ClassicGroup {
     this.stateSinceMs = nowMs;
   }
 
-  isIn(...states: readonly GroupState[]): boolean {
+  isInState(...states: readonly GroupState[]): boolean {
     return states.includes(this.state);
   }
 
-  /** Nobody has ever joined: the group only has offsets. */
+  /** True if the group has never had members and only stores offsets. */
   get isSimple(): boolean {
-    return this.protocolType === null && this.isIn('Empty') && this.pendingMembers.size === 0;
+    return this.protocolType === null && this.isInState('Empty') && this.pendingMembers.size === 0;
   }
 
   get isEmpty(): boolean {
-    return this.isIn('Empty');
+    return this.isInState('Empty');
   }
 
   add(member: ClassicMember, protocolType: string): void {
@@ -81,17 +82,17 @@ export class ClassicGroup {
     if (member?.groupInstanceId != null && this.staticMembers.get(member.groupInstanceId) === memberId) {
       this.staticMembers.delete(member.groupInstanceId);
     }
-    if (this.leaderId === memberId) this.leaderId = this.inOrder()[0]?.memberId ?? null;
+    if (this.leaderId === memberId) this.leaderId = this.orderedMembers()[0]?.memberId ?? null;
   }
 
-  /** The members as Kafka's hash map walks them: so it lists them, and so it finds the next leader. */
-  inOrder(): ClassicMember[] {
-    return inHashOrder([...this.members.values()], ({ memberId }) => javaStringHash(memberId));
+  /** Returns the members in Java HashMap order, which Kafka uses to list them and to choose the next leader. */
+  orderedMembers(): ClassicMember[] {
+    return toHashMapOrder([...this.members.values()], ({ memberId }) => javaStringHash(memberId));
   }
 
-  /** Puts `replacement` where the static member `old` stood. */
-  replaceStatic(old: ClassicMember, replacement: ClassicMember): void {
-    const instance = present(old.groupInstanceId, 'instance id of a static member');
+  /** Replaces a static member, transferring its assignment and leadership. */
+  replaceStaticMember(old: ClassicMember, replacement: ClassicMember): void {
+    const instance = requireNonNull(old.groupInstanceId, 'instance id of a static member');
     this.members.delete(old.memberId);
     replacement.assignment = old.assignment;
     this.members.set(replacement.memberId, replacement);
@@ -100,8 +101,10 @@ export class ClassicGroup {
     if (this.pendingSyncMembers.delete(old.memberId)) this.pendingSyncMembers.add(replacement.memberId);
   }
 
-  /** Is this identity a member, and of the current generation? NONE, or why not. */
-  checkMember({ memberId, groupInstanceId }: Omit<MemberIdentity, 'generationId'>): ErrorName {
+  /**
+   * Checks that the member exists and owns its instance ID. Returns NONE or the error. Does not check the generation.
+   */
+  validateMember({ memberId, groupInstanceId }: Omit<MemberIdentity, 'generationId'>): ErrorName {
     if (groupInstanceId !== null) {
       const owner = this.staticMembers.get(groupInstanceId);
       if (owner === undefined) return 'UNKNOWN_MEMBER_ID';
@@ -110,27 +113,27 @@ export class ClassicGroup {
     return this.members.has(memberId) ? 'NONE' : 'UNKNOWN_MEMBER_ID';
   }
 
-  /** Could a member with these protocols join? */
+  /** Returns true if a member with these protocols is compatible with the group. */
   supportsProtocols(protocolType: string, protocols: readonly MemberProtocol[]): boolean {
-    if (this.isIn('Empty')) return protocolType !== '' && protocols.length > 0;
+    if (this.isInState('Empty')) return protocolType !== '' && protocols.length > 0;
     const members = [...this.members.values()];
     const isCommon = (name: string): boolean =>
-      members.every((member) => member.protocols.some((own) => own.name === name));
+      members.every((member) => member.protocols.some((supported) => supported.name === name));
     return protocolType === this.protocolType && protocols.some(({ name }) => isCommon(name));
   }
 
-  /** Protocols that every member supports. */
+  /** Returns the protocols that every member supports. */
   candidateProtocols(): Set<string> {
     const counts = new Map<string, number>();
     for (const member of this.members.values()) {
-      // A member that names a protocol twice supports it once.
+      // Count each protocol once per member, even if it is listed twice.
       const names = new Set(member.protocols.map(({ name }) => name));
       for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
     }
     return new Set([...counts].filter(([, count]) => count === this.members.size).map(([name]) => name));
   }
 
-  /** The protocol with the most votes; each member votes for the first of its own that all support. */
+  /** Returns the protocol with the most votes. Each member votes for its first protocol that all members support. */
   selectProtocol(): string {
     const candidates = this.candidateProtocols();
     const votes = new Map<string, number>();
@@ -138,9 +141,11 @@ export class ClassicGroup {
       const vote = member.vote(candidates);
       if (vote !== undefined) votes.set(vote, (votes.get(vote) ?? 0) + 1);
     }
-    const most = Math.max(...votes.values());
-    const chosen = inHashOrder([...votes.keys()], javaStringHash).find((name) => votes.get(name) === most);
-    return present(chosen, 'protocol that all members support');
+    const maxVotes = Math.max(...votes.values());
+    const chosen = toHashMapOrder([...votes.keys()], javaStringHash).find(
+      (name) => votes.get(name) === maxVotes,
+    );
+    return requireNonNull(chosen, 'protocol that all members support');
   }
 
   get rebalanceTimeoutMs(): number {
@@ -161,22 +166,22 @@ export class ClassicGroup {
     return count;
   }
 
-  /** Keeps the leader if it rejoined, else takes the first that did. False when nobody did. */
+  /** Keeps the leader if it has rejoined, otherwise elects the first member that has. Returns false if none has. */
   electLeader(): boolean {
     const leader = this.leaderId === null ? undefined : this.members.get(this.leaderId);
     if (leader?.isAwaitingJoin === true) return true;
-    const next = this.inOrder().find((member) => member.isAwaitingJoin);
+    const next = this.orderedMembers().find((member) => member.isAwaitingJoin);
     if (next === undefined) return false;
     this.leaderId = next.memberId;
     return true;
   }
 
-  /** The next generation: with members it waits for their assignment, without it is empty. */
-  beginGeneration(nowMs: number): void {
+  /** Starts the next generation and moves to CompletingRebalance, or to Empty if there are no members. */
+  initNextGeneration(nowMs: number): void {
     this.generationId++;
     this.pendingSyncMembers.clear();
     this.protocolName = this.members.size === 0 ? null : this.selectProtocol();
-    this.subscribedTopics = this.readSubscribedTopics();
+    this.subscribedTopics = this.computeSubscribedTopics();
     if (this.members.size === 0) {
       this.leaderId = null;
       this.transitionTo('Empty', nowMs);
@@ -186,34 +191,36 @@ export class ClassicGroup {
     this.transitionTo('CompletingRebalance', nowMs);
   }
 
-  /** Does a member read the topic? Consumers that cannot be understood might read any. */
+  /** Returns true if a member subscribes to the topic. Consumers with unknown subscriptions count as subscribed. */
   isSubscribedTo(topic: string): boolean {
-    return this.subscribedTopics?.has(topic) ?? this.protocolType === CONSUMER;
+    return this.subscribedTopics?.has(topic) ?? this.protocolType === CONSUMER_PROTOCOL_TYPE;
   }
 
-  /** The topics that the members read under the chosen protocol. */
-  readSubscribedTopics(): ReadonlySet<string> | undefined {
-    if (this.protocolType !== CONSUMER) return undefined;
+  /** Parses the subscribed topics from the members' metadata for the selected protocol. */
+  computeSubscribedTopics(): ReadonlySet<string> | undefined {
+    if (this.protocolType !== CONSUMER_PROTOCOL_TYPE) return undefined;
     const topics = new Set<string>();
     for (const member of this.members.values()) {
-      const read = readSubscribedTopics(member.metadataOf(this.protocolName));
-      if (read === undefined) return undefined;
-      for (const topic of read) topics.add(topic);
+      const memberTopics = readSubscribedTopics(member.getMetadata(this.protocolName));
+      if (memberTopics === undefined) return undefined;
+      for (const topic of memberTopics) topics.add(topic);
     }
     return topics;
   }
 
-  /** Members with what they say under the chosen protocol: what a leader assigns from. */
-  describeMembers(): JoinAnswer['members'] {
-    return this.inOrder().map((member) => ({
+  /**
+   * Returns the members and their metadata for the selected protocol, from which the leader computes the assignment.
+   */
+  describeMembers(): JoinGroupResult['members'] {
+    return this.orderedMembers().map((member) => ({
       memberId: member.memberId,
       groupInstanceId: member.groupInstanceId,
-      metadata: member.metadataOf(this.protocolName),
+      metadata: member.getMetadata(this.protocolName),
     }));
   }
 
-  /** The answer of the current generation to one member. */
-  joinAnswerFor(memberId: string, seesMembers: boolean): JoinAnswer {
+  /** Builds a member's JoinGroup response for the current generation. */
+  buildJoinResponse(memberId: string, includeMembers: boolean): JoinGroupResult {
     return {
       error: 'NONE',
       generationId: this.generationId,
@@ -222,13 +229,13 @@ export class ClassicGroup {
       leader: this.leaderId ?? '',
       skipAssignment: false,
       memberId,
-      members: seesMembers ? this.describeMembers() : [],
+      members: includeMembers ? this.describeMembers() : [],
     };
   }
 }
 
-/** A refused JoinGroup. */
-export function joinRefusal(error: ErrorName, memberId: string): JoinAnswer {
+/** Builds a JoinGroup error response. */
+export function joinErrorResponse(error: ErrorName, memberId: string): JoinGroupResult {
   return {
     error,
     generationId: -1,

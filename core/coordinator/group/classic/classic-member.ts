@@ -1,6 +1,6 @@
-import type { JoinAnswer, MemberProtocol, SyncAnswer } from '../group-requests.ts';
+import type { JoinGroupResult, MemberProtocol, SyncGroupResult } from '../group-requests.ts';
 
-/** What a member is created from. */
+/** Constructor arguments of `ClassicMember`. */
 export interface MemberInit {
   readonly memberId: string;
   readonly groupInstanceId: string | null;
@@ -11,7 +11,10 @@ export interface MemberInit {
   readonly protocols: readonly MemberProtocol[];
 }
 
-/** One member of a classic group, with the answers it waits for. (source: ClassicGroupMember) */
+/**
+ * A member of a classic group, with its pending JoinGroup and SyncGroup requests.
+ * @see Kafka's `ClassicGroupMember`
+ */
 export class ClassicMember {
   readonly memberId: string;
   readonly groupInstanceId: string | null;
@@ -21,11 +24,11 @@ export class ClassicMember {
   sessionTimeoutMs: number;
   protocols: readonly MemberProtocol[];
   assignment: Buffer = Buffer.alloc(0);
-  /** Answers the parked JoinGroup; undefined while none is parked. */
-  joinWaiter: ((answer: JoinAnswer) => void) | undefined;
-  /** Answers the parked SyncGroup. */
-  syncWaiter: ((answer: SyncAnswer) => void) | undefined;
-  /** Joined for the first time and not yet answered. */
+  /** Completes the pending JoinGroup; undefined if none is pending. */
+  joinCallback: ((response: JoinGroupResult) => void) | undefined;
+  /** Completes the pending SyncGroup; undefined if none is pending. */
+  syncCallback: ((response: SyncGroupResult) => void) | undefined;
+  /** True until the member's first JoinGroup completes. */
   isNew = false;
 
   constructor(init: MemberInit) {
@@ -43,39 +46,43 @@ export class ClassicMember {
   }
 
   get isAwaitingJoin(): boolean {
-    return this.joinWaiter !== undefined;
+    return this.joinCallback !== undefined;
   }
 
-  /** True when the list is the same, in order and to the byte. */
+  /** Returns true if the protocols equal the member's in name, order and metadata. */
   matches(protocols: readonly MemberProtocol[]): boolean {
     return (
       protocols.length === this.protocols.length &&
       protocols.every((protocol, i) => {
-        const own = this.protocols[i];
-        return own !== undefined && own.name === protocol.name && own.metadata.equals(protocol.metadata);
+        const current = this.protocols[i];
+        return (
+          current !== undefined &&
+          current.name === protocol.name &&
+          current.metadata.equals(protocol.metadata)
+        );
       })
     );
   }
 
-  /** What the member said under `protocol`; empty when it does not support it. */
-  metadataOf(protocol: string | null): Buffer {
+  /** Returns the member's metadata for a protocol, or an empty buffer if the protocol is unsupported. */
+  getMetadata(protocol: string | null): Buffer {
     return this.protocols.find(({ name }) => name === protocol)?.metadata ?? Buffer.alloc(0);
   }
 
-  /** The first of its protocols that is among `candidates`. */
+  /** Returns the member's most preferred protocol among `candidates`. */
   vote(candidates: ReadonlySet<string>): string | undefined {
     return this.protocols.find(({ name }) => candidates.has(name))?.name;
   }
 
-  answerJoin(answer: JoinAnswer): void {
-    const waiter = this.joinWaiter;
-    this.joinWaiter = undefined;
-    waiter?.(answer);
+  completeJoin(response: JoinGroupResult): void {
+    const callback = this.joinCallback;
+    this.joinCallback = undefined;
+    callback?.(response);
   }
 
-  answerSync(answer: SyncAnswer): void {
-    const waiter = this.syncWaiter;
-    this.syncWaiter = undefined;
-    waiter?.(answer);
+  completeSync(response: SyncGroupResult): void {
+    const callback = this.syncCallback;
+    this.syncCallback = undefined;
+    callback?.(response);
   }
 }

@@ -1,34 +1,35 @@
-/**
- * JoinGroup, SyncGroup, Heartbeat and LeaveGroup of one classic group. Who may do what is decided here; when the phases of a
- * rebalance end is decided in classic-rebalance.ts. (source: GroupMetadataManager)
- */
 import type { Random } from '#core/base/random.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type {
-  JoinAnswer,
+  JoinGroupResult,
   JoinRequest,
-  LeaveAnswer,
+  LeaveGroupResult,
   MemberIdentity,
   MemberToLeave,
-  SyncAnswer,
+  SyncGroupResult,
   SyncRequest,
 } from '../group-requests.ts';
 import type { ClassicGroup } from './classic-group.ts';
-import { joinRefusal } from './classic-group.ts';
+import { joinErrorResponse } from './classic-group.ts';
 import { ClassicMember } from './classic-member.ts';
 import type { ClassicGroupConfig, ClassicRebalance } from './classic-rebalance.ts';
-import { syncAnswerOf, syncRefusal } from './classic-rebalance.ts';
+import { buildSyncResponse, syncErrorResponse } from './classic-rebalance.ts';
 
-type AnswerJoin = (answer: JoinAnswer) => void;
+type JoinCallback = (reply: JoinGroupResult) => void;
 
 export interface MembershipDeps {
   readonly random: Random;
   readonly config: ClassicGroupConfig;
   readonly rebalance: ClassicRebalance;
-  /** Writes the group as it is, with its present assignments. */
+  /** Persists the group with its current assignments. */
   readonly store: (group: ClassicGroup) => ErrorName;
 }
 
+/**
+ * Validates and handles JoinGroup, SyncGroup, Heartbeat and LeaveGroup for classic groups. `ClassicRebalance` decides
+ * when each rebalance phase ends.
+ * @see Kafka's `GroupMetadataManager`
+ */
 export class ClassicMembership {
   readonly #deps: MembershipDeps;
 
@@ -36,57 +37,57 @@ export class ClassicMembership {
     this.#deps = deps;
   }
 
-  /** Joins; `answer` is called once, now or when the join phase ends. */
-  join(group: ClassicGroup, request: JoinRequest, answer: AnswerJoin): void {
-    if (!this.#accepts(group, request.memberId)) {
+  /** Handles JoinGroup. Calls `reply` once, immediately or when the join phase ends. */
+  join(group: ClassicGroup, request: JoinRequest, reply: JoinCallback): void {
+    if (!this.#acceptsJoiningMember(group, request.memberId)) {
       group.remove(request.memberId);
-      answer(joinRefusal('GROUP_MAX_SIZE_REACHED', ''));
-    } else if (group.isIn('Dead')) {
-      answer(joinRefusal('COORDINATOR_NOT_AVAILABLE', request.memberId));
+      reply(joinErrorResponse('GROUP_MAX_SIZE_REACHED', ''));
+    } else if (group.isInState('Dead')) {
+      reply(joinErrorResponse('COORDINATOR_NOT_AVAILABLE', request.memberId));
     } else if (!group.supportsProtocols(request.protocolType, request.protocols)) {
-      answer(joinRefusal('INCONSISTENT_GROUP_PROTOCOL', request.memberId));
+      reply(joinErrorResponse('INCONSISTENT_GROUP_PROTOCOL', request.memberId));
     } else if (request.memberId === '') {
-      this.#joinNew(group, request, answer);
+      this.#joinNewMember(group, request, reply);
     } else {
-      this.#joinKnown(group, request, answer);
+      this.#joinExistingMember(group, request, reply);
     }
   }
 
-  #accepts(group: ClassicGroup, memberId: string): boolean {
-    if (group.isIn('Empty', 'Dead')) return true;
+  #acceptsJoiningMember(group: ClassicGroup, memberId: string): boolean {
+    if (group.isInState('Empty', 'Dead')) return true;
     const { maxSize } = this.#deps.config;
     const member = group.members.get(memberId);
-    if (group.isIn('PreparingRebalance'))
+    if (group.isInState('PreparingRebalance'))
       return member?.isAwaitingJoin === true || group.awaitingJoinCount < maxSize;
     return member !== undefined || group.members.size < maxSize;
   }
 
-  #joinNew(group: ClassicGroup, request: JoinRequest, answer: AnswerJoin): void {
+  #joinNewMember(group: ClassicGroup, request: JoinRequest, reply: JoinCallback): void {
     const memberId = `${request.groupInstanceId ?? request.clientId}-${randomUuid(this.#deps.random)}`;
     if (request.groupInstanceId === null) {
       if (!request.requiresKnownMemberId) {
-        this.#addAndRebalance(group, memberId, request, answer);
+        this.#addAndRebalance(group, memberId, request, reply);
         return;
       }
       group.pendingMembers.add(memberId);
       this.#deps.rebalance.scheduleExpiry(group, memberId, request.sessionTimeoutMs);
-      answer(joinRefusal('MEMBER_ID_REQUIRED', memberId));
+      reply(joinErrorResponse('MEMBER_ID_REQUIRED', memberId));
       return;
     }
     const oldId = group.staticMembers.get(request.groupInstanceId);
     const old = oldId === undefined ? undefined : group.members.get(oldId);
-    if (old === undefined) this.#addAndRebalance(group, memberId, request, answer);
-    else this.#replaceStatic(group, old, memberId, request, answer);
+    if (old === undefined) this.#addAndRebalance(group, memberId, request, reply);
+    else this.#replaceStatic(group, old, memberId, request, reply);
   }
 
-  #addAndRebalance(group: ClassicGroup, memberId: string, request: JoinRequest, answer: AnswerJoin): void {
+  #addAndRebalance(group: ClassicGroup, memberId: string, request: JoinRequest, reply: JoinCallback): void {
     const member = new ClassicMember({ ...request, memberId });
     member.isNew = true;
-    member.joinWaiter = answer;
-    if (group.isIn('PreparingRebalance') && group.previousState === 'Empty') group.hasNewMember = true;
+    member.joinCallback = reply;
+    if (group.isInState('PreparingRebalance') && group.previousState === 'Empty') group.hasNewMember = true;
     group.add(member, request.protocolType);
     this.#deps.rebalance.scheduleExpiry(group, memberId, this.#deps.config.newMemberJoinTimeoutMs);
-    this.#deps.rebalance.prepareOrContinue(group, `member ${memberId} joined`);
+    this.#deps.rebalance.prepareOrCompleteJoin(group, `member ${memberId} joined`);
   }
 
   #replaceStatic(
@@ -94,88 +95,88 @@ export class ClassicMembership {
     old: ClassicMember,
     memberId: string,
     request: JoinRequest,
-    answer: AnswerJoin,
+    reply: JoinCallback,
   ): void {
     const { rebalance } = this.#deps;
     const leader = group.leaderId;
     const { groupInstanceId, clientId, clientHost } = old;
     const member = new ClassicMember({ ...request, memberId, groupInstanceId, clientId, clientHost });
-    old.answerJoin(joinRefusal('FENCED_INSTANCE_ID', old.memberId));
-    old.answerSync(syncRefusal('FENCED_INSTANCE_ID'));
-    rebalance.forgetMemberTimer(group, old.memberId);
-    group.replaceStatic(old, member);
+    old.completeJoin(joinErrorResponse('FENCED_INSTANCE_ID', old.memberId));
+    old.completeSync(syncErrorResponse('FENCED_INSTANCE_ID'));
+    rebalance.cancelMemberTimer(group, old.memberId);
+    group.replaceStaticMember(old, member);
     rebalance.scheduleExpiry(group, memberId, old.sessionTimeoutMs);
-    if (!group.isIn('Stable') || group.selectProtocol() !== group.protocolName) {
-      member.joinWaiter = answer;
-      rebalance.prepareOrContinue(group, `static member ${memberId} replaced ${old.memberId}`);
+    if (!group.isInState('Stable') || group.selectProtocol() !== group.protocolName) {
+      member.joinCallback = reply;
+      rebalance.prepareOrCompleteJoin(group, `static member ${memberId} replaced ${old.memberId}`);
       return;
     }
     const error = this.#deps.store(group);
     if (error !== 'NONE') {
-      group.replaceStatic(member, old);
-      rebalance.forgetMemberTimer(group, memberId);
+      group.replaceStaticMember(member, old);
+      rebalance.cancelMemberTimer(group, memberId);
       rebalance.refreshSession(group, old);
-      answer({ ...group.joinAnswerFor('', false), error, leader: leader ?? '' });
+      reply({ ...group.buildJoinResponse('', false), error, leader: leader ?? '' });
       return;
     }
     const isLeader = group.leaderId === memberId;
-    answer(
+    reply(
       request.supportsSkippingAssignment
-        ? { ...group.joinAnswerFor(memberId, isLeader), skipAssignment: isLeader }
-        : // Older leaders would assign anew if they knew that they lead: they are told the id that is gone.
-          { ...group.joinAnswerFor(memberId, false), leader: leader ?? '' },
+        ? { ...group.buildJoinResponse(memberId, isLeader), skipAssignment: isLeader }
+        : // Return the old leader ID so that a client without SkipAssignment does not compute a new assignment.
+          { ...group.buildJoinResponse(memberId, false), leader: leader ?? '' },
     );
   }
 
-  #joinKnown(group: ClassicGroup, request: JoinRequest, answer: AnswerJoin): void {
+  #joinExistingMember(group: ClassicGroup, request: JoinRequest, reply: JoinCallback): void {
     const { memberId } = request;
     if (group.pendingMembers.has(memberId)) {
-      // Static members are never told to come back with an id.
-      if (request.groupInstanceId !== null) answer(joinRefusal('UNKNOWN_SERVER_ERROR', ''));
-      else this.#addAndRebalance(group, memberId, request, answer);
+      // Static members never receive MEMBER_ID_REQUIRED, so they cannot be pending.
+      if (request.groupInstanceId !== null) reply(joinErrorResponse('UNKNOWN_SERVER_ERROR', ''));
+      else this.#addAndRebalance(group, memberId, request, reply);
       return;
     }
-    const error = group.checkMember(request);
+    const error = group.validateMember(request);
     const member = group.members.get(memberId);
     if (error !== 'NONE' || member === undefined) {
-      answer(joinRefusal(error, memberId));
+      reply(joinErrorResponse(error, memberId));
       return;
     }
     const isLeader = memberId === group.leaderId;
     const isUnchanged = member.matches(request.protocols);
-    if (group.isIn('CompletingRebalance') && isUnchanged) {
-      answer(group.joinAnswerFor(memberId, isLeader));
-    } else if (group.isIn('Stable') && !isLeader && isUnchanged) {
-      answer(group.joinAnswerFor(memberId, false));
-    } else if (group.isIn('Empty', 'Dead')) {
-      answer(joinRefusal('UNKNOWN_MEMBER_ID', memberId));
+    if (group.isInState('CompletingRebalance') && isUnchanged) {
+      reply(group.buildJoinResponse(memberId, isLeader));
+    } else if (group.isInState('Stable') && !isLeader && isUnchanged) {
+      reply(group.buildJoinResponse(memberId, false));
+    } else if (group.isInState('Empty', 'Dead')) {
+      reply(joinErrorResponse('UNKNOWN_MEMBER_ID', memberId));
     } else {
-      this.#rejoin(group, member, request, answer);
+      this.#rejoin(group, member, request, reply);
     }
   }
 
-  #rejoin(group: ClassicGroup, member: ClassicMember, request: JoinRequest, answer: AnswerJoin): void {
+  #rejoin(group: ClassicGroup, member: ClassicMember, request: JoinRequest, reply: JoinCallback): void {
     member.protocols = request.protocols;
     member.rebalanceTimeoutMs = request.rebalanceTimeoutMs;
     member.sessionTimeoutMs = request.sessionTimeoutMs;
-    member.joinWaiter = answer;
-    this.#deps.rebalance.prepareOrContinue(group, `member ${member.memberId} rejoined`);
+    member.joinCallback = reply;
+    this.#deps.rebalance.prepareOrCompleteJoin(group, `member ${member.memberId} rejoined`);
   }
 
-  /** Syncs; `answer` is called once, now or when the leader has assigned. */
-  sync(group: ClassicGroup, request: SyncRequest, answer: (answer: SyncAnswer) => void): void {
-    const error = this.#syncError(group, request);
+  /** Handles SyncGroup. Calls `reply` once, immediately or when the leader's assignment arrives. */
+  sync(group: ClassicGroup, request: SyncRequest, reply: (reply: SyncGroupResult) => void): void {
+    const error = this.#validateSync(group, request);
     const member = group.members.get(request.memberId);
     if (error !== 'NONE' || member === undefined) {
-      answer(syncRefusal(error));
+      reply(syncErrorResponse(error));
       return;
     }
     group.pendingSyncMembers.delete(member.memberId);
-    if (group.isIn('Stable')) {
-      answer(syncAnswerOf(group, member));
+    if (group.isInState('Stable')) {
+      reply(buildSyncResponse(group, member));
       return;
     }
-    member.syncWaiter = answer;
+    member.syncCallback = reply;
     if (member.memberId !== group.leaderId) return;
     const assignments = new Map(
       request.assignments.map(({ memberId, assignment }) => [memberId, assignment]),
@@ -183,60 +184,61 @@ export class ClassicMembership {
     this.#deps.rebalance.completeSync(group, assignments);
   }
 
-  #syncError(group: ClassicGroup, request: SyncRequest): ErrorName {
-    if (group.isIn('Dead')) return 'COORDINATOR_NOT_AVAILABLE';
-    const memberError = group.checkMember(request);
+  #validateSync(group: ClassicGroup, request: SyncRequest): ErrorName {
+    if (group.isInState('Dead')) return 'COORDINATOR_NOT_AVAILABLE';
+    const memberError = group.validateMember(request);
     if (memberError !== 'NONE') return memberError;
     if (request.generationId !== group.generationId) return 'ILLEGAL_GENERATION';
     const isOtherType = request.protocolType !== null && request.protocolType !== group.protocolType;
     const isOtherName = request.protocolName !== null && request.protocolName !== group.protocolName;
     if (isOtherType || isOtherName) return 'INCONSISTENT_GROUP_PROTOCOL';
-    if (group.isIn('Empty')) return 'UNKNOWN_MEMBER_ID';
-    return group.isIn('PreparingRebalance') ? 'REBALANCE_IN_PROGRESS' : 'NONE';
+    if (group.isInState('Empty')) return 'UNKNOWN_MEMBER_ID';
+    return group.isInState('PreparingRebalance') ? 'REBALANCE_IN_PROGRESS' : 'NONE';
   }
 
   heartbeat(group: ClassicGroup, identity: MemberIdentity): ErrorName {
-    if (group.isIn('Dead')) return 'COORDINATOR_NOT_AVAILABLE';
-    const memberError = group.checkMember(identity);
+    if (group.isInState('Dead')) return 'COORDINATOR_NOT_AVAILABLE';
+    const memberError = group.validateMember(identity);
     if (memberError !== 'NONE') return memberError;
     if (identity.generationId !== group.generationId) return 'ILLEGAL_GENERATION';
     const member = group.members.get(identity.memberId);
-    if (group.isIn('Empty') || member === undefined) return 'UNKNOWN_MEMBER_ID';
+    if (group.isInState('Empty') || member === undefined) return 'UNKNOWN_MEMBER_ID';
     this.#deps.rebalance.refreshSession(group, member);
-    return group.isIn('PreparingRebalance') ? 'REBALANCE_IN_PROGRESS' : 'NONE';
+    return group.isInState('PreparingRebalance') ? 'REBALANCE_IN_PROGRESS' : 'NONE';
   }
 
-  /** All that may leave do; one rebalance follows. */
-  leave(group: ClassicGroup, members: readonly MemberToLeave[]): LeaveAnswer {
-    if (group.isIn('Dead')) return { error: 'COORDINATOR_NOT_AVAILABLE', members: [] };
-    const results = members.map((member) => ({ ...member, error: this.#leaveOne(group, member) }));
+  /** Handles LeaveGroup: removes every valid member, then triggers a single rebalance. */
+  leave(group: ClassicGroup, members: readonly MemberToLeave[]): LeaveGroupResult {
+    if (group.isInState('Dead')) return { error: 'COORDINATOR_NOT_AVAILABLE', members: [] };
+    const results = members.map((member) => ({ ...member, error: this.#removeMember(group, member) }));
     const haveLeft = results.some(({ error }) => error === 'NONE');
-    if (haveLeft && !group.isIn('Empty')) this.#deps.rebalance.prepareOrContinue(group, 'members left');
+    if (haveLeft && !group.isInState('Empty'))
+      this.#deps.rebalance.prepareOrCompleteJoin(group, 'members left');
     return { error: 'NONE', members: results };
   }
 
-  #leaveOne(group: ClassicGroup, { memberId, groupInstanceId }: MemberToLeave): ErrorName {
+  #removeMember(group: ClassicGroup, { memberId, groupInstanceId }: MemberToLeave): ErrorName {
     const { rebalance } = this.#deps;
     if (memberId === '') {
       const owner = group.members.get(group.staticMembers.get(groupInstanceId ?? '') ?? '');
       if (owner === undefined) return 'UNKNOWN_MEMBER_ID';
-      rebalance.takeOut(group, owner);
+      rebalance.removeMember(group, owner);
       return 'NONE';
     }
     if (group.pendingMembers.has(memberId)) {
-      rebalance.forgetMemberTimer(group, memberId);
+      rebalance.cancelMemberTimer(group, memberId);
       group.remove(memberId);
       return 'NONE';
     }
-    const error = group.checkMember({ memberId, groupInstanceId });
+    const error = group.validateMember({ memberId, groupInstanceId });
     const member = group.members.get(memberId);
     if (error !== 'NONE' || member === undefined) return error;
-    rebalance.takeOut(group, member);
+    rebalance.removeMember(group, member);
     return 'NONE';
   }
 }
 
-/** A random UUID, version 4, in its usual text form. */
+/** Returns a random version 4 UUID in hyphenated form. */
 function randomUuid(random: Random): string {
   const bytes = random.nextBytes(16);
   bytes[6] = ((bytes[6] as number) & 0x0f) | 0x40;

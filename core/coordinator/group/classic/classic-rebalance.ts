@@ -1,26 +1,17 @@
-/**
- * The two-phase rebalance of classic groups: members join, one of them assigns, all of them sync.
- *
- *   Empty ──first member──▶ PreparingRebalance ──all joined, or time is up──▶ CompletingRebalance ──leader synced──▶ Stable
- *                                   ▲                                                 │                            │
- *                                   └───────────── a member joins, leaves, or falls silent ────────────────────────┘
- *
- * (source: GroupMetadataManager, the classicGroup… and prepareRebalance methods)
- */
 import type { Clock } from '#core/base/clock.ts';
-import type { EventBus } from '#core/observe/event-bus.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
-import type { CoordinatorTimer } from '../../runtime/timer.ts';
-import type { SyncAnswer } from '../group-requests.ts';
+import type { CoordinatorTimer } from '../../runtime/coordinator-timer.ts';
+import type { SyncGroupResult } from '../group-requests.ts';
 import type { ClassicGroup } from './classic-group.ts';
-import { joinRefusal } from './classic-group.ts';
+import { joinErrorResponse } from './classic-group.ts';
 import type { ClassicMember } from './classic-member.ts';
 import type { GroupState } from './group-state.ts';
 
 /** Settings of classic groups. */
 export interface ClassicGroupConfig {
   readonly initialRebalanceDelayMs: number;
-  /** How long a new member's JoinGroup may stay parked. */
+  /** Maximum time that a new member's JoinGroup may remain pending. */
   readonly newMemberJoinTimeoutMs: number;
   readonly minSessionTimeoutMs: number;
   readonly maxSessionTimeoutMs: number;
@@ -31,17 +22,26 @@ export interface RebalanceDeps {
   readonly clock: Clock;
   readonly bus: EventBus;
   readonly config: ClassicGroupConfig;
-  /** Timeouts of the partition; they end with it. */
+  /** The shard's timer. Its timeouts are cancelled when the shard is unloaded. */
   readonly timer: CoordinatorTimer;
-  /** Writes the group's record with these assignments; answers NONE or why it could not. */
+  /** Persists the group with these assignments. Returns NONE or the append error. */
   readonly store: (group: ClassicGroup, assignments: ReadonlyMap<string, Buffer>) => ErrorName;
 }
 
-/** A refused SyncGroup. */
-export function syncRefusal(error: ErrorName): SyncAnswer {
+/** Builds a SyncGroup error response. */
+export function syncErrorResponse(error: ErrorName): SyncGroupResult {
   return { error, protocolType: null, protocolName: null, assignment: Buffer.alloc(0) };
 }
 
+/**
+ * Drives the two-phase rebalance of classic groups: members join, then sync to receive the leader's assignment.
+ *
+ *   Empty ──first member──▶ PreparingRebalance ──all joined or timeout──▶ CompletingRebalance ──leader synced──▶ Stable
+ *                                   ▲                                             │                              │
+ *                                   └───────────── a member joins, leaves or times out ──────────────────────────┘
+ *
+ * @see Kafka's `GroupMetadataManager.prepareRebalance` and its `classicGroup*` methods
+ */
 export class ClassicRebalance {
   readonly #deps: RebalanceDeps;
   readonly #timers: CoordinatorTimer;
@@ -51,17 +51,17 @@ export class ClassicRebalance {
     this.#timers = deps.timer;
   }
 
-  /** Starts a rebalance where the group can, or goes on with the one that is under way. */
-  prepareOrContinue(group: ClassicGroup, reason: string): void {
-    if (group.isIn('Stable', 'CompletingRebalance', 'Empty')) this.#prepare(group, reason);
-    else this.continueJoin(group, reason);
+  /** Starts a rebalance if the state allows it; otherwise tries to complete the current join phase. */
+  prepareOrCompleteJoin(group: ClassicGroup, reason: string): void {
+    if (group.isInState('Stable', 'CompletingRebalance', 'Empty')) this.#prepare(group, reason);
+    else this.maybeCompleteJoin(group, reason);
   }
 
   #prepare(group: ClassicGroup, reason: string): void {
-    if (group.isIn('CompletingRebalance')) this.failSyncs(group, 'REBALANCE_IN_PROGRESS');
-    this.#timers.cancel(syncTimer(group));
-    const isFirst = group.isIn('Empty');
-    this.moveTo(group, 'PreparingRebalance', reason);
+    if (group.isInState('CompletingRebalance')) this.failSyncs(group, 'REBALANCE_IN_PROGRESS');
+    this.#timers.cancel(syncTimerKey(group));
+    const isFirst = group.isInState('Empty');
+    this.transitionTo(group, 'PreparingRebalance', reason);
     if (isFirst) {
       const delay = this.#deps.config.initialRebalanceDelayMs;
       group.hasNewMember = false;
@@ -69,15 +69,15 @@ export class ClassicRebalance {
     } else if (group.haveAllMembersJoined) {
       this.#completeJoin(group, reason);
     } else {
-      this.#timers.schedule(joinTimer(group), group.rebalanceTimeoutMs, () =>
+      this.#timers.schedule(joinTimerKey(group), group.rebalanceTimeoutMs, () =>
         this.#completeJoin(group, 'time is up'),
       );
     }
   }
 
-  /** An empty group waits a little for more members; each newcomer extends the wait, up to the rebalance timeout. */
+  /** Delays the first rebalance of an empty group. New members extend the delay, up to the rebalance timeout. */
   #scheduleInitialJoin(group: ClassicGroup, delayMs: number, remainingMs: number): void {
-    this.#timers.schedule(joinTimer(group), delayMs, () => {
+    this.#timers.schedule(joinTimerKey(group), delayMs, () => {
       if (!group.hasNewMember || remainingMs === 0) {
         this.#completeJoin(group, 'initial delay is over');
         return;
@@ -88,95 +88,99 @@ export class ClassicRebalance {
     });
   }
 
-  /** Ends the join phase when everybody is there; the initial delay of an empty group is waited for all the same. */
-  continueJoin(group: ClassicGroup, reason: string): void {
-    if (group.isIn('PreparingRebalance') && group.previousState !== 'Empty' && group.haveAllMembersJoined) {
+  /** Completes the join phase if all members have joined, except during the initial rebalance delay. */
+  maybeCompleteJoin(group: ClassicGroup, reason: string): void {
+    if (
+      group.isInState('PreparingRebalance') &&
+      group.previousState !== 'Empty' &&
+      group.haveAllMembersJoined
+    ) {
       this.#completeJoin(group, reason);
     }
   }
 
   #completeJoin(group: ClassicGroup, reason: string): void {
-    this.#timers.cancel(joinTimer(group));
-    if (!group.isIn('PreparingRebalance')) return;
+    this.#timers.cancel(joinTimerKey(group));
+    if (!group.isInState('PreparingRebalance')) return;
     for (const member of [...group.members.values()]) {
       if (member.isAwaitingJoin || member.isStatic) continue;
-      this.forgetMemberTimer(group, member.memberId);
+      this.cancelMemberTimer(group, member.memberId);
       group.remove(member.memberId);
     }
     if (group.members.size > 0 && !group.electLeader()) {
-      this.#timers.schedule(joinTimer(group), group.rebalanceTimeoutMs, () =>
+      this.#timers.schedule(joinTimerKey(group), group.rebalanceTimeoutMs, () =>
         this.#completeJoin(group, 'time is up'),
       );
       return;
     }
     const from = group.state;
-    group.beginGeneration(this.#deps.clock.nowMs());
-    this.#announce(group, from, reason);
-    if (group.isIn('Empty')) {
+    group.initNextGeneration(this.#deps.clock.nowMs());
+    this.#publishStateChange(group, from, reason);
+    if (group.isInState('Empty')) {
       this.#deps.store(group, new Map());
       return;
     }
-    this.#answerJoins(group);
-    this.#timers.schedule(syncTimer(group), group.rebalanceTimeoutMs, () =>
+    this.#sendJoinResponses(group);
+    this.#timers.schedule(syncTimerKey(group), group.rebalanceTimeoutMs, () =>
       this.#expireSyncs(group, group.generationId),
     );
   }
 
-  #answerJoins(group: ClassicGroup): void {
+  #sendJoinResponses(group: ClassicGroup): void {
     for (const member of group.members.values()) {
-      member.answerJoin(group.joinAnswerFor(member.memberId, member.memberId === group.leaderId));
+      member.completeJoin(group.buildJoinResponse(member.memberId, member.memberId === group.leaderId));
       member.isNew = false;
       this.refreshSession(group, member);
     }
   }
 
-  /** Members that joined but did not sync in time are out. */
+  /** Removes members that joined but did not send SyncGroup in time. */
   #expireSyncs(group: ClassicGroup, generationId: number): void {
-    if (group.generationId !== generationId || !group.isIn('CompletingRebalance', 'Stable')) return;
+    if (group.generationId !== generationId || !group.isInState('CompletingRebalance', 'Stable')) return;
     if (group.pendingSyncMembers.size === 0) return;
     for (const memberId of [...group.pendingSyncMembers]) {
-      this.forgetMemberTimer(group, memberId);
+      this.cancelMemberTimer(group, memberId);
       group.remove(memberId);
     }
-    this.prepareOrContinue(group, 'members did not sync in time');
+    this.prepareOrCompleteJoin(group, 'members did not sync in time');
   }
 
-  /** The leader handed in the assignment: stored first, then given out. */
+  /** Persists the leader's assignment, then propagates it to the members. */
   completeSync(group: ClassicGroup, assignments: ReadonlyMap<string, Buffer>): void {
     const error = this.#deps.store(group, assignments);
     if (error !== 'NONE') {
       this.failSyncs(group, error);
-      this.prepareOrContinue(group, `the assignment could not be stored: ${error}`);
+      this.prepareOrCompleteJoin(group, `the assignment could not be stored: ${error}`);
       return;
     }
     for (const member of group.members.values()) {
       member.assignment = assignments.get(member.memberId) ?? Buffer.alloc(0);
     }
-    this.moveTo(group, 'Stable', 'the leader assigned');
+    this.transitionTo(group, 'Stable', 'the leader assigned');
     for (const member of group.members.values()) {
-      if (member.syncWaiter === undefined) continue;
+      if (member.syncCallback === undefined) continue;
       this.refreshSession(group, member);
-      member.answerSync(syncAnswerOf(group, member));
+      member.completeSync(buildSyncResponse(group, member));
     }
   }
 
-  /** Takes assignments back and answers every parked SyncGroup with `error`. */
+  /** Clears the assignments and fails every pending SyncGroup with `error`. */
   failSyncs(group: ClassicGroup, error: ErrorName): void {
     for (const member of group.members.values()) {
       member.assignment = Buffer.alloc(0);
-      if (member.syncWaiter === undefined) continue;
+      if (member.syncCallback === undefined) continue;
       this.refreshSession(group, member);
-      member.answerSync(syncRefusal(error));
+      member.completeSync(syncErrorResponse(error));
     }
   }
 
-  moveTo(group: ClassicGroup, state: GroupState, reason: string): void {
+  transitionTo(group: ClassicGroup, state: GroupState, reason: string): void {
     const from = group.state;
     group.transitionTo(state, this.#deps.clock.nowMs());
-    this.#announce(group, from, reason);
+    this.#publishStateChange(group, from, reason);
   }
 
-  #announce(group: ClassicGroup, from: GroupState, reason: string): void {
+  #publishStateChange(group: ClassicGroup, from: GroupState, reason: string): void {
     this.#deps.bus.publish('group.stateChanged', {
       groupId: group.groupId,
       from,
@@ -187,63 +191,63 @@ export class ClassicRebalance {
     });
   }
 
-  /** Removes a member; whatever it waits for is refused. The rebalance is up to the caller. */
-  takeOut(group: ClassicGroup, member: ClassicMember): void {
-    this.forgetMemberTimer(group, member.memberId);
-    member.answerJoin(joinRefusal('UNKNOWN_MEMBER_ID', ''));
-    member.answerSync(syncRefusal('UNKNOWN_MEMBER_ID'));
+  /** Removes a member and fails its pending requests. The caller must trigger the rebalance. */
+  removeMember(group: ClassicGroup, member: ClassicMember): void {
+    this.cancelMemberTimer(group, member.memberId);
+    member.completeJoin(joinErrorResponse('UNKNOWN_MEMBER_ID', ''));
+    member.completeSync(syncErrorResponse('UNKNOWN_MEMBER_ID'));
     group.remove(member.memberId);
   }
 
-  /** The member lives: its session starts anew. */
+  /** Restarts the member's session timeout. */
   refreshSession(group: ClassicGroup, member: ClassicMember): void {
     this.scheduleExpiry(group, member.memberId, member.sessionTimeoutMs);
   }
 
-  /** Lets the member go after `timeoutMs` without a sign of life. While it waits for an answer of ours, it is not silent. */
+  /** Schedules the member's removal after `timeoutMs`. An existing member with a pending request does not expire. */
   scheduleExpiry(group: ClassicGroup, memberId: string, timeoutMs: number): void {
-    this.#timers.schedule(memberTimer(group, memberId), timeoutMs, () => {
+    this.#timers.schedule(memberTimerKey(group, memberId), timeoutMs, () => {
       const member = group.members.get(memberId);
       if (group.pendingMembers.has(memberId)) group.remove(memberId);
-      else if (member === undefined || isWaiting(member)) return;
-      else this.takeOut(group, member);
-      if (group.isIn('Stable', 'CompletingRebalance')) {
-        if (member !== undefined) this.prepareOrContinue(group, 'a member fell silent');
-      } else if (group.isIn('PreparingRebalance') && group.haveAllMembersJoined) {
+      else if (member === undefined || hasSatisfiedHeartbeat(member)) return;
+      else this.removeMember(group, member);
+      if (group.isInState('Stable', 'CompletingRebalance')) {
+        if (member !== undefined) this.prepareOrCompleteJoin(group, 'a member fell silent');
+      } else if (group.isInState('PreparingRebalance') && group.haveAllMembersJoined) {
         this.#completeJoin(group, 'those that had not rejoined are gone');
       }
     });
   }
 
-  forgetMemberTimer(group: ClassicGroup, memberId: string): void {
-    this.#timers.cancel(memberTimer(group, memberId));
+  cancelMemberTimer(group: ClassicGroup, memberId: string): void {
+    this.#timers.cancel(memberTimerKey(group, memberId));
   }
 
-  /** Answers everybody who waits. */
-  sendAway(group: ClassicGroup, error: ErrorName): void {
+  /** Fails every pending JoinGroup and SyncGroup with `error`. */
+  failPendingRequests(group: ClassicGroup, error: ErrorName): void {
     for (const member of group.members.values()) {
-      member.answerJoin(joinRefusal(error, member.memberId));
-      member.answerSync(syncRefusal(error));
+      member.completeJoin(joinErrorResponse(error, member.memberId));
+      member.completeSync(syncErrorResponse(error));
     }
   }
 
-  /** Ends a group for good: parked requests are answered, timeouts end. */
-  bury(group: ClassicGroup, error: ErrorName): void {
-    this.sendAway(group, error);
-    for (const memberId of group.members.keys()) this.forgetMemberTimer(group, memberId);
-    for (const memberId of group.pendingMembers) this.forgetMemberTimer(group, memberId);
-    this.#timers.cancel(joinTimer(group));
-    this.#timers.cancel(syncTimer(group));
+  /** Fails the pending requests and cancels the timeouts of a group that is being removed. */
+  closeGroup(group: ClassicGroup, error: ErrorName): void {
+    this.failPendingRequests(group, error);
+    for (const memberId of group.members.keys()) this.cancelMemberTimer(group, memberId);
+    for (const memberId of group.pendingMembers) this.cancelMemberTimer(group, memberId);
+    this.#timers.cancel(joinTimerKey(group));
+    this.#timers.cancel(syncTimerKey(group));
   }
 }
 
-/** Waits for an answer of ours. A newcomer has all the same to be let in in time. */
-function isWaiting(member: ClassicMember): boolean {
-  return (member.isAwaitingJoin || member.syncWaiter !== undefined) && !member.isNew;
+/** Returns true if a pending request keeps the member alive. New members remain subject to their join timeout. */
+function hasSatisfiedHeartbeat(member: ClassicMember): boolean {
+  return (member.isAwaitingJoin || member.syncCallback !== undefined) && !member.isNew;
 }
 
-/** What a member is answered once the generation is stable. */
-export function syncAnswerOf(group: ClassicGroup, member: ClassicMember): SyncAnswer {
+/** Builds the SyncGroup response for a member of a stable group. */
+export function buildSyncResponse(group: ClassicGroup, member: ClassicMember): SyncGroupResult {
   return {
     error: 'NONE',
     protocolType: group.protocolType,
@@ -252,12 +256,12 @@ export function syncAnswerOf(group: ClassicGroup, member: ClassicMember): SyncAn
   };
 }
 
-function joinTimer(group: ClassicGroup): string {
+function joinTimerKey(group: ClassicGroup): string {
   return `join ${group.groupId}`;
 }
-function syncTimer(group: ClassicGroup): string {
+function syncTimerKey(group: ClassicGroup): string {
   return `sync ${group.groupId}`;
 }
-function memberTimer(group: ClassicGroup, memberId: string): string {
+function memberTimerKey(group: ClassicGroup, memberId: string): string {
   return `member ${group.groupId} ${memberId}`;
 }

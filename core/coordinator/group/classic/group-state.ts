@@ -1,8 +1,11 @@
-/** States of a classic group, and from where each may be entered. (source: ClassicGroupState) */
+/**
+ * The states of a classic group and their valid transitions.
+ * @see Kafka's `ClassicGroupState`
+ */
 export type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable' | 'Dead';
 
-export const GROUP_ENTERED_FROM: { readonly [S in GroupState]: readonly GroupState[] } = {
-  /** No member; offsets may remain. */
+export const VALID_PREVIOUS_GROUP_STATES: { readonly [S in GroupState]: readonly GroupState[] } = {
+  /** No members; committed offsets may remain. */
   Empty: ['PreparingRebalance'],
   /** Waiting for the members to join the next generation. */
   PreparingRebalance: ['Stable', 'CompletingRebalance', 'Empty'],

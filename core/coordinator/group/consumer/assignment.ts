@@ -1,34 +1,38 @@
-/** Which partitions belong to a member of a consumer group: plain sets, and sets that remember since when. */
-import { inHashOrder, javaUuidHash } from '#core/base/java-hash.ts';
-import { sameSets } from '#core/base/same-sets.ts';
+/** Partition assignments of consumer group members, with and without assignment epochs. */
+import { javaUuidHash, toHashMapOrder } from '#core/base/java-hash.ts';
+import { setsEqual } from '#core/base/sets-equal.ts';
 
-/** Partitions by topic id (Kafka's text form). Topics without a partition are left out. */
+/** Partitions by topic ID (base64url). Topics without assigned partitions are omitted. */
 export type Assignment = ReadonlyMap<string, ReadonlySet<number>>;
 
-/** Topic id → partition → the member epoch at which the member got the partition (KIP-1251). */
+/** Topic ID → partition → member epoch at which the partition was assigned (KIP-1251). */
 export type EpochAssignment = ReadonlyMap<string, ReadonlyMap<number, number>>;
 
-/** The partitions of one topic, as requests and records carry them. */
+/** The partitions of one topic, in the form used by requests and records. */
 export interface TopicPartitions {
   readonly topicId: string;
   readonly partitions: readonly number[];
 }
 
-export const NO_PARTITIONS: Assignment = new Map();
-export const NO_EPOCHS: EpochAssignment = new Map();
+export const EMPTY_ASSIGNMENT: Assignment = new Map();
+export const EMPTY_EPOCH_ASSIGNMENT: EpochAssignment = new Map();
 
-export function sameAssignment(a: Assignment, b: Assignment): boolean {
+/** Returns true if both assignments contain the same partitions. */
+export function assignmentsEqual(a: Assignment, b: Assignment): boolean {
   return (
     a.size === b.size &&
-    [...a].every(([topicId, partitions]) => sameSets(partitions, b.get(topicId) ?? new Set()))
+    [...a].every(([topicId, partitions]) => setsEqual(partitions, b.get(topicId) ?? new Set()))
   );
 }
 
-export function sameEpochs(a: EpochAssignment, b: EpochAssignment): boolean {
-  return a.size === b.size && [...a].every(([topicId, epochs]) => sameEpochsOfTopic(epochs, b.get(topicId)));
+/** Returns true if both assignments contain the same partitions with the same assignment epochs. */
+export function epochAssignmentsEqual(a: EpochAssignment, b: EpochAssignment): boolean {
+  return (
+    a.size === b.size && [...a].every(([topicId, epochs]) => partitionEpochsEqual(epochs, b.get(topicId)))
+  );
 }
 
-function sameEpochsOfTopic(
+function partitionEpochsEqual(
   a: ReadonlyMap<number, number>,
   b: ReadonlyMap<number, number> | undefined,
 ): boolean {
@@ -37,7 +41,7 @@ function sameEpochsOfTopic(
   );
 }
 
-/** Every partition as gotten at `epoch`. */
+/** Returns the assignment with `epoch` attached to every partition. */
 export function withEpoch(assignment: Assignment, epoch: number): EpochAssignment {
   return new Map(
     [...assignment].map(([topicId, partitions]) => [
@@ -47,26 +51,27 @@ export function withEpoch(assignment: Assignment, epoch: number): EpochAssignmen
   );
 }
 
-/** The same partitions, all gotten at `epoch`. */
+/** Returns the assignment with every assignment epoch replaced by `epoch`. */
 export function resetEpochs(assignment: EpochAssignment, epoch: number): EpochAssignment {
   return withEpoch(withoutEpochs(assignment), epoch);
 }
 
+/** Returns the assignment without its assignment epochs. */
 export function withoutEpochs(assignment: EpochAssignment): Assignment {
   return new Map([...assignment].map(([topicId, epochs]) => [topicId, new Set(epochs.keys())]));
 }
 
-/** For a record, in the order in which the assignor left it. */
-export function topicPartitionsOf(assignment: Assignment): TopicPartitions[] {
+/** Converts an assignment to record form, preserving the assignor's order. */
+export function toTopicPartitions(assignment: Assignment): TopicPartitions[] {
   return [...assignment].map(([topicId, partitions]) => ({ topicId, partitions: [...partitions] }));
 }
 
-/** Topics and partitions in the order of Java's hash maps, which Kafka's answers and records are in. */
-export function orderedEpochs(
+/** Lists topics and partitions in Java HashMap order, to match Kafka's responses and records. */
+export function toOrderedPartitionEpochs(
   assignment: EpochAssignment,
 ): (TopicPartitions & { readonly epochs: readonly number[] })[] {
-  return inHashOrder([...assignment], ([topicId]) => javaUuidHash(topicId)).map(([topicId, epochs]) => {
-    const entries = inHashOrder([...epochs], ([partition]) => partition);
+  return toHashMapOrder([...assignment], ([topicId]) => javaUuidHash(topicId)).map(([topicId, epochs]) => {
+    const entries = toHashMapOrder([...epochs], ([partition]) => partition);
     return {
       topicId,
       partitions: entries.map(([partition]) => partition),
@@ -75,7 +80,7 @@ export function orderedEpochs(
   });
 }
 
-/** Are all of these partitions in `assignment`? Not when it is not said which they are (null). */
+/** Returns true if `assignment` contains all owned partitions. Returns false if `owned` is null (not reported). */
 export function isSubset(owned: readonly TopicPartitions[] | null, assignment: EpochAssignment): boolean {
   return (
     owned?.every(({ topicId, partitions }) => {

@@ -4,42 +4,45 @@ import type { ClassicRebalance } from '../classic/classic-rebalance.ts';
 import type { GroupTable } from '../group-table.ts';
 import type { ConsumerTimers } from './consumer-timers.ts';
 import type { MetadataHashes } from './metadata-hash.ts';
-import type { RegexRefresh } from './regex-refresh.ts';
 import type { TopicImage } from './topic-image.ts';
+import type { TopicRegexResolver } from './topic-regex-resolver.ts';
 
-/** What a live group may be turned into when a member of the other protocol comes. (source: ConsumerGroupMigrationPolicy) */
+/**
+ * The allowed directions of online migration between classic and consumer groups.
+ * @see Kafka's `ConsumerGroupMigrationPolicy`
+ */
 export type MigrationPolicy = 'bidirectional' | 'upgrade' | 'downgrade' | 'disabled';
 
-/** The times of one group. */
-export interface ConsumerGroupTimes {
+/** The timeouts and intervals of one group. */
+export interface ConsumerGroupTimings {
   readonly sessionTimeoutMs: number;
   readonly heartbeatIntervalMs: number;
-  /** Least time between two runs of the assignor. */
+  /** Minimum time between assignor runs. */
   readonly assignmentIntervalMs: number;
 }
 
-/** Settings `group.consumer.…` */
+/** The `group.consumer.*` configs. */
 export interface ConsumerGroupConfig {
   readonly maxSize: number;
-  /** Names of assignors; the first is the one for groups that do not ask for one. */
+  /** Assignor names. The first is the default. */
   readonly assignors: readonly string[];
   readonly migrationPolicy: MigrationPolicy;
-  /** Patterns are looked up anew after this time. */
+  /** Interval after which regex subscriptions are resolved again. */
   readonly regexRefreshIntervalMs: number;
-  timesOf(groupId: string): ConsumerGroupTimes;
+  getTimings(groupId: string): ConsumerGroupTimings;
 }
 
-/** What the handlers of consumer groups work with: the parts of one partition of __consumer_offsets. */
+/** The state and services of one __consumer_offsets partition, passed to consumer group handlers. */
 export interface ConsumerContext {
   readonly clock: Clock;
   readonly random: Random;
   readonly config: ConsumerGroupConfig;
-  /** Most members of a classic group. */
+  /** Maximum number of members in a classic group. */
   readonly classicMaxSize: number;
   readonly topics: TopicImage;
   readonly hashes: MetadataHashes;
   readonly groups: GroupTable;
   readonly timers: ConsumerTimers;
-  readonly regexes: RegexRefresh;
+  readonly regexes: TopicRegexResolver;
   readonly rebalance: ClassicRebalance;
 }

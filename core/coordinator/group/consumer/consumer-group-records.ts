@@ -1,4 +1,7 @@
-/** Records of groups of the consumer protocol in __consumer_offsets: types 3 to 8, and 16. (KIP-848; KIP-1101 for the hash) */
+/**
+ * Consumer group records in __consumer_offsets: types 3 to 8 and 16.
+ * @see KIP-848, KIP-1101 (metadata hash)
+ */
 import { encodeStored } from '#core/protocol/schema/codec.ts';
 import {
   ConsumerGroupCurrentMemberAssignmentKey,
@@ -16,16 +19,16 @@ import {
   ConsumerGroupTargetAssignmentMetadataKey,
   ConsumerGroupTargetAssignmentMetadataValue,
 } from '#core/protocol/stored/consumer-group-records.ts';
-import type { EncodedRecord } from '../../runtime/shard.ts';
+import type { EncodedRecord } from '../../runtime/coordinator-shard.ts';
 import type { Assignment, EpochAssignment } from './assignment.ts';
-import { orderedEpochs, topicPartitionsOf } from './assignment.ts';
+import { toOrderedPartitionEpochs, toTopicPartitions } from './assignment.ts';
 import type { ResolvedRegex } from './consumer-group.ts';
 import type { ConsumerMember } from './consumer-member.ts';
 import { MEMBER_STATES } from './consumer-member.ts';
 
 const VALUE_VERSION = 0;
 
-/** What a member says about itself. */
+/** A member's client details and subscription. */
 export type MemberMetadata = Pick<
   ConsumerMember,
   | 'instanceId'
@@ -39,33 +42,33 @@ export type MemberMetadata = Pick<
   | 'classic'
 >;
 
-/** What a member has. */
+/** A member's epoch, reconciliation state and assigned partitions. */
 export type CurrentAssignment = Pick<
   ConsumerMember,
   'memberEpoch' | 'previousMemberEpoch' | 'state' | 'assigned' | 'pendingRevocation'
 >;
 
-interface OfGroup<K extends string, V> {
+interface GroupScopedRecord<K extends string, V> {
   readonly kind: K;
   readonly group: string;
   readonly value: V | null;
 }
-interface OfMember<K extends string, V> extends OfGroup<K, V> {
+interface MemberScopedRecord<K extends string, V> extends GroupScopedRecord<K, V> {
   readonly memberId: string;
 }
 
-/** A null value is a tombstone. */
+/** A decoded consumer group record. A null value is a tombstone. */
 export type ConsumerGroupRecord =
-  | OfGroup<'groupEpoch', { readonly epoch: number; readonly metadataHash: bigint }>
-  /** Only tombstones are written; a value comes from Kafka 4.0, and that it is there is all that counts. */
-  | OfGroup<'partitionMetadata', true>
-  | OfMember<'member', MemberMetadata>
-  | OfGroup<'targetEpoch', { readonly epoch: number; readonly timestampMs: number }>
-  | OfMember<'target', Assignment>
-  | OfMember<'currentAssignment', CurrentAssignment>
-  | (OfGroup<'regex', ResolvedRegex> & { readonly regex: string });
+  | GroupScopedRecord<'groupEpoch', { readonly epoch: number; readonly metadataHash: bigint }>
+  /** Only tombstones are written. Values come from Kafka 4.0, and only their presence matters. */
+  | GroupScopedRecord<'partitionMetadata', true>
+  | MemberScopedRecord<'member', MemberMetadata>
+  | GroupScopedRecord<'targetEpoch', { readonly epoch: number; readonly timestampMs: number }>
+  | MemberScopedRecord<'target', Assignment>
+  | MemberScopedRecord<'currentAssignment', CurrentAssignment>
+  | (GroupScopedRecord<'regex', ResolvedRegex> & { readonly regex: string });
 
-/** Numbers in front of the keys. */
+/** The record type IDs that prefix the keys. */
 export const CONSUMER_GROUP_RECORD_TYPES = {
   groupEpoch: 3,
   partitionMetadata: 4,
@@ -76,11 +79,12 @@ export const CONSUMER_GROUP_RECORD_TYPES = {
   regex: 16,
 } as const satisfies { readonly [K in ConsumerGroupRecord['kind']]: number };
 
+/** Serialises the key and value of a consumer group record. */
 export function encodeConsumerGroupRecord(record: ConsumerGroupRecord): EncodedRecord {
-  return { key: keyOf(record), value: encodedValue(record) };
+  return { key: encodeKey(record), value: encodeValue(record) };
 }
 
-function keyOf(record: ConsumerGroupRecord): Buffer {
+function encodeKey(record: ConsumerGroupRecord): Buffer {
   const type = CONSUMER_GROUP_RECORD_TYPES[record.kind];
   const groupId = record.group;
   switch (record.kind) {
@@ -110,7 +114,7 @@ function keyOf(record: ConsumerGroupRecord): Buffer {
   }
 }
 
-function encodedValue(record: ConsumerGroupRecord): Buffer | null {
+function encodeValue(record: ConsumerGroupRecord): Buffer | null {
   if (record.value === null) return null;
   switch (record.kind) {
     case 'groupEpoch':
@@ -126,7 +130,7 @@ function encodedValue(record: ConsumerGroupRecord): Buffer | null {
       });
     case 'target':
       return encodeStored(ConsumerGroupTargetAssignmentMemberValue, VALUE_VERSION, {
-        topicPartitions: topicPartitionsOf(record.value),
+        topicPartitions: toTopicPartitions(record.value),
       });
     case 'currentAssignment':
       return encodeCurrentAssignment(record.value);
@@ -158,13 +162,13 @@ function encodeCurrentAssignment(value: CurrentAssignment): Buffer {
     memberEpoch: value.memberEpoch,
     previousMemberEpoch: value.previousMemberEpoch,
     state: MEMBER_STATES[value.state],
-    assignedPartitions: storedEpochs(value.assigned),
-    partitionsPendingRevocation: storedEpochs(value.pendingRevocation),
+    assignedPartitions: toStoredAssignment(value.assigned),
+    partitionsPendingRevocation: toStoredAssignment(value.pendingRevocation),
   });
 }
 
-function storedEpochs(assignment: EpochAssignment) {
-  return orderedEpochs(assignment).map(({ topicId, partitions, epochs }) => ({
+function toStoredAssignment(assignment: EpochAssignment) {
+  return toOrderedPartitionEpochs(assignment).map(({ topicId, partitions, epochs }) => ({
     topicId,
     partitions,
     assignmentEpochs: epochs,

@@ -1,53 +1,54 @@
-/**
- * One group of the consumer protocol (KIP-848): members, the target of each, and how far they are. Everything here comes from
- * replayed records but `isMetadataStale`.
- *
- *   a member joins, leaves, subscribes anew; a topic changes    groupEpoch + 1
- *   the assignor has run for it                                 assignmentEpoch = groupEpoch
- *   a member has given up what it must                          its memberEpoch = assignmentEpoch
- *
- * A partition belongs to at most one member at a time, whether it is assigned or still to be revoked. (source: ConsumerGroup)
- */
-import { inTimelineOrder, javaStringHash } from '#core/base/java-hash.ts';
+import { javaStringHash, toTimelineHashMapOrder } from '#core/base/java-hash.ts';
 import type { MemberProtocol } from '../group-requests.ts';
 import type { Assignment, EpochAssignment } from './assignment.ts';
-import { NO_EPOCHS, NO_PARTITIONS } from './assignment.ts';
+import { EMPTY_ASSIGNMENT, EMPTY_EPOCH_ASSIGNMENT } from './assignment.ts';
 import type { ConsumerMember } from './consumer-member.ts';
-import { isReconciledTo, LEAVE_EPOCH, newMember } from './consumer-member.ts';
+import { createMember, isReconciledTo, LEAVE_EPOCH } from './consumer-member.ts';
 
-/** Epochs of a group in which nothing has happened yet. */
+/** The group epoch and assignment epoch of a new group. */
 const FIRST_EPOCH = 1;
 
 export type ConsumerGroupState = 'Empty' | 'Assigning' | 'Reconciling' | 'Stable';
 
-/** The topics a subscribed pattern stood for when it was last looked up. */
+/** The topics that a regex subscription matched when it was last resolved. */
 export interface ResolvedRegex {
   readonly topics: ReadonlySet<string>;
-  /** Version of the topics it was looked up in. */
+  /** Topic metadata version used for the resolution. */
   readonly version: number;
-  /** When, ms since the Unix epoch. */
+  /** Resolution time, in ms since the Unix epoch. */
   readonly timestampMs: number;
 }
 
+/**
+ * A group that uses the consumer protocol (KIP-848), with its members and their target and current assignments. All
+ * state except `isMetadataStale` comes from replayed records.
+ *
+ *   membership, a subscription or a topic changes    groupEpoch + 1
+ *   the assignor runs                                assignmentEpoch = groupEpoch
+ *   a member completes its revocations               memberEpoch = assignmentEpoch
+ *
+ * A partition has at most one owner at a time, whether it is assigned or pending revocation.
+ * @see Kafka's `ConsumerGroup`
+ */
 export class ConsumerGroup {
   readonly type = 'consumer';
   readonly groupId: string;
   groupEpoch = FIRST_EPOCH;
   assignmentEpoch = FIRST_EPOCH;
-  /** When the target was computed, ms since the Unix epoch; 0 when it was not. */
+  /** When the target assignment was computed, in ms since the Unix epoch; 0 if never. */
   assignmentTimestampMs = 0;
-  /** Of the subscribed topics with their partitions; see metadata-hash.ts. */
+  /** Hash of the subscribed topics and their partition counts; see metadata-hash.ts. */
   metadataHash = 0n;
-  /** A topic may have changed since the hash was computed: the next heartbeat looks. Only in memory. */
+  /** True if a topic may have changed, so the next heartbeat must recompute the hash. Not persisted. */
   isMetadataStale = true;
-  /** There is a record of a kind that Kafka 4.0 wrote, and that is to be deleted. */
+  /** True if a partition metadata record written by Kafka 4.0 still needs a tombstone. */
   hasPartitionMetadataRecord = false;
   readonly resolvedRegexes = new Map<string, ResolvedRegex>();
   readonly #members = new Map<string, ConsumerMember>();
   /** Group instance id → member id. */
   readonly #staticMembers = new Map<string, string>();
   readonly #targets = new Map<string, Assignment>();
-  /** Topic id → partitions that a member has; undefined: to be gathered anew. */
+  /** Cache of owned partitions by topic ID; undefined when invalidated. */
   #owned: Map<string, Set<number>> | undefined;
 
   constructor(groupId: string) {
@@ -62,9 +63,9 @@ export class ConsumerGroup {
     return this.#targets;
   }
 
-  /** The members as Kafka walks them: so it lists them, and so it finds the leader when the group becomes a classic one. */
-  inOrder(): ConsumerMember[] {
-    return inTimelineOrder([...this.#members.values()], ({ memberId }) => javaStringHash(memberId));
+  /** Returns the members in Kafka's iteration order, which determines listings and the leader after a downgrade. */
+  orderedMembers(): ConsumerMember[] {
+    return toTimelineHashMapOrder([...this.#members.values()], ({ memberId }) => javaStringHash(memberId));
   }
 
   get isEmpty(): boolean {
@@ -87,19 +88,19 @@ export class ConsumerGroup {
     return memberId === undefined ? undefined : this.#members.get(memberId);
   }
 
-  /** What the member shall have. A static member under a new id has what it had under the old one. */
-  targetOf({ memberId, instanceId }: Pick<ConsumerMember, 'memberId' | 'instanceId'>): Assignment {
+  /** Returns a member's target assignment. A static member with a new member ID inherits that of its old ID. */
+  getTargetAssignment({ memberId, instanceId }: Pick<ConsumerMember, 'memberId' | 'instanceId'>): Assignment {
     const owner = instanceId === null ? memberId : this.#staticMembers.get(instanceId);
-    return (owner === undefined ? undefined : this.#targets.get(owner)) ?? NO_PARTITIONS;
+    return (owner === undefined ? undefined : this.#targets.get(owner)) ?? EMPTY_ASSIGNMENT;
   }
 
-  /** Does any member have this partition, or still hold it? */
+  /** Returns true if the partition is assigned to any member or pending revocation. */
   isOwned(topicId: string, partition: number): boolean {
-    this.#owned ??= this.#gatherOwned();
+    this.#owned ??= this.#collectOwnedPartitions();
     return this.#owned.get(topicId)?.has(partition) ?? false;
   }
 
-  #gatherOwned(): Map<string, Set<number>> {
+  #collectOwnedPartitions(): Map<string, Set<number>> {
     const owned = new Map<string, Set<number>>();
     const add = (assignment: EpochAssignment): void => {
       for (const [topicId, epochs] of assignment) {
@@ -115,10 +116,10 @@ export class ConsumerGroup {
     return owned;
   }
 
-  /** Is one of the partitions that the member shall have and does not, still with somebody else? */
-  waitsForRelease(member: ConsumerMember): boolean {
+  /** Returns true if another member still owns a partition in this member's target assignment. */
+  isWaitingOnUnreleasedPartition(member: ConsumerMember): boolean {
     if (member.state !== 'UnreleasedPartitions') return false;
-    for (const [topicId, partitions] of this.#targets.get(member.memberId) ?? NO_PARTITIONS) {
+    for (const [topicId, partitions] of this.#targets.get(member.memberId) ?? EMPTY_ASSIGNMENT) {
       const assigned = member.assigned.get(topicId);
       for (const partition of partitions) {
         if (assigned?.has(partition) !== true && this.isOwned(topicId, partition)) return true;
@@ -127,20 +128,22 @@ export class ConsumerGroup {
     return false;
   }
 
-  /** Members that came by the classic protocol. */
+  /** Number of members that use the classic protocol. */
   get classicMemberCount(): number {
     let count = 0;
     for (const { classic } of this.#members.values()) if (classic !== null) count++;
     return count;
   }
 
-  /** Could a classic member with these protocols join the classic ones that are here? */
+  /** Returns true if a joining classic member shares a protocol with all existing classic members. */
   supportsClassicProtocols(protocolType: string, protocols: readonly MemberProtocol[]): boolean {
     if (protocolType !== 'consumer') return false;
     if (this.isEmpty) return protocols.length > 0;
     const classic = [...this.#members.values()].flatMap((member) => member.classic ?? []);
     return protocols.some(({ name }) =>
-      classic.every(({ supportedProtocols }) => supportedProtocols.some((own) => own.name === name)),
+      classic.every(({ supportedProtocols }) =>
+        supportedProtocols.some((supported) => supported.name === name),
+      ),
     );
   }
 
@@ -157,19 +160,19 @@ export class ConsumerGroup {
     if (instanceId != null) this.#staticMembers.delete(instanceId);
   }
 
-  /** The member's record of what it has is gone: it has nothing. */
+  /** Applies a tombstone for the member's current assignment. */
   clearAssignment(memberId: string): void {
-    const member = this.#members.get(memberId) ?? newMember(memberId);
+    const member = this.#members.get(memberId) ?? createMember(memberId);
     this.putMember({
       ...member,
       memberEpoch: LEAVE_EPOCH,
       previousMemberEpoch: LEAVE_EPOCH,
-      assigned: NO_EPOCHS,
-      pendingRevocation: NO_EPOCHS,
+      assigned: EMPTY_EPOCH_ASSIGNMENT,
+      pendingRevocation: EMPTY_EPOCH_ASSIGNMENT,
     });
   }
 
-  /** Null: the member's target is gone. */
+  /** Sets the member's target assignment, or removes it if `target` is null. */
   setTarget(memberId: string, target: Assignment | null): void {
     if (target === null) this.#targets.delete(memberId);
     else this.#targets.set(memberId, target);

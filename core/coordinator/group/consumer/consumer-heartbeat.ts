@@ -1,79 +1,91 @@
-/**
- * ConsumerGroupHeartbeat: the one request by which a member of a consumer group joins, stays, changes its mind, acknowledges, and
- * leaves (KIP-848). (source: GroupMetadataManager.consumerGroupHeartbeat)
- */
 import { randomUuid } from '#core/protocol/uuid.ts';
-import { consumerGroupFor } from '../group-conversion.ts';
-import type { GroupTurn } from '../group-turn.ts';
-import { answerOnly, Draft, GroupRefusal } from '../group-turn.ts';
+import { getOrMaybeCreateConsumerGroup } from '../group-conversion.ts';
+import type { GroupResult } from '../group-result.ts';
+import { GroupError, GroupResultDraft, responseOnly } from '../group-result.ts';
 import type { TopicPartitions } from './assignment.ts';
-import { isSubset, sameEpochs } from './assignment.ts';
+import { epochAssignmentsEqual, isSubset } from './assignment.ts';
 import type { ConsumerContext } from './consumer-context.ts';
-import { leaveConsumerGroup } from './consumer-departure.ts';
-import type { ConsumerGroup } from './consumer-group.ts';
-import type { ConsumerMember } from './consumer-member.ts';
-import { JOIN_EPOCH, LEAVE_EPOCH, newMember, STATIC_LEAVE_EPOCH } from './consumer-member.ts';
 import {
-  fencedEpoch,
-  fencedInstance,
-  groupFull,
-  unknownInstance,
-  unknownMember,
-  unreleasedInstance,
-} from './consumer-refusals.ts';
-import type { ConsumerHeartbeatRequest, HeartbeatOutcome } from './consumer-requests.ts';
+  fencedEpochError,
+  fencedInstanceError,
+  groupFullError,
+  unknownInstanceError,
+  unknownMemberError,
+  unreleasedInstanceError,
+} from './consumer-errors.ts';
+import type { ConsumerGroup } from './consumer-group.ts';
+import { leaveConsumerGroup } from './consumer-leave.ts';
+import type { ConsumerMember } from './consumer-member.ts';
+import { createMember, JOIN_EPOCH, LEAVE_EPOCH, STATIC_LEAVE_EPOCH } from './consumer-member.ts';
+import type { ConsumerHeartbeatRequest, ConsumerHeartbeatResult } from './consumer-requests.ts';
 import type { MemberChange } from './consumer-update.ts';
-import { noteMember, noteRegex, reconcileMember, refreshMetadata, updateTarget } from './consumer-update.ts';
-import { replaceMember } from './static-replacement.ts';
+import {
+  maybeUpdateRegexes,
+  maybeUpdateTargetAssignment,
+  reconcileMember,
+  refreshMetadata,
+  updateMemberSubscription,
+} from './consumer-update.ts';
+import { replaceStaticMember } from './replace-static-member.ts';
 
-export function heartbeat(
+/**
+ * Handles ConsumerGroupHeartbeat, which a member uses to join, keep its session alive, change its subscription,
+ * acknowledge an assignment and leave.
+ * @see Kafka's `GroupMetadataManager.consumerGroupHeartbeat`, KIP-848
+ */
+export function processConsumerHeartbeat(
   context: ConsumerContext,
   request: ConsumerHeartbeatRequest,
-): GroupTurn<HeartbeatOutcome> {
+): GroupResult<ConsumerHeartbeatResult> {
   const isLeaving = request.memberEpoch === LEAVE_EPOCH || request.memberEpoch === STATIC_LEAVE_EPOCH;
   if (isLeaving) return leaveConsumerGroup(context, request);
-  const draft = new Draft();
-  const outcome = stay(context, request, draft);
-  // A refused request changes nothing, whatever it would have changed.
-  return outcome instanceof GroupRefusal ? answerOnly(outcome) : draft.turn(outcome);
+  const draft = new GroupResultDraft();
+  const outcome = joinOrUpdateMember(context, request, draft);
+  // Discard the accumulated records if the request is rejected.
+  return outcome instanceof GroupError ? responseOnly(outcome) : draft.build(outcome);
 }
 
-function stay(context: ConsumerContext, request: ConsumerHeartbeatRequest, draft: Draft): HeartbeatOutcome {
+function joinOrUpdateMember(
+  context: ConsumerContext,
+  request: ConsumerHeartbeatRequest,
+  draft: GroupResultDraft,
+): ConsumerHeartbeatResult {
   const isJoining = request.memberEpoch === JOIN_EPOCH;
-  const group = consumerGroupFor(context, { groupId: request.groupId, isJoining, draft });
-  if (group instanceof GroupRefusal) return group;
-  const full = refuseBeyondSize(context, group, request.memberId);
-  if (full !== undefined) return full;
+  const group = getOrMaybeCreateConsumerGroup(context, { groupId: request.groupId, isJoining, draft });
+  if (group instanceof GroupError) return group;
+  const sizeError = validateGroupSize(context, group, request.memberId);
+  if (sizeError !== undefined) return sizeError;
   const memberId = request.memberId === '' ? randomUuid(context.random) : request.memberId;
-  const before = standingMember(group, { ...request, memberId }, draft);
-  if (before instanceof GroupRefusal) return before;
-  const change = { group, draft, before, after: withRequest(before, request) };
+  const before = getOrCreateMember(group, { ...request, memberId }, draft);
+  if (before instanceof GroupError) return before;
+  const change = { group, draft, before, after: mergeHeartbeatRequest(before, request) };
   const updated = applyChange(context, change, request.topicPartitions);
-  if (updated instanceof GroupRefusal) return updated;
-  const { heartbeatIntervalMs, sessionTimeoutMs } = context.config.timesOf(group.groupId);
-  const place = { groupId: group.groupId, memberId };
-  draft.afterwards(() => context.timers.startSession(place, sessionTimeoutMs));
-  const tells = isJoining || isFull(request) || !sameEpochs(before.assigned, updated.assigned);
+  if (updated instanceof GroupError) return updated;
+  const { heartbeatIntervalMs, sessionTimeoutMs } = context.config.getTimings(group.groupId);
+  const memberKey = { groupId: group.groupId, memberId };
+  draft.afterAppend(() => context.timers.scheduleSessionTimeout(memberKey, sessionTimeoutMs));
+  const includeAssignment =
+    isJoining || isFullRequest(request) || !epochAssignmentsEqual(before.assigned, updated.assigned);
   return {
     memberId,
     memberEpoch: updated.memberEpoch,
     heartbeatIntervalMs,
-    assignment: tells ? updated.assigned : null,
+    assignment: includeAssignment ? updated.assigned : null,
   };
 }
 
-/** Undefined when there is room. */
-export function refuseBeyondSize(
+/** Returns GROUP_MAX_SIZE_REACHED if the member is new and the group is full, otherwise undefined. */
+export function validateGroupSize(
   { config }: ConsumerContext,
   group: ConsumerGroup,
   memberId: string,
-): GroupRefusal | undefined {
+): GroupError | undefined {
   if (group.members.size < config.maxSize || group.members.has(memberId)) return undefined;
-  return groupFull(config.maxSize);
+  return groupFullError(config.maxSize);
 }
 
-/** Everything is said, as after a request that failed: then everything is answered. */
-function isFull(request: ConsumerHeartbeatRequest): boolean {
+/** Returns true for a full request, which a client sends after a failure. Its response must include the assignment. */
+function isFullRequest(request: ConsumerHeartbeatRequest): boolean {
   return (
     request.rebalanceTimeoutMs !== -1 &&
     (request.subscribedTopicNames !== null || request.subscribedTopicRegex !== null) &&
@@ -85,20 +97,20 @@ function applyChange(
   context: ConsumerContext,
   change: MemberChange,
   owned: readonly TopicPartitions[] | null,
-): ConsumerMember | GroupRefusal {
+): ConsumerMember | GroupError {
   const { group } = change;
-  const haveTopicsChanged = noteMember(change);
-  const regex = noteRegex(context, change);
-  if (regex instanceof GroupRefusal) return regex;
+  const haveTopicsChanged = updateMemberSubscription(change);
+  const regex = maybeUpdateRegexes(context, change);
+  if (regex instanceof GroupError) return regex;
   const mustBump = haveTopicsChanged || regex === 'resolved';
   const groupEpoch =
     mustBump || group.isMetadataStale ? refreshMetadata(context, change, mustBump) : group.groupEpoch;
-  const target = updateTarget(context, change, groupEpoch);
+  const target = maybeUpdateTargetAssignment(context, change, groupEpoch);
   const hasSubscriptionChanged = haveTopicsChanged || regex !== 'unchanged';
   return reconcileMember(context, change, { ...target, hasSubscriptionChanged, owned });
 }
 
-function withRequest(member: ConsumerMember, request: ConsumerHeartbeatRequest): ConsumerMember {
+function mergeHeartbeatRequest(member: ConsumerMember, request: ConsumerHeartbeatRequest): ConsumerMember {
   const { rebalanceTimeoutMs, subscribedTopicNames } = request;
   return {
     ...member,
@@ -117,50 +129,56 @@ function withRequest(member: ConsumerMember, request: ConsumerHeartbeatRequest):
 
 type Identity = Pick<ConsumerHeartbeatRequest, 'memberId' | 'memberEpoch' | 'instanceId' | 'topicPartitions'>;
 
-/** The member that the request comes from; a new one when it joins. */
-function standingMember(
+/** Returns the member that sent the request, creating it if it is joining. */
+function getOrCreateMember(
   group: ConsumerGroup,
   identity: Identity,
-  draft: Draft,
-): ConsumerMember | GroupRefusal {
+  draft: GroupResultDraft,
+): ConsumerMember | GroupError {
   return identity.instanceId === null
-    ? dynamicMember(group, identity)
-    : staticMember(group, identity, identity.instanceId, draft);
+    ? getOrCreateDynamicMember(group, identity)
+    : getOrCreateStaticMember(group, identity, identity.instanceId, draft);
 }
 
-function dynamicMember(group: ConsumerGroup, identity: Identity): ConsumerMember | GroupRefusal {
+function getOrCreateDynamicMember(group: ConsumerGroup, identity: Identity): ConsumerMember | GroupError {
   const { memberId, memberEpoch } = identity;
   const member = group.members.get(memberId);
-  if (member !== undefined) return checkEpoch(member, identity) ?? member;
-  return memberEpoch === JOIN_EPOCH ? newMember(memberId) : unknownMember(group, memberId);
+  if (member !== undefined) return validateMemberEpoch(member, identity) ?? member;
+  return memberEpoch === JOIN_EPOCH ? createMember(memberId) : unknownMemberError(group, memberId);
 }
 
-function staticMember(
+function getOrCreateStaticMember(
   group: ConsumerGroup,
   identity: Identity,
   instanceId: string,
-  draft: Draft,
-): ConsumerMember | GroupRefusal {
+  draft: GroupResultDraft,
+): ConsumerMember | GroupError {
   const { memberId, memberEpoch } = identity;
-  const standing = group.staticMember(instanceId);
+  const existing = group.staticMember(instanceId);
   if (memberEpoch !== JOIN_EPOCH) {
-    if (standing === undefined) return unknownInstance(instanceId);
-    if (standing.memberId !== memberId) return fencedInstance(standing, { memberId, instanceId });
-    return checkEpoch(standing, identity) ?? standing;
+    if (existing === undefined) return unknownInstanceError(instanceId);
+    if (existing.memberId !== memberId) return fencedInstanceError(existing, { memberId, instanceId });
+    return validateMemberEpoch(existing, identity) ?? existing;
   }
-  if (standing === undefined) return group.members.get(memberId) ?? newMember(memberId);
-  if (standing.classic === null && standing.memberEpoch !== STATIC_LEAVE_EPOCH) {
-    return unreleasedInstance(standing, { memberId, instanceId });
+  if (existing === undefined) return group.members.get(memberId) ?? createMember(memberId);
+  if (existing.classic === null && existing.memberEpoch !== STATIC_LEAVE_EPOCH) {
+    return unreleasedInstanceError(existing, { memberId, instanceId });
   }
-  return replaceMember(group, standing, { memberId, draft });
+  return replaceStaticMember(group, existing, { memberId, draft });
 }
 
-/** A member may be one epoch behind when the answer that raised it was lost, and it has nothing but what it was given. */
-function checkEpoch(
+/**
+ * Validates the member epoch. The previous epoch is accepted if the member owns only assigned partitions, because the
+ * response with the bumped epoch may have been lost.
+ */
+function validateMemberEpoch(
   member: ConsumerMember,
   { memberEpoch, topicPartitions }: Identity,
-): GroupRefusal | undefined {
+): GroupError | undefined {
   if (memberEpoch === JOIN_EPOCH || memberEpoch === member.memberEpoch) return undefined;
-  const isLate = memberEpoch === member.previousMemberEpoch && isSubset(topicPartitions, member.assigned);
-  return memberEpoch < member.memberEpoch && isLate ? undefined : fencedEpoch(member, memberEpoch);
+  const missedEpochBump =
+    memberEpoch === member.previousMemberEpoch && isSubset(topicPartitions, member.assigned);
+  return memberEpoch < member.memberEpoch && missedEpochBump
+    ? undefined
+    : fencedEpochError(member, memberEpoch);
 }

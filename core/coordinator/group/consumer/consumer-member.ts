@@ -1,17 +1,20 @@
-/** One member of a consumer group (KIP-848). Members are never changed: a replayed record puts a new one in place of the old. */
-import { sameSets } from '#core/base/same-sets.ts';
+import { setsEqual } from '#core/base/sets-equal.ts';
 import type { MemberProtocol } from '../group-requests.ts';
 import type { EpochAssignment } from './assignment.ts';
-import { NO_EPOCHS, sameEpochs } from './assignment.ts';
+import { EMPTY_EPOCH_ASSIGNMENT, epochAssignmentsEqual } from './assignment.ts';
 
 /**
- * How far a member is on its way to the target assignment. (source: MemberState)
- * `UnrevokedPartitions`: it must give partitions up first. `UnreleasedPartitions`: it waits for partitions that another member
- * still has. `Unknown`: written by a newer Kafka.
+ * A member's reconciliation state.
+ *
+ * - `UnrevokedPartitions`: the member must revoke partitions first.
+ * - `UnreleasedPartitions`: the member is waiting for partitions that another member still owns.
+ * - `Unknown`: the state was written by a newer Kafka version.
+ *
+ * @see Kafka's `MemberState`
  */
 export type MemberState = keyof typeof MEMBER_STATES;
 
-/** The numbers in CurrentMemberAssignment records. */
+/** State IDs as stored in CurrentMemberAssignment records. */
 export const MEMBER_STATES = {
   Stable: 0,
   UnrevokedPartitions: 1,
@@ -19,19 +22,22 @@ export const MEMBER_STATES = {
   Unknown: 127,
 } as const;
 
-/** Epochs that a member sends instead of its own. */
+/** Special member epochs that request a join or a leave. */
 export const JOIN_EPOCH = 0;
 export const LEAVE_EPOCH = -1;
-/** A static member leaves for a while. */
+/** Sent by a static member that leaves temporarily. */
 export const STATIC_LEAVE_EPOCH = -2;
 
-/** What a member of the classic protocol brought along. */
+/** Additional metadata of a member that uses the classic protocol. */
 export interface ClassicMetadata {
   readonly sessionTimeoutMs: number;
   readonly supportedProtocols: readonly MemberProtocol[];
 }
 
-/** source: ConsumerGroupMember */
+/**
+ * An immutable consumer group member. Replaying a record replaces the object.
+ * @see Kafka's `ConsumerGroupMember`, KIP-848
+ */
 export interface ConsumerMember {
   readonly memberId: string;
   readonly memberEpoch: number;
@@ -43,17 +49,17 @@ export interface ConsumerMember {
   readonly clientId: string;
   readonly clientHost: string;
   readonly subscribedTopicNames: ReadonlySet<string>;
-  /** '' when there is none. */
+  /** Empty if the member has no regex subscription. */
   readonly subscribedTopicRegex: string;
   readonly serverAssignor: string | null;
   readonly assigned: EpochAssignment;
   readonly pendingRevocation: EpochAssignment;
-  /** Null for members that speak the consumer protocol. */
+  /** Null for members that use the consumer protocol. */
   readonly classic: ClassicMetadata | null;
 }
 
-/** A member of which nothing is known but its id. */
-export function newMember(memberId: string): ConsumerMember {
+/** Creates a member with default values. */
+export function createMember(memberId: string): ConsumerMember {
   return {
     memberId,
     memberEpoch: JOIN_EPOCH,
@@ -67,22 +73,23 @@ export function newMember(memberId: string): ConsumerMember {
     subscribedTopicNames: new Set(),
     subscribedTopicRegex: '',
     serverAssignor: null,
-    assigned: NO_EPOCHS,
-    pendingRevocation: NO_EPOCHS,
+    assigned: EMPTY_EPOCH_ASSIGNMENT,
+    pendingRevocation: EMPTY_EPOCH_ASSIGNMENT,
     classic: null,
   };
 }
 
-/** Has the member got what the target of `epoch` says? */
+/** Returns true if the member is fully reconciled to the target assignment of `epoch`. */
 export function isReconciledTo(member: ConsumerMember, epoch: number): boolean {
   return member.state === 'Stable' && member.memberEpoch === epoch;
 }
 
-export function sameMember(a: ConsumerMember, b: ConsumerMember): boolean {
-  return a === b || (sameFields(a, b) && sameParts(a, b));
+/** Compares two members by value. */
+export function membersEqual(a: ConsumerMember, b: ConsumerMember): boolean {
+  return a === b || (scalarFieldsEqual(a, b) && nestedFieldsEqual(a, b));
 }
 
-const FIELDS = [
+const SCALAR_FIELDS = [
   'memberId',
   'memberEpoch',
   'previousMemberEpoch',
@@ -96,27 +103,27 @@ const FIELDS = [
   'serverAssignor',
 ] as const;
 
-function sameFields(a: ConsumerMember, b: ConsumerMember): boolean {
-  return FIELDS.every((field) => a[field] === b[field]);
+function scalarFieldsEqual(a: ConsumerMember, b: ConsumerMember): boolean {
+  return SCALAR_FIELDS.every((field) => a[field] === b[field]);
 }
 
-function sameParts(a: ConsumerMember, b: ConsumerMember): boolean {
+function nestedFieldsEqual(a: ConsumerMember, b: ConsumerMember): boolean {
   return (
-    sameSets(a.subscribedTopicNames, b.subscribedTopicNames) &&
-    sameEpochs(a.assigned, b.assigned) &&
-    sameEpochs(a.pendingRevocation, b.pendingRevocation) &&
-    sameClassic(a.classic, b.classic)
+    setsEqual(a.subscribedTopicNames, b.subscribedTopicNames) &&
+    epochAssignmentsEqual(a.assigned, b.assigned) &&
+    epochAssignmentsEqual(a.pendingRevocation, b.pendingRevocation) &&
+    classicMetadataEqual(a.classic, b.classic)
   );
 }
 
-function sameClassic(a: ClassicMetadata | null, b: ClassicMetadata | null): boolean {
+function classicMetadataEqual(a: ClassicMetadata | null, b: ClassicMetadata | null): boolean {
   if (a === null || b === null) return a === b;
   return (
-    a.sessionTimeoutMs === b.sessionTimeoutMs && sameProtocols(a.supportedProtocols, b.supportedProtocols)
+    a.sessionTimeoutMs === b.sessionTimeoutMs && protocolsEqual(a.supportedProtocols, b.supportedProtocols)
   );
 }
 
-function sameProtocols(a: readonly MemberProtocol[], b: readonly MemberProtocol[]): boolean {
+function protocolsEqual(a: readonly MemberProtocol[], b: readonly MemberProtocol[]): boolean {
   return (
     a.length === b.length &&
     a.every(({ name, metadata }, i) => {

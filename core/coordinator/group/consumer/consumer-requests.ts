@@ -1,12 +1,12 @@
-/** What handlers ask of consumer groups, and what they get. */
-
-import type { GroupRefusal } from '../group-turn.ts';
+import type { GroupError } from '../group-result.ts';
 import type { EpochAssignment, TopicPartitions } from './assignment.ts';
 
-/** Null and −1: as before. */
+/**
+ * A ConsumerGroupHeartbeat request. Null fields and a rebalance timeout of −1 mean unchanged since the last heartbeat.
+ */
 export interface ConsumerHeartbeatRequest {
   readonly groupId: string;
-  /** '' for a member that wants to be given one. */
+  /** Empty if the coordinator should generate the ID. */
   readonly memberId: string;
   readonly memberEpoch: number;
   readonly instanceId: string | null;
@@ -15,20 +15,20 @@ export interface ConsumerHeartbeatRequest {
   readonly subscribedTopicNames: readonly string[] | null;
   readonly subscribedTopicRegex: string | null;
   readonly serverAssignor: string | null;
-  /** What the member has. */
+  /** The partitions that the member owns. */
   readonly topicPartitions: readonly TopicPartitions[] | null;
   readonly clientId: string;
-  /** As Kafka shows it, e.g. `/127.0.0.1`. */
+  /** In Kafka's format, e.g. `/127.0.0.1`. */
   readonly clientHost: string;
 }
 
-export interface ConsumerHeartbeatAnswer {
+export interface ConsumerHeartbeatResponse {
   readonly memberId: string;
   readonly memberEpoch: number;
   /** 0 for a member that leaves. */
   readonly heartbeatIntervalMs: number;
-  /** What the member shall have; null when it knows. */
+  /** The member's assignment; null if unchanged. */
   readonly assignment: EpochAssignment | null;
 }
 
-export type HeartbeatOutcome = ConsumerHeartbeatAnswer | GroupRefusal;
+export type ConsumerHeartbeatResult = ConsumerHeartbeatResponse | GroupError;

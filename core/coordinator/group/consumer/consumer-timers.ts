@@ -1,10 +1,6 @@
-/**
- * How long members of a consumer group may be silent, keep partitions that they must give up, or stay away from a rebalance. Each
- * of them ends in the member being fenced. (source: the scheduleConsumerGroup… methods of GroupMetadataManager)
- */
-import type { CoordinatorTimer } from '../../runtime/timer.ts';
+import type { CoordinatorTimer } from '../../runtime/coordinator-timer.ts';
 
-/** Fences a member; with an epoch, only if it is still at that one. */
+/** Fences a member. If `memberEpoch` is given, does so only if the member is still at that epoch. */
 export type FenceMember = (fence: {
   readonly groupId: string;
   readonly memberId: string;
@@ -12,14 +8,17 @@ export type FenceMember = (fence: {
   readonly reason: string;
 }) => void;
 
-/** A member of a group. */
-export interface MemberPlace {
+export interface GroupMemberKey {
   readonly groupId: string;
   readonly memberId: string;
 }
 
 type TimerKind = 'session' | 'rebalance' | 'classic join' | 'classic sync';
 
+/**
+ * The session, rebalance, join and sync timeouts of consumer group members. Each fences the member when it expires.
+ * @see Kafka's `GroupMetadataManager.scheduleConsumerGroup*` methods
+ */
 export class ConsumerTimers {
   readonly #timer: CoordinatorTimer;
   readonly #fence: FenceMember;
@@ -29,62 +28,64 @@ export class ConsumerTimers {
     this.#fence = fence;
   }
 
-  /** The member lives: its session starts anew. */
-  startSession(place: MemberPlace, timeoutMs: number): void {
-    this.#start('session', place, { timeoutMs, reason: 'its session expired' });
+  /** Starts or restarts the member's session timeout. */
+  scheduleSessionTimeout(memberKey: GroupMemberKey, timeoutMs: number): void {
+    this.#schedule('session', memberKey, { timeoutMs, reason: 'its session expired' });
   }
 
-  /** The member must leave `memberEpoch`, that is, give up partitions, in time. */
-  startRebalance(place: MemberPlace, memberEpoch: number, timeoutMs: number): void {
-    this.#start('rebalance', place, {
+  /** Starts the timeout within which the member must revoke its partitions and advance past `memberEpoch`. */
+  scheduleRebalanceTimeout(memberKey: GroupMemberKey, memberEpoch: number, timeoutMs: number): void {
+    this.#schedule('rebalance', memberKey, {
       timeoutMs,
       memberEpoch,
       reason: 'it did not give up partitions in time',
     });
   }
 
-  endRebalance(place: MemberPlace): void {
-    this.#timer.cancel(nameOf('rebalance', place));
+  cancelRebalanceTimeout(memberKey: GroupMemberKey): void {
+    this.#timer.cancel(timerKey('rebalance', memberKey));
   }
 
-  /** A member of the classic protocol was told to rejoin, perhaps more than once: the first time counts. */
-  startClassicJoin(place: MemberPlace, timeoutMs: number): void {
-    if (this.#timer.isScheduled(nameOf('classic join', place))) return;
-    this.#start('classic join', place, { timeoutMs, reason: 'it did not rejoin in time' });
+  /** Starts the timeout within which a classic member must rejoin, unless it is already running. */
+  scheduleJoinTimeout(memberKey: GroupMemberKey, timeoutMs: number): void {
+    if (this.#timer.isScheduled(timerKey('classic join', memberKey))) return;
+    this.#schedule('classic join', memberKey, { timeoutMs, reason: 'it did not rejoin in time' });
   }
 
-  endClassicJoin(place: MemberPlace): void {
-    this.#timer.cancel(nameOf('classic join', place));
+  cancelJoinTimeout(memberKey: GroupMemberKey): void {
+    this.#timer.cancel(timerKey('classic join', memberKey));
   }
 
-  startClassicSync(place: MemberPlace, timeoutMs: number): void {
-    this.#start('classic sync', place, { timeoutMs, reason: 'it did not sync in time' });
+  scheduleSyncTimeout(memberKey: GroupMemberKey, timeoutMs: number): void {
+    this.#schedule('classic sync', memberKey, { timeoutMs, reason: 'it did not sync in time' });
   }
 
-  endClassicSync(place: MemberPlace): void {
-    this.#timer.cancel(nameOf('classic sync', place));
+  cancelSyncTimeout(memberKey: GroupMemberKey): void {
+    this.#timer.cancel(timerKey('classic sync', memberKey));
   }
 
-  /** The member is gone. */
-  forget(place: MemberPlace): void {
+  /** Cancels all timeouts of a member. */
+  cancelTimeouts(memberKey: GroupMemberKey): void {
     for (const kind of ['session', 'rebalance', 'classic join', 'classic sync'] as const) {
-      this.#timer.cancel(nameOf(kind, place));
+      this.#timer.cancel(timerKey(kind, memberKey));
     }
   }
 
-  #start(
+  #schedule(
     kind: TimerKind,
-    place: MemberPlace,
+    memberKey: GroupMemberKey,
     {
       timeoutMs,
       ...fence
     }: { readonly timeoutMs: number; readonly memberEpoch?: number; readonly reason: string },
   ): void {
-    const { groupId, memberId } = place;
-    this.#timer.schedule(nameOf(kind, place), timeoutMs, () => this.#fence({ groupId, memberId, ...fence }));
+    const { groupId, memberId } = memberKey;
+    this.#timer.schedule(timerKey(kind, memberKey), timeoutMs, () =>
+      this.#fence({ groupId, memberId, ...fence }),
+    );
   }
 }
 
-function nameOf(kind: TimerKind, { groupId, memberId }: MemberPlace): string {
+function timerKey(kind: TimerKind, { groupId, memberId }: GroupMemberKey): string {
   return `${kind} ${groupId} ${memberId}`;
 }

@@ -1,111 +1,116 @@
 /**
- * What every request of a member of a consumer group goes through, by whichever protocol it came: its subscription is noted, the
- * group's epoch is raised if need be, the assignor runs for it, and the member is brought nearer to its target.
- * (source: GroupMetadataManager, the parts that consumerGroupHeartbeat and classicGroupJoinToConsumerGroup share)
+ * The steps shared by ConsumerGroupHeartbeat and a classic JoinGroup to a consumer group: update the subscription, bump
+ * the group epoch if needed, compute the target assignment and reconcile the member.
+ * @see Kafka's `GroupMetadataManager.consumerGroupHeartbeat`, `classicGroupJoinToConsumerGroup`
  */
 
-import { present } from '#core/base/assert.ts';
-import { sameSets } from '#core/base/same-sets.ts';
-import { patternProblem } from '../../transaction/id-pattern.ts';
-import type { Draft } from '../group-turn.ts';
-import { GroupRefusal } from '../group-turn.ts';
+import { requireNonNull } from '#core/base/assert.ts';
+import { setsEqual } from '#core/base/sets-equal.ts';
+import { findPatternError } from '../../transaction/id-pattern.ts';
+import type { GroupResultDraft } from '../group-result.ts';
+import { GroupError } from '../group-result.ts';
 import type { Assignment, TopicPartitions } from './assignment.ts';
-import { NO_PARTITIONS } from './assignment.ts';
-import { ASSIGNORS } from './assignors/built-in.ts';
+import { EMPTY_ASSIGNMENT } from './assignment.ts';
+import { SERVER_ASSIGNORS } from './assignors/server-assignors.ts';
 import type { ConsumerContext } from './consumer-context.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
 import type { ConsumerMember } from './consumer-member.ts';
-import { isReconciledTo, sameMember } from './consumer-member.ts';
+import { isReconciledTo, membersEqual } from './consumer-member.ts';
 import { reconcile } from './current-assignment.ts';
-import { currentAssignmentRecord, memberRecord } from './member-records.ts';
+import { createCurrentAssignmentRecord, createMemberRecord } from './member-records.ts';
 import {
-  membersWith,
-  preferredAssignor,
-  subscribedRegexes,
-  subscribedTopics,
-  topicNamesOf,
+  computePreferredAssignor,
+  computeSubscribedRegexes,
+  computeSubscribedTopics,
+  getSubscribedTopicNames,
+  withUpdatedMember,
 } from './subscriptions.ts';
-import { computeTarget } from './target-assignment.ts';
+import { computeTargetAssignment } from './target-assignment.ts';
 
-/** A member changes. */
+/** A pending update to one member. */
 export interface MemberChange {
   readonly group: ConsumerGroup;
-  readonly draft: Draft;
-  /** As it was; a new one, or one under a new id, as it begins. */
+  readonly draft: GroupResultDraft;
+  /** The member before the request, or the initial state of a new or replacement member. */
   readonly before: ConsumerMember;
-  /** With what the request says. */
+  /** The member with the request's fields applied. */
   readonly after: ConsumerMember;
 }
 
-/** What a member shall have, as of an epoch. */
-export interface TargetOfMember {
+/** A member's target assignment and its epoch. */
+export interface MemberTargetAssignment {
   readonly epoch: number;
   readonly target: Assignment;
 }
 
-/** `resolved`: the topics behind the new pattern are known already, or there is no pattern any more. */
+/**
+ * How a regex subscription changed. `resolved` means that the new regex is already resolved or that the regex was
+ * removed.
+ */
 export type RegexStatus = 'unchanged' | 'updated' | 'resolved';
 
-/** The members as they are with the change. */
-function membersAfter({ group, after }: MemberChange): readonly ConsumerMember[] {
-  const standing = group.staticMemberId(after.instanceId);
-  return membersWith(group, after, standing === after.memberId ? undefined : standing);
+/** Returns the group's members with the change applied. */
+function getUpdatedMembers({ group, after }: MemberChange): readonly ConsumerMember[] {
+  const existing = group.staticMemberId(after.instanceId);
+  return withUpdatedMember(group, after, existing === after.memberId ? undefined : existing);
 }
 
-/** Notes what the member says; answers whether the topics it names are others. */
-export function noteMember({ group, draft, before, after }: MemberChange): boolean {
-  if (sameMember(before, after)) return false;
-  draft.add(memberRecord(group.groupId, after));
-  return !sameSets(before.subscribedTopicNames, after.subscribedTopicNames);
+/** Adds a member metadata record if the member changed. Returns true if its subscribed topic names changed. */
+export function updateMemberSubscription({ group, draft, before, after }: MemberChange): boolean {
+  if (membersEqual(before, after)) return false;
+  draft.add(createMemberRecord(group.groupId, after));
+  return !setsEqual(before.subscribedTopicNames, after.subscribedTopicNames);
 }
 
-/** Checks a new pattern, and has the patterns of the group looked up when it is time. */
-export function noteRegex(context: ConsumerContext, change: MemberChange): RegexStatus | GroupRefusal {
+/** Validates a changed regex and schedules a refresh of the group's regexes if one is due. */
+export function maybeUpdateRegexes(context: ConsumerContext, change: MemberChange): RegexStatus | GroupError {
   const { group, draft, after } = change;
-  const users = subscribedRegexes(group.members.values());
-  const status = regexStatus(change, users);
-  if (status instanceof GroupRefusal) return status;
+  const subscriberCounts = computeSubscribedRegexes(group.members.values());
+  const status = applyRegexChange(change, subscriberCounts);
+  if (status instanceof GroupError) return status;
   const isNew =
-    status === 'updated' && after.subscribedTopicRegex !== '' && !users.has(after.subscribedTopicRegex);
-  if (!isNew && users.size === 0) return status;
-  const regexes = subscribedRegexes(membersAfter(change));
+    status === 'updated' &&
+    after.subscribedTopicRegex !== '' &&
+    !subscriberCounts.has(after.subscribedTopicRegex);
+  if (!isNew && subscriberCounts.size === 0) return status;
+  const regexes = computeSubscribedRegexes(getUpdatedMembers(change));
   const isDue = context.regexes.isDue(group, regexes, {
     mustRefresh: isNew,
     refreshIntervalMs: context.config.regexRefreshIntervalMs,
   });
-  if (isDue) draft.afterwards(() => context.regexes.schedule(group.groupId, [...regexes.keys()]));
+  if (isDue) draft.afterAppend(() => context.regexes.schedule(group.groupId, [...regexes.keys()]));
   return status;
 }
 
-function regexStatus(
+function applyRegexChange(
   { group, draft, before, after }: MemberChange,
-  users: ReadonlyMap<string, number>,
-): RegexStatus | GroupRefusal {
+  subscriberCounts: ReadonlyMap<string, number>,
+): RegexStatus | GroupError {
   const old = before.subscribedTopicRegex;
   const regex = after.subscribedTopicRegex;
   if (old === regex) return 'unchanged';
-  if (old !== '' && users.get(old) === 1) {
+  if (old !== '' && subscriberCounts.get(old) === 1) {
     draft.add({ kind: 'regex', group: group.groupId, regex: old, value: null });
   }
   if (regex === '') return 'resolved';
-  if (users.has(regex)) return group.resolvedRegexes.has(regex) ? 'resolved' : 'updated';
-  const problem = patternProblem(regex);
-  if (problem === undefined) return 'updated';
-  return new GroupRefusal(
+  if (subscriberCounts.has(regex)) return group.resolvedRegexes.has(regex) ? 'resolved' : 'updated';
+  const syntaxError = findPatternError(regex);
+  if (syntaxError === undefined) return 'updated';
+  return new GroupError(
     'INVALID_REGULAR_EXPRESSION',
-    `SubscribedTopicRegex \`${regex}\` is not a valid regular expression: ${problem}.`,
+    `SubscribedTopicRegex \`${regex}\` is not a valid regular expression: ${syntaxError}.`,
   );
 }
 
-/** Looks at the topics that are read now; answers the group's epoch, one higher if they changed or `mustBump`. */
+/** Recomputes the metadata hash. Returns the group epoch, bumped if the hash changed or `mustBump` is set. */
 export function refreshMetadata(context: ConsumerContext, change: MemberChange, mustBump: boolean): number {
   const { group, draft } = change;
   const { groupId } = group;
-  const topics = subscribedTopics(membersAfter(change), group.resolvedRegexes);
-  const metadataHash = context.hashes.ofGroup(topics.keys());
-  draft.afterwards(() => {
-    const standing = context.groups.consumer(groupId);
-    if (standing !== undefined) standing.isMetadataStale = false;
+  const topics = computeSubscribedTopics(getUpdatedMembers(change), group.resolvedRegexes);
+  const metadataHash = context.hashes.computeGroupHash(topics.keys());
+  draft.afterAppend(() => {
+    const existing = context.groups.getConsumerGroup(groupId);
+    if (existing !== undefined) existing.isMetadataStale = false;
   });
   const isBumped = mustBump || metadataHash !== group.metadataHash;
   const epoch = group.groupEpoch + (isBumped ? 1 : 0);
@@ -114,24 +119,27 @@ export function refreshMetadata(context: ConsumerContext, change: MemberChange, 
   return epoch;
 }
 
-/** Runs the assignor when the group has a newer epoch than the target, and the last run is long enough ago. */
-export function updateTarget(
+/**
+ * Returns the member's target assignment. Runs the assignor first if the target is stale and the assignment interval
+ * has elapsed.
+ */
+export function maybeUpdateTargetAssignment(
   context: ConsumerContext,
   change: MemberChange,
   groupEpoch: number,
-): TargetOfMember {
+): MemberTargetAssignment {
   const { group, draft, after } = change;
-  const { assignmentIntervalMs } = context.config.timesOf(group.groupId);
+  const { assignmentIntervalMs } = context.config.getTimings(group.groupId);
   const nowMs = context.clock.nowMs();
   const isDue =
     group.assignmentTimestampMs === 0 || nowMs >= group.assignmentTimestampMs + assignmentIntervalMs;
   if (group.assignmentEpoch >= groupEpoch || !isDue) {
-    return { epoch: group.assignmentEpoch, target: group.targetOf(after) };
+    return { epoch: group.assignmentEpoch, target: group.getTargetAssignment(after) };
   }
-  const members = membersAfter(change);
-  const name = preferredAssignor(members) ?? present(context.config.assignors[0], 'assignor');
-  const assignor = present(ASSIGNORS[name], `assignor ${name}`);
-  const { records, targets } = computeTarget({
+  const members = getUpdatedMembers(change);
+  const name = computePreferredAssignor(members) ?? requireNonNull(context.config.assignors[0], 'assignor');
+  const assignor = requireNonNull(SERVER_ASSIGNORS[name], `assignor ${name}`);
+  const { records, targets } = computeTargetAssignment({
     group,
     members,
     epoch: groupEpoch,
@@ -140,21 +148,21 @@ export function updateTarget(
     nowMs,
   });
   draft.add(...records);
-  return { epoch: groupEpoch, target: targets.get(after.memberId) ?? NO_PARTITIONS };
+  return { epoch: groupEpoch, target: targets.get(after.memberId) ?? EMPTY_ASSIGNMENT };
 }
 
-/** Brings the member nearer to its target; answers it as it is from now on. */
+/** Reconciles the member towards its target assignment and returns the updated member. */
 export function reconcileMember(
   context: ConsumerContext,
   { group, draft, after: member }: MemberChange,
-  options: TargetOfMember & {
+  options: MemberTargetAssignment & {
     readonly hasSubscriptionChanged: boolean;
     readonly owned: readonly TopicPartitions[] | null;
   },
-): ConsumerMember | GroupRefusal {
+): ConsumerMember | GroupError {
   const { epoch, target, hasSubscriptionChanged, owned } = options;
   if (!hasSubscriptionChanged && isReconciledTo(member, epoch)) return member;
-  const names = topicNamesOf(member, group.resolvedRegexes);
+  const names = getSubscribedTopicNames(member, group.resolvedRegexes);
   const reconciled = reconcile(member, {
     targetEpoch: epoch,
     target,
@@ -163,15 +171,17 @@ export function reconcileMember(
     isOwned: (topicId, partition) => group.isOwned(topicId, partition),
     owned,
   });
-  if (reconciled instanceof GroupRefusal || sameMember(reconciled, member)) return reconciled;
-  draft.add(currentAssignmentRecord(group.groupId, reconciled));
-  if (reconciled.classic === null) draft.afterwards(() => timeRevocation(context, group.groupId, reconciled));
+  if (reconciled instanceof GroupError || membersEqual(reconciled, member)) return reconciled;
+  draft.add(createCurrentAssignmentRecord(group.groupId, reconciled));
+  if (reconciled.classic === null)
+    draft.afterAppend(() => updateRebalanceTimeout(context, group.groupId, reconciled));
   return reconciled;
 }
 
-function timeRevocation({ timers }: ConsumerContext, groupId: string, member: ConsumerMember): void {
+function updateRebalanceTimeout({ timers }: ConsumerContext, groupId: string, member: ConsumerMember): void {
   const { memberId, memberEpoch, rebalanceTimeoutMs } = member;
-  const place = { groupId, memberId };
-  if (member.state === 'UnrevokedPartitions') timers.startRebalance(place, memberEpoch, rebalanceTimeoutMs);
-  else timers.endRebalance(place);
+  const memberKey = { groupId, memberId };
+  if (member.state === 'UnrevokedPartitions')
+    timers.scheduleRebalanceTimeout(memberKey, memberEpoch, rebalanceTimeoutMs);
+  else timers.cancelRebalanceTimeout(memberKey);
 }

@@ -1,60 +1,61 @@
 /**
- * Brings one member nearer to its target. It never has a partition that another member still holds: partitions are revoked first,
- * then released by a heartbeat that no longer names them, and only then assigned to their next owner.
+ * Reconciles a member towards its target assignment. A partition never has two owners: it is revoked, then released by
+ * a heartbeat that no longer lists it, and only then assigned to its next owner.
  *
- *              target without some of its partitions            acknowledged
+ *              target removes partitions                        acknowledged
  *   Stable ─────────────────────────────────────▶ UnrevokedPartitions ───────┐
- *     ▲  │   target with partitions that others hold                         ▼
+ *     ▲  │   target adds partitions owned by others                          ▼
  *     │  └────────────────────────────────────────▶ UnreleasedPartitions ◀──(next target)
- *     └──────────── they are released ─────────────────────┘
+ *     └─────────── partitions released ────────────────────┘
  *
- * (source: CurrentAssignmentBuilder)
+ * @see Kafka's `CurrentAssignmentBuilder`
  */
 
-import { GroupRefusal } from '../group-turn.ts';
+import { GroupError } from '../group-result.ts';
 import type { Assignment, EpochAssignment, TopicPartitions } from './assignment.ts';
-import { NO_EPOCHS } from './assignment.ts';
+import { EMPTY_EPOCH_ASSIGNMENT } from './assignment.ts';
 import type { ConsumerMember } from './consumer-member.ts';
 
-export interface Reconciliation {
+export interface ReconciliationInput {
   readonly targetEpoch: number;
   readonly target: Assignment;
-  /** What the member reads has changed with this request. */
+  /** True if this request changed the member's subscription. */
   readonly hasSubscriptionChanged: boolean;
   readonly isSubscribedTo: (topicId: string) => boolean;
-  /** Does any member have the partition, or still hold it? */
+  /** Returns true if the partition is assigned to any member or pending revocation. */
   readonly isOwned: (topicId: string, partition: number) => boolean;
-  /** What the member says it has; null when it does not say. */
+  /** The partitions that the member reports as owned; null if not reported. */
   readonly owned: readonly TopicPartitions[] | null;
 }
 
 type MutableEpochs = Map<string, Map<number, number>>;
 
-/** The member as it is from now on: the same when nothing changes. */
-export function reconcile(member: ConsumerMember, next: Reconciliation): ConsumerMember | GroupRefusal {
+/** Performs one reconciliation step and returns the resulting member, which may be unchanged. */
+export function reconcile(member: ConsumerMember, input: ReconciliationInput): ConsumerMember | GroupError {
   switch (member.state) {
     case 'Stable':
-      if (member.memberEpoch !== next.targetEpoch) return nextAssignment(member, member.memberEpoch, next);
-      return next.hasSubscriptionChanged ? withoutUnsubscribed(member, next) : member;
+      if (member.memberEpoch !== input.targetEpoch)
+        return computeNextAssignment(member, member.memberEpoch, input);
+      return input.hasSubscriptionChanged ? revokeUnsubscribedTopics(member, input) : member;
     case 'UnrevokedPartitions':
-      if (!owns(next.owned, member.pendingRevocation))
-        return nextAssignment(member, member.memberEpoch, next);
-      return next.hasSubscriptionChanged ? withoutUnsubscribed(member, next) : member;
+      if (!ownsRevokedPartitions(input.owned, member.pendingRevocation))
+        return computeNextAssignment(member, member.memberEpoch, input);
+      return input.hasSubscriptionChanged ? revokeUnsubscribedTopics(member, input) : member;
     case 'UnreleasedPartitions':
-      return nextAssignment(member, member.memberEpoch, next);
+      return computeNextAssignment(member, member.memberEpoch, input);
     case 'Unknown':
-      if (next.owned === null || next.owned.length > 0) {
-        return new GroupRefusal(
+      if (input.owned === null || input.owned.length > 0) {
+        return new GroupError(
           'FENCED_MEMBER_EPOCH',
           'The consumer group member is in a unknown state. The member must abandon all its partitions and rejoin.',
         );
       }
-      return nextAssignment(member, next.targetEpoch, next);
+      return computeNextAssignment(member, input.targetEpoch, input);
   }
 }
 
-/** Does the member still have some of these? It does unless it says otherwise. */
-function owns(owned: readonly TopicPartitions[] | null, revoked: EpochAssignment): boolean {
+/** Returns true if the member still owns a revoked partition or did not report its partitions. */
+function ownsRevokedPartitions(owned: readonly TopicPartitions[] | null, revoked: EpochAssignment): boolean {
   if (owned === null) return true;
   return owned.some(({ topicId, partitions }) => {
     const pending = revoked.get(topicId);
@@ -62,51 +63,58 @@ function owns(owned: readonly TopicPartitions[] | null, revoked: EpochAssignment
   });
 }
 
-function atEpoch(member: ConsumerMember, memberEpoch: number): ConsumerMember {
+function withMemberEpoch(member: ConsumerMember, memberEpoch: number): ConsumerMember {
   return { ...member, memberEpoch, previousMemberEpoch: member.memberEpoch };
 }
 
-/** What the member no longer reads is taken away at once, before a new target is there. */
-function withoutUnsubscribed(member: ConsumerMember, next: Reconciliation): ConsumerMember {
-  const gone = [...member.assigned].filter(([topicId]) => !next.isSubscribedTo(topicId));
-  if (gone.length === 0) return member;
-  const assigned = new Map([...member.assigned].filter(([topicId]) => next.isSubscribedTo(topicId)));
+/** Revokes the partitions of unsubscribed topics without waiting for a new target assignment. */
+function revokeUnsubscribedTopics(member: ConsumerMember, input: ReconciliationInput): ConsumerMember {
+  const unsubscribed = [...member.assigned].filter(([topicId]) => !input.isSubscribedTo(topicId));
+  if (unsubscribed.length === 0) return member;
+  const assigned = new Map([...member.assigned].filter(([topicId]) => input.isSubscribedTo(topicId)));
   const pendingRevocation = new Map(member.pendingRevocation);
-  for (const [topicId, epochs] of gone) {
+  for (const [topicId, epochs] of unsubscribed) {
     pendingRevocation.set(topicId, new Map([...(pendingRevocation.get(topicId) ?? []), ...epochs]));
   }
-  const changed: ConsumerMember = { ...atEpoch(member, member.memberEpoch), assigned };
-  return owns(next.owned, pendingRevocation)
+  const changed: ConsumerMember = { ...withMemberEpoch(member, member.memberEpoch), assigned };
+  return ownsRevokedPartitions(input.owned, pendingRevocation)
     ? { ...changed, state: 'UnrevokedPartitions', pendingRevocation }
     : changed;
 }
 
-/** What the member keeps, gives up, and gets; `memberEpoch` is the one it keeps while it has to give something up. */
-function nextAssignment(member: ConsumerMember, memberEpoch: number, next: Reconciliation): ConsumerMember {
+/**
+ * Computes the partitions to retain, revoke and assign. The member stays at `memberEpoch` while a revocation is
+ * pending.
+ */
+function computeNextAssignment(
+  member: ConsumerMember,
+  memberEpoch: number,
+  input: ReconciliationInput,
+): ConsumerMember {
   const assigned: MutableEpochs = new Map();
   const revoked: MutableEpochs = new Map();
   const granted = new Map<string, number[]>();
   let isWaiting = false;
-  for (const topicId of new Set([...next.target.keys(), ...member.assigned.keys()])) {
+  for (const topicId of new Set([...input.target.keys(), ...member.assigned.keys()])) {
     const target: ReadonlySet<number> =
-      (next.isSubscribedTo(topicId) ? next.target.get(topicId) : undefined) ?? new Set();
+      (input.isSubscribedTo(topicId) ? input.target.get(topicId) : undefined) ?? new Set();
     const current: ReadonlyMap<number, number> = member.assigned.get(topicId) ?? new Map();
     const kept = [...current].filter(([partition]) => target.has(partition));
-    const lost = [...current].filter(([partition]) => !target.has(partition));
+    const toRevoke = [...current].filter(([partition]) => !target.has(partition));
     const missing = [...target].filter((partition) => !current.has(partition));
-    // What the member itself is giving up may be given back to it.
+    // A partition that this member is revoking can be reassigned to it.
     const free = missing.filter(
       (partition) =>
-        !next.isOwned(topicId, partition) || member.pendingRevocation.get(topicId)?.has(partition) === true,
+        !input.isOwned(topicId, partition) || member.pendingRevocation.get(topicId)?.has(partition) === true,
     );
     isWaiting ||= free.length < missing.length;
     if (kept.length > 0) assigned.set(topicId, new Map(kept));
-    if (lost.length > 0) revoked.set(topicId, new Map(lost));
+    if (toRevoke.length > 0) revoked.set(topicId, new Map(toRevoke));
     if (free.length > 0) granted.set(topicId, free);
   }
-  if (revoked.size > 0 && owns(next.owned, revoked)) {
+  if (revoked.size > 0 && ownsRevokedPartitions(input.owned, revoked)) {
     return {
-      ...atEpoch(member, memberEpoch),
+      ...withMemberEpoch(member, memberEpoch),
       state: 'UnrevokedPartitions',
       assigned,
       pendingRevocation: revoked,
@@ -115,12 +123,12 @@ function nextAssignment(member: ConsumerMember, memberEpoch: number, next: Recon
   for (const [topicId, partitions] of granted) {
     const epochs = assigned.get(topicId) ?? new Map<number, number>();
     assigned.set(topicId, epochs);
-    for (const partition of partitions) epochs.set(partition, next.targetEpoch);
+    for (const partition of partitions) epochs.set(partition, input.targetEpoch);
   }
   return {
-    ...atEpoch(member, next.targetEpoch),
+    ...withMemberEpoch(member, input.targetEpoch),
     state: isWaiting ? 'UnreleasedPartitions' : 'Stable',
     assigned,
-    pendingRevocation: NO_EPOCHS,
+    pendingRevocation: EMPTY_EPOCH_ASSIGNMENT,
   };
 }

@@ -1,4 +1,3 @@
-/** Reads the records of groups of the consumer protocol back: types 3 to 8, and 16 of __consumer_offsets. */
 import type { StoredDefinition } from '#core/protocol/schema/api.ts';
 import { decodeStored } from '#core/protocol/schema/codec.ts';
 import {
@@ -22,7 +21,10 @@ import { CONSUMER_GROUP_RECORD_TYPES } from './consumer-group-records.ts';
 import type { MemberState } from './consumer-member.ts';
 import { MEMBER_STATES } from './consumer-member.ts';
 
-/** Undefined when records of this type are of another kind. @throws {DecodeError} when the bytes do not parse. */
+/**
+ * Decodes a consumer group record of __consumer_offsets (types 3 to 8 and 16). Returns undefined for other types.
+ * @throws {DecodeError} If the key or value is malformed.
+ */
 export function decodeConsumerGroupRecord(
   type: number,
   key: Buffer,
@@ -33,7 +35,7 @@ export function decodeConsumerGroupRecord(
       return {
         kind: 'groupEpoch',
         group: decodeStored(ConsumerGroupMetadataKey, key).value.groupId,
-        value: decoded(ConsumerGroupMetadataValue, value),
+        value: decodeNullable(ConsumerGroupMetadataValue, value),
       };
     case CONSUMER_GROUP_RECORD_TYPES.partitionMetadata:
       return {
@@ -45,7 +47,7 @@ export function decodeConsumerGroupRecord(
       return {
         kind: 'targetEpoch',
         group: decodeStored(ConsumerGroupTargetAssignmentMetadataKey, key).value.groupId,
-        value: map(decoded(ConsumerGroupTargetAssignmentMetadataValue, value), (stored) => ({
+        value: mapNullable(decodeNullable(ConsumerGroupTargetAssignmentMetadataValue, value), (stored) => ({
           epoch: stored.assignmentEpoch,
           timestampMs: stored.assignmentTimestamp,
         })),
@@ -63,7 +65,7 @@ function decodeRegex(key: Buffer, value: Buffer | null): ConsumerGroupRecord {
     kind: 'regex',
     group: groupId,
     regex: regularExpression,
-    value: map(decoded(ConsumerGroupRegularExpressionValue, value), (stored) => ({
+    value: mapNullable(decodeNullable(ConsumerGroupRegularExpressionValue, value), (stored) => ({
       topics: new Set(stored.topics),
       version: stored.version,
       timestampMs: stored.timestamp,
@@ -79,33 +81,39 @@ function decodeMemberRecord(
   switch (type) {
     case CONSUMER_GROUP_RECORD_TYPES.member: {
       const { groupId: group, memberId } = decodeStored(ConsumerGroupMemberMetadataKey, key).value;
-      return { kind: 'member', group, memberId, value: map(value, decodeMember) };
+      return { kind: 'member', group, memberId, value: mapNullable(value, decodeMember) };
     }
     case CONSUMER_GROUP_RECORD_TYPES.target: {
       const { groupId: group, memberId } = decodeStored(ConsumerGroupTargetAssignmentMemberKey, key).value;
-      const target = map(decoded(ConsumerGroupTargetAssignmentMemberValue, value), ({ topicPartitions }) =>
-        targetOf(topicPartitions),
+      const target = mapNullable(
+        decodeNullable(ConsumerGroupTargetAssignmentMemberValue, value),
+        ({ topicPartitions }) => toAssignment(topicPartitions),
       );
       return { kind: 'target', group, memberId, value: target };
     }
     case CONSUMER_GROUP_RECORD_TYPES.currentAssignment: {
       const { groupId: group, memberId } = decodeStored(ConsumerGroupCurrentMemberAssignmentKey, key).value;
-      return { kind: 'currentAssignment', group, memberId, value: map(value, decodeCurrentAssignment) };
+      return {
+        kind: 'currentAssignment',
+        group,
+        memberId,
+        value: mapNullable(value, decodeCurrentAssignment),
+      };
     }
     default:
       return undefined;
   }
 }
 
-function decoded<D extends StoredDefinition>(definition: D, value: Buffer | null) {
-  return map(value, (bytes) => decodeStored(definition, bytes).value);
+function decodeNullable<D extends StoredDefinition>(definition: D, value: Buffer | null) {
+  return mapNullable(value, (bytes) => decodeStored(definition, bytes).value);
 }
 
-function map<T, U>(value: T | null, transform: (value: T) => U): U | null {
+function mapNullable<T, U>(value: T | null, transform: (value: T) => U): U | null {
   return value === null ? null : transform(value);
 }
 
-function targetOf(topicPartitions: readonly TopicPartitions[]): Assignment {
+function toAssignment(topicPartitions: readonly TopicPartitions[]): Assignment {
   return new Map(topicPartitions.map(({ topicId, partitions }) => [topicId, new Set(partitions)]));
 }
 
@@ -116,9 +124,9 @@ function decodeMember(bytes: Buffer): MemberMetadata {
     ...rest,
     subscribedTopicNames: new Set(subscribedTopicNames),
     subscribedTopicRegex: subscribedTopicRegex ?? '',
-    classic: map(classic, ({ sessionTimeoutMs, supportedProtocols }) => ({
+    classic: mapNullable(classic, ({ sessionTimeoutMs, supportedProtocols }) => ({
       sessionTimeoutMs,
-      // Out of the segment's buffer, which is used again.
+      // Copy the metadata, because the segment's read buffer is reused.
       supportedProtocols: supportedProtocols.map(({ name, metadata }) => ({
         name,
         metadata: Buffer.from(metadata),
@@ -130,23 +138,23 @@ function decodeMember(bytes: Buffer): MemberMetadata {
 function decodeCurrentAssignment(bytes: Buffer): CurrentAssignment {
   const { value } = decodeStored(ConsumerGroupCurrentMemberAssignmentValue, bytes);
   const { memberEpoch, previousMemberEpoch, state } = value;
-  // Records from before KIP-1251 do not say since when.
+  // Records written before KIP-1251 have no assignment epochs.
   const fallback = Math.max(memberEpoch, 0);
   return {
     memberEpoch,
     previousMemberEpoch,
-    state: stateOf(state),
-    assigned: epochsOf(value.assignedPartitions, fallback),
-    pendingRevocation: epochsOf(value.partitionsPendingRevocation, fallback),
+    state: toMemberState(state),
+    assigned: toEpochAssignment(value.assignedPartitions, fallback),
+    pendingRevocation: toEpochAssignment(value.partitionsPendingRevocation, fallback),
   };
 }
 
-function stateOf(number: number): MemberState {
-  const found = Object.entries(MEMBER_STATES).find(([, value]) => value === number);
+function toMemberState(stateId: number): MemberState {
+  const found = Object.entries(MEMBER_STATES).find(([, value]) => value === stateId);
   return (found?.[0] ?? 'Unknown') as MemberState;
 }
 
-function epochsOf(
+function toEpochAssignment(
   stored: readonly (TopicPartitions & { readonly assignmentEpochs: readonly number[] | null })[],
   fallback: number,
 ): EpochAssignment {

@@ -1,10 +1,13 @@
-/** Records about members of consumer groups. (source: GroupCoordinatorRecordHelpers) */
+/**
+ * Factories for consumer group records.
+ * @see Kafka's `GroupCoordinatorRecordHelpers`
+ */
 import type { ConsumerGroup } from './consumer-group.ts';
 import type { ConsumerGroupRecord } from './consumer-group-records.ts';
 import type { ConsumerMember } from './consumer-member.ts';
 
-/** What the member says about itself. */
-export function memberRecord(group: string, member: ConsumerMember): ConsumerGroupRecord {
+/** Creates the record of a member's metadata and subscription. */
+export function createMemberRecord(group: string, member: ConsumerMember): ConsumerGroupRecord {
   const { memberId, instanceId, rackId, clientId, clientHost, rebalanceTimeoutMs } = member;
   const { subscribedTopicNames, subscribedTopicRegex, serverAssignor, classic } = member;
   return {
@@ -25,15 +28,15 @@ export function memberRecord(group: string, member: ConsumerMember): ConsumerGro
   };
 }
 
-/** What the member has. */
-export function currentAssignmentRecord(group: string, member: ConsumerMember): ConsumerGroupRecord {
+/** Creates the record of a member's current assignment. */
+export function createCurrentAssignmentRecord(group: string, member: ConsumerMember): ConsumerGroupRecord {
   const { memberId, memberEpoch, previousMemberEpoch, state, assigned, pendingRevocation } = member;
   const value = { memberEpoch, previousMemberEpoch, state, assigned, pendingRevocation };
   return { kind: 'currentAssignment', group, memberId, value };
 }
 
-/** The member has nothing, shall have nothing, and is not there any more: in this order. */
-export function memberTombstones(group: string, memberId: string): ConsumerGroupRecord[] {
+/** Creates tombstones for a member's current assignment, target assignment and metadata, in that order. */
+export function createMemberTombstones(group: string, memberId: string): ConsumerGroupRecord[] {
   return [
     { kind: 'currentAssignment', group, memberId, value: null },
     { kind: 'target', group, memberId, value: null },
@@ -41,22 +44,25 @@ export function memberTombstones(group: string, memberId: string): ConsumerGroup
   ];
 }
 
-/** The whole group goes. `renamed`: a member that was given another id by earlier records of the same turn. */
-export function consumerGroupTombstones(
+/**
+ * Creates the tombstones that delete a group.
+ * @param renamed A member whose ID is replaced by earlier records in the same batch.
+ */
+export function createConsumerGroupTombstones(
   group: ConsumerGroup,
   renamed?: { readonly from: string; readonly to: string },
 ): ConsumerGroupRecord[] {
   const { groupId } = group;
   const memberIds = group
-    .inOrder()
+    .orderedMembers()
     .map(({ memberId }) => (memberId === renamed?.from ? renamed.to : memberId));
-  const ofMembers = (kind: 'currentAssignment' | 'target' | 'member'): ConsumerGroupRecord[] =>
+  const createTombstones = (kind: 'currentAssignment' | 'target' | 'member'): ConsumerGroupRecord[] =>
     memberIds.map((memberId) => ({ kind, group: groupId, memberId, value: null }));
   return [
-    ...ofMembers('currentAssignment'),
-    ...ofMembers('target'),
+    ...createTombstones('currentAssignment'),
+    ...createTombstones('target'),
     { kind: 'targetEpoch', group: groupId, value: null },
-    ...ofMembers('member'),
+    ...createTombstones('member'),
     ...[...group.resolvedRegexes.keys()].map(
       (regex): ConsumerGroupRecord => ({ kind: 'regex', group: groupId, regex, value: null }),
     ),
@@ -65,19 +71,19 @@ export function consumerGroupTombstones(
   ];
 }
 
-/** The whole group, as it is. */
-export function consumerGroupRecords(group: ConsumerGroup): ConsumerGroupRecord[] {
+/** Creates the records that persist a group's members, epochs and assignments. */
+export function createConsumerGroupRecords(group: ConsumerGroup): ConsumerGroupRecord[] {
   const { groupId, groupEpoch, metadataHash, assignmentEpoch, assignmentTimestampMs } = group;
-  const members = group.inOrder();
+  const members = group.orderedMembers();
   return [
-    ...members.map((member) => memberRecord(groupId, member)),
+    ...members.map((member) => createMemberRecord(groupId, member)),
     { kind: 'groupEpoch', group: groupId, value: { epoch: groupEpoch, metadataHash } },
     ...members.map(
       (member): ConsumerGroupRecord => ({
         kind: 'target',
         group: groupId,
         memberId: member.memberId,
-        value: group.targetOf(member),
+        value: group.getTargetAssignment(member),
       }),
     ),
     {
@@ -85,6 +91,6 @@ export function consumerGroupRecords(group: ConsumerGroup): ConsumerGroupRecord[
       group: groupId,
       value: { epoch: assignmentEpoch, timestampMs: assignmentTimestampMs },
     },
-    ...members.map((member) => currentAssignmentRecord(groupId, member)),
+    ...members.map((member) => createCurrentAssignmentRecord(groupId, member)),
   ];
 }

@@ -1,13 +1,13 @@
 /**
- * What the members of a consumer group read: by name, by pattern, or both. All of these are functions of the members as they are, or
- * as they would be if one of them changed. (source: ModernGroup, ConsumerGroup)
+ * Derives a consumer group's subscriptions, by topic name and by regex, from its current or proposed members.
+ * @see Kafka's `ModernGroup`, `ConsumerGroup`
  */
-import { copiedCapacity, inHashOrder, javaStringHash } from '#core/base/java-hash.ts';
+import { hashSetCopyCapacity, javaStringHash, toHashMapOrder } from '#core/base/java-hash.ts';
 import type { ConsumerGroup, ResolvedRegex } from './consumer-group.ts';
 import type { ConsumerMember } from './consumer-member.ts';
 import type { TopicImage } from './topic-image.ts';
 
-/** How often a topic is subscribed to: by members that name it, and by patterns that it matches. */
+/** The number of members that subscribe to a topic by name, and of regexes that match it. */
 interface SubscriptionCount {
   byName: number;
   byRegex: number;
@@ -15,8 +15,8 @@ interface SubscriptionCount {
 
 type Regexes = ReadonlyMap<string, ResolvedRegex>;
 
-/** The members, with `updated` in its place; `replaced` is the id a static member had before. */
-export function membersWith(
+/** Returns the members with `updated` added or substituted. `replaced` is a static member's previous member ID. */
+export function withUpdatedMember(
   group: ConsumerGroup,
   updated: ConsumerMember,
   replaced?: string,
@@ -27,8 +27,8 @@ export function membersWith(
   return [...members.values()];
 }
 
-/** Every pattern with the number of members that use it. */
-export function subscribedRegexes(members: Iterable<ConsumerMember>): Map<string, number> {
+/** Returns the number of subscribers of each regex. */
+export function computeSubscribedRegexes(members: Iterable<ConsumerMember>): Map<string, number> {
   const counts = new Map<string, number>();
   for (const { subscribedTopicRegex: regex } of members) {
     if (regex !== '') counts.set(regex, (counts.get(regex) ?? 0) + 1);
@@ -36,64 +36,68 @@ export function subscribedRegexes(members: Iterable<ConsumerMember>): Map<string
   return counts;
 }
 
-/** Every topic that is subscribed to. Topics need not exist. */
-export function subscribedTopics(
+/** Returns the subscription counts by topic name, including topics that do not exist. */
+export function computeSubscribedTopics(
   members: Iterable<ConsumerMember>,
   regexes: Regexes,
 ): Map<string, SubscriptionCount> {
   const counts = new Map<string, SubscriptionCount>();
-  const countOf = (topic: string): SubscriptionCount => {
+  const getOrCreateCount = (topic: string): SubscriptionCount => {
     const count = counts.get(topic) ?? { byName: 0, byRegex: 0 };
     counts.set(topic, count);
     return count;
   };
   const used = new Set<string>();
   for (const { subscribedTopicNames, subscribedTopicRegex } of members) {
-    for (const topic of subscribedTopicNames) countOf(topic).byName++;
+    for (const topic of subscribedTopicNames) getOrCreateCount(topic).byName++;
     used.add(subscribedTopicRegex);
   }
   for (const [regex, { topics }] of regexes) {
-    if (used.has(regex)) for (const topic of topics) countOf(topic).byRegex++;
+    if (used.has(regex)) for (const topic of topics) getOrCreateCount(topic).byRegex++;
   }
   return counts;
 }
 
-/** Does every member read the same? The assignors have a simpler way for such groups. (source: SubscriptionType) */
+/**
+ * Returns true if all members have the same subscription, which allows a simpler assignment algorithm.
+ * @see Kafka's `SubscriptionType`
+ */
 export function isHomogeneous(members: readonly ConsumerMember[], regexes: Regexes): boolean {
-  const counts = [...subscribedTopics(members, regexes).values()];
-  const [usersOfFirst] = subscribedRegexes(members).values();
-  if (usersOfFirst === undefined) return counts.every(({ byName }) => byName === members.length);
+  const counts = [...computeSubscribedTopics(members, regexes).values()];
+  const [firstRegexSubscribers] = computeSubscribedRegexes(members).values();
+  if (firstRegexSubscribers === undefined) return counts.every(({ byName }) => byName === members.length);
   return (
-    usersOfFirst === members.length && counts.every(({ byName, byRegex }) => byRegex === 1 && byName === 0)
+    firstRegexSubscribers === members.length &&
+    counts.every(({ byName, byRegex }) => byRegex === 1 && byName === 0)
   );
 }
 
-/** The topics one member reads. */
-export function topicNamesOf(member: ConsumerMember, regexes: Regexes): ReadonlySet<string> {
+/** Returns the topics that a member subscribes to by name or regex. */
+export function getSubscribedTopicNames(member: ConsumerMember, regexes: Regexes): ReadonlySet<string> {
   const { subscribedTopicNames, subscribedTopicRegex } = member;
   const matched = regexes.get(subscribedTopicRegex)?.topics;
   if (matched === undefined || matched.size === 0) return subscribedTopicNames;
   return subscribedTopicNames.size === 0 ? matched : new Set([...subscribedTopicNames, ...matched]);
 }
 
-/** Ids of those of the topics that exist, in the order in which Kafka comes upon them. */
-export function topicIdsOf(names: ReadonlySet<string>, topics: TopicImage): string[] {
-  return namesInOrder(names).flatMap((name) => topics.byName(name)?.id ?? []);
+/** Returns the IDs of the named topics that exist, in Kafka's iteration order. */
+export function resolveTopicIds(names: ReadonlySet<string>, topics: TopicImage): string[] {
+  return orderTopicNames(names).flatMap((name) => topics.byName(name)?.id ?? []);
 }
 
-/** Names of topics in the order of a Java HashSet that was read from a request or a record. */
-export function namesInOrder(names: ReadonlySet<string>): string[] {
-  return inHashOrder([...names], javaStringHash, copiedCapacity(names.size));
+/** Returns topic names in the order of a Java HashSet built from a request or record. */
+export function orderTopicNames(names: ReadonlySet<string>): string[] {
+  return toHashMapOrder([...names], javaStringHash, hashSetCopyCapacity(names.size));
 }
 
-/** The assignor that most members ask for; undefined when none does. */
-export function preferredAssignor(members: Iterable<ConsumerMember>): string | undefined {
+/** Returns the assignor that most members request, or undefined if none requests one. */
+export function computePreferredAssignor(members: Iterable<ConsumerMember>): string | undefined {
   const votes = new Map<string, number>();
   for (const { serverAssignor } of members) {
     if (serverAssignor !== null) votes.set(serverAssignor, (votes.get(serverAssignor) ?? 0) + 1);
   }
   let preferred: string | undefined;
-  for (const name of inHashOrder([...votes.keys()], javaStringHash)) {
+  for (const name of toHashMapOrder([...votes.keys()], javaStringHash)) {
     if (preferred === undefined || (votes.get(name) as number) > (votes.get(preferred) as number))
       preferred = name;
   }

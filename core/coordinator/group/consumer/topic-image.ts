@@ -1,12 +1,14 @@
-/** The topics of the cluster, as groups see them. (source: CoordinatorMetadataImage) */
-
 export interface TopicMetadata {
   readonly name: string;
-  /** In Kafka's text form. */
+  /** Topic ID in base64url. */
   readonly id: string;
   readonly partitionCount: number;
 }
 
+/**
+ * The group coordinator's read-only view of the cluster's topics.
+ * @see Kafka's `CoordinatorMetadataImage`
+ */
 export interface TopicImage {
   byName(name: string): TopicMetadata | undefined;
   byId(id: string): TopicMetadata | undefined;

@@ -1,8 +1,8 @@
 import type { Clock } from '#core/base/clock.ts';
 
 /**
- * Versions of the topics: a greater one for every change, also across restarts. Kafka has the offset of its metadata log for it, this
- * broker takes the time.
+ * A topic metadata version that increases with every change, including across restarts. Kafka uses the metadata log
+ * offset; this broker uses the wall clock.
  */
 export class TopicVersions {
   readonly #clock: Clock;
@@ -19,7 +19,7 @@ export class TopicVersions {
     return this.#current;
   }
 
-  /** The version that brought the newest topic, or the first one known. */
+  /** The version at which a topic was last created, or the initial version. */
   get newestTopic(): number {
     return this.#newestTopic;
   }

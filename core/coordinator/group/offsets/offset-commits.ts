@@ -1,10 +1,10 @@
 /**
- * Who may commit which offsets, and the records they become. (source: OffsetMetadataManager, and validateOffsetCommit of ClassicGroup
- * and ConsumerGroup)
+ * Validates and handles offset commits and fetches.
+ * @see Kafka's `OffsetMetadataManager`, `ClassicGroup.validateOffsetCommit`, `ConsumerGroup.validateOffsetCommit`
  */
 import type { Clock } from '#core/base/clock.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { EventBus } from '#core/observe/event-bus.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import type { CoordinatorRuntime } from '../../runtime/coordinator-runtime.ts';
@@ -13,10 +13,10 @@ import type { ConsumerGroup } from '../consumer/consumer-group.ts';
 import type { ConsumerMember } from '../consumer/consumer-member.ts';
 import type { GroupRecord } from '../group-records.ts';
 import type {
-  AskedPartition,
   CommitRequest,
   CommittedOffset,
-  FetchRequest,
+  FetchOffsetsRequest,
+  OffsetFetchPartition,
   OffsetToCommit,
   TransactionalCommitRequest,
 } from '../group-requests.ts';
@@ -24,7 +24,7 @@ import type { GroupShard } from '../group-shard.ts';
 import type { Group } from '../group-table.ts';
 import type { OffsetStore } from './offset-store.ts';
 
-/** What became of one offset. */
+/** The commit result for one partition. */
 export interface CommitResult extends TopicPartition {
   readonly error: ErrorName;
 }
@@ -38,25 +38,30 @@ export interface CommitContext {
   readonly offsetMetadataMaxSize: number;
 }
 
-/** A commit, inside a transaction when `transaction` is there. */
-export interface AnyCommit extends CommitRequest {
+/** An offset commit, which is transactional if `transaction` is set. */
+export interface OffsetCommitInput extends CommitRequest {
   readonly transaction?: Pick<
     TransactionalCommitRequest,
     'producerId' | 'producerEpoch' | 'verificationGuard'
   >;
 }
 
-export function commitOffsets(context: CommitContext, request: AnyCommit): readonly CommitResult[] {
+/**
+ * Validates a commit and appends the accepted offsets as one batch. Returns one result per offset, in request order.
+ */
+export function commitOffsets(context: CommitContext, request: OffsetCommitInput): readonly CommitResult[] {
   const { transaction } = request;
-  if (request.groupId === '' && transaction !== undefined) return all(request, 'INVALID_GROUP_ID');
+  if (request.groupId === '' && transaction !== undefined)
+    return failAllPartitions(request, 'INVALID_GROUP_ID');
   const outcome = context.runtime.write(
     context.partition,
     (shard) => {
-      const refusal = admit(context, shard, request);
-      if (refusal !== 'NONE') return { records: [], answer: all(request, refusal) };
+      const validationError = validateOffsetCommit(context, shard, request);
+      if (validationError !== 'NONE')
+        return { records: [], response: failAllPartitions(request, validationError) };
       const isTooLong = ({ metadata }: OffsetToCommit): boolean =>
         metadata.length > context.offsetMetadataMaxSize;
-      const answer = request.offsets.map(
+      const response = request.offsets.map(
         (offset): CommitResult => ({
           topic: offset.topic,
           partition: offset.partition,
@@ -65,86 +70,91 @@ export function commitOffsets(context: CommitContext, request: AnyCommit): reado
       );
       const records = request.offsets
         .filter((offset) => !isTooLong(offset))
-        .map((offset) => recordOf(context, request, offset));
-      return { records, answer, ...(transaction === undefined ? {} : { producer: transaction }) };
+        .map((offset) => createOffsetRecord(context, request, offset));
+      return { records, response, ...(transaction === undefined ? {} : { producer: transaction }) };
     },
     transaction === undefined ? undefined : { verificationGuard: transaction.verificationGuard },
   );
-  if (outcome.error !== 'NONE') return all(request, outcome.error);
-  announce(context, request, outcome.answer);
-  return outcome.answer;
+  if (outcome.error !== 'NONE') return failAllPartitions(request, outcome.error);
+  publishCommits(context, request, outcome.response);
+  return outcome.response;
 }
 
-function all(request: AnyCommit, error: ErrorName): readonly CommitResult[] {
+function failAllPartitions(request: OffsetCommitInput, error: ErrorName): readonly CommitResult[] {
   return request.offsets.map(({ topic, partition }) => ({ topic, partition, error }));
 }
 
 /**
- * May this member commit? Keeps its session alive if so. Whoever names no generation may commit for a group that does not exist; the
- * offset's record makes it.
+ * Validates the committer. A valid non-transactional commit to a classic group also refreshes the member's session. A
+ * commit without a generation is allowed for an unknown group, which replaying the offset record then creates.
  */
-function admit(context: CommitContext, shard: GroupShard, request: AnyCommit): ErrorName {
+function validateOffsetCommit(
+  context: CommitContext,
+  shard: GroupShard,
+  request: OffsetCommitInput,
+): ErrorName {
   const isTransactional = request.transaction !== undefined;
   const group = shard.groups.get(request.groupId);
   if (group === undefined) {
     if (request.generationId < 0) return 'NONE';
-    return request.knowsMemberEpochs && !isTransactional ? 'GROUP_ID_NOT_FOUND' : 'ILLEGAL_GENERATION';
+    return request.supportsMemberEpochs && !isTransactional ? 'GROUP_ID_NOT_FOUND' : 'ILLEGAL_GENERATION';
   }
   if (group.type === 'consumer') {
     const error = validateInConsumerGroup(context, group, request);
-    // TxnOffsetCommit has no word for a stale epoch.
+    // TxnOffsetCommit does not support STALE_MEMBER_EPOCH.
     return error === 'STALE_MEMBER_EPOCH' && isTransactional ? 'ILLEGAL_GENERATION' : error;
   }
-  const error = validate(group, request);
+  const error = validateInClassicGroup(group, request);
   if (error === 'NONE' && !isTransactional) shard.refreshSession(group, request.memberId);
   return error;
 }
 
-function validate(group: ClassicGroup, request: AnyCommit): ErrorName {
+function validateInClassicGroup(group: ClassicGroup, request: OffsetCommitInput): ErrorName {
   const isTransactional = request.transaction !== undefined;
-  if (group.isIn('Dead')) return 'COORDINATOR_NOT_AVAILABLE';
-  if (request.generationId < 0 && group.isIn('Empty')) return 'NONE';
-  if (saysWho(request)) {
-    const memberError = group.checkMember(request);
+  if (group.isInState('Dead')) return 'COORDINATOR_NOT_AVAILABLE';
+  if (request.generationId < 0 && group.isInState('Empty')) return 'NONE';
+  if (hasMemberIdentity(request)) {
+    const memberError = group.validateMember(request);
     if (memberError !== 'NONE') return memberError;
     if (request.generationId !== group.generationId) return 'ILLEGAL_GENERATION';
   } else if (!isTransactional) {
     return 'UNKNOWN_MEMBER_ID';
   }
-  return !isTransactional && group.isIn('CompletingRebalance') ? 'REBALANCE_IN_PROGRESS' : 'NONE';
+  return !isTransactional && group.isInState('CompletingRebalance') ? 'REBALANCE_IN_PROGRESS' : 'NONE';
 }
 
-function saysWho({ generationId, memberId, groupInstanceId }: AnyCommit): boolean {
+function hasMemberIdentity({ generationId, memberId, groupInstanceId }: OffsetCommitInput): boolean {
   return generationId >= 0 || memberId !== '' || groupInstanceId !== null;
 }
 
 function validateInConsumerGroup(
   context: CommitContext,
   group: ConsumerGroup,
-  request: AnyCommit,
+  request: OffsetCommitInput,
 ): ErrorName {
   const isTransactional = request.transaction !== undefined;
   const { generationId: memberEpoch } = request;
   if (memberEpoch < 0 && group.isEmpty) return 'NONE';
-  if (isTransactional && memberEpoch === -1 && !saysWho(request)) return 'NONE';
+  if (isTransactional && memberEpoch === -1 && !hasMemberIdentity(request)) return 'NONE';
   const member = group.members.get(request.memberId);
   if (member === undefined) return 'UNKNOWN_MEMBER_ID';
-  if (!isTransactional && member.classic === null && !request.knowsMemberEpochs) return 'UNSUPPORTED_VERSION';
+  if (!isTransactional && member.classic === null && !request.supportsMemberEpochs)
+    return 'UNSUPPORTED_VERSION';
   if (memberEpoch === member.memberEpoch) return 'NONE';
   const stale = member.classic === null ? 'STALE_MEMBER_EPOCH' : 'ILLEGAL_GENERATION';
   if (memberEpoch > member.memberEpoch) return stale;
-  // What is refused for another reason does not count.
+  // Skip offsets that are rejected anyway for oversized metadata.
   const mayCommit = ({ topic, partition, metadata }: OffsetToCommit): boolean =>
     metadata.length > context.offsetMetadataMaxSize ||
-    memberEpoch >= epochOf(member, context.topicId(topic) ?? ZERO_UUID, partition);
+    memberEpoch >= getAssignmentEpoch(member, context.topicId(topic) ?? ZERO_UUID, partition);
   return request.offsets.every(mayCommit) ? 'NONE' : stale;
 }
 
 /**
- * Since when the member has the partition: an older epoch may be that of a former owner. A member that does not know yet of its
- * newest epoch may still commit what it had before (KIP-1251).
+ * Returns the epoch at which the member was assigned the partition, or Infinity if it is not the owner. A commit with a
+ * stale member epoch is valid from this epoch on; an older one could come from a previous owner (KIP-1251).
  */
-function epochOf(
+function getAssignmentEpoch(
   { assigned, pendingRevocation }: ConsumerMember,
   topicId: string,
   partition: number,
@@ -152,7 +162,11 @@ function epochOf(
   return assigned.get(topicId)?.get(partition) ?? pendingRevocation.get(topicId)?.get(partition) ?? Infinity;
 }
 
-function recordOf(context: CommitContext, request: AnyCommit, offset: OffsetToCommit): GroupRecord {
+function createOffsetRecord(
+  context: CommitContext,
+  request: OffsetCommitInput,
+  offset: OffsetToCommit,
+): GroupRecord {
   const nowMs = context.clock.nowMs();
   const isTransactional = request.transaction !== undefined;
   return {
@@ -166,13 +180,17 @@ function recordOf(context: CommitContext, request: AnyCommit, offset: OffsetToCo
       metadata: offset.metadata,
       commitTimestampMs: nowMs,
       expireTimestampMs: request.retentionMs < 0 ? -1 : nowMs + request.retentionMs,
-      // TxnOffsetCommit has no topic id, so that Kafka stores none either.
+      // TxnOffsetCommit has no topic ID, so Kafka does not store one.
       topicId: isTransactional ? ZERO_UUID : (context.topicId(offset.topic) ?? ZERO_UUID),
     },
   };
 }
 
-function announce(context: CommitContext, request: AnyCommit, results: readonly CommitResult[]): void {
+function publishCommits(
+  context: CommitContext,
+  request: OffsetCommitInput,
+  results: readonly CommitResult[],
+): void {
   if (!context.bus.isObserved) return;
   results.forEach(({ error }, i) => {
     const committed = request.offsets[i];
@@ -187,21 +205,23 @@ function announce(context: CommitContext, request: AnyCommit, results: readonly 
   });
 }
 
-/** What is committed for `partitions`, or for everything the group ever committed when null. */
-export function committedOffsets(
+/** Returns the committed offsets of `partitions`, or all of the group's offsets if it is null. */
+export function fetchCommittedOffsets(
   store: OffsetStore,
   groupId: string,
-  { partitions, requireStable }: Pick<FetchRequest, 'partitions' | 'requireStable'>,
+  { partitions, requireStable }: Pick<FetchOffsetsRequest, 'partitions' | 'requireStable'>,
 ): readonly CommittedOffset[] {
-  const asked: readonly AskedPartition[] = partitions ?? [...store.all(groupId)];
-  return asked.map(({ topic, partition, topicId = ZERO_UUID }) => {
-    const place = { topic, partition };
-    const none = { ...place, offset: -1, leaderEpoch: -1, metadata: '' };
-    if (requireStable && store.isPending(groupId, place)) return { ...none, error: 'UNSTABLE_OFFSET_COMMIT' };
-    const entry = store.get(groupId, place);
-    if (entry === undefined || isOfOtherTopic(entry.topicId, topicId)) return { ...none, error: 'NONE' };
+  const requested: readonly OffsetFetchPartition[] = partitions ?? [...store.all(groupId)];
+  return requested.map(({ topic, partition, topicId = ZERO_UUID }) => {
+    const topicPartition = { topic, partition };
+    const noOffset = { ...topicPartition, offset: -1, leaderEpoch: -1, metadata: '' };
+    if (requireStable && store.isPending(groupId, topicPartition))
+      return { ...noOffset, error: 'UNSTABLE_OFFSET_COMMIT' };
+    const entry = store.get(groupId, topicPartition);
+    if (entry === undefined || isMismatchedTopicId(entry.topicId, topicId))
+      return { ...noOffset, error: 'NONE' };
     return {
-      ...place,
+      ...topicPartition,
       error: 'NONE',
       offset: entry.offset,
       leaderEpoch: entry.leaderEpoch,
@@ -210,15 +230,18 @@ export function committedOffsets(
   });
 }
 
-/** A topic of the same name may have been deleted and made again. */
-function isOfOtherTopic(committed: string, asked: string): boolean {
-  return committed !== ZERO_UUID && asked !== ZERO_UUID && committed !== asked;
+/** Detects a topic that was deleted and recreated with the same name. */
+function isMismatchedTopicId(committed: string, requested: string): boolean {
+  return committed !== ZERO_UUID && requested !== ZERO_UUID && committed !== requested;
 }
 
-/** May whoever asks read the offsets? Only members of a consumer group say who they are. */
-export function refuseFetch(group: Group | undefined, { memberId, memberEpoch }: FetchRequest): ErrorName {
+/** Validates the member ID and epoch of an OffsetFetch request. Only consumer group members send them. */
+export function validateOffsetFetch(
+  group: Group | undefined,
+  { memberId, memberEpoch }: FetchOffsetsRequest,
+): ErrorName {
   if (group?.type !== 'consumer') return 'NONE';
-  // Kafka looks for a member without a name, which ends badly.
+  // Kafka looks up the null member ID and fails with an unexpected exception.
   if (memberId === null) return memberEpoch < 0 ? 'NONE' : 'UNKNOWN_SERVER_ERROR';
   const member = group.members.get(memberId);
   if (member === undefined) return 'UNKNOWN_MEMBER_ID';

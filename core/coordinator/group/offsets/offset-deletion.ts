@@ -1,90 +1,98 @@
 /**
- * Taking committed offsets away: single ones on request, or all of a group that goes. Offsets that an open transaction still
- * holds go with them. (source: OffsetMetadataManager.deleteOffsets, ClassicGroup.validateOffsetDelete)
+ * Deletes committed offsets, including pending transactional offsets, by partition, group or topic.
+ * @see Kafka's `OffsetMetadataManager.deleteOffsets`, `ClassicGroup.validateOffsetDelete`
  */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
-import type { Turn } from '../../runtime/shard.ts';
-import { CONSUMER } from '../classic/classic-group.ts';
-import { consumerGroupTombstones } from '../consumer/member-records.ts';
+import type { CoordinatorResult } from '../../runtime/coordinator-shard.ts';
+import { CONSUMER_PROTOCOL_TYPE } from '../classic/classic-group.ts';
+import { createConsumerGroupTombstones } from '../consumer/member-records.ts';
 import type { GroupRecord, OffsetEntry } from '../group-records.ts';
+import type { GroupResult } from '../group-result.ts';
+import { GroupResultDraft, responseOnly } from '../group-result.ts';
 import type { GroupShard } from '../group-shard.ts';
-import type { GroupTurn } from '../group-turn.ts';
-import { answerOnly, Draft } from '../group-turn.ts';
-import { readTest } from './read-test.ts';
+import { subscribedTopicFilter } from './subscribed-topic-filter.ts';
 
-/** What became of each partition; `error` stands for all of them unless it is NONE. */
-export interface OffsetDeletion {
+/** The result of OffsetDelete. An `error` other than NONE applies to all partitions. */
+export interface OffsetDeletionResult {
   readonly error: ErrorName;
-  /** In the order asked. */
+  /** Per-partition errors, in request order. */
   readonly errors: readonly ErrorName[];
 }
 
-/** Decides which offsets of a group may go: not those of topics that a member reads. */
-export function decideOffsetDeletion(
+/** Returns tombstones for the requested offsets, except those of topics that the group subscribes to. */
+export function prepareOffsetDeletion(
   shard: GroupShard,
   groupId: string,
   partitions: readonly TopicPartition[],
-): Turn<GroupRecord, OffsetDeletion> {
-  const refused = (error: ErrorName) => ({ records: [], answer: { error, errors: [] } });
+): CoordinatorResult<GroupRecord, OffsetDeletionResult> {
+  const errorResult = (error: ErrorName) => ({ records: [], response: { error, errors: [] } });
   const group = shard.groups.get(groupId);
-  if (group === undefined) return refused('GROUP_ID_NOT_FOUND');
-  const isOfConsumers = group.type === 'consumer' || group.protocolType === CONSUMER;
-  if (!group.isEmpty && !isOfConsumers) return refused('NON_EMPTY_GROUP');
-  const topicIsRead = readTest(group);
-  const isRead = ({ topic }: TopicPartition): boolean => topicIsRead(topic);
-  const free = partitions.filter((place) => !isRead(place));
+  if (group === undefined) return errorResult('GROUP_ID_NOT_FOUND');
+  const hasConsumerProtocolType = group.type === 'consumer' || group.protocolType === CONSUMER_PROTOCOL_TYPE;
+  if (!group.isEmpty && !hasConsumerProtocolType) return errorResult('NON_EMPTY_GROUP');
+  const isSubscribedTopic = subscribedTopicFilter(group);
+  const isSubscribed = ({ topic }: TopicPartition): boolean => isSubscribedTopic(topic);
+  const deletable = partitions.filter((topicPartition) => !isSubscribed(topicPartition));
   return {
-    records: free
+    records: deletable
       .filter(
-        (place) => shard.offsets.get(groupId, place) !== undefined || shard.offsets.isPending(groupId, place),
+        (topicPartition) =>
+          shard.offsets.get(groupId, topicPartition) !== undefined ||
+          shard.offsets.isPending(groupId, topicPartition),
       )
-      .map((place) => tombstone(groupId, place)),
-    answer: {
+      .map((topicPartition) => createTombstone(groupId, topicPartition)),
+    response: {
       error: 'NONE',
-      errors: partitions.map((place) => (isRead(place) ? 'GROUP_SUBSCRIBED_TO_TOPIC' : 'NONE')),
+      errors: partitions.map((topicPartition) =>
+        isSubscribed(topicPartition) ? 'GROUP_SUBSCRIBED_TO_TOPIC' : 'NONE',
+      ),
     },
   };
 }
 
-/** An empty group goes with everything it has committed, or has pending. */
-export function decideGroupDeletion(shard: GroupShard, groupId: string): GroupTurn<ErrorName> {
+/** Returns tombstones for an empty group and its committed and pending offsets. */
+export function prepareGroupDeletion(shard: GroupShard, groupId: string): GroupResult<ErrorName> {
   const group = shard.groups.get(groupId);
-  if (group === undefined) return answerOnly('GROUP_ID_NOT_FOUND');
-  if (!group.isEmpty) return answerOnly('NON_EMPTY_GROUP');
-  const places = new Map<string, TopicPartition>();
-  for (const place of shard.offsets.all(groupId)) places.set(partitionName(place), place);
-  for (const place of shard.offsets.pendingOf(groupId)) places.set(partitionName(place), place);
-  const draft = new Draft();
-  draft.add(...[...places.values()].map((place) => tombstone(groupId, place)));
+  if (group === undefined) return responseOnly('GROUP_ID_NOT_FOUND');
+  if (!group.isEmpty) return responseOnly('NON_EMPTY_GROUP');
+  const topicPartitions = new Map<string, TopicPartition>();
+  for (const topicPartition of shard.offsets.all(groupId))
+    topicPartitions.set(partitionName(topicPartition), topicPartition);
+  for (const topicPartition of shard.offsets.allPending(groupId))
+    topicPartitions.set(partitionName(topicPartition), topicPartition);
+  const draft = new GroupResultDraft();
+  draft.add(
+    ...[...topicPartitions.values()].map((topicPartition) => createTombstone(groupId, topicPartition)),
+  );
   if (group.type === 'consumer') {
-    draft.add(...consumerGroupTombstones(group));
+    draft.add(...createConsumerGroupTombstones(group));
   } else {
     draft.add({ kind: 'group', group: groupId, value: null });
-    draft.afterwards(() => shard.forgetTimers(group));
+    draft.afterAppend(() => shard.closeGroup(group));
   }
-  return draft.turn('NONE');
+  return draft.build('NONE');
 }
 
-/** Tombstones for what any group has committed, or has pending, for a topic that was deleted. */
-export function topicTombstones(
+/** Returns tombstones for every group's committed and pending offsets of a deleted topic. */
+export function createTopicTombstones(
   { groups, offsets }: GroupShard,
   deleted: { readonly topic: string; readonly topicId: string },
 ): GroupRecord[] {
-  // An offset that was committed for an earlier topic of the name, or a later one, is not touched.
-  const isMeant = ({ topic, entry }: TopicPartition & { readonly entry: OffsetEntry }): boolean =>
+  // Keep offsets that belong to another topic ID with the same name.
+  const matchesDeletedTopic = ({ topic, entry }: TopicPartition & { readonly entry: OffsetEntry }): boolean =>
     topic === deleted.topic && (entry.topicId === ZERO_UUID || entry.topicId === deleted.topicId);
   return [...groups.all()].flatMap(({ groupId }) => {
-    const places = new Map<string, TopicPartition>();
-    for (const placed of [...offsets.all(groupId), ...offsets.pendingOf(groupId)]) {
-      if (isMeant(placed)) places.set(partitionName(placed), placed);
+    const topicPartitions = new Map<string, TopicPartition>();
+    for (const stored of [...offsets.all(groupId), ...offsets.allPending(groupId)]) {
+      if (matchesDeletedTopic(stored)) topicPartitions.set(partitionName(stored), stored);
     }
-    return [...places.values()].map((place) => tombstone(groupId, place));
+    return [...topicPartitions.values()].map((topicPartition) => createTombstone(groupId, topicPartition));
   });
 }
 
-function tombstone(group: string, { topic, partition }: TopicPartition): GroupRecord {
+function createTombstone(group: string, { topic, partition }: TopicPartition): GroupRecord {
   return { kind: 'offset', group, topic, partition, value: null };
 }

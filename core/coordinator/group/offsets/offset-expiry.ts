@@ -1,80 +1,86 @@
 /**
- * Offsets that nobody needs any more, and groups of which nothing is left. How long an offset is kept counts
+ * Expires committed offsets, and empty groups with no offsets left. The retention period starts:
  *
- *   from the time the group lost its last member     empty classic groups that had members
- *   from its commit                                  groups without members ever, consumer groups, and classic consumers that are
- *                                                    stable: then only offsets of topics that no member reads
+ * - when the last member left, for empty classic groups that once had members;
+ * - at the commit, for groups that never had members, consumer groups and Stable classic groups of consumers. Offsets
+ *   of subscribed topics do not expire.
  *
- * Other classic groups keep everything while they have members, and an offset of an open transaction keeps its place.
- * (source: OffsetMetadataManager.cleanupExpiredOffsets, OffsetExpirationConditionImpl)
+ * Other classic groups keep all offsets while they have members. An offset with a pending transactional commit does not
+ * expire.
+ * @see Kafka's `OffsetMetadataManager.cleanupExpiredOffsets`, `OffsetExpirationConditionImpl`
  */
 import type { ClassicGroup } from '../classic/classic-group.ts';
-import { CONSUMER } from '../classic/classic-group.ts';
-import { consumerGroupTombstones } from '../consumer/member-records.ts';
+import { CONSUMER_PROTOCOL_TYPE } from '../classic/classic-group.ts';
+import { createConsumerGroupTombstones } from '../consumer/member-records.ts';
 import type { GroupRecord, OffsetEntry } from '../group-records.ts';
 import type { Group, GroupTable } from '../group-table.ts';
 import type { OffsetStore } from './offset-store.ts';
-import { readTest } from './read-test.ts';
+import { subscribedTopicFilter } from './subscribed-topic-filter.ts';
 
-/** What is to be kept no longer. */
-export interface Expired {
+/** Tombstones for expired offsets and groups. */
+export interface OffsetExpiryResult {
   readonly records: readonly GroupRecord[];
-  /** Classic groups that go. */
+  /** The classic groups that the tombstones delete. */
   readonly groups: readonly ClassicGroup[];
 }
 
-/** When the time of an offset began, ms since the Unix epoch. */
+/** Returns the start of an offset's retention period, in ms since the Unix epoch. */
 type ExpiryBase = (entry: OffsetEntry) => number;
 
-export function decideExpiry(
+/** Returns tombstones for the offsets and groups that have expired at `nowMs`. */
+export function prepareOffsetExpiry(
   { groups, offsets }: { readonly groups: GroupTable; readonly offsets: OffsetStore },
   nowMs: number,
   retentionMs: number,
-): Expired {
+): OffsetExpiryResult {
   const records: GroupRecord[] = [];
-  const gone: ClassicGroup[] = [];
+  const deletedGroups: ClassicGroup[] = [];
   for (const group of groups.all()) {
-    const expired = expiredOffsets(group, offsets, (entry, base) =>
+    const expired = findExpiredOffsets(group, offsets, (entry, base) =>
       entry.expireTimestampMs >= 0 ? nowMs >= entry.expireTimestampMs : nowMs - base(entry) >= retentionMs,
     );
     records.push(...expired.tombstones);
-    if (!expired.isNothingLeft || !group.isEmpty) continue;
-    if (group.type === 'consumer') records.push(...consumerGroupTombstones(group));
+    if (!expired.allOffsetsExpired || !group.isEmpty) continue;
+    if (group.type === 'consumer') records.push(...createConsumerGroupTombstones(group));
     else {
       records.push({ kind: 'group', group: group.groupId, value: null });
-      gone.push(group);
+      deletedGroups.push(group);
     }
   }
-  return { records, groups: gone };
+  return { records, groups: deletedGroups };
 }
 
-function expiredOffsets(
+function findExpiredOffsets(
   group: Group,
   offsets: OffsetStore,
-  isOver: (entry: OffsetEntry, base: ExpiryBase) => boolean,
-): { readonly tombstones: readonly GroupRecord[]; readonly isNothingLeft: boolean } {
+  isPastRetention: (entry: OffsetEntry, base: ExpiryBase) => boolean,
+): { readonly tombstones: readonly GroupRecord[]; readonly allOffsetsExpired: boolean } {
   const { groupId } = group;
   const tombstones: GroupRecord[] = [];
-  const base = expiryBaseOf(group);
-  const isRead = readTest(group);
+  const base = getExpiryBase(group);
+  const isSubscribed = subscribedTopicFilter(group);
   let kept = 0;
-  for (const place of offsets.all(groupId)) {
-    const { topic, partition, entry } = place;
+  for (const stored of offsets.all(groupId)) {
+    const { topic, partition, entry } = stored;
     const isExpired =
-      base !== undefined && !isRead(topic) && isOver(entry, base) && !offsets.isPending(groupId, place);
+      base !== undefined &&
+      !isSubscribed(topic) &&
+      isPastRetention(entry, base) &&
+      !offsets.isPending(groupId, stored);
     if (isExpired) tombstones.push({ kind: 'offset', group: groupId, topic, partition, value: null });
     else kept++;
   }
-  const [pending] = offsets.pendingOf(groupId);
-  return { tombstones, isNothingLeft: kept === 0 && pending === undefined };
+  const [pending] = offsets.allPending(groupId);
+  return { tombstones, allOffsetsExpired: kept === 0 && pending === undefined };
 }
 
-/** Undefined: the offsets do not expire now. */
-function expiryBaseOf(group: Group): ExpiryBase | undefined {
+/** Returns undefined if offsets cannot expire in the group's current state. */
+function getExpiryBase(group: Group): ExpiryBase | undefined {
   const sinceCommit: ExpiryBase = ({ commitTimestampMs }) => commitTimestampMs;
   if (group.type === 'consumer' || group.protocolType === null) return sinceCommit;
-  // Records of before Kafka 2.1 do not say since when.
+  // Records written before Kafka 2.1 have no state timestamp.
   if (group.isEmpty) return group.stateSinceMs < 0 ? sinceCommit : () => group.stateSinceMs;
-  const isKnownReader = group.protocolType === CONSUMER && group.subscribedTopics !== undefined;
-  return isKnownReader && group.isIn('Stable') ? sinceCommit : undefined;
+  const hasKnownSubscription =
+    group.protocolType === CONSUMER_PROTOCOL_TYPE && group.subscribedTopics !== undefined;
+  return hasKnownSubscription && group.isInState('Stable') ? sinceCommit : undefined;
 }

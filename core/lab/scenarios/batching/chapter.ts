@@ -1,5 +1,5 @@
-/** The scenarios of this chapter, in the order of the course. */
-import type { Scenario } from '../scenario.ts';
+/** The batching scenarios, in course order. */
+import type { Scenario } from '../runner/scenario.ts';
 import { batchSizeBound } from './batch-size-bound.ts';
 import { batchingGrid } from './batching-grid.ts';
 import { bufferMemory } from './buffer-memory.ts';

@@ -1,39 +1,39 @@
 import { measureAcks } from '../../experiments/acks.ts';
-import { checkRuns } from '../measured.ts';
-import { type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
-import { keysOnDisk } from './disk.ts';
-import { type ProducedBatch, producedBatches } from './produce-frames.ts';
+import { checkRuns } from '../benchmark-helpers.ts';
+import { KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
+import { formatStoredKeys } from './log-contents.ts';
+import { listProducedBatches, type ProducedBatch } from './produce-frames.ts';
 
-/** The settings of acks that are compared, and the check that counts the answers to each. */
+/** The acks settings to compare, each with its check ID and expected number of responses. */
 const SETTINGS = [
   { acks: '0', check: 'answers0', answers: '0' },
   { acks: '1', check: 'answers1', answers: '1' },
   { acks: 'all', check: 'answersAll', answers: '1' },
 ] as const;
 
-/** Small, so that nobody waits long: some seconds for all runs. */
+/** A small load, so that all runs finish within seconds. */
 const LOAD = { rounds: 3, count: 10_000, runMsMax: 120, ratePerSecond: 500, durationMs: 200 } as const;
 
-/** C19: with acks=0 there is nothing to wait for. */
+/** Claim C19: with acks=0, the broker sends no response and the producer does not wait. */
 export const acksZero: Scenario = {
   id: 'acks-zero',
   chapter: 'delivery',
   claims: ['C19'],
-  variants: [TODAY],
+  variants: [KAFKA_4_TV2],
   steps: ['frames', 'load'],
   question: ['offset', 'empty', 'nothing'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  await stage.ask();
-  await stage.step('frames', async () => {
+async function run(context: ScenarioContext): Promise<void> {
+  await context.askQuestion();
+  await context.step('frames', async () => {
     const sent = await Promise.all(
-      SETTINGS.map(async (setting) => ({ ...setting, ...(await sendOne(stage, setting.acks)) })),
+      SETTINGS.map(async (setting) => ({ ...setting, ...(await sendOne(context, setting.acks)) })),
     );
     for (const { check, answers, requests } of sent) {
-      stage.check({
+      context.check({
         claim: 'C19',
         id: check,
         expected: answers,
@@ -41,46 +41,46 @@ async function run(stage: ScenarioStage): Promise<void> {
         refs: requests.map(({ frame }) => ({ kind: 'frame', frame, side: 'request' })),
       });
     }
-    stage.answerIs('nothing');
-    stage.check({
+    context.setCorrectAnswer('nothing');
+    context.check({
       claim: 'C19',
       id: 'stored',
       expected: 'order-1 order-1 order-1',
       observed: sent.map(({ keys }) => keys).join(' '),
     });
   });
-  await stage.step('load', () => measure(stage));
+  await context.step('load', () => measure(context));
 }
 
-/** Starts a producer, has it write one record, and waits until the broker has handled it. */
+/** Starts a producer, sends one record and waits until the broker has handled it. */
 async function sendOne(
-  stage: ScenarioStage,
+  context: ScenarioContext,
   acks: string,
 ): Promise<{ readonly requests: readonly ProducedBatch[]; readonly keys: string }> {
-  const topic = stage.topic(`acks-${acks}`);
+  const topic = context.createTopic(`acks-${acks}`);
   const config = { acks, 'enable.idempotence': 'false' };
-  const process = await stage.producer({ name: `acks-${acks}`, topic, config });
-  const mark = stage.mark();
+  const process = await context.startReadyProducer({ name: `acks-${acks}`, topic, config });
+  const mark = context.mark();
   const record = { partition: 0, key: 'order-1', value: '{"eur":40}' };
   await process.command({ kind: 'send', count: 1, records: [record] });
-  const requests = await stage.eventually(() => {
-    const produced = producedBatches(stage, mark, process.clientId);
+  const requests = await context.eventually(() => {
+    const produced = listProducedBatches(context, mark, process.clientId);
     return produced.length > 0 && produced;
   }, `The record of the producer with acks=${acks} did not arrive.`);
-  return { requests, keys: keysOnDisk(stage, topic) };
+  return { requests, keys: formatStoredKeys(context, topic) };
 }
 
-async function measure(stage: ScenarioStage): Promise<void> {
-  const { throughput, latency } = await measureAcks(stage.lab, LOAD, { signal: stage.signal });
-  checkRuns(stage, 'C19', [...throughput, ...latency], LOAD.rounds);
+async function measure(context: ScenarioContext): Promise<void> {
+  const { throughput, latency } = await measureAcks(context.lab, LOAD, { signal: context.signal });
+  checkRuns(context, 'C19', [...throughput, ...latency], LOAD.rounds);
   const rates = throughput.map(({ summary }) => Math.round(summary.recordsPerSecond.median));
-  stage.observe({
+  context.observe({
     claim: 'C19',
     id: 'throughput',
     observed: rates.join(' / '),
   });
   const times = latency.map(({ summary }) => summary.p50Ms.median);
-  stage.observe({
+  context.observe({
     claim: 'C19',
     id: 'latency',
     observed: times.map((ms) => ms.toFixed(2)).join(' / '),

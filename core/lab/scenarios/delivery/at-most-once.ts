@@ -1,76 +1,76 @@
 import type { LabProcess } from '../../producers/lab-process.ts';
-import { type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
-import { batchRefs, keysOnDisk } from './disk.ts';
-import { failureOf } from './failure-of.ts';
-import { loseNextRequest, SOON_GIVEN_UP } from './faults.ts';
-import { producedBatches } from './produce-frames.ts';
+import { KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
+import { catchFailure } from './catch-failure.ts';
+import { loseNextRequest, SHORT_TIMEOUTS } from './faults.ts';
+import { formatStoredKeys, listBatchRefs } from './log-contents.ts';
+import { listProducedBatches } from './produce-frames.ts';
 
-/** C18: whoever does not send again loses what was lost. */
+/** Claim C18: without retries, the records of a lost request are lost. */
 export const atMostOnce: Scenario = {
   id: 'at-most-once',
   chapter: 'delivery',
   claims: ['C18'],
-  variants: [TODAY],
+  variants: [KAFKA_4_TV2],
   steps: ['start', 'noRetries', 'noAcks'],
   question: ['abc', 'ac', 'acb'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const topics = { retries: stage.topic('retries-0'), acks: stage.topic('acks-0') };
-  const [noRetries, noAcks] = await stage.step('start', () =>
+async function run(context: ScenarioContext): Promise<void> {
+  const topics = { retries: context.createTopic('retries-0'), acks: context.createTopic('acks-0') };
+  const [noRetries, noAcks] = await context.step('start', () =>
     Promise.all([
-      stage.producer({
+      context.startReadyProducer({
         name: 'retries-0',
         topic: topics.retries,
-        config: { ...SOON_GIVEN_UP, retries: '0', acks: '1', 'enable.idempotence': 'false' },
+        config: { ...SHORT_TIMEOUTS, retries: '0', acks: '1', 'enable.idempotence': 'false' },
       }),
-      stage.producer({
+      context.startReadyProducer({
         name: 'acks-0',
         topic: topics.acks,
-        config: { ...SOON_GIVEN_UP, acks: '0', 'enable.idempotence': 'false' },
+        config: { ...SHORT_TIMEOUTS, acks: '0', 'enable.idempotence': 'false' },
       }),
     ]),
   );
-  await stage.ask();
-  await stage.step('noRetries', async () => {
-    const mark = stage.mark();
+  await context.askQuestion();
+  await context.step('noRetries', async () => {
+    const mark = context.mark();
     await send(noRetries, 'A');
-    loseNextRequest(stage, noRetries.clientId);
-    const failure = await failureOf(send(noRetries, 'B'));
+    loseNextRequest(context, noRetries.clientId);
+    const failure = await catchFailure(send(noRetries, 'B'));
     await send(noRetries, 'C');
-    stage.answerIs('ac');
-    stage.check({
+    context.setCorrectAnswer('ac');
+    context.check({
       claim: 'C18',
       id: 'toldOfLoss',
       expected: 'NETWORK_EXCEPTION',
       observed: failure?.code ?? 'none',
     });
-    checkLoss(stage, mark, { process: noRetries, topic: topics.retries, suffix: '' });
+    checkLoss(context, mark, { process: noRetries, topic: topics.retries, suffix: '' });
   });
-  await stage.step('noAcks', async () => {
-    const mark = stage.mark();
+  await context.step('noAcks', async () => {
+    const mark = context.mark();
     await send(noAcks, 'A');
-    await stage.eventually(
-      () => keysOnDisk(stage, topics.acks) === 'A',
+    await context.eventually(
+      () => formatStoredKeys(context, topics.acks) === 'A',
       'The record A of the producer with acks=0 did not arrive.',
     );
     const connections = await countConnections(noAcks);
-    loseNextRequest(stage, noAcks.clientId);
-    const failure = await failureOf(send(noAcks, 'B'));
+    loseNextRequest(context, noAcks.clientId);
+    const failure = await catchFailure(send(noAcks, 'B'));
     // Until the producer detects the disconnect, it would write C to the closed connection and lose that too.
-    await stage.eventually(
+    await context.eventually(
       async () => (await countConnections(noAcks)) < connections,
       'The producer did not detect the disconnect.',
     );
     await send(noAcks, 'C');
-    await stage.eventually(
-      () => keysOnDisk(stage, topics.acks).includes('C'),
+    await context.eventually(
+      () => formatStoredKeys(context, topics.acks).includes('C'),
       'The record C did not arrive.',
     );
-    stage.check({ claim: 'C18', id: 'toldNothing', expected: 'none', observed: failure?.code ?? 'none' });
-    checkLoss(stage, mark, { process: noAcks, topic: topics.acks, suffix: 'NoAcks' });
+    context.check({ claim: 'C18', id: 'toldNothing', expected: 'none', observed: failure?.code ?? 'none' });
+    checkLoss(context, mark, { process: noAcks, topic: topics.acks, suffix: 'NoAcks' });
   });
 }
 
@@ -84,23 +84,23 @@ async function countConnections(process: LabProcess): Promise<number> {
 }
 
 function checkLoss(
-  stage: ScenarioStage,
+  context: ScenarioContext,
   mark: number,
   run: { readonly process: LabProcess; readonly topic: string; readonly suffix: '' | 'NoAcks' },
 ): void {
-  const requests = producedBatches(stage, mark, run.process.clientId);
-  stage.check({
+  const requests = listProducedBatches(context, mark, run.process.clientId);
+  context.check({
     claim: 'C18',
     id: `requests${run.suffix}`,
     expected: '3',
     observed: String(requests.length),
     refs: requests.map(({ frame }) => ({ kind: 'frame', frame, side: 'request' })),
   });
-  stage.check({
+  context.check({
     claim: 'C18',
     id: `log${run.suffix}`,
     expected: 'A C',
-    observed: keysOnDisk(stage, run.topic),
-    refs: batchRefs(stage, run.topic),
+    observed: formatStoredKeys(context, run.topic),
+    refs: listBatchRefs(context, run.topic),
   });
 }

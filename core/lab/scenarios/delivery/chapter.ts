@@ -1,5 +1,5 @@
-/** The scenarios of this chapter, in the order of the course. */
-import type { Scenario } from '../scenario.ts';
+/** The delivery guarantee scenarios, in course order. */
+import type { Scenario } from '../runner/scenario.ts';
 import { acksZero } from './acks-zero.ts';
 import { atLeastOnce } from './at-least-once.ts';
 import { atMostOnce } from './at-most-once.ts';

@@ -1,65 +1,68 @@
-import { type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
-import { batchRefs } from './disk.ts';
-import { answerText, RawProducer } from './raw-producer.ts';
+import { KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
+import { listBatchRefs } from './log-contents.ts';
+import { formatRawResponse, RawProducer } from './raw-producer.ts';
 
 const BATCHES = 6;
 const RECORDS = 2;
 
-/** C24: of each producer id a partition keeps the last five batches; an older one looks like a gap. */
+/**
+ * Claim C24: a partition retains metadata for the last five batches per producer ID. A retry of an older batch is
+ * rejected as out of order.
+ */
 export const fiveBatches: Scenario = {
   id: 'five-batches',
   chapter: 'delivery',
   claims: ['C24'],
-  variants: [TODAY],
+  variants: [KAFKA_4_TV2],
   steps: ['write', 'fifth', 'sixth'],
   question: ['acknowledged', 'refused', 'stored'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const { platform, bootstrap } = stage.lab;
-  const topic = stage.topic('orders');
+async function run(context: ScenarioContext): Promise<void> {
+  const { platform, bootstrap } = context.lab;
+  const topic = context.createTopic('orders');
   const producer = new RawProducer({ platform, bootstrap, clientId: `${topic}-raw` });
-  const batch = (index: number): Promise<{ readonly error: string; readonly baseOffset: number }> => {
+  const sendBatch = (index: number): Promise<{ readonly error: string; readonly baseOffset: number }> => {
     const first = index * RECORDS;
     return producer.produce(topic, first, [`s${first}`, `s${first + 1}`]);
   };
   try {
-    await stage.step('write', async () => {
+    await context.step('write', async () => {
       await producer.init();
-      const answers: string[] = [];
-      for (let index = 0; index < BATCHES; index++) answers.push(answerText(await batch(index)));
-      stage.check({
+      const responses: string[] = [];
+      for (let index = 0; index < BATCHES; index++) responses.push(formatRawResponse(await sendBatch(index)));
+      context.check({
         claim: 'C24',
         id: 'six',
         expected: 'NONE 0, NONE 2, NONE 4, NONE 6, NONE 8, NONE 10',
-        observed: answers.join(', '),
-        refs: batchRefs(stage, topic),
+        observed: responses.join(', '),
+        refs: listBatchRefs(context, topic),
       });
     });
-    await stage.step('fifth', async () => {
-      const mark = stage.mark();
-      const answer = await batch(BATCHES - 5);
-      const known = stage.events(mark).filter(({ type }) => type === 'log.duplicate');
-      stage.check({ claim: 'C24', id: 'fifth', expected: 'NONE 2', observed: answerText(answer) });
-      stage.check({ claim: 'C24', id: 'recognised', expected: '1', observed: String(known.length) });
+    await context.step('fifth', async () => {
+      const mark = context.mark();
+      const response = await sendBatch(BATCHES - 5);
+      const duplicates = context.events(mark).filter(({ type }) => type === 'log.duplicate');
+      context.check({ claim: 'C24', id: 'fifth', expected: 'NONE 2', observed: formatRawResponse(response) });
+      context.check({ claim: 'C24', id: 'recognised', expected: '1', observed: String(duplicates.length) });
     });
-    await stage.ask();
-    await stage.step('sixth', async () => {
-      const answer = await batch(BATCHES - 6);
-      stage.answerIs('refused');
-      stage.check({
+    await context.askQuestion();
+    await context.step('sixth', async () => {
+      const response = await sendBatch(BATCHES - 6);
+      context.setCorrectAnswer('refused');
+      context.check({
         claim: 'C24',
         id: 'sixth',
         expected: 'OUT_OF_ORDER_SEQUENCE_NUMBER -1',
-        observed: answerText(answer),
+        observed: formatRawResponse(response),
       });
-      stage.check({
+      context.check({
         claim: 'C24',
         id: 'endOffset',
         expected: String(BATCHES * RECORDS),
-        observed: String(stage.log(topic, 0).logEndOffset),
+        observed: String(context.log(topic, 0).logEndOffset),
       });
     });
   } finally {

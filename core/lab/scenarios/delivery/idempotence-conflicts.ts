@@ -1,12 +1,12 @@
-import { createVariant, type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
-import { failureOf } from './failure-of.ts';
+import { createVariant, KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
+import { catchFailure } from './catch-failure.ts';
 
 const EXPLICIT = { 'enable.idempotence': 'true' };
-const ACKS_SENTENCE =
+const ACKS_MESSAGE =
   'Must set acks to all in order to use the idempotent producer. Otherwise we cannot guarantee idempotence.';
 
-/** Settings that contradict idempotence, by the id of their check. */
+/** Settings that conflict with idempotence, by check ID. */
 const CONFLICTS = {
   acks0: { acks: '0' },
   acks1: { acks: '1' },
@@ -16,26 +16,26 @@ const CONFLICTS = {
 
 type Conflict = keyof typeof CONFLICTS;
 
-/** C26: asked for in so many words, idempotence does not put up with what contradicts it. */
+/** Claim C26: if idempotence is enabled explicitly, a conflicting setting causes a ConfigException. */
 export const idempotenceConflicts: Scenario = {
   id: 'idempotence-conflicts',
   chapter: 'delivery',
   claims: ['C26'],
-  variants: [TODAY, createVariant('3.x', 2)],
+  variants: [KAFKA_4_TV2, createVariant('3.x', 2)],
   steps: ['agree', 'conflict', 'ended'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const topic = stage.topic('orders');
-  const mark = stage.mark();
-  await stage.step('agree', async () => {
-    const process = await stage.producer({
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders');
+  const mark = context.mark();
+  await context.step('agree', async () => {
+    const process = await context.startReadyProducer({
       name: 'agrees',
       topic,
       config: { ...EXPLICIT, acks: 'all', 'max.in.flight.requests.per.connection': '5' },
     });
-    stage.check({
+    context.check({
       claim: 'C26',
       id: 'starts',
       expected: 'running',
@@ -43,46 +43,47 @@ async function run(stage: ScenarioStage): Promise<void> {
       refs: [{ kind: 'process', process: process.id }],
     });
   });
-  const refused = await stage.step('conflict', async () => {
+  const rejected = await context.step('conflict', async () => {
     const conflicts = Object.keys(CONFLICTS) as Conflict[];
-    const attempts = await Promise.all(conflicts.map((id) => attempt(stage, topic, id)));
+    const attempts = await Promise.all(conflicts.map((id) => tryStart(context, topic, id)));
     for (const { id, process, observed } of attempts) {
-      stage.check({
+      context.check({
         claim: 'C26',
         id,
-        expected: `ConfigException: ${sentenceOf(id, stage.variant.profile)}`,
+        expected: `ConfigException: ${getExpectedMessage(id, context.variant.profile)}`,
         observed,
         refs: [{ kind: 'process', process: process.id }],
       });
     }
     return attempts.map(({ process }) => process);
   });
-  await stage.step('ended', async () => {
-    await stage.eventually(
-      () => refused.every(({ state }) => state === 'dead'),
+  await context.step('ended', async () => {
+    await context.eventually(
+      () => rejected.every(({ state }) => state === 'dead'),
       'A producer that was refused its settings has not ended.',
     );
-    const clients = new Set(refused.map(({ clientId }) => clientId));
-    const frames = stage.frames(mark).filter(({ clientId }) => clients.has(clientId ?? ''));
-    stage.check({ claim: 'C26', id: 'frames', expected: '0', observed: String(frames.length) });
+    const clients = new Set(rejected.map(({ clientId }) => clientId));
+    const frames = context.frames(mark).filter(({ clientId }) => clients.has(clientId ?? ''));
+    context.check({ claim: 'C26', id: 'frames', expected: '0', observed: String(frames.length) });
   });
 }
 
-/** Starts a producer with a conflict, and says how that ended. */
-async function attempt(stage: ScenarioStage, topic: string, id: Conflict) {
+/** Starts a producer with a conflicting setting and returns the result. */
+async function tryStart(context: ScenarioContext, topic: string, id: Conflict) {
   const config = { ...EXPLICIT, ...CONFLICTS[id] };
-  const { process, ready } = await stage.startProducer({ name: id, topic, config });
-  const failure = await failureOf(ready);
-  const observed = failure === undefined ? 'started' : `${failure.exception}: ${sentenceIn(failure.message)}`;
+  const { process, ready } = await context.startProducer({ name: id, topic, config });
+  const failure = await catchFailure(ready);
+  const observed =
+    failure === undefined ? 'started' : `${failure.exception}: ${stripProcessLabel(failure.message)}`;
   return { id, process, observed };
 }
 
-/** Java's sentence. The one about requests in flight was put otherwise in 4.0. */
-function sentenceOf(conflict: Conflict, profile: ScenarioStage['variant']['profile']): string {
+/** Returns the Java client's error message. The one about in-flight requests was reworded in 4.0. */
+function getExpectedMessage(conflict: Conflict, profile: ScenarioContext['variant']['profile']): string {
   switch (conflict) {
     case 'acks0':
     case 'acks1':
-      return ACKS_SENTENCE;
+      return ACKS_MESSAGE;
     case 'retries0':
       return 'Must set retries to non-zero when using the idempotent producer.';
     case 'inFlight6':
@@ -92,7 +93,6 @@ function sentenceOf(conflict: Conflict, profile: ScenarioStage['variant']['profi
   }
 }
 
-/** Without the name of the process in front. */
-function sentenceIn(message: string): string {
+function stripProcessLabel(message: string): string {
   return message.replace(/^[A-Z]\d*: /, '');
 }

@@ -1,9 +1,9 @@
 import { measureIdempotenceCost } from '../../experiments/idempotence-cost.ts';
-import { type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
+import { KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
 
 const PAIRS = 7;
-/** A run is over after so many records, and soon in any case: a busy machine makes fewer. */
+/** Each run is limited by both record count and time, so a busy machine sends fewer records. */
 const LOAD = {
   pairs: PAIRS,
   runsPerPair: 4,
@@ -12,47 +12,47 @@ const LOAD = {
   count: 100_000,
   runMsMax: 250,
 } as const;
-/** What the course says, percent. */
-const COST_MAX = 20;
+/** The maximum throughput cost that the course claims. */
+const COST_PERCENT_MAX = 20;
 
-/** C25: what idempotence costs, measured here and now. The area Experiments measures it for longer. */
+/** Claim C25: the throughput cost of idempotence on this machine. A short version of the idempotence experiment. */
 export const idempotenceCost: Scenario = {
   id: 'idempotence-cost',
   chapter: 'delivery',
   claims: ['C25'],
-  variants: [TODAY],
+  variants: [KAFKA_4_TV2],
   steps: ['pairs'],
-  run: (stage) => stage.step('pairs', () => measure(stage)),
+  run: (context) => context.step('pairs', () => measure(context)),
 };
 
-async function measure(stage: ScenarioStage): Promise<void> {
-  const { pairs, costPercent, idempotent, plain } = await measureIdempotenceCost(stage.lab, LOAD, {
-    signal: stage.signal,
+async function measure(context: ScenarioContext): Promise<void> {
+  const { pairs, costPercent, idempotent, plain } = await measureIdempotenceCost(context.lab, LOAD, {
+    signal: context.signal,
   });
-  const isWhole = [idempotent, plain].every(
+  const allSucceeded = [idempotent, plain].every(
     ({ summary }) => summary.failed.max === 0 && summary.acknowledged.min > 0,
   );
-  stage.check({
+  context.check({
     claim: 'C25',
     id: 'pairs',
     expected: String(PAIRS),
-    observed: String(isWhole ? pairs.length : 0),
+    observed: String(allSucceeded ? pairs.length : 0),
   });
   const { median, min, max } = costPercent;
-  const value = `${percent(median)} % (${percent(min)}..${percent(max)})`;
-  stage.facts['costPercent'] = Math.round(median * 10) / 10;
-  // Other programs disturb single runs, so a pair may show more, or a gain.
-  stage.observe({
+  const value = `${formatPercent(median)} % (${formatPercent(min)}..${formatPercent(max)})`;
+  context.textParams['costPercent'] = Math.round(median * 10) / 10;
+  // Use the median, because noise can make a single pair show a higher cost or even a gain.
+  context.observe({
     claim: 'C25',
     id: 'cost',
-    expected: `median of the pairs ≤ ${COST_MAX} %`,
-    observed: `${percent(median)} %`,
-    isInRange: median <= COST_MAX,
+    expected: `median of the pairs ≤ ${COST_PERCENT_MAX} %`,
+    observed: `${formatPercent(median)} %`,
+    isInRange: median <= COST_PERCENT_MAX,
   });
-  stage.verdict('C25', { kind: 'measured', value });
+  context.setConclusion('C25', { kind: 'measured', value });
 }
 
-/** With a real minus sign. */
-function percent(value: number): string {
+/** Formats a value with one decimal and a typographic minus sign. */
+function formatPercent(value: number): string {
   return value.toFixed(1).replace('-', '−');
 }

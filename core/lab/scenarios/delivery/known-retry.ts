@@ -1,77 +1,85 @@
 import type { ProducerState } from '#core/client/admin/admin.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
 import type { PlannedRecord } from '../../producers/producer-messages.ts';
-import { type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
-import { batchRefs, keysOnDisk } from './disk.ts';
-import { loseNextAck, SOON_GIVEN_UP } from './faults.ts';
-import { producedBatches } from './produce-frames.ts';
+import { KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
+import { loseNextAck, SHORT_TIMEOUTS } from './faults.ts';
+import { formatStoredKeys, listBatchRefs } from './log-contents.ts';
+import { listProducedBatches } from './produce-frames.ts';
 
 const RECORD: PlannedRecord = { partition: 0, key: 'order-1', value: '{"eur":40}' };
 
-/** C20: the broker remembers producer id and sequence of a partition, and knows a batch that is sent again. */
+/**
+ * Claim C20: the broker tracks sequence numbers per producer ID and partition, and recognises a retried batch as a
+ * duplicate.
+ */
 export const knownRetry: Scenario = {
   id: 'known-retry',
   chapter: 'delivery',
   claims: ['C20'],
-  variants: [TODAY],
+  variants: [KAFKA_4_TV2],
   steps: ['start', 'write', 'again'],
   question: ['stored', 'refused', 'acknowledged'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const topic = stage.topic('orders');
-  const admin = stage.admin();
-  const stateOf = async (): Promise<readonly ProducerState[]> =>
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders');
+  const admin = context.createAdmin();
+  const describeProducers = async (): Promise<readonly ProducerState[]> =>
     (await admin.describeProducers([{ topic, partition: 0 }]))[0] ?? [];
-  const startMark = stage.mark();
-  const process = await stage.step('start', async () => {
-    const started = await stage.producer({
+  const startMark = context.mark();
+  const process = await context.step('start', async () => {
+    const started = await context.startReadyProducer({
       name: 'idempotent',
       topic,
-      config: { ...SOON_GIVEN_UP, 'retry.backoff.ms': '20' },
+      config: { ...SHORT_TIMEOUTS, 'retry.backoff.ms': '20' },
     });
-    stage.check({ claim: 'C20', id: 'before', expected: 'none', observed: stateText(await stateOf()) });
+    context.check({
+      claim: 'C20',
+      id: 'before',
+      expected: 'none',
+      observed: formatProducerStates(await describeProducers()),
+    });
     return started;
   });
-  await stage.ask();
-  const mark = stage.mark();
+  await context.askQuestion();
+  const mark = context.mark();
   let lostOffset = Number.NaN;
   let stateAfterWrite: readonly ProducerState[] = [];
   const written = new Promise<void>((resolve) => {
-    loseNextAck(stage, process.clientId, async (baseOffset) => {
+    loseNextAck(context, process.clientId, async (baseOffset) => {
       lostOffset = baseOffset;
-      stateAfterWrite = await stateOf();
+      stateAfterWrite = await describeProducers();
       resolve();
     });
   });
   const sent = process.command({ kind: 'send', count: 1, records: [RECORD] });
-  // Of a run that is cancelled nobody waits for it.
+  // Prevents an unhandled rejection if the run is cancelled before this is awaited.
   sent.catch(() => undefined);
-  await stage.step('write', async () => {
+  await context.step('write', async () => {
     await Promise.race([written, sent]);
-    stage.check({ claim: 'C20', id: 'firstAnswer', expected: '0', observed: String(lostOffset) });
-    stage.check({
+    context.check({ claim: 'C20', id: 'firstAnswer', expected: '0', observed: String(lostOffset) });
+    context.check({
       claim: 'C20',
       id: 'afterWrite',
-      expected: `pid ${producerIdOf(stage, startMark, process)}, epoch 0, sequence 0`,
-      observed: stateText(stateAfterWrite),
+      expected: `pid ${findProducerId(context, startMark, process)}, epoch 0, sequence 0`,
+      observed: formatProducerStates(stateAfterWrite),
     });
   });
-  await stage.step('again', async () => {
+  await context.step('again', async () => {
     const acknowledged = await sent;
-    const requests = producedBatches(stage, mark, process.clientId);
-    stage.answerIs('acknowledged');
-    stage.facts['producerId'] = requests[0]?.producerId ?? -1;
-    stage.check({
+    const requests = listProducedBatches(context, mark, process.clientId);
+    context.setCorrectAnswer('acknowledged');
+    context.textParams['producerId'] = requests[0]?.producerId ?? -1;
+    context.check({
       claim: 'C20',
       id: 'sameSequence',
       expected: '0 0',
       observed: requests.map(({ baseSequence }) => baseSequence).join(' '),
       refs: requests.map(({ frame }) => ({ kind: 'frame', frame, side: 'request' })),
     });
-    stage.check({
+    context.check({
       claim: 'C20',
       id: 'secondAnswer',
       expected: 'NONE 0',
@@ -81,36 +89,36 @@ async function run(stage: ScenarioStage): Promise<void> {
         .join(' '),
       refs: requests.slice(1).map(({ frame }) => ({ kind: 'frame', frame, side: 'response' })),
     });
-    stage.check({
+    context.check({
       claim: 'C20',
       id: 'acked',
       expected: '0',
       observed: acknowledged.map(({ offset }) => offset).join(' '),
     });
-    stage.check({
+    context.check({
       claim: 'C20',
       id: 'onDisk',
       expected: 'order-1',
-      observed: keysOnDisk(stage, topic),
-      refs: batchRefs(stage, topic),
+      observed: formatStoredKeys(context, topic),
+      refs: listBatchRefs(context, topic),
     });
-    stage.check({
+    context.check({
       claim: 'C20',
       id: 'afterRetry',
-      expected: `pid ${producerIdOf(stage, startMark, process)}, epoch 0, sequence 0`,
-      observed: stateText(await stateOf()),
+      expected: `pid ${findProducerId(context, startMark, process)}, epoch 0, sequence 0`,
+      observed: formatProducerStates(await describeProducers()),
     });
   });
 }
 
-/** The id that InitProducerId gave to the process, as its frame has it. */
-function producerIdOf(stage: ScenarioStage, mark: number, { clientId }: LabProcess): number {
-  const [given] = stage.frames(mark, { clientId, api: 'InitProducerId' });
-  return given?.producerId ?? -1;
+/** Returns the producer ID in the process's InitProducerId response, or -1 if there is none. */
+function findProducerId(context: ScenarioContext, mark: number, { clientId }: LabProcess): number {
+  const [initFrame] = context.frames(mark, { clientId, api: 'InitProducerId' });
+  return initFrame?.producerId ?? -1;
 }
 
-/** What the partition's leader remembers, as DescribeProducers tells. */
-function stateText(states: readonly ProducerState[]): string {
+/** Formats the producer states returned by DescribeProducers. */
+function formatProducerStates(states: readonly ProducerState[]): string {
   if (states.length === 0) return 'none';
   return states
     .map(

@@ -1,73 +1,76 @@
-import { type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
-import { batchRefs, keysOnDisk } from './disk.ts';
-import { answerText, RawProducer } from './raw-producer.ts';
+import { KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
+import { formatStoredKeys, listBatchRefs } from './log-contents.ts';
+import { formatRawResponse, RawProducer } from './raw-producer.ts';
 
-/** C21: after a sequence only the next one fits. Raw requests: no client leaves a gap on purpose. */
+/**
+ * Claim C21: the broker accepts only the next sequence number. Uses raw requests, because no client skips one on
+ * purpose.
+ */
 export const nextSequenceOnly: Scenario = {
   id: 'next-sequence-only',
   chapter: 'delivery',
   claims: ['C21'],
-  variants: [TODAY],
+  variants: [KAFKA_4_TV2],
   steps: ['next', 'gap', 'unknown'],
   question: ['stored', 'refused', 'held'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const { platform, bootstrap } = stage.lab;
-  const topic = stage.topic('orders');
+async function run(context: ScenarioContext): Promise<void> {
+  const { platform, bootstrap } = context.lab;
+  const topic = context.createTopic('orders');
   const clientId = `${topic}-raw`;
   const producer = new RawProducer({ platform, bootstrap, clientId });
   const other = new RawProducer({ platform, bootstrap, clientId: `${topic}-unknown` });
   try {
-    await stage.step('next', async () => {
+    await context.step('next', async () => {
       await producer.init();
-      stage.facts['producerId'] = producer.producerId;
-      const answers = [
+      context.textParams['producerId'] = producer.producerId;
+      const responses = [
         await producer.produce(topic, 0, ['s0', 's1']),
         await producer.produce(topic, 2, ['s2']),
       ];
-      stage.check({
+      context.check({
         claim: 'C21',
         id: 'inOrder',
         expected: 'NONE 0, NONE 2',
-        observed: answers.map(answerText).join(', '),
+        observed: responses.map(formatRawResponse).join(', '),
       });
     });
-    await stage.ask();
-    await stage.step('gap', async () => {
-      const mark = stage.mark();
+    await context.askQuestion();
+    await context.step('gap', async () => {
+      const mark = context.mark();
       const gap = await producer.produce(topic, 4, ['s4']);
-      const [frame] = stage.frames(mark, { clientId, api: 'Produce' });
-      stage.answerIs('refused');
-      stage.check({
+      const [frame] = context.frames(mark, { clientId, api: 'Produce' });
+      context.setCorrectAnswer('refused');
+      context.check({
         claim: 'C21',
         id: 'gap',
         expected: 'OUT_OF_ORDER_SEQUENCE_NUMBER -1',
-        observed: answerText(gap),
+        observed: formatRawResponse(gap),
         refs: frame === undefined ? [] : [{ kind: 'frame', frame: frame.frame, side: 'response' }],
       });
       const next = await producer.produce(topic, 3, ['s3']);
-      stage.check({ claim: 'C21', id: 'next', expected: 'NONE 3', observed: answerText(next) });
-      stage.check({
+      context.check({ claim: 'C21', id: 'next', expected: 'NONE 3', observed: formatRawResponse(next) });
+      context.check({
         claim: 'C21',
         id: 'onDisk',
         expected: 's0 s1 s2 s3',
-        observed: keysOnDisk(stage, topic),
-        refs: batchRefs(stage, topic),
+        observed: formatStoredKeys(context, topic),
+        refs: listBatchRefs(context, topic),
       });
     });
-    await stage.step('unknown', async () => {
+    await context.step('unknown', async () => {
       await other.init();
       const first = await other.produce(topic, 7, ['t7']);
-      stage.check({ claim: 'C21', id: 'unknown', expected: 'NONE 4', observed: answerText(first) });
+      context.check({ claim: 'C21', id: 'unknown', expected: 'NONE 4', observed: formatRawResponse(first) });
       const gap = await other.produce(topic, 9, ['t9']);
-      stage.check({
+      context.check({
         claim: 'C21',
         id: 'unknownGap',
         expected: 'OUT_OF_ORDER_SEQUENCE_NUMBER -1',
-        observed: answerText(gap),
+        observed: formatRawResponse(gap),
       });
     });
   } finally {

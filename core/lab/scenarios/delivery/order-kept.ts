@@ -1,36 +1,36 @@
-import { type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
-import { batchRefs } from './disk.ts';
-import { offsetsOnDisk, orderOnDisk, readyProducer, sendThreeBatches } from './three-batches.ts';
+import { KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
+import { listBatchRefs } from './log-contents.ts';
+import { formatBaseOffsets, formatBatchOrder, sendThreeBatches, startWarmProducer } from './three-batches.ts';
 
-/** C22: an idempotent producer keeps the order although several requests are in flight. */
+/** Claim C22: an idempotent producer preserves ordering with several requests in flight. */
 export const orderKept: Scenario = {
   id: 'order-kept',
   chapter: 'delivery',
   claims: ['C22'],
-  variants: [TODAY],
+  variants: [KAFKA_4_TV2],
   steps: ['start', 'send', 'disk'],
   question: ['stored', 'refused', 'held'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const topic = stage.topic('orders', { partitions: 2 });
-  const process = await stage.step('start', () =>
-    readyProducer(stage, { name: 'idempotent', topic, config: {} }),
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders', { partitions: 2 });
+  const process = await context.step('start', () =>
+    startWarmProducer(context, { name: 'idempotent', topic, config: {} }),
   );
-  await stage.ask();
-  await stage.step('send', async () => {
-    const { requests } = await sendThreeBatches(stage, process);
-    stage.answerIs('refused');
-    stage.check({
+  await context.askQuestion();
+  await context.step('send', async () => {
+    const { requests } = await sendThreeBatches(context, process);
+    context.setCorrectAnswer('refused');
+    context.check({
       claim: 'C22',
       id: 'sequences',
       expected: '0 11 21 11 21',
       observed: requests.map(({ baseSequence }) => baseSequence).join(' '),
       refs: requests.map(({ frame }) => ({ kind: 'frame', frame, side: 'request' })),
     });
-    stage.check({
+    context.check({
       claim: 'C22',
       id: 'answers',
       expected: 'NONE, NOT_ENOUGH_REPLICAS, OUT_OF_ORDER_SEQUENCE_NUMBER, NONE, NONE',
@@ -38,14 +38,19 @@ async function run(stage: ScenarioStage): Promise<void> {
       refs: requests.map(({ frame }) => ({ kind: 'frame', frame, side: 'response' })),
     });
   });
-  await stage.step('disk', () => {
-    stage.check({
+  await context.step('disk', () => {
+    context.check({
       claim: 'C22',
       id: 'order',
       expected: 'B0 B1 B2',
-      observed: orderOnDisk(stage, topic),
-      refs: batchRefs(stage, topic),
+      observed: formatBatchOrder(context, topic),
+      refs: listBatchRefs(context, topic),
     });
-    stage.check({ claim: 'C22', id: 'offsets', expected: '0 11 21', observed: offsetsOnDisk(stage, topic) });
+    context.check({
+      claim: 'C22',
+      id: 'offsets',
+      expected: '0 11 21',
+      observed: formatBaseOffsets(context, topic),
+    });
   });
 }

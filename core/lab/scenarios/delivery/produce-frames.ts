@@ -1,47 +1,50 @@
-/** The Produce exchanges of a client as their frames have them: which batch was asked to be written, and what was answered. */
-import { present } from '#core/base/assert.ts';
+/** Decodes a client's captured Produce requests and responses. */
+import { requireNonNull } from '#core/base/assert.ts';
+import { ByteReader } from '#core/protocol/byte-reader.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { readHeaderTags, readRequestHeader, readResponseHeaderTags } from '#core/protocol/headers.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
-import { ByteReader } from '#core/protocol/reader.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { isFlexible, requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
 
 /** One batch of one Produce request. */
 export interface ProducedBatch {
-  /** Number of the exchange. */
+  /** The frame number of the request. */
   readonly frame: number;
   readonly acks: number;
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** −1 without a producer id. */
+  /** -1 if the batch has no producer ID. */
   readonly baseSequence: number;
   readonly recordCount: number;
-  /** Kafka's name of the code that was answered; undefined when there was no answer. */
+  /** The name of the response's error code; undefined if there was no response. */
   readonly error: string | undefined;
-  /** As answered; −1 for an error; undefined when there was no answer. */
+  /** The base offset in the response: -1 on error, undefined if there was no response. */
   readonly baseOffset: number | undefined;
 }
 
-/** What `clientId` asked to be written since `sinceSeq`, in order. Of requests with several batches only the first one. */
-export function producedBatches(
-  stage: ScenarioStage,
+/** Returns the first batch of each Produce request that a client sent after `sinceSeq`, in order. */
+export function listProducedBatches(
+  context: ScenarioContext,
   sinceSeq: number,
   clientId: string,
 ): readonly ProducedBatch[] {
-  return stage.frames(sinceSeq, { clientId, api: 'Produce' }).map(({ frame }) => produced(stage, frame));
+  return context
+    .frames(sinceSeq, { clientId, api: 'Produce' })
+    .map(({ frame }) => decodeProducedBatch(context, frame));
 }
 
-function produced(stage: ScenarioStage, frame: number): ProducedBatch {
-  const stored = present(stage.lab.frames.get(frame), `frame ${frame}`);
+function decodeProducedBatch(context: ScenarioContext, frame: number): ProducedBatch {
+  const stored = requireNonNull(context.lab.frames.get(frame), `frame ${frame}`);
   const reader = new ByteReader(stored.request);
   readRequestHeader(reader);
   if (isFlexible(Produce, stored.version)) readHeaderTags(reader);
   const { acks, topicData } = requestCodec(Produce, stored.version).read(reader);
-  const bytes = present(topicData[0]?.partitionData[0]?.records, 'a batch');
+  const bytes = requireNonNull(topicData[0]?.partitionData[0]?.records, 'a batch');
   const { producerId, producerEpoch, baseSequence, recordCount } = new RecordBatch(bytes);
-  const answer = stored.response === null ? undefined : answerIn(stored.response, stored.version);
+  const partitionResponse =
+    stored.response === null ? undefined : decodePartitionResponse(stored.response, stored.version);
   return {
     frame,
     acks,
@@ -49,15 +52,15 @@ function produced(stage: ScenarioStage, frame: number): ProducedBatch {
     producerEpoch,
     baseSequence,
     recordCount,
-    error: answer === undefined ? undefined : errorName(answer.errorCode),
-    baseOffset: answer?.baseOffset,
+    error: partitionResponse === undefined ? undefined : errorName(partitionResponse.errorCode),
+    baseOffset: partitionResponse?.baseOffset,
   };
 }
 
-function answerIn(response: Buffer, version: number) {
+function decodePartitionResponse(response: Buffer, version: number) {
   const reader = new ByteReader(response);
   reader.int32();
   readResponseHeaderTags(reader, Produce, version);
   const { responses } = responseCodec(Produce, version).read(reader);
-  return present(responses[0]?.partitionResponses[0], 'an answer');
+  return requireNonNull(responses[0]?.partitionResponses[0], 'an answer');
 }

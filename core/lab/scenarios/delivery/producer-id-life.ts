@@ -1,54 +1,54 @@
-import { present } from '#core/base/assert.ts';
-import type { FactRef } from '#core/lab-api/scenario-views.ts';
-import { BEFORE_KIP_890, type Scenario, TODAY } from '../scenario.ts';
-import type { FrameFact, ScenarioStage } from '../scenario-stage.ts';
+import { requireNonNull } from '#core/base/assert.ts';
+import type { CheckLink } from '#core/lab-api/views/scenario-views.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { JournalFrame, ScenarioContext } from '../runner/scenario-context.ts';
 
-/** C28: who has no transactional id is somebody else after each start. */
+/** Claim C28: a producer without a transactional ID receives a new producer ID each time it starts. */
 export const producerIdLife: Scenario = {
   id: 'producer-id-life',
   chapter: 'delivery',
   claims: ['C28'],
-  variants: [TODAY, BEFORE_KIP_890],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['plain', 'transactional'],
   question: ['newId', 'sameEpoch', 'nextEpoch'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const topic = stage.topic('orders');
-  await stage.step('plain', async () => {
-    const [first, second] = await startTwice(stage, { name: 'plain', topic, transactionalId: null });
-    stage.facts['firstId'] = first.producerId;
-    stage.facts['secondId'] = second.producerId;
-    stage.check({
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders');
+  await context.step('plain', async () => {
+    const [first, second] = await startTwice(context, { name: 'plain', topic, transactionalId: null });
+    context.textParams['firstId'] = first.producerId;
+    context.textParams['secondId'] = second.producerId;
+    context.check({
       claim: 'C28',
       id: 'newId',
       expected: 'different',
       observed: first.producerId === second.producerId ? 'same' : 'different',
-      refs: refsTo([first, second]),
+      refs: toResponseRefs([first, second]),
     });
-    const onDisk = stage.batches(topic, 0).map(({ producerId }) => producerId);
-    stage.check({
+    const onDisk = context.batches(topic, 0).map(({ producerId }) => producerId);
+    context.check({
       claim: 'C28',
       id: 'onDisk',
       expected: `${first.producerId} ${second.producerId}`,
       observed: onDisk.join(' '),
     });
   });
-  await stage.ask();
-  await stage.step('transactional', async () => {
-    const transactionalId = stage.unique('producer-id-life');
-    const [first, second] = await startTwice(stage, { name: 'transactional', topic, transactionalId });
-    stage.facts['sameId'] = second.producerId;
-    stage.answerIs('nextEpoch');
-    stage.check({
+  await context.askQuestion();
+  await context.step('transactional', async () => {
+    const transactionalId = context.reserveTransactionalId('producer-id-life');
+    const [first, second] = await startTwice(context, { name: 'transactional', topic, transactionalId });
+    context.textParams['sameId'] = second.producerId;
+    context.setCorrectAnswer('nextEpoch');
+    context.check({
       claim: 'C28',
       id: 'sameId',
       expected: String(first.producerId),
       observed: String(second.producerId),
-      refs: refsTo([first, second]),
+      refs: toResponseRefs([first, second]),
     });
-    stage.check({
+    context.check({
       claim: 'C28',
       id: 'nextEpoch',
       expected: String(first.producerEpoch + 1),
@@ -60,23 +60,26 @@ async function run(stage: ScenarioStage): Promise<void> {
 
 type Settings = { readonly name: string; readonly topic: string; readonly transactionalId: string | null };
 
-async function startTwice(stage: ScenarioStage, settings: Settings): Promise<[FrameFact, FrameFact]> {
-  return [await startAndClose(stage, settings), await startAndClose(stage, settings)];
+async function startTwice(
+  context: ScenarioContext,
+  settings: Settings,
+): Promise<[JournalFrame, JournalFrame]> {
+  return [await startAndClose(context, settings), await startAndClose(context, settings)];
 }
 
 /** Starts and closes a producer, and returns its successful InitProducerId exchange. A non-transactional one writes a record. */
-async function startAndClose(stage: ScenarioStage, settings: Settings): Promise<FrameFact> {
-  const mark = stage.mark();
-  const process = await stage.producer(settings);
+async function startAndClose(context: ScenarioContext, settings: Settings): Promise<JournalFrame> {
+  const mark = context.mark();
+  const process = await context.startReadyProducer(settings);
   if (settings.transactionalId === null) await process.command({ kind: 'send', count: 1, records: null });
   await process.command({ kind: 'close' });
-  const frames = stage.frames(mark, { clientId: process.clientId, api: 'InitProducerId' });
-  return present(
+  const frames = context.frames(mark, { clientId: process.clientId, api: 'InitProducerId' });
+  return requireNonNull(
     frames.find(({ errorCode }) => errorCode === 0),
     'a successful InitProducerId',
   );
 }
 
-function refsTo(frames: readonly FrameFact[]): readonly FactRef[] {
+function toResponseRefs(frames: readonly JournalFrame[]): readonly CheckLink[] {
   return frames.map(({ frame }) => ({ kind: 'frame', frame, side: 'response' }));
 }

@@ -1,8 +1,4 @@
-/**
- * A producer without a producer's rules: it writes batches with whatever sequence it is told, as no Kafka client would. What the
- * broker makes of them is its own doing then.
- */
-import { present } from '#core/base/assert.ts';
+import { requireNonNull } from '#core/base/assert.ts';
 import type { Platform } from '#core/base/platform.ts';
 import type { Node } from '#core/client/network/cluster.ts';
 import { NetworkClient } from '#core/client/network/network-client.ts';
@@ -12,14 +8,14 @@ import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 
 const TIMEOUT_MS = 10_000;
-/** The last version that names topics. */
+/** The last Produce version that identifies topics by name. */
 const PRODUCE_VERSION_MAX = 12;
 
-/** What the broker answered to one batch. */
-export interface RawAnswer {
-  /** `NONE`, or Kafka's name of the code. */
+/** The broker's response to one batch. */
+export interface RawProduceResponse {
+  /** The Kafka error name; `NONE` on success. */
   readonly error: string;
-  /** −1 with an error. */
+  /** -1 on error. */
   readonly baseOffset: number;
 }
 
@@ -30,6 +26,9 @@ export interface RawProducerOptions {
   readonly clientId: string;
 }
 
+/**
+ * A minimal producer that sends batches with arbitrary sequence numbers, to exercise the broker's sequence validation.
+ */
 export class RawProducer {
   readonly clientId: string;
   readonly #clock: Platform['clock'];
@@ -50,7 +49,7 @@ export class RawProducer {
       reconnectBackoffMaxMs: 1000,
       connectionSetupTimeoutMs: TIMEOUT_MS,
       connectionsMaxIdleMs: -1,
-      inFlightMax: 1,
+      maxInFlightRequests: 1,
       versionLimits: {},
       observer: {},
     });
@@ -60,7 +59,7 @@ export class RawProducer {
     return this.#producerId;
   }
 
-  /** Takes a new producer id. */
+  /** Obtains a new producer ID. */
   async init(): Promise<void> {
     const { body } = await this.#client.request(this.#node, {
       api: InitProducerId,
@@ -70,8 +69,8 @@ export class RawProducer {
     this.#producerEpoch = body.producerEpoch;
   }
 
-  /** Asks partition 0 to write one batch, a record a key, whose first record has this sequence. */
-  async produce(topic: string, baseSequence: number, keys: readonly string[]): Promise<RawAnswer> {
+  /** Sends one batch to partition 0, with one record per key. */
+  async produce(topic: string, baseSequence: number, keys: readonly string[]): Promise<RawProduceResponse> {
     const timestamp = this.#clock.nowMs();
     const records = buildBatch({
       records: keys.map((key) => ({ timestamp, key: Buffer.from(key), value: Buffer.from(key) })),
@@ -92,8 +91,8 @@ export class RawProducer {
         topicData: [{ name: topic, partitionData: [{ index: 0, records }] }],
       },
     });
-    const answer = present(body.responses[0]?.partitionResponses[0], 'an answer for partition 0');
-    return { error: errorName(answer.errorCode), baseOffset: answer.baseOffset };
+    const response = requireNonNull(body.responses[0]?.partitionResponses[0], 'an answer for partition 0');
+    return { error: errorName(response.errorCode), baseOffset: response.baseOffset };
   }
 
   close(): void {
@@ -101,7 +100,7 @@ export class RawProducer {
   }
 }
 
-/** `NONE 0` or `OUT_OF_ORDER_SEQUENCE_NUMBER -1`. */
-export function answerText({ error, baseOffset }: RawAnswer): string {
+/** Formats a response, such as `NONE 0` or `OUT_OF_ORDER_SEQUENCE_NUMBER -1`. */
+export function formatRawResponse({ error, baseOffset }: RawProduceResponse): string {
   return `${error} ${baseOffset}`;
 }

@@ -1,24 +1,22 @@
 /**
- * Three batches in flight to one partition, B0 with records 0 to 10, B1 with 11 to 20, B2 with 21 to 30; the broker refuses B1 once.
+ * Puts three batches in flight to one partition: B0 (records 0 to 10), B1 (11 to 20) and B2 (21 to 30). The broker
+ * rejects B1 once.
  *
- * All three leave in one turn of the producer: a record sent before has told it of the topic, opened the connection and brought
- * its producer id, so that nothing has to be waited for.
+ * The producer can send all three in one tick, because a warm-up record has already fetched the metadata, opened the
+ * connection and obtained the producer ID.
  */
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
 import type { PlannedRecord } from '../../producers/producer-messages.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
-import { refuseProduce, SOON_GIVEN_UP } from './faults.ts';
-import { type ProducedBatch, producedBatches } from './produce-frames.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
+import { rejectProduce, SHORT_TIMEOUTS } from './faults.ts';
+import { listProducedBatches, type ProducedBatch } from './produce-frames.ts';
 
-/** The first records of the three. */
-const STARTS: readonly number[] = [0, 11, 21];
+/** The index of each batch's first record. */
+const BATCH_STARTS: readonly number[] = [0, 11, 21];
 const SECOND_START = 11;
 const RECORDS = 31;
-/**
- * Batches end where the next record would exceed this: 11 records with values of 90 bytes and 10 with 100 bytes come to some 1190
- * bytes each, and none has room for one more.
- */
+/** Fits 11 records with 90-byte values or 10 with 100-byte values (about 1,190 bytes either way), but no more. */
 const BATCH_SIZE = 1240;
 const FIRST_VALUE_SIZE = 90;
 const VALUE_SIZE = 100;
@@ -28,18 +26,17 @@ const CONFIG = {
   'linger.ms': '0',
   acks: 'all',
   'retry.backoff.ms': '50',
-  ...SOON_GIVEN_UP,
+  ...SHORT_TIMEOUTS,
 } as const;
 
-/** What became of them. */
 interface ThreeBatches {
   /** In the order in which they arrived at the broker. */
   readonly requests: readonly ProducedBatch[];
 }
 
-/** A producer that is ready to send at once; its topic has two partitions. */
-export async function readyProducer(
-  stage: ScenarioStage,
+/** Starts a producer and warms it up with one record to partition 1. The topic must have two partitions. */
+export async function startWarmProducer(
+  context: ScenarioContext,
   options: {
     readonly name: string;
     readonly topic: string;
@@ -47,46 +44,48 @@ export async function readyProducer(
   },
 ): Promise<LabProcess> {
   const { name, topic, config } = options;
-  const process = await stage.producer({ name, topic, config: { ...CONFIG, ...config } });
+  const process = await context.startReadyProducer({ name, topic, config: { ...CONFIG, ...config } });
   await process.command({ kind: 'send', count: 1, records: [{ partition: 1, key: 'first', value: '' }] });
   return process;
 }
 
-/** Sends the three batches, of which the second is refused with NOT_ENOUGH_REPLICAS once; resolves when all are acknowledged. */
-export async function sendThreeBatches(stage: ScenarioStage, process: LabProcess): Promise<ThreeBatches> {
-  const mark = stage.mark();
-  refuseProduce(stage, process.clientId, { number: 2, error: 'NOT_ENOUGH_REPLICAS' });
+/** Sends the three batches and rejects the second once with NOT_ENOUGH_REPLICAS. Resolves when all are acknowledged. */
+export async function sendThreeBatches(context: ScenarioContext, process: LabProcess): Promise<ThreeBatches> {
+  const mark = context.mark();
+  rejectProduce(context, process.clientId, { number: 2, error: 'NOT_ENOUGH_REPLICAS' });
   await process.command({ kind: 'send', count: RECORDS, records: RECORDS_TO_SEND });
-  return { requests: producedBatches(stage, mark, process.clientId) };
+  return { requests: listProducedBatches(context, mark, process.clientId) };
 }
 
 const RECORDS_TO_SEND: readonly PlannedRecord[] = Array.from({ length: RECORDS }, (_, index) => ({
   partition: 0,
-  key: keyOf(index),
+  key: createKey(index),
   value: '.'.repeat(index < SECOND_START ? FIRST_VALUE_SIZE : VALUE_SIZE),
 }));
 
-/** Two digits, so that all records of a batch have one size. */
-function keyOf(record: number): string {
+/** Returns a fixed-width key, so that all records in a batch have the same size. */
+function createKey(record: number): string {
   return `r${String(record).padStart(2, '0')}`;
 }
 
-/** The batches of partition 0 in their order on disk: `B0 B1 B2`. One with another extent is named by its records. */
-export function orderOnDisk(stage: ScenarioStage, topic: string): string {
-  return stage
+/**
+ * Formats the batch order in partition 0, such as `B0 B1 B2`. An unexpected batch appears as `<first record>+<count>`.
+ */
+export function formatBatchOrder(context: ScenarioContext, topic: string): string {
+  return context
     .batches(topic, 0)
     .map((batch) => {
       const [first] = [...readRecords(batch)].map(({ key }) => Number(String(key).slice(1)));
-      const number = STARTS.indexOf(first ?? -1);
-      const count = (STARTS[number + 1] ?? RECORDS) - (STARTS[number] ?? 0);
+      const number = BATCH_STARTS.indexOf(first ?? -1);
+      const count = (BATCH_STARTS[number + 1] ?? RECORDS) - (BATCH_STARTS[number] ?? 0);
       return number >= 0 && count === batch.recordCount ? `B${number}` : `${first}+${batch.recordCount}`;
     })
     .join(' ');
 }
 
-/** The base offsets of partition 0: `0 11 21`. */
-export function offsetsOnDisk(stage: ScenarioStage, topic: string): string {
-  return stage
+/** Formats the base offsets in partition 0, such as `0 11 21`. */
+export function formatBaseOffsets(context: ScenarioContext, topic: string): string {
+  return context
     .batches(topic, 0)
     .map(({ baseOffset }) => baseOffset)
     .join(' ');

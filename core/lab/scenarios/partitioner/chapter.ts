@@ -1,5 +1,5 @@
-/** The scenarios of this chapter, in the order of the course. */
-import type { Scenario } from '../scenario.ts';
+/** The partitioner scenarios, in course order. */
+import type { Scenario } from '../runner/scenario.ts';
 import { keylessInTurn } from './keyless-in-turn.ts';
 import { morePartitions } from './more-partitions.ts';
 import { oneRecordOnePartition } from './one-record-one-partition.ts';

@@ -1,73 +1,89 @@
-import { RELEASE_OF } from '#core/config/client-profile.ts';
+import { RELEASE_BY_PROFILE } from '#core/config/client/client-profile.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
-import { eventsOf, firstBatch, keyless, listed, recordsOnDisk } from '../producing.ts';
-import { createVariant, type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
+import {
+  createFirstBatchRef,
+  createKeylessRecords,
+  formatValues,
+  listTopicEvents,
+  readStoredRecords,
+} from '../producer-helpers.ts';
+import { createVariant, KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
 
 const PARTITIONS = 3;
 const RECORDS = 5;
 /**
- * Of three partitions, where a new batch makes RoundRobinPartitioner choose twice: what it counts for the first choice is lost, and
- * one partition is never come to.
+ * The partitions chosen before 4.0. Each new batch calls RoundRobinPartitioner twice and discards the first result, so
+ * one of the three partitions is skipped.
  */
-const SKIPPING = '1 0 1 0 1';
-/** The last release whose own partitioner counts on with each record. */
-const LAST_IN_TURN = '2.3.1';
+const SKIPPING_SEQUENCE = '1 0 1 0 1';
+/** The last release whose default partitioner is round robin for keyless records. */
+const LAST_ROUND_ROBIN_RELEASE = '2.3.1';
 
-/** What is to be seen of the five records. */
-interface Told {
+/** The expected distribution of the five records. */
+interface ExpectedDistribution {
   readonly batches: string;
   readonly order: string;
   readonly disk: string;
 }
-const IN_TURN: Told = {
+const ROUND_ROBIN: ExpectedDistribution = {
   batches: '2 2 1',
   order: 'in turn',
   disk: 'record1 record4, record2 record5, record3',
 };
-const IN_ONE: Told = {
+const SINGLE_PARTITION: ExpectedDistribution = {
   batches: '5',
   order: 'one partition',
   disk: 'record1 record2 record3 record4 record5',
 };
 
-/** C04: records without keys in turn: the default to 2.3, since then only with RoundRobinPartitioner. */
+/**
+ * Claim C04: keyless records are distributed round robin by default until 2.3, and afterwards only with
+ * RoundRobinPartitioner.
+ */
 export const keylessInTurn: Scenario = {
   id: 'keyless-in-turn',
   chapter: 'partitioner',
   claims: ['C04'],
-  variants: [{ ...createVariant('2.x', 2), release: LAST_IN_TURN }, createVariant('3.x', 2), TODAY],
+  variants: [
+    { ...createVariant('2.x', 2), release: LAST_ROUND_ROBIN_RELEASE },
+    createVariant('3.x', 2),
+    KAFKA_4_TV2,
+  ],
   steps: ['default', 'named'],
   question: ['turn', 'one', 'chance'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const { profile } = stage.variant;
-  const isInTurn = profile === '2.x';
-  const topic = stage.topic('default', { partitions: PARTITIONS });
-  const process = await stage.producer({
+async function run(context: ScenarioContext): Promise<void> {
+  const { profile } = context.variant;
+  const isRoundRobin = profile === '2.x';
+  const topic = context.createTopic('default', { partitions: PARTITIONS });
+  const process = await context.startReadyProducer({
     name: 'default',
     topic,
     config: { 'linger.ms': '100' },
-    ...(isInTurn ? { release: LAST_IN_TURN } : {}),
+    ...(isRoundRobin ? { release: LAST_ROUND_ROBIN_RELEASE } : {}),
   });
-  await stage.ask();
-  await stage.step('default', async () => {
-    const seen = await sendFive(stage, process, topic);
-    stage.answerIs(isInTurn ? 'turn' : 'one');
-    check(stage, topic, 'default', isInTurn ? IN_TURN : IN_ONE, seen);
+  await context.askQuestion();
+  await context.step('default', async () => {
+    const observed = await sendFive(context, process, topic);
+    context.setCorrectAnswer(isRoundRobin ? 'turn' : 'one');
+    checkDistribution(context, topic, 'default', isRoundRobin ? ROUND_ROBIN : SINGLE_PARTITION, observed);
   });
-  await stage.step('named', () => named(stage));
-  stage.verdict('C04', { kind: 'until', version: '2.4' });
+  await context.step('named', () => checkExplicitPartitioner(context));
+  context.setConclusion('C04', { kind: 'until', version: '2.4' });
 }
 
-/** RoundRobinPartitioner by its name: exact from 4.0 on; before, a new batch lets it skip a partition (KAFKA-9965). */
-async function named(stage: ScenarioStage): Promise<void> {
+/**
+ * Checks an explicitly configured RoundRobinPartitioner. Before 4.0, it skips a partition on each new batch
+ * (KAFKA-9965).
+ */
+async function checkExplicitPartitioner(context: ScenarioContext): Promise<void> {
   // RoundRobinPartitioner does not exist in 2.3, so this step uses the generation's last release.
-  stage.facts['namedRelease'] = RELEASE_OF[stage.variant.profile];
-  const topic = stage.topic('named', { partitions: PARTITIONS });
-  const process = await stage.producer({
+  context.textParams['namedRelease'] = RELEASE_BY_PROFILE[context.variant.profile];
+  const topic = context.createTopic('named', { partitions: PARTITIONS });
+  const process = await context.startReadyProducer({
     name: 'named',
     topic,
     config: {
@@ -75,34 +91,58 @@ async function named(stage: ScenarioStage): Promise<void> {
       'partitioner.class': 'org.apache.kafka.clients.producer.RoundRobinPartitioner',
     },
   });
-  const seen = await sendFive(stage, process, topic);
-  if (stage.variant.profile === '4.x') {
-    stage.check({ claim: 'C04', id: 'exact', expected: '0 1 2 0 1', observed: listed(seen.partitions) });
-    check(stage, topic, 'named', IN_TURN, seen);
+  const observed = await sendFive(context, process, topic);
+  if (context.variant.profile === '4.x') {
+    context.check({
+      claim: 'C04',
+      id: 'exact',
+      expected: '0 1 2 0 1',
+      observed: formatValues(observed.partitions),
+    });
+    checkDistribution(context, topic, 'named', ROUND_ROBIN, observed);
     return;
   }
-  stage.check({ claim: 'C04', id: 'skips', expected: SKIPPING, observed: listed(seen.partitions) });
+  context.check({
+    claim: 'C04',
+    id: 'skips',
+    expected: SKIPPING_SEQUENCE,
+    observed: formatValues(observed.partitions),
+  });
 }
 
-interface Seen {
-  /** Of each record, in the order of sending. */
+interface ObservedDistribution {
+  /** The partition of each record, in send order. */
   readonly partitions: readonly number[];
-  /** Records of each batch that was closed in the accumulator, most first. */
+  /** The record count of each closed batch, largest first. */
   readonly batches: readonly number[];
-  /** What lies in each partition, the one of the first record first: `record1 record4, record2 record5, record3`. */
+  /** The stored values per partition, in order of first use: `record1 record4, record2 record5, record3`. */
   readonly disk: string;
 }
 
-async function sendFive(stage: ScenarioStage, process: LabProcess, topic: string): Promise<Seen> {
-  const mark = stage.mark();
-  const acknowledged = await process.command({ kind: 'send', count: 0, records: keyless(RECORDS) });
-  const batches = eventsOf(stage, mark, 'producer.batchClosed', topic).map(({ recordCount }) => recordCount);
+async function sendFive(
+  context: ScenarioContext,
+  process: LabProcess,
+  topic: string,
+): Promise<ObservedDistribution> {
+  const mark = context.mark();
+  const acknowledged = await process.command({
+    kind: 'send',
+    count: 0,
+    records: createKeylessRecords(RECORDS),
+  });
+  const batches = listTopicEvents(context, mark, 'producer.batchClosed', topic).map(
+    ({ recordCount }) => recordCount,
+  );
   const partitions = acknowledged.map(({ partition }) => partition);
-  return { partitions, batches: batches.toSorted((a, b) => b - a), disk: diskText(stage, topic, partitions) };
+  return {
+    partitions,
+    batches: batches.toSorted((a, b) => b - a),
+    disk: formatStoredValues(context, topic, partitions),
+  };
 }
 
-function diskText(stage: ScenarioStage, topic: string, partitions: readonly number[]): string {
-  const records = recordsOnDisk(stage, topic);
+function formatStoredValues(context: ScenarioContext, topic: string, partitions: readonly number[]): string {
+  const records = readStoredRecords(context, topic);
   const valuesIn = (partition: number): string =>
     records
       .filter((record) => record.partition === partition)
@@ -111,22 +151,33 @@ function diskText(stage: ScenarioStage, topic: string, partitions: readonly numb
   return [...new Set(partitions)].map(valuesIn).join(', ');
 }
 
-function check(stage: ScenarioStage, topic: string, what: 'default' | 'named', told: Told, seen: Seen): void {
-  const refs = [...new Set(seen.partitions)].map((partition) => firstBatch(topic, partition));
-  stage.check({
+function checkDistribution(
+  context: ScenarioContext,
+  topic: string,
+  step: 'default' | 'named',
+  expected: ExpectedDistribution,
+  observed: ObservedDistribution,
+): void {
+  const refs = [...new Set(observed.partitions)].map((partition) => createFirstBatchRef(topic, partition));
+  context.check({
     claim: 'C04',
-    id: `${what}Batches`,
-    expected: told.batches,
-    observed: listed(seen.batches),
+    id: `${step}Batches`,
+    expected: expected.batches,
+    observed: formatValues(observed.batches),
     refs,
   });
-  stage.check({ claim: 'C04', id: `${what}Order`, expected: told.order, observed: orderOf(seen) });
-  stage.check({ claim: 'C04', id: `${what}Disk`, expected: told.disk, observed: seen.disk, refs });
-  stage.facts[`${what}Partitions`] = seen.partitions.map((partition) => `P${partition}`).join(' ');
+  context.check({
+    claim: 'C04',
+    id: `${step}Order`,
+    expected: expected.order,
+    observed: classifyOrder(observed),
+  });
+  context.check({ claim: 'C04', id: `${step}Disk`, expected: expected.disk, observed: observed.disk, refs });
+  context.textParams[`${step}Partitions`] = observed.partitions.map((partition) => `P${partition}`).join(' ');
 }
 
-/** Whether each record went to the partition after the one before; the first may be any. */
-function orderOf({ partitions }: Seen): string {
+/** Classifies the partition sequence as round robin (from any starting partition), single-partition or neither. */
+function classifyOrder({ partitions }: ObservedDistribution): string {
   const [first = 0] = partitions;
   if (partitions.every((partition, i) => partition === (first + i) % PARTITIONS)) return 'in turn';
   return new Set(partitions).size === 1 ? 'one partition' : 'otherwise';

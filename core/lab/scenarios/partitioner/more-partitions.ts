@@ -1,98 +1,112 @@
 import { CreatePartitions } from '#core/protocol/messages/37-create-partitions.ts';
 import type { PlannedRecord } from '../../producers/producer-messages.ts';
-import { type PlacedOnDisk, recordsOnDisk, send } from '../producing.ts';
-import { rawRequest } from '../raw-request.ts';
-import { type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
+import { readStoredRecords, type StoredTextRecord, send } from '../producer-helpers.ts';
+import { sendRawRequest } from '../raw-request.ts';
+import { KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
 import { MOVED_FROM_3_TO_5 } from './recorded-partitions.ts';
 
-const BEFORE = 3;
-const AFTER = 5;
+const PARTITIONS_BEFORE = 3;
+const PARTITIONS_AFTER = 5;
 const KEYS = 1_000;
 
-/** C03: a topic with more partitions has other partitions for most of its keys. */
+/** Claim C03: adding partitions changes the partition of most keys. */
 export const morePartitions: Scenario = {
   id: 'more-partitions',
   chapter: 'partitioner',
   claims: ['C03'],
-  variants: [TODAY],
+  variants: [KAFKA_4_TV2],
   steps: ['before', 'add', 'after'],
   question: ['none', 'some', 'most'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const topic = stage.topic('orders', { partitions: BEFORE });
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders', { partitions: PARTITIONS_BEFORE });
   const sendAll = async (value: string): Promise<void> => {
-    const process = await stage.producer({ name: value, topic });
-    await send(process, keyed(value));
+    const process = await context.startReadyProducer({ name: value, topic });
+    await send(process, createKeyedRecords(value));
   };
-  await stage.step('before', () => sendAll('before'));
-  await stage.step('add', async () => {
-    await addPartitions(stage, topic);
-    const { length } = stage.lab.logsOf(topic);
-    stage.check({ claim: 'C03', id: 'count', expected: String(AFTER), observed: String(length) });
+  await context.step('before', () => sendAll('before'));
+  await context.step('add', async () => {
+    await addPartitions(context, topic);
+    const { length } = context.lab.getLogs(topic);
+    context.check({
+      claim: 'C03',
+      id: 'count',
+      expected: String(PARTITIONS_AFTER),
+      observed: String(length),
+    });
   });
-  await stage.ask();
-  await stage.step('after', async () => {
+  await context.askQuestion();
+  await context.step('after', async () => {
     await sendAll('after');
-    compare(stage, topic);
+    compare(context, topic);
   });
 }
 
-async function addPartitions({ lab }: ScenarioStage, topic: string): Promise<void> {
+async function addPartitions({ lab }: ScenarioContext, topic: string): Promise<void> {
   const body = {
-    topics: [{ name: topic, count: AFTER, assignments: null }],
+    topics: [{ name: topic, count: PARTITIONS_AFTER, assignments: null }],
     timeoutMs: 10_000,
     validateOnly: false,
   };
   const { port } = lab.broker;
   const clientId = 'scenario-admin';
-  await rawRequest(lab.platform, { api: CreatePartitions, version: 3, body, port, clientId });
+  await sendRawRequest(lab.platform, { api: CreatePartitions, version: 3, body, port, clientId });
 }
 
-function keys(): readonly string[] {
+function createKeys(): readonly string[] {
   return Array.from({ length: KEYS }, (_, i) => `customer-${i}`);
 }
 
-function keyed(value: string): readonly PlannedRecord[] {
-  return keys().map((key) => ({ partition: null, key, value }));
+function createKeyedRecords(value: string): readonly PlannedRecord[] {
+  return createKeys().map((key) => ({ partition: null, key, value }));
 }
 
-function compare(stage: ScenarioStage, topic: string): void {
-  const records = recordsOnDisk(stage, topic);
-  const placesOf = (value: string): ReadonlyMap<string | null, PlacedOnDisk> =>
+function compare(context: ScenarioContext, topic: string): void {
+  const records = readStoredRecords(context, topic);
+  const indexByKey = (value: string): ReadonlyMap<string | null, StoredTextRecord> =>
     new Map(records.filter((record) => record.value === value).map((record) => [record.key, record]));
-  const [before, after] = [placesOf('before'), placesOf('after')];
-  stage.check({ claim: 'C03', id: 'records', expected: String(2 * KEYS), observed: String(records.length) });
-  const moved = keys().filter((key) => before.get(key)?.partition !== after.get(key)?.partition);
-  stage.answerIs('most');
-  stage.check({
+  const [before, after] = [indexByKey('before'), indexByKey('after')];
+  context.check({
+    claim: 'C03',
+    id: 'records',
+    expected: String(2 * KEYS),
+    observed: String(records.length),
+  });
+  const moved = createKeys().filter((key) => before.get(key)?.partition !== after.get(key)?.partition);
+  context.setCorrectAnswer('most');
+  context.check({
     claim: 'C03',
     id: 'moved',
     sources: ['recorded'],
     expected: String(MOVED_FROM_3_TO_5),
     observed: String(moved.length),
   });
-  // The record that was sent later lies at the lower offset: nothing orders the two any more.
-  const torn = moved
-    .map((key) => ({ key, old: before.get(key) as PlacedOnDisk, recent: after.get(key) as PlacedOnDisk }))
-    .find(({ old, recent }) => recent.partition >= BEFORE && recent.offset < old.offset);
-  Object.assign(stage.facts, {
+  // Find a key whose later record has the lower offset, to show that its records are no longer ordered.
+  const reordered = moved
+    .map((key) => ({
+      key,
+      old: before.get(key) as StoredTextRecord,
+      recent: after.get(key) as StoredTextRecord,
+    }))
+    .find(({ old, recent }) => recent.partition >= PARTITIONS_BEFORE && recent.offset < old.offset);
+  Object.assign(context.textParams, {
     moved: moved.length,
-    key: torn?.key ?? '',
-    oldPlace: torn === undefined ? '' : placeOf(torn.old),
-    newPlace: torn === undefined ? '' : placeOf(torn.recent),
+    key: reordered?.key ?? '',
+    oldPlace: reordered === undefined ? '' : formatPosition(reordered.old),
+    newPlace: reordered === undefined ? '' : formatPosition(reordered.recent),
   });
-  stage.check({
+  context.check({
     claim: 'C03',
     id: 'order',
     expected: 'later record, lower offset',
-    observed: torn === undefined ? 'none' : 'later record, lower offset',
+    observed: reordered === undefined ? 'none' : 'later record, lower offset',
     refs:
-      torn === undefined
+      reordered === undefined
         ? []
-        : [torn.old, torn.recent].map(({ partition }) => ({
+        : [reordered.old, reordered.recent].map(({ partition }) => ({
             kind: 'batch',
             topic,
             partition,
@@ -101,6 +115,6 @@ function compare(stage: ScenarioStage, topic: string): void {
   });
 }
 
-function placeOf({ partition, offset }: PlacedOnDisk): string {
+function formatPosition({ partition, offset }: StoredTextRecord): string {
   return `P${partition} @${offset}`;
 }

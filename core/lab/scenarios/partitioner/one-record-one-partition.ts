@@ -1,72 +1,75 @@
 import { segmentFileName } from '#core/log/file-names.ts';
 import type { PlannedRecord } from '../../producers/producer-messages.ts';
-import { firstBatch, send } from '../producing.ts';
-import { type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
+import { createFirstBatchRef, send } from '../producer-helpers.ts';
+import { KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
 
 const PARTITIONS = 3;
 const RECORDS = 30;
 
-/** C01: each record lies in the log of one partition, and nowhere else. */
+/** Claim C01: each record is stored in exactly one partition. */
 export const oneRecordOnePartition: Scenario = {
   id: 'one-record-one-partition',
   chapter: 'partitioner',
   claims: ['C01'],
-  variants: [TODAY],
+  variants: [KAFKA_4_TV2],
   steps: ['send', 'find'],
   question: ['one', 'all', 'leader'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const topic = stage.topic('orders', { partitions: PARTITIONS });
-  await stage.step('send', async () => {
-    const process = await stage.producer({ name: 'orders', topic });
-    await send(process, records());
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders', { partitions: PARTITIONS });
+  await context.step('send', async () => {
+    const process = await context.startReadyProducer({ name: 'orders', topic });
+    await send(process, createRecords());
   });
-  await stage.ask();
-  await stage.step('find', () => find(stage, topic));
+  await context.askQuestion();
+  await context.step('find', () => checkStoredOnce(context, topic));
 }
 
-/** Values that occur nowhere else. */
-function records(): readonly PlannedRecord[] {
+/** Creates records with unique values. */
+function createRecords(): readonly PlannedRecord[] {
   return Array.from({ length: RECORDS }, (_, i) => ({
     partition: null,
     key: `k${i}`,
-    value: uniqueValue(i),
+    value: createUniqueValue(i),
   }));
 }
 
-function uniqueValue(number: number): string {
+function createUniqueValue(number: number): string {
   return `<only-${number}>`;
 }
 
-/** Looks for the bytes of every value in the .log file of every partition, each place in it. */
-function find(stage: ScenarioStage, topic: string): void {
-  const files = stage.lab.logsOf(topic).map((log) => {
+/** Searches every partition's `.log` file for the bytes of each value, and checks that each occurs once. */
+function checkStoredOnce(context: ScenarioContext, topic: string): void {
+  const files = context.lab.getLogs(topic).map((log) => {
     log.storeQuietly();
-    return stage.lab.platform.disk.readWhole(`${log.directory}/${segmentFileName(0, 'log')}`);
+    return context.lab.platform.disk.readFile(`${log.directory}/${segmentFileName(0, 'log')}`);
   });
-  const places = Array.from({ length: RECORDS }, (_, i) =>
-    files.flatMap((file, partition) => new Array<number>(occurrences(file, uniqueValue(i))).fill(partition)),
+  const partitionsByRecord = Array.from({ length: RECORDS }, (_, i) =>
+    files.flatMap((file, partition) =>
+      new Array<number>(countOccurrences(file, createUniqueValue(i))).fill(partition),
+    ),
   );
-  const once = places.filter((found) => found.length === 1).length;
-  stage.answerIs('one');
-  stage.check({
+  const once = partitionsByRecord.filter((found) => found.length === 1).length;
+  context.setCorrectAnswer('one');
+  context.check({
     claim: 'C01',
     id: 'once',
     expected: String(RECORDS),
     observed: String(once),
-    refs: files.map((_, partition) => firstBatch(topic, partition)),
+    refs: files.map((_, partition) => createFirstBatchRef(topic, partition)),
   });
-  const used = new Set(places.flat()).size;
-  stage.check({ claim: 'C01', id: 'used', expected: String(PARTITIONS), observed: String(used) });
-  const sizes = files.map((_, partition) => places.filter(([found]) => found === partition).length);
-  stage.facts['spread'] = sizes.join(' + ');
+  const used = new Set(partitionsByRecord.flat()).size;
+  context.check({ claim: 'C01', id: 'used', expected: String(PARTITIONS), observed: String(used) });
+  const sizes = files.map(
+    (_, partition) => partitionsByRecord.filter(([found]) => found === partition).length,
+  );
+  context.textParams['spread'] = sizes.join(' + ');
 }
 
-/** How often the bytes of a text stand in a file. */
-function occurrences(file: Buffer, text: string): number {
+function countOccurrences(file: Buffer, text: string): number {
   let count = 0;
   for (let at = file.indexOf(text); at >= 0; at = file.indexOf(text, at + 1)) count++;
   return count;

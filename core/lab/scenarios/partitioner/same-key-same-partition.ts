@@ -1,17 +1,19 @@
 import type { KeyHashName } from '#core/client/keys/key-hashes.ts';
-import { placeKeys } from '#core/client/keys/key-places.ts';
+import { partitionKeys } from '#core/client/keys/partition-keys.ts';
 import type { PlannedRecord } from '../../producers/producer-messages.ts';
-import { firstBatch, recordsOnDisk, send } from '../producing.ts';
-import { type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
+import { createFirstBatchRef, readStoredRecords, send } from '../producer-helpers.ts';
+import { KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
 import { RECORDED_PARTITIONS } from './recorded-partitions.ts';
 
 const PARTITIONS = 3;
 const KEYS = 500;
-/** Keys that librdkafka by default, as it was recorded, puts where Java does: about one in three, by chance. */
-const LIKE_CRC32 = 156;
-/** Keys and their partitions among 3, as Java's own tests and clients have them. */
-const KNOWN: readonly (readonly [key: string, partition: number])[] = [
+/**
+ * The number of recorded keys for which librdkafka's default partitioner matches Java's by chance: about one in three.
+ */
+const CRC32_MATCHES = 156;
+/** Keys and their partitions (out of 3), taken from the Java client and its tests. */
+const JAVA_TEST_VECTORS: readonly (readonly [key: string, partition: number])[] = [
   ['21', 0],
   ['foobar', 0],
   ['a-little-bit-long-string', 2],
@@ -28,83 +30,88 @@ const KNOWN: readonly (readonly [key: string, partition: number])[] = [
   ['😀', 0],
 ];
 
-/** C02: the hash of the key decides; which hash depends on the client. */
+/** Claim C02: the hash of the key determines the partition, and the hash function depends on the client. */
 export const sameKeySamePartition: Scenario = {
   id: 'same-key-same-partition',
   chapter: 'partitioner',
   claims: ['C02'],
-  variants: [TODAY],
+  variants: [KAFKA_4_TV2],
   steps: ['twice', 'known', 'others'],
   question: ['all', 'third', 'none'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const topic = stage.topic('orders', { partitions: PARTITIONS });
-  await stage.step('twice', async () => {
-    const process = await stage.producer({ name: 'keys', topic });
-    for (const round of ['first', 'second']) await send(process, keyed(keys(), round));
-    await send(process, keyed(known(), 'known'));
-    checkTwice(stage, topic);
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders', { partitions: PARTITIONS });
+  await context.step('twice', async () => {
+    const process = await context.startReadyProducer({ name: 'keys', topic });
+    for (const round of ['first', 'second']) await send(process, createKeyedRecords(createKeys(), round));
+    await send(process, createKeyedRecords(listTestVectorKeys(), 'known'));
+    checkRepeatedKeys(context, topic);
   });
-  await stage.step('known', () => checkKnown(stage, topic));
-  await stage.ask();
-  await stage.step('others', () => compareClients(stage, topic));
+  await context.step('known', () => checkTestVectors(context, topic));
+  await context.askQuestion();
+  await context.step('others', () => compareClients(context, topic));
 }
 
-function keys(): readonly string[] {
+function createKeys(): readonly string[] {
   return Array.from({ length: KEYS }, (_, i) => `customer-${i}`);
 }
 
-function known(): readonly string[] {
-  return KNOWN.map(([key]) => key);
+function listTestVectorKeys(): readonly string[] {
+  return JAVA_TEST_VECTORS.map(([key]) => key);
 }
 
-function keyed(names: readonly string[], value: string): readonly PlannedRecord[] {
+function createKeyedRecords(names: readonly string[], value: string): readonly PlannedRecord[] {
   return names.map((key) => ({ partition: null, key, value }));
 }
 
-function checkTwice(stage: ScenarioStage, topic: string): void {
-  const partitionsOf = new Map<string | null, Set<number>>();
-  const records = recordsOnDisk(stage, topic).filter(({ value }) => value !== 'known');
+function checkRepeatedKeys(context: ScenarioContext, topic: string): void {
+  const partitionsByKey = new Map<string | null, Set<number>>();
+  const records = readStoredRecords(context, topic).filter(({ value }) => value !== 'known');
   for (const { key, partition } of records) {
-    partitionsOf.set(key, (partitionsOf.get(key) ?? new Set()).add(partition));
+    partitionsByKey.set(key, (partitionsByKey.get(key) ?? new Set()).add(partition));
   }
-  const together = [...partitionsOf.values()].filter((partitions) => partitions.size === 1).length;
-  stage.facts['records'] = records.length;
-  stage.check({ claim: 'C02', id: 'records', expected: String(2 * KEYS), observed: String(records.length) });
-  stage.check({
+  const together = [...partitionsByKey.values()].filter((partitions) => partitions.size === 1).length;
+  context.textParams['records'] = records.length;
+  context.check({
+    claim: 'C02',
+    id: 'records',
+    expected: String(2 * KEYS),
+    observed: String(records.length),
+  });
+  context.check({
     claim: 'C02',
     id: 'together',
     expected: String(KEYS),
     observed: String(together),
-    refs: [firstBatch(topic, 0)],
+    refs: [createFirstBatchRef(topic, 0)],
   });
 }
 
-function checkKnown(stage: ScenarioStage, topic: string): void {
-  const found = placesOnDisk(stage, topic);
-  stage.check({
+function checkTestVectors(context: ScenarioContext, topic: string): void {
+  const found = readKeyPartitions(context, topic);
+  context.check({
     claim: 'C02',
     id: 'java',
     sources: ['recorded'],
-    expected: KNOWN.map(([, partition]) => partition).join(''),
-    observed: known()
+    expected: JAVA_TEST_VECTORS.map(([, partition]) => partition).join(''),
+    observed: listTestVectorKeys()
       .map((key) => found.get(key) ?? '?')
       .join(''),
   });
 }
 
-/** The partition of every key, where its newest record lies. */
-function placesOnDisk(stage: ScenarioStage, topic: string): ReadonlyMap<string | null, number> {
-  return new Map(recordsOnDisk(stage, topic).map(({ key, partition }) => [key, partition] as const));
+/** Returns the partition in which each key is stored. */
+function readKeyPartitions(context: ScenarioContext, topic: string): ReadonlyMap<string | null, number> {
+  return new Map(readStoredRecords(context, topic).map(({ key, partition }) => [key, partition] as const));
 }
 
-/** Where real clients were recorded to put the same keys, against where they lie here: no broker has a say in it. */
-function compareClients(stage: ScenarioStage, topic: string): void {
-  const found = placesOnDisk(stage, topic);
-  const written = keys().map((key) => found.get(key) ?? '?');
-  const alike = (partitions: string): number =>
+/** Compares the stored partitions with those recorded from real clients. The broker plays no part in the choice. */
+function compareClients(context: ScenarioContext, topic: string): void {
+  const found = readKeyPartitions(context, topic);
+  const written = createKeys().map((key) => found.get(key) ?? '?');
+  const countMatches = (partitions: string): number =>
     [...partitions].filter((partition, n) => partition === String(written[n])).length;
   const { java, kafkajs, librdkafkaMurmur2Random, librdkafkaConsistentRandom } = RECORDED_PARTITIONS;
   for (const [id, partitions] of [
@@ -112,36 +119,36 @@ function compareClients(stage: ScenarioStage, topic: string): void {
     ['kafkajs', kafkajs],
     ['murmur2Random', librdkafkaMurmur2Random],
   ] as const) {
-    stage.check({
+    context.check({
       claim: 'C02',
       id,
       sources: ['recorded'],
       expected: String(KEYS),
-      observed: String(alike(partitions)),
+      observed: String(countMatches(partitions)),
     });
   }
-  const crc = alike(librdkafkaConsistentRandom);
-  stage.answerIs('third');
-  stage.facts['crc32'] = crc;
-  stage.check({
+  const crc = countMatches(librdkafkaConsistentRandom);
+  context.setCorrectAnswer('third');
+  context.textParams['crc32'] = crc;
+  context.check({
     claim: 'C02',
     id: 'librdkafka',
     sources: ['recorded'],
-    expected: String(LIKE_CRC32),
+    expected: String(CRC32_MATCHES),
     observed: String(crc),
   });
-  checkRules(stage);
+  checkKeyTester(context);
 }
 
-/** The rules by which the key tester places keys are those of the clients. */
-function checkRules(stage: ScenarioStage): void {
-  const { places } = placeKeys(
-    keys().map((key) => Buffer.from(key)),
+/** Checks that the key tester's partitioners match the recorded clients. */
+function checkKeyTester(context: ScenarioContext): void {
+  const { places } = partitionKeys(
+    createKeys().map((key) => Buffer.from(key)),
     PARTITIONS,
     null,
   );
-  const told = (name: KeyHashName): string =>
-    places.map((ofKey) => ofKey.find(({ hash }) => hash === name)?.partition ?? '?').join('');
+  const formatPartitions = (name: KeyHashName): string =>
+    places.map((results) => results.find(({ hash }) => hash === name)?.partition ?? '?').join('');
   const names = {
     java: 'java',
     kafkajs: 'kafkajs',
@@ -149,8 +156,10 @@ function checkRules(stage: ScenarioStage): void {
     librdkafkaConsistentRandom: 'librdkafka-consistent-random',
   } as const satisfies { readonly [C in keyof typeof RECORDED_PARTITIONS]: KeyHashName };
   const clients = Object.keys(names) as (keyof typeof names)[];
-  const agreeing = clients.filter((client) => told(names[client]) === RECORDED_PARTITIONS[client]);
-  stage.check({
+  const agreeing = clients.filter(
+    (client) => formatPartitions(names[client]) === RECORDED_PARTITIONS[client],
+  );
+  context.check({
     claim: 'C02',
     id: 'rules',
     sources: ['recorded'],

@@ -1,64 +1,64 @@
 import { measureSlowBroker } from '../../experiments/slow-broker.ts';
-import { checkRuns, medians } from '../measured.ts';
-import { type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
+import { checkRuns, formatMedians } from '../benchmark-helpers.ts';
+import { KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
 
 const LOAD = { brokers: 3, delayMs: 20, rounds: 1, durationMs: 2_000 };
-/** Round robin counts: its shares are equal to a record. */
+/** Each broker's share under round robin, exact to within one record. */
 const EQUAL_SHARE = 1 / LOAD.brokers;
 /** The share above which sticky counts as overloading the slow broker. */
-const PILED_SHARE = 1.2 * EQUAL_SHARE;
-/** Built-in evades it: its share is below that of sticky by at least so much of all records. */
-const EVADED_SHARE = 0.2;
+const OVERLOAD_SHARE = 1.2 * EQUAL_SHARE;
+/** The minimum expected difference between the slow broker's share under the sticky and the built-in partitioner. */
+const SHARE_REDUCTION_MIN = 0.2;
 
-/** C08: what each partitioner does with a broker that answers 20 ms late; the figures are the verdict. */
+/** Claim C08: measures how each partitioner treats a broker whose responses are delayed by 20 ms. */
 export const slowBroker: Scenario = {
   id: 'slow-broker',
   chapter: 'partitioner',
   claims: ['C08'],
-  variants: [TODAY],
+  variants: [KAFKA_4_TV2],
   sources: ['emulated-client', 'emulated-brokers'],
   steps: ['race', 'compare'],
   question: ['more', 'same', 'less'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  await stage.ask();
-  const { contenders, slowShare } = await stage.step('race', () =>
-    measureSlowBroker(stage.lab, LOAD, { signal: stage.signal }),
+async function run(context: ScenarioContext): Promise<void> {
+  await context.askQuestion();
+  const { contenders: variants, slowShare } = await context.step('race', () =>
+    measureSlowBroker(context.lab, LOAD, { signal: context.signal }),
   );
-  await stage.step('compare', () => {
-    checkRuns(stage, 'C08', contenders, LOAD.rounds);
+  await context.step('compare', () => {
+    checkRuns(context, 'C08', variants, LOAD.rounds);
     const share = (id: string): number => slowShare[id]?.median ?? Number.NaN;
     const percent = (id: string): string => `${(share(id) * 100).toFixed(0)} %`;
-    if (share('sticky') > EQUAL_SHARE) stage.answerIs('more');
-    const counts = contenders.find(({ id }) => id === 'roundRobin')?.runs[0]?.recordsByPartition ?? [];
-    stage.check({
+    if (share('sticky') > EQUAL_SHARE) context.setCorrectAnswer('more');
+    const counts = variants.find(({ id }) => id === 'roundRobin')?.runs[0]?.recordsByPartition ?? [];
+    context.check({
       claim: 'C08',
       id: 'inTurn',
       expected: 'max − min ≤ 1',
       observed: counts.join(' / '),
       ok: counts.length === LOAD.brokers && Math.max(...counts) - Math.min(...counts) <= 1,
     });
-    stage.observe({
+    context.observe({
       claim: 'C08',
       id: 'sticky',
-      expected: `> ${(PILED_SHARE * 100).toFixed(0)} %`,
+      expected: `> ${(OVERLOAD_SHARE * 100).toFixed(0)} %`,
       observed: percent('sticky'),
-      isInRange: share('sticky') > PILED_SHARE,
+      isInRange: share('sticky') > OVERLOAD_SHARE,
     });
-    stage.observe({
+    context.observe({
       claim: 'C08',
       id: 'builtIn',
-      expected: `≤ ${((share('sticky') - EVADED_SHARE) * 100).toFixed(0)} %`,
+      expected: `≤ ${((share('sticky') - SHARE_REDUCTION_MIN) * 100).toFixed(0)} %`,
       observed: percent('builtIn'),
-      isInRange: share('builtIn') <= share('sticky') - EVADED_SHARE,
+      isInRange: share('builtIn') <= share('sticky') - SHARE_REDUCTION_MIN,
     });
-    const p99 = medians(contenders, 'p99Ms', 1);
-    stage.observe({ claim: 'C08', id: 'p99', observed: p99 });
-    Object.assign(stage.facts, { sticky: percent('sticky'), builtIn: percent('builtIn'), p99 });
-    stage.verdict('C08', {
+    const p99 = formatMedians(variants, 'p99Ms', 1);
+    context.observe({ claim: 'C08', id: 'p99', observed: p99 });
+    Object.assign(context.textParams, { sticky: percent('sticky'), builtIn: percent('builtIn'), p99 });
+    context.setConclusion('C08', {
       kind: 'measured',
       value: `sticky ${percent('sticky')}, builtIn ${percent('builtIn')} of the records to the slow one`,
     });

@@ -1,72 +1,77 @@
-import type { ContenderView, FigureName } from '#core/lab-api/experiment-views.ts';
+import type { BenchmarkVariantView, MetricName } from '#core/lab-api/views/experiment-views.ts';
 import { measurePartitioners } from '../../experiments/partitioners.ts';
-import { checkRuns, medianOf, medians } from '../measured.ts';
-import { type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
+import { checkRuns, formatMedians, getMedian } from '../benchmark-helpers.ts';
+import { KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
 
 const PARTITIONS = 9;
-/** Sent in one go, five for each partition; then their acknowledgements are waited for. */
+/** Records per burst: five per partition. */
 const BURST = 45;
 const BURSTS = 60;
-/** How much more round robin takes on disk at least: 5 records of 100 bytes in a batch share little that zstd can use, 45 much. */
-const MORE_BYTES = 1.5;
+/**
+ * The minimum factor by which round robin uses more disk space. zstd compresses a batch of 5 records much less than one
+ * of 45.
+ */
+const SIZE_FACTOR_MIN = 1.5;
 
-/** C05: the same records in many small batches or in few large ones. */
+/** Claim C05: compares the same records sent in many small batches and in a few large ones. */
 export const smallBatches: Scenario = {
   id: 'small-batches',
   chapter: 'partitioner',
   claims: ['C05'],
-  variants: [TODAY],
+  variants: [KAFKA_4_TV2],
   sources: ['emulated-client', 'emulated-brokers'],
   steps: ['race', 'compare'],
   question: ['roundRobin', 'builtIn', 'same'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  await stage.ask();
+async function run(context: ScenarioContext): Promise<void> {
+  await context.askQuestion();
   const load = { partitions: PARTITIONS, brokers: PARTITIONS, rounds: 1, burst: BURST, bursts: BURSTS };
-  const { contenders } = await stage.step('race', () =>
-    measurePartitioners(stage.lab, { ...load, compression: 'zstd' }, { signal: stage.signal }),
+  const { contenders: variants } = await context.step('race', () =>
+    measurePartitioners(context.lab, { ...load, compression: 'zstd' }, { signal: context.signal }),
   );
-  await stage.step('compare', () => {
-    checkRuns(stage, 'C05', contenders, load.rounds);
-    compare(stage, contenders);
+  await context.step('compare', () => {
+    checkRuns(context, 'C05', variants, load.rounds);
+    compare(context, variants);
   });
 }
 
-/** Bursts are waited for, so that what is put together is the same on any machine. */
-function compare(stage: ScenarioStage, contenders: readonly ContenderView[]): void {
-  stage.answerIs('roundRobin');
-  stage.check({
+/**
+ * Checks batch sizes, request counts and compression. Each burst is awaited, so batching is the same on any machine.
+ */
+function compare(context: ScenarioContext, variants: readonly BenchmarkVariantView[]): void {
+  context.setCorrectAnswer('roundRobin');
+  context.check({
     claim: 'C05',
     id: 'recordsPerBatch',
     expected: `roundRobin ${BURST / PARTITIONS}, sticky ${BURST}, builtIn ${BURST}`,
-    observed: medians(contenders, 'recordsPerBatch'),
+    observed: formatMedians(variants, 'recordsPerBatch'),
   });
-  stage.check({
+  context.check({
     claim: 'C05',
     id: 'requests',
     expected: `roundRobin ${BURSTS * PARTITIONS}, sticky ${BURSTS}, builtIn ${BURSTS}`,
-    observed: medians(contenders, 'requests'),
+    observed: formatMedians(variants, 'requests'),
   });
-  const of = (id: string, figure: FigureName): number => medianOf(contenders, id, figure);
-  stage.check({
+  const median = (id: string, metric: MetricName): number => getMedian(variants, id, metric);
+  context.check({
     claim: 'C05',
     id: 'ratio',
     expected: 'roundRobin < sticky, builtIn',
-    observed: medians(contenders, 'ratio', 2),
-    ok: of('roundRobin', 'ratio') < Math.min(of('sticky', 'ratio'), of('builtIn', 'ratio')),
+    observed: formatMedians(variants, 'ratio', 2),
+    ok: median('roundRobin', 'ratio') < Math.min(median('sticky', 'ratio'), median('builtIn', 'ratio')),
   });
-  const times = (id: string): number => of('roundRobin', 'bytesOnDisk') / of(id, 'bytesOnDisk');
-  stage.check({
+  const sizeFactor = (id: string): number => median('roundRobin', 'bytesOnDisk') / median(id, 'bytesOnDisk');
+  context.check({
     claim: 'C05',
     id: 'bytes',
-    expected: `roundRobin > ${MORE_BYTES} × sticky, builtIn`,
-    observed: medians(contenders, 'bytesOnDisk'),
-    ok: Math.min(times('sticky'), times('builtIn')) > MORE_BYTES,
+    expected: `roundRobin > ${SIZE_FACTOR_MIN} × sticky, builtIn`,
+    observed: formatMedians(variants, 'bytesOnDisk'),
+    ok: Math.min(sizeFactor('sticky'), sizeFactor('builtIn')) > SIZE_FACTOR_MIN,
   });
-  const factor = times('builtIn').toFixed(2);
-  stage.facts['bytesFactor'] = factor;
-  stage.verdict('C05', { kind: 'measured', value: `× ${factor} bytes on disk` });
+  const factor = sizeFactor('builtIn').toFixed(2);
+  context.textParams['bytesFactor'] = factor;
+  context.setConclusion('C05', { kind: 'measured', value: `× ${factor} bytes on disk` });
 }

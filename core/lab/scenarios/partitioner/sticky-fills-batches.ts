@@ -1,153 +1,157 @@
-import type { EventOf } from '#core/observe/events.ts';
+import type { EventPayload } from '#core/events/events.ts';
 import type { LoadResult } from '../../producers/load-plan.ts';
-import type { Acknowledged } from '../../producers/producer-messages.ts';
+import type { AcknowledgedRecord } from '../../producers/producer-messages.ts';
 import {
   BATCH_SIZE,
-  begun,
-  eventsOf,
-  keyless,
+  createKeylessRecords,
+  formatValues,
   LONG_LINGER_MS,
-  listed,
+  listTopicEvents,
+  markHandled,
   waitForClosedBatches,
-} from '../producing.ts';
-import { createVariant, type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
+} from '../producer-helpers.ts';
+import { createVariant, KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
 
 const PARTITIONS = 3;
 const VALUE_SIZE = 100;
-/** Some thirty batches and a rest: it is as good as certain that chance does not leave them all in one of three partitions. */
+/**
+ * Fills about thirty batches, so it is practically impossible that all are assigned to the same partition by chance.
+ */
 const RECORDS = 4_800;
-/** A record with its frame takes less. */
-const RECORD_MAX = 130;
+/** An upper bound on the encoded size of one record. */
+const RECORD_BYTES_MAX = 130;
 const LOAD_RECORDS = 10_000;
 /** Yields at least 5,000 random partition choices, which puts `DEVIATION_MAX` five standard deviations from the mean. */
 const SMALL_BATCH = 100;
 const DEVIATION_MAX = 0.1;
 
-/** C06: the sticky partitioner, as it came (2.4) and as it is (3.3). */
+/** Claim C06: sticky partitioning fills batches, both as introduced in 2.4 and as revised in 3.3. */
 export const stickyFillsBatches: Scenario = {
   id: 'sticky-fills-batches',
   chapter: 'partitioner',
   claims: ['C06'],
-  variants: [TODAY, createVariant('2.x', 2)],
+  variants: [KAFKA_4_TV2, createVariant('2.x', 2)],
   sources: ['emulated-brokers'],
   steps: ['fill', 'rest', 'spread'],
   question: ['atOnce', 'linger', 'flush'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const topic = stage.topic('sticky', { partitions: PARTITIONS });
-  const process = await stage.producer({
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('sticky', { partitions: PARTITIONS });
+  const process = await context.startReadyProducer({
     name: 'sticky',
     topic,
     config: { 'linger.ms': String(LONG_LINGER_MS), 'batch.size': String(BATCH_SIZE) },
   });
   // One broker per partition, because a request also takes the unfilled batches of the broker's other partitions.
-  stage.emulateBrokers(process.clientId, PARTITIONS);
-  await stage.ask();
-  const mark = stage.mark();
-  let sent: Promise<readonly Acknowledged[]> = Promise.resolve([]);
-  await stage.step('fill', async () => {
-    sent = begun(process.command({ kind: 'send', count: 0, records: keyless(RECORDS, VALUE_SIZE) }));
-    await fill(stage, mark, topic);
+  context.emulateBrokers(process.clientId, PARTITIONS);
+  await context.askQuestion();
+  const mark = context.mark();
+  let sent: Promise<readonly AcknowledgedRecord[]> = Promise.resolve([]);
+  await context.step('fill', async () => {
+    sent = markHandled(
+      process.command({ kind: 'send', count: 0, records: createKeylessRecords(RECORDS, VALUE_SIZE) }),
+    );
+    await checkFullBatches(context, mark, topic);
   });
-  await stage.step('rest', async () => {
+  await context.step('rest', async () => {
     await process.command({ kind: 'flush' });
-    const closed = eventsOf(stage, mark, 'producer.batchClosed', topic);
-    checkRunLengths(stage, await sent, closed);
-    checkRest(stage, closed);
+    const closed = listTopicEvents(context, mark, 'producer.batchClosed', topic);
+    checkRunLengths(context, await sent, closed);
+    checkFlushedBatches(context, closed);
   });
-  await stage.step('spread', () => spreadOut(stage));
-  stage.verdict('C06', { kind: 'since', version: '2.4' });
+  await context.step('spread', () => checkEvenDistribution(context));
+  context.setConclusion('C06', { kind: 'since', version: '2.4' });
 }
 
-/** What goes out before the minute of linger.ms is over, and before anybody flushes. */
-async function fill(stage: ScenarioStage, mark: number, topic: string): Promise<void> {
-  const full = await stage.eventually(() => {
-    const written = eventsOf(stage, mark, 'log.appended', topic);
+/** Checks the batches that are sent before linger.ms expires and before any flush. */
+async function checkFullBatches(context: ScenarioContext, mark: number, topic: string): Promise<void> {
+  const full = await context.eventually(() => {
+    const written = listTopicEvents(context, mark, 'log.appended', topic);
     // In each partition one batch may still have room.
-    const left = RECORDS - recordsOf(written);
-    return left * VALUE_SIZE < PARTITIONS * BATCH_SIZE && written;
+    const remaining = RECORDS - countRecords(written);
+    return remaining * VALUE_SIZE < PARTITIONS * BATCH_SIZE && written;
   }, 'Full batches were not sent.');
-  const closed = await waitForClosedBatches(stage, mark, topic, full.length);
+  const closed = await waitForClosedBatches(context, mark, topic, full.length);
   const reasons = [...new Set(closed.map(({ reason }) => reason))];
   const sizes = full.map(({ size }) => size);
   const [smallest = 0, largest = 0] = [Math.min(...sizes), Math.max(...sizes)];
-  Object.assign(stage.facts, {
+  Object.assign(context.textParams, {
     batches: full.length,
     partitions: full.map(({ partition }) => `P${partition}`).join(' '),
     sizes: smallest === largest ? String(smallest) : `${smallest}–${largest}`,
   });
-  stage.answerIs('atOnce');
-  stage.check({
+  context.setCorrectAnswer('atOnce');
+  context.check({
     claim: 'C06',
     id: 'reasons',
     expected: 'full or noRoom',
     observed: reasons.join(', '),
     ok: reasons.every((reason) => reason === 'full' || reason === 'noRoom') && reasons.length > 0,
   });
-  stage.check({
+  context.check({
     claim: 'C06',
     id: 'sizes',
-    expected: `${BATCH_SIZE - RECORD_MAX} to ${BATCH_SIZE}`,
+    expected: `${BATCH_SIZE - RECORD_BYTES_MAX} to ${BATCH_SIZE}`,
     observed: `${smallest} to ${largest}`,
-    ok: smallest >= BATCH_SIZE - RECORD_MAX && largest <= BATCH_SIZE,
+    ok: smallest >= BATCH_SIZE - RECORD_BYTES_MAX && largest <= BATCH_SIZE,
     refs: full.map(({ partition, baseOffset }) => ({ kind: 'batch', topic, partition, baseOffset })),
   });
 }
 
-type Closed = Pick<EventOf<'producer.batchClosed'>, 'reason' | 'partition' | 'recordCount'>;
+type ClosedBatch = Pick<EventPayload<'producer.batchClosed'>, 'reason' | 'partition' | 'recordCount'>;
 
-function recordsOf(batches: readonly { readonly recordCount: number }[]): number {
+function countRecords(batches: readonly { readonly recordCount: number }[]): number {
   return batches.reduce((sum, { recordCount }) => sum + recordCount, 0);
 }
 
-/** How many records in a row went to one partition; the last row is not over yet. */
+/** Checks how many consecutive records went to the same partition, ignoring the last, unfinished run. */
 function checkRunLengths(
-  stage: ScenarioStage,
-  acknowledged: readonly Acknowledged[],
-  closed: readonly Closed[],
+  context: ScenarioContext,
+  acknowledged: readonly AcknowledgedRecord[],
+  closed: readonly ClosedBatch[],
 ): void {
-  const rows: number[] = [];
+  const runLengths: number[] = [];
   for (const [i, { partition }] of acknowledged.entries()) {
-    if (partition !== acknowledged[i - 1]?.partition) rows.push(0);
-    rows.push((rows.pop() ?? 0) + 1);
+    if (partition !== acknowledged[i - 1]?.partition) runLengths.push(0);
+    runLengths.push((runLengths.pop() ?? 0) + 1);
   }
-  const whole = rows.slice(0, -1);
-  if (stage.variant.profile === '2.x') {
-    // 2.4 moves on with each new batch, and never stays: a row is a batch.
+  const completedRuns = runLengths.slice(0, -1);
+  if (context.variant.profile === '2.x') {
+    // The 2.4 partitioner always switches partition on a new batch, so each run is exactly one batch.
     const full = closed.filter(({ reason }) => reason !== 'flush');
-    stage.check({
+    context.check({
       claim: 'C06',
       id: 'rowsAreBatches',
-      expected: listed(full.map(({ recordCount }) => recordCount)),
-      observed: listed(whole),
+      expected: formatValues(full.map(({ recordCount }) => recordCount)),
+      observed: formatValues(completedRuns),
     });
     return;
   }
-  const needed = Math.floor((BATCH_SIZE - RECORD_MAX) / RECORD_MAX);
-  stage.check({
+  const needed = Math.floor((BATCH_SIZE - RECORD_BYTES_MAX) / RECORD_BYTES_MAX);
+  context.check({
     claim: 'C06',
     id: 'rows',
     expected: `≥ ${needed}`,
-    observed: listed(whole),
-    ok: whole.length > 0 && whole.every((length) => length >= needed),
+    observed: formatValues(completedRuns),
+    ok: completedRuns.length > 0 && completedRuns.every((length) => length >= needed),
   });
 }
 
-/** What was in batches with room left, and nothing else, waited for the flush. */
-function checkRest(stage: ScenarioStage, closed: readonly Closed[]): void {
+/** Checks that only the partial batches waited for the flush. */
+function checkFlushedBatches(context: ScenarioContext, closed: readonly ClosedBatch[]): void {
   const flushed = closed.filter(({ reason }) => reason === 'flush');
   const full = closed.filter(({ reason }) => reason !== 'flush');
-  stage.check({
+  context.check({
     claim: 'C06',
     id: 'flushed',
-    expected: String(RECORDS - recordsOf(full)),
-    observed: String(recordsOf(flushed)),
+    expected: String(RECORDS - countRecords(full)),
+    observed: String(countRecords(flushed)),
   });
   const partitions = new Set(full.map(({ partition }) => partition));
-  stage.check({
+  context.check({
     claim: 'C06',
     id: 'moves',
     expected: '≥ 2',
@@ -156,9 +160,9 @@ function checkRest(stage: ScenarioStage, closed: readonly Closed[]): void {
   });
 }
 
-async function spreadOut(stage: ScenarioStage): Promise<void> {
-  const topic = stage.topic('spread', { partitions: PARTITIONS });
-  const process = await stage.producer({
+async function checkEvenDistribution(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('spread', { partitions: PARTITIONS });
+  const process = await context.startReadyProducer({
     name: 'spread',
     topic,
     // Adaptive partitioning weights the choice by queue length, which depends on scheduling.
@@ -174,18 +178,18 @@ async function spreadOut(stage: ScenarioStage): Promise<void> {
     inFlightMax: LOAD_RECORDS,
   } as const;
   const { acknowledged } = (await process.request({ kind: 'load', load })) as unknown as LoadResult;
-  const counts = stage.lab.logsOf(topic).map(({ logEndOffset }) => logEndOffset);
+  const counts = context.lab.getLogs(topic).map(({ logEndOffset }) => logEndOffset);
   const share = LOAD_RECORDS / PARTITIONS;
   const deviation = Math.max(...counts.map((count) => Math.abs(count - share) / share));
-  stage.facts['counts'] = counts.join(' + ');
-  stage.check({
+  context.textParams['counts'] = counts.join(' + ');
+  context.check({
     claim: 'C06',
     id: 'acknowledged',
     sources: [],
     expected: String(LOAD_RECORDS),
     observed: String(acknowledged),
   });
-  stage.check({
+  context.check({
     claim: 'C06',
     id: 'spread',
     sources: [],

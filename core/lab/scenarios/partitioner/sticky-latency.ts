@@ -1,79 +1,86 @@
-import type { ContenderView, FigureName } from '#core/lab-api/experiment-views.ts';
+import type { BenchmarkVariantView, MetricName } from '#core/lab-api/views/experiment-views.ts';
 import { measurePartitioners } from '../../experiments/partitioners.ts';
-import { checkRuns, medianOf, medians } from '../measured.ts';
-import { type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
+import { checkRuns, formatMedians, getMedian } from '../benchmark-helpers.ts';
+import { KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
 
-/** Short runs: the area Experiments measures for longer. */
+/** A short version of the partitioner experiment. */
 const LOAD = { rounds: 3, burst: 64, bursts: 60 } as const;
 const PARTITIONS = 16;
-/** What the course says, percent. */
-const LATENCY_LOWER = 30;
+/** The latency reduction that the course claims. */
+const LATENCY_REDUCTION_PERCENT = 30;
 const STICKY = ['sticky', 'builtIn'] as const;
 
-/** C07: latency and processor time with round robin and with sticky, measured here and now; the figures are the verdict. */
+/** Claim C07: measures latency and CPU time with round-robin and sticky partitioning on this machine. */
 export const stickyLatency: Scenario = {
   id: 'sticky-latency',
   chapter: 'partitioner',
   claims: ['C07'],
-  variants: [TODAY],
+  variants: [KAFKA_4_TV2],
   sources: ['emulated-client', 'emulated-brokers'],
   steps: ['race', 'compare', 'oneBroker'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
+async function run(context: ScenarioContext): Promise<void> {
   const load = { ...LOAD, partitions: PARTITIONS, brokers: PARTITIONS };
-  const { contenders } = await stage.step('race', () =>
-    measurePartitioners(stage.lab, load, { signal: stage.signal }),
+  const { contenders: variants } = await context.step('race', () =>
+    measurePartitioners(context.lab, load, { signal: context.signal }),
   );
-  await stage.step('compare', () => {
-    checkRuns(stage, 'C07', contenders, LOAD.rounds);
-    compare(stage, contenders);
+  await context.step('compare', () => {
+    checkRuns(context, 'C07', variants, LOAD.rounds);
+    compare(context, variants);
   });
   // One event loop serves the emulated brokers in sequence, which exaggerates the gain. A single broker shows the other extreme.
-  await stage.step('oneBroker', async () => {
-    const single = await measurePartitioners(stage.lab, { ...load, brokers: 1 }, { signal: stage.signal });
-    stage.observe({
+  await context.step('oneBroker', async () => {
+    const single = await measurePartitioners(
+      context.lab,
+      { ...load, brokers: 1 },
+      { signal: context.signal },
+    );
+    context.observe({
       claim: 'C07',
       id: 'p50OneBroker',
-      observed: medians(single.contenders, 'p50Ms', 2),
+      observed: formatMedians(single.contenders, 'p50Ms', 2),
       sources: ['emulated-client'],
     });
   });
 }
 
 /** Checks the request counts, which are the same on any machine, and reports the timings. */
-function compare(stage: ScenarioStage, contenders: readonly ContenderView[]): void {
-  stage.check({
+function compare(context: ScenarioContext, variants: readonly BenchmarkVariantView[]): void {
+  context.check({
     claim: 'C07',
     id: 'requests',
     expected: `roundRobin ${LOAD.bursts * PARTITIONS}, sticky ${LOAD.bursts}, builtIn ${LOAD.bursts}`,
-    observed: medians(contenders, 'requests'),
+    observed: formatMedians(variants, 'requests'),
   });
-  const lower = (id: string, figure: FigureName): number =>
-    Math.round((1 - medianOf(contenders, id, figure) / medianOf(contenders, 'roundRobin', figure)) * 100);
-  stage.observe({
+  const reductionPercent = (id: string, metric: MetricName): number =>
+    Math.round((1 - getMedian(variants, id, metric) / getMedian(variants, 'roundRobin', metric)) * 100);
+  context.observe({
     claim: 'C07',
     id: 'p50',
-    expected: `sticky, builtIn ≥ ${LATENCY_LOWER} % lower`,
-    observed: medians(contenders, 'p50Ms', 2),
-    isInRange: STICKY.every((id) => lower(id, 'p50Ms') >= LATENCY_LOWER),
+    expected: `sticky, builtIn ≥ ${LATENCY_REDUCTION_PERCENT} % lower`,
+    observed: formatMedians(variants, 'p50Ms', 2),
+    isInRange: STICKY.every((id) => reductionPercent(id, 'p50Ms') >= LATENCY_REDUCTION_PERCENT),
   });
-  stage.observe({
+  context.observe({
     claim: 'C07',
     id: 'cpu',
     expected: 'sticky, builtIn < roundRobin',
-    observed: medians(contenders, 'cpuMs'),
-    isInRange: STICKY.every((id) => lower(id, 'cpuMs') > 0),
+    observed: formatMedians(variants, 'cpuMs'),
+    isInRange: STICKY.every((id) => reductionPercent(id, 'cpuMs') > 0),
   });
-  const p99 = medians(contenders, 'p99Ms', 2);
-  stage.observe({ claim: 'C07', id: 'p99', observed: p99 });
-  const [latency, cpu] = [lower('builtIn', 'p50Ms'), lower('builtIn', 'cpuMs')];
-  Object.assign(stage.facts, { latency, cpu, p99 });
-  stage.verdict('C07', { kind: 'measured', value: `p50 ${signed(-latency)} %, CPU ${signed(-cpu)} %` });
+  const p99 = formatMedians(variants, 'p99Ms', 2);
+  context.observe({ claim: 'C07', id: 'p99', observed: p99 });
+  const [latency, cpu] = [reductionPercent('builtIn', 'p50Ms'), reductionPercent('builtIn', 'cpuMs')];
+  Object.assign(context.textParams, { latency, cpu, p99 });
+  context.setConclusion('C07', {
+    kind: 'measured',
+    value: `p50 ${formatSigned(-latency)} %, CPU ${formatSigned(-cpu)} %`,
+  });
 }
 
-function signed(value: number): string {
+function formatSigned(value: number): string {
   return value > 0 ? `+${value}` : String(value).replace('-', '−');
 }

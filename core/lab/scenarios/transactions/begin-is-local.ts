@@ -1,79 +1,88 @@
 import { sleep } from '#core/base/clock.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
-import { BEFORE_KIP_890, type Scenario, speaksKip890, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
-import { stateRecords, statesIn } from './facts.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario, usesKip890 } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
+import { formatStates, listStateRecords } from './transaction-helpers.ts';
 
-const THINK_MS = 50;
+const SETTLE_MS = 50;
 
-/** C32: nobody but the producer itself knows of a transaction before its first record. */
+/** Claim C32: beginTransaction() is local to the producer. The coordinator is not involved until the first record. */
 export const beginIsLocal: Scenario = {
   id: 'begin-is-local',
   chapter: 'transactions',
   claims: ['C32'],
-  variants: [TODAY, BEFORE_KIP_890],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['init', 'begin', 'send'],
   question: ['none', 'one', 'two'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const topic = stage.topic('orders');
-  const process = await stage.step('init', () =>
-    stage.producer({ name: 'begin', topic, transactionalId: stage.unique('begin') }),
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders');
+  const process = await context.step('init', () =>
+    context.startReadyProducer({
+      name: 'begin',
+      topic,
+      transactionalId: context.reserveTransactionalId('begin'),
+    }),
   );
-  await stage.ask();
-  await stage.step('begin', () => begin(stage, process));
-  await stage.step('send', () => sendFirst(stage, process));
+  await context.askQuestion();
+  await context.step('begin', () => begin(context, process));
+  await context.step('send', () => sendFirst(context, process));
 }
 
-async function begin(stage: ScenarioStage, process: LabProcess): Promise<void> {
-  const mark = stage.mark();
+async function begin(context: ScenarioContext, process: LabProcess): Promise<void> {
+  const mark = context.mark();
   await process.command({ kind: 'begin' });
-  // Time enough for whatever it might send.
-  await sleep(stage.lab.platform.clock, THINK_MS);
+  // Allow time for any request to arrive.
+  await sleep(context.lab.platform.clock, SETTLE_MS);
   // The client connects and refreshes metadata in the background, whether or not a transaction begins.
-  const frames = stage
+  const frames = context
     .frames(mark, { clientId: process.clientId })
     .filter(({ api }) => api !== 'Metadata' && api !== 'ApiVersions');
-  stage.facts['frames'] = frames.length;
-  stage.answerIs('none');
-  stage.check({
+  context.textParams['frames'] = frames.length;
+  context.setCorrectAnswer('none');
+  context.check({
     claim: 'C32',
     id: 'frames',
     expected: '0',
     observed: String(frames.length),
     refs: [{ kind: 'process', process: process.id }],
   });
-  stage.check({ claim: 'C32', id: 'coordinator', expected: 'Empty', observed: statesOf(stage, process) });
+  context.check({
+    claim: 'C32',
+    id: 'coordinator',
+    expected: 'Empty',
+    observed: formatCoordinatorStates(context, process),
+  });
 }
 
-/** The contrast: the first record makes the coordinator know. */
-async function sendFirst(stage: ScenarioStage, process: LabProcess): Promise<void> {
-  const mark = stage.mark();
+/** Checks that the first record, in contrast, moves the coordinator's state to Ongoing. */
+async function sendFirst(context: ScenarioContext, process: LabProcess): Promise<void> {
+  const mark = context.mark();
   await process.command({ kind: 'send', count: 1, records: null });
-  const frames = stage
+  const frames = context
     .frames(mark, { clientId: process.clientId })
     .filter(({ api }) => api === 'AddPartitionsToTxn' || api === 'Produce');
   const refs = frames.slice(0, 1).map(({ frame }) => ({ kind: 'frame', frame, side: 'request' }) as const);
-  stage.check({
+  context.check({
     claim: 'C32',
     id: 'first',
-    expected: speaksKip890(stage.variant) ? 'Produce' : 'AddPartitionsToTxn Produce',
+    expected: usesKip890(context.variant) ? 'Produce' : 'AddPartitionsToTxn Produce',
     observed: frames.map(({ api }) => api).join(' '),
     refs,
   });
-  stage.check({
+  context.check({
     claim: 'C32',
     id: 'ongoing',
     expected: 'Empty Ongoing',
-    observed: statesOf(stage, process),
+    observed: formatCoordinatorStates(context, process),
     refs,
   });
   await process.command({ kind: 'commit' });
 }
 
-/** What the coordinator has written of the process's transactional id. */
-function statesOf(stage: ScenarioStage, { settings }: LabProcess): string {
-  return statesIn(stateRecords(stage, settings.transactionalId ?? ''));
+/** Formats the states stored in __transaction_state for the process's transactional ID. */
+function formatCoordinatorStates(context: ScenarioContext, { settings }: LabProcess): string {
+  return formatStates(listStateRecords(context, settings.transactionalId ?? ''));
 }

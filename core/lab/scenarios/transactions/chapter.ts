@@ -1,5 +1,5 @@
-/** The scenarios of this chapter, in the order of the course. */
-import type { Scenario } from '../scenario.ts';
+/** The transaction scenarios, in course order. */
+import type { Scenario } from '../runner/scenario.ts';
 import { beginIsLocal } from './begin-is-local.ts';
 import { consumeProcessProduce } from './consume-process-produce.ts';
 import { coordinatorOfAnId } from './coordinator-of-an-id.ts';

@@ -1,32 +1,40 @@
 import { OffsetFetch } from '#core/protocol/messages/09-offset-fetch.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
-import type { PipelineResult } from '../../producers/pipeline-run.ts';
-import { rawRequest } from '../raw-request.ts';
-import { BEFORE_KIP_890, type Scenario, TODAY } from '../scenario.ts';
-import { ScenarioFailure } from '../scenario-errors.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
-import { codeText, completed, keysIn, markersOf, markerText } from './facts.ts';
-import { keysText, readThrough } from './readers.ts';
+import type { PipelineResult } from '../../producers/pipeline.ts';
+import { sendRawRequest } from '../raw-request.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
+import { ScenarioFailure } from '../runner/scenario-errors.ts';
+import { consumeToEnd, formatKeys } from './consume-to-end.ts';
+import {
+  formatMarkers,
+  formatResponseCode,
+  listMarkers,
+  listStoredKeys,
+  waitForCompletion,
+} from './transaction-helpers.ts';
 
-/** Records of one round. */
-const ROUND = 2;
+const RECORDS_PER_ROUND = 2;
 const INPUT_KEYS = ['o-1', 'o-2', 'o-3', 'o-4', 'o-5', 'o-6'];
-const ALL = INPUT_KEYS.join(' ');
-/** The newest version that asks for one group, with requireStable. */
+const ALL_KEYS = INPUT_KEYS.join(' ');
+/** The last single-group version of OffsetFetch. It supports requireStable. */
 const OFFSET_FETCH_VERSION = 7;
 
-/** C42: outputs and offsets in one transaction, and a crash between produce and commit. */
+/**
+ * Claim C42: committing outputs and offsets in one transaction gives exactly-once results despite a crash between
+ * produce and commit.
+ */
 export const consumeProcessProduce: Scenario = {
   id: 'consume-process-produce',
   chapter: 'transactions',
   claims: ['C42'],
-  variants: [TODAY, BEFORE_KIP_890],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['firstRound', 'crash', 'restart', 'without'],
   question: ['once', 'twice', 'never'],
   run,
 };
 
-/** One application, in all its lives. */
+/** The application's settings, which stay the same across restarts. */
 interface Application {
   readonly input: string;
   readonly output: string;
@@ -34,164 +42,179 @@ interface Application {
   readonly transactionalId: string | null;
 }
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const input = stage.topic('input');
-  const output = stage.topic('output');
-  const transactionalId = stage.unique('pipeline');
-  const application = { input, output, groupId: stage.group('pipeline'), transactionalId };
-  Object.assign(stage.facts, { id: transactionalId, input, output });
-  const process = await stage.step('firstRound', () => firstRound(stage, application));
-  await stage.ask();
-  await stage.step('crash', () => crash(stage, process, application));
-  await stage.step('restart', () => restart(stage, application));
-  await stage.step('without', () => without(stage, application));
+async function run(context: ScenarioContext): Promise<void> {
+  const input = context.createTopic('input');
+  const output = context.createTopic('output');
+  const transactionalId = context.reserveTransactionalId('pipeline');
+  const application = { input, output, groupId: context.reserveGroupId('pipeline'), transactionalId };
+  Object.assign(context.textParams, { id: transactionalId, input, output });
+  const process = await context.step('firstRound', () => runFirstRound(context, application));
+  await context.askQuestion();
+  await context.step('crash', () => crash(context, process, application));
+  await context.step('restart', () => restart(context, application));
+  await context.step('without', () => crashWithoutTransaction(context, application));
 }
 
-async function firstRound(stage: ScenarioStage, application: Application): Promise<LabProcess> {
+async function runFirstRound(context: ScenarioContext, application: Application): Promise<LabProcess> {
   const { input, output, groupId } = application;
-  await stage.lab.writePlain(
+  await context.lab.writePlain(
     input,
     INPUT_KEYS.map((key) => ({ partition: 0, key, value: key })),
   );
-  const process = await start(stage, application);
-  const { keys, nextOffsets } = await round(process, application, true);
-  await ended(stage, application, 'CompleteCommit');
-  stage.check({
+  const process = await start(context, application);
+  const { keys, nextOffsets } = await runRound(process, application, true);
+  await waitForTransaction(context, application, 'CompleteCommit');
+  context.check({
     claim: 'C42',
     id: 'firstOutput',
     expected: 'o-1 o-2',
-    observed: keysIn(stage, output).join(' '),
+    observed: listStoredKeys(context, output).join(' '),
   });
-  stage.check({ claim: 'C42', id: 'firstRead', expected: 'o-1 o-2', observed: keys.join(' ') });
-  stage.check({
+  context.check({ claim: 'C42', id: 'firstRead', expected: 'o-1 o-2', observed: keys.join(' ') });
+  context.check({
     claim: 'C42',
     id: 'firstOffset',
     expected: String(nextOffsets[0]),
-    observed: String((await committedOffset(stage, groupId, input)).offset),
+    observed: String((await fetchCommittedOffset(context, groupId, input)).offset),
   });
   return process;
 }
 
-/** The outputs are in the log, the offsets with the group's coordinator, and nothing is decided. */
-async function crash(stage: ScenarioStage, process: LabProcess, application: Application): Promise<void> {
+/** Kills the process after it has written its outputs and sent its offsets, but before it commits. */
+async function crash(context: ScenarioContext, process: LabProcess, application: Application): Promise<void> {
   const { input, output, groupId, transactionalId } = application;
-  const mark = stage.mark();
-  await round(process, application, false);
+  const mark = context.mark();
+  await runRound(process, application, false);
   await process.kill();
-  stage.check({
+  context.check({
     claim: 'C42',
     id: 'written',
     expected: 'o-1 o-2 o-3 o-4',
-    observed: keysIn(stage, output).join(' '),
+    observed: listStoredKeys(context, output).join(' '),
     refs: [{ kind: 'process', process: process.id }],
   });
-  const sent = stage
+  const sent = context
     .events(mark)
     .flatMap((event) => (event.type === 'group.offsetCommitted' ? [event.data] : []))
     .filter((offset) => offset.groupId === groupId && offset.producerId >= 0);
-  stage.check({ claim: 'C42', id: 'offsetSent', expected: '4', observed: String(sent.at(-1)?.offset) });
-  const { offset } = await committedOffset(stage, groupId, input);
-  stage.check({
+  context.check({ claim: 'C42', id: 'offsetSent', expected: '4', observed: String(sent.at(-1)?.offset) });
+  const { offset } = await fetchCommittedOffset(context, groupId, input);
+  context.check({
     claim: 'C42',
     id: 'offsetKept',
     expected: '2',
     observed: String(offset),
     refs: [{ kind: 'transaction', transactionalId: transactionalId ?? '' }],
   });
-  const { error } = await committedOffset(stage, groupId, input, true);
-  stage.check({ claim: 'C42', id: 'unstable', expected: codeText(88), observed: codeText(error) });
+  const { error } = await fetchCommittedOffset(context, groupId, input, true);
+  context.check({
+    claim: 'C42',
+    id: 'unstable',
+    expected: formatResponseCode(88),
+    observed: formatResponseCode(error),
+  });
 }
 
-/** Its successor aborts what is open, and begins where the group really stands. */
-async function restart(stage: ScenarioStage, application: Application): Promise<void> {
+/** Starts a new instance, which aborts the open transaction and resumes from the committed offset. */
+async function restart(context: ScenarioContext, application: Application): Promise<void> {
   const { input, output, groupId } = application;
-  const process = await start(stage, application);
-  const [, aborted] = markersOf(stage, output, 0);
-  stage.check({
+  const process = await start(context, application);
+  const [, aborted] = listMarkers(context, output, 0);
+  context.check({
     claim: 'C42',
     id: 'aborted',
     expected: 'ABORT',
     observed: aborted === undefined ? 'none' : aborted.type,
     refs: [{ kind: 'process', process: process.id }],
   });
-  const again = await round(process, application, true);
-  stage.check({ claim: 'C42', id: 'readAgain', expected: 'o-3 o-4', observed: again.keys.join(' ') });
-  await round(process, application, true);
-  await ended(stage, application, 'CompleteCommit');
-  const committed = await readThrough(stage, output, 'read_committed');
-  const all = await readThrough(stage, output, 'read_uncommitted');
-  stage.answerIs('once');
-  stage.check({ claim: 'C42', id: 'exactlyOnce', expected: ALL, observed: keysText(committed.records) });
-  stage.check({
+  const replayed = await runRound(process, application, true);
+  context.check({ claim: 'C42', id: 'readAgain', expected: 'o-3 o-4', observed: replayed.keys.join(' ') });
+  await runRound(process, application, true);
+  await waitForTransaction(context, application, 'CompleteCommit');
+  const committed = await consumeToEnd(context, output, 'read_committed');
+  const all = await consumeToEnd(context, output, 'read_uncommitted');
+  context.setCorrectAnswer('once');
+  context.check({
+    claim: 'C42',
+    id: 'exactlyOnce',
+    expected: ALL_KEYS,
+    observed: formatKeys(committed.records),
+  });
+  context.check({
     claim: 'C42',
     id: 'attempts',
     expected: 'o-1 o-2 o-3 o-4 o-3 o-4 o-5 o-6',
-    observed: keysText(all.records),
+    observed: formatKeys(all.records),
   });
-  stage.check({
+  context.check({
     claim: 'C42',
     id: 'offsetMoved',
     expected: String(INPUT_KEYS.length),
-    observed: String((await committedOffset(stage, groupId, input)).offset),
+    observed: String((await fetchCommittedOffset(context, groupId, input)).offset),
   });
-  stage.facts['markers'] = markerText(markersOf(stage, output, 0));
+  context.textParams['markers'] = formatMarkers(listMarkers(context, output, 0));
   await process.command({ kind: 'close' });
 }
 
-/** The same crash in an application that commits its offsets after its outputs, without a transaction. */
-async function without(stage: ScenarioStage, { input }: Application): Promise<void> {
-  const output = stage.topic('output-without');
-  const application = { input, output, groupId: stage.group('pipeline-without'), transactionalId: null };
-  const process = await start(stage, application);
-  await round(process, application, true);
-  await round(process, application, false);
+/** Repeats the crash in a non-transactional application that commits its offsets after its outputs. */
+async function crashWithoutTransaction(context: ScenarioContext, { input }: Application): Promise<void> {
+  const output = context.createTopic('output-without');
+  const application = {
+    input,
+    output,
+    groupId: context.reserveGroupId('pipeline-without'),
+    transactionalId: null,
+  };
+  const process = await start(context, application);
+  await runRound(process, application, true);
+  await runRound(process, application, false);
   await process.kill();
-  const successor = await start(stage, application);
-  await round(successor, application, true);
-  await round(successor, application, true);
-  const { records } = await readThrough(stage, output, 'read_committed');
-  stage.check({
+  const successor = await start(context, application);
+  await runRound(successor, application, true);
+  await runRound(successor, application, true);
+  const { records } = await consumeToEnd(context, output, 'read_committed');
+  context.check({
     claim: 'C42',
     id: 'duplicates',
     expected: 'o-1 o-2 o-3 o-4 o-3 o-4 o-5 o-6',
-    observed: keysText(records),
+    observed: formatKeys(records),
     refs: [{ kind: 'process', process: successor.id }],
   });
 }
 
-function start(stage: ScenarioStage, { output, transactionalId }: Application): Promise<LabProcess> {
-  return stage.producer({ name: 'pipeline', topic: output, transactionalId });
+function start(context: ScenarioContext, { output, transactionalId }: Application): Promise<LabProcess> {
+  return context.startReadyProducer({ name: 'pipeline', topic: output, transactionalId });
 }
 
-async function round(
+async function runRound(
   process: LabProcess,
   { input, groupId }: Application,
   commits: boolean,
 ): Promise<PipelineResult> {
-  const plan = { input, groupId, count: ROUND, commits };
+  const plan = { input, groupId, count: RECORDS_PER_ROUND, commits };
   return (await process.request({ kind: 'pipeline', plan })) as PipelineResult;
 }
 
-function ended(
-  stage: ScenarioStage,
+function waitForTransaction(
+  context: ScenarioContext,
   { transactionalId }: Application,
   state: 'CompleteCommit' | 'CompleteAbort',
 ): Promise<void> {
-  return completed(stage, transactionalId ?? '', state);
+  return waitForCompletion(context, transactionalId ?? '', state);
 }
 
-/** The offset that a group has committed, as anybody is told; `requireStable` asks as a consumer does. */
-async function committedOffset(
-  stage: ScenarioStage,
+/** Fetches a group's committed offset for partition 0. Set `requireStable` to fetch it as a consumer does. */
+async function fetchCommittedOffset(
+  context: ScenarioContext,
   groupId: string,
   topic: string,
   requireStable = false,
 ): Promise<{ readonly offset: number; readonly error: number }> {
-  const { topics } = await rawRequest(stage.lab.platform, {
+  const { topics } = await sendRawRequest(context.lab.platform, {
     api: OffsetFetch,
     version: OFFSET_FETCH_VERSION,
     body: { groupId, topics: [{ name: topic, partitionIndexes: [0] }], groups: [], requireStable },
-    port: stage.lab.broker.port,
+    port: context.lab.broker.port,
     clientId: 'scenario-admin',
   });
   const partition = topics?.[0]?.partitions[0];

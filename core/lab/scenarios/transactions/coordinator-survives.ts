@@ -1,148 +1,159 @@
 import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
-import type { BrokerHome, LaunchedBroker } from '../../brokers/broker-launcher.ts';
+import type { BrokerDirectory, LaunchedBroker } from '../../brokers/broker-launcher.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
-import { rawRequest } from '../raw-request.ts';
-import { BEFORE_KIP_890, type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
-import { DataDirectory } from './disk-facts.ts';
-import { orders, outcomeOf, transaction } from './facts.ts';
-import { keysText, readThrough } from './readers.ts';
+import { sendRawRequest } from '../raw-request.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
+import { consumeToEnd, formatKeys } from './consume-to-end.ts';
+import { DataDirectoryReader } from './data-directory-reader.ts';
+import { awaitOutcome, createOrders, runTransaction } from './transaction-helpers.ts';
 
 const TOPIC = 'orders';
-const WHOLE_LIFE = 'Empty Ongoing PrepareCommit CompleteCommit';
-/** Smaller than any batch: a partition with this max.message.bytes takes no marker. */
+const COMMIT_STATES = 'Empty Ongoing PrepareCommit CompleteCommit';
+/** A max.message.bytes value smaller than any batch, so that the partition rejects markers. */
 const TOO_SMALL_FOR_MARKERS = '1';
 const TOPIC_RESOURCE = 2;
 const OPERATIONS = { set: 0, delete: 1 } as const;
 
-/** C43: the life of a transaction as records, and what a coordinator makes of them that was killed half-way. */
+/** Claim C43: a coordinator that is killed mid-transaction recovers its state from __transaction_state. */
 export const coordinatorSurvives: Scenario = {
   id: 'coordinator-survives',
   chapter: 'transactions',
   claims: ['C43'],
-  variants: [TODAY, BEFORE_KIP_890],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['life', 'halfWay', 'kill', 'restart', 'read'],
   question: ['committed', 'aborted', 'lost'],
   run,
 };
 
-/** What plays: a broker of its own, and two producers. */
-interface Play {
-  readonly home: BrokerHome;
-  readonly disk: DataDirectory;
+/** The scenario's dedicated broker and its two producers. */
+interface Cluster {
+  readonly brokerDirectory: BrokerDirectory;
+  readonly disk: DataDirectoryReader;
   broker: LaunchedBroker;
   readonly decided: LabProcess;
   readonly open: LabProcess;
 }
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const play = await stage.step('life', () => life(stage));
-  await stage.ask();
-  await stage.step('halfWay', () => halfWay(stage, play));
-  await stage.step('kill', () => kill(stage, play));
-  await stage.step('restart', () => restart(stage, play));
-  await stage.step('read', () => read(stage, play));
+async function run(context: ScenarioContext): Promise<void> {
+  const cluster = await context.step('life', () => commitNormally(context));
+  await context.askQuestion();
+  await context.step('halfWay', () => leaveTransactionsUnfinished(context, cluster));
+  await context.step('kill', () => kill(context, cluster));
+  await context.step('restart', () => restart(context, cluster));
+  await context.step('read', () => read(context, cluster));
 }
 
-/** A transaction that nothing happens to. */
-async function life(stage: ScenarioStage): Promise<Play> {
-  const home = stage.brokerHome();
-  const disk = new DataDirectory(stage.lab.platform.disk, home.directory);
-  const broker = await home.start({ port: 0, ...stage.variant });
-  const bootstrap = bootstrapOf(broker);
-  await stage.admin(bootstrap).createTopics([{ name: TOPIC, partitions: 1, replicationFactor: 1 }]);
+/** Starts the broker and producers and commits one transaction without faults. */
+async function commitNormally(context: ScenarioContext): Promise<Cluster> {
+  const brokerDirectory = context.createBrokerDirectory();
+  const disk = new DataDirectoryReader(context.lab.platform.disk, brokerDirectory.directory);
+  const broker = await brokerDirectory.start({ port: 0, ...context.variant });
+  const bootstrap = toBootstrap(broker);
+  await context.createAdmin(bootstrap).createTopics([{ name: TOPIC, partitions: 1, replicationFactor: 1 }]);
   const [decided, open] = await Promise.all([
-    stage.producer({ name: 'decided', topic: TOPIC, transactionalId: 'decided' }, bootstrap),
-    stage.producer({ name: 'open', topic: TOPIC, transactionalId: 'open' }, bootstrap),
+    context.startReadyProducer({ name: 'decided', topic: TOPIC, transactionalId: 'decided' }, bootstrap),
+    context.startReadyProducer({ name: 'open', topic: TOPIC, transactionalId: 'open' }, bootstrap),
   ]);
-  await transaction(decided, orders(0, 'o-1'), 'commit');
-  await untilStates(stage, { disk }, 'decided', WHOLE_LIFE);
-  stage.facts['osPid'] = broker.osPid;
-  stage.check({
+  await runTransaction(decided, createOrders(0, 'o-1'), 'commit');
+  await waitForStates(context, { disk }, 'decided', COMMIT_STATES);
+  context.textParams['osPid'] = broker.osPid;
+  context.check({
     claim: 'C43',
     id: 'life',
-    expected: WHOLE_LIFE,
-    observed: await disk.statesOf('decided'),
+    expected: COMMIT_STATES,
+    observed: await disk.readStates('decided'),
     refs: [{ kind: 'process', process: decided.id }],
   });
-  return { home, disk, broker, decided, open };
+  return { brokerDirectory, disk, broker, decided, open };
 }
 
 /**
- * Two transactions are left where a crash would hurt: one open, and one decided whose marker could not be written yet. A partition
- * that takes no batch as large as a marker makes Kafka's coordinator wait for its next start.
+ * Leaves one transaction Ongoing and another in PrepareCommit without its marker. As in Kafka, a marker that is
+ * rejected as too large is not retried until the coordinator restarts.
  */
-async function halfWay(stage: ScenarioStage, { disk, broker, decided, open }: Play): Promise<void> {
-  await transaction(open, orders(0, 'o-2'), 'open');
-  await transaction(decided, orders(0, 'o-3'), 'open');
-  await setMaxMessageBytes(stage, broker, 'set');
-  const answered = await outcomeOf(decided.command({ kind: 'commit' }));
-  await setMaxMessageBytes(stage, broker, 'delete');
-  stage.check({
+async function leaveTransactionsUnfinished(
+  context: ScenarioContext,
+  { disk, broker, decided, open }: Cluster,
+): Promise<void> {
+  await runTransaction(open, createOrders(0, 'o-2'), 'open');
+  await runTransaction(decided, createOrders(0, 'o-3'), 'open');
+  await setMaxMessageBytes(context, broker, 'set');
+  const commitResult = await awaitOutcome(decided.command({ kind: 'commit' }));
+  await setMaxMessageBytes(context, broker, 'delete');
+  context.check({
     claim: 'C43',
     id: 'answered',
     expected: 'done',
-    observed: answered,
+    observed: commitResult,
     refs: [{ kind: 'process', process: decided.id }],
   });
-  stage.check({
+  context.check({
     claim: 'C43',
     id: 'noMarker',
     expected: 'o-1 COMMIT o-2 o-3',
-    observed: await disk.contentsOf(TOPIC),
+    observed: await disk.readContents(TOPIC),
   });
 }
 
-async function kill(stage: ScenarioStage, { disk, broker }: Play): Promise<void> {
+async function kill(context: ScenarioContext, { disk, broker }: Cluster): Promise<void> {
   await broker.kill();
-  stage.check({
+  context.check({
     claim: 'C43',
     id: 'decidedOnDisk',
-    expected: `${WHOLE_LIFE} Ongoing PrepareCommit`,
-    observed: await disk.statesOf('decided'),
+    expected: `${COMMIT_STATES} Ongoing PrepareCommit`,
+    observed: await disk.readStates('decided'),
   });
-  stage.check({
+  context.check({
     claim: 'C43',
     id: 'openOnDisk',
     expected: 'Empty Ongoing',
-    observed: await disk.statesOf('open'),
+    observed: await disk.readStates('open'),
   });
 }
 
-/** Nobody asks for it: the coordinator finds the decision in its topic and carries it out. The open one goes on as if nothing was. */
-async function restart(stage: ScenarioStage, play: Play): Promise<void> {
-  const { home, disk, open } = play;
-  play.broker = await home.start({ ...stage.variant, port: play.broker.port });
-  const decidedLife = `${WHOLE_LIFE} Ongoing PrepareCommit CompleteCommit`;
-  await untilStates(stage, play, 'decided', decidedLife);
-  stage.answerIs('committed');
-  stage.check({
+/**
+ * Restarts the broker. The coordinator completes the prepared commit on its own, and the open transaction can still be
+ * committed.
+ */
+async function restart(context: ScenarioContext, cluster: Cluster): Promise<void> {
+  const { brokerDirectory, disk, open } = cluster;
+  cluster.broker = await brokerDirectory.start({ ...context.variant, port: cluster.broker.port });
+  const expectedStates = `${COMMIT_STATES} Ongoing PrepareCommit CompleteCommit`;
+  await waitForStates(context, cluster, 'decided', expectedStates);
+  context.setCorrectAnswer('committed');
+  context.check({
     claim: 'C43',
     id: 'decidedAfter',
-    expected: decidedLife,
-    observed: await disk.statesOf('decided'),
+    expected: expectedStates,
+    observed: await disk.readStates('decided'),
   });
-  stage.check({
+  context.check({
     claim: 'C43',
     id: 'markerAfter',
     expected: 'o-1 COMMIT o-2 o-3 COMMIT',
-    observed: await disk.contentsOf(TOPIC),
+    observed: await disk.readContents(TOPIC),
   });
-  const answered = await outcomeOf(open.command({ kind: 'commit' }));
-  await untilStates(stage, play, 'open', WHOLE_LIFE);
-  stage.check({
+  const commitResult = await awaitOutcome(open.command({ kind: 'commit' }));
+  await waitForStates(context, cluster, 'open', COMMIT_STATES);
+  context.check({
     claim: 'C43',
     id: 'openAnswered',
     expected: 'done',
-    observed: answered,
+    observed: commitResult,
     refs: [{ kind: 'process', process: open.id }],
   });
-  stage.check({ claim: 'C43', id: 'openAfter', expected: WHOLE_LIFE, observed: await disk.statesOf('open') });
+  context.check({
+    claim: 'C43',
+    id: 'openAfter',
+    expected: COMMIT_STATES,
+    observed: await disk.readStates('open'),
+  });
 }
 
-async function read(stage: ScenarioStage, { broker, decided, disk }: Play): Promise<void> {
-  const next = await outcomeOf(transaction(decided, orders(0, 'o-4'), 'commit'));
-  stage.check({
+async function read(context: ScenarioContext, { broker, decided, disk }: Cluster): Promise<void> {
+  const next = await awaitOutcome(runTransaction(decided, createOrders(0, 'o-4'), 'commit'));
+  context.check({
     claim: 'C43',
     id: 'next',
     expected: 'done',
@@ -150,38 +161,43 @@ async function read(stage: ScenarioStage, { broker, decided, disk }: Play): Prom
     refs: [{ kind: 'process', process: decided.id }],
   });
   // commitTransaction returns before the marker is written.
-  await stage.eventually(
-    async () => (await disk.statesOf('decided')).endsWith('CompleteCommit'),
+  await context.eventually(
+    async () => (await disk.readStates('decided')).endsWith('CompleteCommit'),
     'The last commit did not complete.',
   );
-  const { records } = await readThrough(stage, TOPIC, 'read_committed', bootstrapOf(broker));
-  stage.check({ claim: 'C43', id: 'committed', expected: 'o-1 o-2 o-3 o-4', observed: keysText(records) });
+  const { records } = await consumeToEnd(context, TOPIC, 'read_committed', toBootstrap(broker));
+  context.check({
+    claim: 'C43',
+    id: 'committed',
+    expected: 'o-1 o-2 o-3 o-4',
+    observed: formatKeys(records),
+  });
 }
 
-function bootstrapOf({ port }: LaunchedBroker): string {
+function toBootstrap({ port }: LaunchedBroker): string {
   return `127.0.0.1:${port}`;
 }
 
-/** Waits until the directory holds these states of an id; what it holds then is compared afterwards. */
-async function untilStates(
-  stage: ScenarioStage,
-  { disk }: Pick<Play, 'disk'>,
+/** Waits until the state log on disk contains exactly this sequence of states for an ID. */
+async function waitForStates(
+  context: ScenarioContext,
+  { disk }: Pick<Cluster, 'disk'>,
   transactionalId: string,
   states: string,
 ): Promise<void> {
-  await stage.eventually(
-    async () => (await disk.statesOf(transactionalId)) === states,
+  await context.eventually(
+    async () => (await disk.readStates(transactionalId)) === states,
     `${transactionalId} did not come to ${states}.`,
   );
 }
 
 async function setMaxMessageBytes(
-  stage: ScenarioStage,
+  context: ScenarioContext,
   { port }: LaunchedBroker,
   operation: keyof typeof OPERATIONS,
 ): Promise<void> {
   const value = operation === 'set' ? TOO_SMALL_FOR_MARKERS : null;
-  await rawRequest(stage.lab.platform, {
+  await sendRawRequest(context.lab.platform, {
     api: IncrementalAlterConfigs,
     version: 1,
     body: {

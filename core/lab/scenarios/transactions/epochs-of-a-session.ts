@@ -1,80 +1,96 @@
 import type { LabProcess } from '../../producers/lab-process.ts';
-import { BEFORE_KIP_890, OLDER_CLIENT, type Scenario, speaksKip890, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
-import { batchRef, completed, dataOf, orders, stateRecords, transaction } from './facts.ts';
+import { KAFKA_3_CLIENT, KAFKA_4_TV1, KAFKA_4_TV2, type Scenario, usesKip890 } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
+import {
+  createOrders,
+  listDataBatches,
+  listStateRecords,
+  runTransaction,
+  toBatchRef,
+  waitForCompletion,
+} from './transaction-helpers.ts';
 
-const TRANSACTIONS_OF_A_SESSION = ['o-1', 'o-2', 'o-3'];
+const TRANSACTION_KEYS = ['o-1', 'o-2', 'o-3'];
 
-/** C40: who keeps what: id, producer id, epoch. With KIP-890 each transaction has an epoch of its own. */
+/**
+ * Claim C40: how the producer ID and epoch change within and across sessions. With KIP-890, each transaction has its
+ * own epoch.
+ */
 export const epochsOfASession: Scenario = {
   id: 'epochs-of-a-session',
   chapter: 'transactions',
   claims: ['C40'],
-  variants: [TODAY, BEFORE_KIP_890, OLDER_CLIENT],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1, KAFKA_3_CLIENT],
   steps: ['session', 'again'],
   question: ['same', 'rises'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const topic = stage.topic('orders');
-  const transactionalId = stage.unique('epochs');
-  stage.facts['id'] = transactionalId;
-  await stage.ask();
-  const process = await stage.step('session', () => session(stage, topic, transactionalId));
-  await stage.step('again', () => again(stage, process));
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders');
+  const transactionalId = context.reserveTransactionalId('epochs');
+  context.textParams['id'] = transactionalId;
+  await context.askQuestion();
+  const process = await context.step('session', () => runSession(context, topic, transactionalId));
+  await context.step('again', () => reinitialize(context, process));
 }
 
-async function session(stage: ScenarioStage, topic: string, transactionalId: string): Promise<LabProcess> {
-  const process = await stage.producer({ name: 'session', topic, transactionalId });
-  const { producerId = -1, producerEpoch = -1 } = process.belief ?? {};
-  for (const key of TRANSACTIONS_OF_A_SESSION) {
-    await transaction(process, orders(0, key), 'commit');
-    await completed(stage, transactionalId, 'CompleteCommit');
+async function runSession(
+  context: ScenarioContext,
+  topic: string,
+  transactionalId: string,
+): Promise<LabProcess> {
+  const process = await context.startReadyProducer({ name: 'session', topic, transactionalId });
+  const { producerId = -1, producerEpoch = -1 } = process.reportedState ?? {};
+  for (const key of TRANSACTION_KEYS) {
+    await runTransaction(process, createOrders(0, key), 'commit');
+    await waitForCompletion(context, transactionalId, 'CompleteCommit');
   }
-  const batches = dataOf(stage, topic, 0);
-  const refs = batches.map((batch) => batchRef(topic, 0, batch));
-  const rises = speaksKip890(stage.variant);
-  stage.answerIs(rises ? 'rises' : 'same');
-  stage.check({
+  const batches = listDataBatches(context, topic, 0);
+  const refs = batches.map((batch) => toBatchRef(topic, 0, batch));
+  const bumpsEpoch = usesKip890(context.variant);
+  context.setCorrectAnswer(bumpsEpoch ? 'rises' : 'same');
+  context.check({
     claim: 'C40',
     id: 'producerIds',
-    expected: TRANSACTIONS_OF_A_SESSION.map(() => producerId).join(' '),
+    expected: TRANSACTION_KEYS.map(() => producerId).join(' '),
     observed: batches.map((batch) => batch.producerId).join(' '),
     refs,
   });
   const epochs = batches.map((batch) => batch.producerEpoch).join(' ');
-  stage.check({
+  context.check({
     claim: 'C40',
     id: 'epochs',
-    expected: TRANSACTIONS_OF_A_SESSION.map((_, n) => producerEpoch + (rises ? n : 0)).join(' '),
+    expected: TRANSACTION_KEYS.map((_, n) => producerEpoch + (bumpsEpoch ? n : 0)).join(' '),
     observed: epochs,
     refs,
   });
-  // An epoch of its own starts counting anew.
-  stage.check({
+  // Sequence numbers restart at 0 with each epoch.
+  context.check({
     claim: 'C40',
     id: 'sequences',
-    expected: TRANSACTIONS_OF_A_SESSION.map((_, n) => (rises ? 0 : n)).join(' '),
+    expected: TRANSACTION_KEYS.map((_, n) => (bumpsEpoch ? 0 : n)).join(' '),
     observed: batches.map((batch) => batch.baseSequence).join(' '),
     refs,
   });
-  Object.assign(stage.facts, { producerId, epochs });
-  if (rises) stage.verdict('C40', { kind: 'doesNotHold' });
+  Object.assign(context.textParams, { producerId, epochs });
+  if (bumpsEpoch) context.setConclusion('C40', { kind: 'doesNotHold' });
   return process;
 }
 
-/** Another initialisation of the same id: the producer id stays, the epoch goes one up. */
-async function again(stage: ScenarioStage, before: LabProcess): Promise<void> {
-  const { topic, transactionalId } = before.settings;
-  await before.command({ kind: 'close' });
-  const known = stateRecords(stage, transactionalId ?? '').at(-1)?.value;
-  const process = await stage.producer({ name: 'session', topic, transactionalId });
-  const { producerId = -1, producerEpoch = -1 } = process.belief ?? {};
-  stage.check({
+/**
+ * Initialises the same transactional ID again, and checks that the producer ID is kept and the epoch increases by one.
+ */
+async function reinitialize(context: ScenarioContext, previous: LabProcess): Promise<void> {
+  const { topic, transactionalId } = previous.settings;
+  await previous.command({ kind: 'close' });
+  const storedState = listStateRecords(context, transactionalId ?? '').at(-1)?.value;
+  const process = await context.startReadyProducer({ name: 'session', topic, transactionalId });
+  const { producerId = -1, producerEpoch = -1 } = process.reportedState ?? {};
+  context.check({
     claim: 'C40',
     id: 'afterRestart',
-    expected: `pid ${stage.facts['producerId']}, epoch ${(known?.producerEpoch ?? -2) + 1}`,
+    expected: `pid ${context.textParams['producerId']}, epoch ${(storedState?.producerEpoch ?? -2) + 1}`,
     observed: `pid ${producerId}, epoch ${producerEpoch}`,
     refs: [{ kind: 'process', process: process.id }],
   });

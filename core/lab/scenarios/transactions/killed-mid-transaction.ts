@@ -1,116 +1,121 @@
 import type { LabProcess } from '../../producers/lab-process.ts';
-import { BEFORE_KIP_890, type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
+import { consumeToEnd, formatKeys } from './consume-to-end.ts';
 import {
-  batchRef,
-  codeOf,
-  codeText,
-  completed,
-  dataOf,
-  frameRefs,
-  markersOf,
-  markerText,
-  orders,
-  stateRecords,
-  statesIn,
-  transaction,
-} from './facts.ts';
-import { keysText, readThrough } from './readers.ts';
+  createOrders,
+  findErrorCode,
+  formatMarkers,
+  formatResponseCode,
+  formatStates,
+  listDataBatches,
+  listMarkers,
+  listStateRecords,
+  runTransaction,
+  toBatchRef,
+  toFrameRefs,
+  waitForCompletion,
+} from './transaction-helpers.ts';
 
-/** C39 once more, with kill -9: what the dead process left open is aborted by its successor. */
+/** Claim C39, with SIGKILL: initialising a new instance aborts the transaction that the killed process left open. */
 export const killedMidTransaction: Scenario = {
   id: 'killed-mid-transaction',
   chapter: 'transactions',
   claims: ['C39'],
-  variants: [TODAY, BEFORE_KIP_890],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['kill', 'restart', 'again'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const topic = stage.topic('orders-of-the-killed');
-  const transactionalId = stage.unique('killed');
-  stage.facts['id'] = transactionalId;
-  const dead = await stage.step('kill', () => kill(stage, topic, transactionalId));
-  const successor = await stage.step('restart', () => restart(stage, dead));
-  await stage.step('again', () => again(stage, successor));
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders-of-the-killed');
+  const transactionalId = context.reserveTransactionalId('killed');
+  context.textParams['id'] = transactionalId;
+  const dead = await context.step('kill', () => kill(context, topic, transactionalId));
+  const successor = await context.step('restart', () => restart(context, dead));
+  await context.step('again', () => retryTransaction(context, successor));
 }
 
-async function kill(stage: ScenarioStage, topic: string, transactionalId: string): Promise<LabProcess> {
-  const process = await stage.producer({ name: 'service', topic, transactionalId });
-  await transaction(process, orders(0, 'o-1', 'o-2'), 'open');
+async function kill(context: ScenarioContext, topic: string, transactionalId: string): Promise<LabProcess> {
+  const process = await context.startReadyProducer({ name: 'service', topic, transactionalId });
+  await runTransaction(process, createOrders(0, 'o-1', 'o-2'), 'open');
   await process.kill();
   const { exit } = process;
-  stage.check({
+  context.check({
     claim: 'C39',
     id: 'killed',
     expected: 'SIGKILL',
     observed: exit?.signal ?? 'none',
     refs: [{ kind: 'process', process: process.id }],
   });
-  stage.check({
+  context.check({
     claim: 'C39',
     id: 'stillOpen',
     expected: 'Ongoing',
-    observed: statesIn(stateRecords(stage, transactionalId).slice(-1)),
+    observed: formatStates(listStateRecords(context, transactionalId).slice(-1)),
     refs: [{ kind: 'transaction', transactionalId }],
   });
-  const [open] = dataOf(stage, topic, 0);
-  stage.check({
+  const [open] = listDataBatches(context, topic, 0);
+  context.check({
     claim: 'C39',
     id: 'heldBack',
     expected: String(open?.baseOffset),
-    observed: String((await readThrough(stage, topic, 'read_committed')).endOffsets[0]),
-    refs: open === undefined ? [] : [batchRef(topic, 0, open)],
+    observed: String((await consumeToEnd(context, topic, 'read_committed')).endOffsets[0]),
+    refs: open === undefined ? [] : [toBatchRef(topic, 0, open)],
   });
   return process;
 }
 
-async function restart(stage: ScenarioStage, dead: LabProcess): Promise<LabProcess> {
+async function restart(context: ScenarioContext, dead: LabProcess): Promise<LabProcess> {
   const { topic, transactionalId } = dead.settings;
-  const mark = stage.mark();
-  const openEpoch = dataOf(stage, topic, 0)[0]?.producerEpoch ?? -1;
-  const successor = await stage.producer({ name: 'service', topic, transactionalId });
-  const answers = stage.frames(mark, { clientId: successor.clientId, api: 'InitProducerId' });
-  const refused = answers.find((frame) => frame.errorCode !== 0);
-  stage.check({
+  const mark = context.mark();
+  const openEpoch = listDataBatches(context, topic, 0)[0]?.producerEpoch ?? -1;
+  const successor = await context.startReadyProducer({ name: 'service', topic, transactionalId });
+  const responses = context.frames(mark, { clientId: successor.clientId, api: 'InitProducerId' });
+  const rejected = responses.find((frame) => frame.errorCode !== 0);
+  context.check({
     claim: 'C39',
     id: 'waited',
-    expected: codeText(51),
-    observed: codeText(codeOf(refused)),
-    refs: frameRefs(refused, 'response'),
+    expected: formatResponseCode(51),
+    observed: formatResponseCode(findErrorCode(rejected)),
+    refs: toFrameRefs(rejected, 'response'),
   });
-  const [abort] = markersOf(stage, topic, 0);
-  stage.check({
+  const [abort] = listMarkers(context, topic, 0);
+  context.check({
     claim: 'C39',
     id: 'aborted',
     expected: `ABORT@2 epoch ${openEpoch + 1}`,
-    observed: abort === undefined ? 'none' : `${markerText([abort])} epoch ${abort.batch.producerEpoch}`,
-    refs: abort === undefined ? [] : [batchRef(topic, 0, abort.batch)],
+    observed: abort === undefined ? 'none' : `${formatMarkers([abort])} epoch ${abort.batch.producerEpoch}`,
+    refs: abort === undefined ? [] : [toBatchRef(topic, 0, abort.batch)],
   });
-  stage.check({
+  context.check({
     claim: 'C39',
     id: 'epochs',
     expected: String(openEpoch + 2),
-    observed: String(successor.belief?.producerEpoch),
+    observed: String(successor.reportedState?.producerEpoch),
     refs: [{ kind: 'process', process: successor.id }],
   });
   return successor;
 }
 
-async function again(stage: ScenarioStage, successor: LabProcess): Promise<void> {
+async function retryTransaction(context: ScenarioContext, successor: LabProcess): Promise<void> {
   const { topic, transactionalId } = successor.settings;
-  await transaction(successor, orders(0, 'o-1', 'o-2'), 'commit');
-  await completed(stage, transactionalId ?? '', 'CompleteCommit');
-  stage.check({
+  await runTransaction(successor, createOrders(0, 'o-1', 'o-2'), 'commit');
+  await waitForCompletion(context, transactionalId ?? '', 'CompleteCommit');
+  context.check({
     claim: 'C39',
     id: 'states',
     expected: 'Empty Ongoing PrepareAbort CompleteAbort Empty Ongoing PrepareCommit CompleteCommit',
-    observed: statesIn(stateRecords(stage, transactionalId ?? '')),
+    observed: formatStates(listStateRecords(context, transactionalId ?? '')),
     refs: [{ kind: 'transaction', transactionalId: transactionalId ?? '' }],
   });
-  const committed = await readThrough(stage, topic, 'read_committed');
-  const all = await readThrough(stage, topic, 'read_uncommitted');
-  stage.check({ claim: 'C39', id: 'committed', expected: 'o-1 o-2', observed: keysText(committed.records) });
-  stage.check({ claim: 'C39', id: 'all', expected: 'o-1 o-2 o-1 o-2', observed: keysText(all.records) });
+  const committed = await consumeToEnd(context, topic, 'read_committed');
+  const all = await consumeToEnd(context, topic, 'read_uncommitted');
+  context.check({
+    claim: 'C39',
+    id: 'committed',
+    expected: 'o-1 o-2',
+    observed: formatKeys(committed.records),
+  });
+  context.check({ claim: 'C39', id: 'all', expected: 'o-1 o-2 o-1 o-2', observed: formatKeys(all.records) });
 }

@@ -1,84 +1,98 @@
-import type { ClaimId } from '#core/lab-api/scenario-views.ts';
+import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
-import { listed } from '../producing.ts';
-import { BEFORE_KIP_890, type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
+import { formatValues } from '../producer-helpers.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
 import {
-  completed,
-  frameRefs,
-  homeOf,
-  lastFrame,
-  orders,
-  stateRecords,
-  statesIn,
+  createOrders,
+  findLastFrame,
+  formatStates,
+  getStatePartition,
+  listStateRecords,
+  runTransaction,
   TRANSACTION_STATE,
-  transaction,
-} from './facts.ts';
+  toFrameRefs,
+  waitForCompletion,
+} from './transaction-helpers.ts';
 
 const PARTITIONS = 2;
 
-/** C35 and C37: EndTxn is first written down as a decision, then carried out, then written down as done. */
+/**
+ * Claims C35 and C37: on EndTxn, the coordinator stores a Prepare state, writes the markers and then stores a Complete
+ * state.
+ */
 export const prepareAndComplete: Scenario = {
   id: 'prepare-and-complete',
   chapter: 'transactions',
   claims: ['C35', 'C37'],
-  variants: [TODAY, BEFORE_KIP_890],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['open', 'commit', 'abort'],
   run,
 };
 
-type End = 'commit' | 'abort';
+type EndAction = 'commit' | 'abort';
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const topic = stage.topic('orders', { partitions: PARTITIONS });
-  const transactionalId = stage.unique('prepare');
-  const process = await stage.step('open', async () => {
-    const started = await stage.producer({ name: 'orders', topic, transactionalId });
-    await transaction(started, [...orders(0, 'o-1'), ...orders(1, 'o-2')], 'open');
-    stage.facts['id'] = transactionalId;
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders', { partitions: PARTITIONS });
+  const transactionalId = context.reserveTransactionalId('prepare');
+  const process = await context.step('open', async () => {
+    const started = await context.startReadyProducer({ name: 'orders', topic, transactionalId });
+    await runTransaction(started, [...createOrders(0, 'o-1'), ...createOrders(1, 'o-2')], 'open');
+    context.textParams['id'] = transactionalId;
     return started;
   });
-  await stage.step('commit', () => end(stage, process, 'commit'));
-  await stage.step('abort', async () => {
-    await transaction(process, [...orders(0, 'o-3'), ...orders(1, 'o-4')], 'open');
-    await end(stage, process, 'abort');
+  await context.step('commit', () => endTransaction(context, process, 'commit'));
+  await context.step('abort', async () => {
+    await runTransaction(process, [...createOrders(0, 'o-3'), ...createOrders(1, 'o-4')], 'open');
+    await endTransaction(context, process, 'abort');
   });
 }
 
-async function end(stage: ScenarioStage, process: LabProcess, how: End): Promise<void> {
+async function endTransaction(
+  context: ScenarioContext,
+  process: LabProcess,
+  action: EndAction,
+): Promise<void> {
   const transactionalId = process.settings.transactionalId ?? '';
-  const name = how === 'commit' ? 'Commit' : 'Abort';
-  const recordsBefore = stateRecords(stage, transactionalId).length;
-  const mark = stage.mark();
-  await process.command({ kind: how });
-  await completed(stage, transactionalId, `Complete${name}`);
-  const records = stateRecords(stage, transactionalId).slice(recordsBefore);
+  const name = action === 'commit' ? 'Commit' : 'Abort';
+  const recordsBefore = listStateRecords(context, transactionalId).length;
+  const mark = context.mark();
+  await process.command({ kind: action });
+  await waitForCompletion(context, transactionalId, `Complete${name}`);
+  const records = listStateRecords(context, transactionalId).slice(recordsBefore);
   const [prepare, complete] = records;
   const refs = [{ kind: 'transaction', transactionalId }] as const;
-  const answer = lastFrame(stage, mark, { process, api: 'EndTxn' });
+  const endTxnFrame = findLastFrame(context, mark, { process, api: 'EndTxn' });
   const check = (claim: ClaimId, id: string, expected: string, observed: string): void => {
-    stage.check({ claim, id: `${id}${name}`, expected, observed, refs });
+    context.check({ claim, id: `${id}${name}`, expected, observed, refs });
   };
-  check('C35', 'prepare', `Prepare${name}`, statesIn(records.slice(0, 1)));
+  check('C35', 'prepare', `Prepare${name}`, formatStates(records.slice(0, 1)));
   const { topic } = process.settings;
   const touched = Array.from({ length: PARTITIONS }, (_, partition) => `${topic}-${partition}`);
   check('C35', 'partitions', touched.join(' '), prepare?.value?.partitions.join(' ') ?? 'none');
-  stage.check({
+  context.check({
     claim: 'C35',
     id: `answered${name}`,
     expected: 'Prepare, then answer',
-    observed: isBefore(stage, mark, process, `Prepare${name}`) ? 'Prepare, then answer' : 'answer first',
-    refs: frameRefs(answer),
+    observed: isStoredBeforeResponse(context, mark, process, `Prepare${name}`)
+      ? 'Prepare, then answer'
+      : 'answer first',
+    refs: toFrameRefs(endTxnFrame),
   });
-  check('C37', 'complete', `Complete${name}`, statesIn(records.slice(1)));
-  check('C37', 'left', 'none', complete?.value ? listed(complete.value.partitions) : 'no record');
-  const marks = Array.from({ length: PARTITIONS }, () => how.toUpperCase()).join(' ');
-  check('C37', 'order', `Prepare${name} ${marks} Complete${name}`, orderSince(stage, mark, process));
+  check('C37', 'complete', `Complete${name}`, formatStates(records.slice(1)));
+  check('C37', 'left', 'none', complete?.value ? formatValues(complete.value.partitions) : 'no record');
+  const markers = Array.from({ length: PARTITIONS }, () => action.toUpperCase()).join(' ');
+  check(
+    'C37',
+    'order',
+    `Prepare${name} ${markers} Complete${name}`,
+    formatWriteOrder(context, mark, process),
+  );
 }
 
-/** What was written since, in the order of writing: states of the id, and markers of the topic. */
-function orderSince(stage: ScenarioStage, mark: number, { settings }: LabProcess): string {
-  return stage
+/** Formats the process's state changes and markers after `mark`, in the order in which they were written. */
+function formatWriteOrder(context: ScenarioContext, mark: number, { settings }: LabProcess): string {
+  return context
     .events(mark)
     .flatMap((event) => {
       if (event.type === 'txn.stateChanged' && event.data.transactionalId === settings.transactionalId) {
@@ -90,15 +104,15 @@ function orderSince(stage: ScenarioStage, mark: number, { settings }: LabProcess
     .join(' ');
 }
 
-/** Whether the record of the decision was in the log before EndTxn was answered. */
-function isBefore(
-  stage: ScenarioStage,
+/** Returns true if the state was appended to the log before the EndTxn response was sent. */
+function isStoredBeforeResponse(
+  context: ScenarioContext,
   mark: number,
   { clientId, settings }: LabProcess,
   state: string,
 ): boolean {
-  const partition = homeOf(stage, settings.transactionalId ?? '');
-  const events = stage.events(mark);
+  const partition = getStatePartition(context, settings.transactionalId ?? '');
+  const events = context.events(mark);
   const written = events.find(
     (event) =>
       event.type === 'log.appended' &&
@@ -111,10 +125,10 @@ function isBefore(
       event.data.transactionalId === settings.transactionalId &&
       event.data.to === state,
   );
-  const answered = events.find(
+  const responded = events.find(
     (event) =>
       event.type === 'frame.exchanged' && event.data.clientId === clientId && event.data.api === 'EndTxn',
   );
-  const seq = answered?.seq ?? -1;
+  const seq = responded?.seq ?? -1;
   return (written?.seq ?? seq) < seq && (decided?.seq ?? seq) < seq;
 }

@@ -1,137 +1,158 @@
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
-import { rawRequest } from '../raw-request.ts';
-import { BEFORE_KIP_890, type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
-import { batchRef, completed, dataOf, markersOf, orders, transaction } from './facts.ts';
-import { keysText, readThrough } from './readers.ts';
+import { sendRawRequest } from '../raw-request.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
+import { consumeToEnd, formatKeys } from './consume-to-end.ts';
+import {
+  createOrders,
+  listDataBatches,
+  listMarkers,
+  runTransaction,
+  toBatchRef,
+  waitForCompletion,
+} from './transaction-helpers.ts';
 
-/** The newest version that names topics, not their ids: the answer is easier to read. */
+/** The last Fetch version that identifies topics by name, which makes the response easier to read. */
 const FETCH_VERSION = 12;
 const READ_COMMITTED = 1;
 const BYTES_MAX = 1 << 20;
 
-/** C38: what a marker decided is delivered or left out; what is open holds back all that lies behind it. */
+/**
+ * Claim C38: read_committed delivers committed records and skips aborted ones. An open transaction blocks all later
+ * records.
+ */
 export const readersSideBySide: Scenario = {
   id: 'readers-side-by-side',
   chapter: 'transactions',
   claims: ['C38'],
-  variants: [TODAY, BEFORE_KIP_890],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['decided', 'open', 'end'],
   question: ['waits', 'skips', 'delivers'],
   run,
 };
 
-interface Actors {
+interface Setup {
   readonly topic: string;
   readonly first: LabProcess;
   readonly second: LabProcess;
 }
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const topic = stage.topic('orders');
-  const actors = await stage.step('decided', () => decided(stage, topic));
-  await stage.ask();
-  await stage.step('open', () => open(stage, actors));
-  await stage.step('end', () => end(stage, actors));
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders');
+  const setup = await context.step('decided', () => writeCompletedTransactions(context, topic));
+  await context.askQuestion();
+  await context.step('open', () => leaveTransactionOpen(context, setup));
+  await context.step('end', () => commitOpenTransaction(context, setup));
 }
 
-/** One transaction is committed, one aborted, and one record belongs to none. */
-async function decided(stage: ScenarioStage, topic: string): Promise<Actors> {
+/** Writes a committed transaction, an aborted transaction and a non-transactional record. */
+async function writeCompletedTransactions(context: ScenarioContext, topic: string): Promise<Setup> {
   const [first, second] = await Promise.all(
     ['first', 'second'].map((name) =>
-      stage.producer({ name, topic, transactionalId: stage.unique(`readers-${name}`) }),
+      context.startReadyProducer({
+        name,
+        topic,
+        transactionalId: context.reserveTransactionalId(`readers-${name}`),
+      }),
     ),
   );
   if (first === undefined || second === undefined) throw new Error('Two processes were to be started.');
-  await whole(stage, first, ['c-1', 'c-2'], 'commit');
-  await whole(stage, second, ['a-1', 'a-2'], 'abort');
-  await stage.lab.writePlain(topic, [{ partition: 0, key: 'p-1', value: 'plain' }]);
-  await compare(stage, {
+  await runToCompletion(context, first, ['c-1', 'c-2'], 'commit');
+  await runToCompletion(context, second, ['a-1', 'a-2'], 'abort');
+  await context.lab.writePlain(topic, [{ partition: 0, key: 'p-1', value: 'plain' }]);
+  await compare(context, {
     topic,
     id: 'decided',
     uncommitted: 'c-1 c-2 a-1 a-2 p-1',
     committed: 'c-1 c-2 p-1',
   });
-  const aborted = markersOf(stage, topic, 0).find(({ type }) => type === 'ABORT');
-  const firstAborted = dataOf(stage, topic, 0).find(
+  const aborted = listMarkers(context, topic, 0).find(({ type }) => type === 'ABORT');
+  const firstAborted = listDataBatches(context, topic, 0).find(
     ({ producerId }) => producerId === aborted?.batch.producerId,
   );
-  const answer = await fetchCommitted(stage, topic);
-  stage.check({
+  const response = await fetchCommitted(context, topic);
+  context.check({
     claim: 'C38',
     id: 'aborted',
     expected: `pid ${aborted?.batch.producerId} from ${firstAborted?.baseOffset}`,
-    observed: (answer.abortedTransactions ?? [])
+    observed: (response.abortedTransactions ?? [])
       .map(({ producerId, firstOffset }) => `pid ${producerId} from ${firstOffset}`)
       .join(' '),
-    refs: firstAborted === undefined ? [] : [batchRef(topic, 0, firstAborted)],
+    refs: firstAborted === undefined ? [] : [toBatchRef(topic, 0, firstAborted)],
   });
   return { topic, first, second };
 }
 
-/** An open transaction, and behind it a whole one of somebody else and a plain record. */
-async function open(stage: ScenarioStage, { topic, first, second }: Actors): Promise<void> {
-  await transaction(first, orders(0, 'o-1'), 'open');
-  const held = dataOf(stage, topic, 0).at(-1);
-  await whole(stage, second, ['c-3'], 'commit');
-  await stage.lab.writePlain(topic, [{ partition: 0, key: 'p-2', value: 'plain' }]);
-  stage.answerIs('waits');
-  stage.facts['heldAt'] = held?.baseOffset ?? -1;
-  await compare(stage, {
+/** Leaves a transaction open, followed by another producer's committed transaction and a non-transactional record. */
+async function leaveTransactionOpen(
+  context: ScenarioContext,
+  { topic, first, second }: Setup,
+): Promise<void> {
+  await runTransaction(first, createOrders(0, 'o-1'), 'open');
+  const openBatch = listDataBatches(context, topic, 0).at(-1);
+  await runToCompletion(context, second, ['c-3'], 'commit');
+  await context.lab.writePlain(topic, [{ partition: 0, key: 'p-2', value: 'plain' }]);
+  context.setCorrectAnswer('waits');
+  context.textParams['heldAt'] = openBatch?.baseOffset ?? -1;
+  await compare(context, {
     topic,
     id: 'open',
     uncommitted: 'c-1 c-2 a-1 a-2 p-1 o-1 c-3 p-2',
     committed: 'c-1 c-2 p-1',
   });
-  const { lastStableOffset, highWatermark } = await fetchCommitted(stage, topic);
-  stage.check({
+  const { lastStableOffset, highWatermark } = await fetchCommitted(context, topic);
+  context.check({
     claim: 'C38',
     id: 'lso',
-    expected: String(held?.baseOffset),
+    expected: String(openBatch?.baseOffset),
     observed: String(lastStableOffset),
-    refs: held === undefined ? [] : [batchRef(topic, 0, held)],
+    refs: openBatch === undefined ? [] : [toBatchRef(topic, 0, openBatch)],
   });
-  stage.check({
+  context.check({
     claim: 'C38',
     id: 'highWatermark',
-    expected: String(stage.log(topic, 0).logEndOffset),
+    expected: String(context.log(topic, 0).logEndOffset),
     observed: String(highWatermark),
   });
 }
 
-/** The marker decides, and what was held back comes. */
-async function end(stage: ScenarioStage, { topic, first }: Actors): Promise<void> {
+/** Commits the open transaction and checks that the blocked records are delivered. */
+async function commitOpenTransaction(context: ScenarioContext, { topic, first }: Setup): Promise<void> {
   await first.command({ kind: 'commit' });
-  await completed(stage, first.settings.transactionalId ?? '', 'CompleteCommit');
-  await compare(stage, {
+  await waitForCompletion(context, first.settings.transactionalId ?? '', 'CompleteCommit');
+  await compare(context, {
     topic,
     id: 'end',
     uncommitted: 'c-1 c-2 a-1 a-2 p-1 o-1 c-3 p-2',
     committed: 'c-1 c-2 p-1 o-1 c-3 p-2',
   });
-  const { lastStableOffset } = await fetchCommitted(stage, topic);
-  stage.check({
+  const { lastStableOffset } = await fetchCommitted(context, topic);
+  context.check({
     claim: 'C38',
     id: 'lsoEnd',
-    expected: String(stage.log(topic, 0).logEndOffset),
+    expected: String(context.log(topic, 0).logEndOffset),
     observed: String(lastStableOffset),
   });
 }
 
-async function whole(
-  stage: ScenarioStage,
+async function runToCompletion(
+  context: ScenarioContext,
   process: LabProcess,
   keys: readonly string[],
-  how: 'commit' | 'abort',
+  action: 'commit' | 'abort',
 ): Promise<void> {
-  await transaction(process, orders(0, ...keys), how);
+  await runTransaction(process, createOrders(0, ...keys), action);
   const { transactionalId } = process.settings;
-  await completed(stage, transactionalId ?? '', how === 'commit' ? 'CompleteCommit' : 'CompleteAbort');
+  await waitForCompletion(
+    context,
+    transactionalId ?? '',
+    action === 'commit' ? 'CompleteCommit' : 'CompleteAbort',
+  );
 }
 
 async function compare(
-  stage: ScenarioStage,
+  context: ScenarioContext,
   expected: {
     readonly topic: string;
     readonly id: string;
@@ -140,25 +161,25 @@ async function compare(
   },
 ): Promise<void> {
   const { topic, id } = expected;
-  const all = await readThrough(stage, topic, 'read_uncommitted');
-  const committed = await readThrough(stage, topic, 'read_committed');
-  stage.check({
+  const all = await consumeToEnd(context, topic, 'read_uncommitted');
+  const committed = await consumeToEnd(context, topic, 'read_committed');
+  context.check({
     claim: 'C38',
     id: `${id}Uncommitted`,
     expected: expected.uncommitted,
-    observed: keysText(all.records),
+    observed: formatKeys(all.records),
   });
-  stage.check({
+  context.check({
     claim: 'C38',
     id: `${id}Committed`,
     expected: expected.committed,
-    observed: keysText(committed.records),
+    observed: formatKeys(committed.records),
   });
 }
 
-/** What a read_committed fetch from the start of the partition is answered. */
-async function fetchCommitted(stage: ScenarioStage, topic: string) {
-  const { responses } = await rawRequest(stage.lab.platform, {
+/** Returns the response to a read_committed Fetch from the start of partition 0. */
+async function fetchCommitted(context: ScenarioContext, topic: string) {
+  const { responses } = await sendRawRequest(context.lab.platform, {
     api: Fetch,
     version: FETCH_VERSION,
     body: {
@@ -169,7 +190,7 @@ async function fetchCommitted(stage: ScenarioStage, topic: string) {
       topics: [{ topic, partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: BYTES_MAX }] }],
       forgottenTopicsData: [],
     },
-    port: stage.lab.broker.port,
+    port: context.lab.broker.port,
     clientId: 'scenario-fetch',
   });
   const partition = responses[0]?.partitions[0];

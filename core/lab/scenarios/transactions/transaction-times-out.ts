@@ -1,117 +1,126 @@
 import type { LabProcess } from '../../producers/lab-process.ts';
-import { BEFORE_KIP_890, type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
+import { consumeToEnd, formatKeys } from './consume-to-end.ts';
 import {
-  batchRef,
-  codeOf,
-  codeText,
-  dataOf,
-  frameRefs,
-  lastFrame,
-  markersOf,
-  markerText,
-  orders,
-  outcomeOf,
-  stateRecords,
-  statesIn,
-  transaction,
-} from './facts.ts';
-import { keysText, readThrough } from './readers.ts';
+  awaitOutcome,
+  createOrders,
+  findErrorCode,
+  findLastFrame,
+  formatMarkers,
+  formatResponseCode,
+  formatStates,
+  listDataBatches,
+  listMarkers,
+  listStateRecords,
+  runTransaction,
+  toBatchRef,
+  toFrameRefs,
+} from './transaction-helpers.ts';
 
 const TIMEOUT_MS = 2_000;
 
-/** C34: a transaction that nobody ends is aborted by the coordinator. */
+/** Claim C34: the coordinator aborts a transaction that exceeds its timeout. */
 export const transactionTimesOut: Scenario = {
   id: 'transaction-times-out',
   chapter: 'transactions',
   claims: ['C34'],
-  variants: [TODAY, BEFORE_KIP_890],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['open', 'wait', 'afterwards'],
   question: ['aborted', 'committed', 'stays'],
   run,
 };
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const topic = stage.topic('orders');
-  const transactionalId = stage.unique('times-out');
-  await stage.ask();
-  const process = await stage.step('open', async () => {
-    const started = await stage.producer({
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders');
+  const transactionalId = context.reserveTransactionalId('times-out');
+  await context.askQuestion();
+  const process = await context.step('open', async () => {
+    const started = await context.startReadyProducer({
       name: 'forgetful',
       topic,
       transactionalId,
       transactionTimeoutMs: TIMEOUT_MS,
     });
-    await transaction(started, orders(0, 'o-1', 'o-2'), 'open');
-    Object.assign(stage.facts, { id: transactionalId, timeoutMs: TIMEOUT_MS });
+    await runTransaction(started, createOrders(0, 'o-1', 'o-2'), 'open');
+    Object.assign(context.textParams, { id: transactionalId, timeoutMs: TIMEOUT_MS });
     return started;
   });
-  await stage.step('wait', () => wait(stage, process, transactionalId));
-  await stage.step('afterwards', () => afterwards(stage, process));
+  await context.step('wait', () => waitForTimeout(context, process, transactionalId));
+  await context.step('afterwards', () => continueAfterTimeout(context, process));
 }
 
 /**
  * Waits for the coordinator's periodic timeout check. Advancing the lab's clock would also time out the user's transactions, and
  * forcing the abort would prove nothing.
  */
-async function wait(stage: ScenarioStage, process: LabProcess, transactionalId: string): Promise<void> {
+async function waitForTimeout(
+  context: ScenarioContext,
+  process: LabProcess,
+  transactionalId: string,
+): Promise<void> {
   const { topic } = process.settings;
-  const data = dataOf(stage, topic, 0).at(-1);
-  const marker = await stage.eventually(
-    () => markersOf(stage, topic, 0)[0],
+  const data = listDataBatches(context, topic, 0).at(-1);
+  const marker = await context.eventually(
+    () => listMarkers(context, topic, 0)[0],
     'The coordinator did not end the transaction.',
   );
-  stage.answerIs('aborted');
+  context.setCorrectAnswer('aborted');
   const last = data?.lastOffset ?? -1;
-  stage.check({
+  context.check({
     claim: 'C34',
     id: 'marker',
     expected: `ABORT@${last + 1}`,
-    observed: markerText(markersOf(stage, topic, 0)),
-    refs: [batchRef(topic, 0, marker.batch)],
+    observed: formatMarkers(listMarkers(context, topic, 0)),
+    refs: [toBatchRef(topic, 0, marker.batch)],
   });
-  stage.check({
+  context.check({
     claim: 'C34',
     id: 'epoch',
     expected: String((data?.producerEpoch ?? -2) + 1),
     observed: String(marker.batch.producerEpoch),
-    refs: [batchRef(topic, 0, marker.batch)],
+    refs: [toBatchRef(topic, 0, marker.batch)],
   });
-  await stage.eventually(
-    () => statesIn(stateRecords(stage, transactionalId)).endsWith('CompleteAbort'),
+  await context.eventually(
+    () => formatStates(listStateRecords(context, transactionalId)).endsWith('CompleteAbort'),
     'The abort did not complete.',
   );
-  stage.check({
+  context.check({
     claim: 'C34',
     id: 'states',
     expected: 'Empty Ongoing PrepareAbort CompleteAbort',
-    observed: statesIn(stateRecords(stage, transactionalId)),
+    observed: formatStates(listStateRecords(context, transactionalId)),
     refs: [{ kind: 'transaction', transactionalId }],
   });
-  const { records } = await readThrough(stage, topic, 'read_committed');
-  stage.check({ claim: 'C34', id: 'delivered', expected: 'none', observed: keysText(records) });
+  const { records } = await consumeToEnd(context, topic, 'read_committed');
+  context.check({ claim: 'C34', id: 'delivered', expected: 'none', observed: formatKeys(records) });
 }
 
-/** Before KIP-890 it is fenced by its own timeout; with it, an abort tells it the new epoch, and it goes on. */
-async function afterwards(stage: ScenarioStage, process: LabProcess): Promise<void> {
-  const mark = stage.mark();
-  const isImplicit = stage.variant.transactionVersion === 2;
-  const ended = await outcomeOf(process.command({ kind: 'abort' }));
-  const frame = lastFrame(stage, mark, { process, api: 'EndTxn' });
-  stage.check({
+/**
+ * Aborts after the timeout. Before KIP-890 the producer is fenced; with KIP-890 it receives the new epoch and can
+ * continue.
+ */
+async function continueAfterTimeout(context: ScenarioContext, process: LabProcess): Promise<void> {
+  const mark = context.mark();
+  const isTv2 = context.variant.transactionVersion === 2;
+  const abortResult = await awaitOutcome(process.command({ kind: 'abort' }));
+  const frame = findLastFrame(context, mark, { process, api: 'EndTxn' });
+  context.check({
     claim: 'C34',
     id: 'endTxn',
-    expected: codeText(isImplicit ? 0 : 90),
-    observed: codeText(codeOf(frame)),
-    refs: frameRefs(frame, 'response'),
+    expected: formatResponseCode(isTv2 ? 0 : 90),
+    observed: formatResponseCode(findErrorCode(frame)),
+    refs: toFrameRefs(frame, 'response'),
   });
   const next =
-    ended === 'done' ? await outcomeOf(transaction(process, orders(0, 'o-3'), 'commit')) : process.state;
-  stage.facts['next'] = next;
-  stage.check({
+    abortResult === 'done'
+      ? await awaitOutcome(runTransaction(process, createOrders(0, 'o-3'), 'commit'))
+      : process.state;
+  context.textParams['next'] = next;
+  context.check({
     claim: 'C34',
     id: 'next',
-    expected: isImplicit ? 'done' : 'fenced',
+    expected: isTv2 ? 'done' : 'fenced',
     observed: next,
     refs: [{ kind: 'process', process: process.id }],
   });

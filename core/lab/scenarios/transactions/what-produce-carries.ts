@@ -1,25 +1,32 @@
+import { ByteReader } from '#core/protocol/byte-reader.ts';
 import { readHeaderTags, readRequestHeader } from '#core/protocol/headers.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
-import { ByteReader } from '#core/protocol/reader.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { isFlexible, requestCodec } from '#core/protocol/schema/codec.ts';
-import { BEFORE_KIP_890, type Scenario, TODAY } from '../scenario.ts';
-import { ScenarioFailure } from '../scenario-errors.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
-import { batchRef, dataOf, frameRefs, orders, stateRecords, transaction } from './facts.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
+import { ScenarioFailure } from '../runner/scenario-errors.ts';
+import {
+  createOrders,
+  listDataBatches,
+  listStateRecords,
+  runTransaction,
+  toBatchRef,
+  toFrameRefs,
+} from './transaction-helpers.ts';
 
-/** C41: the request names the transactional id (since 0.11, Produce v3); the batches inside it do not. */
+/** Claim C41: a Produce request contains the transactional ID (since 0.11, Produce v3), but its batches do not. */
 export const whatProduceCarries: Scenario = {
   id: 'what-produce-carries',
   chapter: 'transactions',
   claims: ['C41'],
-  variants: [TODAY, BEFORE_KIP_890],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['produce', 'frame', 'batch'],
   run,
 };
 
 /** A Produce request, as bytes and decoded. */
-interface Sent {
+interface CapturedProduce {
   readonly frame: number;
   readonly bytes: Buffer;
   readonly transactionalId: string | null;
@@ -27,20 +34,24 @@ interface Sent {
   readonly version: number;
 }
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const topic = stage.topic('orders');
-  const transactionalId = stage.unique('carried-id');
-  const sent = await stage.step('produce', () => produce(stage, topic, transactionalId));
-  await stage.step('frame', () => inFrame(stage, sent, transactionalId));
-  await stage.step('batch', () => inBatch(stage, sent, { topic, transactionalId }));
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders');
+  const transactionalId = context.reserveTransactionalId('carried-id');
+  const sent = await context.step('produce', () => produce(context, topic, transactionalId));
+  await context.step('frame', () => checkRequest(context, sent, transactionalId));
+  await context.step('batch', () => checkStoredBatch(context, sent, { topic, transactionalId }));
 }
 
-async function produce(stage: ScenarioStage, topic: string, transactionalId: string): Promise<Sent> {
-  const process = await stage.producer({ name: 'orders', topic, transactionalId });
-  const mark = stage.mark();
-  await transaction(process, orders(0, 'o-1', 'o-2'), 'commit');
-  const [fact] = stage.frames(mark, { clientId: process.clientId, api: 'Produce' });
-  const stored = stage.lab.frames.get(fact?.frame ?? -1);
+async function produce(
+  context: ScenarioContext,
+  topic: string,
+  transactionalId: string,
+): Promise<CapturedProduce> {
+  const process = await context.startReadyProducer({ name: 'orders', topic, transactionalId });
+  const mark = context.mark();
+  await runTransaction(process, createOrders(0, 'o-1', 'o-2'), 'commit');
+  const [summary] = context.frames(mark, { clientId: process.clientId, api: 'Produce' });
+  const stored = context.lab.frames.get(summary?.frame ?? -1);
   if (stored === undefined) throw new ScenarioFailure('The bytes of the Produce request are gone.');
   const reader = new ByteReader(stored.request);
   readRequestHeader(reader);
@@ -48,40 +59,44 @@ async function produce(stage: ScenarioStage, topic: string, transactionalId: str
   const body = requestCodec(Produce, stored.version).read(reader);
   const records = body.topicData[0]?.partitionData[0]?.records;
   if (records === null || records === undefined) throw new ScenarioFailure('Produce came without records.');
-  const isImplicit = stage.variant.transactionVersion === 2;
-  stage.facts['version'] = stored.version;
-  stage.check({
+  const isTv2 = context.variant.transactionVersion === 2;
+  context.textParams['version'] = stored.version;
+  context.check({
     claim: 'C41',
     id: 'version',
-    expected: isImplicit ? '≥ 12' : '< 12',
+    expected: isTv2 ? '≥ 12' : '< 12',
     observed: String(stored.version),
-    ok: stored.version >= 12 === isImplicit,
-    refs: frameRefs(fact),
+    ok: stored.version >= 12 === isTv2,
+    refs: toFrameRefs(summary),
   });
-  const { transactionalId: named } = body;
+  const { transactionalId: sentId } = body;
   return {
     frame: stored.frame,
     bytes: stored.request,
-    transactionalId: named,
+    transactionalId: sentId,
     batch: new RecordBatch(records),
     version: stored.version,
   };
 }
 
-async function inFrame(stage: ScenarioStage, sent: Sent, transactionalId: string): Promise<void> {
+async function checkRequest(
+  context: ScenarioContext,
+  sent: CapturedProduce,
+  transactionalId: string,
+): Promise<void> {
   const refs = [{ kind: 'frame', frame: sent.frame, side: 'request' }] as const;
   const at = sent.bytes.indexOf(transactionalId);
-  const batchAt = sent.bytes.indexOf(sent.batch.whole);
-  Object.assign(stage.facts, { id: transactionalId, at, batchAt });
-  stage.check({
+  const batchAt = sent.bytes.indexOf(sent.batch.batchBytes);
+  Object.assign(context.textParams, { id: transactionalId, at, batchAt });
+  context.check({
     claim: 'C41',
     id: 'field',
     expected: transactionalId,
     observed: sent.transactionalId ?? 'null',
     refs,
   });
-  // The field comes first, the batches behind it.
-  stage.check({
+  // The transactional ID field precedes the batches.
+  context.check({
     claim: 'C41',
     id: 'place',
     expected: `0 < id < ${batchAt}`,
@@ -89,37 +104,37 @@ async function inFrame(stage: ScenarioStage, sent: Sent, transactionalId: string
     ok: at > 0 && at < batchAt,
     refs,
   });
-  stage.verdict('C41', { kind: 'doesNotHold' });
+  context.setConclusion('C41', { kind: 'doesNotHold' });
 }
 
-/** What the log keeps of the producer: numbers only. */
-async function inBatch(
-  stage: ScenarioStage,
-  { batch }: Sent,
+/** Checks that the stored batch has the producer ID, epoch and sequence number, but not the transactional ID. */
+async function checkStoredBatch(
+  context: ScenarioContext,
+  { batch }: CapturedProduce,
   { topic, transactionalId }: { readonly topic: string; readonly transactionalId: string },
 ): Promise<void> {
-  // What InitProducerId gave, as the coordinator wrote it down; the same stands in the request and in the log.
-  const given = stateRecords(stage, transactionalId)[0]?.value;
-  const [stored] = dataOf(stage, topic, 0);
+  // The producer ID and epoch that the coordinator stored on InitProducerId must match both the request and the log.
+  const assigned = listStateRecords(context, transactionalId)[0]?.value;
+  const [stored] = listDataBatches(context, topic, 0);
   if (stored === undefined) throw new ScenarioFailure('Nothing was written.');
-  const refs = [batchRef(topic, 0, stored)];
-  stage.check({
+  const refs = [toBatchRef(topic, 0, stored)];
+  context.check({
     claim: 'C41',
     id: 'notInBatch',
     expected: '−1',
-    observed: String(stored.whole.indexOf(transactionalId)).replace('-', '−'),
+    observed: String(stored.batchBytes.indexOf(transactionalId)).replace('-', '−'),
     refs,
   });
-  stage.check({
+  context.check({
     claim: 'C41',
     id: 'sent',
-    expected: `pid ${given?.producerId}, epoch ${given?.producerEpoch}, sequence 0`,
+    expected: `pid ${assigned?.producerId}, epoch ${assigned?.producerEpoch}, sequence 0`,
     observed: `pid ${batch.producerId}, epoch ${batch.producerEpoch}, sequence ${batch.baseSequence}`,
   });
-  stage.check({
+  context.check({
     claim: 'C41',
     id: 'numbers',
-    expected: `pid ${given?.producerId}, epoch ${given?.producerEpoch}, sequence 0`,
+    expected: `pid ${assigned?.producerId}, epoch ${assigned?.producerEpoch}, sequence 0`,
     observed: `pid ${stored.producerId}, epoch ${stored.producerEpoch}, sequence ${stored.baseSequence}`,
     refs,
   });

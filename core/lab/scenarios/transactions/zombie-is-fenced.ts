@@ -1,67 +1,71 @@
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
 import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
-import { rawRequest } from '../raw-request.ts';
-import { BEFORE_KIP_890, type Scenario, TODAY } from '../scenario.ts';
-import type { ScenarioStage } from '../scenario-stage.ts';
+import { sendRawRequest } from '../raw-request.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
+import type { ScenarioContext } from '../runner/scenario-context.ts';
+import { consumeToEnd, formatKeys } from './consume-to-end.ts';
 import {
-  batchRef,
-  codeOf,
-  codeText,
-  completed,
-  dataOf,
-  frameRefs,
-  keysIn,
-  lastFrame,
-  markersOf,
-  markerText,
-  orders,
-  outcomeOf,
+  awaitOutcome,
+  createOrders,
+  findErrorCode,
+  findLastFrame,
+  formatMarkers,
+  formatResponseCode,
+  listDataBatches,
+  listMarkers,
+  listStoredKeys,
+  runTransaction,
   send,
-  transaction,
-} from './facts.ts';
-import { keysText, readThrough } from './readers.ts';
+  toBatchRef,
+  toFrameRefs,
+  waitForCompletion,
+} from './transaction-helpers.ts';
 
-/** The last versions that know nothing of PRODUCER_FENCED: what clients before 2.7 send. */
+/** The last EndTxn and InitProducerId versions without PRODUCER_FENCED, as sent by clients before 2.7. */
 const END_TXN_BEFORE_2_7 = 1;
 const INIT_BEFORE_2_7 = 3;
 
-/** C39: frozen mid-transaction, replaced by its twin, thawed, and refused. */
+/** Claim C39: a producer that is paused mid-transaction and replaced by a second instance is fenced when it resumes. */
 export const zombieIsFenced: Scenario = {
   id: 'zombie-is-fenced',
   chapter: 'transactions',
   claims: ['C39'],
-  variants: [TODAY, BEFORE_KIP_890],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['freeze', 'twin', 'thaw', 'read', 'before27'],
   question: ['both', 'zombie', 'twin'],
   run,
 };
 
-interface Actors {
+interface Instances {
   readonly zombie: LabProcess;
-  readonly twin: LabProcess;
+  readonly successor: LabProcess;
 }
 
-async function run(stage: ScenarioStage): Promise<void> {
-  const topic = stage.topic('orders');
-  const transactionalId = stage.unique('zombie');
-  stage.facts['id'] = transactionalId;
-  const zombie = await stage.step('freeze', () => freeze(stage, topic, transactionalId));
-  const twin = await stage.step('twin', () => startTwin(stage, zombie));
-  await stage.ask();
-  await stage.step('thaw', () => thaw(stage, { zombie, twin }));
-  await stage.step('read', () => read(stage, topic));
-  await stage.step('before27', () => before27(stage, { zombie, twin }));
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders');
+  const transactionalId = context.reserveTransactionalId('zombie');
+  context.textParams['id'] = transactionalId;
+  const zombie = await context.step('freeze', () => pauseMidTransaction(context, topic, transactionalId));
+  const successor = await context.step('twin', () => startSecondInstance(context, zombie));
+  await context.askQuestion();
+  await context.step('thaw', () => resumeZombie(context, { zombie, successor }));
+  await context.step('read', () => read(context, topic));
+  await context.step('before27', () => checkOldRequestVersions(context, { zombie, successor }));
 }
 
-async function freeze(stage: ScenarioStage, topic: string, transactionalId: string): Promise<LabProcess> {
-  const zombie = await stage.producer({ name: 'service', topic, transactionalId });
-  await transaction(zombie, orders(0, 'o-1', 'o-2'), 'open');
-  const state = await zombie.freeze();
-  stage.facts['osPid'] = zombie.osPid ?? -1;
+async function pauseMidTransaction(
+  context: ScenarioContext,
+  topic: string,
+  transactionalId: string,
+): Promise<LabProcess> {
+  const zombie = await context.startReadyProducer({ name: 'service', topic, transactionalId });
+  await runTransaction(zombie, createOrders(0, 'o-1', 'o-2'), 'open');
+  const state = await zombie.pause();
+  context.textParams['osPid'] = zombie.osPid ?? -1;
   // Only Linux exposes the process state, so there is nothing to check elsewhere.
   if (state !== null) {
-    stage.check({
+    context.check({
       claim: 'C39',
       id: 'stopped',
       expected: 'T',
@@ -72,118 +76,135 @@ async function freeze(stage: ScenarioStage, topic: string, transactionalId: stri
   return zombie;
 }
 
-/** The twin's initTransactions aborts what is open, at a raised epoch; then it writes the same orders. */
-async function startTwin(stage: ScenarioStage, zombie: LabProcess): Promise<LabProcess> {
+/**
+ * Starts a second instance, whose initTransactions() aborts the open transaction with a bumped epoch. It then commits
+ * the same orders.
+ */
+async function startSecondInstance(context: ScenarioContext, zombie: LabProcess): Promise<LabProcess> {
   const { topic, transactionalId } = zombie.settings;
-  const mark = stage.mark();
-  const zombieEpoch = dataOf(stage, topic, 0).at(-1)?.producerEpoch ?? -1;
-  const twin = await stage.producer({ name: 'service', topic, transactionalId });
-  const answers = stage.frames(mark, { clientId: twin.clientId, api: 'InitProducerId' });
-  const refused = answers.find((frame) => frame.errorCode !== 0);
-  const abort = await stage.eventually(() => markersOf(stage, topic, 0)[0], 'Nobody aborted.');
-  stage.check({
+  const mark = context.mark();
+  const zombieEpoch = listDataBatches(context, topic, 0).at(-1)?.producerEpoch ?? -1;
+  const successor = await context.startReadyProducer({ name: 'service', topic, transactionalId });
+  const responses = context.frames(mark, { clientId: successor.clientId, api: 'InitProducerId' });
+  const rejected = responses.find((frame) => frame.errorCode !== 0);
+  const abort = await context.eventually(() => listMarkers(context, topic, 0)[0], 'Nobody aborted.');
+  context.check({
     claim: 'C39',
     id: 'waited',
-    expected: codeText(51),
-    observed: codeText(codeOf(refused)),
-    refs: frameRefs(refused, 'response'),
+    expected: formatResponseCode(51),
+    observed: formatResponseCode(findErrorCode(rejected)),
+    refs: toFrameRefs(rejected, 'response'),
   });
-  stage.check({
+  context.check({
     claim: 'C39',
     id: 'aborted',
     expected: `ABORT@2 epoch ${zombieEpoch + 1}`,
-    observed: `${markerText([abort])} epoch ${abort.batch.producerEpoch}`,
-    refs: [batchRef(topic, 0, abort.batch)],
+    observed: `${formatMarkers([abort])} epoch ${abort.batch.producerEpoch}`,
+    refs: [toBatchRef(topic, 0, abort.batch)],
   });
-  await transaction(twin, orders(0, 'o-1', 'o-2'), 'commit');
-  await completed(stage, transactionalId ?? '', 'CompleteCommit');
-  return twin;
+  await runTransaction(successor, createOrders(0, 'o-1', 'o-2'), 'commit');
+  await waitForCompletion(context, transactionalId ?? '', 'CompleteCommit');
+  return successor;
 }
 
-/** The leader of the partition refuses the write, the coordinator the end of the transaction, each with its own code. */
-async function thaw(stage: ScenarioStage, { zombie }: Actors): Promise<void> {
+/**
+ * Resumes the zombie. The partition leader rejects its write with INVALID_PRODUCER_EPOCH, and the coordinator rejects
+ * its EndTxn with PRODUCER_FENCED.
+ */
+async function resumeZombie(context: ScenarioContext, { zombie }: Instances): Promise<void> {
   const { topic } = zombie.settings;
-  await zombie.thaw();
-  const mark = stage.mark();
-  const keysBefore = keysIn(stage, topic).join(' ');
-  await outcomeOf(send(zombie, orders(0, 'o-3')));
-  const produce = lastFrame(stage, mark, { process: zombie, api: 'Produce' });
-  stage.check({
+  await zombie.resume();
+  const mark = context.mark();
+  const keysBefore = listStoredKeys(context, topic).join(' ');
+  await awaitOutcome(send(zombie, createOrders(0, 'o-3')));
+  const produce = findLastFrame(context, mark, { process: zombie, api: 'Produce' });
+  context.check({
     claim: 'C39',
     id: 'produce',
-    expected: codeText(47),
-    observed: codeText(codeOf(produce)),
-    refs: frameRefs(produce, 'response'),
+    expected: formatResponseCode(47),
+    observed: formatResponseCode(findErrorCode(produce)),
+    refs: toFrameRefs(produce, 'response'),
   });
-  const ended = await outcomeOf(zombie.command({ kind: 'abort' }));
-  const endTxn = lastFrame(stage, mark, { process: zombie, api: 'EndTxn' });
-  stage.check({
+  const ended = await awaitOutcome(zombie.command({ kind: 'abort' }));
+  const endTxn = findLastFrame(context, mark, { process: zombie, api: 'EndTxn' });
+  context.check({
     claim: 'C39',
     id: 'endTxn',
-    expected: codeText(90),
-    observed: codeText(codeOf(endTxn)),
-    refs: frameRefs(endTxn, 'response'),
+    expected: formatResponseCode(90),
+    observed: formatResponseCode(findErrorCode(endTxn)),
+    refs: toFrameRefs(endTxn, 'response'),
   });
-  stage.check({
+  context.check({
     claim: 'C39',
     id: 'fatal',
     expected: 'PRODUCER_FENCED',
     observed: ended,
     refs: [{ kind: 'process', process: zombie.id }],
   });
-  stage.check({
+  context.check({
     claim: 'C39',
     id: 'nothingWritten',
     expected: keysBefore,
-    observed: keysIn(stage, topic).join(' '),
+    observed: listStoredKeys(context, topic).join(' '),
   });
-  stage.answerIs('twin');
+  context.setCorrectAnswer('twin');
 }
 
-async function read(stage: ScenarioStage, topic: string): Promise<void> {
-  const committed = await readThrough(stage, topic, 'read_committed');
-  const all = await readThrough(stage, topic, 'read_uncommitted');
-  stage.check({ claim: 'C39', id: 'committed', expected: 'o-1 o-2', observed: keysText(committed.records) });
-  stage.check({ claim: 'C39', id: 'all', expected: 'o-1 o-2 o-1 o-2', observed: keysText(all.records) });
+async function read(context: ScenarioContext, topic: string): Promise<void> {
+  const committed = await consumeToEnd(context, topic, 'read_committed');
+  const all = await consumeToEnd(context, topic, 'read_uncommitted');
+  context.check({
+    claim: 'C39',
+    id: 'committed',
+    expected: 'o-1 o-2',
+    observed: formatKeys(committed.records),
+  });
+  context.check({ claim: 'C39', id: 'all', expected: 'o-1 o-2 o-1 o-2', observed: formatKeys(all.records) });
 }
 
-/** Code 90 is of 2.7: a client that is older asks in a version in which it cannot be said. */
-async function before27(stage: ScenarioStage, { zombie, twin }: Actors): Promise<void> {
-  const { platform, broker } = stage.lab;
-  const { producerId = -1, producerEpoch = -1 } = zombie.belief ?? {};
+/**
+ * Checks that request versions from before 2.7, which added PRODUCER_FENCED (90), receive INVALID_PRODUCER_EPOCH (47)
+ * instead.
+ */
+async function checkOldRequestVersions(
+  context: ScenarioContext,
+  { zombie, successor }: Instances,
+): Promise<void> {
+  const { platform, broker } = context.lab;
+  const { producerId = -1, producerEpoch = -1 } = zombie.reportedState ?? {};
   const transactionalId = zombie.settings.transactionalId ?? '';
-  const from = { port: broker.port, clientId: 'before-2.7' };
-  const ended = await rawRequest(platform, {
-    ...from,
+  const client = { port: broker.port, clientId: 'before-2.7' };
+  const ended = await sendRawRequest(platform, {
+    ...client,
     api: EndTxn,
     version: END_TXN_BEFORE_2_7,
     body: { transactionalId, producerId, producerEpoch, committed: true },
   });
-  stage.check({
+  context.check({
     claim: 'C39',
     id: 'endTxnBefore27',
-    expected: codeText(47),
-    observed: codeText(ended.errorCode),
+    expected: formatResponseCode(47),
+    observed: formatResponseCode(ended.errorCode),
   });
-  const init = await rawRequest(platform, {
-    ...from,
+  const init = await sendRawRequest(platform, {
+    ...client,
     api: InitProducerId,
     version: INIT_BEFORE_2_7,
     body: { transactionalId, transactionTimeoutMs: 60_000, producerId, producerEpoch },
   });
-  stage.check({
+  context.check({
     claim: 'C39',
     id: 'initBefore27',
-    expected: codeText(47),
-    observed: codeText(init.errorCode),
+    expected: formatResponseCode(47),
+    observed: formatResponseCode(init.errorCode),
   });
-  // What was refused has changed nothing for the twin.
-  const next = await outcomeOf(transaction(twin, orders(0, 'o-3'), 'commit'));
-  stage.check({
+  // The rejected requests must not affect the second instance.
+  const next = await awaitOutcome(runTransaction(successor, createOrders(0, 'o-3'), 'commit'));
+  context.check({
     claim: 'C39',
     id: 'twinGoesOn',
     expected: 'done',
     observed: next,
-    refs: [{ kind: 'process', process: twin.id }],
+    refs: [{ kind: 'process', process: successor.id }],
   });
 }

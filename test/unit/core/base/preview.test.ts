@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { preview, tablePreview } from '#core/base/preview.ts';
 
-describe('the preview of many MiB', () => {
-  test('is told by their beginning, and no character is cut there', () => {
+describe('preview of a large value', () => {
+  test('shows the start of text without splitting a character', () => {
     for (const before of ['', 'a', 'ab', 'abc']) {
       const text = Buffer.from(before + '서울'.repeat(1_000_000));
       expect(preview(text)).toBe(`${[...(before + '서울'.repeat(32))].slice(0, 64).join('')}…`);
@@ -10,7 +10,7 @@ describe('the preview of many MiB', () => {
     }
   });
 
-  test('is hexadecimal when they begin with bytes', () => {
+  test('shows hexadecimal if the value starts with binary data', () => {
     expect(preview(Buffer.alloc(1_000_000, 0xff))).toBe(`0x${'ff'.repeat(32)}…`);
     expect(tablePreview(Buffer.alloc(1_000_000, 0))).toBe(`0x${'00'.repeat(32)}…`);
   });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { Scope } from '#core/base/scope.ts';
 
-describe('a scope', () => {
-  test('undoes what came last first, and at once what comes when it is closed', () => {
+describe('Scope', () => {
+  test('runs cleanups in reverse order, and immediately if added after close', () => {
     const undone: string[] = [];
     const scope = new Scope();
     scope.add(() => undone.push('first'));
@@ -12,7 +12,7 @@ describe('a scope', () => {
     expect(undone).toEqual(['second', 'first', 'late']);
   });
 
-  test('undoes the rest when one throws, then throws that', () => {
+  test('runs the remaining cleanups when one throws, then rethrows', () => {
     const undone: string[] = [];
     const scope = new Scope();
     scope.add(() => undone.push('first'));

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { asJavaEncodes, javaUtf8 } from '#core/base/utf8.ts';
+import { encodeJavaUtf8, replaceLoneSurrogates } from '#core/base/utf8.ts';
 
-/** Text and what String.getBytes(UTF_8) of a Java 17 makes of it. */
-const OF_JAVA: readonly (readonly [text: string, hex: string])[] = [
+/** Strings and the result of `String.getBytes(UTF_8)` in Java 17. */
+const JAVA_VECTORS: readonly (readonly [text: string, hex: string])[] = [
   ['\ud800', '3f'],
   ['a\udc00b', '613f62'],
   ['\ud83d\ude00\ud83d', 'f09f98803f'],
@@ -10,9 +10,9 @@ const OF_JAVA: readonly (readonly [text: string, hex: string])[] = [
   ['\ufffd', 'efbfbd'],
 ];
 
-describe('text as Java encodes it', () => {
-  test.each(OF_JAVA)('%j is %s', (text, hex) => {
-    expect(javaUtf8(text).toString('hex')).toBe(hex);
-    expect(Buffer.from(asJavaEncodes(text)).toString('hex')).toBe(hex);
+describe('Java-compatible UTF-8 encoding', () => {
+  test.each(JAVA_VECTORS)('encodes %j as %s', (text, hex) => {
+    expect(encodeJavaUtf8(text).toString('hex')).toBe(hex);
+    expect(Buffer.from(replaceLoneSurrogates(text)).toString('hex')).toBe(hex);
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { xxh3 } from '#core/base/xxh3.ts';
 
-/** Of `length` bytes, of which the i-th is 131·i + 7; computed by hash4j 0.22. */
+/** Hashes computed by hash4j 0.22 for `length` bytes, where byte i is (131 * i + 7) mod 256. */
 const VECTORS: readonly (readonly [length: number, hash: bigint])[] = [
   [0, 3244421341483603138n],
   [1, 5502495245947142431n],
@@ -43,8 +43,8 @@ const VECTORS: readonly (readonly [length: number, hash: bigint])[] = [
   [5000, -2017479414651090596n],
 ];
 
-describe('XXH3 with 64 bits', () => {
-  test.each(VECTORS)('of %i bytes equals hash4j', (length, hash) => {
+describe('64-bit XXH3', () => {
+  test.each(VECTORS)('matches hash4j for %i bytes', (length, hash) => {
     const bytes = Buffer.from(Array.from({ length }, (_, i) => (i * 131 + 7) & 0xff));
     expect(xxh3(bytes)).toBe(hash);
   });

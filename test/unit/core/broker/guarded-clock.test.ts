@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { GuardedClock } from '#core/broker/guarded-clock.ts';
-import type { AnyEvent } from '#core/observe/event-bus.ts';
-import { EventBus } from '#core/observe/event-bus.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import { EventBus } from '#core/events/event-bus.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 
-test('a task that throws is announced, and the tasks behind it still run', async () => {
+test('emits an event when a timer task throws and still runs later tasks', async () => {
   const clock = new SimClock();
   const bus = new EventBus(clock);
   const events: AnyEvent[] = [];

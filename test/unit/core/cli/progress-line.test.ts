@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { ProgressLine } from '#core/cli/progress-line.ts';
 
-function terminal(isTTY: boolean, columns?: number) {
+function createStream(isTTY: boolean, columns?: number) {
   const written: string[] = [];
   return { isTTY, columns, written, write: (text: string) => written.push(text) };
 }
 
-describe('the progress line', () => {
-  it('is shown on a terminal, replaced, and taken back once', () => {
-    const stream = terminal(true);
+describe('ProgressLine', () => {
+  it('overwrites the line on a terminal and clears it only once', () => {
+    const stream = createStream(true);
     const progress = new ProgressLine(stream);
     progress.show('1/2 first');
     progress.show('2/2 second');
@@ -17,20 +17,20 @@ describe('the progress line', () => {
     expect(stream.written).toEqual(['\r\u001b[K1/2 first', '\r\u001b[K2/2 second', '\r\u001b[K']);
   });
 
-  it('is not cut to nothing by a terminal that does not know its width', () => {
-    const stream = terminal(true, 0);
+  it('does not truncate if the terminal reports a width of 0', () => {
+    const stream = createStream(true, 0);
     new ProgressLine(stream).show('1/2 first');
     expect(stream.written).toEqual(['\r\u001b[K1/2 first']);
   });
 
-  it('is never longer than the terminal is wide', () => {
-    const stream = terminal(true, 10);
+  it('truncates the line to the terminal width', () => {
+    const stream = createStream(true, 10);
     new ProgressLine(stream).show('a line that does not fit');
     expect(stream.written).toEqual(['\r\u001b[Ka line th']);
   });
 
-  it('writes nothing where there is no terminal', () => {
-    const stream = terminal(false);
+  it('writes nothing if the stream is not a terminal', () => {
+    const stream = createStream(false);
     const progress = new ProgressLine(stream);
     progress.show('1/2 first');
     progress.clear();

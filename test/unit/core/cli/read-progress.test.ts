@@ -3,31 +3,31 @@ import { ReadProgress } from '#core/cli/read-progress.ts';
 
 const GIB = 1 << 30;
 
-function watched(isTTY = true) {
+function createProgress(isTTY = true) {
   const written: string[] = [];
   let nowMs = 1000;
   const stream = { isTTY, columns: 80, write: (text: string) => written.push(text) };
   const progress = new ReadProgress('inspect', { stream, nowMs: () => nowMs });
-  const at = (ms: number): void => {
+  const setElapsed = (ms: number): void => {
     nowMs = 1000 + ms;
   };
-  return { progress, written, at };
+  return { progress, written, at: setElapsed };
 }
 
-describe('the progress of reading', () => {
-  it('is silent about what is over soon, then says how much of how much, and is taken back', () => {
-    const { progress, written, at } = watched();
+describe('ReadProgress', () => {
+  it('shows bytes read and the total after an initial delay, then clears the line', () => {
+    const { progress, written, at: setElapsed } = createProgress();
     progress.show({ doneBytes: GIB, totalBytes: 20 * GIB });
     expect(written).toEqual([]);
-    at(600);
+    setElapsed(600);
     progress.show({ doneBytes: 5 * GIB, totalBytes: 20 * GIB });
     progress.clear();
     expect(written).toEqual(['\r\u001b[Kinspect: 5.0 of 20.0 GiB (25 %)', '\r\u001b[K']);
   });
 
-  it('says what was read where the whole is not known, and never more than all', () => {
-    const { progress, written, at } = watched();
-    at(600);
+  it('omits an unknown total and caps the percentage at 100', () => {
+    const { progress, written, at: setElapsed } = createProgress();
+    setElapsed(600);
     progress.show({ doneBytes: 3 << 20, totalBytes: -1 });
     progress.show({ doneBytes: 3 * GIB, totalBytes: 2 * GIB });
     expect(written.map((text) => text.slice(4))).toEqual([
@@ -36,9 +36,9 @@ describe('the progress of reading', () => {
     ]);
   });
 
-  it('writes nothing where nobody watches', () => {
-    const { progress, written, at } = watched(false);
-    at(600);
+  it('writes nothing if the stream is not a terminal', () => {
+    const { progress, written, at: setElapsed } = createProgress(false);
+    setElapsed(600);
     progress.show({ doneBytes: 1, totalBytes: 2 });
     expect(written).toEqual([]);
   });

@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { diskFailure } from '#core/host/disk-failure.ts';
+import { formatDiskError } from '#core/host/disk-failure.ts';
 
-function systemError(code: string, more: { readonly path?: string; readonly syscall?: string } = {}): Error {
+function createSystemError(
+  code: string,
+  more: { readonly path?: string; readonly syscall?: string } = {},
+): Error {
   return Object.assign(new Error(`${code}: refused`), { code, ...more });
 }
 
-describe('an error of the disk', () => {
+describe('disk error messages', () => {
   test.each([
     ['EROFS', '/data is on a read-only volume; make it writable'],
     ['ENOSPC', 'the volume of /data is full; make room'],
@@ -13,25 +16,27 @@ describe('an error of the disk', () => {
     ['EACCES', 'not allowed to use /data/.lock; change its owner or permissions'],
     ['EMFILE', 'too many files are open'],
     ['EIO', 'the device of /data failed'],
-  ])('%s says what, where, and what to do, even as the cause of another error', (code, said) => {
-    const cause = systemError(code, { path: '/data/.lock' });
-    expect(diskFailure(cause, '/data')).toContain(said);
-    expect(diskFailure(new Error('unreadable', { cause }), '/data')).toContain(said);
+  ])('explains %s, including when it is the cause of another error', (code, expected) => {
+    const cause = createSystemError(code, { path: '/data/.lock' });
+    expect(formatDiskError(cause, '/data')).toContain(expected);
+    expect(formatDiskError(new Error('unreadable', { cause }), '/data')).toContain(expected);
   });
 
-  test('a folder that a read-only volume refuses, which Node reports as missing, is named', () => {
-    const refused = systemError('ENOENT', { path: '/data/new', syscall: 'mkdir' });
-    expect(diskFailure(refused, '/data/new')).toContain('/data/new cannot be made');
-    expect(diskFailure(systemError('ENOENT', { syscall: 'open' }), '/data')).toBeUndefined();
+  test('explains ENOENT from mkdir, which Node reports on a read-only volume', () => {
+    const error = createSystemError('ENOENT', { path: '/data/new', syscall: 'mkdir' });
+    expect(formatDiskError(error, '/data/new')).toContain('/data/new cannot be made');
+    expect(formatDiskError(createSystemError('ENOENT', { syscall: 'open' }), '/data')).toBeUndefined();
   });
 
-  test('is not one of the network, nor one of ours', () => {
-    expect(diskFailure(systemError('EACCES', { syscall: 'listen' }), '/data')).toBeUndefined();
-    expect(diskFailure(systemError('EADDRINUSE'), '/data')).toBeUndefined();
-    expect(diskFailure(new Error('a bug'), '/data')).toBeUndefined();
+  test('ignores network errors and errors without a system code', () => {
+    expect(formatDiskError(createSystemError('EACCES', { syscall: 'listen' }), '/data')).toBeUndefined();
+    expect(formatDiskError(createSystemError('EADDRINUSE'), '/data')).toBeUndefined();
+    expect(formatDiskError(new Error('a bug'), '/data')).toBeUndefined();
   });
 
-  test('cannot steer a terminal by way of a file name', () => {
-    expect(diskFailure(systemError('EACCES', { path: '/data/\u001b[2J' }), '/data')).toContain('\\x1b[2J');
+  test('escapes terminal control characters in file names', () => {
+    expect(formatDiskError(createSystemError('EACCES', { path: '/data/\u001b[2J' }), '/data')).toContain(
+      '\\x1b[2J',
+    );
   });
 });

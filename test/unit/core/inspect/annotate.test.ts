@@ -4,20 +4,20 @@ import { describe, expect, test } from 'vitest';
 import { annotateBatch } from '#core/inspect/annotate/annotate-batch.ts';
 import { annotateFile } from '#core/inspect/annotate/annotate-file.ts';
 import { annotateFrame } from '#core/inspect/annotate/annotate-frame.ts';
+import type { ByteAnnotations } from '#core/inspect/annotate/byte-annotator.ts';
 import { explainBatch } from '#core/inspect/annotate/explain-batch.ts';
-import type { Annotated } from '#core/inspect/annotate/ruler.ts';
-import { varintBits } from '#core/lab-api/varint-bits.ts';
+import { parseVarintBits } from '#core/lab-api/varint-bits.ts';
+import { ByteWriter } from '#core/protocol/byte-writer.ts';
 import { writeRequestHeader, writeResponseHeader } from '#core/protocol/headers.ts';
 import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
-import { batchesIn } from '#core/protocol/records/batch-scanner.ts';
+import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
 import { requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
-import { ByteWriter } from '#core/protocol/writer.ts';
-import { bytesEn } from '../../../../renderer/text/bytes-en.ts';
+import { bytesEn } from '../../../../renderer/i18n/bytes-en.ts';
 
 const LOG_DIRS = fileURLToPath(new URL('../../../fixtures/log-dirs', import.meta.url));
 
-/** Fields in order, without gap or overlap, from the first byte to the last. */
-function coverage({ fields }: Annotated): {
+/** Returns the byte range that the fields cover, and whether they are contiguous from byte 0. */
+function measureCoverage({ fields }: ByteAnnotations): {
   readonly from: number;
   readonly to: number;
   readonly isTiled: boolean;
@@ -31,7 +31,7 @@ function coverage({ fields }: Annotated): {
   return { from: fields[0]?.at ?? -1, to: at, isTiled };
 }
 
-function fieldValue({ fields }: Annotated, name: string): string | undefined {
+function getFieldValue({ fields }: ByteAnnotations, name: string): string | undefined {
   return fields.find((field) => field.name === name)?.value;
 }
 
@@ -39,19 +39,19 @@ const LOGS = ['plain/data/plain-0', 'txn-basic/data/orders-0', 'txn-basic/data/_
   (directory) => `${LOG_DIRS}/${directory}/00000000000000000000.log`,
 );
 
-describe('a batch', () => {
-  test.each(LOGS)('of %s is explained to the last byte, and every sentence exists', (path) => {
-    for (const batch of batchesIn(fs.readFileSync(path))) {
-      const annotated = annotateBatch(batch.whole);
+describe('annotateBatch', () => {
+  test.each(LOGS)('describes every byte of every batch in %s', (path) => {
+    for (const batch of iterateBatches(fs.readFileSync(path))) {
+      const annotated = annotateBatch(batch.batchBytes);
       expect(annotated.stop).toBeNull();
-      expect(coverage(annotated)).toEqual({ from: 0, to: batch.size, isTiled: true });
+      expect(measureCoverage(annotated)).toEqual({ from: 0, to: batch.size, isTiled: true });
       expect(annotated.fields.filter(({ say }) => bytesEn[say.key] === undefined)).toEqual([]);
     }
   });
 
-  test('that is damaged says so at its checksum; one that is cut says where it ends', () => {
-    const [batch] = batchesIn(fs.readFileSync(LOGS[1] as string));
-    const bytes = Buffer.from(batch?.whole ?? []);
+  test('reports a CRC mismatch and a truncated batch', () => {
+    const [batch] = iterateBatches(fs.readFileSync(LOGS[1] as string));
+    const bytes = Buffer.from(batch?.batchBytes ?? []);
     bytes[bytes.length - 2] = (bytes[bytes.length - 2] as number) ^ 1;
     expect(annotateBatch(bytes).fields.find(({ name }) => name === 'crc')?.say.key).toBe(
       'bytes.batch.crcWrong',
@@ -59,10 +59,10 @@ describe('a batch', () => {
     expect(annotateBatch(bytes.subarray(0, 70)).stop).not.toBeNull();
   });
 
-  test('that is cut within its header has the fields that are there, names the cut one and those that are missing', () => {
-    const [batch] = batchesIn(fs.readFileSync(LOGS[1] as string));
-    const whole = annotateBatch(batch?.whole ?? Buffer.alloc(0)).fields;
-    const { fields, stop } = annotateBatch((batch?.whole ?? Buffer.alloc(0)).subarray(0, 30));
+  test('lists the complete, partial and missing fields of a truncated header', () => {
+    const [batch] = iterateBatches(fs.readFileSync(LOGS[1] as string));
+    const whole = annotateBatch(batch?.batchBytes ?? Buffer.alloc(0)).fields;
+    const { fields, stop } = annotateBatch((batch?.batchBytes ?? Buffer.alloc(0)).subarray(0, 30));
     const names = fields.map(({ name }) => name);
     expect(names).toEqual(whole.slice(0, names.length).map(({ name }) => name));
     expect(fields.at(-1)).toMatchObject({ name: 'baseTimestamp', at: 27, size: 3, type: 'int64' });
@@ -84,22 +84,27 @@ describe('a batch', () => {
     );
   });
 
-  test.each(LOGS)('of %s that is cut anywhere: no byte is left out, and every sentence exists', (path) => {
-    const [batch] = batchesIn(fs.readFileSync(path));
-    const bytes = batch?.whole ?? Buffer.alloc(0);
+  test.each(LOGS)('describes every byte of a batch from %s truncated at any position', (path) => {
+    const [batch] = iterateBatches(fs.readFileSync(path));
+    const bytes = batch?.batchBytes ?? Buffer.alloc(0);
     for (let size = 1; size < bytes.length; size++) {
       const { fields, stop } = annotateBatch(bytes.subarray(0, size));
-      expect({ size, ...coverage({ fields, stop }) }).toEqual({ size, from: 0, to: size, isTiled: true });
+      expect({ size, ...measureCoverage({ fields, stop }) }).toEqual({
+        size,
+        from: 0,
+        to: size,
+        isTiled: true,
+      });
       expect({ size, key: stop?.found.key }).not.toEqual({ size, key: 'lab.words' });
       expect(stop?.at).toBeLessThanOrEqual(size);
       expect(fields.filter(({ say }) => bytesEn[say.key] === undefined)).toEqual([]);
     }
   });
 
-  test('of which only the beginning is shown is whole: no stop, and the last field has its full size', () => {
-    const whole = [...batchesIn(fs.readFileSync(LOGS[0] as string))].find(
+  test('does not treat the display limit as truncation', () => {
+    const whole = [...iterateBatches(fs.readFileSync(LOGS[0] as string))].find(
       ({ recordCount }) => recordCount > 1,
-    )?.whole as Buffer;
+    )?.batchBytes as Buffer;
     const full = annotateBatch(whole);
     for (let shown = 62; shown < whole.length; shown++) {
       const { fields, stop } = annotateBatch(whole, shown);
@@ -108,15 +113,15 @@ describe('a batch', () => {
     }
   });
 
-  test('whose record is a marker names the decision and the coordinator', () => {
-    const marker = [...batchesIn(fs.readFileSync(LOGS[1] as string))].find(({ isControl }) => isControl);
-    const annotated = annotateBatch(marker?.whole ?? Buffer.alloc(0));
+  test('shows the type and coordinator epoch of a marker', () => {
+    const marker = [...iterateBatches(fs.readFileSync(LOGS[1] as string))].find(({ isControl }) => isControl);
+    const annotated = annotateBatch(marker?.batchBytes ?? Buffer.alloc(0));
     expect(annotated.fields.map(({ say }) => say.key)).toContain('bytes.control.commit');
-    expect(fieldValue(annotated, 'records[0].value.coordinatorEpoch')).toBe('0');
+    expect(getFieldValue(annotated, 'records[0].value.coordinatorEpoch')).toBe('0');
   });
 });
 
-describe('a file beside the log', () => {
+describe('annotation of auxiliary files', () => {
   const directory = `${LOG_DIRS}/rolled/data`;
   const files = fs
     .readdirSync(directory, { recursive: true, encoding: 'utf8' })
@@ -124,20 +129,20 @@ describe('a file beside the log', () => {
       /\.(index|timeindex|txnindex|snapshot)$|leader-epoch-checkpoint$|partition\.metadata$/.test(name),
     );
 
-  test.each(files)('%s is explained to the last byte', (name) => {
+  test.each(files)('covers every byte of %s', (name) => {
     const kind = name.endsWith('metadata') ? 'partition-metadata' : (/([a-z-]+)$/.exec(name)?.[1] ?? '');
     const bytes = fs.readFileSync(`${directory}/${name}`);
     const annotated = annotateFile(kind as 'index', bytes, { baseOffset: 0, position: 0 });
     expect(annotated.stop).toBeNull();
-    expect(coverage(annotated)).toEqual({
+    expect(measureCoverage(annotated)).toEqual({
       from: bytes.length === 0 ? -1 : 0,
       to: bytes.length,
       isTiled: true,
     });
   });
 
-  test('a value below 0 in a snapshot is said in a sentence of its own', () => {
-    // Version, checksum, number of producers; then one that wrote a marker and nothing else.
+  test('gives each -1 value in a producer snapshot a specific description', () => {
+    // Header (version, CRC, producer count), then one producer entry whose optional fields are all -1.
     const bytes = Buffer.alloc(10 + 50);
     bytes.writeInt16BE(1);
     bytes.writeInt32BE(1, 6);
@@ -146,8 +151,8 @@ describe('a file beside the log', () => {
     bytes.writeInt32BE(-1, 10 + 34);
     bytes.writeBigInt64BE(-1n, 10 + 38);
     const { fields } = annotateFile('snapshot', bytes, { baseOffset: 0, position: 0 });
-    const below = fields.filter(({ value }) => value === '-1').map(({ say }) => say.key);
-    expect(below).toEqual([
+    const sentinelKeys = fields.filter(({ value }) => value === '-1').map(({ say }) => say.key);
+    expect(sentinelKeys).toEqual([
       'bytes.snapshot.noSequence',
       'bytes.snapshot.noOffset',
       'bytes.snapshot.noMarker',
@@ -155,7 +160,7 @@ describe('a file beside the log', () => {
     ]);
   });
 
-  test('a transaction index entry of another version stops the reading there', () => {
+  test('stops at a transaction index entry with an unknown version', () => {
     const bytes = Buffer.alloc(34);
     bytes.writeInt16BE(1);
     expect(annotateFile('txnindex', bytes, { baseOffset: 0, position: 0 }).stop?.reason).toContain(
@@ -164,8 +169,8 @@ describe('a file beside the log', () => {
   });
 });
 
-describe('a frame', () => {
-  test('is explained by the table of its message, header and body', () => {
+describe('annotateFrame', () => {
+  test('annotates the header and body of a request from its schema', () => {
     const request = new ByteWriter();
     writeRequestHeader(request, EndTxn, { apiVersion: 5, correlationId: 7, clientId: 'A' });
     requestCodec(EndTxn, 5).write(request, {
@@ -176,19 +181,19 @@ describe('a frame', () => {
     });
     const bytes = request.toBuffer();
     const annotated = annotateFrame(bytes, { apiKey: 26, version: 5, side: 'request' });
-    expect(coverage(annotated)).toEqual({ from: 0, to: bytes.length, isTiled: true });
-    expect(fieldValue(annotated, 'producerEpoch')).toBe('1');
+    expect(measureCoverage(annotated)).toEqual({ from: 0, to: bytes.length, isTiled: true });
+    expect(getFieldValue(annotated, 'producerEpoch')).toBe('1');
   });
 
-  test('names the error it carries', () => {
+  test('shows the name of an error code', () => {
     const response = new ByteWriter();
     writeResponseHeader(response, EndTxn, 5, 7);
     responseCodec(EndTxn, 5).write(response, { errorCode: 90 });
     const annotated = annotateFrame(response.toBuffer(), { apiKey: 26, version: 5, side: 'response' });
-    expect(fieldValue(annotated, 'errorCode')).toBe('90 PRODUCER_FENCED');
+    expect(getFieldValue(annotated, 'errorCode')).toBe('90 PRODUCER_FENCED');
   });
 
-  test('that is cut says where it ends; one of an unknown API says so', () => {
+  test('reports a truncated frame and an unknown API key', () => {
     expect(annotateFrame(Buffer.alloc(3), { apiKey: 26, version: 5, side: 'request' }).stop).not.toBeNull();
     expect(
       annotateFrame(Buffer.alloc(9), { apiKey: 999, version: 0, side: 'request' }).stop?.reason,
@@ -196,47 +201,52 @@ describe('a frame', () => {
   });
 });
 
-/** The batches of every log of Kafka's in the fixtures, of any format. */
-function* everyBatch(): Generator<{ readonly name: string; readonly topic: string; readonly bytes: Buffer }> {
+/** Yields every batch in the Kafka log fixtures, in all message formats. */
+function* iterateFixtureBatches(): Generator<{
+  readonly name: string;
+  readonly topic: string;
+  readonly bytes: Buffer;
+}> {
   for (const name of fs.readdirSync(LOG_DIRS, { recursive: true, encoding: 'utf8' })) {
     const topic = /([^/]+)-[0-9]+\/[0-9]{20}\.log$/.exec(name)?.[1];
     if (topic === undefined) continue;
     const log = fs.readFileSync(`${LOG_DIRS}/${name}`);
-    for (const { whole, start } of batchesIn(log)) yield { name: `${name} at ${start}`, topic, bytes: whole };
+    for (const { batchBytes: whole, start } of iterateBatches(log))
+      yield { name: `${name} at ${start}`, topic, bytes: whole };
   }
 }
 
-describe('a batch explained whole', () => {
-  test('of any format, codec and topic: no byte is left out, outside and inside, and every sentence exists', async () => {
+describe('explainBatch', () => {
+  test('describes every stored and decompressed byte for all formats, codecs and topics', async () => {
     const codecs = new Set<string>();
-    for (const { name, topic, bytes } of everyBatch()) {
+    for (const { name, topic, bytes } of iterateFixtureBatches()) {
       const { inside, ...outside } = await explainBatch(bytes, {
         shownMax: 65536,
         topic,
-        breathe: () => undefined,
+        yieldIfDue: () => undefined,
       });
-      for (const ruler of inside === undefined ? [outside] : [outside, inside]) {
-        const size = ruler === outside ? bytes.length : Math.min(65536, inside?.wholeSize ?? 0);
-        expect({ name, stop: ruler.stop }).toEqual({ name, stop: null });
-        const { from, to, isTiled } = coverage(ruler);
+      for (const annotation of inside === undefined ? [outside] : [outside, inside]) {
+        const size = annotation === outside ? bytes.length : Math.min(65536, inside?.wholeSize ?? 0);
+        expect({ name, stop: annotation.stop }).toEqual({ name, stop: null });
+        const { from, to, isTiled } = measureCoverage(annotation);
         expect({ name, from, isTiled, isWhole: to >= size }).toEqual({
           name,
           from: 0,
           isTiled: true,
           isWhole: true,
         });
-        expect(ruler.fields.filter(({ say }) => bytesEn[say.key] === undefined)).toEqual([]);
+        expect(annotation.fields.filter(({ say }) => bytesEn[say.key] === undefined)).toEqual([]);
       }
       if (inside !== undefined) codecs.add(inside.file);
     }
     expect([...codecs].sort()).toEqual(['gzip', 'lz4', 'snappy', 'zstd']);
   });
 
-  test('of an internal topic says what its keys and values mean', async () => {
+  test('decodes the keys and values of internal topics', async () => {
     const names = new Map<string, Set<string>>();
-    for (const { topic, bytes } of everyBatch()) {
+    for (const { topic, bytes } of iterateFixtureBatches()) {
       if (!topic.startsWith('__')) continue;
-      const { fields } = await explainBatch(bytes, { shownMax: 65536, topic, breathe: () => undefined });
+      const { fields } = await explainBatch(bytes, { shownMax: 65536, topic, yieldIfDue: () => undefined });
       const seen = names.get(topic) ?? new Set();
       names.set(topic, seen);
       for (const { say, params } of fields.map(({ say }) => ({ say: say.key, params: say.params })))
@@ -250,15 +260,15 @@ describe('a batch explained whole', () => {
     expect(offsets).toContain('bytes.stored.is.group ');
   });
 
-  test('shows the bits of its varints', async () => {
-    const batch = [...everyBatch()].find(({ name }) => name.startsWith('plain/data/plain-0'));
+  test('shows the bit groups of varints', async () => {
+    const batch = [...iterateFixtureBatches()].find(({ name }) => name.startsWith('plain/data/plain-0'));
     const { fields } = await explainBatch(batch?.bytes ?? Buffer.alloc(0), {
       shownMax: 65536,
       topic: null,
-      breathe: () => undefined,
+      yieldIfDue: () => undefined,
     });
     for (const { type, value, at, size } of fields) {
-      const varint = varintBits(type, batch?.bytes.toString('hex', at, at + size) ?? '');
+      const varint = parseVarintBits(type, batch?.bytes.toString('hex', at, at + size) ?? '');
       if (type !== 'varint') {
         if (type !== 'varlong') expect(varint).toBeUndefined();
         continue;
@@ -280,7 +290,7 @@ describe('the small files of a log directory', () => {
   ] as const)('%s is explained to the last byte', (name, kind) => {
     const bytes = fs.readFileSync(`${directory}/${name}`);
     const annotated = annotateFile(kind, bytes, { baseOffset: 0, position: 0 });
-    expect(coverage(annotated)).toEqual({ from: 0, to: bytes.length, isTiled: true });
+    expect(measureCoverage(annotated)).toEqual({ from: 0, to: bytes.length, isTiled: true });
     expect(annotated.fields.filter(({ say }) => bytesEn[say.key] === undefined)).toEqual([]);
   });
 });

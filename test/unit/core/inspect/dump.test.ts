@@ -5,13 +5,13 @@ import { describe, expect, test } from 'vitest';
 import { dump } from '#core/inspect/dump/dump.ts';
 import type { DumpDecoder, DumpOptions, DumpOutput } from '#core/inspect/dump/dump-options.ts';
 import { DUMP_DEFAULTS, DumpFailure } from '#core/inspect/dump/dump-options.ts';
-import { nodePlatform } from '#core/platform/node/node-platform.ts';
-import { FailingDisk } from '../../../support/failing-disk.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
 
 const FIXTURES = fileURLToPath(new URL('../../../fixtures', import.meta.url));
-const { disk } = nodePlatform();
+const { disk } = createNodePlatform();
 
-class Recorded implements DumpOutput {
+class RecordingOutput implements DumpOutput {
   text = '';
   readonly complaints: string[] = [];
   readonly isFull = true;
@@ -23,25 +23,27 @@ class Recorded implements DumpOutput {
   endLine(): void {
     if (!this.text.endsWith('\n')) this.text += '\n';
   }
-  complain(line: string): void {
+  printError(line: string): void {
     this.complaints.push(line);
   }
-  async taken(): Promise<void> {}
+  async drain(): Promise<void> {}
 }
 
-function decoderFor(file: string): DumpDecoder {
+function chooseDecoder(file: string): DumpDecoder {
   if (file.startsWith('__transaction_state-')) return 'transaction-log';
   return file.startsWith('__consumer_offsets-') ? 'offsets' : 'text';
 }
 
-/** Dumps `files` of `directory`; they are named in the text as they are given, in complaints with `prefix` before that. */
-async function dumped(
+/**
+ * Dumps `files`, relative to `directory`. Standard output shows the names as given; error messages prepend `prefix`.
+ */
+async function runDump(
   directory: string,
   files: readonly string[],
   options: Partial<DumpOptions> = {},
   prefix = '',
-): Promise<Recorded> {
-  const output = new Recorded();
+): Promise<RecordingOutput> {
+  const output = new RecordingOutput();
   const targets = files.map((file) => {
     const parts = file.split('/');
     const name = parts.pop() ?? '';
@@ -56,14 +58,16 @@ async function dumped(
   return output;
 }
 
-function filesUnder(directory: string): string[] {
+function listTextFiles(directory: string): string[] {
   return fs
     .readdirSync(directory, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.txt'));
 }
 
-/** Complaints file by file; the tool prints files in the order of a hash map over their absolute paths. */
-function blocksOf(lines: readonly string[]): string[] {
+/**
+ * Groups error lines by file and sorts them, because `kafka-dump-log` orders files by the hash of their absolute path.
+ */
+function groupErrorsByFile(lines: readonly string[]): string[] {
   return lines
     .join('\n')
     .split(/\n(?=[A-Z])/)
@@ -73,86 +77,86 @@ function blocksOf(lines: readonly string[]): string[] {
 const LOG_DIRS = `${FIXTURES}/log-dirs`;
 const SETS = fs.readdirSync(LOG_DIRS).filter((set) => fs.existsSync(`${LOG_DIRS}/${set}/dump`));
 
-describe.each(SETS)("a log directory of Apache Kafka is dumped as by Kafka's own tool: %s", (set) => {
+describe.each(SETS)('dump of an Apache Kafka log directory: %s', (set) => {
   const recorded = `${LOG_DIRS}/${set}/dump`;
-  const files = filesUnder(recorded)
+  const files = listTextFiles(recorded)
     .map((name) => name.slice(0, -'.txt'.length))
     .filter((name) => name !== 'standard-error')
     .sort();
 
-  test(`${files.length} files, character by character`, async () => {
+  test(`matches kafka-dump-log exactly for ${files.length} files`, async () => {
     const complaints: string[] = [];
     for (const file of files) {
-      const output = await dumped(`${LOG_DIRS}/${set}/data`, [file], { decoder: decoderFor(file) });
+      const output = await runDump(`${LOG_DIRS}/${set}/data`, [file], { decoder: chooseDecoder(file) });
       expect(output.failure).toBeUndefined();
       expect(output.text).toBe(fs.readFileSync(`${recorded}/${file}.txt`, 'utf8'));
       complaints.push(...output.complaints);
     }
     const standardError = `${recorded}/standard-error.txt`;
     const expected = fs.existsSync(standardError) ? fs.readFileSync(standardError, 'utf8').split('\n') : [];
-    expect(blocksOf(complaints)).toEqual(
-      blocksOf(expected.filter((line) => line !== '' && !line.startsWith('kafka-dump-log'))),
+    expect(groupErrorsByFile(complaints)).toEqual(
+      groupErrorsByFile(expected.filter((line) => line !== '' && !line.startsWith('kafka-dump-log'))),
     );
   });
 });
 
-interface Ending {
+interface ExitResult {
   readonly complaints: readonly string[];
   readonly exitStatus: number;
 }
 
-/** Standard error of the tool; of an exception only that it came, since its text is Java's. */
-function endingOf(standardError: string | undefined): Ending {
+/** Parses the recorded exit status and stderr of `kafka-dump-log`, dropping Java stack traces. */
+function parseExitResult(standardError: string | undefined): ExitResult {
   if (standardError === undefined) return { complaints: [], exitStatus: 0 };
   const [status, ...lines] = standardError.split('\n');
   const complaints = lines.filter((line) => line !== '' && !/^(\t|Exception in thread)/.test(line));
   return { complaints, exitStatus: Number(status) };
 }
 
-interface Printed extends Ending {
+interface DumpResult extends ExitResult {
   readonly text: string;
 }
 
-function recordedIn(file: string): Printed {
+function readExpectedResult(file: string): DumpResult {
   const [text = '', standardError] = fs.readFileSync(file, 'utf8').split('--- standard error, exit status ');
-  return { text, ...endingOf(standardError) };
+  return { text, ...parseExitResult(standardError) };
 }
 
-function printedBy({ text, complaints, failure }: Recorded): Printed {
+function toDumpResult({ text, complaints, failure }: RecordingOutput): DumpResult {
   return { text, complaints, exitStatus: failure === undefined ? 0 : 1 };
 }
 
-const DAMAGED = filesUnder(`${FIXTURES}/damaged`).map((name) => {
+const CORRUPT_FILES = listTextFiles(`${FIXTURES}/damaged`).map((name) => {
   const [variant = '', , file = ''] = name.split('/');
   return { variant, file: file.slice(0, -'.txt'.length), recorded: `${FIXTURES}/damaged/${name}` };
 });
 
-describe('damaged files', () => {
-  test.each(DAMAGED)(
-    '$variant: $file ends where, and is complained of as, with the tool',
+describe('corrupt files', () => {
+  test.each(CORRUPT_FILES)(
+    '$variant: matches the output and errors of kafka-dump-log for $file',
     async ({ variant, file, recorded }) => {
-      const output = await dumped(`${FIXTURES}/damaged/${variant}/data`, [`${variant}-0/${file}`]);
-      expect(printedBy(output)).toEqual(recordedIn(recorded));
+      const output = await runDump(`${FIXTURES}/damaged/${variant}/data`, [`${variant}-0/${file}`]);
+      expect(toDumpResult(output)).toEqual(readExpectedResult(recorded));
     },
   );
 });
 
 const GOLDENS = `${FIXTURES}/dump-goldens`;
 
-/** Why a stored record cannot be read is said in Java's words there and in ours here. */
-function withoutReasons(text: string): string {
+/** Removes the reason from record decoding errors, because its wording differs from Java's. */
+function stripReasons(text: string): string {
   return text.replaceAll(/(Could not read record .* due to: ).*/g, '$1');
 }
 
-describe('logs written by the classes of Kafka', () => {
-  test.each(filesUnder(`${GOLDENS}/dump`))('%s', async (name) => {
+describe("logs written with Kafka's Java classes", () => {
+  test.each(listTextFiles(`${GOLDENS}/dump`))('matches kafka-dump-log for %s', async (name) => {
     const file = name.slice(0, -'.txt'.length);
-    const output = await dumped(`${GOLDENS}/data`, [file], { decoder: decoderFor(file) });
-    const actual = printedBy(output);
-    const expected = recordedIn(`${GOLDENS}/dump/${name}`);
-    expect({ ...actual, text: withoutReasons(actual.text) }).toEqual({
+    const output = await runDump(`${GOLDENS}/data`, [file], { decoder: chooseDecoder(file) });
+    const actual = toDumpResult(output);
+    const expected = readExpectedResult(`${GOLDENS}/dump/${name}`);
+    expect({ ...actual, text: stripReasons(actual.text) }).toEqual({
       ...expected,
-      text: withoutReasons(expected.text),
+      text: stripReasons(expected.text),
     });
   });
 });
@@ -193,46 +197,46 @@ describe('options', () => {
       ['log-dirs/compacted/data/compact-0/00000000000000000068.log.deleted', `${ROLLED}/${SEGMENT}.index`],
       {},
     ],
-  ])('%s', async (name, files, options) => {
-    const output = await dumped(FIXTURES, files, options, '/tmp/fixtures/');
-    expect(printedBy(output)).toEqual(recordedIn(`${GOLDENS}/options/${name}.txt`));
+  ])('matches kafka-dump-log for %s', async (name, files, options) => {
+    const output = await runDump(FIXTURES, files, options, '/tmp/fixtures/');
+    expect(toDumpResult(output)).toEqual(readExpectedResult(`${GOLDENS}/options/${name}.txt`));
   });
 });
 
-describe('a preallocated file', () => {
-  test.each(['index', 'timeindex'])('%s ends where its zeros begin', async (suffix) => {
+describe('preallocated indexes', () => {
+  test.each(['index', 'timeindex'])('ignores the trailing zeros of a .%s file', async (suffix) => {
     const directory = fs.mkdtempSync(`${os.tmpdir()}/fencepost-dump-`);
     try {
       fs.cpSync(`${FIXTURES}/${ROLLED}`, directory, { recursive: true });
       const file = `00000000000000000004.${suffix}`;
-      const trimmed = await dumped(directory, [file]);
+      const trimmed = await runDump(directory, [file]);
       fs.appendFileSync(`${directory}/${file}`, Buffer.alloc(12 * 1000));
-      expect(printedBy(await dumped(directory, [file]))).toEqual(printedBy(trimmed));
+      expect(toDumpResult(await runDump(directory, [file]))).toEqual(toDumpResult(trimmed));
     } finally {
       fs.rmSync(directory, { recursive: true });
     }
   });
 });
 
-describe('what cannot be dumped', () => {
-  test('a file that is none, or that the disk refuses, is told, and the files behind it are printed', async () => {
+describe('unreadable input', () => {
+  test('reports a directory or an unreadable file and continues with the remaining files', async () => {
     const parent = fs.mkdtempSync(`${os.tmpdir()}/dump-`);
     try {
       const names = ['00000000000000000000.log', '00000000000000000004.log', '00000000000000000007.log'];
       for (const name of names) fs.copyFileSync(`${FIXTURES}/${ROLLED}/${name}`, `${parent}/${name}`);
       fs.rmSync(`${parent}/${names[1]}`);
       fs.mkdirSync(`${parent}/${names[1]}`);
-      const output = new Recorded();
+      const output = new RecordingOutput();
       const targets = names.map((name) => ({
         shown: name,
         absolute: `${parent}/${name}`,
         directory: parent,
         name,
       }));
-      const refusing = new FailingDisk(disk);
-      refusing.fails = (operation, path) =>
+      const failingDisk = new FailingDisk(disk);
+      failingDisk.fails = (operation, path) =>
         operation === 'open' && path.endsWith(names[0] ?? '') ? 'EACCES' : undefined;
-      expect(await dump(refusing, targets, DUMP_DEFAULTS, output)).toBe(false);
+      expect(await dump(failingDisk, targets, DUMP_DEFAULTS, output)).toBe(false);
       expect(output.complaints.slice(0, 2)).toEqual([
         `dump: ${names[0]}: cannot be read: permission is denied; read it as its owner, or change its permissions`,
         `dump: ${names[1]}: cannot be read: it is a folder where Kafka has a file; move it away`,
@@ -252,8 +256,8 @@ describe('what cannot be dumped', () => {
       `${ROLLED}/00000000000000000099.index`,
       '00000000000000000099.log does not exist',
     ],
-  ])('%s', async (_, file, reason) => {
-    const output = await dumped(FIXTURES, [file]);
+  ])('reports %s', async (_, file, reason) => {
+    const output = await runDump(FIXTURES, [file]);
     if (reason === undefined) expect(output.complaints).toEqual([`Ignoring unknown file ${file}`]);
     else expect(output.failure).toContain(reason);
   });

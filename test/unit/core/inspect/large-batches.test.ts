@@ -2,15 +2,15 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { browse } from '#core/inspect/browse/browse-window.ts';
+import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import { type ScanStep, SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
-import type { BatchView } from '#core/lab-api/views.ts';
+import type { BatchView } from '#core/lab-api/views/lab-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { aBatch } from '../../../support/log-world.ts';
+import { buildTestBatch } from '../../../support/log-harness.ts';
 
 const MB = 1024 * 1024;
 const disk = new NodeDisk();
@@ -23,10 +23,10 @@ beforeEach(() => {
 
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-function batchAt(baseOffset: number, saying: Parameters<typeof aBatch>[0]): Buffer {
-  const batch = new RecordBatch(aBatch(saying));
+function buildBatchAt(baseOffset: number, options: Parameters<typeof buildTestBatch>[0]): Buffer {
+  const batch = new RecordBatch(buildTestBatch(options));
   batch.baseOffset = baseOffset;
-  return batch.whole;
+  return batch.batchBytes;
 }
 
 function write(...parts: readonly Buffer[]): string {
@@ -35,7 +35,7 @@ function write(...parts: readonly Buffer[]): string {
   return path;
 }
 
-function stepsOf(path: string): readonly ScanStep[] {
+function scanSteps(path: string): readonly ScanStep[] {
   const file = disk.open(path, 'read');
   const scanner = new SegmentScanner(file, { segment: 0, depth: 'contents' });
   const steps: ScanStep[] = [];
@@ -44,44 +44,44 @@ function stepsOf(path: string): readonly ScanStep[] {
   return steps;
 }
 
-/** Counts how often it is asked. */
-class CountedControl extends ScanControl {
+/** Counts the points at which the scan could yield. */
+class CountingControl extends ScanControl {
   looks = 0;
-  override pulse(bytes: number): Promise<void> | undefined {
+  override yieldIfDue(bytes: number): Promise<void> | undefined {
     this.looks++;
-    return super.pulse(bytes);
+    return super.yieldIfDue(bytes);
   }
 }
 
-async function firstPage(control: ScanControl, recordsMax = 10): Promise<readonly BatchView[]> {
+async function readFirstPage(control: ScanControl, recordsMax = 10): Promise<readonly BatchView[]> {
   const [files] = findPartitions(disk, folder);
   if (files === undefined) throw new Error('nothing was written');
   const openTransactions = () => Promise.resolve([]);
-  return browse(
+  return readBatchPage(
     { disk, files, logStartOffset: 0, openTransactions },
     { fromOffset: 0, direction: 'up', recordsMax },
     control,
   );
 }
 
-describe('a batch of many MiB', () => {
-  it('is checked in pieces of 1 MiB, each a step', () => {
-    const steps = stepsOf(write(batchAt(0, { valueSize: 9 * MB }), batchAt(1, {})));
+describe('scanning large batches', () => {
+  it('verifies 1 MiB per step', () => {
+    const steps = scanSteps(write(buildBatchAt(0, { valueSize: 9 * MB }), buildBatchAt(1, {})));
     expect(steps.filter((step) => step === 'checking')).toHaveLength(9);
     expect(steps.filter((step) => step !== 'checking')).toEqual(['batch', 'batch']);
   });
 
-  it('that is damaged is told in its step, and reading goes on behind it', () => {
-    const damaged = batchAt(0, { valueSize: 9 * MB });
-    damaged[8 * MB] = 1;
-    const steps = stepsOf(write(damaged, batchAt(1, {})));
+  it('reports a corrupt large batch and continues with the next one', () => {
+    const corrupt = buildBatchAt(0, { valueSize: 9 * MB });
+    corrupt[8 * MB] = 1;
+    const steps = scanSteps(write(corrupt, buildBatchAt(1, {})));
     expect(steps.filter((step) => step !== 'checking')).toEqual(['damage', 'batch']);
   });
 
-  it('behind a damaged one is found, piece by piece too', () => {
-    const damaged = batchAt(0, {});
-    damaged[70] = (damaged[70] ?? 0) ^ 1;
-    const steps = stepsOf(write(damaged, batchAt(1, { valueSize: 9 * MB }), batchAt(2, {})));
+  it('searches incrementally for a large batch after a corrupt one', () => {
+    const corrupt = buildBatchAt(0, {});
+    corrupt[70] = (corrupt[70] ?? 0) ^ 1;
+    const steps = scanSteps(write(corrupt, buildBatchAt(1, { valueSize: 9 * MB }), buildBatchAt(2, {})));
     expect(steps.filter((step) => step === 'searching').length).toBeGreaterThanOrEqual(8);
     expect(steps.filter((step) => step === 'damage' || step === 'found' || step === 'batch')).toEqual([
       'damage',
@@ -91,17 +91,17 @@ describe('a batch of many MiB', () => {
     ]);
   });
 
-  it('has its records read some at a time', async () => {
-    write(batchAt(0, { count: 20_000 }));
-    const control = new CountedControl({ clock: new SimClock(0) });
-    const [batch] = await firstPage(control, 5000);
+  it('checks whether to yield while decoding records', async () => {
+    write(buildBatchAt(0, { count: 20_000 }));
+    const control = new CountingControl({ clock: new SimClock(0) });
+    const [batch] = await readFirstPage(control, 5000);
     expect(batch?.records).toHaveLength(5000);
     expect(control.looks).toBeGreaterThan(70);
   });
 
-  it('that is not unfolded is shown without records, and does not hide the others', async () => {
-    write(batchAt(0, {}), batchAt(1, { valueSize: 33 * MB }), batchAt(2, {}));
-    const page = await firstPage(new ScanControl({ clock: new SimClock(0) }));
+  it('lists an oversized batch without its records and still reads its neighbours', async () => {
+    write(buildBatchAt(0, {}), buildBatchAt(1, { valueSize: 33 * MB }), buildBatchAt(2, {}));
+    const page = await readFirstPage(new ScanControl({ clock: new SimClock(0) }));
     expect(page.map(({ recordCount, records }) => [recordCount, records.length])).toEqual([
       [1, 1],
       [1, 0],

@@ -1,37 +1,37 @@
 import { describe, expect, expectTypeOf, it, vi } from 'vitest';
+import { EventBus } from '#core/events/event-bus.ts';
+import { type EventBatch, EventFeed } from '#core/events/event-feed.ts';
+import type { Json } from '#core/events/events.ts';
+import { Journal } from '#core/events/journal.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { type CallName, type LabHandlers, labContract, type OutputOf } from '#core/lab-api/contract.ts';
 import { INPUTS } from '#core/lab-api/inputs.ts';
-import { failureOf, LabError, labError } from '#core/lab-api/lab-error.ts';
+import { createLabFailure, LabError, labError } from '#core/lab-api/lab-error.ts';
 import { serveLab } from '#core/lab-api/server.ts';
-import type { LabView } from '#core/lab-api/views.ts';
-import { EventBus } from '#core/observe/event-bus.ts';
-import { type EventBatch, EventFeed } from '#core/observe/event-feed.ts';
-import type { Json } from '#core/observe/events.ts';
-import { Journal } from '#core/observe/journal.ts';
+import type { LabView } from '#core/lab-api/views/lab-views.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
-import { transportPair } from '../../../support/transport-pair.ts';
+import { createTransportPair } from '../../../support/lab/transport-pair.ts';
 
 function setUp(handlers: Partial<LabHandlers>) {
   const clock = new SimClock();
   const bus = new EventBus(clock);
   const journal = new Journal(bus);
-  const [windowEnd, labEnd] = transportPair();
+  const [windowEnd, labEnd] = createTransportPair();
   const stop = serveLab({
     transport: labEnd,
     handlers: handlers as LabHandlers,
     openFeed: (send) => new EventFeed({ clock, bus, journal, send }),
     describeFailure: (error) =>
-      failureOf({ code: 'INTERNAL', exception: null, message: String(error), hint: null }),
+      createLabFailure({ code: 'INTERNAL', exception: null, message: String(error), hint: null }),
   });
   return { clock, bus, windowEnd, stop, client: new LabClient(windowEnd) };
 }
 
-describe('a call', () => {
-  it('is typed on both sides and answered by its handler', async () => {
+describe('lab API calls (INV-15)', () => {
+  it("returns the handler's result with the contract's type", async () => {
     const { client } = setUp({
       'topics.create': () => null,
-      'producers.send': async ({ process }) => processView(process),
+      'producers.send': async ({ process }) => createProcessView(process),
     });
     await expect(client.call('topics.create', { topic: 'orders', partitions: 2 })).resolves.toBeNull();
     const sent = await client.call('producers.send', { process: 'A', count: 3 });
@@ -39,16 +39,16 @@ describe('a call', () => {
     expectTypeOf<OutputOf<'lab.describe'>>().toEqualTypeOf<LabView>();
   });
 
-  it('fails with what the handler says, or with a description of what it threw', async () => {
+  it("rejects with the handler's LabError, or with INTERNAL for any other error", async () => {
     const { client } = setUp({
       'producers.kill': () => {
         throw labError('NO_SUCH_PROCESS', 'There is no process Z.', 'Choose a process on the stage.');
       },
       'producers.freeze': () => Promise.reject(new TypeError('oops')),
     });
-    const refusal = await client.call('producers.kill', { process: 'Z' }).catch((error: unknown) => error);
-    expect(refusal).toBeInstanceOf(LabError);
-    expect((refusal as LabError).failure).toMatchObject({
+    const rejection = await client.call('producers.kill', { process: 'Z' }).catch((error: unknown) => error);
+    expect(rejection).toBeInstanceOf(LabError);
+    expect((rejection as LabError).failure).toMatchObject({
       code: 'NO_SUCH_PROCESS',
       exception: null,
       message: 'There is no process Z.',
@@ -60,7 +60,7 @@ describe('a call', () => {
   });
 
   it.each(['constructor', 'toString', '__proto__', 'lab.destroy', ''])(
-    'named %j is refused',
+    'rejects the unknown call name %j',
     async (name) => {
       const { client } = setUp({});
       await expect(client.call(name as CallName, null)).rejects.toMatchObject({
@@ -76,18 +76,18 @@ describe('a call', () => {
     ['lab.setTransactionVersion', { transactionVersion: 3 }],
     ['lab.describe', {}],
     ['log.batches', { topic: 'a', partition: 0, fromOffset: 1.5, direction: 'up', recordsMax: 10 }],
-  ])('%s with the wrong input %j never reaches its handler', async (name, input) => {
+  ])('rejects %s with the invalid input %j before calling the handler', async (name, input) => {
     const handler = vi.fn();
     const { client } = setUp({ [name]: handler });
     await expect(client.call(name, input as never)).rejects.toMatchObject({ failure: { code: 'BAD_INPUT' } });
     expect(handler).not.toHaveBeenCalled();
   });
 
-  it('has an input check for every row of the contract', () => {
+  it('has an input schema for every call in the contract', () => {
     expect(Object.keys(INPUTS).sort()).toEqual(Object.keys(labContract).sort());
   });
 
-  it('still waiting when the lab goes away is rejected, and so are later ones', async () => {
+  it('rejects pending and later calls when the lab disconnects', async () => {
     const { client, stop } = setUp({ 'producers.kill': () => new Promise(() => undefined) });
     const pending = client.call('producers.kill', { process: 'A' });
     const closed = new Promise<void>((resolve) => client.onClose(resolve));
@@ -101,9 +101,9 @@ describe('a call', () => {
   });
 });
 
-describe('a stranger', () => {
+describe('malformed messages', () => {
   it.each([null, 'hello', { kind: 'call' }, { kind: 'fly' }, []])(
-    'saying %j is disconnected',
+    'disconnects a client that sends %j',
     async (message) => {
       const { client, windowEnd } = setUp({});
       const closed = new Promise<void>((resolve) => client.onClose(resolve));
@@ -113,8 +113,8 @@ describe('a stranger', () => {
   );
 });
 
-describe('events', () => {
-  it('reach the window in batches, the third only after an acknowledgement', async () => {
+describe('event subscriptions', () => {
+  it('delivers events in batches, with at most two batches unacknowledged', async () => {
     const { client, bus, clock } = setUp({});
     const batches: EventBatch[] = [];
     let draw: () => void = () => undefined;
@@ -136,7 +136,7 @@ describe('events', () => {
     expect(batches.flatMap((batch) => batch.events)).toHaveLength(1_100);
   });
 
-  it('stop when the window unsubscribes', async () => {
+  it('stops delivering events after the client unsubscribes', async () => {
     const { client, bus, clock } = setUp({});
     const onBatch = vi.fn();
     const cancel = client.subscribe({ sinceSeq: 0, onBatch });
@@ -151,7 +151,7 @@ describe('events', () => {
   });
 });
 
-function processView(id: string): Awaited<ReturnType<LabHandlers['producers.send']>> {
+function createProcessView(id: string): Awaited<ReturnType<LabHandlers['producers.send']>> {
   return {
     id,
     name: 'p',

@@ -5,13 +5,13 @@ import { NodeClock } from '#core/platform/node/node-clock.ts';
 
 const DAY_MS = 86_400_000;
 
-function newClock(): LabClock {
+function createClock(): LabClock {
   return new LabClock(new NodeClock());
 }
 
-describe('a clock that is advanced', () => {
-  test('moves both times by what was asked, and no more than passed besides', async () => {
-    const clock = newClock();
+describe('LabClock.advance', () => {
+  test('moves wall-clock and monotonic time by the given duration', async () => {
+    const clock = createClock();
     const wallMs = clock.nowMs();
     const monotonicMs = clock.monotonicMs();
     await clock.advance(7 * DAY_MS);
@@ -22,8 +22,8 @@ describe('a clock that is advanced', () => {
     }
   });
 
-  test('runs what falls due in the order of times, then of scheduling, and nothing else', async () => {
-    const clock = newClock();
+  test('runs only due timers, ordered by deadline and then by scheduling order', async () => {
+    const clock = createClock();
     const ran: string[] = [];
     clock.schedule(2000, () => ran.push('second'));
     clock.schedule(1000, () => ran.push('first'));
@@ -33,8 +33,8 @@ describe('a clock that is advanced', () => {
     expect(ran).toEqual(['first', 'second', 'third']);
   });
 
-  test('is right to a thousandth of the way when a timer looks at it', async () => {
-    const clock = newClock();
+  test('runs a timer with the clock close to its deadline', async () => {
+    const clock = createClock();
     const startMs = clock.monotonicMs();
     let seenMs = 0;
     clock.schedule(4000, () => {
@@ -45,21 +45,21 @@ describe('a clock that is advanced', () => {
     expect(seenMs).toBeLessThan(4000 + 1000);
   });
 
-  test('runs a timer that was made on the way, and one that repeats as often as hops allow', async () => {
-    const clock = newClock();
+  test('runs timers scheduled during the advance, and a repeating timer at most once per step', async () => {
+    const clock = createClock();
     let repeated = 0;
-    let wasMadeOnTheWay = false;
+    let hasNestedTimerFired = false;
     const cancel = repeat(clock, 5000, () => repeated++);
-    clock.schedule(DAY_MS, () => clock.schedule(DAY_MS, () => (wasMadeOnTheWay = true)));
+    clock.schedule(DAY_MS, () => clock.schedule(DAY_MS, () => (hasNestedTimerFired = true)));
     await clock.advance(7 * DAY_MS);
     cancel();
-    expect(wasMadeOnTheWay).toBe(true);
+    expect(hasNestedTimerFired).toBe(true);
     expect(repeated).toBeGreaterThan(500);
     expect(repeated).toBeLessThanOrEqual(1001);
   });
 
-  test('a timer can cancel another that is due at the same time', async () => {
-    const clock = newClock();
+  test('lets a timer cancel another with the same deadline', async () => {
+    const clock = createClock();
     let ran = 0;
     const cancels = [0, 1].map(() =>
       clock.schedule(1000, () => {
@@ -71,8 +71,8 @@ describe('a clock that is advanced', () => {
     expect(ran).toBe(1);
   });
 
-  test('takes its advances one after the other', async () => {
-    const clock = newClock();
+  test('serialises concurrent calls', async () => {
+    const clock = createClock();
     const seenMs: number[] = [];
     clock.schedule(1500, () => seenMs.push(clock.shiftMs));
     await Promise.all([clock.advance(1000), clock.advance(1000)]);
@@ -81,8 +81,8 @@ describe('a clock that is advanced', () => {
     expect(seenMs[0]).toBeGreaterThan(1000);
   });
 
-  test('goes on with the machine’s time: a timer that is not jumped over fires by itself, once', async () => {
-    const clock = newClock();
+  test('lets later timers fire once in real time', async () => {
+    const clock = createClock();
     await clock.advance(DAY_MS);
     let fired = 0;
     await new Promise<void>((resolve) => {
@@ -95,8 +95,8 @@ describe('a clock that is advanced', () => {
     expect(fired).toBe(1);
   });
 
-  test('tells what a timer throws to whoever advanced it, and can be advanced again', async () => {
-    const clock = newClock();
+  test("rejects with a timer's error and can be called again", async () => {
+    const clock = createClock();
     clock.schedule(10, () => {
       throw new Error('of the timer');
     });

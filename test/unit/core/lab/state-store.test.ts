@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { StateStore } from '#core/lab/state-store.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { FailingDisk } from '../../../support/failing-disk.ts';
+import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
 
 describe('StateStore', () => {
   let directory: string;

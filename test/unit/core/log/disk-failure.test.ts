@@ -5,29 +5,36 @@ import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
-import { FailingDisk } from '../../../support/failing-disk.ts';
-import { aBatch, append, appendVerified, createOrders, end, LogWorld } from '../../../support/log-world.ts';
+import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
+import {
+  append,
+  appendMarker,
+  appendVerified,
+  buildTestBatch,
+  createOrders,
+  LogHarness,
+} from '../../../support/log-harness.ts';
 
-let world: LogWorld;
+let harness: LogHarness;
 let disk: FailingDisk;
 let manager: LogManager;
 let log: PartitionLog;
 
 beforeEach(async () => {
-  world = new LogWorld();
+  harness = new LogHarness();
   disk = new FailingDisk(new NodeDisk());
-  world.disk = disk;
-  manager = await world.open();
+  harness.disk = disk;
+  manager = await harness.open();
   log = createOrders(manager, { 'segment.bytes': '2000' });
 });
 afterEach(async () => {
   disk.fails = () => undefined;
   await manager.close();
-  world.remove();
+  harness.remove();
 });
 
 function path(name: string): string {
-  return join(world.directory, 'orders-0', name);
+  return join(harness.directory, 'orders-0', name);
 }
 
 function isLog(name: string): boolean {
@@ -36,101 +43,101 @@ function isLog(name: string): boolean {
 
 async function restart(): Promise<void> {
   await manager.close();
-  manager = await world.open();
+  manager = await harness.open();
   const found = manager.get({ topic: 'orders', partition: 0 });
   if (found === undefined) throw new Error('the partition is gone');
   log = found;
   log.becomeLeader(0);
 }
 
-describe('a full disk', () => {
-  test('refuses the append with KAFKA_STORAGE_ERROR and leaves the log as it was', () => {
-    append(log, aBatch({ producerId: 1, sequence: 0 }));
+describe('a log on a failing disk', () => {
+  test('rejects the append with KAFKA_STORAGE_ERROR and is unchanged', () => {
+    append(log, buildTestBatch({ producerId: 1, sequence: 0 }));
     const size = statSync(path('00000000000000000000.log')).size;
     disk.tornBytes = 30;
     disk.fails = (operation, name) => (operation === 'write' && isLog(name) ? 'ENOSPC' : undefined);
-    const refused = append(log, aBatch({ producerId: 1, sequence: 1 }));
-    expect(refused).toMatchObject({ error: 'KAFKA_STORAGE_ERROR', baseOffset: -1, logStartOffset: -1 });
+    const rejected = append(log, buildTestBatch({ producerId: 1, sequence: 1 }));
+    expect(rejected).toMatchObject({ error: 'KAFKA_STORAGE_ERROR', baseOffset: -1, logStartOffset: -1 });
     expect(log.logEndOffset).toBe(1);
     expect(log.activeProducers()).toMatchObject([{ lastSequence: 0 }]);
     expect(statSync(path('00000000000000000000.log')).size).toBe(size);
-    expect(world.of('log.refused')).toMatchObject([{ errorCode: 56 }]);
+    expect(harness.listEvents('log.refused')).toMatchObject([{ errorCode: 56 }]);
   });
 
-  test('the next append finds its place, though the torn bytes could not be cut at once', async () => {
-    append(log, aBatch());
+  test('appends correctly after a torn write that could not be truncated immediately', async () => {
+    append(log, buildTestBatch());
     disk.tornBytes = 30;
     disk.fails = (operation, name) => (operation !== 'open' && isLog(name) ? 'EIO' : undefined);
-    expect(append(log, aBatch()).error).toBe('KAFKA_STORAGE_ERROR');
-    expect(append(log, aBatch()).error).toBe('KAFKA_STORAGE_ERROR');
+    expect(append(log, buildTestBatch()).error).toBe('KAFKA_STORAGE_ERROR');
+    expect(append(log, buildTestBatch()).error).toBe('KAFKA_STORAGE_ERROR');
     disk.fails = () => undefined;
-    expect(append(log, aBatch())).toMatchObject({ error: 'NONE', baseOffset: 1 });
+    expect(append(log, buildTestBatch())).toMatchObject({ error: 'NONE', baseOffset: 1 });
     await restart();
     expect(log.logEndOffset).toBe(2);
-    expect(world.of('log.recovered')).toEqual([]);
+    expect(harness.listEvents('log.recovered')).toEqual([]);
   });
 
-  test('an abort that cannot be indexed is not written; the transaction stays open', async () => {
+  test('keeps the transaction open if the abort cannot be indexed', async () => {
     appendVerified(log, { producerId: 1 });
     disk.fails = (_, name) => (name.endsWith('.txnindex') ? 'ENOSPC' : undefined);
-    expect(end(log, 'ABORT', { producerId: 1 }).error).toBe('KAFKA_STORAGE_ERROR');
+    expect(appendMarker(log, 'ABORT', { producerId: 1 }).error).toBe('KAFKA_STORAGE_ERROR');
     expect([log.logEndOffset, log.lastStableOffset]).toEqual([1, 0]);
     disk.fails = () => undefined;
-    expect(end(log, 'ABORT', { producerId: 1 }).error).toBe('NONE');
+    expect(appendMarker(log, 'ABORT', { producerId: 1 }).error).toBe('NONE');
     await restart();
     const fetched = log.read({ offset: 0, maxBytes: 1e6, isolation: 'committed', minOneBatch: true });
     expect(fetched.abortedTransactions).toEqual([{ producerId: 1, firstOffset: 0 }]);
   });
 
-  test('an abort whose marker cannot be written leaves no entry in the transaction index', async () => {
+  test('leaves no transaction index entry if the ABORT marker cannot be written', async () => {
     appendVerified(log, { producerId: 1 });
     disk.fails = (operation, name) => (operation === 'write' && isLog(name) ? 'ENOSPC' : undefined);
-    expect(end(log, 'ABORT', { producerId: 1 }).error).toBe('KAFKA_STORAGE_ERROR');
+    expect(appendMarker(log, 'ABORT', { producerId: 1 }).error).toBe('KAFKA_STORAGE_ERROR');
     disk.fails = () => undefined;
-    expect(end(log, 'COMMIT', { producerId: 1 }).error).toBe('NONE');
+    expect(appendMarker(log, 'COMMIT', { producerId: 1 }).error).toBe('NONE');
     await restart();
     const fetched = log.read({ offset: 0, maxBytes: 1e6, isolation: 'committed', minOneBatch: true });
     expect(fetched.abortedTransactions).toEqual([]);
   });
 
-  test('a segment that cannot be rolled refuses the append and is rolled later', async () => {
-    append(log, aBatch({ valueSize: 1800 }));
+  test('rejects the append if the segment roll fails, and rolls on the next one', async () => {
+    append(log, buildTestBatch({ valueSize: 1800 }));
     disk.fails = (operation, name) => (operation === 'open' && name.includes('0001.') ? 'ENOSPC' : undefined);
-    expect(append(log, aBatch({ valueSize: 1800 })).error).toBe('KAFKA_STORAGE_ERROR');
+    expect(append(log, buildTestBatch({ valueSize: 1800 })).error).toBe('KAFKA_STORAGE_ERROR');
     expect(log.segments()).toHaveLength(1);
     disk.fails = () => undefined;
-    expect(append(log, aBatch({ valueSize: 1800 }))).toMatchObject({ error: 'NONE', baseOffset: 1 });
+    expect(append(log, buildTestBatch({ valueSize: 1800 }))).toMatchObject({ error: 'NONE', baseOffset: 1 });
     await restart();
     expect(log.segments().map((segment) => segment.baseOffset)).toEqual([0, 1]);
     expect(log.logEndOffset).toBe(2);
   });
 
-  test('a flush that fails leaves the recovery point behind', async () => {
+  test('does not advance the recovery point after a failed flush', async () => {
     disk.fails = (operation) => (operation === 'sync' ? 'EIO' : undefined);
-    append(log, aBatch({ valueSize: 1800 }));
-    append(log, aBatch({ valueSize: 1800 }));
-    await world.clock.advance(10);
+    append(log, buildTestBatch({ valueSize: 1800 }));
+    append(log, buildTestBatch({ valueSize: 1800 }));
+    await harness.clock.advance(10);
     expect(log.recoveryPoint).toBe(0);
     disk.fails = () => undefined;
-    append(log, aBatch({ valueSize: 1800 }));
+    append(log, buildTestBatch({ valueSize: 1800 }));
     await expect.poll(() => log.recoveryPoint).toBe(2);
   });
 
-  test('a shutdown that cannot be completed does not claim to be clean', async () => {
-    append(log, aBatch());
+  test('does not record a clean shutdown if closing fails', async () => {
+    append(log, buildTestBatch());
     disk.fails = (operation) => (operation === 'sync' ? 'EIO' : undefined);
     await expect(manager.close()).rejects.toMatchObject({ code: 'EIO' });
     disk.fails = () => undefined;
-    manager = await world.open();
+    manager = await harness.open();
     expect(manager.wasCleanlyShutDown).toBe(false);
     expect(manager.get({ topic: 'orders', partition: 0 })?.logEndOffset).toBe(1);
   });
 
-  test('a partition that cannot be created leaves nothing behind', () => {
+  test('removes the directory of a partition that could not be created', () => {
     disk.fails = (operation, name) =>
       operation === 'open' && name.endsWith('.timeindex') ? 'ENOSPC' : undefined;
     expect(() => createOrders(manager, {}, 1)).toThrow(KafkaError);
     expect(manager.get({ topic: 'orders', partition: 1 })).toBeUndefined();
-    expect(() => statSync(join(world.directory, 'orders-1'))).toThrow();
+    expect(() => statSync(join(harness.directory, 'orders-1'))).toThrow();
   });
 });

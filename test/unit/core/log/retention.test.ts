@@ -2,81 +2,81 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import {
-  aBatch,
   append,
   appendVerified,
+  buildTestBatch,
   createOrders,
-  LogWorld,
+  LogHarness,
   START_MS,
-} from '../../../support/log-world.ts';
+} from '../../../support/log-harness.ts';
 
-let world: LogWorld;
+let harness: LogHarness;
 let manager: LogManager;
 
 beforeEach(async () => {
-  world = new LogWorld();
-  manager = await world.open();
+  harness = new LogHarness();
+  manager = await harness.open();
 });
 afterEach(async () => {
   await manager.close();
-  world.remove();
+  harness.remove();
 });
 
-function bases(log: PartitionLog): number[] {
+function getBaseOffsets(log: PartitionLog): number[] {
   return log.segments().map((segment) => segment.baseOffset);
 }
 
-/** One record a segment. */
+/** Appends `count` batches of one 800-byte record, so that each fills a 1,000-byte segment. */
 function fill(log: PartitionLog, count: number, timestamp = START_MS): void {
-  for (let i = 0; i < count; i++) append(log, aBatch({ valueSize: 800, timestamp }));
+  for (let i = 0; i < count; i++) append(log, buildTestBatch({ valueSize: 800, timestamp }));
 }
 
-describe('rolling', () => {
-  test('begins a segment where a batch would make the active one too large', () => {
+describe('segment rolling', () => {
+  test('rolls when a batch would exceed segment.bytes', () => {
     const log = createOrders(manager, { 'segment.bytes': '1800' });
     fill(log, 5);
-    expect(bases(log)).toEqual([0, 2, 4]);
-    expect(world.of('log.rolled').map((event) => event.baseOffset)).toEqual([2, 4]);
+    expect(getBaseOffsets(log)).toEqual([0, 2, 4]);
+    expect(harness.listEvents('log.rolled').map((event) => event.baseOffset)).toEqual([2, 4]);
   });
 
-  test('begins a segment when record time has moved on by segment.ms', () => {
+  test('rolls when record timestamps span more than segment.ms', () => {
     const log = createOrders(manager, { 'segment.ms': '1000' });
-    append(log, aBatch({ timestamp: START_MS }));
-    append(log, aBatch({ timestamp: START_MS + 1000 }));
-    append(log, aBatch({ timestamp: START_MS + 1001 }));
-    expect(bases(log)).toEqual([0, 2]);
+    append(log, buildTestBatch({ timestamp: START_MS }));
+    append(log, buildTestBatch({ timestamp: START_MS + 1000 }));
+    append(log, buildTestBatch({ timestamp: START_MS + 1001 }));
+    expect(getBaseOffsets(log)).toEqual([0, 2]);
   });
 
-  test('goes by the clock when the records have no timestamps', async () => {
+  test('uses the wall clock if records have no timestamps', async () => {
     const log = createOrders(manager, { 'segment.ms': '1000' });
-    append(log, aBatch({ timestamp: -1 }));
-    await world.clock.advance(1000);
-    append(log, aBatch({ timestamp: -1 }));
-    expect(bases(log)).toEqual([0]);
-    await world.clock.advance(1);
-    append(log, aBatch({ timestamp: -1 }));
-    expect(bases(log)).toEqual([0, 2]);
+    append(log, buildTestBatch({ timestamp: -1 }));
+    await harness.clock.advance(1000);
+    append(log, buildTestBatch({ timestamp: -1 }));
+    expect(getBaseOffsets(log)).toEqual([0]);
+    await harness.clock.advance(1);
+    append(log, buildTestBatch({ timestamp: -1 }));
+    expect(getBaseOffsets(log)).toEqual([0, 2]);
   });
 
-  test('begins a segment when an index is full', () => {
+  test('rolls when an index is full', () => {
     const log = createOrders(manager, { 'segment.index.bytes': '24', 'index.interval.bytes': '0' });
-    for (let i = 0; i < 6; i++) append(log, aBatch({ timestamp: START_MS + i }));
-    // The time index has room for two entries, one of which is kept for the end.
-    expect(bases(log).length).toBeGreaterThan(1);
+    for (let i = 0; i < 6; i++) append(log, buildTestBatch({ timestamp: START_MS + i }));
+    // The time index holds two entries, one of which is reserved for the segment's final entry.
+    expect(getBaseOffsets(log).length).toBeGreaterThan(1);
     expect(log.logEndOffset).toBe(6);
   });
 
-  test('keeps a producer snapshot at the new base', () => {
+  test('writes a producer snapshot at the new base offset', () => {
     const log = createOrders(manager, { 'segment.bytes': '1000' });
-    append(log, aBatch({ producerId: 1, valueSize: 800 }));
-    append(log, aBatch({ producerId: 1, sequence: 1, valueSize: 800 }));
+    append(log, buildTestBatch({ producerId: 1, valueSize: 800 }));
+    append(log, buildTestBatch({ producerId: 1, sequence: 1, valueSize: 800 }));
     const [, active] = log.segments();
     expect(active?.files.map((file) => [file.kind, file.sizeBytes])).toContainEqual(['snapshot', 56]);
   });
 
-  test('refuses a batch larger than a segment', () => {
+  test('rejects a batch larger than segment.bytes', () => {
     const log = createOrders(manager, { 'segment.bytes': '1000' });
-    expect(append(log, aBatch({ valueSize: 2000 }))).toMatchObject({
+    expect(append(log, buildTestBatch({ valueSize: 2000 }))).toMatchObject({
       error: 'RECORD_LIST_TOO_LARGE',
       logStartOffset: -1,
     });
@@ -84,30 +84,32 @@ describe('rolling', () => {
 });
 
 describe('retention', () => {
-  test('by time goes by the records, and spares the first young segment and all behind it', () => {
+  test('deletes by record timestamp and stops at the first unexpired segment', () => {
     const log = createOrders(manager, { 'segment.bytes': '1000', 'retention.ms': '1000' });
     fill(log, 2, START_MS - 5000);
     fill(log, 1, START_MS);
     fill(log, 1, START_MS - 5000);
     fill(log, 1, START_MS);
     log.applyRetention();
-    expect(bases(log)).toEqual([2, 3, 4]);
+    expect(getBaseOffsets(log)).toEqual([2, 3, 4]);
     expect(log.logStartOffset).toBe(2);
-    expect(world.of('log.startRaised')).toEqual([{ topic: 'orders', partition: 0, logStartOffset: 2 }]);
+    expect(harness.listEvents('log.startRaised')).toEqual([
+      { topic: 'orders', partition: 0, logStartOffset: 2 },
+    ]);
   });
 
-  test('takes the active segment too: an empty one stands in for it', () => {
+  test('replaces an expired active segment with an empty one', () => {
     const log = createOrders(manager, { 'segment.bytes': '1000', 'retention.ms': '1000' });
     fill(log, 2, START_MS - 5000);
     log.applyRetention();
-    expect(bases(log)).toEqual([2]);
+    expect(getBaseOffsets(log)).toEqual([2]);
     expect([log.logStartOffset, log.logEndOffset, log.sizeBytes]).toEqual([2, 2, 0]);
     log.applyRetention();
-    expect(bases(log)).toEqual([2]);
-    expect(append(log, aBatch()).baseOffset).toBe(2);
+    expect(getBaseOffsets(log)).toEqual([2]);
+    expect(append(log, buildTestBatch()).baseOffset).toBe(2);
   });
 
-  test('by size keeps at least retention.bytes', () => {
+  test('keeps at least retention.bytes when deleting by size', () => {
     const log = createOrders(manager, { 'segment.bytes': '1000', 'retention.bytes': '2000' });
     fill(log, 5);
     const { sizeBytes } = log;
@@ -116,7 +118,7 @@ describe('retention', () => {
     expect(log.sizeBytes - sizeBytes / 5).toBeLessThan(2000);
   });
 
-  test('below the log start does not need the policy', () => {
+  test('deletes segments below the log start offset regardless of cleanup.policy', () => {
     const log = createOrders(manager, {
       'segment.bytes': '1000',
       'cleanup.policy': 'compact',
@@ -125,10 +127,10 @@ describe('retention', () => {
     fill(log, 4, START_MS - 5000);
     log.deleteRecordsBefore(2);
     log.applyRetention();
-    expect(bases(log)).toEqual([2, 3]);
+    expect(getBaseOffsets(log)).toEqual([2, 3]);
   });
 
-  test('does not spare open transactions; the last stable offset follows the log start', () => {
+  test('deletes records of open transactions and raises the last stable offset (INV-01)', () => {
     const log = createOrders(manager, { 'segment.bytes': '1000', 'retention.ms': '1000' });
     appendVerified(log, { producerId: 1, valueSize: 800, timestamp: START_MS - 5000 });
     fill(log, 1, START_MS);
@@ -137,7 +139,7 @@ describe('retention', () => {
     expect(log.activeProducers()).toMatchObject([{ currentTxnStartOffset: 0 }]);
   });
 
-  test('forgets leader epochs and snapshots of what went', () => {
+  test('trims the leader epoch cache and keeps the producer snapshot at the new log start', () => {
     const log = createOrders(manager, { 'segment.bytes': '1000', 'retention.ms': '1000' });
     fill(log, 2, START_MS - 5000);
     log.becomeLeader(4);

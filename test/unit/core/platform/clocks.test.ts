@@ -4,7 +4,7 @@ import { NodeClock } from '#core/platform/node/node-clock.ts';
 import { NodeRandom } from '#core/platform/node/node-random.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 
-describe('simulated time', () => {
+describe('SimClock', () => {
   it('runs timers by time, then by order of scheduling, with microtasks in between', async () => {
     const clock = new SimClock(1_000);
     const seen: string[] = [];
@@ -20,7 +20,7 @@ describe('simulated time', () => {
     expect(clock.pendingCount).toBe(0);
   });
 
-  it('does not run what was cancelled or is not due', async () => {
+  it('does not run timers that are cancelled or not yet due', async () => {
     const clock = new SimClock();
     const task = vi.fn();
     clock.schedule(10, task)();
@@ -46,8 +46,8 @@ describe('simulated time', () => {
   });
 });
 
-describe("the machine's time", () => {
-  it('runs a task in a later turn, and not when cancelled', async () => {
+describe('NodeClock', () => {
+  it('runs a task in a later tick unless it is cancelled', async () => {
     const clock = new NodeClock();
     const seen: string[] = [];
     clock.schedule(0, () => seen.push('never'))();
@@ -77,7 +77,7 @@ describe("the machine's time", () => {
     }
   });
 
-  it('waits beyond the 24.8 days that one timeout can hold', () => {
+  it('supports delays above the 24.8-day limit of setTimeout', () => {
     vi.useFakeTimers();
     try {
       const clock = new NodeClock();
@@ -96,7 +96,7 @@ describe("the machine's time", () => {
   });
 });
 
-describe("the machine's chance", () => {
+describe('NodeRandom', () => {
   it('stays within its bounds', () => {
     const random = new NodeRandom();
     for (let i = 0; i < 200; i++) {

@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { makeDirectory } from '#core/platform/node/make-directory.ts';
-import { requireFeature } from '../../../support/system-features.ts';
+import { requireFeature } from '../../../support/system/system-features.ts';
 
 let directory: string;
 beforeEach(() => {
@@ -11,8 +11,8 @@ beforeEach(() => {
 });
 afterEach(() => fs.rmSync(directory, { recursive: true, force: true }));
 
-describe('making a folder', () => {
-  test('makes those above it, and leaves one that is there alone', () => {
+describe('makeDirectory', () => {
+  test('creates parent directories and leaves an existing directory unchanged', () => {
     const deep = path.join(directory, 'a/b/c');
     makeDirectory(deep);
     fs.writeFileSync(path.join(deep, 'kept'), '');
@@ -20,7 +20,7 @@ describe('making a folder', () => {
     expect(fs.readdirSync(deep)).toEqual(['kept']);
   });
 
-  test('goes through a link to a folder', (context) => {
+  test('follows a symlink to a directory', (context) => {
     requireFeature(context, 'symlinks');
     fs.mkdirSync(path.join(directory, 'real'));
     fs.symlinkSync(path.join(directory, 'real'), path.join(directory, 'link'));
@@ -44,11 +44,11 @@ describe('making a folder', () => {
     );
   });
 
-  // Node's own recursive mkdir never comes back from here.
-  test('ends with an error where nothing can be made', (context) => {
+  // Node's recursive mkdir hangs on these paths.
+  test('fails with ENOENT under /proc instead of hanging', (context) => {
     requireFeature(context, 'linux');
-    for (const place of ['/proc/x', '/proc/x/y/z']) {
-      expect(() => makeDirectory(place)).toThrow(
+    for (const target of ['/proc/x', '/proc/x/y/z']) {
+      expect(() => makeDirectory(target)).toThrow(
         expect.objectContaining({ code: 'ENOENT', syscall: 'mkdir' }),
       );
     }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { requireFeature } from '../../../support/system-features.ts';
+import { requireFeature } from '../../../support/system/system-features.ts';
 
 const disk = new NodeDisk();
 let directory: string;
@@ -41,7 +41,7 @@ describe('an open file', () => {
     );
   });
 
-  it('may be closed twice, and while a sync is under way', async () => {
+  it('can be closed twice and during a sync', async () => {
     const file = disk.open(join(directory, 'a'), 'write');
     file.write(0, Buffer.from('x'));
     const synced = file.sync();
@@ -51,16 +51,16 @@ describe('an open file', () => {
   });
 });
 
-describe('names', () => {
-  it('replaces a file whole and leaves no temporary file', () => {
+describe('file system operations', () => {
+  it('replaces a file and leaves no temporary file', () => {
     const path = join(directory, 'meta.properties');
     disk.replace(path, 'version=0\n');
     disk.replace(path, Buffer.from('version=1\n'));
-    expect(disk.readWhole(path).toString()).toBe('version=1\n');
+    expect(disk.readFile(path).toString()).toBe('version=1\n');
     expect(readdirSync(directory)).toEqual(['meta.properties']);
   });
 
-  it('lists in name order and tells folders from files', () => {
+  it('lists entries by name and distinguishes directories from files', () => {
     disk.makeDirectory(join(directory, 'orders-0', 'deep'));
     writeFileSync(join(directory, 'b'), '1234');
     expect(disk.list(directory)).toEqual([
@@ -88,15 +88,15 @@ describe('names', () => {
     expect(readdirSync(directory, { recursive: true })).toEqual(['kept', join('kept', 'orders-0')]);
   });
 
-  it('does not mind removing what is not there', () => {
+  it('ignores removal of a missing path', () => {
     disk.remove(join(directory, 'absent'));
     disk.removeDirectory(join(directory, 'absent'));
     expect(disk.exists(join(directory, 'absent'))).toBe(false);
   });
 });
 
-describe('the lock of a directory', () => {
-  it('is refused while held, also under another spelling, and free after release', () => {
+describe('the directory lock', () => {
+  it('is exclusive across equivalent paths until released', () => {
     const lock = disk.lock(join(directory, '.lock'));
     expect(() => disk.lock(join(directory, '.', '.lock'))).toThrow(
       expect.objectContaining({ code: 'ELOCKED', holder: process.pid }),

@@ -1,27 +1,30 @@
 import { describe, expect, it } from 'vitest';
-import type { Wire } from '#core/base/network.ts';
+import type { NetworkSocket } from '#core/base/network.ts';
 import { NodeNetwork } from '#core/platform/node/node-network.ts';
 
 const network = new NodeNetwork();
 
-function acceptOne(): { readonly resolve: (wire: Wire) => void; readonly promise: Promise<Wire> } {
-  let resolve: (wire: Wire) => void = () => undefined;
-  const promise = new Promise<Wire>((settle) => {
+function acceptOne(): {
+  readonly resolve: (wire: NetworkSocket) => void;
+  readonly promise: Promise<NetworkSocket>;
+} {
+  let resolve: (wire: NetworkSocket) => void = () => undefined;
+  const promise = new Promise<NetworkSocket>((settle) => {
     resolve = settle;
   });
   return { resolve: (wire) => resolve(wire), promise };
 }
 
-function nextBytes(wire: Wire): Promise<string> {
+function nextBytes(wire: NetworkSocket): Promise<string> {
   return new Promise((resolve) => wire.onBytes((chunk) => resolve(chunk.toString())));
 }
 
-function whenClosed(wire: Wire): Promise<Error | undefined> {
+function waitForClose(wire: NetworkSocket): Promise<Error | undefined> {
   return new Promise((resolve) => wire.onClose(resolve));
 }
 
 describe('a loopback connection', () => {
-  it('carries what is written in one turn as one piece', async () => {
+  it('coalesces writes from the same tick', async () => {
     const accepted = acceptOne();
     const listener = await network.listen(0, accepted.resolve);
     const client = await network.connect('127.0.0.1', listener.port);
@@ -34,16 +37,16 @@ describe('a loopback connection', () => {
     client.write([Buffer.from('c')]);
     expect(await received).toBe('abc');
 
-    const [serverClosed, clientClosed] = [whenClosed(server), whenClosed(client)];
+    const [serverClosed, clientClosed] = [waitForClose(server), waitForClose(client)];
     client.end();
     expect(await serverClosed).toBeUndefined();
     expect(await clientClosed).toBeUndefined();
     client.write([Buffer.from('late')]);
-    expect(await whenClosed(client)).toBeUndefined();
+    expect(await waitForClose(client)).toBeUndefined();
     await listener.close();
   });
 
-  it('says when the peer reads slower than we write, and when there is room again', async () => {
+  it('signals backpressure and drain', async () => {
     const accepted = acceptOne();
     const listener = await network.listen(0, accepted.resolve);
     const client = await network.connect('127.0.0.1', listener.port);
@@ -62,8 +65,8 @@ describe('a loopback connection', () => {
   });
 });
 
-describe('a port', () => {
-  it('that is taken is refused with EADDRINUSE', async () => {
+describe('socket errors', () => {
+  it('listening on a port in use fails with EADDRINUSE', async () => {
     const listener = await network.listen(0, () => undefined);
     await expect(network.listen(listener.port, () => undefined)).rejects.toMatchObject({
       code: 'EADDRINUSE',
@@ -71,7 +74,7 @@ describe('a port', () => {
     await listener.close();
   });
 
-  it('nobody listens on is refused with ECONNREFUSED, also one that was just closed', async () => {
+  it('connecting to a closed port fails with ECONNREFUSED', async () => {
     const listener = await network.listen(0, () => undefined);
     await listener.close();
     await expect(network.connect('127.0.0.1', listener.port)).rejects.toMatchObject({ code: 'ECONNREFUSED' });

@@ -2,31 +2,34 @@ import { deflateRawSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { NodePacking } from '#core/platform/node/node-packing.ts';
 
-const later = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const nextTick = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-describe('inflating a piece at a time', () => {
-  const packed = deflateRawSync(Buffer.from('contents'));
+describe('streaming inflate', () => {
+  const compressed = deflateRawSync(Buffer.from('contents'));
 
-  it('gives the bytes back', async () => {
+  it('decompresses input that arrives in chunks', async () => {
     const inflater = new NodePacking().inflater();
-    const pieces = [await inflater.push(packed.subarray(0, 3)), await inflater.push(packed.subarray(3))];
+    const pieces = [
+      await inflater.push(compressed.subarray(0, 3)),
+      await inflater.push(compressed.subarray(3)),
+    ];
     pieces.push(await inflater.end());
     expect(Buffer.concat(pieces).toString()).toBe('contents');
   });
 
-  it('comes to an end when the data ends before the bytes do, and says so', async () => {
+  it('rejects trailing bytes after the deflate stream without hanging', async () => {
     const inflater = new NodePacking().inflater();
-    await inflater.push(Buffer.concat([packed, Buffer.from('behind')]));
-    // The stream has ended by itself before anybody asks it to.
-    await later();
-    await later();
+    await inflater.push(Buffer.concat([compressed, Buffer.from('behind')]));
+    // Let the stream finish before end() is called.
+    await nextTick();
+    await nextTick();
     await expect(inflater.end()).rejects.toThrow('bytes behind the end of the data');
     inflater.close();
   });
 
-  it('says what is wrong with data that is cut', async () => {
+  it('rejects truncated input', async () => {
     const inflater = new NodePacking().inflater();
-    await inflater.push(packed.subarray(0, packed.length - 2));
+    await inflater.push(compressed.subarray(0, compressed.length - 2));
     await expect(inflater.end()).rejects.toThrow('unexpected end of file');
     inflater.close();
   });

@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest';
-import type { Wire } from '#core/base/network.ts';
+import type { NetworkSocket } from '#core/base/network.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { SimNetwork } from '#core/platform/sim/sim-network.ts';
 
-async function connected() {
+async function openConnection() {
   const clock = new SimClock();
   const network = new SimNetwork(clock);
-  let server: Wire | undefined;
+  let server: NetworkSocket | undefined;
   const listener = await network.listen(0, (wire) => {
     server = wire;
   });
   const client = await network.connect('127.0.0.1', listener.port);
-  return { clock, network, listener, client, server: server as unknown as Wire };
+  return { clock, network, listener, client, server: server as unknown as NetworkSocket };
 }
 
 describe('SimNetwork', () => {
-  test('bytes arrive in order, in a later turn', async () => {
-    const { clock, client, server } = await connected();
+  test('delivers bytes in order in a later tick', async () => {
+    const { clock, client, server } = await openConnection();
     const got: string[] = [];
     server.onBytes((chunk) => got.push(chunk.toString()));
     client.write([Buffer.from('a'), Buffer.from('b')]);
@@ -26,8 +26,8 @@ describe('SimNetwork', () => {
     expect(got).toEqual(['a', 'b', 'c']);
   });
 
-  test('a paused reader fills the window, and the writer hears when it is empty', async () => {
-    const { clock, client, server } = await connected();
+  test('signals backpressure while the receiver is paused and drain after it resumes', async () => {
+    const { clock, client, server } = await openConnection();
     let bytes = 0;
     let drained = 0;
     server.onBytes((chunk) => {
@@ -46,8 +46,8 @@ describe('SimNetwork', () => {
     expect({ bytes, drained }).toEqual({ bytes: 120_000, drained: 1 });
   });
 
-  test('what was sent before the end is read before the close', async () => {
-    const { clock, client, server } = await connected();
+  test('delivers pending bytes before the close event', async () => {
+    const { clock, client, server } = await openConnection();
     const seen: string[] = [];
     server.onBytes((chunk) => seen.push(chunk.toString()));
     server.onClose(() => seen.push('closed'));
@@ -58,8 +58,8 @@ describe('SimNetwork', () => {
     expect(seen).toEqual(['last words', 'closed', 'client closed']);
   });
 
-  test('a taken port and a closed port are refused', async () => {
-    const { network, listener } = await connected();
+  test('fails to listen on a port in use or connect to a closed one', async () => {
+    const { network, listener } = await openConnection();
     await expect(network.listen(listener.port, () => undefined)).rejects.toMatchObject({
       code: 'EADDRINUSE',
     });

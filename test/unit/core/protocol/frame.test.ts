@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { FrameError, FrameSplitter, frameOf } from '#core/protocol/frame.ts';
+import { FrameError, FrameSplitter, toFrame } from '#core/protocol/frame.ts';
 
-function stream(...frames: string[]): Buffer {
-  return Buffer.concat(frames.flatMap((frame) => frameOf([Buffer.from(frame)])));
+function encodeFrames(...frames: string[]): Buffer {
+  return Buffer.concat(frames.flatMap((frame) => toFrame([Buffer.from(frame)])));
 }
 
 function split(chunks: readonly Buffer[], maxSize = 1000): string[] {
@@ -13,9 +13,9 @@ function split(chunks: readonly Buffer[], maxSize = 1000): string[] {
 }
 
 describe('FrameSplitter', () => {
-  test('gives whole frames back, in whatever pieces they arrive', () => {
+  test('reassembles frames from chunks of any size', () => {
     const frames = ['first', '', 'a third one that is longer', 'x', ''];
-    const bytes = stream(...frames);
+    const bytes = encodeFrames(...frames);
     for (const size of [1, 2, 3, 4, 5, 7, 11, bytes.length]) {
       const chunks: Buffer[] = [];
       for (let at = 0; at < bytes.length; at += size) chunks.push(bytes.subarray(at, at + size));
@@ -23,8 +23,8 @@ describe('FrameSplitter', () => {
     }
   });
 
-  test('passes over empty chunks', () => {
-    const bytes = stream('one', 'two');
+  test('ignores empty chunks', () => {
+    const bytes = encodeFrames('one', 'two');
     const nothing = Buffer.alloc(0);
     expect(split([nothing, bytes.subarray(0, 2), nothing, bytes.subarray(2), nothing])).toEqual([
       'one',
@@ -32,28 +32,28 @@ describe('FrameSplitter', () => {
     ]);
   });
 
-  test('keeps the beginning of a frame until the rest is there', () => {
-    const bytes = stream('one', 'two');
+  test('does not emit a partial frame', () => {
+    const bytes = encodeFrames('one', 'two');
     expect(split([bytes.subarray(0, bytes.length - 1)])).toEqual(['one']);
   });
 
-  test('does not copy a frame that one chunk holds', () => {
-    const bytes = stream('one');
+  test('does not copy a frame contained in one chunk', () => {
+    const bytes = encodeFrames('one');
     const frames: Buffer[] = [];
     new FrameSplitter(10).push(bytes, (frame) => frames.push(frame));
     expect(frames[0]?.buffer).toBe(bytes.buffer);
   });
 
-  test('refuses sizes that are negative or above the limit, before the frame is there', () => {
-    expect(split([stream('1234')], 4)).toEqual(['1234']);
-    expect(() => split([stream('12345').subarray(0, 4)], 4)).toThrow(FrameError);
+  test('rejects a negative or excessive size before the body arrives', () => {
+    expect(split([encodeFrames('1234')], 4)).toEqual(['1234']);
+    expect(() => split([encodeFrames('12345').subarray(0, 4)], 4)).toThrow(FrameError);
     expect(() => split([Buffer.from('ffffffff', 'hex')])).toThrow('frame size -1');
   });
 });
 
-describe('frameOf', () => {
-  test('puts the size of all chunks in front', () => {
-    const chunks = frameOf([Buffer.from('ab'), Buffer.from('c')]);
+describe('frame encoding', () => {
+  test('prefixes the chunks with their total size', () => {
+    const chunks = toFrame([Buffer.from('ab'), Buffer.from('c')]);
     expect(chunks.length).toBe(3);
     expect(Buffer.concat(chunks).toString('hex')).toBe('00000003616263');
   });

@@ -1,13 +1,13 @@
 /**
- * Our tables against Kafka's own message definitions, where the machine has them: set KAFKA_MESSAGE_DEFINITIONS to a directory, for
- * example clients/src/main/resources/common/message of a Kafka checkout of the release that the tables follow.
+ * Compares the message schemas with Kafka's JSON definitions. Skipped unless KAFKA_MESSAGE_DEFINITIONS is set, for
+ * example to clients/src/main/resources/common/message in a checkout of the Kafka release that the schemas follow.
  */
 import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { APIS } from '#core/protocol/api-registry.ts';
 import type { StoredDefinition } from '#core/protocol/schema/api.ts';
 import { isFlexible } from '#core/protocol/schema/codec.ts';
-import { defaultOf } from '#core/protocol/schema/compile.ts';
+import { getDefaultValue } from '#core/protocol/schema/compile.ts';
 import type { Field, Shape } from '#core/protocol/schema/field.ts';
 import {
   ConsumerProtocolAssignment,
@@ -18,18 +18,18 @@ import { GroupMetadataKey, GroupMetadataValue } from '#core/protocol/stored/grou
 import { OffsetCommitKey, OffsetCommitValue } from '#core/protocol/stored/offset-commit.ts';
 import { TransactionLogKey, TransactionLogValue } from '#core/protocol/stored/transaction-log.ts';
 import {
-  includes,
+  includesVersion,
   type KafkaField,
   type KafkaMessage,
-  rangeOf,
+  parseVersionRange,
   readDefinitions,
-} from '../../../support/kafka-definitions.ts';
-import { isNullable, isPresent } from '../../../support/schema-arbitrary.ts';
+} from '../../../support/protocol/kafka-definitions.ts';
+import { isNullable, isPresent } from '../../../support/protocol/schema-arbitrary.ts';
 
 const directory = process.env['KAFKA_MESSAGE_DEFINITIONS'] ?? '';
 const definitions = existsSync(directory) ? readDefinitions(directory) : new Map<string, KafkaMessage>();
 
-/** One field on the wire at one version. Rows in wire order. */
+/** A field's wire properties in one message version. */
 interface Row {
   readonly path: string;
   readonly type: string;
@@ -39,8 +39,8 @@ interface Row {
   readonly ignorable: boolean;
 }
 
-/** The message's fields at this version: those outside the tag section first, in order, then the tagged ones by tag. */
-function byWireOrder(rows: readonly (readonly Row[])[]): Row[] {
+/** Orders fields as on the wire: untagged fields in declaration order, then tagged fields by tag. */
+function sortByWireOrder(rows: readonly (readonly Row[])[]): Row[] {
   const tagOf = (group: readonly Row[]) => group[0]?.tag ?? null;
   const plain = rows.filter((group) => tagOf(group) === null);
   const tagged = rows.filter((group) => tagOf(group) !== null);
@@ -48,8 +48,8 @@ function byWireOrder(rows: readonly (readonly Row[])[]): Row[] {
   return [...plain, ...tagged].flat();
 }
 
-function ourRows(shape: Shape, version: number, prefix = ''): Row[] {
-  return byWireOrder(
+function listSchemaRows(shape: Shape, version: number, prefix = ''): Row[] {
+  return sortByWireOrder(
     Object.entries(shape)
       .filter(([, field]) => isPresent(field.options, version))
       .map(([name, field]) => {
@@ -61,16 +61,16 @@ function ourRows(shape: Shape, version: number, prefix = ''): Row[] {
           type: field.type.kind === 'array' ? `[]${kind}` : kind,
           nullable: isNullable(field.options, version),
           tag: field.options.tag ?? null,
-          default: ourDefault(field),
+          default: formatSchemaDefault(field),
           ignorable: field.options.ignorable === true,
         };
-        return inner.kind === 'struct' ? [row, ...ourRows(inner.shape, version, `${path}.`)] : [row];
+        return inner.kind === 'struct' ? [row, ...listSchemaRows(inner.shape, version, `${path}.`)] : [row];
       }),
   );
 }
 
-function ourDefault(field: Field): string {
-  const value = defaultOf(field);
+function formatSchemaDefault(field: Field): string {
+  const value = getDefaultValue(field);
   if (value === Infinity) return '9223372036854775807';
   if (value === null) return 'null';
   return typeof value === 'object' || field.type.kind === 'uuid' ? '' : String(value);
@@ -84,7 +84,7 @@ const ZEROS: { readonly [type: string]: string } = {
   records: 'null',
 };
 
-function theirDefault(field: KafkaField, isPrimitive: boolean): string {
+function formatKafkaDefault(field: KafkaField, isPrimitive: boolean): string {
   if (field.default !== undefined) {
     const text = String(field.default);
     return /^0x/.test(text) ? String(Number(text)) : text;
@@ -95,28 +95,28 @@ function theirDefault(field: KafkaField, isPrimitive: boolean): string {
 
 const PRIMITIVE = /^(bool|u?int\d+|float64|string|uuid|bytes|records)$/;
 
-function theirRows(message: KafkaMessage, version: number, fields = message.fields, prefix = ''): Row[] {
-  return byWireOrder(
+function listKafkaRows(message: KafkaMessage, version: number, fields = message.fields, prefix = ''): Row[] {
+  return sortByWireOrder(
     fields
-      .filter((field) => includes(rangeOf(field.versions ?? field.taggedVersions), version))
+      .filter((field) => includesVersion(parseVersionRange(field.versions ?? field.taggedVersions), version))
       .map((field) => {
         const path = `${prefix}${lowerCamel(field.name)}`;
         const isArray = field.type.startsWith('[]');
         const inner = isArray ? field.type.slice(2) : field.type;
         const isPrimitive = PRIMITIVE.test(inner);
         const kind = isPrimitive ? inner : 'struct';
-        const isTagged = includes(rangeOf(field.taggedVersions), version);
+        const isTagged = includesVersion(parseVersionRange(field.taggedVersions), version);
         const row: Row = {
           path,
           type: isArray ? `[]${kind}` : kind,
-          nullable: includes(rangeOf(field.nullableVersions), version),
+          nullable: includesVersion(parseVersionRange(field.nullableVersions), version),
           tag: isTagged ? (field.tag ?? null) : null,
-          default: theirDefault(field, isPrimitive && !isArray),
+          default: formatKafkaDefault(field, isPrimitive && !isArray),
           ignorable: field.ignorable === true,
         };
         if (isPrimitive) return [row];
         const shared = message.commonStructs?.find(({ name }) => name === inner);
-        return [row, ...theirRows(message, version, field.fields ?? shared?.fields ?? [], `${path}.`)];
+        return [row, ...listKafkaRows(message, version, field.fields ?? shared?.fields ?? [], `${path}.`)];
       }),
   );
 }
@@ -125,17 +125,17 @@ function lowerCamel(name: string): string {
   return name.charAt(0).toLowerCase() + name.slice(1);
 }
 
-function versionsOf([min, max]: readonly [number, number]): number[] {
+function listVersions([min, max]: readonly [number, number]): number[] {
   return Array.from({ length: max - min + 1 }, (_, i) => min + i);
 }
 
-function definitionOf(name: string): KafkaMessage {
+function getDefinition(name: string): KafkaMessage {
   const message = definitions.get(name);
   if (message === undefined) throw new Error(`no definition of ${name} in ${directory}`);
   return message;
 }
 
-const SIDES = APIS.flatMap((api) => [
+const MESSAGES = APIS.flatMap((api) => [
   { name: `${api.name}Request`, api, shape: api.request },
   { name: `${api.name}Response`, api, shape: api.response },
 ]);
@@ -149,14 +149,14 @@ const STORED: readonly StoredDefinition[] = [
   TransactionLogValue,
 ];
 
-/** Keys of the coordinators' records. Since Kafka 4.1 the number in front is a record type, and each type is a definition. */
+/** Coordinator record keys. Since Kafka 4.1 their prefix is a record type, and each type has its own definition. */
 const KEYS: readonly { readonly key: StoredDefinition; readonly names: readonly string[] }[] = [
   { key: GroupMetadataKey, names: ['GroupMetadataKey'] },
   { key: OffsetCommitKey, names: ['LegacyOffsetCommitKey', 'OffsetCommitKey'] },
   { key: TransactionLogKey, names: ['TransactionLogKey'] },
 ];
 
-/** A checkout keeps the coordinators' records in another folder than the messages: compared is what is there. */
+/** Returns whether a definition is available. A Kafka checkout keeps coordinator records in separate directories. */
 function isDefined({ name }: { readonly name: string }): boolean {
   return definitions.has(name);
 }
@@ -165,48 +165,50 @@ if (definitions.size === 0) {
   test("matches Kafka's message definitions", ({ skip }) =>
     skip(`Kafka's message definitions are not in ${directory}; set KAFKA_MESSAGE_DEFINITIONS`));
 } else {
-  describe("Kafka's definitions", () => {
-    test.each(SIDES)('of $name have our key, versions and fields', ({ name, api, shape }) => {
-      const message = definitionOf(name);
+  describe("schemas compared with Kafka's definitions", () => {
+    test.each(MESSAGES)('$name has the same API key, versions and fields', ({ name, api, shape }) => {
+      const message = getDefinition(name);
       expect(message.apiKey).toBe(api.key);
       const [min, max] = api.versions;
-      expect({ min, max }).toEqual(rangeOf(message.validVersions));
-      for (const version of versionsOf(api.versions)) {
-        expect({ version, flexible: isFlexible(api, version), rows: ourRows(shape, version) }).toEqual({
-          version,
-          flexible: includes(rangeOf(message.flexibleVersions), version),
-          rows: theirRows(message, version),
-        });
+      expect({ min, max }).toEqual(parseVersionRange(message.validVersions));
+      for (const version of listVersions(api.versions)) {
+        expect({ version, flexible: isFlexible(api, version), rows: listSchemaRows(shape, version) }).toEqual(
+          {
+            version,
+            flexible: includesVersion(parseVersionRange(message.flexibleVersions), version),
+            rows: listKafkaRows(message, version),
+          },
+        );
       }
     });
 
     test.each(STORED.filter(isDefined))(
-      'of $name have our versions and fields',
+      '$name has the same versions and fields',
       ({ name, versions, shape, flexibleSince }) => {
-        const message = definitionOf(name);
-        expect({ min: versions[0], max: versions[1] }).toEqual(rangeOf(message.validVersions));
-        for (const version of versionsOf(versions)) {
+        const message = getDefinition(name);
+        expect({ min: versions[0], max: versions[1] }).toEqual(parseVersionRange(message.validVersions));
+        for (const version of listVersions(versions)) {
           expect({
             version,
             flexible: isFlexible({ flexibleSince }, version),
-            rows: ourRows(shape, version),
+            rows: listSchemaRows(shape, version),
           }).toEqual({
             version,
-            flexible: includes(rangeOf(message.flexibleVersions), version),
-            rows: theirRows(message, version),
+            flexible: includesVersion(parseVersionRange(message.flexibleVersions), version),
+            rows: listKafkaRows(message, version),
           });
         }
       },
     );
 
     test.each(KEYS.filter(({ key }) => isDefined(key)))(
-      'of $key.name have our record types and fields',
+      '$key.name has the same record types and fields',
       ({ key, names }) => {
-        const messages = names.map(definitionOf);
-        expect(versionsOf(key.versions)).toEqual(messages.map(({ apiKey }) => apiKey));
+        const messages = names.map(getDefinition);
+        expect(listVersions(key.versions)).toEqual(messages.map(({ apiKey }) => apiKey));
         for (const message of messages) {
           expect(message.validVersions).toBe('0');
-          expect(ourRows(key.shape, message.apiKey ?? -1)).toEqual(theirRows(message, 0));
+          expect(listSchemaRows(key.shape, message.apiKey ?? -1)).toEqual(listKafkaRows(message, 0));
         }
       },
     );

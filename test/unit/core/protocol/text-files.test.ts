@@ -1,6 +1,6 @@
 /** The checkpoint and partition.metadata expectations follow Kafka 4.3.1's own parsers. */
 import { expect, test } from 'vitest';
-import { parseMetaProperties } from '#core/log/meta-properties.ts';
+import { parseMetaProperties } from '#core/log/directory/meta-properties.ts';
 import { parseOffsetCheckpoint, parsePartitionMetadata } from '#core/protocol/stored/text-files.ts';
 
 const ID = 'k5T05MNcR3q2hykuMyem9A';

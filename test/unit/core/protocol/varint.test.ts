@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ByteReader, DecodeError } from '#core/protocol/reader.ts';
+import { ByteReader, DecodeError } from '#core/protocol/byte-reader.ts';
 import {
   readVarint,
   readVarlong,
@@ -9,7 +9,7 @@ import {
   writeVarlong,
 } from '#core/protocol/varint.ts';
 
-// Where each further byte begins, in both directions; worked out by hand.
+// Hand-computed positive and negative values at each encoded-length boundary.
 const VARINTS = [
   [0, '00'],
   [-1, '01'],
@@ -47,7 +47,7 @@ function reader(hex: string): ByteReader {
 }
 
 describe('zig-zag varints', () => {
-  test.each(VARINTS)('%s is %s', (value, hex) => {
+  test.each(VARINTS)('round-trips varint %s as %s', (value, hex) => {
     const target = Buffer.alloc(hex.length / 2);
     expect(writeVarint(target, 0, value)).toBe(target.length);
     expect(target.toString('hex')).toBe(hex);
@@ -55,7 +55,7 @@ describe('zig-zag varints', () => {
     expect(readVarint(reader(hex))).toBe(value);
   });
 
-  test.each(VARLONGS)('as a long, %s is %s', (value, hex) => {
+  test.each(VARLONGS)('round-trips varlong %s as %s', (value, hex) => {
     const target = Buffer.alloc(hex.length / 2);
     expect(writeVarlong(target, 0, value)).toBe(target.length);
     expect(target.toString('hex')).toBe(hex);
@@ -63,12 +63,12 @@ describe('zig-zag varints', () => {
     expect(readVarlong(reader(hex))).toBe(value);
   });
 
-  test('longs of strangers beyond 2^53 are read rounded', () => {
+  test('rounds varlongs beyond 2^53', () => {
     expect(readVarlong(reader('feffffffffffffffff01'))).toBe(2 ** 63);
     expect(readVarlong(reader('ffffffffffffffffff01'))).toBe(-(2 ** 63));
   });
 
-  test('without an end are refused', () => {
+  test('rejects overlong and truncated encodings', () => {
     expect(() => readVarint(reader('ffffffffff01'))).toThrow('longer than 5 bytes');
     expect(() => readVarlong(reader('ffffffffffffffffffff01'))).toThrow('longer than 10 bytes');
     expect(() => readVarint(reader('8080'))).toThrow(DecodeError);

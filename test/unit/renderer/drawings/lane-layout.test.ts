@@ -1,27 +1,39 @@
 import { describe, expect, it } from 'vitest';
-import type { ReaderView } from '#core/lab-api/views.ts';
-import { cellForKey } from '../../../../renderer/drawings/lane/lane-cells.ts';
+import type { ConsumerView } from '#core/lab-api/views/lab-views.ts';
+import { findCellForKey } from '../../../../renderer/drawings/lane/lane-cells.ts';
 import { LaneColumns } from '../../../../renderer/drawings/lane/lane-columns.ts';
-import { cellWidthFor, labelWidth } from '../../../../renderer/drawings/lane/lane-geometry.ts';
+import { fitCellWidth, getLabelWidth } from '../../../../renderer/drawings/lane/lane-geometry.ts';
 import { layoutLane } from '../../../../renderer/drawings/lane/lane-layout.ts';
 import type { LaneScene } from '../../../../renderer/drawings/lane/lane-scene.ts';
-import { laneTransactions } from '../../../../renderer/drawings/lane/lane-transactions.ts';
-import { allMarks, visiblePart } from '../../../../renderer/drawings/lane/visible-part.ts';
+import { groupTransactions } from '../../../../renderer/drawings/lane/lane-transactions.ts';
+import { flattenMarks, getVisiblePart } from '../../../../renderer/drawings/lane/visible-part.ts';
 import type { Mark } from '../../../../renderer/drawings/marks/mark.ts';
-import { textWidth } from '../../../../renderer/drawings/marks/text-width.ts';
-import { batch, lane, marker, record, refusal, storyLane, t, transactional } from './support.ts';
+import { measureText } from '../../../../renderer/drawings/marks/text-width.ts';
+import {
+  batch,
+  demoLane,
+  lane,
+  marker,
+  record,
+  rejectedWrite,
+  t,
+  transactionalBatch,
+} from './view-builders.ts';
 
 const OPTIONS = { size: 'normal', width: 1014, t } as const;
 
-function texts(marks: readonly Mark[]): string[] {
+function collectTexts(marks: readonly Mark[]): string[] {
   return marks.flatMap((mark) => (mark.kind === 'text' ? [mark.text] : []));
 }
 
-function everything(scene: LaneScene): readonly Mark[] {
-  return allMarks(visiblePart(scene, { from: 0, to: Number.POSITIVE_INFINITY }));
+function collectMarks(scene: LaneScene): readonly Mark[] {
+  return flattenMarks(getVisiblePart(scene, { from: 0, to: Number.POSITIVE_INFINITY }));
 }
 
-function reader(isolation: ReaderView['isolation'], options: Partial<ReaderView>): ReaderView {
+function createConsumerView(
+  isolation: ConsumerView['isolation'],
+  options: Partial<ConsumerView>,
+): ConsumerView {
   return {
     isolation,
     position: 0,
@@ -33,24 +45,26 @@ function reader(isolation: ReaderView['isolation'], options: Partial<ReaderView>
   };
 }
 
-describe('sizes of a lane', () => {
-  it('has the heights of the three geometries', () => {
-    const heightOf = (size: 'compact' | 'normal' | 'large') =>
-      layoutLane(storyLane(), { ...OPTIONS, size }).height;
-    expect([heightOf('compact'), heightOf('normal'), heightOf('large')]).toEqual([113, 129, 163]);
+describe('lane dimensions', () => {
+  it('has a fixed height for each of the three sizes', () => {
+    const measureHeight = (size: 'compact' | 'normal' | 'large') =>
+      layoutLane(demoLane(), { ...OPTIONS, size }).height;
+    expect([measureHeight('compact'), measureHeight('normal'), measureHeight('large')]).toEqual([
+      113, 129, 163,
+    ]);
   });
 
-  it('gives each offset one width between 44 and 92 pixels', () => {
-    expect(cellWidthFor({ trackWidth: 886, cells: 5 })).toBe(92);
-    expect(cellWidthFor({ trackWidth: 886, cells: 14 })).toBeCloseTo(61.86, 2);
-    expect(cellWidthFor({ trackWidth: 886, cells: 100 })).toBe(44);
+  it('keeps the cell width between 44 and 92 pixels', () => {
+    expect(fitCellWidth({ trackWidth: 886, cells: 5 })).toBe(92);
+    expect(fitCellWidth({ trackWidth: 886, cells: 14 })).toBeCloseTo(61.86, 2);
+    expect(fitCellWidth({ trackWidth: 886, cells: 100 })).toBe(44);
   });
 
   it('narrows the label column below 900 pixels', () => {
-    expect([labelWidth(1014), labelWidth(899)]).toEqual([136, 128]);
+    expect([getLabelWidth(1014), getLabelWidth(899)]).toEqual([136, 128]);
   });
 
-  it('becomes wider than what is seen when 44 pixels an offset do not fit', () => {
+  it('overflows the viewport when 44 pixels per offset do not fit', () => {
     const many = lane(Array.from({ length: 60 }, (_, offset) => batch(offset)));
     const scene = layoutLane(many, OPTIONS);
     expect(scene.cellWidth).toBe(44);
@@ -58,9 +72,9 @@ describe('sizes of a lane', () => {
   });
 });
 
-describe('offsets along the track', () => {
-  it('stand at equal distances', () => {
-    const { cells } = layoutLane(storyLane(), { ...OPTIONS, cellWidth: 60 });
+describe('offset columns', () => {
+  it('are evenly spaced', () => {
+    const { cells } = layoutLane(demoLane(), { ...OPTIONS, cellWidth: 60 });
     const starts = cells.map((cell) => Math.round(cell.x / 60));
     expect(starts).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
   });
@@ -74,7 +88,7 @@ describe('offsets along the track', () => {
     expect((columns.columns[1]?.x ?? 0) - (columns.columns[0]?.x ?? 0)).toBe(60);
   });
 
-  it('begin with the slice of a large batch that is told of', () => {
+  it('start at the loaded slice of a large batch', () => {
     const large = batch(0, {
       records: [record(900, 'a'), record(901, 'b')],
       recordCount: 902,
@@ -90,7 +104,7 @@ describe('offsets along the track', () => {
     ]);
   });
 
-  it('show each missing offset, and fold a long run of them into one column', () => {
+  it('show each missing offset, but collapse a long gap into one column', () => {
     const few = new LaneColumns([batch(0), batch(4)], { fromOffset: 0, logEndOffset: 5 }, 50);
     expect(few.columns.map((column) => column.batch === null)).toEqual([false, true, true, true, false]);
     const many = new LaneColumns([batch(0), batch(1000)], { fromOffset: 0, logEndOffset: 1001 }, 50);
@@ -99,18 +113,18 @@ describe('offsets along the track', () => {
       [1, 999],
       [1000, 1000],
     ]);
-    expect(many.xOf(1000)).toBe(112);
+    expect(many.getX(1000)).toBe(112);
   });
 
-  it('go on beyond the log end', () => {
+  it('are extrapolated past the log end offset', () => {
     const columns = new LaneColumns([batch(0)], { fromOffset: 0, logEndOffset: 1 }, 50);
-    expect(columns.xOf(3)).toBe(columns.endX + 100);
+    expect(columns.getX(3)).toBe(columns.endX + 100);
   });
 });
 
-describe('names of cells', () => {
-  it('say partition, offset, verdict, key and writer', () => {
-    const { cells } = layoutLane(storyLane(), OPTIONS);
+describe('accessible cell names', () => {
+  it('include the partition, offset, status, key and producer', () => {
+    const { cells } = layoutLane(demoLane(), OPTIONS);
     expect(cells.map((cell) => cell.name)).toEqual([
       'orders-0, offset 0, plain, key o-15',
       'orders-0, offset 1, plain, key o-16',
@@ -123,16 +137,18 @@ describe('names of cells', () => {
     ]);
   });
 
-  it('name a stranger by its producer id, and a record without a key as such', () => {
+  it('identify an external producer by its producer ID and indicate a null key', () => {
     const { cells } = layoutLane(
-      lane([transactional(0, { verdict: 'open', process: null, keys: [null] })], { lastStableOffset: 0 }),
+      lane([transactionalBatch(0, { verdict: 'open', process: null, keys: [null] })], {
+        lastStableOffset: 0,
+      }),
       OPTIONS,
     );
     expect(cells[0]?.name).toBe('orders-0, offset 0, open, no key, PID 1000 epoch 1');
   });
 
-  it('add a cell for the newest refused write', () => {
-    const { cells } = layoutLane(storyLane({ refused: [refusal()] }), OPTIONS);
+  it('include the latest rejected write', () => {
+    const { cells } = layoutLane(demoLane({ refused: [rejectedWrite()] }), OPTIONS);
     expect(cells.at(-1)?.name).toBe(
       'orders-0, rejected with 47, not appended, 2 records, A epoch 1, current epoch 4',
     );
@@ -140,142 +156,147 @@ describe('names of cells', () => {
   });
 
   it('compare epochs only when fencing caused the rejection', () => {
-    const words = (currentEpoch: number | null): string[] =>
-      layoutLane(storyLane({ refused: [{ ...refusal(), currentEpoch }] }), OPTIONS).refusals.flatMap(
+    const caption = (currentEpoch: number | null): string[] =>
+      layoutLane(demoLane({ refused: [{ ...rejectedWrite(), currentEpoch }] }), OPTIONS).rejections.flatMap(
         ({ marks }) => marks.flatMap((mark) => (mark.kind === 'text' ? [mark.text] : [])),
       );
-    expect(words(4)).toContain('A, epoch 1 < 4');
-    expect(words(null)).toContain('A, epoch 1');
+    expect(caption(4)).toContain('A, epoch 1 < 4');
+    expect(caption(null)).toContain('A, epoch 1');
   });
 });
 
-describe('keys on a lane', () => {
-  const { cells } = layoutLane(storyLane(), OPTIONS);
+describe('keyboard navigation in a lane', () => {
+  const { cells } = layoutLane(demoLane(), OPTIONS);
 
-  it('walk cells and stop at the ends', () => {
-    expect(cellForKey(cells, 0, 'ArrowRight')).toBe(1);
-    expect(cellForKey(cells, 7, 'ArrowRight')).toBe(7);
-    expect(cellForKey(cells, 0, 'ArrowLeft')).toBe(0);
-    expect(cellForKey(cells, 3, 'Home')).toBe(0);
-    expect(cellForKey(cells, 3, 'End')).toBe(7);
-    expect(cellForKey(cells, 3, 'x')).toBeUndefined();
+  it('moves between cells and stops at both ends', () => {
+    expect(findCellForKey(cells, 0, 'ArrowRight')).toBe(1);
+    expect(findCellForKey(cells, 7, 'ArrowRight')).toBe(7);
+    expect(findCellForKey(cells, 0, 'ArrowLeft')).toBe(0);
+    expect(findCellForKey(cells, 3, 'Home')).toBe(0);
+    expect(findCellForKey(cells, 3, 'End')).toBe(7);
+    expect(findCellForKey(cells, 3, 'x')).toBeUndefined();
   });
 
-  it('jump to the next marker, and from the last one to the first', () => {
-    expect(cellForKey(cells, 0, 'm')).toBe(4);
-    expect(cellForKey(cells, 4, 'M')).toBe(7);
-    expect(cellForKey(cells, 7, 'm')).toBe(4);
+  it('jumps to the next marker with M and wraps around', () => {
+    expect(findCellForKey(cells, 0, 'm')).toBe(4);
+    expect(findCellForKey(cells, 4, 'M')).toBe(7);
+    expect(findCellForKey(cells, 7, 'm')).toBe(4);
   });
 
-  it('stay where they are when there is no marker', () => {
+  it('ignores M when there is no marker', () => {
     const plain = layoutLane(lane([batch(0), batch(1)]), OPTIONS).cells;
-    expect(cellForKey(plain, 1, 'm')).toBe(1);
+    expect(findCellForKey(plain, 1, 'm')).toBe(1);
   });
 });
 
-describe('transactions of a lane', () => {
+describe('transaction spans', () => {
   it('ignore emptied batches and do not need a known first offset', () => {
     const data = { verdict: 'committed', transactionFirstOffset: null, markerOffset: 3 } as const;
-    const emptied = transactional(0, { verdict: 'hole', transactionFirstOffset: null });
+    const emptied = transactionalBatch(0, { verdict: 'hole', transactionFirstOffset: null });
     const batches = [
       emptied,
-      transactional(1, data),
-      transactional(2, data),
+      transactionalBatch(1, data),
+      transactionalBatch(2, data),
       marker(3, 'COMMIT', { firstOffset: null }),
     ];
-    expect(laneTransactions(batches, 4)).toMatchObject([{ firstOffset: 1, closeOffset: 3 }]);
+    expect(groupTransactions(batches, 4)).toMatchObject([{ firstOffset: 1, closeOffset: 3 }]);
   });
 
   it('are closed by their own marker', () => {
-    const [first, second] = laneTransactions(storyLane().batches, 8);
+    const [first, second] = groupTransactions(demoLane().batches, 8);
     expect([first?.verdict, first?.closeOffset, first?.level]).toEqual(['committed', 4, null]);
     expect([second?.verdict, second?.closeOffset]).toEqual(['aborted', 7]);
   });
 
   it('stay open to the log end without a marker', () => {
-    const [open] = laneTransactions([transactional(0, { verdict: 'open' })], 1);
+    const [open] = groupTransactions([transactionalBatch(0, { verdict: 'open' })], 1);
     expect([open?.verdict, open?.closeOffset, open?.level]).toEqual(['open', 1, null]);
   });
 
-  it('run over the records of others, each such line on its own level', () => {
+  it('use separate levels when transactions interleave', () => {
     const batches = [
-      transactional(0, { verdict: 'open' }),
-      transactional(1, { verdict: 'open', producerId: 1001 }),
-      transactional(2, { verdict: 'open', producerId: 1002 }),
+      transactionalBatch(0, { verdict: 'open' }),
+      transactionalBatch(1, { verdict: 'open', producerId: 1001 }),
+      transactionalBatch(2, { verdict: 'open', producerId: 1002 }),
       batch(3),
     ];
-    const levels = laneTransactions(batches, 4).map(({ level }) => level);
+    const levels = groupTransactions(batches, 4).map(({ level }) => level);
     expect(levels).toEqual([0, 1, 2]);
   });
 
-  it('take a level again once the line on it has come down', () => {
+  it('reuse a level after its transaction ends', () => {
     const batches = [
-      transactional(0, { verdict: 'committed' }),
+      transactionalBatch(0, { verdict: 'committed' }),
       batch(1),
       marker(2, 'COMMIT', { firstOffset: 0 }),
-      transactional(3, { verdict: 'committed' }),
+      transactionalBatch(3, { verdict: 'committed' }),
       batch(4),
       marker(5, 'COMMIT', { firstOffset: 3 }),
     ];
-    expect(laneTransactions(batches, 6).map(({ level }) => level)).toEqual([0, 0]);
+    expect(groupTransactions(batches, 6).map(({ level }) => level)).toEqual([0, 0]);
   });
 
-  it('beyond three lines become a count', () => {
+  it('are replaced by a count beyond three levels', () => {
     const batches = [0, 1, 2, 3, 4].map((offset) =>
-      transactional(offset, { verdict: 'open', producerId: 1000 + offset }),
+      transactionalBatch(offset, { verdict: 'open', producerId: 1000 + offset }),
     );
     const scene = layoutLane(lane([...batches, batch(5)], { lastStableOffset: 0 }), OPTIONS);
-    const more = scene.rails.find((group) => group.key === 'more');
-    expect(texts(more?.marks ?? [])).toEqual(['+2']);
+    const more = scene.spans.find((group) => group.key === 'more');
+    expect(collectTexts(more?.marks ?? [])).toEqual(['+2']);
   });
 
-  it('that began before the first offset in view have rails from the left edge and no start', () => {
+  it('start at the left edge if the transaction began before the first visible offset', () => {
     const batches = [
-      transactional(10, { verdict: 'committed', transactionFirstOffset: 8 }),
+      transactionalBatch(10, { verdict: 'committed', transactionFirstOffset: 8 }),
       marker(11, 'COMMIT', { firstOffset: 8 }),
     ];
-    const [rail] = layoutLane(lane(batches), OPTIONS).rails;
+    const [rail] = layoutLane(lane(batches), OPTIONS).spans;
     expect(rail?.x).toBe(0);
   });
 });
 
-describe('flags', () => {
-  const flagTexts = (options: Parameters<typeof storyLane>[0]) =>
-    layoutLane(storyLane(options), OPTIONS).flags.flatMap((flag) => texts(flag.marks));
+describe('LSO, HW and LEO flags', () => {
+  const flagTexts = (options: Parameters<typeof demoLane>[0]) =>
+    layoutLane(demoLane(options), OPTIONS).flags.flatMap((flag) => collectTexts(flag.marks));
 
   it('merge when the three offsets are equal', () => {
     expect(flagTexts({})).toEqual(['LSO = HW = LEO 8']);
   });
 
-  it('show the LSO alone when it is held back', () => {
+  it('show the LSO separately when it is below the high watermark', () => {
     expect(flagTexts({ lastStableOffset: 5 })).toEqual(['LSO 5', 'HW = LEO 8']);
   });
 
-  it('show three when all differ', () => {
+  it('are separate when all three offsets differ', () => {
     expect(flagTexts({ lastStableOffset: 5, highWatermark: 7 })).toEqual(['LSO 5', 'HW 7', 'LEO 8']);
   });
 
-  it('fly to the left where there is no room on the right', () => {
-    const narrow = layoutLane(storyLane({ lastStableOffset: 5 }), { ...OPTIONS, width: 512 });
+  it('point left when there is no room on the right', () => {
+    const narrow = layoutLane(demoLane({ lastStableOffset: 5 }), { ...OPTIONS, width: 512 });
     const leo = narrow.flags.at(-1);
-    const words = leo?.marks.find((mark) => mark.kind === 'text');
-    expect(words?.kind === 'text' && words.x).toBeLessThan(0);
+    const caption = leo?.marks.find((mark) => mark.kind === 'text');
+    expect(caption?.kind === 'text' && caption.x).toBeLessThan(0);
   });
 });
 
-describe('readers', () => {
+describe('consumer rows', () => {
   const readers = [
-    reader('read_committed', { position: 5, delivered: [0, 1, 2, 3], deliveredCount: 4, waitsAt: 5 }),
-    reader('read_uncommitted', {
+    createConsumerView('read_committed', {
+      position: 5,
+      delivered: [0, 1, 2, 3],
+      deliveredCount: 4,
+      waitsAt: 5,
+    }),
+    createConsumerView('read_uncommitted', {
       position: 8,
       delivered: [0, 1, 2, 3, 5, 6],
       deliveredCount: 6,
     }),
   ];
 
-  it('are counted in the label column', () => {
-    const scene = layoutLane(storyLane({ readers }), OPTIONS);
-    expect(texts(scene.label)).toEqual([
+  it('show the number of received records in the label column', () => {
+    const scene = layoutLane(demoLane({ readers }), OPTIONS);
+    expect(collectTexts(scene.label)).toEqual([
       'orders-0',
       '642 B on disk',
       'lab consumers received',
@@ -292,39 +313,41 @@ describe('readers', () => {
     [1234567, '1234567'],
     ['reading', '…'],
     ['failed', '?'],
-  ] as const)('show the count %s as %s beside their names', (deliveredCount, shown) => {
-    const many = [reader('read_uncommitted', { position: 351, delivered: [], deliveredCount })];
+  ] as const)('show the count %s as %s without overlapping the name', (deliveredCount, shown) => {
+    const many = [createConsumerView('read_uncommitted', { position: 351, delivered: [], deliveredCount })];
     for (const width of [899, 1014]) {
-      const { label } = layoutLane(storyLane({ readers: many }), { ...OPTIONS, width });
+      const { label } = layoutLane(demoLane({ readers: many }), { ...OPTIONS, width });
       const [name, count] = ['read_uncommitted', shown].map((text) =>
         label.findLast((mark) => mark.kind === 'text' && mark.text === text),
       );
       if (name?.kind !== 'text' || count?.kind !== 'text') throw new Error('name or count is missing');
-      const nameEnd = name.x + textWidth(name.text, name);
-      expect(count.x - textWidth(count.text, count)).toBeGreaterThan(nameEnd + 2);
+      const nameEnd = name.x + measureText(name.text, name);
+      expect(count.x - measureText(count.text, count)).toBeGreaterThan(nameEnd + 2);
     }
   });
 
-  it('wait at the last stable offset in one bar', () => {
-    const scene = layoutLane(storyLane({ readers, lastStableOffset: 5 }), OPTIONS);
+  it('show one waiting bar at the last stable offset', () => {
+    const scene = layoutLane(demoLane({ readers, lastStableOffset: 5 }), OPTIONS);
     const marks = scene.rows.flatMap((group) => group.marks);
-    expect(texts(marks)).toContain('waits at LSO 5');
+    expect(collectTexts(marks)).toContain('waits at LSO 5');
     expect(marks.filter((mark) => mark.kind === 'rect' && mark.fill === 'hatch-waiting')).toHaveLength(1);
   });
 
-  it('skip an aborted batch once, in words, with a line over each of its records', () => {
-    const past = [reader('read_committed', { position: 8, delivered: [0, 1, 2, 3], deliveredCount: 4 })];
-    const marks = layoutLane(storyLane({ readers: past }), OPTIONS).rows.flatMap((group) => group.marks);
-    expect(texts(marks).filter((text) => text === 'skips')).toHaveLength(1);
+  it('label a skipped aborted batch once and strike through each of its records', () => {
+    const past = [
+      createConsumerView('read_committed', { position: 8, delivered: [0, 1, 2, 3], deliveredCount: 4 }),
+    ];
+    const marks = layoutLane(demoLane({ readers: past }), OPTIONS).rows.flatMap((group) => group.marks);
+    expect(collectTexts(marks).filter((text) => text === 'skips')).toHaveLength(1);
     expect(marks.filter((mark) => mark.kind === 'line' && mark.stroke === 'v-aborted')).toHaveLength(2);
   });
 });
 
-describe('a refused write', () => {
-  it('stands behind three pickets with its code, its epochs and where it is not', () => {
-    const scene = layoutLane(storyLane({ refused: [refusal()] }), OPTIONS);
+describe('a rejected write', () => {
+  it('is drawn after a barrier, with its keys, epochs and error code', () => {
+    const scene = layoutLane(demoLane({ refused: [rejectedWrite()] }), OPTIONS);
     expect(scene.barrier.filter((mark) => mark.kind === 'path' && mark.fill === 'v-refused')).toHaveLength(3);
-    expect(texts(scene.refusals.flatMap((group) => group.marks))).toEqual([
+    expect(collectTexts(scene.rejections.flatMap((group) => group.marks))).toEqual([
       'o-23',
       'o-24',
       'A, epoch 1 < 4',
@@ -334,22 +357,25 @@ describe('a refused write', () => {
   });
 
   it('wraps the error name in a narrow lane', () => {
-    const scene = layoutLane(storyLane({ refused: [refusal()] }), { ...OPTIONS, width: 620 });
-    expect(texts(scene.refusals.flatMap((group) => group.marks)).join('|')).toMatch(
+    const scene = layoutLane(demoLane({ refused: [rejectedWrite()] }), { ...OPTIONS, width: 620 });
+    expect(collectTexts(scene.rejections.flatMap((group) => group.marks)).join('|')).toMatch(
       /47 INVALID_\|PRODUCER_EPOCH/,
     );
   });
 
-  it('counts older ones', () => {
-    const scene = layoutLane(storyLane({ refused: [refusal(), refusal({ ordinal: 2, atMs: 2 })] }), OPTIONS);
-    expect(texts(scene.refusals.flatMap((group) => group.marks))).toContain('1 more rejected');
+  it('shows the number of earlier rejections', () => {
+    const scene = layoutLane(
+      demoLane({ refused: [rejectedWrite(), rejectedWrite({ ordinal: 2, atMs: 2 })] }),
+      OPTIONS,
+    );
+    expect(collectTexts(scene.rejections.flatMap((group) => group.marks))).toContain('1 more rejected');
   });
 });
 
-describe('marks', () => {
-  it('never name a colour, only tokens and hatches', () => {
-    const scene = layoutLane(storyLane({ refused: [refusal()], lastStableOffset: 5 }), OPTIONS);
-    for (const mark of everything(scene)) {
+describe('drawing marks', () => {
+  it('use only tokens and hatch patterns, never colour literals', () => {
+    const scene = layoutLane(demoLane({ refused: [rejectedWrite()], lastStableOffset: 5 }), OPTIONS);
+    for (const mark of collectMarks(scene)) {
       for (const paint of ['fill', 'stroke'] as const) {
         const value = paint in mark ? (mark as Record<string, unknown>)[paint] : undefined;
         if (value !== undefined) expect(value).toMatch(/^[a-z][a-z0-9-]*$/);
@@ -357,10 +383,10 @@ describe('marks', () => {
     }
   });
 
-  it('are left out where they are not seen', () => {
+  it('are omitted outside the visible range', () => {
     const many = lane(Array.from({ length: 200 }, (_, offset) => batch(offset)));
     const scene = layoutLane(many, OPTIONS);
-    const part = visiblePart(scene, { from: 0, to: 900 });
+    const part = getVisiblePart(scene, { from: 0, to: 900 });
     expect(part.blocks.length).toBeLessThan(25);
     expect(part.blocks[0]?.key).toBe('0');
   });

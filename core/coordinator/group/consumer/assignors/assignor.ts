@@ -1,28 +1,31 @@
 import type { Assignment } from '../assignment.ts';
 
-/** A member, as an assignor sees it. */
-export interface AssignorMember {
+/** The assignor's input for one member. */
+export interface MemberSpec {
   readonly memberId: string;
   readonly instanceId: string | null;
-  /** Of topics that exist. */
+  /** Includes only topics that exist. */
   readonly subscribedTopicIds: readonly string[];
-  /** What it was to have so far. */
+  /** The member's previous target assignment. */
   readonly target: Assignment;
 }
 
-/** A group, as an assignor sees it. (source: GroupSpec, SubscribedTopicDescriber) */
-export interface AssignorInput {
-  /** In the order of Kafka's hash map: it decides who gets what is left over. */
-  readonly members: readonly AssignorMember[];
-  /** All members read the same topics. */
+/**
+ * The assignor's input for a group.
+ * @see Kafka's `GroupSpec`, `SubscribedTopicDescriber`
+ */
+export interface GroupSpec {
+  /** In Java HashMap order, which determines the members that receive extra partitions. */
+  readonly members: readonly MemberSpec[];
+  /** True if all members subscribe to the same topics. */
   readonly isHomogeneous: boolean;
   readonly partitionCount: (topicId: string) => number;
-  /** Is the partition in the target of any member so far? */
+  /** Returns true if the partition is in any member's previous target assignment. */
   readonly isAssigned: (topicId: string, partition: number) => boolean;
 }
 
 /**
- * Decides who shall read which partitions; runs on the broker (KIP-848). Members that get nothing may be left out.
- * (source: ConsumerGroupPartitionAssignor)
+ * A server-side assignor. Returns target assignments by member ID and may omit members without partitions.
+ * @see Kafka's `ConsumerGroupPartitionAssignor`, KIP-848
  */
-export type Assignor = (input: AssignorInput) => ReadonlyMap<string, Assignment>;
+export type ServerAssignor = (input: GroupSpec) => ReadonlyMap<string, Assignment>;

@@ -1,41 +1,44 @@
-import { copiedCapacity, inHashOrder, javaUuidHash } from '#core/base/java-hash.ts';
+import { hashSetCopyCapacity, javaUuidHash, toHashMapOrder } from '#core/base/java-hash.ts';
 import type { Assignment } from '../assignment.ts';
 
-/** An assignment while an assignor works on it. */
+/** An assignment under construction. */
 export type MutableAssignment = Map<string, Set<number>>;
 
-export function copyOf(assignment: Assignment): MutableAssignment {
+/** Returns a mutable deep copy of an assignment. */
+export function copyAssignment(assignment: Assignment): MutableAssignment {
   return new Map([...assignment].map(([topicId, partitions]) => [topicId, new Set(partitions)]));
 }
 
+/** Adds a partition to an assignment. */
 export function assign(assignment: MutableAssignment, topicId: string, partition: number): void {
   const partitions = assignment.get(topicId);
   if (partitions === undefined) assignment.set(topicId, new Set([partition]));
   else partitions.add(partition);
 }
 
+/** Removes a partition from an assignment, and the topic if it has no partitions left. */
 export function unassign(assignment: MutableAssignment, topicId: string, partition: number): void {
   const partitions = assignment.get(topicId);
   partitions?.delete(partition);
   if (partitions?.size === 0) assignment.delete(topicId);
 }
 
-/** Everything in the order of Java's hash maps, which is that of the records. */
-export function inRecordOrder(assignment: MutableAssignment): Assignment {
+/** Sorts topics and partitions into Java HashMap order, to match Kafka's records. */
+export function toRecordOrder(assignment: MutableAssignment): Assignment {
   return new Map(
-    topicsInOrder(assignment).map((topicId) => {
+    orderTopicIds(assignment).map((topicId) => {
       const partitions = [...(assignment.get(topicId) ?? [])];
-      return [topicId, new Set(inHashOrder(partitions, (partition) => partition))];
+      return [topicId, new Set(toHashMapOrder(partitions, (partition) => partition))];
     }),
   );
 }
 
-/** The topics of an assignment in the order of a Java HashMap. */
-export function topicsInOrder(assignment: Assignment): string[] {
-  return inHashOrder([...assignment.keys()], javaUuidHash);
+/** Returns the topic IDs of an assignment in Java HashMap order. */
+export function orderTopicIds(assignment: Assignment): string[] {
+  return toHashMapOrder([...assignment.keys()], javaUuidHash);
 }
 
-/** Partitions in the order of a Java HashSet that was read from a record. */
-export function hashSetOrder(partitions: ReadonlySet<number>): number[] {
-  return inHashOrder([...partitions], (partition) => partition, copiedCapacity(partitions.size));
+/** Returns partitions in the order of a Java HashSet loaded from a record. */
+export function toHashSetOrder(partitions: ReadonlySet<number>): number[] {
+  return toHashMapOrder([...partitions], (partition) => partition, hashSetCopyCapacity(partitions.size));
 }

@@ -1,28 +1,29 @@
-/**
- * The assignor `range`: of every topic, each member gets a run of neighbouring partitions, the first ones one more if they do not
- * divide evenly. Members stand in the same order for every topic: static ones first, by instance id, then the others by member id.
- * (source: RangeAssignor)
- */
-import { inHashOrder, javaUuidHash } from '#core/base/java-hash.ts';
+import { javaUuidHash, toHashMapOrder } from '#core/base/java-hash.ts';
 import type { Assignment } from '../assignment.ts';
-import type { AssignorInput, AssignorMember } from './assignor.ts';
+import type { GroupSpec, MemberSpec } from './assignor.ts';
 
-/** What is left of a topic. */
-interface Ranges {
+/** Assignment progress for one topic. */
+interface TopicRanges {
   readonly partitionCount: number;
   readonly quota: number;
-  /** Members that still get one more. */
+  /** Number of members still to receive an extra partition. */
   extra: number;
   next: number;
 }
 
-export function assignRanges({ members, partitionCount }: AssignorInput): ReadonlyMap<string, Assignment> {
-  const readers = new Map<string, number>();
+/**
+ * Implements the `range` assignor. Each member receives a contiguous range of each topic's partitions; the first
+ * members receive one extra if they do not divide evenly. Static members come first, by instance ID, then the others by
+ * member ID.
+ * @see Kafka's `RangeAssignor`
+ */
+export function assignRanges({ members, partitionCount }: GroupSpec): ReadonlyMap<string, Assignment> {
+  const subscriberCounts = new Map<string, number>();
   for (const topicId of members.flatMap(({ subscribedTopicIds }) => subscribedTopicIds)) {
-    readers.set(topicId, (readers.get(topicId) ?? 0) + 1);
+    subscriberCounts.set(topicId, (subscriberCounts.get(topicId) ?? 0) + 1);
   }
   const topics = new Map(
-    [...readers].map(([topicId, count]): [string, Ranges] => {
+    [...subscriberCounts].map(([topicId, count]): [string, TopicRanges] => {
       const partitions = partitionCount(topicId);
       const quota = Math.floor(partitions / count);
       return [topicId, { partitionCount: partitions, quota, extra: partitions % count, next: 0 }];
@@ -31,20 +32,23 @@ export function assignRanges({ members, partitionCount }: AssignorInput): Readon
   return new Map(
     [...members]
       .sort(compareMembers)
-      .map(({ memberId, subscribedTopicIds }) => [memberId, rangesOf(subscribedTopicIds, topics)]),
+      .map(({ memberId, subscribedTopicIds }) => [memberId, assignMemberRanges(subscribedTopicIds, topics)]),
   );
 }
 
-function rangesOf(topicIds: readonly string[], topics: ReadonlyMap<string, Ranges>): Assignment {
+function assignMemberRanges(
+  topicIds: readonly string[],
+  topics: ReadonlyMap<string, TopicRanges>,
+): Assignment {
   const assignment = new Map<string, ReadonlySet<number>>();
-  for (const topicId of inHashOrder(topicIds, javaUuidHash)) {
-    const partitions = takeRange(topics.get(topicId) as Ranges);
+  for (const topicId of toHashMapOrder(topicIds, javaUuidHash)) {
+    const partitions = takeRange(topics.get(topicId) as TopicRanges);
     if (partitions.size > 0) assignment.set(topicId, partitions);
   }
   return assignment;
 }
 
-function takeRange(ranges: Ranges): Set<number> {
+function takeRange(ranges: TopicRanges): Set<number> {
   const size = ranges.quota + (ranges.extra > 0 ? 1 : 0);
   ranges.extra = Math.max(ranges.extra - 1, 0);
   const end = Math.min(ranges.next + size, ranges.partitionCount);
@@ -54,7 +58,7 @@ function takeRange(ranges: Ranges): Set<number> {
   return partitions;
 }
 
-function compareMembers(a: AssignorMember, b: AssignorMember): number {
+function compareMembers(a: MemberSpec, b: MemberSpec): number {
   if (a.instanceId !== null && b.instanceId !== null) return compareText(a.instanceId, b.instanceId);
   if (a.instanceId !== null) return -1;
   return b.instanceId === null ? compareText(a.memberId, b.memberId) : 1;

@@ -1,112 +1,119 @@
-/**
- * The assignor `uniform` for groups whose members read different topics: members keep what they have, what nobody has goes to whoever
- * has least, then topics are balanced one by one until nothing moves. (source: UniformHeterogeneousAssignmentBuilder)
- */
-import { present } from '#core/base/assert.ts';
+import { requireNonNull } from '#core/base/assert.ts';
 import { uuidToBytes } from '#core/protocol/uuid.ts';
 import type { Assignment } from '../assignment.ts';
-import type { AssignorInput } from './assignor.ts';
-import { LoadBalancer } from './load-balancer.ts';
+import type { GroupSpec } from './assignor.ts';
+import { MemberAssignmentBalancer } from './member-assignment-balancer.ts';
 import type { MutableAssignment } from './mutable-assignment.ts';
-import { assign, copyOf, inRecordOrder, unassign } from './mutable-assignment.ts';
+import { assign, copyAssignment, toRecordOrder, unassign } from './mutable-assignment.ts';
 
-/** Rounds over all topics; what moves later than this stays where it is. */
+/** Maximum number of balancing passes over all topics. */
 const ROUNDS_MAX = 16;
-const NOBODY = -1;
+const UNASSIGNED = -1;
 
-export function assignUniformlyToUnlike(input: AssignorInput): ReadonlyMap<string, Assignment> {
-  return new Balancing(input).run();
+/**
+ * Implements the `uniform` assignor for members with different subscriptions. Retains existing assignments, gives
+ * unassigned partitions to the least loaded members, then balances each topic until no partition moves.
+ * @see Kafka's `UniformHeterogeneousAssignmentBuilder`
+ */
+export function assignUniformHeterogeneous(input: GroupSpec): ReadonlyMap<string, Assignment> {
+  return new HeterogeneousAssignmentBuilder(input).build();
 }
 
-class Balancing {
-  readonly #input: AssignorInput;
+class HeterogeneousAssignmentBuilder {
+  readonly #input: GroupSpec;
   readonly #targets: MutableAssignment[] = [];
-  /** Partitions of each member. */
+  /** Partition count by member index. */
   readonly #sizes: number[];
-  /** Topic id → indexes of its readers. */
-  readonly #readers = new Map<string, number[]>();
-  /** Topic id → partition → index of the member that has it. */
+  /** Topic ID → member indexes of its subscribers. */
+  readonly #subscribers = new Map<string, number[]>();
+  /** Topic ID → partition → member index of its owner. */
   readonly #owners = new Map<string, number[]>();
-  readonly #balancer: LoadBalancer;
+  readonly #balancer: MemberAssignmentBalancer;
 
-  constructor(input: AssignorInput) {
+  constructor(input: GroupSpec) {
     this.#input = input;
     this.#sizes = input.members.map(() => 0);
-    this.#balancer = new LoadBalancer(this.#sizes);
+    this.#balancer = new MemberAssignmentBalancer(this.#sizes);
     input.members.forEach(({ subscribedTopicIds }, member) => {
-      for (const topicId of subscribedTopicIds) this.#addReader(topicId, member);
+      for (const topicId of subscribedTopicIds) this.#addSubscriber(topicId, member);
     });
   }
 
-  #addReader(topicId: string, member: number): void {
-    const readers = this.#readers.get(topicId);
-    if (readers !== undefined) {
-      readers.push(member);
+  #addSubscriber(topicId: string, member: number): void {
+    const subscribers = this.#subscribers.get(topicId);
+    if (subscribers !== undefined) {
+      subscribers.push(member);
       return;
     }
-    this.#readers.set(topicId, [member]);
-    this.#owners.set(topicId, new Array<number>(this.#input.partitionCount(topicId)).fill(NOBODY));
+    this.#subscribers.set(topicId, [member]);
+    this.#owners.set(topicId, new Array<number>(this.#input.partitionCount(topicId)).fill(UNASSIGNED));
   }
 
-  run(): ReadonlyMap<string, Assignment> {
-    if (this.#readers.size === 0) return new Map();
-    this.#keepWhatIsRead();
-    this.#assignWhatIsFree();
+  build(): ReadonlyMap<string, Assignment> {
+    if (this.#subscribers.size === 0) return new Map();
+    this.#retainSubscribedPartitions();
+    this.#assignRemainingPartitions();
     this.#balance();
     return new Map(
-      this.#input.members.map(({ memberId }, member) => [memberId, inRecordOrder(this.#targetOf(member))]),
+      this.#input.members.map(({ memberId }, member) => [memberId, toRecordOrder(this.#getTarget(member))]),
     );
   }
 
-  #targetOf(member: number): MutableAssignment {
-    return present(this.#targets[member], 'target of a member');
+  #getTarget(member: number): MutableAssignment {
+    return requireNonNull(this.#targets[member], 'target of a member');
   }
 
-  #readersOf(topicId: string): readonly number[] {
-    return present(this.#readers.get(topicId), 'readers of a topic');
+  #getSubscribers(topicId: string): readonly number[] {
+    return requireNonNull(this.#subscribers.get(topicId), 'readers of a topic');
   }
 
-  #ownersOf(topicId: string): number[] {
-    return present(this.#owners.get(topicId), 'owners of a topic');
+  #getOwners(topicId: string): number[] {
+    return requireNonNull(this.#owners.get(topicId), 'owners of a topic');
   }
 
-  #keepWhatIsRead(): void {
+  #retainSubscribedPartitions(): void {
     this.#input.members.forEach(({ subscribedTopicIds, target }, member) => {
-      const kept = copyOf(target);
+      const kept = copyAssignment(target);
       for (const [topicId, partitions] of target) {
         if (!subscribedTopicIds.includes(topicId)) {
           kept.delete(topicId);
           continue;
         }
         this.#sizes[member] = (this.#sizes[member] ?? 0) + partitions.size;
-        for (const partition of partitions) this.#ownersOf(topicId)[partition] = member;
+        for (const partition of partitions) this.#getOwners(topicId)[partition] = member;
       }
       this.#targets.push(kept);
     });
   }
 
-  #assignWhatIsFree(): void {
-    const topicIds = [...this.#owners.keys()].filter((topicId) => this.#ownersOf(topicId).includes(NOBODY));
-    for (const topicId of this.#sorted(topicIds)) {
-      this.#balancer.begin(this.#readersOf(topicId));
-      this.#ownersOf(topicId).forEach((owner, partition) => {
-        if (owner === NOBODY) this.#move(topicId, partition, this.#balancer.nextLeastLoaded());
+  #assignRemainingPartitions(): void {
+    const topicIds = [...this.#owners.keys()].filter((topicId) =>
+      this.#getOwners(topicId).includes(UNASSIGNED),
+    );
+    for (const topicId of this.#sortTopicIds(topicIds)) {
+      this.#balancer.initialize(this.#getSubscribers(topicId));
+      this.#getOwners(topicId).forEach((owner, partition) => {
+        if (owner === UNASSIGNED) this.#move(topicId, partition, this.#balancer.nextLeastLoaded());
       });
     }
   }
 
-  /** Topics with many partitions for each reader first; then those with few readers. */
-  #sorted(topicIds: readonly string[]): string[] {
-    const share = (topicId: string): number =>
-      this.#ownersOf(topicId).length / this.#readersOf(topicId).length;
+  /** Sorts topics by partitions per subscriber (descending), then by subscriber count (ascending). */
+  #sortTopicIds(topicIds: readonly string[]): string[] {
+    const partitionsPerSubscriber = (topicId: string): number =>
+      this.#getOwners(topicId).length / this.#getSubscribers(topicId).length;
     return [...topicIds].sort(
       (a, b) =>
-        share(b) - share(a) || this.#readersOf(a).length - this.#readersOf(b).length || compareUuids(a, b),
+        partitionsPerSubscriber(b) - partitionsPerSubscriber(a) ||
+        this.#getSubscribers(a).length - this.#getSubscribers(b).length ||
+        compareUuids(a, b),
     );
   }
 
   #balance(): void {
-    const topicIds = this.#sorted([...this.#readers.keys()].filter((id) => this.#readersOf(id).length >= 2));
+    const topicIds = this.#sortTopicIds(
+      [...this.#subscribers.keys()].filter((id) => this.#getSubscribers(id).length >= 2),
+    );
     let lastMoved: string | undefined;
     for (let round = 0; round < ROUNDS_MAX; round++) {
       for (const topicId of topicIds) {
@@ -117,36 +124,36 @@ class Balancing {
     }
   }
 
-  /** Moves partitions from readers that have most to those that have least; answers whether any moved. */
+  /** Moves partitions from the most to the least loaded subscribers. Returns true if any moved. */
   #balanceTopic(topicId: string): boolean {
-    if (this.#balancer.begin(this.#readersOf(topicId)) <= 1) return false;
+    if (this.#balancer.initialize(this.#getSubscribers(topicId)) <= 1) return false;
     const owned = this.#partitionsByOwner(topicId);
     let hasMoved = false;
     while (!this.#balancer.isBalanced) {
-      const partition = this.#nextToGive(owned);
+      const partition = this.#nextPartitionToMove(owned);
       if (partition === undefined) break;
-      const taker = this.#balancer.nextLeastLoaded();
+      const leastLoaded = this.#balancer.nextLeastLoaded();
       if (this.#balancer.isBalanced) break;
-      this.#move(topicId, partition, taker);
+      this.#move(topicId, partition, leastLoaded);
       hasMoved = true;
     }
     return hasMoved;
   }
 
-  #nextToGive(owned: ReadonlyMap<number, number[]>): number | undefined {
+  #nextPartitionToMove(owned: ReadonlyMap<number, number[]>): number | undefined {
     for (;;) {
-      const giver = this.#balancer.nextMostLoaded();
-      if (giver === undefined) return undefined;
-      const partition = owned.get(giver)?.pop();
+      const mostLoaded = this.#balancer.nextMostLoaded();
+      if (mostLoaded === undefined) return undefined;
+      const partition = owned.get(mostLoaded)?.pop();
       if (partition !== undefined) return partition;
       this.#balancer.excludeMostLoaded();
     }
   }
 
-  /** What each member has of the topic when its turn begins, in ascending order. */
+  /** Returns each member's current partitions of the topic, in ascending order. */
   #partitionsByOwner(topicId: string): Map<number, number[]> {
     const owned = new Map<number, number[]>();
-    this.#ownersOf(topicId).forEach((owner, partition) => {
+    this.#getOwners(topicId).forEach((owner, partition) => {
       const partitions = owned.get(owner);
       if (partitions === undefined) owned.set(owner, [partition]);
       else partitions.push(partition);
@@ -155,24 +162,24 @@ class Balancing {
   }
 
   #move(topicId: string, partition: number, to: number): void {
-    const owners = this.#ownersOf(topicId);
-    const from = owners[partition] ?? NOBODY;
-    if (from !== NOBODY) {
-      unassign(this.#targetOf(from), topicId, partition);
+    const owners = this.#getOwners(topicId);
+    const from = owners[partition] ?? UNASSIGNED;
+    if (from !== UNASSIGNED) {
+      unassign(this.#getTarget(from), topicId, partition);
       this.#sizes[from] = (this.#sizes[from] ?? 0) - 1;
     }
-    assign(this.#targetOf(to), topicId, partition);
+    assign(this.#getTarget(to), topicId, partition);
     this.#sizes[to] = (this.#sizes[to] ?? 0) + 1;
     owners[partition] = to;
   }
 }
 
-/** As Kafka's Uuid.compareTo: as two signed longs. */
+/** Compares UUIDs as two signed longs, like Kafka's `Uuid.compareTo`. */
 function compareUuids(a: string, b: string): number {
   const left = uuidToBytes(a);
   const right = uuidToBytes(b);
-  for (const at of [0, 8]) {
-    const order = left.readBigInt64BE(at) - right.readBigInt64BE(at);
+  for (const position of [0, 8]) {
+    const order = left.readBigInt64BE(position) - right.readBigInt64BE(position);
     if (order !== 0n) return order < 0n ? -1 : 1;
   }
   return 0;

@@ -1,96 +1,103 @@
-/**
- * The assignor `uniform` for groups in which all read the same topics: members keep what they have up to an equal share, what is over
- * goes to those that have less. (source: UniformHomogeneousAssignmentBuilder)
- */
-import { copiedCapacity, inHashOrder, javaUuidHash } from '#core/base/java-hash.ts';
+import { hashSetCopyCapacity, javaUuidHash, toHashMapOrder } from '#core/base/java-hash.ts';
 import type { Assignment } from '../assignment.ts';
-import type { AssignorInput } from './assignor.ts';
+import type { GroupSpec } from './assignor.ts';
 import type { MutableAssignment } from './mutable-assignment.ts';
-import { assign, copyOf, hashSetOrder, inRecordOrder, topicsInOrder } from './mutable-assignment.ts';
+import {
+  assign,
+  copyAssignment,
+  orderTopicIds,
+  toHashSetOrder,
+  toRecordOrder,
+} from './mutable-assignment.ts';
 
-interface FreePartition {
+interface UnassignedPartition {
   readonly topicId: string;
   readonly partition: number;
 }
 
-export function assignUniformlyToAlike(input: AssignorInput): ReadonlyMap<string, Assignment> {
+/**
+ * Implements the `uniform` assignor for members with identical subscriptions. Members retain partitions up to their
+ * quota; the rest go to members below quota.
+ * @see Kafka's `UniformHomogeneousAssignmentBuilder`
+ */
+export function assignUniformHomogeneous(input: GroupSpec): ReadonlyMap<string, Assignment> {
   const subscribed = input.members[0]?.subscribedTopicIds ?? [];
-  return subscribed.length === 0 ? new Map() : new Sharing(input, subscribed).run();
+  return subscribed.length === 0 ? new Map() : new HomogeneousAssignmentBuilder(input, subscribed).build();
 }
 
-class Sharing {
-  readonly #input: AssignorInput;
+class HomogeneousAssignmentBuilder {
+  readonly #input: GroupSpec;
   readonly #topicIds: readonly string[];
   readonly #targets = new Map<string, MutableAssignment>();
-  readonly #free: FreePartition[] = [];
-  /** Members that may take more, with how many. */
-  readonly #unfilled: { readonly memberId: string; readonly room: number }[] = [];
+  readonly #unassigned: UnassignedPartition[] = [];
+  /** Members below quota, with the number of partitions they can still receive. */
+  readonly #unfilled: { readonly memberId: string; readonly remainingQuota: number }[] = [];
   readonly #quota: number;
-  /** Members that still get one more than the quota. */
+  /** Number of members still to receive one partition above the quota. */
   #extra: number;
 
-  constructor(input: AssignorInput, subscribed: readonly string[]) {
+  constructor(input: GroupSpec, subscribed: readonly string[]) {
     this.#input = input;
-    this.#topicIds = inHashOrder(subscribed, javaUuidHash, copiedCapacity(subscribed.length));
+    this.#topicIds = toHashMapOrder(subscribed, javaUuidHash, hashSetCopyCapacity(subscribed.length));
     let total = 0;
     for (const topicId of this.#topicIds) {
       const count = input.partitionCount(topicId);
       total += count;
       for (let partition = 0; partition < count; partition++) {
-        if (!input.isAssigned(topicId, partition)) this.#free.push({ topicId, partition });
+        if (!input.isAssigned(topicId, partition)) this.#unassigned.push({ topicId, partition });
       }
     }
     this.#quota = Math.floor(total / input.members.length);
     this.#extra = total % input.members.length;
   }
 
-  run(): ReadonlyMap<string, Assignment> {
-    this.#keepShares();
+  build(): ReadonlyMap<string, Assignment> {
+    this.#maybeRevokePartitions();
     let next = 0;
-    for (const { memberId, room } of this.#unfilled) {
+    for (const { memberId, remainingQuota } of this.#unfilled) {
       const target = this.#targets.get(memberId) as MutableAssignment;
-      for (const { topicId, partition } of this.#free.slice(next, next + room))
+      for (const { topicId, partition } of this.#unassigned.slice(next, next + remainingQuota))
         assign(target, topicId, partition);
-      next += room;
+      next += remainingQuota;
     }
-    return new Map([...this.#targets].map(([memberId, target]) => [memberId, inRecordOrder(target)]));
+    return new Map([...this.#targets].map(([memberId, target]) => [memberId, toRecordOrder(target)]));
   }
 
-  /** Each member keeps its share; the extra partition goes to those that have it already, as long as there are some. */
-  #keepShares(): void {
+  /** Trims each assignment to the quota. Extra partitions preferably stay with members that already have one. */
+  #maybeRevokePartitions(): void {
     this.#input.members.forEach(({ memberId, target }, index) => {
       let getsExtra = this.#extra > 0;
-      let room = this.#keep(memberId, target, this.#quota + (getsExtra ? 1 : 0));
-      const isExtraForLater = this.#input.members.length - index > this.#extra;
-      if (room > 0 && getsExtra && isExtraForLater) {
-        room--;
+      let remainingQuota = this.#retainUpToQuota(memberId, target, this.#quota + (getsExtra ? 1 : 0));
+      const canDeferExtra = this.#input.members.length - index > this.#extra;
+      if (remainingQuota > 0 && getsExtra && canDeferExtra) {
+        remainingQuota--;
         getsExtra = false;
       }
-      if (room > 0) this.#unfilled.push({ memberId, room });
+      if (remainingQuota > 0) this.#unfilled.push({ memberId, remainingQuota });
       if (getsExtra) this.#extra--;
     });
   }
 
-  /** Lets the member keep up to `quota` partitions and frees the others; answers how many it may still get. */
-  #keep(memberId: string, target: Assignment, quota: number): number {
-    const kept = copyOf(target);
-    let room = quota;
-    for (const topicId of topicsInOrder(target)) {
+  /** Retains up to `quota` of the member's partitions and revokes the rest. Returns the remaining quota. */
+  #retainUpToQuota(memberId: string, target: Assignment, quota: number): number {
+    const kept = copyAssignment(target);
+    let remainingQuota = quota;
+    for (const topicId of orderTopicIds(target)) {
       if (!this.#topicIds.includes(topicId)) {
         kept.delete(topicId);
         continue;
       }
-      for (const partition of hashSetOrder(target.get(topicId) ?? new Set())) {
-        if (room > 0) {
-          room--;
+      for (const partition of toHashSetOrder(target.get(topicId) ?? new Set())) {
+        if (remainingQuota > 0) {
+          remainingQuota--;
           continue;
         }
         kept.get(topicId)?.delete(partition);
-        this.#free.push({ topicId, partition });
+        this.#unassigned.push({ topicId, partition });
       }
       if (kept.get(topicId)?.size === 0) kept.delete(topicId);
     }
     this.#targets.set(memberId, kept);
-    return room;
+    return remainingQuota;
   }
 }

@@ -5,13 +5,13 @@ import { errorCode } from '#core/protocol/errors.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { encodeStored } from '#core/protocol/schema/codec.ts';
 import { ConsumerProtocolAssignment } from '#core/protocol/stored/consumer-protocol.ts';
-import { ClientWorld, outcomeOf } from '../../../../support/client-world.ts';
-import type { Message } from '../../../../support/scripted-broker.ts';
+import { ClientHarness, trackPromise } from '../../../../support/client/client-harness.ts';
+import type { AnyMessage } from '../../../../support/client/scripted-broker.ts';
 
 const GROUP = { 'group.id': 'g', 'auto.offset.reset': 'earliest', 'enable.auto.commit': 'false' };
 const T0 = { topic: 't', partition: 0 };
 
-function batch(baseOffset: number, count: number): Buffer {
+function createBatch(baseOffset: number, count: number): Buffer {
   const records = Array.from({ length: count }, (_, i) => ({
     timestamp: 1,
     key: null,
@@ -20,14 +20,14 @@ function batch(baseOffset: number, count: number): Buffer {
   return buildBatch({ records, baseOffset, partitionLeaderEpoch: 0 });
 }
 
-/** A group of one whose member is assigned all of t, and a log of ten records in each partition. */
-class Scripted {
-  readonly world = new ClientWorld({ topics: { t: 2 } });
+/** Scripts a broker with a single-member group that is assigned all of topic t. Each partition has ten records. */
+class ConsumerHarness {
+  readonly world = new ClientHarness({ topics: { t: 2 } });
   generation = 0;
   memberId = 'm-1';
   heartbeat: ErrorName = 'NONE';
   committed = new Map<number, number>();
-  readonly fetches: Message[] = [];
+  readonly fetches: AnyMessage[] = [];
 
   constructor() {
     const { broker, clock } = this.world;
@@ -60,19 +60,19 @@ class Scripted {
     broker.on('Heartbeat', () => ({ errorCode: errorCode(this.heartbeat) }));
     broker.on('LeaveGroup', () => ({ errorCode: 0, members: [] }));
     broker.on('OffsetCommit', ({ topics }) => ({
-      topics: topics.map(({ name, partitions }: Message) => ({
+      topics: topics.map(({ name, partitions }: AnyMessage) => ({
         name,
-        partitions: partitions.map(({ partitionIndex, committedOffset }: Message) => {
+        partitions: partitions.map(({ partitionIndex, committedOffset }: AnyMessage) => {
           this.committed.set(partitionIndex, committedOffset);
           return { partitionIndex, errorCode: 0 };
         }),
       })),
     }));
     broker.on('OffsetFetch', ({ groups }) => ({
-      groups: groups.map(({ groupId, topics }: Message) => ({
+      groups: groups.map(({ groupId, topics }: AnyMessage) => ({
         groupId,
         errorCode: 0,
-        topics: topics.map(({ name, partitionIndexes }: Message) => ({
+        topics: topics.map(({ name, partitionIndexes }: AnyMessage) => ({
           name,
           partitions: partitionIndexes.map((partitionIndex: number) => ({
             partitionIndex,
@@ -84,9 +84,9 @@ class Scripted {
       })),
     }));
     broker.on('ListOffsets', ({ topics }) => ({
-      topics: topics.map(({ name, partitions }: Message) => ({
+      topics: topics.map(({ name, partitions }: AnyMessage) => ({
         name,
-        partitions: partitions.map(({ partitionIndex, timestamp }: Message) => ({
+        partitions: partitions.map(({ partitionIndex, timestamp }: AnyMessage) => ({
           partitionIndex,
           errorCode: 0,
           offset: timestamp === -2 ? 0 : 10,
@@ -95,24 +95,24 @@ class Scripted {
     }));
     broker.on('Fetch', (request) => {
       this.fetches.push(request);
-      const partitions = request.topics.flatMap(({ partitions: asked }: Message) => asked);
-      const hasData = partitions.some(({ fetchOffset }: Message) => fetchOffset < 10);
-      const answer = {
+      const partitions = request.topics.flatMap(({ partitions: requested }: AnyMessage) => requested);
+      const hasData = partitions.some(({ fetchOffset }: AnyMessage) => fetchOffset < 10);
+      const response = {
         sessionId: 0,
-        responses: request.topics.map(({ topic, topicId }: Message) => ({
+        responses: request.topics.map(({ topic, topicId }: AnyMessage) => ({
           topic,
           topicId,
-          partitions: partitions.map(({ partition, fetchOffset }: Message) => ({
+          partitions: partitions.map(({ partition, fetchOffset }: AnyMessage) => ({
             partitionIndex: partition,
             errorCode: 0,
             highWatermark: 10,
             lastStableOffset: 10,
             abortedTransactions: null,
-            records: fetchOffset < 10 ? batch(0, 10) : Buffer.alloc(0),
+            records: fetchOffset < 10 ? createBatch(0, 10) : Buffer.alloc(0),
           })),
         })),
       };
-      return hasData ? answer : new Promise((resolve) => void clock.schedule(500, () => resolve(answer)));
+      return hasData ? response : new Promise((resolve) => void clock.schedule(500, () => resolve(response)));
     });
   }
 
@@ -120,7 +120,7 @@ class Scripted {
     return this.world.consumer({ ...GROUP, ...config });
   }
 
-  /** Polls for `ms` of simulated time, collecting. */
+  /** Polls for `ms` of simulated time and returns the offsets received. */
   async poll(consumer: KafkaConsumer, ms: number): Promise<number[]> {
     const offsets: number[] = [];
     const until = this.world.clock.monotonicMs() + ms;
@@ -131,22 +131,22 @@ class Scripted {
   }
 }
 
-let scripted: Scripted;
-let world: ClientWorld;
+let scripted: ConsumerHarness;
+let harness: ClientHarness;
 beforeEach(() => {
-  scripted = new Scripted();
-  world = scripted.world;
+  scripted = new ConsumerHarness();
+  harness = scripted.world;
 });
 
-describe('a member of a group', () => {
-  test('joins with the id it is given, is assigned, reads and commits', async () => {
+describe('a consumer in a classic group', () => {
+  test('joins with the assigned member ID, receives partitions, consumes and commits', async () => {
     const consumer = scripted.consumer();
     const assigned: number[] = [];
     consumer.subscribe(['t'], {
       onPartitionsAssigned: (partitions) => void assigned.push(partitions.length),
     });
     expect(await scripted.poll(consumer, 1000)).toHaveLength(20);
-    expect(world.broker.of('JoinGroup').map(({ body }) => body.memberId)).toEqual(['', 'm-1']);
+    expect(harness.broker.listRequests('JoinGroup').map(({ body }) => body.memberId)).toEqual(['', 'm-1']);
     expect(assigned).toEqual([2]);
     expect(consumer.groupMetadata()).toEqual({
       groupId: 'g',
@@ -154,12 +154,12 @@ describe('a member of a group', () => {
       memberId: 'm-1',
       groupInstanceId: null,
     });
-    await world.settle(consumer.commitSync());
+    await harness.settle(consumer.commitSync());
     expect([...scripted.committed]).toEqual([
       [0, 10],
       [1, 10],
     ]);
-    expect(world.broker.of('OffsetFetch')[0]?.body.requireStable).toBe(true);
+    expect(harness.broker.listRequests('OffsetFetch')[0]?.body.requireStable).toBe(true);
   });
 
   test('begins at the committed offset, in the middle of a batch', async () => {
@@ -170,7 +170,7 @@ describe('a member of a group', () => {
     expect(await scripted.poll(consumer, 500)).toEqual([7, 8, 9]);
   });
 
-  test('says every heartbeat.interval.ms that it lives, and rejoins when told of a rebalance', async () => {
+  test('sends a heartbeat every heartbeat.interval.ms and rejoins on REBALANCE_IN_PROGRESS', async () => {
     const consumer = scripted.consumer();
     const calls: string[] = [];
     consumer.subscribe(['t'], {
@@ -179,7 +179,7 @@ describe('a member of a group', () => {
       onPartitionsLost: () => void calls.push('lost'),
     });
     await scripted.poll(consumer, 10_000);
-    expect(world.broker.of('Heartbeat')).toHaveLength(3);
+    expect(harness.broker.listRequests('Heartbeat')).toHaveLength(3);
     scripted.heartbeat = 'REBALANCE_IN_PROGRESS';
     await scripted.poll(consumer, 4000);
     expect(calls).toEqual(['assigned', 'revoked', 'assigned']);
@@ -187,7 +187,7 @@ describe('a member of a group', () => {
   });
 
   test.each(['UNKNOWN_MEMBER_ID', 'ILLEGAL_GENERATION'] as const)(
-    'has lost its partitions after %s',
+    'reports its partitions as lost after %s',
     async (error) => {
       const consumer = scripted.consumer();
       const calls: string[] = [];
@@ -203,26 +203,26 @@ describe('a member of a group', () => {
     },
   );
 
-  test('whose commit comes too late is told CommitFailedException', async () => {
+  test('throws CommitFailedException when committing with a stale generation', async () => {
     const consumer = scripted.consumer();
     consumer.subscribe(['t']);
     await scripted.poll(consumer, 1000);
-    world.broker.next('OffsetCommit', () => ({
+    harness.broker.next('OffsetCommit', () => ({
       topics: [
         { name: 't', partitions: [{ partitionIndex: 0, errorCode: errorCode('ILLEGAL_GENERATION') }] },
       ],
     }));
-    await expect(world.settle(consumer.commitSync())).rejects.toMatchObject({
+    await expect(harness.settle(consumer.commitSync())).rejects.toMatchObject({
       exception: 'CommitFailedException',
     });
   });
 
-  test('that does not poll for max.poll.interval.ms leaves its group', async () => {
+  test('leaves the group after max.poll.interval.ms without a poll', async () => {
     const consumer = scripted.consumer({ 'max.poll.interval.ms': '10000' });
     consumer.subscribe(['t']);
     await scripted.poll(consumer, 1000);
-    await world.pass(14_000);
-    expect(world.broker.of('LeaveGroup')[0]?.body.members).toMatchObject([
+    await harness.advance(14_000);
+    expect(harness.broker.listRequests('LeaveGroup')[0]?.body.members).toMatchObject([
       { memberId: 'm-1', reason: 'consumer poll timeout has expired.' },
     ]);
     await scripted.poll(consumer, 1000);
@@ -233,16 +233,16 @@ describe('a member of a group', () => {
     const consumer = scripted.consumer();
     consumer.subscribe(['t']);
     await scripted.poll(consumer, 1000);
-    const before = world.broker.of('FindCoordinator').length;
-    world.broker.next('OffsetCommit', () => ({
+    const before = harness.broker.listRequests('FindCoordinator').length;
+    harness.broker.next('OffsetCommit', () => ({
       topics: [{ name: 't', partitions: [{ partitionIndex: 0, errorCode: errorCode('NOT_COORDINATOR') }] }],
     }));
-    await world.settle(consumer.commitSync());
-    expect(world.broker.of('FindCoordinator')).toHaveLength(before + 1);
+    await harness.settle(consumer.commitSync());
+    expect(harness.broker.listRequests('FindCoordinator')).toHaveLength(before + 1);
   });
 
-  test('waits for an offset of an open transaction', async () => {
-    world.broker.next('OffsetFetch', () => ({
+  test('retries OffsetFetch on UNSTABLE_OFFSET_COMMIT', async () => {
+    harness.broker.next('OffsetFetch', () => ({
       groups: [
         {
           groupId: 'g',
@@ -266,26 +266,26 @@ describe('a member of a group', () => {
     const consumer = scripted.consumer();
     consumer.subscribe(['t']);
     expect(await scripted.poll(consumer, 1500)).toHaveLength(20);
-    expect(world.broker.of('OffsetFetch')).toHaveLength(2);
+    expect(harness.broker.listRequests('OffsetFetch')).toHaveLength(2);
   });
 
-  test('commits by itself, in intervals and when it closes', async () => {
+  test('auto-commits periodically and on close', async () => {
     const consumer = scripted.consumer({ 'enable.auto.commit': 'true' });
     consumer.subscribe(['t']);
     await scripted.poll(consumer, 4000);
-    expect(world.broker.of('OffsetCommit')).toHaveLength(0);
+    expect(harness.broker.listRequests('OffsetCommit')).toHaveLength(0);
     await scripted.poll(consumer, 2000);
-    expect(world.broker.of('OffsetCommit')).toHaveLength(1);
-    await world.settle(consumer.close());
-    expect(world.broker.of('OffsetCommit')).toHaveLength(2);
-    expect(world.broker.of('LeaveGroup')).toHaveLength(1);
-    await world.pass(1000);
-    expect(world.clock.pendingCount).toBe(0);
+    expect(harness.broker.listRequests('OffsetCommit')).toHaveLength(1);
+    await harness.settle(consumer.close());
+    expect(harness.broker.listRequests('OffsetCommit')).toHaveLength(2);
+    expect(harness.broker.listRequests('LeaveGroup')).toHaveLength(1);
+    await harness.advance(1000);
+    expect(harness.clock.pendingCount).toBe(0);
   });
 
-  test('is refused for good with its instance id in use', async () => {
+  test('throws FencedInstanceIdException if its instance ID is in use', async () => {
     const consumer = scripted.consumer({ 'group.instance.id': 'i' });
-    world.broker.on('JoinGroup', () => ({
+    harness.broker.on('JoinGroup', () => ({
       errorCode: errorCode('FENCED_INSTANCE_ID'),
       protocolName: null,
       leader: '',
@@ -293,32 +293,32 @@ describe('a member of a group', () => {
       members: [],
     }));
     consumer.subscribe(['t']);
-    await expect(world.settle(consumer.poll(1000))).rejects.toMatchObject({
+    await expect(harness.settle(consumer.poll(1000))).rejects.toMatchObject({
       exception: 'FencedInstanceIdException',
     });
   });
 });
 
-describe('a consumer with partitions of its own', () => {
-  test('reads max.poll.records at a time, and ahead', async () => {
+describe('a consumer with manually assigned partitions', () => {
+  test('returns at most max.poll.records per poll', async () => {
     const consumer = scripted.consumer({ 'max.poll.records': '4' });
     consumer.assign([T0]);
     const polls: number[] = [];
-    for (let i = 0; i < 3; i++) polls.push((await world.settle(consumer.poll(1000))).length);
+    for (let i = 0; i < 3; i++) polls.push((await harness.settle(consumer.poll(1000))).length);
     expect(polls).toEqual([4, 4, 2]);
-    expect(await world.settle(consumer.position(T0))).toBe(10);
+    expect(await harness.settle(consumer.position(T0))).toBe(10);
     expect(consumer.currentLag(T0)).toBe(0);
   });
 
-  test('drops what was fetched for another position', async () => {
+  test('discards buffered records after a seek', async () => {
     const consumer = scripted.consumer({ 'max.poll.records': '2' });
     consumer.assign([T0]);
-    await world.settle(consumer.poll(1000));
+    await harness.settle(consumer.poll(1000));
     consumer.seek(T0, 8);
-    expect((await world.settle(consumer.poll(1000))).map(({ offset }) => offset)).toEqual([8, 9]);
+    expect((await harness.settle(consumer.poll(1000))).map(({ offset }) => offset)).toEqual([8, 9]);
   });
 
-  test('gives nothing of a paused partition', async () => {
+  test('returns no records from a paused partition', async () => {
     const consumer = scripted.consumer();
     consumer.assign([T0]);
     consumer.pause([T0]);
@@ -327,18 +327,18 @@ describe('a consumer with partitions of its own', () => {
     expect(await scripted.poll(consumer, 500)).toHaveLength(10);
   });
 
-  test('without a committed offset and without a reset is told so', async () => {
+  test('throws NoOffsetForPartitionException without a committed offset or reset policy', async () => {
     const consumer = scripted.consumer({ 'auto.offset.reset': 'none' });
     consumer.assign([T0]);
-    await expect(world.settle(consumer.poll(1000))).rejects.toMatchObject({
+    await expect(harness.settle(consumer.poll(1000))).rejects.toMatchObject({
       exception: 'NoOffsetForPartitionException',
     });
   });
 
-  test('resets an offset that does not exist, or is told so', async () => {
-    world.broker.next('Fetch', ({ topics }) => ({
+  test('resets its position on OFFSET_OUT_OF_RANGE', async () => {
+    harness.broker.next('Fetch', ({ topics }) => ({
       sessionId: 0,
-      responses: topics.map(({ topic, topicId }: Message) => ({
+      responses: topics.map(({ topic, topicId }: AnyMessage) => ({
         topic,
         topicId,
         partitions: [
@@ -358,28 +358,28 @@ describe('a consumer with partitions of its own', () => {
     expect(await scripted.poll(consumer, 1000)).toHaveLength(10);
   });
 
-  test('is woken from a waiting poll', async () => {
+  test('interrupts a blocked poll on wakeup()', async () => {
     const consumer = scripted.consumer();
     consumer.assign([T0]);
     await scripted.poll(consumer, 200);
-    const waiting = outcomeOf(consumer.poll(60_000));
-    await world.pass(1000);
+    const waiting = trackPromise(consumer.poll(60_000));
+    await harness.advance(1000);
     consumer.wakeup();
-    await world.pass(0);
+    await harness.advance(0);
     expect(waiting.error).toMatchObject({ exception: 'WakeupException' });
-    expect(await world.settle(consumer.poll(0))).toEqual([]);
+    expect(await harness.settle(consumer.poll(0))).toEqual([]);
   });
 
-  test('fetches at the isolation level it was given, with topic ids', async () => {
+  test('sends its isolation level in Fetch and ListOffsets', async () => {
     const consumer = scripted.consumer({ 'isolation.level': 'read_committed' });
     consumer.assign([T0]);
     await scripted.poll(consumer, 200);
     expect(scripted.fetches[0]).toMatchObject({ isolationLevel: 1, minBytes: 1, maxWaitMs: 500 });
-    expect(world.broker.of('Fetch')[0]?.version).toBe(18);
-    expect(world.broker.of('ListOffsets')[0]?.body.isolationLevel).toBe(1);
+    expect(harness.broker.listRequests('Fetch')[0]?.version).toBe(18);
+    expect(harness.broker.listRequests('ListOffsets')[0]?.body.isolationLevel).toBe(1);
   });
 
-  test('refuses calls that do not fit', async () => {
+  test('rejects calls in an invalid state and concurrent calls', async () => {
     const consumer = scripted.consumer();
     await expect(consumer.poll(10)).rejects.toMatchObject({ exception: 'IllegalStateException' });
     consumer.assign([T0]);
@@ -387,10 +387,10 @@ describe('a consumer with partitions of its own', () => {
     expect(() => consumer.seek({ topic: 't', partition: 5 }, 1)).toThrow(
       'No current assignment for partition t-5',
     );
-    const first = outcomeOf(consumer.poll(100));
+    const first = trackPromise(consumer.poll(100));
     await expect(consumer.poll(100)).rejects.toThrow(/not safe for multi-threaded access/);
-    await world.pass(500);
+    await harness.advance(500);
     expect(first.value).toBeDefined();
-    expect(() => world.consumer().subscribe(['t'])).toThrow(/you must provide a valid group\.id/);
+    expect(() => harness.consumer().subscribe(['t'])).toThrow(/you must provide a valid group\.id/);
   });
 });

@@ -3,27 +3,27 @@ import fs from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import type { KeyHashName } from '#core/client/keys/key-hashes.ts';
-import { hashOfKey, partitionOfHash } from '#core/client/keys/key-hashes.ts';
-import { partitionForKey } from '#core/client/producer/partitioner.ts';
-import { parityKeys } from '../../../../support/parity-keys.ts';
+import { hashKey, hashToPartition } from '#core/client/keys/key-hashes.ts';
+import { partitionForKey } from '#core/client/producer/partitioning/partitioner.ts';
+import { generateParityKeys } from '../../../../support/client/parity-keys.ts';
 
 const FIXTURES = 'test/fixtures/producer-parity';
 
-function partitionOf(name: KeyHashName, key: Uint8Array | null, count: number): number | null {
-  const hash = hashOfKey(name, key);
-  return hash === null ? null : partitionOfHash(name, hash, count);
+function computePartition(name: KeyHashName, key: Uint8Array | null, count: number): number | null {
+  const hash = hashKey(name, key);
+  return hash === null ? null : hashToPartition(name, hash, count);
 }
 
-describe('Java', () => {
+describe('key hashing parity with Java', () => {
   const recorded = JSON.parse(fs.readFileSync(`${FIXTURES}/keys.json`, 'utf8')) as {
     readonly seed: number;
     readonly count: number;
     readonly keys: string;
     readonly partitions: { readonly [count: string]: string };
   };
-  const keys = parityKeys(recorded.seed, recorded.count);
+  const keys = generateParityKeys(recorded.seed, recorded.count);
 
-  test('had the same 10,000 keys', () => {
+  test('generates the same 10,000 keys as the recording', () => {
     const digest = createHash('sha256');
     for (const key of keys) digest.update(`${Buffer.from(key).toString('base64')}\n`);
     expect(keys).toHaveLength(10_000);
@@ -31,7 +31,7 @@ describe('Java', () => {
   });
 
   test.each(Object.entries(recorded.partitions))(
-    'has the same partition of %s for each of them',
+    'maps every key to the same partition out of %s',
     (count, packed) => {
       const java = gunzipSync(Buffer.from(packed, 'base64'));
       const ours = Buffer.from(keys.map((key) => partitionForKey(key, Number(count))));
@@ -41,7 +41,7 @@ describe('Java', () => {
   );
 });
 
-describe('clients of other languages', () => {
+describe('key hashing parity with other clients', () => {
   type Partitions = { readonly [name: string]: { readonly [count: string]: readonly (number | null)[] } };
   const recorded = JSON.parse(fs.readFileSync(`${FIXTURES}/keys-of-others.json`, 'utf8')) as {
     readonly seed: number;
@@ -50,7 +50,7 @@ describe('clients of other languages', () => {
     readonly kafkajs: Partitions;
     readonly go: Partitions;
   };
-  const keys = parityKeys(recorded.seed, recorded.count);
+  const keys = generateParityKeys(recorded.seed, recorded.count);
   const { librdkafka, kafkajs, go } = recorded;
 
   test.each<[KeyHashName, Partitions[string] | undefined]>([
@@ -64,18 +64,18 @@ describe('clients of other languages', () => {
     ['kafkajs-legacy', kafkajs['legacy']],
     ['sarama', go['sarama']],
     ['franz-go', go['franz-go']],
-  ])('%s chooses as recorded', (name, byCount) => {
+  ])('%s matches the recorded partitions', (name, byCount) => {
     for (const [count, partitions] of Object.entries(byCount ?? {})) {
-      expect(keys.map((key) => partitionOf(name, key, Number(count)))).toEqual(partitions);
+      expect(keys.map((key) => computePartition(name, key, Number(count)))).toEqual(partitions);
     }
     expect(Object.keys(byCount ?? {})).toEqual(['3', '15', '128']);
   });
 
-  test('leave a missing key to chance, unless they hash it as an empty one', () => {
-    expect(partitionOf('java', null, 7)).toBeNull();
-    expect(partitionOf('sarama', null, 7)).toBeNull();
-    expect(partitionOf('librdkafka-consistent', null, 7)).toBe(0);
-    expect(partitionOf('librdkafka-consistent-random', new Uint8Array(0), 7)).toBeNull();
-    expect(partitionOf('librdkafka-murmur2-random', new Uint8Array(0), 7)).toBe(275646681 % 7);
+  test('returns no partition for a null key unless the client hashes it as empty', () => {
+    expect(computePartition('java', null, 7)).toBeNull();
+    expect(computePartition('sarama', null, 7)).toBeNull();
+    expect(computePartition('librdkafka-consistent', null, 7)).toBe(0);
+    expect(computePartition('librdkafka-consistent-random', new Uint8Array(0), 7)).toBeNull();
+    expect(computePartition('librdkafka-murmur2-random', new Uint8Array(0), 7)).toBe(275646681 % 7);
   });
 });

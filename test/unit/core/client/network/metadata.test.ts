@@ -1,20 +1,24 @@
 import { describe, expect, test } from 'vitest';
 import type { ClientCore } from '#core/client/network/client-core.ts';
 import { createClientCore } from '#core/client/network/client-core.ts';
-import { CLIENT_CONFIG } from '#core/config/client-config.ts';
-import { readClientConfig } from '#core/config/cross-checks.ts';
-import { ClientWorld } from '../../../../support/client-world.ts';
+import { CLIENT_CONFIG } from '#core/config/client/client-config.ts';
+import { readClientConfig } from '#core/config/client/read-client-config.ts';
+import { ClientHarness } from '../../../../support/client/client-harness.ts';
 
-function coreOf(world: ClientWorld, topics: readonly string[], bootstrap = '127.0.0.1:9092'): ClientCore {
+function createCore(
+  harness: ClientHarness,
+  topics: readonly string[],
+  bootstrap = '127.0.0.1:9092',
+): ClientCore {
   return createClientCore(
-    world.platform,
+    harness.platform,
     readClientConfig(CLIENT_CONFIG, { 'bootstrap.servers': bootstrap }).values,
     {
       clientId: 'c',
-      inFlightMax: 5,
+      maxInFlightRequests: 5,
       observer: {},
       allowAutoTopicCreation: false,
-      wantedTopics: () => topics,
+      metadataTopics: () => topics,
     },
   );
 }
@@ -23,7 +27,7 @@ function partition(leaderEpoch: number, leaderId = 1): object {
   return { errorCode: 0, partitionIndex: 0, leaderId, leaderEpoch, replicaNodes: [1], isrNodes: [1] };
 }
 
-function answer(topicId: string, partitions: object[]): object {
+function createResponse(topicId: string, partitions: object[]): object {
   return {
     brokers: [{ nodeId: 1, host: '127.0.0.1', port: 9092 }],
     controllerId: 1,
@@ -34,76 +38,76 @@ function answer(topicId: string, partitions: object[]): object {
 const ID = 'AAAAAAAAAAAAAAAAAAAAAQ';
 const OTHER_ID = 'AAAAAAAAAAAAAAAAAAAAAg';
 
-describe('metadata', () => {
-  test('comes from a bootstrap address, then from the brokers', async () => {
-    const world = new ClientWorld({ topics: { t: 2 } });
-    const { metadata } = coreOf(world, ['t']);
+describe('client metadata', () => {
+  test('replaces the bootstrap node with the discovered brokers', async () => {
+    const harness = new ClientHarness({ topics: { t: 2 } });
+    const { metadata } = createCore(harness, ['t']);
     expect(metadata.nodes.map(({ id }) => id)).toEqual([-1]);
-    expect(await world.settle(metadata.awaitUpdate(metadata.requestUpdate(), 1000))).toBe(true);
+    expect(await harness.settle(metadata.awaitUpdate(metadata.requestUpdate(), 1000))).toBe(true);
     expect(metadata.nodes.map(({ id }) => id)).toEqual([1]);
     expect(metadata.topic('t')?.partitions.map(({ leader }) => leader)).toEqual([1, 1]);
-    expect(metadata.leaderOf('t', 1)).toMatchObject({ id: 1, port: 9092 });
-    expect(metadata.leaderOf('t', 7)).toBeUndefined();
+    expect(metadata.leaderFor('t', 1)).toMatchObject({ id: 1, port: 9092 });
+    expect(metadata.leaderFor('t', 7)).toBeUndefined();
   });
 
-  test('of a missing topic says why, and is asked for again', async () => {
-    const world = new ClientWorld({ topics: {} });
-    const { metadata } = coreOf(world, ['t']);
+  test('records the error for an unknown topic and retries with backoff', async () => {
+    const harness = new ClientHarness({ topics: {} });
+    const { metadata } = createCore(harness, ['t']);
     metadata.requestUpdate();
-    await world.pass(1000);
-    expect(metadata.errorOf('t')).toBe('UNKNOWN_TOPIC_OR_PARTITION');
-    const asked = world.broker.of('Metadata').length;
-    expect(asked).toBeGreaterThan(2);
-    expect(asked).toBeLessThan(8);
+    await harness.advance(1000);
+    expect(metadata.getError('t')).toBe('UNKNOWN_TOPIC_OR_PARTITION');
+    const requestCount = harness.broker.listRequests('Metadata').length;
+    expect(requestCount).toBeGreaterThan(2);
+    expect(requestCount).toBeLessThan(8);
   });
 
-  test('never goes back to an older leader epoch, unless the topic is another one', async () => {
-    const world = new ClientWorld({ topics: { t: 1 } });
-    const { metadata } = coreOf(world, ['t']);
-    const refresh = () => world.settle(metadata.awaitUpdate(metadata.requestUpdate(), 1000));
-    world.broker.next(
+  test('ignores an older leader epoch unless the topic ID changed', async () => {
+    const harness = new ClientHarness({ topics: { t: 1 } });
+    const { metadata } = createCore(harness, ['t']);
+    const refresh = () => harness.settle(metadata.awaitUpdate(metadata.requestUpdate(), 1000));
+    harness.broker.next(
       'Metadata',
-      () => answer(ID, [partition(5)]),
-      () => answer(ID, [partition(4, 2)]),
-      () => answer(OTHER_ID, [partition(0)]),
+      () => createResponse(ID, [partition(5)]),
+      () => createResponse(ID, [partition(4, 2)]),
+      () => createResponse(OTHER_ID, [partition(0)]),
     );
     await refresh();
     await refresh();
-    expect(metadata.leaderEpochOf('t', 0)).toBe(5);
+    expect(metadata.leaderEpochFor('t', 0)).toBe(5);
     await refresh();
-    expect(metadata.leaderEpochOf('t', 0)).toBe(0);
+    expect(metadata.leaderEpochFor('t', 0)).toBe(0);
     expect(metadata.topicName(OTHER_ID)).toBe('t');
     expect(metadata.topicName(ID)).toBeUndefined();
   });
 
-  test('takes over a newer leader that an answer names', async () => {
-    const world = new ClientWorld({ topics: { t: 1 } });
-    const { metadata } = coreOf(world, ['t']);
-    await world.settle(metadata.awaitUpdate(metadata.requestUpdate(), 1000));
+  test('accepts a leader hint only with a newer epoch', async () => {
+    const harness = new ClientHarness({ topics: { t: 1 } });
+    const { metadata } = createCore(harness, ['t']);
+    await harness.settle(metadata.awaitUpdate(metadata.requestUpdate(), 1000));
     metadata.updateNode({ id: 2, host: '127.0.0.1', port: 9093 });
     metadata.updateLeader({ topic: 't', partition: 0, leader: 2, leaderEpoch: 0 });
-    expect(metadata.leaderOf('t', 0)?.id).toBe(1);
+    expect(metadata.leaderFor('t', 0)?.id).toBe(1);
     metadata.updateLeader({ topic: 't', partition: 0, leader: 2, leaderEpoch: 1 });
-    expect(metadata.leaderOf('t', 0)?.id).toBe(2);
+    expect(metadata.leaderFor('t', 0)?.id).toBe(2);
   });
 
-  test('is refreshed when it is metadata.max.age.ms old', async () => {
-    const world = new ClientWorld({ topics: { t: 1 } });
-    const { metadata } = coreOf(world, ['t']);
-    await world.settle(metadata.awaitUpdate(metadata.requestUpdate(), 1000));
-    await world.pass(300_100);
+  test('refreshes after metadata.max.age.ms', async () => {
+    const harness = new ClientHarness({ topics: { t: 1 } });
+    const { metadata } = createCore(harness, ['t']);
+    await harness.settle(metadata.awaitUpdate(metadata.requestUpdate(), 1000));
+    await harness.advance(300_100);
     expect(metadata.version).toBe(2);
   });
 
-  test('keeps asking while no broker can be reached', async () => {
-    const world = new ClientWorld({ topics: { t: 1 } });
-    world.broker.isDown = true;
-    const { metadata } = coreOf(world, ['t']);
+  test('keeps retrying while no broker is reachable', async () => {
+    const harness = new ClientHarness({ topics: { t: 1 } });
+    harness.broker.isDown = true;
+    const { metadata } = createCore(harness, ['t']);
     metadata.requestUpdate();
-    await world.pass(5000);
+    await harness.advance(5000);
     expect(metadata.version).toBe(0);
-    world.broker.isDown = false;
-    await world.pass(3000);
+    harness.broker.isDown = false;
+    await harness.advance(3000);
     expect(metadata.version).toBe(1);
   });
 });
@@ -112,6 +116,6 @@ test.each([
   ['', /^Configuration 'bootstrap\.servers' must not be empty\. Valid values include: any non-empty value$/],
   ['localhost', /^Invalid url in bootstrap\.servers: localhost$/],
   ['localhost:99999', /^Invalid url/],
-])('bootstrap.servers %j is refused', (bootstrap, sentence) => {
-  expect(() => coreOf(new ClientWorld(), [], bootstrap)).toThrow(sentence);
+])('rejects bootstrap.servers=%j', (bootstrap, message) => {
+  expect(() => createCore(new ClientHarness(), [], bootstrap)).toThrow(message);
 });

@@ -6,25 +6,25 @@ import {
   writeEmbeddedAssignment,
 } from '#core/coordinator/group/embedded-protocol.ts';
 
-/** As Kafka's Java client writes them: version, topics, no user data. */
+/** Java client encoding: version, topics and empty user data. */
 const SUBSCRIPTION = Buffer.from('00000000000100017400000000', 'hex');
 const ASSIGNMENT = Buffer.from('00000000000100017400000002000000000000000100000000', 'hex');
 
-describe('what consumers tell each other', () => {
-  test('topics and partitions are read', () => {
+describe('the embedded consumer protocol', () => {
+  test('decodes subscriptions and assignments', () => {
     expect(readSubscription(SUBSCRIPTION)).toMatchObject({ topics: ['t'] });
     expect(readEmbeddedAssignment(ASSIGNMENT)).toMatchObject({
       assignedPartitions: [{ topic: 't', partitions: [0, 1] }],
     });
   });
 
-  test('the topics of a newer version than is known are read all the same', () => {
+  test('decodes the topics of an unknown newer version', () => {
     const newer = Buffer.from(SUBSCRIPTION);
     newer.writeInt16BE(77, 0);
     expect(readSubscribedTopics(newer)).toEqual(['t']);
   });
 
-  test('an assignment is written in the version of the subscription', () => {
+  test("encodes an assignment with the subscription's version", () => {
     const partitions = [{ topic: 't', partitions: [0, 1] }];
     const written = writeEmbeddedAssignment(SUBSCRIPTION, partitions);
     expect(readEmbeddedAssignment(written)).toMatchObject({ assignedPartitions: partitions });
@@ -38,7 +38,7 @@ describe('what consumers tell each other', () => {
     ['one byte', '00'],
     ['a text', 'metadata'],
     ['topics that end early', '\0\0\0\0\0\x02\0\x01t'],
-  ])('%s is not read', (_, text) => {
+  ])('returns undefined for malformed input: %s', (_, text) => {
     expect(readSubscription(Buffer.from(text))).toBeUndefined();
     expect(readSubscribedTopics(Buffer.from(text))).toBeUndefined();
     expect(readEmbeddedAssignment(Buffer.from(text))).toBeUndefined();

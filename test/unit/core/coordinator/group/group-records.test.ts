@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ConsumerGroupRecord } from '#core/coordinator/group/consumer/consumer-group-records.ts';
 import type { MemberState } from '#core/coordinator/group/consumer/consumer-member.ts';
 import { decodeGroupRecord, encodeGroupRecord } from '#core/coordinator/group/group-records.ts';
-import { DecodeError } from '#core/protocol/reader.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
 
 const text = fc.string({ maxLength: 8 });
 const nullable = fc.option(text);
@@ -29,19 +29,19 @@ const epochs = fc
       ),
   );
 const states = fc.constantFrom<MemberState>('Stable', 'UnrevokedPartitions', 'UnreleasedPartitions');
-const orDeleted = <T>(value: fc.Arbitrary<T>): fc.Arbitrary<T | null> => fc.option(value, { freq: 4 });
-const ofMember = { group: text, memberId: text };
+const orTombstone = <T>(value: fc.Arbitrary<T>): fc.Arbitrary<T | null> => fc.option(value, { freq: 4 });
+const memberKey = { group: text, memberId: text };
 
 const records: readonly fc.Arbitrary<ConsumerGroupRecord>[] = [
   fc.record({
     kind: fc.constant('groupEpoch' as const),
     group: text,
-    value: orDeleted(fc.record({ epoch: int32, metadataHash: fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n) })),
+    value: orTombstone(fc.record({ epoch: int32, metadataHash: fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n) })),
   }),
   fc.record({
     kind: fc.constant('member' as const),
-    ...ofMember,
-    value: orDeleted(
+    ...memberKey,
+    value: orTombstone(
       fc.record({
         instanceId: nullable,
         rackId: nullable,
@@ -58,13 +58,13 @@ const records: readonly fc.Arbitrary<ConsumerGroupRecord>[] = [
   fc.record({
     kind: fc.constant('targetEpoch' as const),
     group: text,
-    value: orDeleted(fc.record({ epoch: int32, timestampMs: fc.nat() })),
+    value: orTombstone(fc.record({ epoch: int32, timestampMs: fc.nat() })),
   }),
-  fc.record({ kind: fc.constant('target' as const), ...ofMember, value: orDeleted(target) }),
+  fc.record({ kind: fc.constant('target' as const), ...memberKey, value: orTombstone(target) }),
   fc.record({
     kind: fc.constant('currentAssignment' as const),
-    ...ofMember,
-    value: orDeleted(
+    ...memberKey,
+    value: orTombstone(
       fc.record({
         memberEpoch: int32,
         previousMemberEpoch: int32,
@@ -78,7 +78,7 @@ const records: readonly fc.Arbitrary<ConsumerGroupRecord>[] = [
     kind: fc.constant('regex' as const),
     group: text,
     regex: text,
-    value: orDeleted(
+    value: orTombstone(
       fc.record({
         topics: fc.uniqueArray(text).map((names) => new Set(names.sort())),
         version: fc.nat(),
@@ -88,8 +88,8 @@ const records: readonly fc.Arbitrary<ConsumerGroupRecord>[] = [
   }),
 ];
 
-describe('records of groups', () => {
-  test('are read as they were written', () => {
+describe('group record codec', () => {
+  test('round-trips consumer group records', () => {
     fc.assert(
       fc.property(fc.oneof(...records), (record) => {
         const { key, value } = encodeGroupRecord(record);
@@ -98,11 +98,11 @@ describe('records of groups', () => {
     );
   });
 
-  test('of types that are not known are passed over', () => {
+  test('skips unknown record types', () => {
     expect(decodeGroupRecord(Buffer.from('00ff0000', 'hex'), null)).toBeUndefined();
   });
 
-  test('that break off are said to be unreadable', () => {
+  test('throws DecodeError for a truncated record', () => {
     expect(() => decodeGroupRecord(Buffer.from('000300', 'hex'), null)).toThrow(DecodeError);
   });
 });

@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { ClassicGroup } from '#core/coordinator/group/classic/classic-group.ts';
-import { NO_EPOCHS } from '#core/coordinator/group/consumer/assignment.ts';
+import { EMPTY_EPOCH_ASSIGNMENT } from '#core/coordinator/group/consumer/assignment.ts';
 import type { ConsumerGroupRecord } from '#core/coordinator/group/consumer/consumer-group-records.ts';
-import { newMember } from '#core/coordinator/group/consumer/consumer-member.ts';
+import { createMember } from '#core/coordinator/group/consumer/consumer-member.ts';
 import { GroupTable } from '#core/coordinator/group/group-table.ts';
 
-const MEMBER = newMember('m');
-const { memberEpoch, previousMemberEpoch, state, assigned, pendingRevocation, ...SELF } = MEMBER;
-const HAS = { memberEpoch, previousMemberEpoch, state, assigned, pendingRevocation };
+const MEMBER = createMember('m');
+const { memberEpoch, previousMemberEpoch, state, assigned, pendingRevocation, ...MEMBER_METADATA } = MEMBER;
+const CURRENT_ASSIGNMENT = { memberEpoch, previousMemberEpoch, state, assigned, pendingRevocation };
 const TARGET = new Map([['topic-id', new Set([0])]]);
 const EPOCH: ConsumerGroupRecord = {
   kind: 'groupEpoch',
@@ -21,26 +21,26 @@ beforeEach(() => {
   table = new GroupTable();
 });
 
-describe('records of consumer groups', () => {
-  test('make the group, in whatever order they stand', () => {
+describe('replaying consumer group records', () => {
+  test('builds the group from records in any order', () => {
     table.replay({ kind: 'target', group: 'g', memberId: 'm', value: TARGET });
     table.replay({
       kind: 'currentAssignment',
       group: 'g',
       memberId: 'm',
-      value: { ...HAS, memberEpoch: 7 },
+      value: { ...CURRENT_ASSIGNMENT, memberEpoch: 7 },
     });
-    table.replay({ kind: 'member', group: 'g', memberId: 'm', value: { ...SELF, clientId: 'c' } });
+    table.replay({ kind: 'member', group: 'g', memberId: 'm', value: { ...MEMBER_METADATA, clientId: 'c' } });
     table.replay({ kind: 'targetEpoch', group: 'g', value: { epoch: 7, timestampMs: 1 } });
     table.replay(EPOCH);
-    const group = table.consumer('g');
+    const group = table.getConsumerGroup('g');
     expect(group).toMatchObject({ groupEpoch: 7, metadataHash: 5n, assignmentEpoch: 7 });
     expect(group?.state).toBe('Stable');
     expect(group?.members.get('m')).toMatchObject({ memberEpoch: 7, clientId: 'c' });
-    expect(group?.targetOf(MEMBER)).toEqual(TARGET);
+    expect(group?.getTargetAssignment(MEMBER)).toEqual(TARGET);
   });
 
-  test('end it, too; what is deleted twice is about nothing', () => {
+  test('deletes the group on a tombstone and ignores further tombstones', () => {
     table.replay(EPOCH);
     table.replay({ ...EPOCH, value: null });
     for (const kind of ['currentAssignment', 'target', 'member'] as const) {
@@ -50,23 +50,26 @@ describe('records of consumer groups', () => {
     expect(table.get('g')).toBeUndefined();
   });
 
-  test('without an assignment take a member back to where it began', () => {
+  test("clears a member's partitions on an assignment tombstone", () => {
     const owned = new Map([['topic-id', new Map([[0, 7]])]]);
-    table.replay({ kind: 'member', group: 'g', memberId: 'm', value: { ...SELF, clientId: 'c' } });
+    table.replay({ kind: 'member', group: 'g', memberId: 'm', value: { ...MEMBER_METADATA, clientId: 'c' } });
     table.replay({
       kind: 'currentAssignment',
       group: 'g',
       memberId: 'm',
-      value: { ...HAS, assigned: owned },
+      value: { ...CURRENT_ASSIGNMENT, assigned: owned },
     });
-    expect(table.consumer('g')?.isOwned('topic-id', 0)).toBe(true);
+    expect(table.getConsumerGroup('g')?.isOwned('topic-id', 0)).toBe(true);
     table.replay({ kind: 'currentAssignment', group: 'g', memberId: 'm', value: null });
-    expect(table.consumer('g')?.isOwned('topic-id', 0)).toBe(false);
-    expect(table.consumer('g')?.members.get('m')).toMatchObject({ assigned: NO_EPOCHS, clientId: 'c' });
+    expect(table.getConsumerGroup('g')?.isOwned('topic-id', 0)).toBe(false);
+    expect(table.getConsumerGroup('g')?.members.get('m')).toMatchObject({
+      assigned: EMPTY_EPOCH_ASSIGNMENT,
+      clientId: 'c',
+    });
   });
 
-  test('turn a group that has only offsets into theirs, and do not go together with any other classic group', () => {
-    table.getOrNew('g', 0);
+  test('converts an offsets-only classic group and throws for any other classic group', () => {
+    table.getOrCreate('g', 0);
     table.replay(EPOCH);
     expect(table.get('g')?.type).toBe('consumer');
     const classic = new ClassicGroup('h', 0);
@@ -75,10 +78,10 @@ describe('records of consumer groups', () => {
     expect(() => table.replay({ ...EPOCH, group: 'h' })).toThrow(RangeError);
   });
 
-  test('of Kafka 4.0 about partitions are noted, so that they can be deleted', () => {
+  test('tracks Kafka 4.0 partition metadata records so that they can be deleted', () => {
     table.replay({ kind: 'partitionMetadata', group: 'g', value: true });
-    expect(table.consumer('g')?.hasPartitionMetadataRecord).toBe(true);
+    expect(table.getConsumerGroup('g')?.hasPartitionMetadataRecord).toBe(true);
     table.replay({ kind: 'partitionMetadata', group: 'g', value: null });
-    expect(table.consumer('g')?.hasPartitionMetadataRecord).toBe(false);
+    expect(table.getConsumerGroup('g')?.hasPartitionMetadataRecord).toBe(false);
   });
 });

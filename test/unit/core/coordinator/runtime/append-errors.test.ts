@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clientErrorOfAppend } from '#core/coordinator/runtime/append-errors.ts';
+import { mapAppendError } from '#core/coordinator/runtime/append-errors.ts';
 
 test.each([
   ['UNKNOWN_TOPIC_OR_PARTITION', 'COORDINATOR_NOT_AVAILABLE'],
@@ -11,6 +11,6 @@ test.each([
   ['MESSAGE_TOO_LARGE', 'UNKNOWN_SERVER_ERROR'],
   ['RECORD_LIST_TOO_LARGE', 'UNKNOWN_SERVER_ERROR'],
   ['INVALID_PRODUCER_EPOCH', 'INVALID_PRODUCER_EPOCH'],
-] as const)('an append refused with %s is told to clients as %s', (error, told) => {
-  expect(clientErrorOfAppend(error)).toBe(told);
+] as const)('maps append error %s to client error %s', (error, expected) => {
+  expect(mapAppendError(error)).toBe(expected);
 });

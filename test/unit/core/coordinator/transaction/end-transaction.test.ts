@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { decideEnd } from '#core/coordinator/transaction/end-transaction.ts';
+import { decideEndTxn } from '#core/coordinator/transaction/end-transaction.ts';
 import type { TransactionMetadata } from '#core/coordinator/transaction/transaction-metadata.ts';
-import { completed, newTransactionalId } from '#core/coordinator/transaction/transaction-metadata.ts';
+import {
+  createTransactionMetadata,
+  prepareComplete,
+} from '#core/coordinator/transaction/transaction-metadata.ts';
 import type { TransactionEntry } from '#core/coordinator/transaction/transaction-shard.ts';
 import type { TransactionState } from '#core/coordinator/transaction/transaction-state.ts';
 
@@ -10,11 +13,11 @@ const PRODUCER_ID = 5;
 const NOW = 9000;
 const PARTITIONS = [{ topic: 'orders', partition: 0 }];
 
-function entryIn(state: TransactionState, change: Partial<TransactionMetadata> = {}): TransactionEntry {
+function createEntry(state: TransactionState, change: Partial<TransactionMetadata> = {}): TransactionEntry {
   const isOpen = state === 'Ongoing' || state.startsWith('Prepare');
   return {
     metadata: {
-      ...newTransactionalId({
+      ...createTransactionMetadata({
         transactionalId: 'tx',
         producerId: PRODUCER_ID,
         timeoutMs: 60000,
@@ -34,21 +37,24 @@ function entryIn(state: TransactionState, change: Partial<TransactionMetadata> =
   };
 }
 
-interface Wish {
+interface EndOptions {
   readonly commit: boolean;
   readonly version: 0 | 2;
   readonly epoch?: number;
   readonly producerId?: number;
 }
 
-/** An error name, `agreed`, or the step as `PrepareAbort/8`. */
-function outcome(entry: TransactionEntry | undefined, wish: Wish): string {
-  const decision = decideEnd({
+/**
+ * Returns the decision as an error name, `agreed` for a successful retry, or the next state and epoch
+ * (`PrepareAbort/8`).
+ */
+function describeDecision(entry: TransactionEntry | undefined, options: EndOptions): string {
+  const decision = decideEndTxn({
     entry,
-    producerId: wish.producerId ?? PRODUCER_ID,
-    producerEpoch: wish.epoch ?? EPOCH,
-    commit: wish.commit,
-    transactionVersion: wish.version,
+    producerId: options.producerId ?? PRODUCER_ID,
+    producerEpoch: options.epoch ?? EPOCH,
+    commit: options.commit,
+    transactionVersion: options.version,
     nowMs: NOW,
     allocate: () => 1000,
   });
@@ -58,109 +64,118 @@ function outcome(entry: TransactionEntry | undefined, wish: Wish): string {
 }
 
 const FENCED = 'PRODUCER_FENCED';
-const REFUSED = 'INVALID_TXN_STATE';
-const BUSY = 'CONCURRENT_TRANSACTIONS';
+const INVALID_STATE = 'INVALID_TXN_STATE';
+const CONCURRENT = 'CONCURRENT_TRANSACTIONS';
 const UNKNOWN = 'INVALID_PRODUCER_ID_MAPPING';
-const RAISED = 'PrepareAbort/8';
+const ABORT_WITH_BUMP = 'PrepareAbort/8';
 
-describe('version 1: the epoch stays', () => {
+describe('EndTxn under TV1', () => {
   test.each([
-    ['Empty', REFUSED, REFUSED],
+    ['Empty', INVALID_STATE, INVALID_STATE],
     ['Ongoing', 'PrepareCommit/7', 'PrepareAbort/7'],
-    ['PrepareCommit', BUSY, REFUSED],
-    ['PrepareAbort', REFUSED, BUSY],
-    ['CompleteCommit', 'agreed', REFUSED],
-    ['CompleteAbort', REFUSED, 'agreed'],
-  ] as const)('%s: commit %s, abort %s', (state, onCommit, onAbort) => {
-    expect(outcome(entryIn(state), { version: 0, commit: true })).toBe(onCommit);
-    expect(outcome(entryIn(state), { version: 0, commit: false })).toBe(onAbort);
+    ['PrepareCommit', CONCURRENT, INVALID_STATE],
+    ['PrepareAbort', INVALID_STATE, CONCURRENT],
+    ['CompleteCommit', 'agreed', INVALID_STATE],
+    ['CompleteAbort', INVALID_STATE, 'agreed'],
+  ] as const)('in state %s, commit gives %s and abort gives %s', (state, onCommit, onAbort) => {
+    expect(describeDecision(createEntry(state), { version: 0, commit: true })).toBe(onCommit);
+    expect(describeDecision(createEntry(state), { version: 0, commit: false })).toBe(onAbort);
   });
 
   test.each(['Empty', 'Ongoing', 'PrepareCommit', 'CompleteCommit'] as const)(
-    '%s: another epoch is fenced, lower or higher, another producer id is unknown',
+    'in state %s, rejects any other epoch or producer ID',
     (state) => {
-      const entry = entryIn(state);
-      expect(outcome(entry, { version: 0, commit: true, epoch: 6 })).toBe(FENCED);
-      expect(outcome(entry, { version: 0, commit: true, epoch: 8 })).toBe(FENCED);
-      expect(outcome(entry, { version: 0, commit: true, producerId: 6 })).toBe(UNKNOWN);
+      const entry = createEntry(state);
+      expect(describeDecision(entry, { version: 0, commit: true, epoch: 6 })).toBe(FENCED);
+      expect(describeDecision(entry, { version: 0, commit: true, epoch: 8 })).toBe(FENCED);
+      expect(describeDecision(entry, { version: 0, commit: true, producerId: 6 })).toBe(UNKNOWN);
     },
   );
 });
 
-describe('version 2: the epoch tells a retry from the next request', () => {
+describe('EndTxn under TV2', () => {
   test.each([
-    // state, abort again, abort, commit again, commit
-    ['Empty', FENCED, RAISED, FENCED, REFUSED],
-    ['Ongoing', FENCED, RAISED, FENCED, 'PrepareCommit/8'],
-    ['PrepareCommit', REFUSED, FENCED, BUSY, FENCED],
-    ['PrepareAbort', BUSY, FENCED, REFUSED, FENCED],
-    ['CompleteAbort', 'agreed', RAISED, REFUSED, REFUSED],
-    ['CompleteCommit', REFUSED, RAISED, 'agreed', REFUSED],
-  ] as const)('%s', (state, abortAgain, abort, commitAgain, commit) => {
-    const entry = entryIn(state);
-    expect(outcome(entry, { version: 2, commit: false, epoch: EPOCH - 1 })).toBe(abortAgain);
-    expect(outcome(entry, { version: 2, commit: false })).toBe(abort);
-    expect(outcome(entry, { version: 2, commit: true, epoch: EPOCH - 1 })).toBe(commitAgain);
-    expect(outcome(entry, { version: 2, commit: true })).toBe(commit);
-  });
+    // Columns: state, retried abort, new abort, retried commit, new commit.
+    ['Empty', FENCED, ABORT_WITH_BUMP, FENCED, INVALID_STATE],
+    ['Ongoing', FENCED, ABORT_WITH_BUMP, FENCED, 'PrepareCommit/8'],
+    ['PrepareCommit', INVALID_STATE, FENCED, CONCURRENT, FENCED],
+    ['PrepareAbort', CONCURRENT, FENCED, INVALID_STATE, FENCED],
+    ['CompleteAbort', 'agreed', ABORT_WITH_BUMP, INVALID_STATE, INVALID_STATE],
+    ['CompleteCommit', INVALID_STATE, ABORT_WITH_BUMP, 'agreed', INVALID_STATE],
+  ] as const)(
+    'in state %s, distinguishes a retry from a new request by its epoch',
+    (state, abortAgain, abort, commitAgain, commit) => {
+      const entry = createEntry(state);
+      expect(describeDecision(entry, { version: 2, commit: false, epoch: EPOCH - 1 })).toBe(abortAgain);
+      expect(describeDecision(entry, { version: 2, commit: false })).toBe(abort);
+      expect(describeDecision(entry, { version: 2, commit: true, epoch: EPOCH - 1 })).toBe(commitAgain);
+      expect(describeDecision(entry, { version: 2, commit: true })).toBe(commit);
+    },
+  );
 
   test.each(['Empty', 'Ongoing', 'PrepareAbort', 'CompleteCommit', 'CompleteAbort'] as const)(
-    '%s: every other epoch is fenced',
+    'in state %s, fences epochs other than the current and previous one',
     (state) => {
       for (const epoch of [EPOCH - 2, EPOCH + 1, -1]) {
-        expect(outcome(entryIn(state), { version: 2, commit: false, epoch })).toBe(FENCED);
+        expect(describeDecision(createEntry(state), { version: 2, commit: false, epoch })).toBe(FENCED);
       }
     },
   );
 
-  test('another producer id is unknown', () => {
-    expect(outcome(entryIn('Ongoing'), { version: 2, commit: true, producerId: 6 })).toBe(UNKNOWN);
+  test('rejects another producer ID', () => {
+    expect(describeDecision(createEntry('Ongoing'), { version: 2, commit: true, producerId: 6 })).toBe(
+      UNKNOWN,
+    );
   });
 
-  test('a producer id that has just been replaced is recognised at its last epoch only', () => {
-    const entry = entryIn('CompleteCommit', { producerEpoch: 0, previousProducerId: 4 });
-    const wish = { version: 2, commit: true, producerId: 4 } as const;
-    expect(outcome(entry, { ...wish, epoch: 32766 })).toBe('agreed');
-    expect(outcome(entry, { ...wish, epoch: 32766, commit: false })).toBe(REFUSED);
-    expect(outcome(entry, { ...wish, epoch: 32765 })).toBe(UNKNOWN);
+  test('accepts a retry from a just-rotated producer ID only at epoch 32766', () => {
+    const entry = createEntry('CompleteCommit', { producerEpoch: 0, previousProducerId: 4 });
+    const options = { version: 2, commit: true, producerId: 4 } as const;
+    expect(describeDecision(entry, { ...options, epoch: 32766 })).toBe('agreed');
+    expect(describeDecision(entry, { ...options, epoch: 32766, commit: false })).toBe(INVALID_STATE);
+    expect(describeDecision(entry, { ...options, epoch: 32765 })).toBe(UNKNOWN);
     expect(
-      outcome(entryIn('CompleteCommit', { producerEpoch: 1, previousProducerId: 4 }), {
-        ...wish,
+      describeDecision(createEntry('CompleteCommit', { producerEpoch: 1, previousProducerId: 4 }), {
+        ...options,
         epoch: 32766,
       }),
     ).toBe(UNKNOWN);
   });
 });
 
-describe('while an outcome is being written', () => {
+describe('EndTxn while completion is pending', () => {
   const entry = {
-    ...entryIn('PrepareCommit'),
-    completion: completed(entryIn('PrepareCommit').metadata, NOW),
+    ...createEntry('PrepareCommit'),
+    completion: prepareComplete(createEntry('PrepareCommit').metadata, NOW),
   };
 
-  test('version 1 looks at the producer first', () => {
-    expect(outcome(entry, { version: 0, commit: true, producerId: 6 })).toBe(UNKNOWN);
-    expect(outcome(entry, { version: 0, commit: true, epoch: 6 })).toBe(FENCED);
-    expect(outcome(entry, { version: 0, commit: true })).toBe(BUSY);
-    expect(outcome(entry, { version: 0, commit: false })).toBe(BUSY);
+  test('validates the producer ID and epoch first under TV1', () => {
+    expect(describeDecision(entry, { version: 0, commit: true, producerId: 6 })).toBe(UNKNOWN);
+    expect(describeDecision(entry, { version: 0, commit: true, epoch: 6 })).toBe(FENCED);
+    expect(describeDecision(entry, { version: 0, commit: true })).toBe(CONCURRENT);
+    expect(describeDecision(entry, { version: 0, commit: false })).toBe(CONCURRENT);
   });
 
-  test('version 2 lets everybody wait', () => {
-    expect(outcome(entry, { version: 2, commit: true, producerId: 6 })).toBe(BUSY);
-    expect(outcome(entry, { version: 2, commit: true, epoch: 99 })).toBe(BUSY);
-    expect(outcome(entry, { version: 2, commit: false })).toBe(BUSY);
+  test('always returns CONCURRENT_TRANSACTIONS under TV2', () => {
+    expect(describeDecision(entry, { version: 2, commit: true, producerId: 6 })).toBe(CONCURRENT);
+    expect(describeDecision(entry, { version: 2, commit: true, epoch: 99 })).toBe(CONCURRENT);
+    expect(describeDecision(entry, { version: 2, commit: false })).toBe(CONCURRENT);
   });
 });
 
-test('an id that was never heard of is no mapping', () => {
-  expect(outcome(undefined, { version: 0, commit: true })).toBe(UNKNOWN);
-  expect(outcome(undefined, { version: 2, commit: false })).toBe(UNKNOWN);
+test('returns INVALID_PRODUCER_ID_MAPPING for an unknown transactional ID', () => {
+  expect(describeDecision(undefined, { version: 0, commit: true })).toBe(UNKNOWN);
+  expect(describeDecision(undefined, { version: 2, commit: false })).toBe(UNKNOWN);
 });
 
-describe('the step to Prepare', () => {
-  function step(state: TransactionState, version: 0 | 2, change: Partial<TransactionMetadata> = {}): unknown {
-    const decision = decideEnd({
-      entry: entryIn(state, change),
+describe('the transition to PrepareAbort', () => {
+  function prepareAbortFrom(
+    state: TransactionState,
+    version: 0 | 2,
+    change: Partial<TransactionMetadata> = {},
+  ): unknown {
+    const decision = decideEndTxn({
+      entry: createEntry(state, change),
       producerId: PRODUCER_ID,
       producerEpoch: change.producerEpoch ?? EPOCH,
       commit: false,
@@ -171,8 +186,10 @@ describe('the step to Prepare', () => {
     return decision.kind === 'write' ? decision.next : decision;
   }
 
-  test('of version 1 keeps epochs, partitions and start, and is marked as of an old client', () => {
-    expect(step('Ongoing', 0, { lastProducerEpoch: 3, clientTransactionVersion: 2 })).toMatchObject({
+  test('keeps epochs, partitions and start time under TV1, and records client transaction version 0', () => {
+    expect(
+      prepareAbortFrom('Ongoing', 0, { lastProducerEpoch: 3, clientTransactionVersion: 2 }),
+    ).toMatchObject({
       producerEpoch: EPOCH,
       lastProducerEpoch: 3,
       nextProducerId: -1,
@@ -183,8 +200,8 @@ describe('the step to Prepare', () => {
     });
   });
 
-  test('of version 2 raises the epoch and remembers the old one', () => {
-    expect(step('Ongoing', 2)).toMatchObject({
+  test('bumps the epoch and stores the previous one under TV2', () => {
+    expect(prepareAbortFrom('Ongoing', 2)).toMatchObject({
       producerEpoch: EPOCH + 1,
       lastProducerEpoch: EPOCH,
       nextProducerId: -1,
@@ -194,22 +211,22 @@ describe('the step to Prepare', () => {
   });
 
   test.each(['Empty', 'CompleteCommit', 'CompleteAbort'] as const)(
-    'from %s starts, and is timed, now',
+    'from %s sets the start time to now',
     (state) => {
-      expect(step(state, 2)).toMatchObject({ startedAtMs: NOW, partitions: [] });
+      expect(prepareAbortFrom(state, 2)).toMatchObject({ startedAtMs: NOW, partitions: [] });
     },
   );
 
-  test('takes a new producer id along when the epochs are used up', () => {
-    expect(step('Ongoing', 2, { producerEpoch: 32766 })).toMatchObject({
+  test('allocates the next producer ID when the epoch is exhausted', () => {
+    expect(prepareAbortFrom('Ongoing', 2, { producerEpoch: 32766 })).toMatchObject({
       producerEpoch: 32767,
       lastProducerEpoch: 32766,
       nextProducerId: 1000,
     });
   });
 
-  test('gets even an id out of the reserved epoch', () => {
-    expect(step('Ongoing', 2, { producerEpoch: 32767 })).toMatchObject({
+  test('allocates the next producer ID at the reserved epoch 32767', () => {
+    expect(prepareAbortFrom('Ongoing', 2, { producerEpoch: 32767 })).toMatchObject({
       producerEpoch: 32767,
       nextProducerId: 1000,
     });

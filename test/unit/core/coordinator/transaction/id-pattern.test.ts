@@ -1,12 +1,12 @@
 import fs from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { compilePattern, patternProblem } from '#core/coordinator/transaction/id-pattern.ts';
+import { compilePattern, findPatternError } from '#core/coordinator/transaction/id-pattern.ts';
 
 const RECORDED = JSON.parse(
   fs.readFileSync(new URL('../../../../fixtures/coordinator/list-patterns.json', import.meta.url), 'utf8'),
 ) as { id: string; patterns: [string, 'match' | 'none' | 'invalid'][] };
 
-function verdict(pattern: string, id: string): string {
+function evaluatePattern(pattern: string, id: string): string {
   const matches = compilePattern(pattern);
   if (matches === undefined) return 'invalid';
   return matches(id) ? 'match' : 'none';
@@ -16,15 +16,15 @@ const PROBLEMS = JSON.parse(
   fs.readFileSync(new URL('../../../../fixtures/coordinator/pattern-problems.json', import.meta.url), 'utf8'),
 ) as [string, string | null][];
 
-test.each(PROBLEMS)('what is wrong with %j is said in the words of RE2/J', (pattern, problem) => {
-  expect(patternProblem(pattern) ?? null).toBe(problem);
+test.each(PROBLEMS)('validates %j with the same message as RE2/J', (pattern, problem) => {
+  expect(findPatternError(pattern) ?? null).toBe(problem);
 });
 
-test.each(RECORDED.patterns)('%j is what Kafka makes of it: %s', (pattern, expected) => {
-  expect(verdict(pattern, RECORDED.id)).toBe(expected);
+test.each(RECORDED.patterns)('evaluates %j as Kafka does: %s', (pattern, expected) => {
+  expect(evaluatePattern(pattern, RECORDED.id)).toBe(expected);
 });
 
-describe('a pattern', () => {
+describe('transactional ID patterns', () => {
   test.each([
     ['or.ers', 'orders', 'match'],
     ['orders|payments', 'payments', 'match'],
@@ -61,11 +61,11 @@ describe('a pattern', () => {
     [')', ')', 'invalid'],
     ['\\s\\S', ' a', 'match'],
     ['é+', 'éé', 'match'],
-  ])('%j for %j: %s', (pattern, id, expected) => {
-    expect(verdict(pattern, id)).toBe(expected);
+  ])('evaluates %j against %j as %s', (pattern, id, expected) => {
+    expect(evaluatePattern(pattern, id)).toBe(expected);
   });
 });
 
-test('matches a pattern that takes a backtracking engine exponential time', () => {
-  expect(verdict('(a+)+b', 'a'.repeat(249))).toBe('none');
+test('evaluates a pattern that would cause catastrophic backtracking', () => {
+  expect(evaluatePattern('(a+)+b', 'a'.repeat(249))).toBe('none');
 });

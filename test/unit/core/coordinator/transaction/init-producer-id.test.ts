@@ -1,54 +1,56 @@
 import { describe, expect, test } from 'vitest';
-import type { ProducerAnswer } from '#core/coordinator/transaction/transaction-requests.ts';
-import type { TransactionVersion } from '../../../../support/transaction-world.ts';
-import { TransactionWorld } from '../../../../support/transaction-world.ts';
+import type { ProducerIdResult } from '#core/coordinator/transaction/transaction-requests.ts';
+import type { TransactionVersion } from '../../../../support/coordinator/transaction-harness.ts';
+import { TransactionHarness } from '../../../../support/coordinator/transaction-harness.ts';
 
 const DATA = [{ topic: 'orders', partition: 0 }];
 
 function init(
-  world: TransactionWorld,
+  harness: TransactionHarness,
   expected: { producerId: number; producerEpoch: number } = { producerId: -1, producerEpoch: -1 },
   timeoutMs = 60000,
-): ProducerAnswer {
-  return world.coordinator.initProducerId({ transactionalId: 'tx', timeoutMs, ...expected });
+): ProducerIdResult {
+  return harness.coordinator.initProducerId({ transactionalId: 'tx', timeoutMs, ...expected });
 }
 
-function open(world: TransactionWorld, { producerId, producerEpoch }: ProducerAnswer): void {
+function open(harness: TransactionHarness, { producerId, producerEpoch }: ProducerIdResult): void {
   const request = { transactionalId: 'tx', producerId, producerEpoch, partitions: DATA };
-  expect(world.coordinator.addPartitions({ ...request, clientTransactionVersion: 0 })).toBe('NONE');
+  expect(harness.coordinator.addPartitions({ ...request, clientTransactionVersion: 0 })).toBe('NONE');
 }
 
-async function started(version: TransactionVersion = 2, settings = {}): Promise<TransactionWorld> {
-  return new TransactionWorld(version, settings).start();
+async function startCoordinator(version: TransactionVersion = 2, settings = {}): Promise<TransactionHarness> {
+  return new TransactionHarness(version, settings).start();
 }
 
-describe('without a transactional id', () => {
-  test('every call gets a fresh producer id, whatever it believes in, and nothing is stored', async () => {
-    const world = await started();
+describe('InitProducerId without a transactional ID', () => {
+  test('always allocates a new producer ID and writes no record', async () => {
+    const harness = await startCoordinator();
     const request = { transactionalId: null, timeoutMs: -5, producerId: -1, producerEpoch: -1 };
-    expect(world.coordinator.initProducerId(request)).toEqual({
+    expect(harness.coordinator.initProducerId(request)).toEqual({
       error: 'NONE',
       producerId: 1000,
       producerEpoch: 0,
     });
     expect(
-      world.coordinator.initProducerId({ ...request, producerId: 1000, producerEpoch: 7 }),
+      harness.coordinator.initProducerId({ ...request, producerId: 1000, producerEpoch: 7 }),
     ).toMatchObject({ producerId: 1001, producerEpoch: 0 });
-    expect(world.records()).toEqual([]);
+    expect(harness.records()).toEqual([]);
   });
 
-  test('waits when no ids can be had', async () => {
-    const world = await started();
-    world.producerIds.isAvailable = false;
+  test('returns COORDINATOR_LOAD_IN_PROGRESS while no producer ID is available', async () => {
+    const harness = await startCoordinator();
+    harness.producerIds.isAvailable = false;
     const request = { timeoutMs: 60000, producerId: -1, producerEpoch: -1 };
     const error = 'COORDINATOR_LOAD_IN_PROGRESS';
-    expect(world.coordinator.initProducerId({ transactionalId: null, ...request })).toMatchObject({ error });
-    expect(init(world)).toEqual({ error, producerId: -1, producerEpoch: -1 });
-    expect(world.coordinator.describe('tx').error).toBe('TRANSACTIONAL_ID_NOT_FOUND');
+    expect(harness.coordinator.initProducerId({ transactionalId: null, ...request })).toMatchObject({
+      error,
+    });
+    expect(init(harness)).toEqual({ error, producerId: -1, producerEpoch: -1 });
+    expect(harness.coordinator.describe('tx').error).toBe('TRANSACTIONAL_ID_NOT_FOUND');
   });
 });
 
-describe('arguments', () => {
+describe('InitProducerId validation', () => {
   test.each([
     [{ transactionalId: '' }, 'INVALID_REQUEST'],
     [{ producerId: 5 }, 'INVALID_REQUEST'],
@@ -60,104 +62,110 @@ describe('arguments', () => {
     [{ keepPreparedTxn: true }, 'UNSUPPORTED_VERSION'],
     [{ keepPreparedTxn: true, enable2Pc: true }, 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED'],
     [{ timeoutMs: 900000 }, 'NONE'],
-  ])('%j answers %s', async (given, error) => {
-    const world = await started();
-    const request = { transactionalId: 'tx', timeoutMs: 60000, producerId: -1, producerEpoch: -1, ...given };
-    expect(world.coordinator.initProducerId(request).error).toBe(error);
+  ])('%j returns %s', async (overrides, error) => {
+    const harness = await startCoordinator();
+    const request = {
+      transactionalId: 'tx',
+      timeoutMs: 60000,
+      producerId: -1,
+      producerEpoch: -1,
+      ...overrides,
+    };
+    expect(harness.coordinator.initProducerId(request).error).toBe(error);
   });
 
-  test('two-phase commit, where it is enabled, has no timeout', async () => {
-    const world = await started(2, { 'transaction.two.phase.commit.enable': 'true' });
+  test('disables the timeout for two-phase commit', async () => {
+    const harness = await startCoordinator(2, { 'transaction.two.phase.commit.enable': 'true' });
     const request = { transactionalId: 'tx', timeoutMs: 0, producerId: -1, producerEpoch: -1 };
-    expect(world.coordinator.initProducerId({ ...request, enable2Pc: true }).error).toBe('NONE');
-    expect(world.records()).toMatchObject([{ timeoutMs: 2147483647 }]);
+    expect(harness.coordinator.initProducerId({ ...request, enable2Pc: true }).error).toBe('NONE');
+    expect(harness.records()).toMatchObject([{ timeoutMs: 2147483647 }]);
     expect(
-      world.coordinator.initProducerId({ ...request, enable2Pc: true, keepPreparedTxn: true }).error,
+      harness.coordinator.initProducerId({ ...request, enable2Pc: true, keepPreparedTxn: true }).error,
     ).toBe('UNSUPPORTED_VERSION');
   });
 });
 
-describe('an id without an open transaction', () => {
-  test('is made at epoch 0, even for a client that believes in something', async () => {
-    const world = await started();
-    expect(init(world, { producerId: 77, producerEpoch: 5 })).toEqual({
+describe('InitProducerId without an open transaction', () => {
+  test('creates a new transactional ID at epoch 0, ignoring the expected producer ID and epoch', async () => {
+    const harness = await startCoordinator();
+    expect(init(harness, { producerId: 77, producerEpoch: 5 })).toEqual({
       error: 'NONE',
       producerId: 1000,
       producerEpoch: 0,
     });
   });
 
-  test('goes to the next epoch, with the new timeout', async () => {
-    const world = await started();
-    init(world);
-    expect(init(world, undefined, 5000)).toMatchObject({ producerId: 1000, producerEpoch: 1 });
-    expect(world.records().at(-1)).toMatchObject({ timeoutMs: 5000, partitions: [], startedAtMs: -1 });
+  test('bumps the epoch and stores the new timeout', async () => {
+    const harness = await startCoordinator();
+    init(harness);
+    expect(init(harness, undefined, 5000)).toMatchObject({ producerId: 1000, producerEpoch: 1 });
+    expect(harness.records().at(-1)).toMatchObject({ timeoutMs: 5000, partitions: [], startedAtMs: -1 });
   });
 
-  test('answers the same question again alike, and fences everybody else', async () => {
-    const world = await started();
-    const first = init(world);
-    const second = init(world, first);
+  test('returns the same response to a retry and fences other producer IDs and epochs', async () => {
+    const harness = await startCoordinator();
+    const first = init(harness);
+    const second = init(harness, first);
     expect(second).toMatchObject({ producerEpoch: 1 });
-    expect(init(world, first)).toEqual(second);
-    expect(init(world, { ...first, producerEpoch: 99 }).error).toBe('PRODUCER_FENCED');
-    expect(init(world, { ...first, producerId: 5 }).error).toBe('PRODUCER_FENCED');
-    // Somebody without expectations takes over: now the lost answer is lost for good.
-    init(world);
-    expect(init(world, first).error).toBe('PRODUCER_FENCED');
+    expect(init(harness, first)).toEqual(second);
+    expect(init(harness, { ...first, producerEpoch: 99 }).error).toBe('PRODUCER_FENCED');
+    expect(init(harness, { ...first, producerId: 5 }).error).toBe('PRODUCER_FENCED');
+    // Once a new producer instance takes over, the retry is fenced.
+    init(harness);
+    expect(init(harness, first).error).toBe('PRODUCER_FENCED');
   });
 
-  test('forgets with a reload that an answer got lost', async () => {
-    const world = await started();
-    const first = init(world);
-    init(world, first);
-    await world.restart();
-    expect(init(world, first).error).toBe('PRODUCER_FENCED');
+  test('fences a retry after a coordinator reload', async () => {
+    const harness = await startCoordinator();
+    const first = init(harness);
+    init(harness, first);
+    await harness.restart();
+    expect(init(harness, first).error).toBe('PRODUCER_FENCED');
   });
 
-  test('keeps the client version of its last transaction', async () => {
-    const world = await started();
-    const { producerId } = init(world);
+  test('keeps the client transaction version of the last transaction', async () => {
+    const harness = await startCoordinator();
+    const { producerId } = init(harness);
     const end = { transactionalId: 'tx', producerId, producerEpoch: 0, commit: false, transactionVersion: 2 };
-    world.coordinator.endTransaction(end);
-    init(world);
-    expect(world.records().map((record) => record?.clientTransactionVersion)).toEqual([0, 2, 2, 2]);
+    harness.coordinator.endTransaction(end);
+    init(harness);
+    expect(harness.records().map((record) => record?.clientTransactionVersion)).toEqual([0, 2, 2, 2]);
   });
 
-  test('stays as it was when the record cannot be written', async () => {
-    const world = await started();
-    init(world);
-    world.log.refusals.push('REQUEST_TIMED_OUT');
-    expect(init(world)).toEqual({
+  test('leaves the state unchanged if the record cannot be written', async () => {
+    const harness = await startCoordinator();
+    init(harness);
+    harness.log.refusals.push('REQUEST_TIMED_OUT');
+    expect(init(harness)).toEqual({
       error: 'COORDINATOR_NOT_AVAILABLE',
       producerId: -1,
       producerEpoch: -1,
     });
-    expect(init(world)).toMatchObject({ producerEpoch: 1 });
+    expect(init(harness)).toMatchObject({ producerEpoch: 1 });
   });
 });
 
-describe('an open transaction', () => {
+describe('InitProducerId with an open transaction', () => {
   test.each([1, 2] as const)(
-    'is fenced and aborted first; the caller asks again: version %i',
+    'returns CONCURRENT_TRANSACTIONS until the transaction is aborted under TV%i',
     async (version) => {
-      const world = await started(version);
-      open(world, init(world));
-      expect(init(world).error).toBe('CONCURRENT_TRANSACTIONS');
-      expect(init(world).error).toBe('CONCURRENT_TRANSACTIONS');
-      await world.settle();
-      expect(init(world)).toMatchObject({ error: 'NONE', producerEpoch: 2 });
-      expect(world.history()).toEqual([
+      const harness = await startCoordinator(version);
+      open(harness, init(harness));
+      expect(init(harness).error).toBe('CONCURRENT_TRANSACTIONS');
+      expect(init(harness).error).toBe('CONCURRENT_TRANSACTIONS');
+      await harness.settle();
+      expect(init(harness)).toMatchObject({ error: 'NONE', producerEpoch: 2 });
+      expect(harness.history()).toEqual([
         'Empty 1000/0',
         'Ongoing 1000/0',
         'PrepareAbort 1000/1',
         'CompleteAbort 1000/1',
         'Empty 1000/2',
       ]);
-      expect(world.records().map((record) => record?.clientTransactionVersion)).toEqual(
+      expect(harness.records().map((record) => record?.clientTransactionVersion)).toEqual(
         version === 2 ? [0, 0, 2, 2, 2] : [0, 0, 0, 0, 0],
       );
-      expect(world.markers.written).toEqual([
+      expect(harness.markers.written).toEqual([
         {
           producerId: 1000,
           producerEpoch: 1,
@@ -170,67 +178,67 @@ describe('an open transaction', () => {
     },
   );
 
-  test('is not given to a client that believes in another producer id', async () => {
-    const world = await started();
-    open(world, init(world));
-    expect(init(world, { producerId: 5, producerEpoch: 0 }).error).toBe('PRODUCER_FENCED');
-    expect(world.coordinator.describe('tx').transaction?.state).toBe('Ongoing');
+  test('rejects another producer ID without aborting', async () => {
+    const harness = await startCoordinator();
+    open(harness, init(harness));
+    expect(init(harness, { producerId: 5, producerEpoch: 0 }).error).toBe('PRODUCER_FENCED');
+    expect(harness.coordinator.describe('tx').transaction?.state).toBe('Ongoing');
   });
 
-  test('is fenced whatever epoch is expected', async () => {
-    const world = await started();
-    open(world, init(world));
-    expect(init(world, { producerId: 1000, producerEpoch: 99 }).error).toBe('CONCURRENT_TRANSACTIONS');
+  test('aborts regardless of the expected epoch', async () => {
+    const harness = await startCoordinator();
+    open(harness, init(harness));
+    expect(init(harness, { producerId: 1000, producerEpoch: 99 }).error).toBe('CONCURRENT_TRANSACTIONS');
   });
 
-  test('under version 1 its old producer stays fenced when the abort could not be written, at one epoch more', async () => {
-    const world = await started(1);
-    const first = init(world);
-    open(world, first);
-    world.log.refusals.push('NOT_ENOUGH_REPLICAS', 'NOT_ENOUGH_REPLICAS');
-    expect(init(world).error).toBe('COORDINATOR_NOT_AVAILABLE');
-    expect(init(world).error).toBe('COORDINATOR_NOT_AVAILABLE');
+  test('keeps the old producer fenced, with a single epoch bump, if the TV1 abort cannot be written', async () => {
+    const harness = await startCoordinator(1);
+    const first = init(harness);
+    open(harness, first);
+    harness.log.refusals.push('NOT_ENOUGH_REPLICAS', 'NOT_ENOUGH_REPLICAS');
+    expect(init(harness).error).toBe('COORDINATOR_NOT_AVAILABLE');
+    expect(init(harness).error).toBe('COORDINATOR_NOT_AVAILABLE');
     const commit = { transactionalId: 'tx', ...first, commit: true, transactionVersion: 0 };
-    expect(world.coordinator.endTransaction(commit).error).toBe('PRODUCER_FENCED');
-    expect(init(world).error).toBe('CONCURRENT_TRANSACTIONS');
-    await world.settle();
-    expect(world.history(2)).toEqual(['PrepareAbort 1000/1', 'CompleteAbort 1000/1']);
-    // The next fencing counts again.
-    open(world, init(world));
-    init(world);
-    expect(world.history(1)).toEqual(['PrepareAbort 1000/3']);
+    expect(harness.coordinator.endTransaction(commit).error).toBe('PRODUCER_FENCED');
+    expect(init(harness).error).toBe('CONCURRENT_TRANSACTIONS');
+    await harness.settle();
+    expect(harness.history(2)).toEqual(['PrepareAbort 1000/1', 'CompleteAbort 1000/1']);
+    // The next fencing bumps the epoch again.
+    open(harness, init(harness));
+    init(harness);
+    expect(harness.history(1)).toEqual(['PrepareAbort 1000/3']);
   });
 
-  test('under version 2 nothing remains of an abort that could not be written', async () => {
-    const world = await started(2);
-    const first = init(world);
-    open(world, first);
-    world.log.refusals.push('NOT_ENOUGH_REPLICAS');
-    expect(init(world).error).toBe('COORDINATOR_NOT_AVAILABLE');
+  test('leaves the state unchanged if the TV2 abort cannot be written', async () => {
+    const harness = await startCoordinator(2);
+    const first = init(harness);
+    open(harness, first);
+    harness.log.refusals.push('NOT_ENOUGH_REPLICAS');
+    expect(init(harness).error).toBe('COORDINATOR_NOT_AVAILABLE');
     const commit = { transactionalId: 'tx', ...first, commit: true, transactionVersion: 2 };
-    expect(world.coordinator.endTransaction(commit)).toMatchObject({ error: 'NONE', producerEpoch: 1 });
+    expect(harness.coordinator.endTransaction(commit)).toMatchObject({ error: 'NONE', producerEpoch: 1 });
   });
 });
 
-test('a decided transaction keeps everybody waiting', async () => {
-  const world = await started();
-  world.markers.refuseAlways.set('orders-0', 'MESSAGE_TOO_LARGE');
-  const first = init(world);
-  open(world, first);
+test('InitProducerId returns CONCURRENT_TRANSACTIONS to every caller in PrepareCommit (INV-07)', async () => {
+  const harness = await startCoordinator();
+  harness.markers.refuseAlways.set('orders-0', 'MESSAGE_TOO_LARGE');
+  const first = init(harness);
+  open(harness, first);
   const commit = { transactionalId: 'tx', ...first, commit: true, transactionVersion: 2 };
-  expect(world.coordinator.endTransaction(commit).error).toBe('NONE');
-  await world.settle();
+  expect(harness.coordinator.endTransaction(commit).error).toBe('NONE');
+  await harness.settle();
   for (const expected of [undefined, first, { producerId: 5, producerEpoch: 0 }]) {
-    expect(init(world, expected).error).toBe('CONCURRENT_TRANSACTIONS');
+    expect(init(harness, expected).error).toBe('CONCURRENT_TRANSACTIONS');
   }
 });
 
-test('a client of the new protocol cannot be stored while the cluster is at version 0', async () => {
-  const world = await started(0);
-  const { producerId } = init(world);
+test('rejects a TV2 client with UNSUPPORTED_VERSION at transaction.version 0', async () => {
+  const harness = await startCoordinator(0);
+  const { producerId } = init(harness);
   const request = { transactionalId: 'tx', producerId, producerEpoch: 0, partitions: DATA };
-  expect(world.coordinator.addPartitions({ ...request, clientTransactionVersion: 2 })).toBe(
+  expect(harness.coordinator.addPartitions({ ...request, clientTransactionVersion: 2 })).toBe(
     'UNSUPPORTED_VERSION',
   );
-  expect(world.coordinator.addPartitions({ ...request, clientTransactionVersion: 0 })).toBe('NONE');
+  expect(harness.coordinator.addPartitions({ ...request, clientTransactionVersion: 0 })).toBe('NONE');
 });

@@ -1,15 +1,15 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { TransactionFilter } from '#core/coordinator/transaction/list-transactions.ts';
-import { TransactionWorld } from '../../../../support/transaction-world.ts';
+import { TransactionHarness } from '../../../../support/coordinator/transaction-harness.ts';
 
-const EVERYTHING: TransactionFilter = { states: [], producerIds: [], durationMs: -1, pattern: null };
-let world: TransactionWorld;
+const NO_FILTER: TransactionFilter = { states: [], producerIds: [], durationMs: -1, pattern: null };
+let harness: TransactionHarness;
 
 /** Three ids: `a` empty, `b` open for 500 ms, `c` aborted. */
 beforeEach(async () => {
-  world = await new TransactionWorld(2).start();
+  harness = await new TransactionHarness(2).start();
   for (const transactionalId of ['a', 'b', 'c']) {
-    world.coordinator.initProducerId({
+    harness.coordinator.initProducerId({
       transactionalId,
       timeoutMs: 60000,
       producerId: -1,
@@ -21,21 +21,21 @@ beforeEach(async () => {
     { topic: 'orders', partition: 0 },
   ];
   const b = { transactionalId: 'b', producerId: 1001, producerEpoch: 0 };
-  world.coordinator.addPartitions({ ...b, partitions, clientTransactionVersion: 2 });
+  harness.coordinator.addPartitions({ ...b, partitions, clientTransactionVersion: 2 });
   const c = { transactionalId: 'c', producerId: 1002, producerEpoch: 0, commit: false };
-  world.coordinator.endTransaction({ ...c, transactionVersion: 2 });
-  await world.clock.advance(500);
+  harness.coordinator.endTransaction({ ...c, transactionVersion: 2 });
+  await harness.clock.advance(500);
 });
 
-function ids(filter: Partial<TransactionFilter>): string[] {
-  return world.coordinator
-    .list({ ...EVERYTHING, ...filter })
+function listIds(filter: Partial<TransactionFilter>): string[] {
+  return harness.coordinator
+    .list({ ...NO_FILTER, ...filter })
     .transactions.map(({ transactionalId }) => transactionalId);
 }
 
-describe('listing', () => {
-  test('names every id with its producer id and state', () => {
-    expect(world.coordinator.list(EVERYTHING)).toEqual({
+describe('ListTransactions', () => {
+  test('returns every transactional ID with its producer ID and state', () => {
+    expect(harness.coordinator.list(NO_FILTER)).toEqual({
       error: 'NONE',
       unknownStates: [],
       transactions: [
@@ -46,65 +46,65 @@ describe('listing', () => {
     });
   });
 
-  test('by state; unknown names match nothing and are answered', () => {
-    expect(ids({ states: ['Empty', 'Ongoing'] })).toEqual(['a', 'b']);
-    expect(world.coordinator.list({ ...EVERYTHING, states: ['Nope', 'Empty', 'Dead'] })).toMatchObject({
+  test('filters by state and reports unknown state names', () => {
+    expect(listIds({ states: ['Empty', 'Ongoing'] })).toEqual(['a', 'b']);
+    expect(harness.coordinator.list({ ...NO_FILTER, states: ['Nope', 'Empty', 'Dead'] })).toMatchObject({
       unknownStates: ['Nope'],
       transactions: [{ transactionalId: 'a' }],
     });
-    expect(ids({ states: ['Nope'] })).toEqual([]);
+    expect(listIds({ states: ['Nope'] })).toEqual([]);
   });
 
-  test('by producer id', () => {
-    expect(ids({ producerIds: [1001, 1002, 5] })).toEqual(['b', 'c']);
+  test('filters by producer ID', () => {
+    expect(listIds({ producerIds: [1001, 1002, 5] })).toEqual(['b', 'c']);
   });
 
-  test('by duration; an id that was never in a transaction counts as open since the epoch', () => {
-    expect(ids({ durationMs: 499 })).toEqual(['a', 'b', 'c']);
-    expect(ids({ durationMs: 500 })).toEqual(['a']);
-    expect(ids({ durationMs: 1e13 })).toEqual([]);
+  test('filters by duration, counting from the Unix epoch for an ID that never began a transaction', () => {
+    expect(listIds({ durationMs: 499 })).toEqual(['a', 'b', 'c']);
+    expect(listIds({ durationMs: 500 })).toEqual(['a']);
+    expect(listIds({ durationMs: 1e13 })).toEqual([]);
   });
 
-  test('by pattern, which must be one', () => {
-    expect(ids({ pattern: '[bc]' })).toEqual(['b', 'c']);
-    expect(ids({ pattern: '' })).toEqual(['a', 'b', 'c']);
-    expect(world.coordinator.list({ ...EVERYTHING, pattern: '(' })).toEqual({
+  test('filters by pattern and rejects an invalid one', () => {
+    expect(listIds({ pattern: '[bc]' })).toEqual(['b', 'c']);
+    expect(listIds({ pattern: '' })).toEqual(['a', 'b', 'c']);
+    expect(harness.coordinator.list({ ...NO_FILTER, pattern: '(' })).toEqual({
       error: 'INVALID_REGULAR_EXPRESSION',
       unknownStates: [],
       transactions: [],
     });
   });
 
-  test('by all of them together', () => {
-    expect(ids({ states: ['Ongoing', 'Empty'], producerIds: [1001], pattern: '.*', durationMs: 0 })).toEqual([
-      'b',
-    ]);
+  test('combines all filters', () => {
+    expect(
+      listIds({ states: ['Ongoing', 'Empty'], producerIds: [1001], pattern: '.*', durationMs: 0 }),
+    ).toEqual(['b']);
   });
 
-  test('waits for partitions that are being read, and for the coordinator to start', async () => {
+  test('returns an error while the coordinator is stopped or loading', async () => {
     for (let i = 0; i < 2100; i++) {
-      world.coordinator.initProducerId({
+      harness.coordinator.initProducerId({
         transactionalId: 'a',
         timeoutMs: 1,
         producerId: -1,
         producerEpoch: -1,
       });
     }
-    world.coordinator.close();
-    expect(world.coordinator.list(EVERYTHING).error).toBe('COORDINATOR_NOT_AVAILABLE');
-    world.coordinator.start();
-    const loaded = world.coordinator.onElection(0, 9);
-    expect(world.coordinator.list(EVERYTHING).error).toBe('COORDINATOR_LOAD_IN_PROGRESS');
-    expect(world.coordinator.describe('a').error).toBe('COORDINATOR_LOAD_IN_PROGRESS');
-    await world.settle();
+    harness.coordinator.close();
+    expect(harness.coordinator.list(NO_FILTER).error).toBe('COORDINATOR_NOT_AVAILABLE');
+    harness.coordinator.start();
+    const loaded = harness.coordinator.onElection(0, 9);
+    expect(harness.coordinator.list(NO_FILTER).error).toBe('COORDINATOR_LOAD_IN_PROGRESS');
+    expect(harness.coordinator.describe('a').error).toBe('COORDINATOR_LOAD_IN_PROGRESS');
+    await harness.settle();
     await loaded;
-    expect(world.coordinator.list(EVERYTHING).error).toBe('NONE');
+    expect(harness.coordinator.list(NO_FILTER).error).toBe('NONE');
   });
 });
 
-describe('describing', () => {
-  test('tells everything about an id', () => {
-    expect(world.coordinator.describe('b')).toEqual({
+describe('DescribeTransactions', () => {
+  test('returns the full state of a transactional ID', () => {
+    expect(harness.coordinator.describe('b')).toEqual({
       error: 'NONE',
       transaction: {
         transactionalId: 'b',
@@ -112,8 +112,8 @@ describe('describing', () => {
         producerId: 1001,
         producerEpoch: 0,
         timeoutMs: 60000,
-        startedAtMs: world.clock.nowMs() - 500,
-        lastUpdateMs: world.clock.nowMs() - 500,
+        startedAtMs: harness.clock.nowMs() - 500,
+        lastUpdateMs: harness.clock.nowMs() - 500,
         partitions: [
           { topic: 'orders', partition: 0 },
           { topic: 'orders', partition: 1 },
@@ -125,7 +125,7 @@ describe('describing', () => {
         logOffset: 3,
       },
     });
-    expect(world.coordinator.transactions().map(({ transactionalId }) => transactionalId)).toEqual([
+    expect(harness.coordinator.transactions().map(({ transactionalId }) => transactionalId)).toEqual([
       'a',
       'b',
       'c',
@@ -135,7 +135,7 @@ describe('describing', () => {
   test.each([
     ['never', 'TRANSACTIONAL_ID_NOT_FOUND'],
     ['', 'INVALID_REQUEST'],
-  ])('%j is %s', (transactionalId, error) => {
-    expect(world.coordinator.describe(transactionalId)).toEqual({ error, transaction: undefined });
+  ])('rejects ID %j with %s', (transactionalId, error) => {
+    expect(harness.coordinator.describe(transactionalId)).toEqual({ error, transaction: undefined });
   });
 });

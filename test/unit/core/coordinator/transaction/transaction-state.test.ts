@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import {
-  ENTERED_FROM,
+  findStateById,
+  findStateByName,
   isComplete,
   isPrepared,
-  stateOfId,
-  stateOfName,
   TRANSACTION_STATES,
+  VALID_PREVIOUS_STATES,
 } from '#core/coordinator/transaction/transaction-state.ts';
 
 const NAMES = [
@@ -19,12 +19,12 @@ const NAMES = [
   'PrepareEpochFence',
 ] as const;
 
-test('states are stored and named as in Kafka', () => {
+test("uses Kafka's transaction state IDs and names", () => {
   expect(Object.keys(TRANSACTION_STATES)).toEqual(NAMES);
   expect(NAMES.map((name) => TRANSACTION_STATES[name].id)).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
-  expect(NAMES.map((_, id) => stateOfId(id))).toEqual(NAMES);
-  expect(NAMES.map(stateOfName)).toEqual(NAMES);
-  expect([stateOfId(8), stateOfId(-1), stateOfName('empty'), stateOfName('')]).toEqual([
+  expect(NAMES.map((_, id) => findStateById(id))).toEqual(NAMES);
+  expect(NAMES.map(findStateByName)).toEqual(NAMES);
+  expect([findStateById(8), findStateById(-1), findStateByName('empty'), findStateByName('')]).toEqual([
     undefined,
     undefined,
     undefined,
@@ -32,16 +32,16 @@ test('states are stored and named as in Kafka', () => {
   ]);
 });
 
-test('every state can be entered, and only states that last lead on to others', () => {
-  for (const name of NAMES) expect(ENTERED_FROM[name].length).toBeGreaterThan(0);
-  const sources = new Set(Object.values(ENTERED_FROM).flat());
+test('every state is reachable, Dead is terminal and each Complete state follows its Prepare state', () => {
+  for (const name of NAMES) expect(VALID_PREVIOUS_STATES[name].length).toBeGreaterThan(0);
+  const sources = new Set(Object.values(VALID_PREVIOUS_STATES).flat());
   expect(sources.has('Dead')).toBe(false);
-  expect(ENTERED_FROM.PrepareCommit).toEqual(['Ongoing']);
-  expect(ENTERED_FROM.CompleteCommit).toEqual(['PrepareCommit']);
-  expect(ENTERED_FROM.CompleteAbort).toEqual(['PrepareAbort']);
+  expect(VALID_PREVIOUS_STATES.PrepareCommit).toEqual(['Ongoing']);
+  expect(VALID_PREVIOUS_STATES.CompleteCommit).toEqual(['PrepareCommit']);
+  expect(VALID_PREVIOUS_STATES.CompleteAbort).toEqual(['PrepareAbort']);
 });
 
-test('only ids without a transaction may be forgotten', () => {
+test('only the Empty and Complete states can expire', () => {
   expect(NAMES.filter((name) => TRANSACTION_STATES[name].mayExpire)).toEqual([
     'Empty',
     'CompleteCommit',

@@ -18,7 +18,7 @@ const COMMITTED: ObservedTransaction = {
   endTxnVersion: 4,
 };
 
-function a(state: ObservedProducer['state'], rest: Partial<ObservedProducer> = {}): ObservedProducer {
+function producerA(state: ObservedProducer['state'], rest: Partial<ObservedProducer> = {}): ObservedProducer {
   return {
     role: 'A',
     state,
@@ -31,15 +31,17 @@ function a(state: ObservedProducer['state'], rest: Partial<ObservedProducer> = {
   };
 }
 
-function b(state: ObservedProducer['state'], rest: Partial<ObservedProducer> = {}): ObservedProducer {
-  return a(state, { role: 'B', epoch: 2, ...rest });
+function producerB(state: ObservedProducer['state'], rest: Partial<ObservedProducer> = {}): ObservedProducer {
+  return producerA(state, { role: 'B', epoch: 2, ...rest });
 }
 
 function observe(
   producers: readonly ObservedProducer[],
   ...transactions: readonly ObservedTransaction[]
 ): DemoObservation {
-  const epochs = [...producers, ...transactions.map(({ marker }) => marker)].map((one) => one?.epoch ?? 0);
+  const epochs = [...producers, ...transactions.map(({ marker }) => marker)].map(
+    (entry) => entry?.epoch ?? 0,
+  );
   return {
     topic: 'orders',
     transactionalId: 'order-service-1',
@@ -56,29 +58,33 @@ function observe(
 describe('narrate', () => {
   it.each([
     ['ready', 'start A', observe([])],
-    ['starting', '', observe([a('starting', { epoch: undefined })], OPEN)],
-    ['working', '', observe([a('running', { isBusy: true })], OPEN)],
-    ['completing', '', observe([a('dead')], { ...OPEN, status: 'completing' })],
-    ['idle', 'open A', observe([a('running')])],
-    ['open', 'kill A, pause A', observe([a('running')], OPEN)],
-    ['killed', 'restart A, skipToTimeout A', observe([a('dead')], OPEN)],
-    ['paused', 'start B, skipToTimeout A', observe([a('frozen')], OPEN)],
-    ['paused', 'restart B, skipToTimeout A', observe([a('frozen'), b('dead', { epoch: undefined })], OPEN)],
-    ['suspended', 'resume A, kill A', observe([a('frozen', { isBusy: true })], OPEN)],
-    ['suspended', 'resume B, kill B', observe([a('frozen'), b('frozen')], FENCED)],
-    ['timedOut', 'restart A', observe([a('dead')], TIMED_OUT)],
-    ['timedOut', 'start B, resume A', observe([a('frozen')], TIMED_OUT)],
-    ['dead', 'restart B', observe([a('frozen'), b('dead')], FENCED)],
-    ['restarted', 'commit A', observe([a('running', { epoch: 2, isRestarted: true })], FENCED)],
-    ['takenOver', 'commit B', observe([a('dead'), b('running')], FENCED)],
-    ['committed', 'resume A', observe([a('frozen'), b('running')], FENCED, COMMITTED)],
-    ['recovered', '', observe([a('dead'), b('running')], FENCED, COMMITTED)],
-    ['zombie', 'send A', observe([a('running')], TIMED_OUT)],
-    ['zombie', 'send B', observe([a('running', { epoch: 3 }), b('running')], FENCED)],
-    ['stuck', 'kill A', observe([a('running', { exception: 'TimeoutException' })], OPEN)],
-    ['topicDeleted', '', { ...observe([a('running', { isBusy: true })]), log: undefined }],
-    ['idTaken', '', { ...observe([a('running')]), isIdTaken: true }],
-    ['idExpired', '', { ...observe([a('running')]), coordinator: undefined }],
+    ['starting', '', observe([producerA('starting', { epoch: undefined })], OPEN)],
+    ['working', '', observe([producerA('running', { isBusy: true })], OPEN)],
+    ['completing', '', observe([producerA('dead')], { ...OPEN, status: 'completing' })],
+    ['idle', 'open A', observe([producerA('running')])],
+    ['open', 'kill A, pause A', observe([producerA('running')], OPEN)],
+    ['killed', 'restart A, skipToTimeout A', observe([producerA('dead')], OPEN)],
+    ['paused', 'start B, skipToTimeout A', observe([producerA('frozen')], OPEN)],
+    [
+      'paused',
+      'restart B, skipToTimeout A',
+      observe([producerA('frozen'), producerB('dead', { epoch: undefined })], OPEN),
+    ],
+    ['suspended', 'resume A, kill A', observe([producerA('frozen', { isBusy: true })], OPEN)],
+    ['suspended', 'resume B, kill B', observe([producerA('frozen'), producerB('frozen')], FENCED)],
+    ['timedOut', 'restart A', observe([producerA('dead')], TIMED_OUT)],
+    ['timedOut', 'start B, resume A', observe([producerA('frozen')], TIMED_OUT)],
+    ['dead', 'restart B', observe([producerA('frozen'), producerB('dead')], FENCED)],
+    ['restarted', 'commit A', observe([producerA('running', { epoch: 2, isRestarted: true })], FENCED)],
+    ['takenOver', 'commit B', observe([producerA('dead'), producerB('running')], FENCED)],
+    ['committed', 'resume A', observe([producerA('frozen'), producerB('running')], FENCED, COMMITTED)],
+    ['recovered', '', observe([producerA('dead'), producerB('running')], FENCED, COMMITTED)],
+    ['zombie', 'send A', observe([producerA('running')], TIMED_OUT)],
+    ['zombie', 'send B', observe([producerA('running', { epoch: 3 }), producerB('running')], FENCED)],
+    ['stuck', 'kill A', observe([producerA('running', { exception: 'TimeoutException' })], OPEN)],
+    ['topicDeleted', '', { ...observe([producerA('running', { isBusy: true })]), log: undefined }],
+    ['idTaken', '', { ...observe([producerA('running')]), isIdTaken: true }],
+    ['idExpired', '', { ...observe([producerA('running')]), coordinator: undefined }],
   ])('reports %s and offers [%s]', (situation, actions, observed) => {
     const narration = narrate(observed);
     expect(narration.situation).toBe(situation);
@@ -88,15 +94,19 @@ describe('narrate', () => {
   it.each([
     [4, 2, 'commitKeptEpoch'],
     [5, 3, 'commitRaisedEpoch'],
-  ])('describes the EndTxn v%i request that was sent', (endTxnVersion, epoch, sentence) => {
+  ])('describes the EndTxn v%i request that was sent', (endTxnVersion, epoch, messageKey) => {
     const committed = { ...COMMITTED, endTxnVersion, marker: { offset: 10, epoch } };
-    const { sentences, values } = narrate(observe([a('frozen'), b('running', { epoch })], FENCED, committed));
-    expect(sentences.slice(0, 2)).toEqual([sentence, 'commitMarker']);
+    const { sentences, values } = narrate(
+      observe([producerA('frozen'), producerB('running', { epoch })], FENCED, committed),
+    );
+    expect(sentences.slice(0, 2)).toEqual([messageKey, 'commitMarker']);
     expect(values).toMatchObject({ endTxnVersion, commitEpoch: epoch });
   });
 
   it('does not attribute a timeout to a later restart', () => {
-    const { sentences } = narrate(observe([a('running', { epoch: 2, isRestarted: true })], TIMED_OUT));
+    const { sentences } = narrate(
+      observe([producerA('running', { epoch: 2, isRestarted: true })], TIMED_OUT),
+    );
     expect(sentences).toContain('abortedByTimeout');
     expect(sentences).not.toContain('abortedByInit');
   });
@@ -104,7 +114,7 @@ describe('narrate', () => {
   it.each([undefined, 2])(
     'does not report a consumer at position %s as waiting at the LSO',
     (consumerPosition) => {
-      expect(narrate({ ...observe([a('dead')], OPEN), consumerPosition }).sentences).toEqual([
+      expect(narrate({ ...observe([producerA('dead')], OPEN), consumerPosition }).sentences).toEqual([
         'killAbortsNothing',
       ]);
     },
@@ -118,7 +128,9 @@ describe('narrate', () => {
       epoch: 0,
       coordinatorEpoch: 2,
     } as const;
-    expect(narrate({ ...observe([a('dead'), b('running')], FENCED), rejection })).toMatchObject({
+    expect(
+      narrate({ ...observe([producerA('dead'), producerB('running')], FENCED), rejection }),
+    ).toMatchObject({
       situation: 'rejected',
       sentences: ['rejection'],
       values: { rejectedError: 'PRODUCER_FENCED', endTxnCode: undefined },

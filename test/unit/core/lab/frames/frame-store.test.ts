@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { getLabConsumerClientId } from '#core/lab/consumers/consumer-client-id.ts';
 import { FrameStore } from '#core/lab/frames/frame-store.ts';
-import { readerClientId } from '#core/lab/readers/reader-client-id.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
 
-function exchange(frame: number, size: number, clientId: string | null = 'client') {
+function createExchange(frame: number, size: number, clientId: string | null = 'client') {
   return {
     frame,
     connection: 1,
@@ -20,10 +20,10 @@ function exchange(frame: number, size: number, clientId: string | null = 'client
   };
 }
 
-describe('the frame store', () => {
-  it('keeps both sides of an exchange', () => {
+describe('FrameStore', () => {
+  it('stores the request and response of an exchange', () => {
     const frames = new FrameStore();
-    frames.keep(exchange(7, 3));
+    frames.add(createExchange(7, 3));
     expect(frames.get(7)).toMatchObject({
       frame: 7,
       connection: 1,
@@ -36,16 +36,16 @@ describe('the frame store', () => {
     expect(frames.get(8)).toBeUndefined();
   });
 
-  it('forgets the oldest when the bytes are too many', () => {
+  it('evicts the oldest frames when the size limit is exceeded', () => {
     const frames = new FrameStore(100);
-    for (let frame = 1; frame <= 5; frame++) frames.keep(exchange(frame, 38));
+    for (let frame = 1; frame <= 5; frame++) frames.add(createExchange(frame, 38));
     expect([1, 2, 3, 4, 5].filter((frame) => frames.get(frame) !== undefined)).toEqual([4, 5]);
     expect(frames.sizeBytes).toBe(80);
   });
 
-  it("leaves out the lab's own readers", () => {
+  it("ignores requests from the lab's own consumers", () => {
     const frames = new FrameStore();
-    frames.keep(exchange(1, 3, readerClientId('read_committed')));
+    frames.add(createExchange(1, 3, getLabConsumerClientId('read_committed')));
     expect(frames.get(1)).toBeUndefined();
   });
 });

@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { EventBus } from '#core/events/event-bus.ts';
 import { ProducerHistory } from '#core/lab/history/producer-history.ts';
-import { EventBus } from '#core/observe/event-bus.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 
-const ID = 1000;
+const PRODUCER_ID = 1000;
 let bus: EventBus;
 let history: ProducerHistory;
 
@@ -12,11 +12,11 @@ beforeEach(() => {
   history = new ProducerHistory(bus, (clientId) => clientId?.slice(-1) ?? null);
 });
 
-function believes(process: string, producerEpoch: number): void {
-  bus.publish('process.belief', { process, producerId: ID, producerEpoch, state: 'READY' });
+function publishProducerState(process: string, producerEpoch: number): void {
+  bus.publish('process.belief', { process, producerId: PRODUCER_ID, producerEpoch, state: 'READY' });
 }
 
-function appended(
+function publishAppend(
   partition: number,
   producerEpoch: number,
   baseOffset: number,
@@ -31,7 +31,7 @@ function appended(
     baseOffset,
     lastOffset: baseOffset,
     recordCount: 1,
-    producerId: ID,
+    producerId: PRODUCER_ID,
     producerEpoch,
     baseSequence: 0,
     codec: 0,
@@ -45,28 +45,32 @@ function appended(
 }
 
 describe('the last marker of a process', () => {
-  it('is the one of its last transaction in the first partition, whichever came last', () => {
-    believes('A', 0);
-    appended(1, 0, 1);
-    appended(0, 0, 2);
-    appended(0, 0, 4, { marker: 'COMMIT' });
-    appended(1, 0, 2, { marker: 'COMMIT' });
-    expect(history.lastMarkerOf(ID, 'A')).toMatchObject({ partition: 0, offset: 4 });
-    appended(1, 0, 3);
-    appended(1, 0, 4, { marker: 'ABORT' });
-    expect(history.lastMarkerOf(ID, 'A')).toMatchObject({ type: 'ABORT', partition: 1, offset: 4 });
+  it('comes from the lowest partition of its last transaction, regardless of write order', () => {
+    publishProducerState('A', 0);
+    publishAppend(1, 0, 1);
+    publishAppend(0, 0, 2);
+    publishAppend(0, 0, 4, { marker: 'COMMIT' });
+    publishAppend(1, 0, 2, { marker: 'COMMIT' });
+    expect(history.findLastMarker(PRODUCER_ID, 'A')).toMatchObject({ partition: 0, offset: 4 });
+    publishAppend(1, 0, 3);
+    publishAppend(1, 0, 4, { marker: 'ABORT' });
+    expect(history.findLastMarker(PRODUCER_ID, 'A')).toMatchObject({
+      type: 'ABORT',
+      partition: 1,
+      offset: 4,
+    });
   });
 
-  it("is not its twin's: a fence aborts A's transaction with a higher epoch, and B ends its own", () => {
-    believes('A', 1);
-    appended(0, 1, 5);
-    appended(1, 1, 4);
-    appended(1, 2, 5, { marker: 'ABORT' });
-    appended(0, 2, 7, { marker: 'ABORT' });
-    believes('B', 3);
-    appended(0, 3, 8);
-    appended(0, 4, 10, { marker: 'COMMIT' });
-    expect(history.lastMarkerOf(ID, 'A')).toEqual({
+  it('is the ABORT marker for a fenced producer and the COMMIT marker for its successor', () => {
+    publishProducerState('A', 1);
+    publishAppend(0, 1, 5);
+    publishAppend(1, 1, 4);
+    publishAppend(1, 2, 5, { marker: 'ABORT' });
+    publishAppend(0, 2, 7, { marker: 'ABORT' });
+    publishProducerState('B', 3);
+    publishAppend(0, 3, 8);
+    publishAppend(0, 4, 10, { marker: 'COMMIT' });
+    expect(history.findLastMarker(PRODUCER_ID, 'A')).toEqual({
       type: 'ABORT',
       // This test publishes no coordinator decision.
       cause: 'admin',
@@ -74,17 +78,17 @@ describe('the last marker of a process', () => {
       partition: 0,
       offset: 7,
     });
-    expect(history.lastMarkerOf(ID, 'B')).toMatchObject({ type: 'COMMIT', offset: 10 });
+    expect(history.findLastMarker(PRODUCER_ID, 'B')).toMatchObject({ type: 'COMMIT', offset: 10 });
   });
 
-  it('is forgotten with its topic', () => {
-    believes('A', 0);
-    appended(0, 0, 0);
-    appended(0, 0, 1, { marker: 'COMMIT' });
-    appended(0, 0, 2, { topic: 'other' });
+  it('is cleared when its topic is deleted', () => {
+    publishProducerState('A', 0);
+    publishAppend(0, 0, 0);
+    publishAppend(0, 0, 1, { marker: 'COMMIT' });
+    publishAppend(0, 0, 2, { topic: 'other' });
     bus.publish('topic.deleted', { topic: 'orders' });
-    expect(history.lastMarkerOf(ID, 'A')).toBeNull();
-    appended(0, 0, 3, { topic: 'other', marker: 'COMMIT' });
-    expect(history.lastMarkerOf(ID, 'A')).toMatchObject({ topic: 'other', offset: 3 });
+    expect(history.findLastMarker(PRODUCER_ID, 'A')).toBeNull();
+    publishAppend(0, 0, 3, { topic: 'other', marker: 'COMMIT' });
+    expect(history.findLastMarker(PRODUCER_ID, 'A')).toMatchObject({ topic: 'other', offset: 3 });
   });
 });

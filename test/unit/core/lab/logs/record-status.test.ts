@@ -1,68 +1,72 @@
 import fs from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { present } from '#core/base/assert.ts';
+import { requireNonNull } from '#core/base/assert.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import { directorySide } from '#core/evidence/compare/snapshot-side.ts';
-import { browse } from '#core/inspect/browse/browse-window.ts';
-import { listPath } from '#core/inspect/browse/listing.ts';
-import { surveyPartition, viewOfEnd } from '#core/inspect/browse/survey.ts';
+import { listPath } from '#core/inspect/pages/listing.ts';
+import { readLogEnd, readPartitionState } from '#core/inspect/pages/partition-state.ts';
+import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import { ProducerHistory } from '#core/lab/history/producer-history.ts';
-import { readWindow } from '#core/lab/logs/batch-window.ts';
-import { readXray } from '#core/lab/xray/read-xray.ts';
+import { readBatchWindow } from '#core/lab/logs/batch-window.ts';
+import { readTrace } from '#core/lab/trace/read-trace.ts';
 import { determineVisibility } from '#core/lab-api/record-visibility.ts';
-import type { BatchView } from '#core/lab-api/views.ts';
+import type { BatchView } from '#core/lab-api/views/lab-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
+import { openDirectorySource } from '#core/snapshot/compare/log-source.ts';
 import {
-  aBatch,
   append,
+  appendMarker,
   appendVerified,
+  buildTestBatch,
   createOrders,
-  end,
-  fixture,
-  LogWorld,
-} from '../../../../support/log-world.ts';
+  fixturePath,
+  LogHarness,
+} from '../../../../support/log-harness.ts';
 
 /** A partition as recorded from Apache Kafka, with the offsets that Java consumers received. */
-interface Recorded extends TopicPartition {
+interface RecordedPartition extends TopicPartition {
   readonly read_committed: { readonly offsets: readonly number[] };
   readonly read_uncommitted: { readonly offsets: readonly number[] };
 }
 
-const SETS = fs.readdirSync(fixture('log-dirs')).filter((name) => !name.includes('.'));
+const SETS = fs.readdirSync(fixturePath('log-dirs')).filter((name) => !name.includes('.'));
 const ORDERS_0 = { topic: 'orders', partition: 0 };
 const disk = new NodeDisk();
 const control = new ScanControl({ clock: new SimClock() });
 
-function loadRecorded(set: string): readonly Recorded[] {
-  return JSON.parse(fs.readFileSync(fixture(`log-dirs/${set}/verdicts.json`), 'utf8')).partitions;
+function loadRecorded(set: string): readonly RecordedPartition[] {
+  return JSON.parse(fs.readFileSync(fixturePath(`log-dirs/${set}/verdicts.json`), 'utf8')).partitions;
 }
 
-function copyFixture(set: string): LogWorld {
-  const world = new LogWorld().copy(`log-dirs/${set}`);
+function copyFixture(set: string): LogHarness {
+  const harness = new LogHarness().copyFixture(`log-dirs/${set}`);
   // Some fixtures hold only partitions.
-  fs.cpSync(fixture('log-dirs/plain/data/meta.properties'), `${world.directory}/meta.properties`, {
+  fs.cpSync(fixturePath('log-dirs/plain/data/meta.properties'), `${harness.directory}/meta.properties`, {
     force: false,
   });
-  onTestFinished(() => world.remove());
-  return world;
+  onTestFinished(() => harness.remove());
+  return harness;
 }
 
 async function openPartition(directory: string, partition: TopicPartition) {
-  const listed = present(
+  const listed = requireNonNull(
     (await listPath(disk, `${directory}/${partitionName(partition)}`, control)).partitions[0],
     'the partition',
   );
   const { files } = listed;
-  const view = await surveyPartition(disk, { files, end: await viewOfEnd(disk, listed, control) }, control);
+  const view = await readPartitionState(
+    disk,
+    { files, end: await readLogEnd(disk, listed, control) },
+    control,
+  );
   const source = {
     disk,
     files,
     logStartOffset: view.logStartOffset,
     openTransactions: async () => view.openTransactions,
   };
-  const batches = await browse(
+  const batches = await readBatchPage(
     source,
     { fromOffset: view.logStartOffset, direction: 'up', recordsMax: 100_000 },
     control,
@@ -70,15 +74,18 @@ async function openPartition(directory: string, partition: TopicPartition) {
   return describeOffsets(batches, view);
 }
 
-async function startLive(world: LogWorld) {
-  const logs = await world.open();
+async function startLive(harness: LogHarness) {
+  const logs = await harness.open();
   onTestFinished(() => logs.close());
-  const history = new ProducerHistory(world.bus, () => null);
+  const history = new ProducerHistory(harness.bus, () => null);
   return async (partition: TopicPartition) => {
-    const log = present(logs.get(partition), 'the partition');
+    const log = requireNonNull(logs.get(partition), 'the partition');
     log.becomeLeader(log.leaderEpoch);
     return describeOffsets(
-      await readWindow({ log, history, breathe: () => undefined }, { fromOffset: log.logStartOffset }),
+      await readBatchWindow(
+        { log, history, yieldIfDue: () => undefined },
+        { fromOffset: log.logStartOffset },
+      ),
       log,
     );
   };
@@ -98,10 +105,10 @@ function describeOffsets(
 }
 
 async function createTracer(directory: string) {
-  const logs = await directorySide(disk, { directory, label: 'files' });
-  const source = { disk, logs, lab: null, pace: { expect: () => undefined, pulse: () => undefined } };
+  const logs = await openDirectorySource(disk, { directory, label: 'files' });
+  const source = { disk, logs, lab: null, pace: { expect: () => undefined, yieldIfDue: () => undefined } };
   return async ({ topic, partition }: TopicPartition, offset: number) => {
-    const { nodes } = await readXray(source, { kind: 'record', topic, partition, offset });
+    const { nodes } = await readTrace(source, { kind: 'record', topic, partition, offset });
     return nodes
       .filter(
         ({ column, place }) => column === 'reader' && place?.topic === topic && place.partition === partition,
@@ -112,11 +119,11 @@ async function createTracer(directory: string) {
 
 describe('the status of a record', () => {
   it.each(SETS)(
-    "is the same live and opened, and matches Kafka's consumers, for every offset of %s",
+    "is the same in a live log and an opened directory, and matches Kafka's consumers, for every offset of %s",
     async (set) => {
       const readLive = await startLive(copyFixture(set));
       for (const recorded of loadRecorded(set)) {
-        const opened = await openPartition(fixture(`log-dirs/${set}/data`), recorded);
+        const opened = await openPartition(fixturePath(`log-dirs/${set}/data`), recorded);
         expect(await readLive(recorded), partitionName(recorded)).toEqual(opened);
         const select = (...wanted: string[]) =>
           opened.filter(({ visibility }) => wanted.includes(visibility)).map(({ offset }) => offset);
@@ -129,7 +136,7 @@ describe('the status of a record', () => {
   it.each(['txn-basic', 'delete-records'])(
     "matches Kafka's consumers in the transaction traces of %s",
     async (set) => {
-      const trace = await createTracer(fixture(`log-dirs/${set}/data`));
+      const trace = await createTracer(fixturePath(`log-dirs/${set}/data`));
       for (const recorded of loadRecorded(set).filter(({ topic }) => !topic.startsWith('__'))) {
         for (const offset of recorded.read_uncommitted.offsets) {
           const statements = await trace(recorded, offset);
@@ -150,17 +157,21 @@ describe('the status of a record', () => {
   );
 
   it('is aborted above the LSO even if the marker is too far away to be read', async () => {
-    const world = new LogWorld();
-    onTestFinished(() => world.remove());
-    const logs = await world.open();
+    const harness = new LogHarness();
+    onTestFinished(() => harness.remove());
+    const logs = await harness.open();
     onTestFinished(() => logs.close());
     const log = createOrders(logs);
     appendVerified(log, { producerId: 1, epoch: 0 });
     appendVerified(log, { producerId: 2, epoch: 0 });
-    for (let count = 0; count < 9; count++) append(log, aBatch({ valueSize: 1_000_000 }));
-    end(log, 'ABORT', { producerId: 2 });
-    const source = { log, history: new ProducerHistory(world.bus, () => null), breathe: () => undefined };
-    expect(await readWindow(source, { fromOffset: 1, recordsMax: 1 })).toMatchObject([
+    for (let count = 0; count < 9; count++) append(log, buildTestBatch({ valueSize: 1_000_000 }));
+    appendMarker(log, 'ABORT', { producerId: 2 });
+    const source = {
+      log,
+      history: new ProducerHistory(harness.bus, () => null),
+      yieldIfDue: () => undefined,
+    };
+    expect(await readBatchWindow(source, { fromOffset: 1, recordsMax: 1 })).toMatchObject([
       { verdict: 'aborted', markerOffset: 11 },
     ]);
   });
@@ -175,10 +186,10 @@ describe('the status of a record', () => {
   });
 
   it('accounts for an abort that is missing from the transaction index', async () => {
-    const world = copyFixture('txn-basic');
-    fs.rmSync(`${world.directory}/orders-0/00000000000000000000.txnindex`);
-    const opened = await openPartition(world.directory, ORDERS_0);
+    const harness = copyFixture('txn-basic');
+    fs.rmSync(`${harness.directory}/orders-0/00000000000000000000.txnindex`);
+    const opened = await openPartition(harness.directory, ORDERS_0);
     expect(opened.find(({ verdict }) => verdict === 'aborted')?.visibility).toBe('both');
-    expect(await (await startLive(world))(ORDERS_0)).toEqual(opened);
+    expect(await (await startLive(harness))(ORDERS_0)).toEqual(opened);
   });
 });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { LatencyHistogram } from '#core/lab/producers/latency-histogram.ts';
 
-describe('a latency histogram', () => {
-  test('gives every quantile to one percent, and the largest exactly', () => {
+describe('LatencyHistogram', () => {
+  test('returns quantiles within about 1% and the exact maximum', () => {
     const histogram = new LatencyHistogram();
     for (let ms = 1; ms <= 1_000; ms++) histogram.record(ms);
     const { p50, p90, p99, max } = histogram.summary();
@@ -16,11 +16,11 @@ describe('a latency histogram', () => {
     expect(max).toBe(1_000);
   });
 
-  test('is all zero when nothing was recorded', () => {
+  test('returns zeros when empty', () => {
     expect(new LatencyHistogram().summary()).toEqual({ p50: 0, p90: 0, p99: 0, max: 0 });
   });
 
-  test('takes what is shorter or longer than its buckets', () => {
+  test('accepts latencies outside the bucket range', () => {
     const histogram = new LatencyHistogram();
     histogram.record(0);
     histogram.record(1e12);

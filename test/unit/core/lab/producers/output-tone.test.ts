@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { apiOf, toneOf } from '#core/lab/producers/output-tone.ts';
+import { classifyOutputLine, parseResponseLine } from '#core/lab/producers/output-tone.ts';
 
-describe('a line of output', () => {
+describe('producer output lines', () => {
   it.each([
     ['SIGSTOP: stopped, transaction open', 'signal'],
     ['SIGCONT: awake after 6.50 s', 'signal'],
@@ -11,8 +11,8 @@ describe('a line of output', () => {
     ['51 CONCURRENT_TRANSACTIONS, retry', 'normal'],
     ['txn 2 begin (local, no frame)', 'normal'],
     ['acked orders-0 @8..9', 'normal'],
-  ])('%j is %s', (text, tone) => {
-    expect(toneOf(text)).toBe(tone);
+  ])('classifies %j as %s', (text, tone) => {
+    expect(classifyOutputLine(text)).toBe(tone);
   });
 
   it.each([
@@ -22,7 +22,7 @@ describe('a line of output', () => {
     ['initTransactions: PID 1000, epoch 3', { api: 'InitProducerId', errorCode: 0 }],
     ['txn 1 committed', { api: 'EndTxn', errorCode: 0 }],
     ['txn 2 begin (local, no frame)', undefined],
-  ])('%j speaks of %j', (text, spoken) => {
-    expect(apiOf(text)).toEqual(spoken);
+  ])('links %j to the request %j', (text, expected) => {
+    expect(parseResponseLine(text)).toEqual(expected);
   });
 });

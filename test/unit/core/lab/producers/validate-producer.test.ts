@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { validateProducer } from '#core/lab/producers/validate-producer.ts';
-import type { ProducerSettings } from '#core/lab-api/views.ts';
-import { settings } from '../../../../support/running-lab.ts';
-import { SimLab } from '../../../../support/sim-lab.ts';
+import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { createProducerSettings } from '../../../../support/lab/running-lab.ts';
+import { SimLab } from '../../../../support/lab/sim-lab.ts';
 
 test.each<[Partial<ProducerSettings>, string]>([
   [{ config: { 'compression.type': 'brotli' } }, 'Invalid value brotli'],
@@ -18,7 +18,7 @@ test.each<[Partial<ProducerSettings>, string]>([
 ])('rejects %j', async (overrides, message) => {
   const sim = await SimLab.start();
   sim.lab.broker.topics.create({ name: 'a.b', partitions: 1, overrides: {} });
-  const { errors } = await validateProducer(sim.lab, settings(overrides));
+  const { errors } = await validateProducer(sim.lab, createProducerSettings(overrides));
   expect(errors).toEqual([expect.stringContaining(message)]);
   await sim.settle(sleep(sim.lab.clock, 50));
   expect(sim.lab.broker.connectionCount).toBe(0);
@@ -28,7 +28,7 @@ test('reports silent changes to valid settings without contacting the broker', a
   const sim = await SimLab.start();
   const { seq } = sim.lab.bus;
   const validate = (config: ProducerSettings['config']) =>
-    validateProducer(sim.lab, settings({ transactionalId: null, config }));
+    validateProducer(sim.lab, createProducerSettings({ transactionalId: null, config }));
   expect(await validate({})).toEqual({ errors: [], notes: [] });
   expect((await validate({ retries: '0' })).notes).toEqual([
     expect.stringContaining('Idempotence will be disabled'),

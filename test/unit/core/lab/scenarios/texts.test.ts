@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
-import { claimText, scenarioText } from '#core/lab-api/scenario-text/languages.ts';
-import { missingTexts } from '#core/lab-api/scenario-text/missing-texts.ts';
-import { CHAPTERS, CLAIM_IDS } from '#core/lab-api/scenario-views.ts';
+import { findClaimText, findScenarioText } from '#core/lab-api/scenario-text/languages.ts';
+import { findMissingTexts } from '#core/lab-api/scenario-text/missing-texts.ts';
+import { CHAPTERS, CLAIM_IDS } from '#core/lab-api/views/scenario-views.ts';
 
-const CLAIMS_OF: { readonly [chapter: string]: readonly [first: string, last: string] } = {
+const CLAIM_RANGES: { readonly [chapter: string]: readonly [first: string, last: string] } = {
   partitioner: ['C01', 'C08'],
   batching: ['C09', 'C16'],
   delivery: ['C17', 'C29'],
   transactions: ['C30', 'C43'],
 };
 
-describe('the catalogue of scenarios', () => {
-  test('gives every scenario an id of its own, rules, steps, and a question of two to four options', () => {
+describe('the scenario catalogue', () => {
+  test('gives every scenario a unique ID, variants and steps, and every question two to four options', () => {
     const ids = CATALOGUE.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
     for (const { id, variants, steps, question } of CATALOGUE) {
@@ -23,25 +23,25 @@ describe('the catalogue of scenarios', () => {
     }
   });
 
-  test.each(CHAPTERS)('leaves no claim of %s untold', (chapter) => {
-    const [first = '', last = ''] = CLAIMS_OF[chapter] ?? [];
-    const told = new Set(
+  test.each(CHAPTERS)('covers every claim of the %s chapter', (chapter) => {
+    const [first = '', last = ''] = CLAIM_RANGES[chapter] ?? [];
+    const covered = new Set(
       CATALOGUE.filter((scenario) => scenario.chapter === chapter).flatMap(({ claims }) => claims),
     );
     const wanted = CLAIM_IDS.filter((claim) => claim >= first && claim <= last);
-    expect(wanted.filter((claim) => !told.has(claim))).toEqual([]);
+    expect(wanted.filter((claim) => !covered.has(claim))).toEqual([]);
   });
 });
 
 describe.each(CATALOGUE.map((scenario) => [scenario.id, scenario] as const))(
   'the texts of %s',
   (id, scenario) => {
-    test('are all there, in English and in Korean', () => {
-      expect(missingTexts(scenario)).toEqual([]);
+    test('are complete in English and Korean', () => {
+      expect(findMissingTexts(scenario)).toEqual([]);
     });
 
-    test('name the same checks, steps and options in both, and no others than there are', () => {
-      const [en, ko] = [scenarioText('en', id), scenarioText('ko', id)];
+    test("have the same checks in both languages, and exactly the scenario's steps and options", () => {
+      const [en, ko] = [findScenarioText('en', id), findScenarioText('ko', id)];
       expect(Object.keys(ko?.checks ?? {}).sort()).toEqual(Object.keys(en?.checks ?? {}).sort());
       for (const text of [en, ko]) {
         expect(Object.keys(text?.steps ?? {}).sort()).toEqual([...scenario.steps].sort());
@@ -50,7 +50,7 @@ describe.each(CATALOGUE.map((scenario) => [scenario.id, scenario] as const))(
         );
       }
       for (const claim of scenario.claims) {
-        const truths = [claimText('en', claim)?.truth ?? null, claimText('ko', claim)?.truth ?? null];
+        const truths = [findClaimText('en', claim)?.truth ?? null, findClaimText('ko', claim)?.truth ?? null];
         expect(truths.filter((truth) => truth === null)).not.toHaveLength(1);
       }
     });

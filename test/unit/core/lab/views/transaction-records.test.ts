@@ -1,26 +1,26 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { encodeTransactionRecord } from '#core/coordinator/transaction/transaction-record.ts';
-import { newestTransactionRecordViews, transactionRecordViews } from '#core/lab/views/transaction-records.ts';
+import { readRecentTransactionRecords, readTransactionRecords } from '#core/lab/views/transaction-records.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
-import { append, LogWorld, START_MS, topicConfig } from '../../../../support/log-world.ts';
+import { append, LogHarness, START_MS, topicConfig } from '../../../../support/log-harness.ts';
 
-let world: LogWorld;
+let harness: LogHarness;
 let manager: LogManager;
 
 beforeEach(async () => {
-  world = new LogWorld();
-  manager = await world.open();
+  harness = new LogHarness();
+  manager = await harness.open();
 });
 
 afterEach(async () => {
   await manager.close();
-  world.remove();
+  harness.remove();
 });
 
-/** Tombstones of `ids`, one a batch. */
-function stateLog(ids: readonly string[], segmentBytes = 1_000_000): PartitionLog {
+/** Creates a `__transaction_state` log with one tombstone batch per entry of `ids`. */
+function createStateLog(ids: readonly string[], segmentBytes = 1_000_000): PartitionLog {
   const config = topicConfig({ 'segment.bytes': String(segmentBytes) });
   const log = manager.create(
     { topic: '__transaction_state', partition: 0 },
@@ -35,71 +35,71 @@ function stateLog(ids: readonly string[], segmentBytes = 1_000_000): PartitionLo
   return log;
 }
 
-/** Over after every `batches` looks. */
-class CountedTurns {
+/** A fake time slice that expires after a fixed number of batches and counts the yields. */
+class FakeTimeSlice {
   readonly #batches: number;
-  readonly #onRest: () => void;
+  readonly #onYield: () => void;
   #left: number;
-  rests = 0;
+  yieldCount = 0;
 
-  constructor(batches: number, onRest: () => void = () => undefined) {
+  constructor(batches: number, onYield: () => void = () => undefined) {
     this.#batches = batches;
     this.#left = batches;
-    this.#onRest = onRest;
+    this.#onYield = onYield;
   }
 
-  get isOver(): boolean {
+  get shouldYield(): boolean {
     return --this.#left <= 0;
   }
 
-  async rest(): Promise<void> {
-    this.rests++;
+  async yieldNow(): Promise<void> {
+    this.yieldCount++;
     this.#left = this.#batches;
-    this.#onRest();
+    this.#onYield();
   }
 }
 
 const twoIds = Array.from({ length: 100 }, (_, i) => (i % 2 === 0 ? 'a' : 'b'));
 
-describe('the records of a transactional id', () => {
-  it('are read in turns, each of a few batches', async () => {
-    const turns = new CountedTurns(10);
-    const views = await transactionRecordViews(stateLog(twoIds), 'a', turns);
-    expect(turns.rests).toBe(9);
+describe('reading the state records of a transactional ID', () => {
+  it('yields whenever the time slice expires', async () => {
+    const timeSlice = new FakeTimeSlice(10);
+    const views = await readTransactionRecords(createStateLog(twoIds), 'a', timeSlice);
+    expect(timeSlice.yieldCount).toBe(9);
     expect(views.map(({ offset }) => offset)).toEqual(Array.from({ length: 50 }, (_, i) => 2 * i));
   });
 
-  it('are read on when segments went away between turns', async () => {
-    const log = stateLog(twoIds, 500);
-    const turns = new CountedTurns(10, () => {
+  it('continues when segments are deleted during a yield', async () => {
+    const log = createStateLog(twoIds, 500);
+    const timeSlice = new FakeTimeSlice(10, () => {
       log.deleteRecordsBefore(60);
       log.applyRetention();
     });
-    const views = await transactionRecordViews(log, 'a', turns);
+    const views = await readTransactionRecords(log, 'a', timeSlice);
     expect(log.segments()[0]?.baseOffset).toBeGreaterThan(20);
     expect(views.map(({ offset }) => offset)).toEqual(
       expect.arrayContaining(Array.from({ length: 20 }, (_, i) => 60 + 2 * i)),
     );
   });
 
-  it('are at most the newest 1,000, and no more than twice that are held', async () => {
-    const log = stateLog(Array.from({ length: 2_600 }, () => 'a'));
-    const views = await transactionRecordViews(log, 'a', new CountedTurns(100));
+  it('returns at most the latest 1,000 records', async () => {
+    const log = createStateLog(Array.from({ length: 2_600 }, () => 'a'));
+    const views = await readTransactionRecords(log, 'a', new FakeTimeSlice(100));
     expect(views.map(({ offset }) => offset)).toEqual(Array.from({ length: 1_000 }, (_, i) => 1_600 + i));
   });
 
-  it('end with what was written when they were asked for', async () => {
-    const log = stateLog(twoIds);
+  it('excludes records appended after the read started', async () => {
+    const log = createStateLog(twoIds);
     const { key, value } = encodeTransactionRecord({ transactionalId: 'a', metadata: null, version: 1 });
-    const turns = new CountedTurns(1, () => {
+    const timeSlice = new FakeTimeSlice(1, () => {
       const records = [{ timestamp: START_MS, key, value, headers: [] }];
       append(log, buildBatch({ records }), { origin: 'coordinator' });
     });
-    expect(await transactionRecordViews(log, 'a', turns)).toHaveLength(50);
+    expect(await readTransactionRecords(log, 'a', timeSlice)).toHaveLength(50);
   });
 
-  it('are those of the last 1,000 offsets for whoever needs them at once', () => {
-    const views = newestTransactionRecordViews(stateLog(Array.from({ length: 1_500 }, () => 'a')), 'a');
+  it('scans only the last 1,000 offsets when reading synchronously', () => {
+    const views = readRecentTransactionRecords(createStateLog(Array.from({ length: 1_500 }, () => 'a')), 'a');
     expect(views.map(({ offset }) => offset)).toEqual(Array.from({ length: 1_000 }, (_, i) => 500 + i));
   });
 });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { AssertionError } from '#core/base/assert.ts';
+import { CODEC, CODECS } from '#core/protocol/compression/compression.ts';
 import {
   BatchBuilder,
   batchSizeUpperBound,
@@ -7,9 +8,8 @@ import {
   buildBatchAsync,
 } from '#core/protocol/records/batch-builder.ts';
 import { readRecordsAsync, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
-import { CODEC, CODECS } from '#core/protocol/records/compression.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { PLAIN_BATCH, TRANSACTIONAL_BATCH } from '../../../../support/record-vectors.ts';
+import { PLAIN_BATCH, TRANSACTIONAL_BATCH } from '../../../../support/protocol/record-vectors.ts';
 
 const T = 1700000000000;
 
@@ -17,8 +17,8 @@ function aRecord(size: number, timestamp = T) {
   return { timestamp, key: null, value: Buffer.alloc(size, 'x') };
 }
 
-describe('a batch', () => {
-  test('has the bytes that other clients give it', () => {
+describe('building a batch', () => {
+  test('produces the same bytes as other clients', () => {
     const batch = buildBatch({
       partitionLeaderEpoch: 0,
       records: [
@@ -34,18 +34,18 @@ describe('a batch', () => {
     expect(batch.toString('hex')).toBe(PLAIN_BATCH);
   });
 
-  test('of a transaction carries its producer state, whether given on closing or stamped afterwards', () => {
+  test('produces the same bytes whether producer state is set on close or afterwards', () => {
     const state = { producerId: 1000, producerEpoch: 5, baseSequence: 0, isTransactional: true };
     const records = [{ timestamp: T, key: Buffer.from('a'), value: Buffer.from('b') }];
     expect(buildBatch({ records, producerState: state }).toString('hex')).toBe(TRANSACTIONAL_BATCH);
-    const late = new RecordBatch(buildBatch({ records, isUnsummed: true }));
+    const late = new RecordBatch(buildBatch({ records, deferCrc: true }));
     expect(late.crc).toBe(0);
     late.setProducerState(state);
-    late.renewCrc();
-    expect(late.whole.toString('hex')).toBe(TRANSACTIONAL_BATCH);
+    late.updateCrc();
+    expect(late.batchBytes.toString('hex')).toBe(TRANSACTIONAL_BATCH);
   });
 
-  test('takes its base timestamp from the first record and its greatest from all', () => {
+  test('takes the base timestamp from the first record and the max timestamp from all records', () => {
     const batch = new RecordBatch(
       buildBatch({ records: [aRecord(1, T), aRecord(1, T - 100), aRecord(1, T + 7)] }),
     );
@@ -56,14 +56,14 @@ describe('a batch', () => {
     });
   });
 
-  test('without timestamps counts from −1', async () => {
+  test('uses -1 for missing timestamps', async () => {
     const batch = new RecordBatch(buildBatch({ records: [aRecord(1, -1), aRecord(1, -1)] }));
     expect([batch.baseTimestamp, batch.maxTimestamp]).toEqual([-1, -1]);
     const records = await readRecordsAsync(batch);
     expect(records.map((record) => recordTimestamp(batch, record))).toEqual([-1, -1]);
   });
 
-  test('of a LogAppendTime topic reports one timestamp for all its records', async () => {
+  test('gives all records the same timestamp with LogAppendTime', async () => {
     const batch = new RecordBatch(
       buildBatch({ records: [aRecord(1), aRecord(1, T + 9)], logAppendTime: T + 500 }),
     );
@@ -72,7 +72,7 @@ describe('a batch', () => {
     expect(records.map((record) => recordTimestamp(batch, record))).toEqual([T + 500, T + 500]);
   });
 
-  test('that was compacted keeps its offsets, its last offset and its delete horizon', async () => {
+  test('preserves the offset deltas, last offset and delete horizon of a compacted batch', async () => {
     const batch = new RecordBatch(
       buildBatch({
         records: [
@@ -93,7 +93,7 @@ describe('a batch', () => {
     ]);
   });
 
-  test.each([...CODECS])('compressed with %s is read back, small and large', async (name) => {
+  test.each([...CODECS])('round-trips small and large batches with codec %s', async (name) => {
     for (const count of [1, 20, 3000]) {
       const records = Array.from({ length: count }, (_, i) => ({
         timestamp: T + i,
@@ -121,16 +121,16 @@ describe('a batch', () => {
   });
 });
 
-describe('room in a batch', () => {
-  test('is there for one record of any size, and then up to the limit', () => {
+describe('BatchBuilder capacity', () => {
+  test('always accepts the first record, whatever its size', () => {
     const builder = new BatchBuilder({ writeLimit: 200 });
     expect(builder.tryAppend(aRecord(1000))).toBe(0);
     expect(builder.isFull).toBe(true);
     expect(builder.tryAppend(aRecord(1))).toBeUndefined();
   });
 
-  test('ends exactly at the limit', () => {
-    // Header 61, first record 1 + 6 + 10, second the same.
+  test('accepts records up to exactly the write limit', () => {
+    // A 61-byte header and two records of 1 + 6 + 10 bytes.
     for (const [writeLimit, fits] of [
       [61 + 17 + 17, true],
       [61 + 17 + 16, false],
@@ -141,13 +141,13 @@ describe('room in a batch', () => {
     }
   });
 
-  test('with a limit of 0 every record goes alone', () => {
+  test('accepts a single record with a write limit of 0', () => {
     const builder = new BatchBuilder({ writeLimit: 0 });
     expect(builder.tryAppend(aRecord(1))).toBe(0);
     expect(builder.tryAppend(aRecord(1))).toBeUndefined();
   });
 
-  test('is judged by the expected ratio when compressed, with 5 % in reserve; the record to come counts whole', () => {
+  test('estimates compressed size with a 5 percent margin and counts the next record uncompressed', () => {
     const builder = new BatchBuilder({ codec: CODEC.gzip, writeLimit: 1000, compressionRatio: 0.5 });
     builder.append(aRecord(1000));
     expect(builder.recordsSize).toBe(1009);
@@ -156,7 +156,7 @@ describe('room in a batch', () => {
     expect(builder.hasRoomFor(aRecord(402))).toBe(false);
   });
 
-  test('is gone once the batch is closed, and what compression came to is known', () => {
+  test('rejects appends after close and reports the actual compression ratio', () => {
     const builder = new BatchBuilder({ codec: CODEC.lz4 });
     for (let i = 0; i < 100; i++) builder.append(aRecord(100));
     const size = builder.close().length;
@@ -166,14 +166,14 @@ describe('room in a batch', () => {
     expect(() => builder.close()).toThrow(AssertionError);
   });
 
-  test('a record alone never takes more than its upper bound', () => {
+  test('keeps a single-record batch within its estimated upper bound', () => {
     const record = { ...aRecord(300), headers: [{ key: 'schlüssel', value: null }] };
     // 21 for the fixed part, 2 + 300 value, 1 key, 1 + 1 + 10 + 1 headers.
     expect(batchSizeUpperBound(record)).toBe(61 + 21 + 1 + 302 + 13);
     expect(buildBatch({ records: [record] }).length).toBeLessThanOrEqual(batchSizeUpperBound(record));
   });
 
-  test('large batches are compressed without holding the event loop', async () => {
+  test('compresses large batches without blocking the event loop', async () => {
     const builder = new BatchBuilder({ codec: CODEC.gzip });
     builder.append(aRecord(200_000));
     expect(builder.canCloseSync).toBe(false);
@@ -182,7 +182,7 @@ describe('room in a batch', () => {
     expect(new RecordBatch(await closing).isCrcValid).toBe(true);
   });
 
-  test('offsets within a batch must increase, and a batch is not empty', () => {
+  test('rejects an empty batch and non-increasing offsets', () => {
     const builder = new BatchBuilder();
     expect(() => builder.close()).toThrow(AssertionError);
     builder.append({ ...aRecord(1), offsetDelta: 5 });

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { DecodeError } from '#core/protocol/reader.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { CODEC, codecName } from '#core/protocol/compression/compression.ts';
+import { CompressionError } from '#core/protocol/compression/compression-error.ts';
 import { buildBatch, buildBatchAsync } from '#core/protocol/records/batch-builder.ts';
 import {
   canReadSync,
@@ -10,17 +12,15 @@ import {
   recordSequence,
   recordTimestamp,
 } from '#core/protocol/records/batch-reader.ts';
-import { batchesIn } from '#core/protocol/records/batch-scanner.ts';
-import { CODEC, codecName } from '#core/protocol/records/compression.ts';
-import { CompressionError } from '#core/protocol/records/compression-error.ts';
+import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
 import { RecordBatch, writeBatchHeader } from '#core/protocol/records/record-batch.ts';
-import { kafkaSegments, preview } from '../../../../support/kafka-batches.ts';
-import { PLAIN_BATCH } from '../../../../support/record-vectors.ts';
+import { formatPreview, loadKafkaSegments } from '../../../../support/kafka-batches.ts';
+import { PLAIN_BATCH } from '../../../../support/protocol/record-vectors.ts';
 
 const plain = new RecordBatch(Buffer.from(PLAIN_BATCH, 'hex'));
 
-/** A batch with this count around these record bytes. */
-function batchOf(recordHex: string, recordCount = 1): RecordBatch {
+/** Wraps raw record bytes in a batch header with the given record count. */
+function wrapRecords(recordHex: string, recordCount = 1): RecordBatch {
   const records = Buffer.from(recordHex, 'hex');
   const bytes = Buffer.concat([Buffer.alloc(61), records]);
   return writeBatchHeader(bytes, {
@@ -41,8 +41,8 @@ function batchOf(recordHex: string, recordCount = 1): RecordBatch {
   });
 }
 
-describe('records of a batch', () => {
-  test('are what was written, as views into the batch', () => {
+describe('reading the records of a batch', () => {
+  test('returns records as views into the batch', () => {
     const records = [...readRecords(plain)];
     expect(
       records.map((record) => ({
@@ -60,14 +60,14 @@ describe('records of a batch', () => {
     expect([records[0]?.start, records[0]?.end, records[1]?.start, records[1]?.end]).toEqual([0, 15, 15, 24]);
   });
 
-  test('are visited in order by a callback', () => {
+  test('visits records in order with a callback', () => {
     const deltas: number[] = [];
     forEachRecord(plain, (record) => deltas.push(record.offsetDelta));
     expect(deltas).toEqual([0, 1]);
   });
 
-  test.each(kafkaSegments('plain'))('of Kafka are read as Kafka reads them: $name', async (segment) => {
-    const batches = [...batchesIn(segment.bytes)];
+  test.each(loadKafkaSegments('plain'))('matches Kafka for $name', async (segment) => {
+    const batches = [...iterateBatches(segment.bytes)];
     expect(
       batches.map((batch) => ({
         position: batch.start,
@@ -96,20 +96,20 @@ describe('records of a batch', () => {
           sequence: recordSequence(batch, record),
           keySize: record.key?.length ?? -1,
           valueSize: record.value?.length ?? -1,
-          key: preview(record.key),
-          value: preview(record.value),
-          headers: record.headers.map(({ key, value }) => [key, preview(value)]),
+          key: formatPreview(record.key),
+          value: formatPreview(record.value),
+          headers: record.headers.map(({ key, value }) => [key, formatPreview(value)]),
         });
       }
     }
     expect(records).toEqual(segment.records);
   });
 
-  test('of a batch that the cleaner emptied are none', () => {
-    expect([...readRecords(batchOf('', 0))]).toEqual([]);
+  test('returns no records for a batch emptied by compaction', () => {
+    expect([...readRecords(wrapRecords('', 0))]).toEqual([]);
   });
 
-  test('have sequences that wrap at 2^31 − 1', () => {
+  test('wraps sequence numbers after 2^31 - 1', () => {
     const batch = new RecordBatch(Buffer.from(plain.bytes));
     batch.setProducerState({
       producerId: 1,
@@ -134,13 +134,13 @@ describe('records of a batch', () => {
     ['bytes behind the last record', '0c00000001010000', 1, '1 bytes are left behind 1 records'],
     ['fewer records than the header says', '0c000000010100', 2, 'varint is cut'],
     ['a negative count', '', -5, 'batch claims -5 records'],
-  ])('%s is refused', (_what, hex, count, message) => {
-    const batch = batchOf(hex, count);
+  ])('rejects %s', (_what, hex, count, message) => {
+    const batch = wrapRecords(hex, count);
     expect(() => [...readRecords(batch)]).toThrow(DecodeError);
     expect(() => [...readRecords(batch)]).toThrow(message);
   });
 
-  test('that do not decompress are refused as such', async () => {
+  test('throws CompressionError for a corrupt payload', async () => {
     const packed = buildBatch({ codec: CODEC.gzip, records: [{ timestamp: 0, key: null, value: null }] });
     packed[61] = 0xff;
     const batch = new RecordBatch(packed);
@@ -148,7 +148,7 @@ describe('records of a batch', () => {
     await expect(readRecordsAsync(batch)).rejects.toThrow(CompressionError);
   });
 
-  test('of large compressed batches wait for the thread pool', async () => {
+  test('decompresses large batches asynchronously', async () => {
     const value = Buffer.from(Array.from({ length: 300_000 }, (_, i) => Math.imul(i * i, 40503) >> 7));
     const batch = new RecordBatch(
       await buildBatchAsync({ codec: CODEC.lz4, records: [{ timestamp: 0, key: null, value }] }),
@@ -158,8 +158,8 @@ describe('records of a batch', () => {
   });
 });
 
-describe('a cursor', () => {
-  test('looks at records without making objects of them', () => {
+describe('a record cursor', () => {
+  test('exposes fields without allocating record objects', () => {
     const cursor = openRecords(plain);
     const seen: unknown[] = [];
     while (cursor.next()) {
@@ -189,7 +189,7 @@ describe('a cursor', () => {
     expect(cursor.next()).toBe(false);
   });
 
-  test('reads timestamps far from the base, in both directions', () => {
+  test('reads large positive and negative timestamp deltas', () => {
     const times = [0, 2 ** 31, -(2 ** 31), 2 ** 40, -(2 ** 45), 2 ** 27, -(2 ** 27) - 1, 2 ** 53 - 1];
     const batch = new RecordBatch(
       buildBatch({ records: times.map((timestamp) => ({ timestamp, key: null, value: null })) }),

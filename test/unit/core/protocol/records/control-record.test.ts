@@ -1,15 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import { DecodeError } from '#core/protocol/reader.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import {
+  buildMarkerBatch,
   type MarkerType,
-  markerBatch,
   readControlKey,
   readMarker,
   readMarkerValue,
 } from '#core/protocol/records/control-record.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { ABORT_MARKER, COMMIT_MARKER, TRANSACTIONAL_BATCH } from '../../../../support/record-vectors.ts';
+import {
+  ABORT_MARKER,
+  COMMIT_MARKER,
+  TRANSACTIONAL_BATCH,
+} from '../../../../support/protocol/record-vectors.ts';
 
 const hex = (text: string) => Buffer.from(text, 'hex');
 
@@ -17,8 +21,8 @@ describe('a transaction marker', () => {
   test.each<[MarkerType, string]>([
     ['COMMIT', COMMIT_MARKER],
     ['ABORT', ABORT_MARKER],
-  ])('%s has the bytes of the format and is read back', (type, bytes) => {
-    const batch = markerBatch({
+  ])('of type %s encodes to the expected bytes and round-trips', (type, bytes) => {
+    const batch = buildMarkerBatch({
       producerId: 1000,
       producerEpoch: 5,
       type,
@@ -29,7 +33,7 @@ describe('a transaction marker', () => {
     expect(readMarker(new RecordBatch(hex(bytes)))).toEqual({ type, coordinatorEpoch: 3 });
   });
 
-  test('is recognised by the attributes: data, emptied batches and other control records are none', () => {
+  test('is not found in data batches, empty batches or other control records', () => {
     expect(readMarker(new RecordBatch(hex(TRANSACTIONAL_BATCH)))).toBeUndefined();
     const emptied = hex(COMMIT_MARKER).subarray(0, 61);
     emptied.writeInt32BE(61 - 12, 8);
@@ -42,7 +46,7 @@ describe('a transaction marker', () => {
     expect(readMarker(new RecordBatch(leaderChange))).toBeUndefined();
   });
 
-  test('with a delete horizon is read like any other', () => {
+  test('is decoded from a batch with a delete horizon', () => {
     const batch = new RecordBatch(
       buildBatch({
         isControl: true,
@@ -61,16 +65,16 @@ describe('a transaction marker', () => {
 });
 
 describe('a control record', () => {
-  test('of an unknown type has no name', () => {
+  test('of an unknown type is named UNKNOWN', () => {
     expect(readControlKey(hex('00000009')).name).toBe('UNKNOWN');
     expect(readControlKey(hex('0000ffff')).name).toBe('UNKNOWN');
   });
 
-  test.each([null, hex(''), hex('000000'), hex('ffff0001')])('with key %s is refused', (key) => {
+  test.each([null, hex(''), hex('000000'), hex('ffff0001')])('with key %s is rejected', (key) => {
     expect(() => readControlKey(key)).toThrow(DecodeError);
   });
 
-  test.each([null, hex('0000000000'), hex('ffff00000001')])('with marker value %s is refused', (value) => {
+  test.each([null, hex('0000000000'), hex('ffff00000001')])('with marker value %s is rejected', (value) => {
     expect(() => readMarkerValue(value)).toThrow(DecodeError);
   });
 });

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { DecodeError } from '#core/protocol/reader.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { codecName } from '#core/protocol/compression/compression.ts';
+import { CompressionError } from '#core/protocol/compression/compression-error.ts';
 import { readRecordsAsync, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
-import { batchesIn } from '#core/protocol/records/batch-scanner.ts';
-import { codecName } from '#core/protocol/records/compression.ts';
-import { CompressionError } from '#core/protocol/records/compression-error.ts';
+import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
 import { LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
-import { kafkaSegments, preview } from '../../../../support/kafka-batches.ts';
+import { formatPreview, loadKafkaSegments } from '../../../../support/kafka-batches.ts';
 
-const segments = kafkaSegments('old-formats');
+const segments = loadKafkaSegments('old-formats');
 
-function messageOf(codec: string, magic: number): Buffer {
+function findMessage(codec: string, magic: number): Buffer {
   for (const { bytes, batches } of segments) {
     const found = batches.find((batch) => batch.codec === codec && batch.magic === magic);
     if (found !== undefined) return Buffer.from(bytes.subarray(found.position, found.position + found.size));
@@ -17,11 +17,11 @@ function messageOf(codec: string, magic: number): Buffer {
   throw new Error(`no ${codec} message of version ${magic}`);
 }
 
-describe('messages of version 0 and 1', () => {
-  test.each(segments)('are read as Kafka reads them: $name', async ({ bytes, batches, records }) => {
+describe('reading legacy messages (v0 and v1)', () => {
+  test.each(segments)('matches Kafka for $name', async ({ bytes, batches, records }) => {
     const seenBatches: unknown[] = [];
     const seenRecords: unknown[] = [];
-    for (const batch of batchesIn(bytes)) {
+    for (const batch of iterateBatches(bytes)) {
       const found: { offset: number; timestamp: number; key: Buffer | null; value: Buffer | null }[] = [];
       if (batch.magic === 2) {
         for (const record of await readRecordsAsync(batch)) {
@@ -46,7 +46,7 @@ describe('messages of version 0 and 1', () => {
         });
       }
       for (const { offset, timestamp, key, value } of found) {
-        seenRecords.push({ offset, timestamp, key: preview(key), value: preview(value) });
+        seenRecords.push({ offset, timestamp, key: formatPreview(key), value: formatPreview(value) });
       }
     }
     expect(seenBatches).toEqual(
@@ -67,34 +67,34 @@ describe('messages of version 0 and 1', () => {
     );
   });
 
-  test('of version 0 may carry the wrong LZ4 header checksum, those of version 1 may not', () => {
-    const old = messageOf('lz4', 0);
+  test('accepts a wrong LZ4 header checksum only in v0', () => {
+    const old = findMessage('lz4', 0);
     const frameAt = old.indexOf(Buffer.from('04224d18', 'hex'));
     expect(old[frameAt + 6]).not.toBe(0x82);
     expect(readLegacyRecords(new LegacyMessage(old)).length).toBe(3);
-    const newer = messageOf('lz4', 1);
+    const newer = findMessage('lz4', 1);
     const at = newer.indexOf(Buffer.from('04224d18', 'hex')) + 6;
     expect(newer[at]).toBe(0x82);
     newer[at] = 0x83;
     expect(() => readLegacyRecords(new LegacyMessage(newer))).toThrow(CompressionError);
   });
 
-  test('notice a changed byte by their checksum', () => {
-    const message = messageOf('none', 1);
+  test('detects a changed byte by its CRC', () => {
+    const message = findMessage('none', 1);
     message[message.length - 1] = 0;
     expect(new LegacyMessage(message).isCrcValid).toBe(false);
   });
 
-  test('wrapped with offset 0 keep their own numbers, as an early librdkafka sent them', () => {
-    const bytes = messageOf('gzip', 1);
+  test('keeps inner offsets if the wrapper offset is 0, as sent by early librdkafka', () => {
+    const bytes = findMessage('gzip', 1);
     bytes.writeBigInt64BE(0n, 0);
     expect(readLegacyRecords(new LegacyMessage(bytes)).map(({ offset }) => offset)).toEqual([0, 1, 2]);
     bytes.writeBigInt64BE(1n, 0);
     expect(() => readLegacyRecords(new LegacyMessage(bytes))).toThrow('numbered 2');
   });
 
-  test('are refused when they make no sense', () => {
-    const bytes = messageOf('none', 0);
+  test('rejects an invalid size, magic or key length', () => {
+    const bytes = findMessage('none', 0);
     for (const size of [13, -1, bytes.length]) {
       const broken = Buffer.from(bytes);
       broken.writeInt32BE(size, 8);
@@ -109,11 +109,11 @@ describe('messages of version 0 and 1', () => {
     expect(() => readLegacyRecords(new LegacyMessage(longKey))).toThrow(DecodeError);
   });
 
-  test('do not know zstd, and a wrapper wraps something', () => {
-    const bytes = messageOf('none', 1);
+  test('rejects zstd and a compressed wrapper without a value', () => {
+    const bytes = findMessage('none', 1);
     bytes[17] = 4;
     expect(() => readLegacyRecords(new LegacyMessage(bytes))).toThrow('zstd does not exist in version 1');
-    const empty = messageOf('none', 1);
+    const empty = findMessage('none', 1);
     empty[17] = 1;
     empty.writeInt32BE(-1, 26 + 4 + empty.readInt32BE(26));
     expect(() => readLegacyRecords(new LegacyMessage(empty))).toThrow('without a value');

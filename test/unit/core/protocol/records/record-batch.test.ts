@@ -1,13 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { addSequence, RecordBatch, subtractSequence } from '#core/protocol/records/record-batch.ts';
-import { COMMIT_MARKER, PLAIN_BATCH, TRANSACTIONAL_BATCH } from '../../../../support/record-vectors.ts';
+import {
+  COMMIT_MARKER,
+  PLAIN_BATCH,
+  TRANSACTIONAL_BATCH,
+} from '../../../../support/protocol/record-vectors.ts';
 
-function batchOf(hex: string): RecordBatch {
+function parseBatch(hex: string): RecordBatch {
   return new RecordBatch(Buffer.from(hex, 'hex'));
 }
 
 describe('a batch header', () => {
-  test('is read field by field, wherever the batch lies', () => {
+  test('exposes every field at a non-zero buffer position', () => {
     const bytes = Buffer.from(`ffff${TRANSACTIONAL_BATCH}`, 'hex');
     const batch = new RecordBatch(bytes, 2);
     expect({
@@ -48,25 +52,25 @@ describe('a batch header', () => {
       rest: '100000000261026200',
     });
     expect(batch.isCrcValid).toBe(true);
-    expect(batch.whole.toString('hex')).toBe(TRANSACTIONAL_BATCH);
+    expect(batch.batchBytes.toString('hex')).toBe(TRANSACTIONAL_BATCH);
   });
 
-  test('of a marker and of a batch without a producer', () => {
-    const marker = batchOf(COMMIT_MARKER);
+  test('has sequence -1 for a marker and for a batch without a producer', () => {
+    const marker = parseBatch(COMMIT_MARKER);
     expect([marker.isControl, marker.isTransactional, marker.baseSequence, marker.lastSequence]).toEqual([
       true,
       true,
       -1,
       -1,
     ]);
-    const plain = batchOf(PLAIN_BATCH);
+    const plain = parseBatch(PLAIN_BATCH);
     expect([plain.producerId, plain.hasProducerId, plain.lastSequence]).toEqual([-1, false, -1]);
   });
 });
 
-describe('a leader', () => {
-  test('assigns offset and epoch without touching the checksum', () => {
-    const batch = batchOf(PLAIN_BATCH);
+describe('broker-side batch updates', () => {
+  test('setting the base offset and leader epoch keeps the CRC valid', () => {
+    const batch = parseBatch(PLAIN_BATCH);
     const { crc } = batch;
     batch.baseOffset = 2 ** 40 + 5;
     batch.partitionLeaderEpoch = 7;
@@ -78,8 +82,8 @@ describe('a leader', () => {
     expect([batch.crc, batch.isCrcValid]).toEqual([crc, true]);
   });
 
-  test('stamps the time of append and renews the checksum', () => {
-    const batch = batchOf(PLAIN_BATCH);
+  test('setting the log append time recomputes the CRC', () => {
+    const batch = parseBatch(PLAIN_BATCH);
     batch.setMaxTimestamp(1800000000000, true);
     expect([batch.maxTimestamp, batch.isLogAppendTime, batch.isCrcValid]).toEqual([
       1800000000000,
@@ -87,13 +91,13 @@ describe('a leader', () => {
       true,
     ]);
     batch.setMaxTimestamp(1700000000005, false);
-    expect(batch.whole.toString('hex')).toBe(PLAIN_BATCH);
+    expect(batch.batchBytes.toString('hex')).toBe(PLAIN_BATCH);
   });
 });
 
-describe('a producer', () => {
-  test('stamps its state before sending, and again before sending anew', () => {
-    const batch = batchOf(PLAIN_BATCH);
+describe('producer-side batch updates', () => {
+  test('producer state can be set and replaced, and requires a new CRC', () => {
+    const batch = parseBatch(PLAIN_BATCH);
     batch.setProducerState({
       producerId: 2 ** 33,
       producerEpoch: 3,
@@ -101,7 +105,7 @@ describe('a producer', () => {
       isTransactional: true,
     });
     expect(batch.isCrcValid).toBe(false);
-    batch.renewCrc();
+    batch.updateCrc();
     expect([
       batch.producerId,
       batch.producerEpoch,
@@ -111,22 +115,22 @@ describe('a producer', () => {
     ]).toEqual([2 ** 33, 3, 2147483647, true, true]);
     expect(batch.lastSequence).toBe(0);
     batch.setProducerState({ producerId: -1, producerEpoch: -1, baseSequence: -1, isTransactional: false });
-    batch.renewCrc();
-    expect(batch.whole.toString('hex')).toBe(PLAIN_BATCH);
+    batch.updateCrc();
+    expect(batch.batchBytes.toString('hex')).toBe(PLAIN_BATCH);
   });
 });
 
-test('a changed byte behind the checksum is noticed, one in front is not', () => {
+test('the CRC detects a change to any byte from position 17 onwards, and to none before', () => {
   for (let at = 0; at < 85; at++) {
     const bytes = Buffer.from(PLAIN_BATCH, 'hex');
-    // The length is used to find the contents: leave it alone.
+    // Skip the length field, which determines the checksummed range.
     if (at >= 8 && at < 12) continue;
     bytes[at] = (bytes[at] as number) ^ 0x10;
     expect({ at, valid: new RecordBatch(bytes).isCrcValid }).toEqual({ at, valid: at < 17 });
   }
 });
 
-test('sequences run from 0 to 2^31 − 1 in a ring', () => {
+test('sequence arithmetic wraps between 2^31 - 1 and 0', () => {
   expect(addSequence(5, 3)).toBe(8);
   expect(addSequence(2147483646, 2)).toBe(0);
   expect(addSequence(2147483647, 1)).toBe(0);

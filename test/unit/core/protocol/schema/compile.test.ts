@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { ByteReader, DecodeError } from '#core/protocol/reader.ts';
+import { ByteReader, DecodeError } from '#core/protocol/byte-reader.ts';
+import { ByteWriter } from '#core/protocol/byte-writer.ts';
 import { defineApi, defineStored } from '#core/protocol/schema/api.ts';
 import {
   decodeStored,
@@ -20,7 +21,6 @@ import {
   struct,
   uuid,
 } from '#core/protocol/schema/field.ts';
-import { ByteWriter } from '#core/protocol/writer.ts';
 
 const Example = defineApi({
   key: 1000,
@@ -46,32 +46,32 @@ const Example = defineApi({
   }),
 });
 
-type Request = Parameters<
+type ExampleRequest = Parameters<
   ReturnType<typeof requestCodec<typeof Example.request, typeof Example.response>>['write']
 >[1];
 
-function written(version: number, value: Request): string {
+function encodeRequest(version: number, value: ExampleRequest): string {
   const writer = new ByteWriter();
   requestCodec(Example, version).write(writer, value);
   return writer.toBuffer().toString('hex');
 }
 
-function read(version: number, hex: string) {
+function decodeRequest(version: number, hex: string) {
   return requestCodec(Example, version).read(new ByteReader(Buffer.from(hex, 'hex')));
 }
 
 const basic = { name: 'ab', numbers: [1, -1], data: null };
 
-describe('a version without tags', () => {
+describe('a non-flexible version', () => {
   test('has int16 string lengths, int32 array and byte lengths, −1 for null', () => {
-    expect(written(0, basic)).toBe('00026162' + '00000002' + '0001ffff' + '00' + 'ffffffff');
-    expect(written(1, { ...basic, name: null, data: Buffer.from('0102', 'hex') })).toBe(
+    expect(encodeRequest(0, basic)).toBe('00026162' + '00000002' + '0001ffff' + '00' + 'ffffffff');
+    expect(encodeRequest(1, { ...basic, name: null, data: Buffer.from('0102', 'hex') })).toBe(
       'ffff' + '00000002' + '0001ffff' + 'ffffffff' + '00' + '00000002' + '0102',
     );
   });
 
-  test('reads back with defaults for what it does not have', () => {
-    expect(read(0, '0002616200000002' + '0001ffff' + '05' + 'ffffffff')).toEqual({
+  test('decodes absent fields to their defaults', () => {
+    expect(decodeRequest(0, '0002616200000002' + '0001ffff' + '05' + 'ffffffff')).toEqual({
       name: 'ab',
       numbers: [1, -1],
       added: -1,
@@ -83,34 +83,36 @@ describe('a version without tags', () => {
   });
 });
 
-describe('a version with tags', () => {
-  test('has lengths plus one as varints, 0 for null, and a tag section at the end', () => {
-    expect(written(2, basic)).toBe('03' + '6162' + '03' + '0001ffff' + 'ffffffff' + '00' + '00');
-    expect(written(2, { ...basic, name: null })).toBe('00' + '03' + '0001ffff' + 'ffffffff' + '00' + '00');
+describe('a flexible version', () => {
+  test('encodes lengths as varints of length + 1, null as 0, and ends with tagged fields', () => {
+    expect(encodeRequest(2, basic)).toBe('03' + '6162' + '03' + '0001ffff' + 'ffffffff' + '00' + '00');
+    expect(encodeRequest(2, { ...basic, name: null })).toBe(
+      '00' + '03' + '0001ffff' + 'ffffffff' + '00' + '00',
+    );
   });
 
   test('writes tagged fields that differ from their default, in the order of their tags', () => {
-    expect(written(3, { ...basic, hint: 'x', epoch: 5 }).slice(-30)).toBe(
+    expect(encodeRequest(3, { ...basic, hint: 'x', epoch: 5 }).slice(-30)).toBe(
       '02' + '0008' + '0000000000000005' + '0102' + '0278',
     );
-    expect(written(3, { ...basic, hint: null, epoch: -1 }).slice(-2)).toBe('00');
+    expect(encodeRequest(3, { ...basic, hint: null, epoch: -1 }).slice(-2)).toBe('00');
   });
 
-  test('passes over tags that it does not know', () => {
+  test('skips unknown tags', () => {
     const hex = '0361620100000000' + '0002' + '0503aabbcc' + '01020278';
-    expect(read(2, hex).hint).toBe('x');
+    expect(decodeRequest(2, hex).hint).toBe('x');
   });
 
-  test('refuses tags that are cut or do not end where they say', () => {
+  test('rejects tagged fields that are truncated or have the wrong size', () => {
     const start = '03616201000000000' + '0';
-    expect(() => read(2, `${start}01010502`)).toThrow('tagged field 1 claims 5 bytes');
-    expect(() => read(2, `${start}0101030278ff`)).toThrow('tagged field 1 is not 3 bytes');
-    expect(() => read(2, `${start}ffffffff0f`)).toThrow(DecodeError);
+    expect(() => decodeRequest(2, `${start}01010502`)).toThrow('tagged field 1 claims 5 bytes');
+    expect(() => decodeRequest(2, `${start}0101030278ff`)).toThrow('tagged field 1 is not 3 bytes');
+    expect(() => decodeRequest(2, `${start}ffffffff0f`)).toThrow(DecodeError);
   });
 });
 
-describe('structs that may be null', () => {
-  function response(
+describe('nullable and tagged structs', () => {
+  function encodeResponse(
     version: number,
     value: Parameters<
       ReturnType<typeof responseCodec<typeof Example.request, typeof Example.response>>['write']
@@ -122,14 +124,14 @@ describe('structs that may be null', () => {
   }
   const id = 'AAAAAAAAAAAAAAAAAAAAAQ';
 
-  test('have a byte in front that says so', () => {
-    expect(response(1, { place: null, batches: Buffer.alloc(0) })).toBe('ff' + '00000000');
-    expect(response(1, { place: { id }, batches: Buffer.alloc(0) })).toBe(
+  test('prefixes a nullable struct with a presence byte', () => {
+    expect(encodeResponse(1, { place: null, batches: Buffer.alloc(0) })).toBe('ff' + '00000000');
+    expect(encodeResponse(1, { place: { id }, batches: Buffer.alloc(0) })).toBe(
       `01${'00'.repeat(15)}010000000700000000`,
     );
   });
 
-  test('tagged ones have a varint in front, as Kafka writes them', () => {
+  test('prefixes a tagged nullable struct with a varint, as Kafka does', () => {
     const Tagged = defineStored({
       name: 'Tagged',
       versions: [0, 0],
@@ -138,19 +140,19 @@ describe('structs that may be null', () => {
         metadata: struct({ timeoutMs: int32(), protocols: array(string()) }, { nullable: true, tag: 0 }),
       }),
     });
-    const isNull = Buffer.from('0000' + '01000100', 'hex');
-    expect(encodeStored(Tagged, 0, { metadata: null })).toEqual(isNull);
-    expect(decodeStored(Tagged, isNull).value).toEqual({ metadata: null });
-    const isThere = Buffer.from('0000' + '01000701' + '0000afc8' + '0100', 'hex');
+    const nullBytes = Buffer.from('0000' + '01000100', 'hex');
+    expect(encodeStored(Tagged, 0, { metadata: null })).toEqual(nullBytes);
+    expect(decodeStored(Tagged, nullBytes).value).toEqual({ metadata: null });
+    const presentBytes = Buffer.from('0000' + '01000701' + '0000afc8' + '0100', 'hex');
     const metadata = { timeoutMs: 45000, protocols: [] };
-    expect(encodeStored(Tagged, 0, { metadata })).toEqual(isThere);
-    expect(decodeStored(Tagged, isThere).value).toEqual({ metadata });
+    expect(encodeStored(Tagged, 0, { metadata })).toEqual(presentBytes);
+    expect(decodeStored(Tagged, presentBytes).value).toEqual({ metadata });
   });
 
-  test('tagged ones are left out while they hold their defaults', () => {
+  test('omits a tagged struct that has only default values', () => {
     const batches = Buffer.from('aa', 'hex');
-    expect(response(2, { leader: { leaderId: -1 }, batches })).toBe('ff' + '02aa' + '00');
-    expect(response(2, { leader: { leaderId: 3 }, batches })).toBe(
+    expect(encodeResponse(2, { leader: { leaderId: -1 }, batches })).toBe('ff' + '02aa' + '00');
+    expect(encodeResponse(2, { leader: { leaderId: 3 }, batches })).toBe(
       'ff' + '02aa' + '01' + '0009' + '00000003ffffffff00',
     );
   });
@@ -165,23 +167,23 @@ describe('decoding', () => {
     [2, '0100', 'numbers must not be null'],
     [2, '01ffffffff0f', 'elements'],
     [2, '0461', 'needs 3 bytes'],
-  ])('version %s refuses %s', (version, hex, message) => {
-    expect(() => read(version, hex)).toThrow(DecodeError);
-    expect(() => read(version, hex)).toThrow(message);
+  ])('version %s rejects %s', (version, hex, message) => {
+    expect(() => decodeRequest(version, hex)).toThrow(DecodeError);
+    expect(() => decodeRequest(version, hex)).toThrow(message);
   });
 });
 
 describe('encoding', () => {
-  test('refuses what the version cannot carry, but drops what may be dropped', () => {
-    expect(() => written(0, { ...basic, added: 5 })).toThrow('version 0 cannot carry added');
-    expect(() => written(1, { ...basic, hint: 'x' })).toThrow('version 1 cannot carry hint');
-    expect(written(0, { ...basic, added: -1, hint: null })).toBe(written(0, basic));
-    expect(written(2, { ...basic, dropped: 5 })).toBe(written(2, basic));
+  test('rejects non-default values of unsupported fields unless they are ignorable', () => {
+    expect(() => encodeRequest(0, { ...basic, added: 5 })).toThrow('version 0 cannot carry added');
+    expect(() => encodeRequest(1, { ...basic, hint: 'x' })).toThrow('version 1 cannot carry hint');
+    expect(encodeRequest(0, { ...basic, added: -1, hint: null })).toBe(encodeRequest(0, basic));
+    expect(encodeRequest(2, { ...basic, dropped: 5 })).toBe(encodeRequest(2, basic));
   });
 
-  test('refuses null where null is not legal, and strings that do not fit', () => {
-    expect(() => written(0, { ...basic, name: null })).toThrow('name must not be null');
-    expect(() => written(0, { ...basic, name: 'é'.repeat(16384) })).toThrow('name is 32768 bytes');
+  test('rejects null for a non-nullable field, and oversized strings', () => {
+    expect(() => encodeRequest(0, { ...basic, name: null })).toThrow('name must not be null');
+    expect(() => encodeRequest(0, { ...basic, name: 'é'.repeat(16384) })).toThrow('name is 32768 bytes');
   });
 });
 
@@ -193,7 +195,7 @@ describe('stored records', () => {
     shape: struct({ offset: int32() }),
   });
 
-  test('have their version in front', () => {
+  test('are prefixed with their version', () => {
     expect(encodeStored(Kept, 1, { offset: 5 }).toString('hex')).toBe('0001' + '00000005');
     expect(encodeStored(Kept, 2, { offset: 5 }).toString('hex')).toBe('0002' + '00000005' + '00');
     expect(decodeStored(Kept, Buffer.from('00020000000500', 'hex'))).toEqual({
@@ -202,14 +204,14 @@ describe('stored records', () => {
     });
   });
 
-  test('of a version that is not known are refused', () => {
+  test('are rejected if the version is unknown', () => {
     for (const hex of ['000000000005', '0003', 'ffff', '']) {
       expect(() => decodeStored(Kept, Buffer.from(hex, 'hex'))).toThrow(DecodeError);
     }
   });
 });
 
-test('flexible versions begin where the table says, or never', () => {
+test('versions are flexible from flexibleSince, or never if it is unset', () => {
   expect([1, 2, 3].map((version) => isFlexible(Example, version))).toEqual([false, true, true]);
   expect(isFlexible({ flexibleSince: undefined }, 99)).toBe(false);
 });

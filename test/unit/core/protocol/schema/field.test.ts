@@ -1,12 +1,12 @@
 import { describe, expectTypeOf, test } from 'vitest';
 import type { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
 import type {
-  RequestInit,
-  RequestOf,
-  ResponseInit,
-  ResponseOf,
-  StoredInit,
-  StoredOf,
+  EncodableRequest,
+  EncodableResponse,
+  EncodableStored,
+  RequestData,
+  ResponseData,
+  StoredData,
 } from '#core/protocol/schema/api.ts';
 import { defineApi, defineStored } from '#core/protocol/schema/api.ts';
 import { requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
@@ -36,9 +36,9 @@ const Example = defineApi({
 
 const Kept = defineStored({ name: 'Kept', versions: [0, 0], shape: struct({ offset: int64() }) });
 
-describe('what a table infers', () => {
-  test('decoding answers every field', () => {
-    expectTypeOf<RequestOf<typeof Example>>().toEqualTypeOf<{
+describe('types inferred from a schema', () => {
+  test('include every field in decoded values', () => {
+    expectTypeOf<RequestData<typeof Example>>().toEqualTypeOf<{
       name: string;
       comment: string | null;
       later: number;
@@ -46,37 +46,41 @@ describe('what a table infers', () => {
       topics: { topicId: string; partitions: number[] | null }[];
       tagged: boolean;
     }>();
-    expectTypeOf<ResponseOf<typeof Example>>().toEqualTypeOf<{
+    expectTypeOf<ResponseData<typeof Example>>().toEqualTypeOf<{
       data: Buffer;
       inner: { a: number; b: string | null } | null;
     }>();
-    expectTypeOf<StoredOf<typeof Kept>>().toEqualTypeOf<{ offset: number }>();
+    expectTypeOf<StoredData<typeof Kept>>().toEqualTypeOf<{ offset: number }>();
   });
 
-  test('encoding wants what has no default, no tag and no version range', () => {
+  test('require only fields without a default, tag or version range for encoding', () => {
     const required = { name: 'x', comment: null, topics: [] } as const;
-    expectTypeOf(required).toExtend<RequestInit<typeof Example>>();
-    expectTypeOf<Omit<typeof required, 'name'>>().not.toExtend<RequestInit<typeof Example>>();
-    expectTypeOf<Omit<typeof required, 'comment'>>().not.toExtend<RequestInit<typeof Example>>();
-    expectTypeOf<{ data: Buffer }>().toExtend<ResponseInit<typeof Example>>();
-    expectTypeOf<{ offset: string }>().not.toExtend<StoredInit<typeof Kept>>();
+    expectTypeOf(required).toExtend<EncodableRequest<typeof Example>>();
+    expectTypeOf<Omit<typeof required, 'name'>>().not.toExtend<EncodableRequest<typeof Example>>();
+    expectTypeOf<Omit<typeof required, 'comment'>>().not.toExtend<EncodableRequest<typeof Example>>();
+    expectTypeOf<{ data: Buffer }>().toExtend<EncodableResponse<typeof Example>>();
+    expectTypeOf<{ offset: string }>().not.toExtend<EncodableStored<typeof Kept>>();
   });
 
-  test('null is only for what may be null', () => {
-    expectTypeOf<RequestInit<typeof Example>['name']>().toEqualTypeOf<string>();
-    expectTypeOf<RequestInit<typeof Example>['comment']>().toEqualTypeOf<string | null>();
-    expectTypeOf<RequestInit<typeof Example>['later']>().toEqualTypeOf<number | undefined>();
+  test('allow null only for nullable fields', () => {
+    expectTypeOf<EncodableRequest<typeof Example>['name']>().toEqualTypeOf<string>();
+    expectTypeOf<EncodableRequest<typeof Example>['comment']>().toEqualTypeOf<string | null>();
+    expectTypeOf<EncodableRequest<typeof Example>['later']>().toEqualTypeOf<number | undefined>();
   });
 
-  test('codecs carry the types on', () => {
-    expectTypeOf(requestCodec(Example, 0).read).returns.toEqualTypeOf<RequestOf<typeof Example>>();
-    expectTypeOf(responseCodec(Example, 0).write).parameter(1).toEqualTypeOf<ResponseInit<typeof Example>>();
+  test('propagate to codecs', () => {
+    expectTypeOf(requestCodec(Example, 0).read).returns.toEqualTypeOf<RequestData<typeof Example>>();
+    expectTypeOf(responseCodec(Example, 0).write)
+      .parameter(1)
+      .toEqualTypeOf<EncodableResponse<typeof Example>>();
   });
 
-  test('of real messages is what handlers need', () => {
-    expectTypeOf<RequestOf<typeof InitProducerId>>()
+  test('are correct for InitProducerId', () => {
+    expectTypeOf<RequestData<typeof InitProducerId>>()
       .toHaveProperty('transactionalId')
       .toEqualTypeOf<string | null>();
-    expectTypeOf<RequestOf<typeof InitProducerId>>().toHaveProperty('producerEpoch').toEqualTypeOf<number>();
+    expectTypeOf<RequestData<typeof InitProducerId>>()
+      .toHaveProperty('producerEpoch')
+      .toEqualTypeOf<number>();
   });
 });

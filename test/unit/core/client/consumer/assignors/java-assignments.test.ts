@@ -3,16 +3,16 @@ import { describe, expect, test } from 'vitest';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { comparePartitions } from '#core/base/topic-partition.ts';
 import type { LastAssignment } from '#core/client/consumer/assignors/assignor.ts';
-import { assignorsOf } from '#core/client/consumer/assignors/assignors.ts';
+import { resolveAssignors } from '#core/client/consumer/assignors/assignors.ts';
 
-/** A group's life: its rounds as they were given to Java, and its answers. See test/compat/java/GroupAssignments.java. */
-interface Recorded {
+/** Inputs and Java's results for successive rebalances of a group. See test/compat/java/GroupAssignments.java. */
+interface RecordedGroup {
   readonly assignor: string;
   readonly rounds: readonly string[];
   readonly answers: readonly string[];
 }
 
-function readRecorded(): readonly Recorded[] {
+function readRecorded(): readonly RecordedGroup[] {
   const lines = fs
     .readFileSync('test/fixtures/consumer-parity/assignments.tsv', 'utf8')
     .trimEnd()
@@ -23,8 +23,8 @@ function readRecorded(): readonly Recorded[] {
   });
 }
 
-/** What exists, and who takes part. */
-function roundOf(text: string) {
+/** Parses the topics and members of a rebalance. */
+function parseRound(text: string) {
   const [counts = '', joined = ''] = text.split(';');
   const topics = counts.split(',').map((each): [string, number] => {
     const [topic = '', count] = each.split(':');
@@ -37,13 +37,13 @@ function roundOf(text: string) {
   return { topics, members };
 }
 
-interface Answer {
+interface RecordedAssignment {
   readonly partitions: readonly TopicPartition[];
   readonly userData: string;
 }
 
-/** What Java assigned in a round, in its order. */
-function answersOf(text: string): ReadonlyMap<string, Answer> {
+/** Parses Java's assignments for a rebalance, preserving their order. */
+function parseAssignments(text: string): ReadonlyMap<string, RecordedAssignment> {
   return new Map(
     text.split(';').map((each) => {
       const [memberId = '', rest = ''] = each.split('=', 2) as [string, string];
@@ -56,25 +56,25 @@ function answersOf(text: string): ReadonlyMap<string, Answer> {
           const [topic = '', partition] = name.split(':');
           return { topic, partition: Number(partition) };
         });
-      // '=' ends base64, too.
+      // Slice the original text, because base64 padding also uses '='.
       return [memberId, { partitions, userData: each.slice(memberId.length + 1 + slash + 1) }];
     }),
   );
 }
 
-const sorted = (partitions: readonly TopicPartition[]): string =>
+const formatSorted = (partitions: readonly TopicPartition[]): string =>
   partitions
     .toSorted(comparePartitions)
     .map(({ topic, partition }) => `${topic}:${partition}`)
     .join(',');
 
-/** Rounds that came out other than in Java. */
-function differences({ assignor: name, rounds, answers }: Recorded): readonly object[] {
-  const [assignor] = assignorsOf([name]);
+/** Returns the member assignments that differ from Java's. */
+function findDifferences({ assignor: name, rounds, answers }: RecordedGroup): readonly object[] {
+  const [assignor] = resolveAssignors([name]);
   const last = new Map<string, LastAssignment>();
   return rounds.flatMap((round, index) => {
-    const { topics, members } = roundOf(round);
-    const java = answersOf(answers[index] as string);
+    const { topics, members } = parseRound(round);
+    const java = parseAssignments(answers[index] as string);
     const joined = members.map((member) => {
       const before = last.get(member.memberId);
       return {
@@ -89,8 +89,8 @@ function differences({ assignor: name, rounds, answers }: Recorded): readonly ob
     const ours = assignor?.assign(joined, counts);
     const found = joined.flatMap(({ memberId, userData }) => {
       const expected = java.get(memberId);
-      const mine = { is: sorted(ours?.get(memberId) ?? []), says: userData?.toString('base64') ?? '-' };
-      const theirs = { is: sorted(expected?.partitions ?? []), says: expected?.userData };
+      const mine = { is: formatSorted(ours?.get(memberId) ?? []), says: userData?.toString('base64') ?? '-' };
+      const theirs = { is: formatSorted(expected?.partitions ?? []), says: expected?.userData };
       return JSON.stringify(mine) === JSON.stringify(theirs) ? [] : [{ index, memberId, mine, theirs }];
     });
     for (const [memberId, { partitions }] of java)
@@ -102,8 +102,8 @@ function differences({ assignor: name, rounds, answers }: Recorded): readonly ob
 describe.each(['range', 'roundrobin', 'sticky', 'cooperative-sticky'])('the %s assignor', (name) => {
   const cases = readRecorded().filter(({ assignor }) => assignor === name);
 
-  test('divides as Java does, rebalance after rebalance, in 60 groups', () => {
+  test('matches Java over successive rebalances of 60 groups', () => {
     expect(cases).toHaveLength(60);
-    expect(cases.flatMap(differences)).toEqual([]);
+    expect(cases.flatMap(findDifferences)).toEqual([]);
   });
 });

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { GroupMember } from '#core/client/consumer/assignors/assignor.ts';
 import { rangeAssignor } from '#core/client/consumer/assignors/range-assignor.ts';
 
-function member(
+function createMember(
   memberId: string,
   topics: readonly string[],
   groupInstanceId: string | null = null,
@@ -11,7 +11,7 @@ function member(
   return { memberId, topics, groupInstanceId, ownedPartitions: [], generationId: -1, userData: null };
 }
 
-function named(assignment: ReadonlyMap<string, readonly { topic: string; partition: number }[]>): {
+function formatAssignment(assignment: ReadonlyMap<string, readonly { topic: string; partition: number }[]>): {
   [memberId: string]: string;
 } {
   return Object.fromEntries(
@@ -23,10 +23,10 @@ function named(assignment: ReadonlyMap<string, readonly { topic: string; partiti
 }
 
 describe('the range assignor', () => {
-  test('gives runs of each topic, the first members one more', () => {
-    const members = [member('b', ['x', 'y']), member('a', ['x', 'y'])];
+  test('assigns contiguous ranges per topic and gives the remainder to the first members', () => {
+    const members = [createMember('b', ['x', 'y']), createMember('a', ['x', 'y'])];
     expect(
-      named(
+      formatAssignment(
         rangeAssignor.assign(
           members,
           new Map([
@@ -38,10 +38,10 @@ describe('the range assignor', () => {
     ).toEqual({ a: 'x0 x1 y0 y1', b: 'x2 y2' });
   });
 
-  test('leaves out who is not subscribed, and topics that nobody knows', () => {
-    const members = [member('a', ['x']), member('b', ['y', 'z'])];
+  test('assigns only subscribed topics and ignores unknown ones', () => {
+    const members = [createMember('a', ['x']), createMember('b', ['y', 'z'])];
     expect(
-      named(
+      formatAssignment(
         rangeAssignor.assign(
           members,
           new Map([
@@ -54,15 +54,19 @@ describe('the range assignor', () => {
   });
 
   test('orders static members by their instance ids, before the others', () => {
-    const members = [member('a', ['x']), member('zz', ['x'], 'i2'), member('yy', ['x'], 'i1')];
-    expect(named(rangeAssignor.assign(members, new Map([['x', 3]])))).toEqual({
+    const members = [
+      createMember('a', ['x']),
+      createMember('zz', ['x'], 'i2'),
+      createMember('yy', ['x'], 'i1'),
+    ];
+    expect(formatAssignment(rangeAssignor.assign(members, new Map([['x', 3]])))).toEqual({
       yy: 'x0',
       zz: 'x1',
       a: 'x2',
     });
   });
 
-  test('assigns every partition of every subscribed topic exactly once, as evenly as can be', () => {
+  test('assigns every subscribed partition exactly once and balances each topic', () => {
     const topics = fc.uniqueArray(fc.constantFrom('p', 'q', 'r'), { minLength: 1 });
     const members = fc.uniqueArray(fc.string({ minLength: 1, maxLength: 4 }), { minLength: 1, maxLength: 6 });
     fc.assert(
@@ -73,7 +77,7 @@ describe('the range assignor', () => {
         (ids, names, counts) => {
           const partitionCounts = new Map(names.map((name, i) => [name, counts[i] ?? 0]));
           const assignment = rangeAssignor.assign(
-            ids.map((id) => member(id, names)),
+            ids.map((id) => createMember(id, names)),
             partitionCounts,
           );
           const all = [...assignment.values()].flat().map(({ topic, partition }) => `${topic}${partition}`);

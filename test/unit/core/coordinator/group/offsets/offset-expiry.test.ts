@@ -2,85 +2,85 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import type { CommitRequest } from '#core/coordinator/group/group-requests.ts';
 import { encodeStored } from '#core/protocol/schema/codec.ts';
 import { ConsumerProtocolSubscription } from '#core/protocol/stored/consumer-protocol.ts';
-import { GroupWorld } from '../../../../../support/group-world.ts';
+import { GroupHarness } from '../../../../../support/coordinator/group-harness.ts';
 
 const RETENTION_MS = 60_000;
 const CHECK_MS = 10_000;
 
-let world: GroupWorld;
+let harness: GroupHarness;
 
 beforeEach(async () => {
-  world = await GroupWorld.start({
+  harness = await GroupHarness.start({
     offsetsRetentionMs: RETENTION_MS,
     offsetsRetentionCheckIntervalMs: CHECK_MS,
   });
 });
 
-function commit(topic: string, given: Partial<CommitRequest> = {}): string | undefined {
-  return world.groups.commitOffsets({
+function commit(topic: string, overrides: Partial<CommitRequest> = {}): string | undefined {
+  return harness.groups.commitOffsets({
     groupId: 'g',
     generationId: -1,
     memberId: '',
     groupInstanceId: null,
-    knowsMemberEpochs: true,
+    supportsMemberEpochs: true,
     retentionMs: -1,
     offsets: [{ topic, partition: 0, offset: 7, leaderEpoch: -1, metadata: '' }],
-    ...given,
+    ...overrides,
   })[0]?.error;
 }
 
-/** Topics for which the group has an offset. */
-function kept(): string[] {
-  return world.fetch(null).offsets.map(({ topic }) => topic);
+/** Returns the topics for which the group has a committed offset. */
+function listCommittedTopics(): string[] {
+  return harness.fetch(null).offsets.map(({ topic }) => topic);
 }
 
-function groups(): string[] {
-  return world.groups.list().groups.map(({ groupId, type, state }) => `${groupId} ${type} ${state}`);
+function listGroups(): string[] {
+  return harness.groups.list().groups.map(({ groupId, type, state }) => `${groupId} ${type} ${state}`);
 }
 
-/** A stable classic group of one that reads `t`. */
-async function reader(): Promise<string> {
+/** Creates a stable classic group with one member subscribed to `t`. Returns the member ID. */
+async function joinSubscriber(): Promise<string> {
   const metadata = encodeStored(ConsumerProtocolSubscription, 0, { topics: ['t'] });
-  const joining = world.join({ protocols: [{ name: 'range', metadata }], sessionTimeoutMs: 1_800_000 });
-  await world.clock.advance(0);
+  const joining = harness.join({ protocols: [{ name: 'range', metadata }], sessionTimeoutMs: 1_800_000 });
+  await harness.clock.advance(0);
   const { memberId } = await joining;
-  await world.sync(memberId, 1);
+  await harness.sync(memberId, 1);
   return memberId;
 }
 
 describe('offsets of a group that never had members', () => {
-  test('go when their time since the commit is over, and the group with the last of them', async () => {
+  test('expire by commit time, and the group is deleted with the last one', async () => {
     commit('t');
-    await world.clock.advance(30_000);
+    await harness.clock.advance(30_000);
     commit('u');
-    await world.clock.advance(30_000);
-    expect(kept()).toEqual(['u']);
-    await world.clock.advance(30_000);
-    expect(kept()).toEqual([]);
-    expect(groups()).toEqual([]);
-    expect(world.records().at(-1)).toEqual({ kind: 'group', group: 'g', value: null });
+    await harness.clock.advance(30_000);
+    expect(listCommittedTopics()).toEqual(['u']);
+    await harness.clock.advance(30_000);
+    expect(listCommittedTopics()).toEqual([]);
+    expect(listGroups()).toEqual([]);
+    expect(harness.records().at(-1)).toEqual({ kind: 'group', group: 'g', value: null });
   });
 
-  test('are gone for good', async () => {
+  test('stay expired after a restart', async () => {
     commit('t');
-    await world.clock.advance(RETENTION_MS);
-    await world.restart();
-    expect(kept()).toEqual([]);
-    expect(groups()).toEqual([]);
+    await harness.clock.advance(RETENTION_MS);
+    await harness.restart();
+    expect(listCommittedTopics()).toEqual([]);
+    expect(listGroups()).toEqual([]);
   });
 
-  test('keep a time of their own when they were committed with one', async () => {
+  test('use the retention time of their commit request, if set', async () => {
     commit('t', { retentionMs: 5000 });
     commit('u', { retentionMs: 200_000 });
-    await world.clock.advance(CHECK_MS);
-    expect(kept()).toEqual(['u']);
-    await world.clock.advance(RETENTION_MS);
-    expect(kept()).toEqual(['u']);
+    await harness.clock.advance(CHECK_MS);
+    expect(listCommittedTopics()).toEqual(['u']);
+    await harness.clock.advance(RETENTION_MS);
+    expect(listCommittedTopics()).toEqual(['u']);
   });
 
-  test('stay while an open transaction is about to replace them', async () => {
+  test('do not expire while a transactional commit is pending', async () => {
     commit('t');
-    world.groups.commitTransactionalOffsets({
+    harness.groups.commitTransactionalOffsets({
       groupId: 'g',
       generationId: -1,
       memberId: '',
@@ -89,10 +89,10 @@ describe('offsets of a group that never had members', () => {
       producerEpoch: 0,
       offsets: [{ topic: 't', partition: 0, offset: 8, leaderEpoch: -1, metadata: '' }],
     });
-    await world.clock.advance(2 * RETENTION_MS);
-    expect(kept()).toEqual(['t']);
-    expect(groups()).toEqual(['g classic Empty']);
-    world.groups.completeTransaction({
+    await harness.clock.advance(2 * RETENTION_MS);
+    expect(listCommittedTopics()).toEqual(['t']);
+    expect(listGroups()).toEqual(['g classic Empty']);
+    harness.groups.completeTransaction({
       partition: 0,
       producerId: 1000,
       producerEpoch: 0,
@@ -100,89 +100,89 @@ describe('offsets of a group that never had members', () => {
       transactionVersion: 1,
       isCommit: false,
     });
-    await world.clock.advance(CHECK_MS);
-    expect(groups()).toEqual([]);
+    await harness.clock.advance(CHECK_MS);
+    expect(listGroups()).toEqual([]);
   });
 
-  test('are tried again when the log refuses their end', async () => {
+  test('expire at the next check if the tombstone append fails', async () => {
     commit('t');
-    await world.clock.advance(RETENTION_MS - 1);
-    world.log.refusals.push('NOT_ENOUGH_REPLICAS');
-    await world.clock.advance(1);
-    expect(kept()).toEqual(['t']);
-    await world.clock.advance(CHECK_MS);
-    expect(kept()).toEqual([]);
+    await harness.clock.advance(RETENTION_MS - 1);
+    harness.log.refusals.push('NOT_ENOUGH_REPLICAS');
+    await harness.clock.advance(1);
+    expect(listCommittedTopics()).toEqual(['t']);
+    await harness.clock.advance(CHECK_MS);
+    expect(listCommittedTopics()).toEqual([]);
   });
 });
 
 describe('offsets of a classic group', () => {
-  test('stay while a member reads their topic; others go', async () => {
-    const memberId = await reader();
+  test('expire only for unsubscribed topics while the group has members', async () => {
+    const memberId = await joinSubscriber();
     const identity = { generationId: 1, memberId };
     commit('t', identity);
     commit('other', identity);
-    await world.clock.advance(2 * RETENTION_MS);
-    expect(kept()).toEqual(['t']);
+    await harness.clock.advance(2 * RETENTION_MS);
+    expect(listCommittedTopics()).toEqual(['t']);
   });
 
-  test('count from when the last member left', async () => {
-    const memberId = await reader();
+  test('expire one retention period after the group becomes empty', async () => {
+    const memberId = await joinSubscriber();
     commit('t', { generationId: 1, memberId });
-    await world.clock.advance(2 * RETENTION_MS);
-    world.groups.leave('g', [{ memberId, groupInstanceId: null }]);
-    await world.clock.advance(RETENTION_MS - CHECK_MS);
-    expect(kept()).toEqual(['t']);
-    await world.clock.advance(CHECK_MS);
-    expect(kept()).toEqual([]);
-    expect(groups()).toEqual([]);
+    await harness.clock.advance(2 * RETENTION_MS);
+    harness.groups.leave('g', [{ memberId, groupInstanceId: null }]);
+    await harness.clock.advance(RETENTION_MS - CHECK_MS);
+    expect(listCommittedTopics()).toEqual(['t']);
+    await harness.clock.advance(CHECK_MS);
+    expect(listCommittedTopics()).toEqual([]);
+    expect(listGroups()).toEqual([]);
   });
 
-  test('all stay while nobody knows what the members read', async () => {
-    const memberId = await world.stableMember();
+  test('do not expire if the subscriptions cannot be parsed', async () => {
+    const memberId = await harness.createStableMember();
     commit('other', { generationId: 1, memberId });
     for (let i = 0; i < 20; i++) {
-      await world.clock.advance(9000);
-      world.groups.heartbeat('g', { memberId, generationId: 1, groupInstanceId: null });
+      await harness.clock.advance(9000);
+      harness.groups.heartbeat('g', { memberId, generationId: 1, groupInstanceId: null });
     }
-    expect(kept()).toEqual(['other']);
+    expect(listCommittedTopics()).toEqual(['other']);
   });
 });
 
 describe('offsets of a consumer group', () => {
-  test('stay while a member reads their topic; others go', async () => {
-    world.enter('a');
+  test('expire only for unsubscribed topics while the group has members', async () => {
+    harness.joinConsumerGroup('a');
     commit('t', { generationId: 2, memberId: 'a' });
     commit('other', { generationId: 2, memberId: 'a' });
     for (let i = 0; i < 4; i++) {
-      await world.clock.advance(30_000);
-      world.beat('a', 2);
+      await harness.clock.advance(30_000);
+      harness.heartbeat('a', 2);
     }
-    expect(kept()).toEqual(['t']);
+    expect(listCommittedTopics()).toEqual(['t']);
   });
 
-  test('count from their commit also when nobody is there; then the group goes with everything', async () => {
-    world.enter('a');
+  test('expire by commit time in an empty group, which is then deleted', async () => {
+    harness.joinConsumerGroup('a');
     commit('t', { generationId: 2, memberId: 'a' });
-    world.beat('a', -1);
-    await world.clock.advance(RETENTION_MS);
-    expect(kept()).toEqual([]);
-    expect(groups()).toEqual([]);
-    expect(world.records().at(-1)).toEqual({ kind: 'groupEpoch', group: 'g', value: null });
-    await world.restart();
-    expect(groups()).toEqual([]);
+    harness.heartbeat('a', -1);
+    await harness.clock.advance(RETENTION_MS);
+    expect(listCommittedTopics()).toEqual([]);
+    expect(listGroups()).toEqual([]);
+    expect(harness.records().at(-1)).toEqual({ kind: 'groupEpoch', group: 'g', value: null });
+    await harness.restart();
+    expect(listGroups()).toEqual([]);
   });
 });
 
-test('a group that nothing is left of goes with the next look', async () => {
-  world.enter('a');
-  world.beat('a', -1);
+test('deletes empty groups without offsets at the next expiry check', async () => {
+  harness.joinConsumerGroup('a');
+  harness.heartbeat('a', -1);
   const memberId = await (async () => {
-    const joining = world.join({ groupId: 'h' });
-    await world.clock.advance(0);
+    const joining = harness.join({ groupId: 'h' });
+    await harness.clock.advance(0);
     return (await joining).memberId;
   })();
-  world.groups.leave('h', [{ memberId, groupInstanceId: null }]);
-  expect(groups()).toEqual(['g consumer Empty', 'h classic Empty']);
-  await world.clock.advance(CHECK_MS);
-  expect(groups()).toEqual([]);
+  harness.groups.leave('h', [{ memberId, groupInstanceId: null }]);
+  expect(listGroups()).toEqual(['g consumer Empty', 'h classic Empty']);
+  await harness.clock.advance(CHECK_MS);
+  expect(listGroups()).toEqual([]);
 });

@@ -1,0 +1,63 @@
+import type { MigrationPolicy } from '#core/coordinator/group/consumer/consumer-context.ts';
+import type { TopicMetadata } from '#core/coordinator/group/consumer/topic-image.ts';
+import { GroupCoordinator } from '#core/coordinator/group/group-coordinator.ts';
+import type { BrokerOptions } from '../broker-options.ts';
+import type { LogPartitionWriter } from '../replica/log-partition-writer.ts';
+import type { BrokerSettings } from '../settings/broker-settings.ts';
+import type { GroupSettings } from '../settings/group-settings.ts';
+import type { Topic, TopicCatalog } from '../topics/topic-catalog.ts';
+import { CONSUMER_OFFSETS } from '../topics/topic-names.ts';
+
+/** Maximum wait of a new member's JoinGroup request. Not configurable in Kafka. */
+const NEW_MEMBER_JOIN_TIMEOUT_MS = 300_000;
+const MS_PER_MINUTE = 60_000;
+
+/** Creates the group coordinator from the broker's config and topic catalog. */
+export function createGroupCoordinator(
+  { platform, bus }: BrokerOptions,
+  components: {
+    readonly settings: BrokerSettings;
+    readonly groupSettings: GroupSettings;
+    readonly topics: TopicCatalog;
+    readonly log: LogPartitionWriter;
+  },
+): GroupCoordinator {
+  const { settings, groupSettings, topics, log } = components;
+  const config = settings.values;
+  return new GroupCoordinator({
+    clock: platform.clock,
+    random: platform.random,
+    bus,
+    config: {
+      initialRebalanceDelayMs: config['group.initial.rebalance.delay.ms'],
+      minSessionTimeoutMs: config['group.min.session.timeout.ms'],
+      maxSessionTimeoutMs: config['group.max.session.timeout.ms'],
+      newMemberJoinTimeoutMs: NEW_MEMBER_JOIN_TIMEOUT_MS,
+      maxSize: config['group.max.size'],
+      offsetMetadataMaxSize: config['offset.metadata.max.bytes'],
+      offsetsRetentionMs: config['offsets.retention.minutes'] * MS_PER_MINUTE,
+      offsetsRetentionCheckIntervalMs: config['offsets.retention.check.interval.ms'],
+      consumer: {
+        maxSize: config['group.consumer.max.size'],
+        assignors: config['group.consumer.assignors'],
+        migrationPolicy: config['group.consumer.migration.policy'] as MigrationPolicy,
+        regexRefreshIntervalMs: config['group.consumer.regex.refresh.interval.ms'],
+        getTimings: (groupId) => groupSettings.getTimings(groupId),
+      },
+    },
+    log,
+    partitionCount: () =>
+      topics.get(CONSUMER_OFFSETS)?.partitionCount ?? config['offsets.topic.num.partitions'],
+    topics: {
+      byName: (name) => toTopicMetadata(topics.get(name)),
+      byId: (id) => toTopicMetadata(topics.byId(id)),
+      *all() {
+        for (const topic of topics.all()) yield topic;
+      },
+    },
+  });
+}
+
+function toTopicMetadata(topic: Topic | undefined): TopicMetadata | undefined {
+  return topic;
+}

@@ -1,0 +1,294 @@
+import type { Clock } from '#core/base/clock.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
+import { ByteReader, DecodeError } from '#core/protocol/byte-reader.ts';
+import { ByteWriter } from '#core/protocol/byte-writer.ts';
+import { ERRORS } from '#core/protocol/errors.ts';
+import { toFrame } from '#core/protocol/frame.ts';
+import type { RequestHeader } from '#core/protocol/headers.ts';
+import { readHeaderTags, readRequestHeader, writeResponseHeader } from '#core/protocol/headers.ts';
+import { Produce } from '#core/protocol/messages/00-produce.ts';
+import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
+import type { ApiDefinition, RequestData } from '#core/protocol/schema/api.ts';
+import { isFlexible, requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
+import type { NoResponseAction, RequestContext, ServedApi } from '../handler.ts';
+import { ProduceTrace } from '../replica/produce-trace.ts';
+import type { BrokerServices } from '../services.ts';
+import type { Connection, ResponseAction } from './connection.ts';
+import { toExchangeEvent } from './exchange-event.ts';
+import type { Exchange, InterceptAction, Interceptor } from './interceptor.ts';
+
+type Message = { readonly [field: string]: unknown };
+type DispatchResult = Message | NoResponseAction;
+
+const NO_RESPONSE: ResponseAction = { kind: 'nothing' };
+const CLOSE: ResponseAction = { kind: 'close' };
+const STALL: ResponseAction = { kind: 'never' };
+
+interface DecodedRequest {
+  readonly header: RequestHeader;
+  readonly served: ServedApi;
+  readonly body: Message;
+  readonly context: RequestContext;
+}
+
+/** An exchange tracked for hooks or observers, with its monotonic start time. */
+type TrackedExchange = Exchange & { readonly startedMs: number };
+
+export interface DispatcherOptions {
+  readonly clock: Clock;
+  readonly bus: EventBus;
+  readonly interceptor: Interceptor;
+  readonly services: BrokerServices;
+  readonly apis: readonly ServedApi[];
+}
+
+/**
+ * Decodes request frames, runs the interceptor hooks and the API handler, and encodes the responses.
+ *
+ * As in Kafka, an unknown API, an unsupported version or a malformed request closes the connection without a response.
+ * The exception is an unsupported ApiVersions version, which gets a v0 response so that the client can retry.
+ * @see Kafka's `RequestContext`, `KafkaApis`
+ */
+export class Dispatcher {
+  readonly #clock: Clock;
+  readonly #bus: EventBus;
+  readonly #interceptor: Interceptor;
+  readonly #services: BrokerServices;
+  readonly #apisByKey: ReadonlyMap<number, ServedApi>;
+  #frameCount = 0;
+
+  constructor(options: DispatcherOptions) {
+    this.#clock = options.clock;
+    this.#bus = options.bus;
+    this.#interceptor = options.interceptor;
+    this.#services = options.services;
+    this.#apisByKey = new Map(options.apis.map((served) => [served.api.key, served]));
+  }
+
+  /** Handles one request frame. */
+  handle(frame: Buffer, connection: Connection): ResponseAction | Promise<ResponseAction> {
+    let request: DecodedRequest | ResponseAction;
+    try {
+      request = this.#decode(frame, connection);
+    } catch (error) {
+      if (!(error instanceof DecodeError)) throw error;
+      return { kind: 'close', reason: `a request that does not parse: ${error.message}` };
+    }
+    if ('kind' in request) return request;
+    this.#frameCount++;
+    const exchange = this.#isObserved ? this.#createExchange(request, frame, connection) : undefined;
+    const result =
+      exchange !== undefined && this.#interceptor.hasHooks
+        ? this.#runWithHooks(request, exchange)
+        : this.#runHandler(request);
+    if (!(result instanceof Promise)) return this.#complete(request, result, exchange);
+    return result.then((resolved) => this.#complete(request, resolved, exchange));
+  }
+
+  get #isObserved(): boolean {
+    return this.#bus.isObserved || !this.#interceptor.isIdle;
+  }
+
+  #decode(frame: Buffer, connection: Connection): DecodedRequest | ResponseAction {
+    const reader = new ByteReader(frame);
+    const header = readRequestHeader(reader);
+    const { apiKey, apiVersion } = header;
+    const served = this.#apisByKey.get(apiKey);
+    if (served === undefined) return { kind: 'close', reason: `api key ${apiKey} is not served` };
+    const [min, max] = served.versions;
+    if (apiVersion < min || apiVersion > max) {
+      if (served.api === ApiVersions) return this.#rejectApiVersions(reader, header, served);
+      return { kind: 'close', reason: `${served.api.name} version ${apiVersion} is not served` };
+    }
+    if (isFlexible(served.api, apiVersion)) readHeaderTags(reader);
+    const body = requestCodec(served.api, apiVersion).read(reader);
+    const context = createRequestContext(header, connection, this.#services);
+    if (served.api !== Produce || !this.#bus.isObserved) return { header, served, body, context };
+    const produceTrace = new ProduceTrace(body as RequestData<typeof Produce>);
+    return { header, served, body, context: { ...context, produceTrace } };
+  }
+
+  /** Responds to an unsupported ApiVersions version with a v0 response that lists the supported range. */
+  #rejectApiVersions(
+    reader: ByteReader,
+    header: RequestHeader,
+    { api, versions }: ServedApi,
+  ): ResponseAction {
+    if (isFlexible(api, header.apiVersion)) readHeaderTags(reader);
+    const response = {
+      errorCode: ERRORS.UNSUPPORTED_VERSION.code,
+      apiKeys: [{ apiKey: api.key, minVersion: versions[0], maxVersion: versions[1] }],
+    };
+    return { kind: 'send', chunks: toFrame(encodeResponse(api, 0, header.correlationId, response)) };
+  }
+
+  #complete(
+    request: DecodedRequest,
+    result: DispatchResult,
+    exchange: TrackedExchange | undefined,
+  ): ResponseAction {
+    const response = typeof result === 'string' ? null : result;
+    const chunks = response === null ? null : this.#encode(request, response);
+    if (exchange !== undefined) this.#publishExchange(request, exchange, response, chunks);
+    if (typeof result === 'string') return toResponseAction(result);
+    return chunks === null ? CLOSE : { kind: 'send', chunks: toFrame(chunks) };
+  }
+
+  #publishExchange(
+    { context }: DecodedRequest,
+    exchange: TrackedExchange,
+    response: Message | null,
+    responseFrame: readonly Buffer[] | null,
+  ): void {
+    const tookMs = this.#clock.monotonicMs() - exchange.startedMs;
+    const completed = { ...exchange, response, responseFrame, tookMs };
+    this.#interceptor.notifyObservers(completed);
+    if (this.#bus.isObserved) {
+      this.#bus.publish('frame.exchanged', toExchangeEvent(completed, this.#services.topics));
+    }
+    for (const rejection of context.produceTrace?.findRejections(completed, this.#services.topics) ?? []) {
+      this.#bus.publish('produce.rejected', rejection);
+    }
+  }
+
+  /**
+   * Encodes a response. On failure, falls back to UNKNOWN_SERVER_ERROR, or returns null if there is no top-level error
+   * field.
+   */
+  #encode({ served, header }: DecodedRequest, response: Message): Buffer[] | null {
+    const { api } = served;
+    try {
+      return encodeResponse(api, header.apiVersion, header.correlationId, response);
+    } catch (error) {
+      this.#reportFailure(api, error);
+      const failure = createServerErrorResponse(api, header.apiVersion);
+      return failure === undefined
+        ? null
+        : encodeResponse(api, header.apiVersion, header.correlationId, failure);
+    }
+  }
+
+  /**
+   * Runs the handler. An exception becomes UNKNOWN_SERVER_ERROR, or closes the connection if there is no top-level
+   * error field.
+   */
+  #runHandler(request: DecodedRequest): DispatchResult | Promise<DispatchResult> {
+    try {
+      const result = request.served.handle(request.body, request.context);
+      return result instanceof Promise
+        ? result.catch((error) => this.#handleFailure(request, error))
+        : result;
+    } catch (error) {
+      return this.#handleFailure(request, error);
+    }
+  }
+
+  #handleFailure({ served, header }: DecodedRequest, error: unknown): DispatchResult {
+    this.#reportFailure(served.api, error);
+    return createServerErrorResponse(served.api, header.apiVersion) ?? 'close';
+  }
+
+  #reportFailure(api: ApiDefinition, error: unknown): void {
+    const { message, stack } = error instanceof Error ? error : new Error(String(error));
+    this.#bus.publish('broker.handlerFailed', { api: api.name, message, stack: stack ?? '' });
+  }
+
+  #createExchange(
+    { header, served, body }: DecodedRequest,
+    frame: Buffer,
+    connection: Connection,
+  ): TrackedExchange {
+    return {
+      frame: this.#frameCount,
+      connection: connection.id,
+      clientId: header.clientId,
+      api: served.api,
+      version: header.apiVersion,
+      correlationId: header.correlationId,
+      // Copied because the log writes offsets and epochs into the request buffer.
+      requestFrame: Buffer.from(frame),
+      request: body,
+      receivedAtMs: this.#clock.nowMs(),
+      startedMs: this.#clock.monotonicMs(),
+    };
+  }
+
+  /**
+   * Runs the request hooks, the handler and the response hooks. An exception in a hook is treated as a handler failure.
+   */
+  async #runWithHooks(request: DecodedRequest, exchange: Exchange): Promise<DispatchResult> {
+    try {
+      const injected = await this.#applyAction(await this.#interceptor.interceptRequest(exchange));
+      if (injected !== undefined) return injected;
+      const result = await this.#runHandler(request);
+      if (typeof result === 'string') return result;
+      return (await this.#applyAction(await this.#interceptor.interceptResponse(exchange, result))) ?? result;
+    } catch (error) {
+      return this.#handleFailure(request, error);
+    }
+  }
+
+  /** Applies a hook's action. Returns the result to use instead, or undefined to continue normally. */
+  async #applyAction(action: InterceptAction): Promise<DispatchResult | undefined> {
+    switch (action.kind) {
+      case 'pass':
+        return undefined;
+      case 'delay':
+        await new Promise<void>((resolve) => this.#clock.schedule(action.delayMs, resolve));
+        return undefined;
+      case 'answer':
+        return action.response;
+      case 'drop':
+        return 'never';
+      case 'close':
+        return 'close';
+    }
+  }
+}
+
+function createRequestContext(
+  header: RequestHeader,
+  connection: Connection,
+  services: BrokerServices,
+): RequestContext {
+  return {
+    version: header.apiVersion,
+    clientId: header.clientId,
+    connection: connection.id,
+    clientHost: `/${connection.remoteAddress.slice(0, connection.remoteAddress.lastIndexOf(':'))}`,
+    services,
+    onDisconnect: (listener) => connection.onClose(listener),
+  };
+}
+
+function encodeResponse(
+  api: ApiDefinition,
+  version: number,
+  correlationId: number,
+  response: Message,
+): Buffer[] {
+  const writer = new ByteWriter();
+  writeResponseHeader(writer, api, version, correlationId);
+  responseCodec(api, version).write(writer, response);
+  return writer.finish();
+}
+
+function toResponseAction(result: NoResponseAction): ResponseAction {
+  switch (result) {
+    case 'noResponse':
+      return NO_RESPONSE;
+    case 'close':
+      return CLOSE;
+    case 'never':
+      return STALL;
+  }
+}
+
+/** Returns an UNKNOWN_SERVER_ERROR response, or undefined if this version has no top-level error field. */
+function createServerErrorResponse(api: ApiDefinition, version: number): Message | undefined {
+  const field = api.response['errorCode'];
+  if (field === undefined) return undefined;
+  const { since = 0, until = Number.POSITIVE_INFINITY } = field.options;
+  if (version < since || version > until) return undefined;
+  return { errorCode: ERRORS.UNKNOWN_SERVER_ERROR.code };
+}

@@ -1,0 +1,149 @@
+/** Summarizes a request and its response, of any API, for the timeline. */
+import type { EventPayload } from '#core/events/events.ts';
+import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
+import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
+import type { CompletedExchange } from './interceptor.ts';
+
+type Message = { readonly [field: string]: unknown };
+/** Resolves topic IDs, which newer API versions send instead of names. */
+export interface TopicNameResolver {
+  findName(topicId: string): string | undefined;
+}
+
+const PARTITIONS_MAX = 20;
+/** Maximum nesting depth of topics and partitions in a message. */
+const DEPTH_MAX = 4;
+
+/** Builds the payload of a `frame.exchanged` event. */
+export function toExchangeEvent(
+  exchange: CompletedExchange,
+  topics: TopicNameResolver,
+): EventPayload<'frame.exchanged'> {
+  const { api, request, response, responseFrame } = exchange;
+  const partitions: string[] = [];
+  visitPartitions(request, topics, ({ topic, partition }) => {
+    if (partitions.length < PARTITIONS_MAX) partitions.push(`${topic}-${partition}`);
+  });
+  const partitionErrors: { topic: string; partition: number; errorCode: number }[] = [];
+  visitPartitions(response ?? {}, topics, (entry) => {
+    if (entry.errorCode !== 0) partitionErrors.push(entry);
+  });
+  return {
+    frame: exchange.frame,
+    connection: exchange.connection,
+    clientId: exchange.clientId,
+    apiKey: api.key,
+    api: api.name,
+    version: exchange.version,
+    correlationId: exchange.correlationId,
+    requestSize: exchange.requestFrame.length,
+    responseSize: responseFrame === null ? -1 : responseFrame.reduce((sum, chunk) => sum + chunk.length, 0),
+    receivedAtMs: exchange.receivedAtMs,
+    tookMs: exchange.tookMs,
+    errorCode: response === null ? 0 : findErrorCode(response),
+    partitionErrors,
+    transactionalId: findTransactionalId(exchange),
+    ...findProducer(exchange),
+    partitions,
+  };
+}
+
+/** Returns the top-level error code or, without one, the first non-zero error code in a top-level array. */
+function findErrorCode(response: Message): number {
+  if (typeof response['errorCode'] === 'number') return response['errorCode'];
+  for (const list of Object.values(response)) {
+    if (!Array.isArray(list)) continue;
+    for (const element of list) {
+      const code = (element as Message | null)?.['errorCode'];
+      if (typeof code === 'number' && code !== 0) return code;
+    }
+  }
+  return 0;
+}
+
+function findTransactionalId({ api, request }: CompletedExchange): string | null {
+  if (api.key === FindCoordinator.key) {
+    if (request['keyType'] !== 1) return null;
+    return textOrNull(request['key'] || (request['coordinatorKeys'] as readonly string[])[0]);
+  }
+  const first = (request['transactions'] as readonly Message[] | undefined)?.[0];
+  return textOrNull(
+    request['transactionalId'] || request['v3AndBelowTransactionalId'] || first?.['transactionalId'],
+  );
+}
+
+function textOrNull(value: unknown): string | null {
+  return typeof value === 'string' && value !== '' ? value : null;
+}
+
+interface ProducerIdAndEpoch {
+  readonly producerId: number;
+  readonly producerEpoch: number;
+}
+
+/** Returns the producer ID and epoch from the request, the response or the first record batch. */
+function findProducer({ request, response }: CompletedExchange): ProducerIdAndEpoch {
+  const candidates = [
+    request,
+    ...((request['transactions'] ?? request['markers'] ?? []) as readonly Message[]).slice(0, 1),
+    ...(response === null ? [] : [response]),
+  ];
+  for (const candidate of candidates) {
+    const producerId = candidate['producerId'] ?? candidate['v3AndBelowProducerId'];
+    const producerEpoch = candidate['producerEpoch'] ?? candidate['v3AndBelowProducerEpoch'];
+    if (typeof producerId === 'number' && typeof producerEpoch === 'number' && producerId > NONE) {
+      return { producerId, producerEpoch };
+    }
+  }
+  return findProducerInRecords(request) ?? { producerId: NONE, producerEpoch: NONE };
+}
+
+function findProducerInRecords(request: Message): ProducerIdAndEpoch | undefined {
+  const topics = (request['topicData'] ?? []) as readonly {
+    readonly partitionData: readonly { readonly records: Buffer | null }[];
+  }[];
+  const records = topics[0]?.partitionData[0]?.records;
+  if (!records || records.length < BATCH_HEADER_SIZE) return undefined;
+  const { producerId, producerEpoch } = new RecordBatch(records);
+  return { producerId, producerEpoch };
+}
+
+interface PartitionEntry {
+  readonly topic: string;
+  readonly partition: number;
+  readonly errorCode: number;
+}
+
+/** Visits every topic partition in a message, at any nesting level. */
+function visitPartitions(
+  message: Message,
+  topics: TopicNameResolver,
+  visit: (entry: PartitionEntry) => void,
+  depth = 0,
+): void {
+  if (depth > DEPTH_MAX) return;
+  const topic = findTopicName(message, topics);
+  for (const list of Object.values(message)) {
+    if (!Array.isArray(list)) continue;
+    for (const element of list as readonly (Message | number | string | null)[]) {
+      if (typeof element === 'number') {
+        if (topic !== undefined) visit({ topic, partition: element, errorCode: 0 });
+      } else if (typeof element === 'object' && element !== null) {
+        const partition = element['partitionIndex'] ?? element['index'] ?? element['partition'];
+        const errorCode = element['errorCode'] ?? element['partitionErrorCode'] ?? 0;
+        if (topic !== undefined && typeof partition === 'number' && typeof errorCode === 'number') {
+          visit({ topic, partition, errorCode });
+        } else {
+          visitPartitions(element, topics, visit, depth + 1);
+        }
+      }
+    }
+  }
+}
+
+function findTopicName(message: Message, topics: TopicNameResolver): string | undefined {
+  const name = message['name'] || message['topic'];
+  if (typeof name === 'string') return name;
+  const id = message['topicId'];
+  return typeof id === 'string' ? topics.findName(id) : undefined;
+}

@@ -1,0 +1,93 @@
+/** Collects the checks and results of one Produce request and turns its rejected batches into events. */
+import { preview } from '#core/base/preview.ts';
+import type { EventPayload } from '#core/events/events.ts';
+import { CheckRecorder, type ProduceCheck } from '#core/events/produce-checks.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { CompressionError } from '#core/protocol/compression/compression-error.ts';
+import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
+import type { Produce } from '#core/protocol/messages/00-produce.ts';
+import { canReadSync, openRecords } from '#core/protocol/records/batch-reader.ts';
+import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
+import type { RequestData, ResponseData } from '#core/protocol/schema/api.ts';
+import type { TopicNameResolver } from '../network/exchange-event.ts';
+import type { CompletedExchange } from '../network/interceptor.ts';
+
+type Rejection = EventPayload<'produce.rejected'>;
+
+const KEYS_MAX = 3;
+/** Limits the decompression work that a rejected batch can cause. */
+const DECOMPRESSED_BYTES_MAX = 1024 * 1024;
+const INJECTED: readonly ProduceCheck[] = [{ check: 'faultInjection', inputs: {}, outcome: 'failed' }];
+
+/** The trace of one Produce request. Its tables are indexed like the request: by topic, then by partition. */
+export class ProduceTrace {
+  readonly checks: readonly (readonly CheckRecorder[])[];
+  /** Set by the handler. Stays undefined if fault injection responded instead. */
+  results: readonly (readonly { readonly error: ErrorName }[])[] | undefined;
+  readonly #request: RequestData<typeof Produce>;
+
+  constructor(request: RequestData<typeof Produce>) {
+    this.#request = request;
+    this.checks = request.topicData.map(({ partitionData }) => partitionData.map(() => new CheckRecorder()));
+  }
+
+  /** Records a check of the whole request for each of its partitions. */
+  recordForAll(...check: Parameters<CheckRecorder['record']>): void {
+    for (const row of this.checks) for (const checks of row) checks.record(...check);
+  }
+
+  /** Yields the rejected batches. An appended batch is not one, even if an error was injected into its response. */
+  *findRejections(exchange: CompletedExchange, topics: TopicNameResolver): Generator<Rejection> {
+    const { frame, version, clientId } = exchange;
+    const { acks, transactionalId, topicData } = this.#request;
+    const response = exchange.response as ResponseData<typeof Produce> | null;
+    for (const [t, { name, topicId, partitionData }] of topicData.entries()) {
+      for (const [p, { index, records }] of partitionData.entries()) {
+        const result = this.results?.[t]?.[p];
+        const returnedErrorCode = response?.responses?.[t]?.partitionResponses[p]?.errorCode ?? null;
+        const code = result === undefined ? returnedErrorCode : errorCode(result.error);
+        if (code === null || code === 0) continue;
+        yield {
+          frame,
+          version,
+          acks,
+          clientId,
+          transactionalId,
+          topic: name || (topics.findName(topicId) ?? topicId),
+          partition: index,
+          ...describeBatch(records),
+          errorCode: code,
+          returnedErrorCode,
+          checks: result === undefined ? INJECTED : (this.checks[t]?.[p]?.list() ?? []),
+        };
+      }
+    }
+  }
+}
+
+function describeBatch(records: Buffer | null) {
+  const header =
+    records !== null && records.length >= BATCH_HEADER_SIZE ? new RecordBatch(records) : undefined;
+  const batch = header?.magic === 2 && header.size >= BATCH_HEADER_SIZE ? header : undefined;
+  return {
+    producerId: batch?.producerId ?? NONE,
+    producerEpoch: batch?.producerEpoch ?? NONE,
+    baseSequence: batch?.baseSequence ?? NONE,
+    lastSequence: batch?.lastSequence ?? NONE,
+    recordCount: batch?.recordCount ?? null,
+    keys: batch === undefined ? [] : previewKeys(batch),
+  };
+}
+
+function previewKeys(batch: RecordBatch): Rejection['keys'] {
+  const keys: (string | null)[] = [];
+  try {
+    if (batch.size > batch.bytes.length || !canReadSync(batch)) return keys;
+    const cursor = openRecords(batch, DECOMPRESSED_BYTES_MAX);
+    while (keys.length < KEYS_MAX && cursor.next()) keys.push(preview(cursor.key));
+  } catch (error) {
+    // Malformed records may be the reason for the rejection.
+    if (!(error instanceof DecodeError || error instanceof CompressionError)) throw error;
+  }
+  return keys;
+}

@@ -1,0 +1,83 @@
+import type { Clock } from '#core/base/clock.ts';
+
+/** The reason why a wait completed. `grown` means that the caller should read again. */
+export type PurgatoryResult = 'grown' | 'timedOut' | 'cancelled';
+
+interface Waiter {
+  readonly keys: readonly string[];
+  bytesLeft: number;
+  readonly complete: (reason: PurgatoryResult) => void;
+}
+
+/**
+ * Holds delayed fetches until enough bytes are appended or they time out.
+ * @see Kafka's `DelayedOperationPurgatory`
+ */
+export class Purgatory {
+  readonly #clock: Clock;
+  readonly #waiters = new Map<string, Set<Waiter>>();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** The number of waiting requests. */
+  get size(): number {
+    return new Set([...this.#waiters.values()].flatMap((waiters) => [...waiters])).size;
+  }
+
+  /**
+   * Waits until a total of `bytes` is appended to the partitions in `keys`, or until `timeoutMs` expires. `onCancel`
+   * receives a function that cancels the wait.
+   */
+  wait(options: {
+    readonly keys: readonly string[];
+    readonly bytes: number;
+    readonly timeoutMs: number;
+    readonly onCancel: (cancel: () => void) => void;
+  }): Promise<PurgatoryResult> {
+    return new Promise((resolve) => {
+      const complete = (reason: PurgatoryResult): void => {
+        stopTimer();
+        this.#removeWaiter(waiter);
+        resolve(reason);
+      };
+      const waiter: Waiter = { keys: options.keys, bytesLeft: options.bytes, complete };
+      const stopTimer = this.#clock.schedule(options.timeoutMs, () => complete('timedOut'));
+      for (const key of options.keys) this.#getOrCreateWaiters(key).add(waiter);
+      options.onCancel(() => complete('cancelled'));
+    });
+  }
+
+  /** Counts bytes appended to a partition and completes the waits that now have enough. */
+  notifyAppended(key: string, bytes: number): void {
+    const waiters = this.#waiters.get(key);
+    if (waiters === undefined) return;
+    for (const waiter of [...waiters]) {
+      waiter.bytesLeft -= bytes;
+      if (waiter.bytesLeft <= 0) waiter.complete('grown');
+    }
+  }
+
+  /** Completes all waits on a deleted partition so that their fetches read again. */
+  notifyDeleted(key: string): void {
+    for (const waiter of [...(this.#waiters.get(key) ?? [])]) waiter.complete('grown');
+  }
+
+  #getOrCreateWaiters(key: string): Set<Waiter> {
+    let waiters = this.#waiters.get(key);
+    if (waiters === undefined) {
+      waiters = new Set();
+      this.#waiters.set(key, waiters);
+    }
+    return waiters;
+  }
+
+  #removeWaiter(waiter: Waiter): void {
+    for (const key of waiter.keys) {
+      const waiters = this.#waiters.get(key);
+      waiters?.delete(waiter);
+      if (waiters?.size === 0) this.#waiters.delete(key);
+    }
+  }
+}

@@ -1,0 +1,39 @@
+/**
+ * Topic name validation and the names of internal topics.
+ * @see Kafka's `Topic`
+ */
+
+export const CONSUMER_OFFSETS = '__consumer_offsets';
+export const TRANSACTION_STATE = '__transaction_state';
+/** The KRaft metadata topic. This broker has no controller, but the name is reserved. */
+export const CLUSTER_METADATA = '__cluster_metadata';
+
+const NAME_LENGTH_MAX = 249;
+
+/** True for topics that only coordinators may write to. */
+export function isInternalTopic(name: string): boolean {
+  return name === CONSUMER_OFFSETS || name === TRANSACTION_STATE;
+}
+
+/** Returns Kafka's error message for an invalid topic name, or undefined if the name is valid. */
+export function validateTopicName(name: string): string | undefined {
+  const reason = detectInvalidTopic(name);
+  return reason === undefined ? undefined : `Topic name is invalid: ${reason}`;
+}
+
+function detectInvalidTopic(name: string): string | undefined {
+  if (name === '') return 'the empty string is not allowed';
+  if (name === '.' || name === '..') return `'${name}' is not allowed`;
+  if (name.length > NAME_LENGTH_MAX) {
+    return `the length of '${name}' is longer than the max allowed length ${NAME_LENGTH_MAX}`;
+  }
+  if (!/^[a-zA-Z0-9._-]+$/.test(name)) {
+    return `'${name}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'`;
+  }
+  return undefined;
+}
+
+/** Returns whether two names differ only in `.` and `_`, which would give them the same metric names. */
+export function namesCollide(a: string, b: string): boolean {
+  return a.replaceAll('.', '_') === b.replaceAll('.', '_');
+}

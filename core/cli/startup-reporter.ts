@@ -1,0 +1,92 @@
+import path from 'node:path';
+import type { Cancel } from '#core/base/clock.ts';
+import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import type { TopicPartition } from '#core/base/topic-partition.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
+import type { EventPayload } from '#core/events/events.ts';
+
+/** Extracts the segment and byte position from log recovery's truncation reason. */
+const TRUNCATION_POSITION = /^segment ([0-9]+): .* at position ([0-9]+)$/s;
+const BASE_OFFSET_DIGITS = 20;
+
+/** Formats a log truncation as one line. */
+export function formatTruncation(event: EventPayload<'log.recovered'>, directory: string): string {
+  const { truncatedBytes, logEndOffset, reason } = event;
+  const name = partitionName(event);
+  const [, segment, position] = TRUNCATION_POSITION.exec(reason) ?? [];
+  if (segment === undefined) {
+    return escapeUnprintable(
+      `${name} was cut by ${truncatedBytes} bytes: ${reason}; log end is ${logEndOffset}`,
+    );
+  }
+  const file = path.join(directory, name, `${segment.padStart(BASE_OFFSET_DIGITS, '0')}.log`);
+  return escapeUnprintable(
+    `${name} was cut at byte ${position} of ${file}, ${truncatedBytes} bytes were not a whole batch; log end is ${logEndOffset}`,
+  );
+}
+
+/** Formats the progress of log recovery as one line. */
+export function formatRecoveryProgress(recovering: EventPayload<'log.recovering'>): string {
+  const { number, count, doneBytes, totalBytes } = recovering;
+  const percent = Math.floor((100 * doneBytes) / totalBytes);
+  return escapeUnprintable(`recovering ${partitionName(recovering)}, ${number} of ${count}: ${percent} %`);
+}
+
+/** Formats a coordinator's failure to load a partition as one line. */
+function formatLoadFailure(failed: EventPayload<'coordinator.loadFailed'>): string {
+  const affected = failed.topic === '__transaction_state' ? 'transactional ids' : 'groups';
+  return escapeUnprintable(
+    `${partitionName(failed)} could not be loaded: ${failed.message}; its ${affected} are refused. Look at it with fencepost inspect`,
+  );
+}
+
+/**
+ * Reports recovery progress, log truncations and load failures during broker startup. Unsubscribes once the
+ * coordinators have loaded, because the event bus has no overhead without subscribers.
+ */
+export class StartupReporter {
+  readonly #loaded = new Set<string>();
+  readonly #cancel: Cancel;
+  /** Undefined until the partitions are known. */
+  #awaited: readonly string[] | undefined;
+
+  /** The `show` callback receives transient progress lines. */
+  constructor(
+    bus: EventBus,
+    directory: string,
+    { print, show }: { readonly print: (line: string) => void; readonly show: (line: string) => void },
+  ) {
+    this.#cancel = bus.subscribe(({ type, data }) => {
+      switch (type) {
+        case 'log.recovering':
+          show(formatRecoveryProgress(data));
+          return;
+        case 'log.recovered':
+          if (data.truncatedBytes > 0) print(formatTruncation(data, directory));
+          return;
+        case 'coordinator.loadFailed':
+          print(formatLoadFailure(data));
+          this.#onLoaded(data);
+          return;
+        case 'coordinator.loaded':
+          this.#onLoaded(data);
+      }
+    });
+  }
+
+  /** Sets the coordinator partitions to wait for. Call it once the broker is ready. */
+  awaitLoads(partitions: Iterable<TopicPartition>): void {
+    this.#awaited = [...partitions].map(partitionName);
+    this.#closeWhenLoaded();
+  }
+
+  #onLoaded(topicPartition: TopicPartition): void {
+    this.#loaded.add(partitionName(topicPartition));
+    this.#closeWhenLoaded();
+  }
+
+  #closeWhenLoaded(): void {
+    if (this.#awaited?.every((name) => this.#loaded.has(name)) === true) this.#cancel();
+  }
+}

@@ -1,0 +1,242 @@
+import type { ConsumerConfig } from '#core/config/client/consumer-config.ts';
+import type { GivenConfig } from '#core/config/client/read-client-config.ts';
+import { readConsumerConfig } from '#core/config/client/read-client-config.ts';
+import { randomUuid } from '#core/protocol/uuid.ts';
+import type { ClientObserver } from '../client-observer.ts';
+import type { ClientPlatform } from '../client-platform.ts';
+import type { ReleaseNumber } from '../client-release.ts';
+import { parseClientRelease, toClientProfile } from '../client-release.ts';
+import type { ClientCore } from '../network/client-core.ts';
+import { createClientCore } from '../network/client-core.ts';
+import type { PartitionOffset } from '../offsets.ts';
+import { FetchCollector } from './fetch/fetch-collector.ts';
+import { Fetcher } from './fetch/fetcher.ts';
+import { OffsetFetcher } from './fetch/offset-fetcher.ts';
+import { parseOffsetReset } from './fetch/offset-reset-strategy.ts';
+import { PositionInitializer } from './fetch/position-initializer.ts';
+import { PositionsValidator } from './fetch/positions-validator.ts';
+import { AsyncCommitter } from './group/async-committer.ts';
+import { AutoCommitter } from './group/auto-committer.ts';
+import { ClassicMembership } from './group/classic-membership.ts';
+import { CommitManager } from './group/commit-manager.ts';
+import { ConsumerMembership } from './group/consumer-membership.ts';
+import { GroupCoordinatorClient } from './group/group-coordinator-client.ts';
+import type { GroupMembership } from './group/group-membership.ts';
+import { OwnedPartitions } from './group/owned-partitions.ts';
+import { PollSignal } from './poll-signal.ts';
+import { SubscriptionState } from './subscription-state.ts';
+
+/** Maximum in-flight requests per connection. */
+const MAX_IN_FLIGHT_REQUESTS = 100;
+/** First release in which `poll()` returns early after skipping only markers or aborted records (KAFKA-12980). */
+const RETURNS_ON_ADVANCE_SINCE: ReleaseNumber = 301;
+
+/** Process-wide counter for generated client IDs. */
+let nextClientNumber = 1;
+
+export interface KafkaConsumerOptions {
+  readonly platform: ClientPlatform;
+  /** Consumer properties as strings. `bootstrap.servers` is required. */
+  readonly config: GivenConfig;
+  readonly observer?: ClientObserver | undefined;
+  /** The Java client version to emulate, such as `2.x`, `3.9` or `4.3.1`. Defaults to the latest. */
+  readonly clientVersion?: string | undefined;
+}
+
+/** The components that exist only when `group.id` is set. */
+export interface GroupComponents {
+  readonly commits: CommitManager;
+  readonly asyncCommits: AsyncCommitter;
+  readonly membership: GroupMembership;
+  readonly autoCommit: AutoCommitter | undefined;
+}
+
+export interface ConsumerComponents {
+  readonly config: ConsumerConfig;
+  readonly core: ClientCore;
+  readonly subscription: SubscriptionState;
+  readonly group: GroupComponents | undefined;
+  readonly offsetFetcher: OffsetFetcher;
+  readonly positions: PositionInitializer;
+  readonly validator: PositionsValidator;
+  readonly fetcher: Fetcher;
+  readonly collector: FetchCollector;
+  readonly progress: PollSignal;
+  /** Topics whose metadata is needed for `partitionsFor` or an offset lookup. */
+  readonly requestedTopics: Set<string>;
+  /** Whether `poll()` returns as soon as a position advances, even without records. */
+  readonly returnsOnAdvance: boolean;
+}
+
+/** Dependencies shared by all consumer components. */
+interface ConsumerContext {
+  readonly platform: ClientPlatform;
+  readonly config: ConsumerConfig;
+  readonly core: ClientCore;
+  readonly subscription: SubscriptionState;
+  readonly progress: PollSignal;
+}
+
+/**
+ * Creates and connects the internal components of a consumer.
+ * @throws {ConfigException} If the configuration is invalid.
+ * @throws {RangeError} If `clientVersion` is not supported.
+ */
+export function createConsumerComponents(options: KafkaConsumerOptions): ConsumerComponents {
+  const { platform, config: rawConfig, observer = {}, clientVersion } = options;
+  const release = parseClientRelease(clientVersion);
+  const { values: config } = readConsumerConfig(rawConfig, toClientProfile(release));
+  const subscription = new SubscriptionState();
+  const requestedTopics = new Set<string>();
+  const core = createClientCore(platform, config, {
+    clientId: resolveClientId(config),
+    maxInFlightRequests: MAX_IN_FLIGHT_REQUESTS,
+    observer,
+    allowAutoTopicCreation: config['allow.auto.create.topics'],
+    release,
+    metadataTopics: () => {
+      const subscribed = subscription.metadataTopics;
+      const groupTopics = components.group?.membership.groupTopics ?? [];
+      return subscribed === null ? null : [...new Set([...subscribed, ...groupTopics, ...requestedTopics])];
+    },
+  });
+  const progress = new PollSignal(platform.clock);
+  const context: ConsumerContext = { platform, config, core, subscription, progress };
+  const group =
+    config['group.id'] === null
+      ? undefined
+      : createGroupComponents(context, config['group.id'], () => components.fetcher);
+  const components: ConsumerComponents = {
+    config,
+    core,
+    subscription,
+    group,
+    ...createFetchComponents(context, group),
+    progress,
+    requestedTopics,
+    returnsOnAdvance: release >= RETURNS_ON_ADVANCE_SINCE,
+  };
+  core.metadata.onUpdate(() => progress.notify());
+  core.client.onChange(() => progress.notify());
+  return components;
+}
+
+type FetchComponents = Pick<
+  ConsumerComponents,
+  'offsetFetcher' | 'positions' | 'validator' | 'fetcher' | 'collector'
+>;
+
+function createFetchComponents(
+  context: ConsumerContext,
+  group: GroupComponents | undefined,
+): FetchComponents {
+  const { platform, config, core, subscription, progress } = context;
+  const { client, metadata, backoff } = core;
+  const { clock } = platform;
+  const reset = parseOffsetReset(config['auto.offset.reset']);
+  const onProgress = (): void => progress.notify();
+  const isReadCommitted = config['isolation.level'] === 'read_committed';
+  const offsetFetcher = new OffsetFetcher({ client, metadata, backoff, isReadCommitted });
+  const positions = new PositionInitializer(clock, {
+    subscription,
+    offsetFetcher,
+    commits: group?.commits,
+    reset,
+    apiTimeoutMs: config['default.api.timeout.ms'],
+    onProgress,
+  });
+  const validator = new PositionsValidator(clock, {
+    client,
+    metadata,
+    subscription,
+    backoff,
+    reset: config['auto.offset.reset'] === 'none' ? undefined : (state) => positions.handleOutOfRange(state),
+    onProgress,
+  });
+  const fetcher = new Fetcher(clock, { client, metadata, subscription, backoff, onProgress }, config);
+  const collector = new FetchCollector(
+    clock,
+    {
+      fetcher,
+      subscription,
+      metadata,
+      retryBackoffMs: config['retry.backoff.ms'],
+      reset: (state) => positions.handleOutOfRange(state),
+    },
+    config['max.poll.records'],
+  );
+  return { offsetFetcher, positions, validator, fetcher, collector };
+}
+
+function createGroupComponents(
+  context: ConsumerContext,
+  groupId: string,
+  fetcher: () => Fetcher,
+): GroupComponents {
+  const { platform, config, core, subscription, progress } = context;
+  const { clock, random } = platform;
+  const { client, metadata, backoff } = core;
+  const coordinator = new GroupCoordinatorClient(groupId, client, metadata, backoff);
+  const isConsumerProtocol = config['group.protocol'].toUpperCase() === 'CONSUMER';
+  const commits = new CommitManager({
+    coordinator,
+    backoff,
+    group: () => getGroupMetadata(subscription, membership),
+    commitBlocker: () => (subscription.isGroupManaged ? membership.commitBlocker : undefined),
+    isConsumerProtocol,
+    onRejected: (error) => membership.onCommitRejected(error),
+  });
+  const autoCommit = config['enable.auto.commit']
+    ? new AutoCommitter(clock, commits, () => getConsumedOffsets(subscription), config)
+    : undefined;
+  const owned = new OwnedPartitions({
+    subscription,
+    commit: async (deadline) => autoCommit?.commitNow(deadline),
+    onChange: () => {
+      fetcher().dropUnassigned();
+      metadata.requestUpdate(true);
+    },
+    onAssigned: () => autoCommit?.resetTimer(),
+  });
+  const components = {
+    coordinator,
+    metadata,
+    subscription,
+    owned,
+    backoff,
+    isAutoCommit: autoCommit !== undefined,
+    onProgress: () => progress.notify(),
+  };
+  const membership: GroupMembership = isConsumerProtocol
+    ? new ConsumerMembership(clock, components, config, randomUuid(random))
+    : new ClassicMembership(clock, components, config);
+  const asyncCommits = new AsyncCommitter(clock, commits, config['default.api.timeout.ms']);
+  return { commits, asyncCommits, membership, autoCommit };
+}
+
+/**
+ * Returns the group metadata for offset commits. With manual assignment, the generation is -1 and the member ID is
+ * empty.
+ */
+export function getGroupMetadata(
+  subscription: SubscriptionState,
+  membership: GroupMembership,
+): GroupMembership['metadata'] {
+  if (subscription.isGroupManaged) return membership.metadata;
+  return { ...membership.metadata, generationId: -1, memberId: '' };
+}
+
+/** Returns the current positions as offsets to commit. Omits partitions without a position. */
+export function getConsumedOffsets(subscription: SubscriptionState): readonly PartitionOffset[] {
+  return subscription.partitions.flatMap(({ topic, partition, position, leaderEpoch }) =>
+    position === undefined
+      ? []
+      : { topic, partition, offset: position, leaderEpoch: leaderEpoch < 0 ? undefined : leaderEpoch },
+  );
+}
+
+function resolveClientId(config: ConsumerConfig): string {
+  if (config['client.id'] !== '') return config['client.id'];
+  const { 'group.id': groupId, 'group.instance.id': instanceId } = config;
+  return `consumer-${groupId ?? 'null'}-${instanceId ?? nextClientNumber++}`;
+}

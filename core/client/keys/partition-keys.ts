@@ -1,0 +1,84 @@
+import { hashKey, hashToPartition, KEY_HASH_NAMES, type KeyHashName } from './key-hashes.ts';
+
+/**
+ * The hash and partition of one key under one algorithm. The numbers are null if the algorithm does not hash the key.
+ */
+export interface KeyPartition {
+  readonly hash: KeyHashName;
+  readonly value: number | null;
+  readonly partition: number | null;
+  readonly partitionAfter: number | null;
+}
+
+/** Totals for one algorithm across all keys. */
+export interface KeyHashSummary {
+  readonly hash: KeyHashName;
+  /** Number of keys partitioned by hash. */
+  readonly decided: number;
+  /** Number of hashed keys that move when the partition count changes. */
+  readonly moved: number;
+  /** Number of keys with the same partition as in the Java client. */
+  readonly likeJava: number;
+}
+
+export interface KeyPartitions {
+  /** Indexed by key, then by algorithm in the order of `KEY_HASH_NAMES`. */
+  readonly places: readonly (readonly KeyPartition[])[];
+  readonly sums: readonly KeyHashSummary[];
+}
+
+/**
+ * Computes each key's partition under every algorithm, before and after a change in partition count.
+ * @param partitions Current partition count, at least 1.
+ * @param partitionsAfter New partition count, at least 1, or null to skip the comparison.
+ */
+export function partitionKeys(
+  keys: readonly (Uint8Array | null)[],
+  partitions: number,
+  partitionsAfter: number | null,
+): KeyPartitions {
+  const rows = keys.map((key) =>
+    KEY_HASH_NAMES.map((hash): KeyPartition => {
+      const value = hashKey(hash, key);
+      const toPartition = (count: number | null): number | null =>
+        value === null || count === null ? null : hashToPartition(hash, value, count);
+      return {
+        hash,
+        value,
+        partition: toPartition(partitions),
+        partitionAfter: toPartition(partitionsAfter),
+      };
+    }),
+  );
+  return { places: rows, sums: KEY_HASH_NAMES.map((hash, index) => summarize(hash, index, rows)) };
+}
+
+function summarize(
+  hash: KeyHashName,
+  index: number,
+  rows: readonly (readonly KeyPartition[])[],
+): KeyHashSummary {
+  let decided = 0;
+  let moved = 0;
+  let likeJava = 0;
+  for (const row of rows) {
+    const entry = row[index] as KeyPartition;
+    if (entry.partition === row[0]?.partition) likeJava++;
+    if (entry.partition === null) continue;
+    decided++;
+    if (entry.partitionAfter !== null && entry.partitionAfter !== entry.partition) moved++;
+  }
+  return { hash, decided, moved, likeJava };
+}
+
+/**
+ * Returns the expected fraction of keys (0 to 1) that move when the partition count changes from `before` to `after`.
+ * Of every lcm(before, after) hash values, min(before, after) keep their remainder.
+ */
+export function estimateMovedFraction(before: number, after: number): number {
+  return 1 - Math.min(before, after) / ((before / greatestCommonDivisor(before, after)) * after);
+}
+
+function greatestCommonDivisor(a: number, b: number): number {
+  return b === 0 ? a : greatestCommonDivisor(b, a % b);
+}

@@ -1,0 +1,101 @@
+import type { Clock } from '#core/base/clock.ts';
+import type { ClientObserver } from '../../client-observer.ts';
+import type { BatchCloseReason, ProducerBatchId } from '../../producer-notices.ts';
+import { CompressionRatioEstimator } from './compression-ratio-estimator.ts';
+import type { PartitionQueue } from './partition-queue.ts';
+import { ProducerBatch } from './producer-batch.ts';
+
+export interface BatchFactoryOptions {
+  readonly codec: number;
+  readonly level: number | undefined;
+  readonly observer: ClientObserver;
+}
+
+/** Returns the fields that identify a batch in observer notices. */
+export function toBatchId({ topic, partition, number }: ProducerBatch): ProducerBatchId {
+  return { topic, partition, batch: number };
+}
+
+/** Creates, closes and seals batches, notifies the observer and tracks each topic's compression ratio. */
+export class BatchFactory {
+  readonly #clock: Clock;
+  readonly #options: BatchFactoryOptions;
+  readonly #ratioEstimator = new CompressionRatioEstimator();
+  #count = 0;
+
+  constructor(clock: Clock, options: BatchFactoryOptions) {
+    this.#clock = clock;
+    this.#options = options;
+  }
+
+  /**
+   * Creates an empty batch for a partition.
+   * @param splitFrom The oversized batch being split, if any.
+   */
+  create(
+    queue: PartitionQueue,
+    size: { readonly writeLimit: number; readonly reservedBytes: number },
+    splitFrom?: ProducerBatch,
+  ): ProducerBatch {
+    const { codec, level, observer } = this.#options;
+    const batch = new ProducerBatch({
+      topic: queue.topic,
+      partition: queue.partition,
+      key: queue.key,
+      number: ++this.#count,
+      createdMs: this.#clock.monotonicMs(),
+      codec,
+      level,
+      compressionRatio: this.#ratioEstimator.estimate(queue.topic),
+      isSplit: splitFrom !== undefined,
+      ...size,
+    });
+    observer.onBatchCreated?.({
+      ...toBatchId(batch),
+      reservedBytes: size.reservedBytes,
+      partOf: splitFrom?.number,
+    });
+    return batch;
+  }
+
+  /** Notifies the observer of the most recently appended record. */
+  notifyRecordAppended(batch: ProducerBatch): void {
+    this.#options.observer.onRecordAppended?.({
+      ...toBatchId(batch),
+      recordIndex: batch.recordCount - 1,
+      batchSizeBytes: batch.size,
+    });
+  }
+
+  /** Closes a batch for appends. Reports `full` instead of `reason` if it reached its size limit. */
+  close(batch: ProducerBatch, reason: BatchCloseReason): void {
+    const { observer } = this.#options;
+    const { hasReachedLimit } = batch;
+    if (!batch.closeForAppends() || observer.onBatchClosed === undefined) return;
+    observer.onBatchClosed({
+      ...toBatchId(batch),
+      reason: hasReachedLimit ? 'full' : reason,
+      recordCount: batch.recordCount,
+      uncompressedBytes: batch.uncompressedSize,
+      estimatedBytes: batch.size,
+      waitedMs: this.#clock.monotonicMs() - batch.createdMs,
+    });
+  }
+
+  /** Finalises the batch's bytes. Returns false while compression runs in the thread pool, then calls `onSealed`. */
+  seal(batch: ProducerBatch, onSealed: () => void): boolean {
+    if (batch.isSealed) return true;
+    const observe = (): void => this.#ratioEstimator.update(batch.topic, batch.compressionRatio);
+    const isSealed = batch.seal(() => {
+      observe();
+      onSealed();
+    });
+    if (isSealed) observe();
+    return isSealed;
+  }
+
+  /** Resets the topic's compression ratio estimate after a batch was too large. */
+  resetCompressionEstimate(batch: ProducerBatch): void {
+    this.#ratioEstimator.reset(batch.topic, batch.compressionRatio);
+  }
+}

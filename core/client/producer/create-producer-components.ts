@@ -1,0 +1,264 @@
+import type { ProducerConfig } from '#core/config/client/producer-config.ts';
+import type { CheckedConfig, GivenConfig } from '#core/config/client/read-client-config.ts';
+import { readProducerConfig } from '#core/config/client/read-client-config.ts';
+import type { CodecName } from '#core/protocol/compression/compression.ts';
+import { CODEC } from '#core/protocol/compression/compression.ts';
+import type { ClientObserver } from '../client-observer.ts';
+import type { ClientPlatform } from '../client-platform.ts';
+import { parseClientRelease, toClientProfile } from '../client-release.ts';
+import { FinalizedFeatures } from '../network/api-versions.ts';
+import type { ClientCore } from '../network/client-core.ts';
+import { createClientCore } from '../network/client-core.ts';
+import type { Metadata } from '../network/metadata.ts';
+import type { NetworkClient } from '../network/network-client.ts';
+import { BatchCompleter } from './batching/batch-completer.ts';
+import { BatchDrainer } from './batching/batch-drainer.ts';
+import { BufferPool } from './batching/buffer-pool.ts';
+import { RecordAccumulator } from './batching/record-accumulator.ts';
+import type { ProducerInterceptor } from './callback-invoker.ts';
+import { CallbackInvoker } from './callback-invoker.ts';
+import type { Partitioner } from './partitioning/partitioner.ts';
+import { createPartitioner } from './partitioning/partitioner-classes.ts';
+import type { ProducerBehavior } from './producer-behavior.ts';
+import { getProducerBehavior } from './producer-behavior.ts';
+import { ProducerMetrics } from './producer-metrics.ts';
+import { SendQueue } from './send-queue.ts';
+import { Sender } from './sender.ts';
+import { BatchResultHandler } from './transactions/batch-result-handler.ts';
+import { TransactionManager } from './transactions/transaction-manager.ts';
+import { TransactionalSender } from './transactions/transactional-sender.ts';
+
+export interface KafkaProducerOptions {
+  readonly platform: ClientPlatform;
+  /** Producer properties as strings. `bootstrap.servers` is required. */
+  readonly config: GivenConfig;
+  readonly observer?: ClientObserver | undefined;
+  /** The Java client version to emulate, such as `2.3`, `3.9` or `2.x`. Defaults to the latest. */
+  readonly clientVersion?: string | undefined;
+  /** Overrides `partitioner.class`. */
+  readonly partitioner?: Partitioner | undefined;
+  /** Invoked in array order. */
+  readonly interceptors?: readonly ProducerInterceptor[] | undefined;
+}
+
+export interface ProducerComponents {
+  readonly configNotes: readonly string[];
+  readonly maxBlockMs: number;
+  readonly client: NetworkClient;
+  readonly metadata: Metadata;
+  readonly memory: BufferPool;
+  readonly accumulator: RecordAccumulator;
+  /** `manager` and `transactionalSender` are present only if idempotence is enabled. */
+  readonly manager: TransactionManager | undefined;
+  readonly transactionalSender: TransactionalSender | undefined;
+  readonly sendQueue: SendQueue;
+  readonly sender: Sender;
+  readonly metrics: ProducerMetrics;
+  readonly callbacks: CallbackInvoker;
+}
+
+/** Tracks the topics used within `metadata.max.idle.ms`, whose metadata the producer keeps. */
+interface ActiveTopics {
+  use(topic: string): void;
+  list(): readonly string[];
+}
+
+/** Dependencies shared by all producer components. */
+interface ProducerContext {
+  readonly options: KafkaProducerOptions;
+  readonly rules: ProducerBehavior;
+  readonly values: ProducerConfig;
+  readonly core: ClientCore;
+  readonly topics: ActiveTopics;
+  readonly observer: ClientObserver;
+  readonly metrics: ProducerMetrics;
+  readonly callbacks: CallbackInvoker;
+  readonly manager: TransactionManager | undefined;
+  /** Wakes up the sender. */
+  readonly wake: () => void;
+}
+
+/**
+ * Creates and connects the internal components of a producer.
+ * @throws {ConfigException} If the configuration is invalid.
+ * @throws {RangeError} If `clientVersion` is not supported.
+ * @see Kafka's `KafkaProducer` constructor
+ */
+export function createProducerComponents(options: KafkaProducerOptions): ProducerComponents {
+  const { platform, config, observer = {}, clientVersion, interceptors = [] } = options;
+  const rules = getProducerBehavior(parseClientRelease(clientVersion));
+  const checked: CheckedConfig<ProducerConfig> = readProducerConfig(config, toClientProfile(rules.release));
+  const { values } = checked;
+  const topics = trackActiveTopics(options, values);
+  const core = createClientCore(platform, values, {
+    clientId: resolveClientId(values),
+    maxInFlightRequests: values['max.in.flight.requests.per.connection'],
+    observer,
+    allowAutoTopicCreation: true,
+    release: rules.release,
+    metadataTopics: () => topics.list(),
+  });
+  const context: ProducerContext = {
+    options,
+    rules,
+    values,
+    core,
+    topics,
+    observer,
+    metrics: new ProducerMetrics(platform.clock),
+    callbacks: new CallbackInvoker(interceptors, observer),
+    manager: createTransactionManager(values, rules, core, observer),
+    wake: () => sender.wakeup(),
+  };
+  const memory = new BufferPool(platform.clock, values['buffer.memory'], {
+    onNotice: observer.onBufferMemory?.bind(observer),
+    waited: (waitedMs, isExhausted) => context.metrics.recordBufferWait(waitedMs, isExhausted),
+  });
+  const accumulator = createAccumulator(context, memory);
+  const transactionalSender = createTransactionalSender(context);
+  const sender = createSender(context, accumulator, transactionalSender);
+  core.client.onChange(context.wake);
+  core.metadata.onUpdate(context.wake);
+  return {
+    configNotes: checked.notes,
+    maxBlockMs: values['max.block.ms'],
+    client: core.client,
+    metadata: core.metadata,
+    memory,
+    accumulator,
+    manager: context.manager,
+    transactionalSender,
+    sendQueue: createSendQueue(context, memory, accumulator),
+    sender,
+    metrics: context.metrics,
+    callbacks: context.callbacks,
+  };
+}
+
+function trackActiveTopics({ platform }: KafkaProducerOptions, values: ProducerConfig): ActiveTopics {
+  /** When each topic was last written to, monotonic. */
+  const used = new Map<string, number>();
+  const { clock } = platform;
+  return {
+    use: (topic) => void used.set(topic, clock.monotonicMs()),
+    list() {
+      const idleSinceMs = clock.monotonicMs() - values['metadata.max.idle.ms'];
+      for (const [topic, usedMs] of used) if (usedMs < idleSinceMs) used.delete(topic);
+      return [...used.keys()];
+    },
+  };
+}
+
+function createTransactionManager(
+  values: ProducerConfig,
+  rules: ProducerBehavior,
+  { client }: ClientCore,
+  observer: ClientObserver,
+): TransactionManager | undefined {
+  if (!values['enable.idempotence']) return undefined;
+  return new TransactionManager({
+    transactionalId: values['transactional.id'],
+    transactionTimeoutMs: values['transaction.timeout.ms'],
+    // Clients before 4.0 ignore the cluster's `transaction.version`.
+    features: rules.supportsTransactionV2 ? client.features : new FinalizedFeatures(),
+    onStateChange: (notice) => observer.onStateChange?.(notice),
+  });
+}
+
+function createAccumulator(
+  { options, core, values, manager, callbacks, observer }: ProducerContext,
+  memory: BufferPool,
+): RecordAccumulator {
+  return new RecordAccumulator(options.platform, core.metadata, memory, manager, {
+    batchSize: values['batch.size'],
+    lingerMs: values['linger.ms'],
+    deliveryTimeoutMs: values['delivery.timeout.ms'],
+    codec: CODEC[values['compression.type'] as CodecName],
+    level: getCompressionLevel(values),
+    backoff: core.backoff,
+    callbacks,
+    observer,
+  });
+}
+
+function createTransactionalSender({ options, core, values, manager, wake }: ProducerContext) {
+  if (manager === undefined) return undefined;
+  return new TransactionalSender(options.platform, core.client, core.metadata, manager, {
+    retryBackoffMs: values['retry.backoff.ms'],
+    requestTimeoutMs: values['request.timeout.ms'],
+    onDone: wake,
+  });
+}
+
+function createSender(
+  context: ProducerContext,
+  accumulator: RecordAccumulator,
+  sender: TransactionalSender | undefined,
+): Sender {
+  const { options, core, values, manager, observer, metrics, callbacks, wake } = context;
+  const { platform } = options;
+  const { client, metadata } = core;
+  const guaranteesOrder = values['max.in.flight.requests.per.connection'] === 1;
+  const transactions =
+    manager === undefined || sender === undefined
+      ? undefined
+      : { manager, resultHandler: new BatchResultHandler(manager), sender };
+  const drainer = new BatchDrainer(accumulator, metadata, manager, {
+    isAdaptive: values['partitioner.adaptive.partitioning.enable'],
+    availabilityTimeoutMs: values['partitioner.availability.timeout.ms'],
+    maxRequestSize: values['max.request.size'],
+    onSealed: wake,
+  });
+  const completion = new BatchCompleter(
+    platform.clock,
+    { metadata, accumulator, callbacks, metrics, observer, transactions },
+    { retries: values.retries, guaranteesOrder, onSplit: wake },
+  );
+  return new Sender(
+    platform,
+    { client, metadata, accumulator, drainer, completion, metrics, observer, transactions },
+    { acks: Number(values.acks), requestTimeoutMs: values['request.timeout.ms'], guaranteesOrder },
+  );
+}
+
+function createSendQueue(
+  context: ProducerContext,
+  memory: BufferPool,
+  accumulator: RecordAccumulator,
+): SendQueue {
+  const { options, rules, core, values, topics, metrics, callbacks, manager, wake } = context;
+  const { random, clock } = options.platform;
+  return new SendQueue(
+    clock,
+    { metadata: core.metadata, memory, accumulator, callbacks, metrics, manager },
+    {
+      maxBlockMs: values['max.block.ms'],
+      maxRequestSize: values['max.request.size'],
+      bufferMemory: values['buffer.memory'],
+      ignoresKeys: values['partitioner.ignore.keys'],
+      partitioner: options.partitioner ?? createPartitioner(values['partitioner.class'], rules, random),
+      rules,
+      useTopic: topics.use,
+      wakeSender: wake,
+    },
+  );
+}
+
+/** Process-wide counter for generated client IDs. */
+let nextClientNumber = 1;
+
+function resolveClientId(config: ProducerConfig): string {
+  if (config['client.id'] !== '') return config['client.id'];
+  return `producer-${config['transactional.id'] ?? nextClientNumber++}`;
+}
+
+function getCompressionLevel(config: ProducerConfig): number | undefined {
+  switch (config['compression.type']) {
+    case 'gzip':
+      return config['compression.gzip.level'];
+    case 'zstd':
+      return config['compression.zstd.level'];
+    default:
+      return undefined;
+  }
+}

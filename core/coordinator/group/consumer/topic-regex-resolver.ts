@@ -1,0 +1,115 @@
+import type { Clock } from '#core/base/clock.ts';
+import { setsEqual } from '#core/base/sets-equal.ts';
+import type { CoordinatorTimer } from '../../runtime/coordinator-timer.ts';
+import { compilePattern } from '../../transaction/id-pattern.ts';
+import type { GroupResult } from '../group-result.ts';
+import { GroupResultDraft, responseOnly } from '../group-result.ts';
+import type { GroupTable } from '../group-table.ts';
+import type { ConsumerGroup, ResolvedRegex } from './consumer-group.ts';
+import type { MetadataHashes } from './metadata-hash.ts';
+import { computeSubscribedRegexes, computeSubscribedTopics } from './subscriptions.ts';
+import type { TopicImage } from './topic-image.ts';
+import type { TopicVersions } from './topic-versions.ts';
+
+/** Minimum interval between resolutions for one group. */
+const MIN_INTERVAL_MS = 10_000;
+
+export interface TopicRegexResolverDeps {
+  readonly clock: Clock;
+  readonly timer: CoordinatorTimer;
+  readonly topics: TopicImage;
+  readonly versions: TopicVersions;
+  readonly hashes: MetadataHashes;
+  readonly groups: GroupTable;
+  /** Runs a coordinator write operation. */
+  readonly write: (groupId: string, operation: () => GroupResult<null>) => void;
+}
+
+/**
+ * Resolves a group's regex subscriptions to topics. Resolution can be slow with many topics, so it runs asynchronously
+ * and the member's first response does not include the matches.
+ * @see Kafka's `GroupMetadataManager.maybeUpdateRegularExpressions`, `handleRegularExpressionsResult`,
+ *   `TopicRegexResolver`
+ */
+export class TopicRegexResolver {
+  readonly #deps: TopicRegexResolverDeps;
+
+  constructor(deps: TopicRegexResolverDeps) {
+    this.#deps = deps;
+  }
+
+  /**
+   * Returns true if the group's regexes should be resolved now.
+   * @param regexes All regexes of the group, with the current request applied.
+   */
+  isDue(
+    group: ConsumerGroup,
+    regexes: ReadonlyMap<string, number>,
+    options: { readonly mustRefresh: boolean; readonly refreshIntervalMs: number },
+  ): boolean {
+    if (regexes.size === 0 || this.#deps.timer.isScheduled(timerKey(group.groupId))) return false;
+    const [last] = group.resolvedRegexes.values();
+    const nowMs = this.#deps.clock.nowMs();
+    if (last !== undefined && nowMs <= last.timestampMs + MIN_INTERVAL_MS) return false;
+    return (
+      options.mustRefresh ||
+      regexes.size !== group.resolvedRegexes.size ||
+      (last?.version ?? 0) < this.#deps.versions.newestTopic ||
+      last === undefined ||
+      nowMs > last.timestampMs + options.refreshIntervalMs
+    );
+  }
+
+  /** Resolves the regexes and stores the result in a later tick. */
+  schedule(groupId: string, regexes: readonly string[]): void {
+    this.#deps.timer.schedule(timerKey(groupId), 0, () => {
+      const resolved = this.#resolve(regexes);
+      this.#deps.write(groupId, () => this.#store(groupId, resolved));
+    });
+  }
+
+  #resolve(regexes: readonly string[]): Map<string, ResolvedRegex> {
+    const { clock, topics, versions } = this.#deps;
+    const names = [...topics.all()].map(({ name }) => name);
+    const resolution = { version: versions.current, timestampMs: clock.nowMs() };
+    return new Map(
+      regexes.map((regex) => {
+        const matches = regex === '' ? undefined : compilePattern(regex);
+        return [
+          regex,
+          { topics: new Set(matches === undefined ? [] : names.filter(matches)), ...resolution },
+        ];
+      }),
+    );
+  }
+
+  #store(groupId: string, resolution: ReadonlyMap<string, ResolvedRegex>): GroupResult<null> {
+    const { groups, hashes } = this.#deps;
+    const group = groups.getConsumerGroup(groupId);
+    if (group === undefined) return responseOnly(null);
+    const draft = new GroupResultDraft();
+    const members = [...group.members.values()];
+    const used = computeSubscribedRegexes(members);
+    const after = new Map(group.resolvedRegexes);
+    let hasChanged = false;
+    for (const [regex, resolved] of resolution) {
+      if (!used.has(regex)) continue;
+      hasChanged ||= !setsEqual(group.resolvedRegexes.get(regex)?.topics ?? new Set(), resolved.topics);
+      after.set(regex, resolved);
+      draft.add({ kind: 'regex', group: groupId, regex, value: resolved });
+    }
+    const metadataHash = hashes.computeGroupHash(computeSubscribedTopics(members, after).keys());
+    if (hasChanged || metadataHash !== group.metadataHash) {
+      const value = { epoch: group.groupEpoch + 1, metadataHash };
+      draft.add({ kind: 'groupEpoch', group: groupId, value });
+      draft.afterAppend(() => {
+        group.isMetadataStale = false;
+      });
+    }
+    return draft.build(null);
+  }
+}
+
+function timerKey(groupId: string): string {
+  return `regex ${groupId}`;
+}

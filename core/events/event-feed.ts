@@ -1,0 +1,138 @@
+import type { Cancel, Clock } from '#core/base/clock.ts';
+import type { AnyEvent, EventBus } from './event-bus.ts';
+import { EVENTS, type EventPayload, type EventType } from './events.ts';
+import type { Journal } from './journal.ts';
+
+const FLUSH_INTERVAL_MS = 33;
+const BATCH_EVENTS_MAX = 512;
+const UNACKNOWLEDGED_MAX = 2;
+const QUEUE_EVENTS_MAX = 20_000;
+
+/** An event as sent to the window. */
+export type FeedEvent = {
+  [T in EventType]: {
+    readonly seq: number;
+    readonly atMs: number;
+    readonly type: T;
+    readonly data: EventPayload<T>;
+  };
+}[EventType];
+
+/**
+ * A batch of events. If `resync` is set, required events were lost and the window must reload its state and
+ * resubscribe.
+ */
+export type EventBatch = {
+  /** The number of high-rate events dropped since the previous batch. */
+  readonly dropped: number;
+  readonly resync: boolean;
+  readonly events: readonly FeedEvent[];
+};
+
+export interface FeedOptions {
+  readonly clock: Clock;
+  readonly bus: EventBus;
+  readonly journal: Journal;
+  readonly send: (batch: EventBatch) => void;
+  /** Selects the events to send. Defaults to all. */
+  readonly accepts?: (event: AnyEvent) => boolean;
+  readonly queueEventsMax?: number;
+}
+
+/**
+ * Delivers events to one window with flow control, without ever blocking publishers. It queues up to 20,000 events and
+ * sends up to 512 every 33 ms, with at most two unacknowledged batches.
+ *
+ * When the queue overflows, the oldest high-rate events are dropped and counted. If it holds only state events, it is
+ * cleared and the next batch sets `resync`, which makes the window reload its state.
+ */
+export class EventFeed {
+  readonly #options: FeedOptions;
+  readonly #queueEventsMax: number;
+  #queue: AnyEvent[] = [];
+  #dropped = 0;
+  #resync = false;
+  #unacknowledged = 0;
+  #unsubscribe: Cancel | undefined;
+  #cancelFlush: Cancel | undefined;
+
+  constructor(options: FeedOptions) {
+    this.#options = options;
+    this.#queueEventsMax = options.queueEventsMax ?? QUEUE_EVENTS_MAX;
+  }
+
+  /** Replays the journal after `sinceSeq`, then streams live events. Restarting discards the queue. */
+  start(sinceSeq: number): void {
+    this.stop();
+    const { bus, journal } = this.#options;
+    // A sequence number above the bus's means that the window was connected to a previous lab process.
+    this.#resync = sinceSeq > bus.seq || !journal.hasAllSince(sinceSeq);
+    if (!this.#resync) for (const event of journal.since(sinceSeq)) this.#enqueue(event);
+    if (this.#resync) this.#scheduleFlush();
+    this.#unsubscribe = bus.subscribe((event) => this.#enqueue(event));
+  }
+
+  stop(): void {
+    this.#unsubscribe?.();
+    this.#cancelFlush?.();
+    this.#unsubscribe = undefined;
+    this.#cancelFlush = undefined;
+    this.#queue = [];
+    this.#dropped = 0;
+    this.#resync = false;
+    this.#unacknowledged = 0;
+  }
+
+  /** Acknowledges that the window has rendered one batch. */
+  acknowledge(): void {
+    this.#unacknowledged = Math.max(0, this.#unacknowledged - 1);
+    if (this.#queue.length > 0 || this.#resync) this.#scheduleFlush();
+  }
+
+  #enqueue(event: AnyEvent): void {
+    if (this.#options.accepts?.(event) === false) return;
+    this.#queue.push(event);
+    if (this.#queue.length > this.#queueEventsMax) this.#handleOverflow();
+    this.#scheduleFlush();
+  }
+
+  #scheduleFlush(): void {
+    if (this.#cancelFlush !== undefined || this.#unacknowledged >= UNACKNOWLEDGED_MAX) return;
+    this.#cancelFlush = this.#options.clock.schedule(FLUSH_INTERVAL_MS, () => {
+      this.#cancelFlush = undefined;
+      this.#flush();
+    });
+  }
+
+  #flush(): void {
+    const events = this.#queue.splice(0, BATCH_EVENTS_MAX) as unknown as readonly FeedEvent[];
+    const batch = { dropped: this.#dropped, resync: this.#resync, events };
+    this.#dropped = 0;
+    this.#resync = false;
+    this.#unacknowledged++;
+    this.#options.send(batch);
+    if (this.#queue.length > 0) this.#scheduleFlush();
+  }
+
+  /** Drops the older half of the high-rate events in one pass, which amortizes the cost during a burst. */
+  #handleOverflow(): void {
+    const highCount = this.#queue.reduce((count, event) => count + (isHighRate(event) ? 1 : 0), 0);
+    if (highCount === 0) {
+      this.#queue = [];
+      this.#dropped = 0;
+      this.#resync = true;
+      return;
+    }
+    let toDrop = Math.ceil(highCount / 2);
+    this.#dropped += toDrop;
+    this.#queue = this.#queue.filter((event) => {
+      if (toDrop === 0 || !isHighRate(event)) return true;
+      toDrop--;
+      return false;
+    });
+  }
+}
+
+function isHighRate(event: AnyEvent): boolean {
+  return EVENTS[event.type].rate === 'high';
+}

@@ -1,0 +1,398 @@
+/**
+ * The definitions of all lab events, with their payload types and descriptions. Used by the UI, the journal, the tests
+ * and the reference docs.
+ *
+ * Payloads are plain JSON so that they can be sent to the window unchanged. Events with rate `high` may be dropped for
+ * a slow window; `state` events are never dropped silently.
+ */
+import type { ProduceCheck } from './produce-checks.ts';
+
+export type Json =
+  | null
+  | boolean
+  | number
+  | string
+  | readonly Json[]
+  | { readonly [key: string]: Json | undefined };
+
+interface EventDefinition<P extends Json> {
+  readonly description: string;
+  readonly rate: 'high' | 'state';
+  /** Carries the payload type only. Never set at run time. */
+  readonly payload?: P;
+}
+
+function event<P extends { readonly [key: string]: Json | undefined }>(
+  description: string,
+  rate: 'high' | 'state' = 'state',
+): EventDefinition<P> {
+  return { description, rate };
+}
+
+/** A partition-level error in a response. */
+type PartitionError = { readonly topic: string; readonly partition: number; readonly errorCode: number };
+
+export const EVENTS = {
+  'broker.started': event<{
+    readonly nodeId: number;
+    readonly port: number;
+    readonly transactionVersion: number;
+  }>('The broker accepts connections.'),
+  'broker.stopped': event<{ readonly clean: boolean }>('The broker has stopped.'),
+  'broker.featuresChanged': event<{ readonly transactionVersion: number }>(
+    'A feature level, such as transaction.version, was set.',
+  ),
+  'broker.handlerFailed': event<{ readonly api: string; readonly message: string; readonly stack: string }>(
+    'A handler threw: a mistake of the lab. The client got UNKNOWN_SERVER_ERROR.',
+  ),
+
+  'connection.opened': event<{ readonly connection: number; readonly remoteAddress: string }>(
+    'A client connected.',
+  ),
+  'connection.closed': event<{ readonly connection: number }>('A connection is over.'),
+  'connection.rejected': event<{ readonly connection: number; readonly reason: string }>(
+    'The broker closed a connection because of what came over it.',
+  ),
+  'frame.exchanged': event<{
+    /** Sequence number of the request, starting at 1. It identifies the bytes in the lab's frame store. */
+    readonly frame: number;
+    readonly connection: number;
+    readonly clientId: string | null;
+    readonly apiKey: number;
+    readonly api: string;
+    readonly version: number;
+    readonly correlationId: number;
+    readonly requestSize: number;
+    /** −1 if no response was sent, as with acks=0. */
+    readonly responseSize: number;
+    readonly receivedAtMs: number;
+    readonly tookMs: number;
+    /** Top-level error code; 0 when the response has none. */
+    readonly errorCode: number;
+    readonly partitionErrors: readonly PartitionError[];
+    readonly transactionalId: string | null;
+    readonly producerId: number;
+    readonly producerEpoch: number;
+    /** Up to 20 of the request's topic partitions. */
+    readonly partitions: readonly string[];
+  }>('A request was answered.', 'high'),
+
+  'produce.rejected': event<{
+    /** Number of the request, as in `frame.exchanged`. */
+    readonly frame: number;
+    readonly version: number;
+    readonly acks: number;
+    readonly clientId: string | null;
+    readonly transactionalId: string | null;
+    /** The topic ID if the request used an ID that no topic has. */
+    readonly topic: string;
+    readonly partition: number;
+    /** PID, epoch and sequence numbers are −1 if the batch has none or its header is unreadable. */
+    readonly producerId: number;
+    readonly producerEpoch: number;
+    readonly baseSequence: number;
+    readonly lastSequence: number;
+    /** Null if the batch header is unreadable. */
+    readonly recordCount: number | null;
+    /** Previews of the first record keys, as far as they are readable. */
+    readonly keys: readonly (string | null)[];
+    readonly errorCode: number;
+    /** The code in the response. Null if none was sent: acks=0, or fault injection dropped it. */
+    readonly returnedErrorCode: number | null;
+    readonly checks: readonly ProduceCheck[];
+  }>('The batch for one partition of a Produce request was rejected and not appended.', 'high'),
+
+  'topic.created': event<{ readonly topic: string; readonly topicId: string; readonly partitions: number }>(
+    'A topic exists.',
+  ),
+  'topic.partitionsAdded': event<{ readonly topic: string }>('More partitions of a topic became available.'),
+  'topic.deleted': event<{ readonly topic: string }>('A topic was deleted.'),
+
+  'log.appended': event<{
+    readonly topic: string;
+    readonly partition: number;
+    readonly segment: number;
+    readonly position: number;
+    readonly size: number;
+    readonly baseOffset: number;
+    readonly lastOffset: number;
+    readonly recordCount: number;
+    readonly producerId: number;
+    readonly producerEpoch: number;
+    readonly baseSequence: number;
+    readonly codec: number;
+    readonly isTransactional: boolean;
+    /** Empty for a data batch. */
+    readonly marker: '' | 'COMMIT' | 'ABORT';
+    readonly coordinatorEpoch: number;
+    readonly highWatermark: number;
+    readonly lastStableOffset: number;
+    readonly logEndOffset: number;
+  }>('A batch was written to a partition.', 'high'),
+  'log.refused': event<{
+    readonly topic: string;
+    readonly partition: number;
+    readonly producerId: number;
+    readonly producerEpoch: number;
+    readonly baseSequence: number;
+    readonly recordCount: number;
+    readonly errorCode: number;
+    readonly message: string;
+  }>('A batch was refused; nothing was written.'),
+  'log.duplicate': event<{
+    readonly topic: string;
+    readonly partition: number;
+    readonly producerId: number;
+    readonly producerEpoch: number;
+    readonly baseSequence: number;
+    readonly baseOffset: number;
+  }>('A batch was answered with the offset of the first time; nothing was written.'),
+  'log.rolled': event<{ readonly topic: string; readonly partition: number; readonly baseOffset: number }>(
+    'A new segment became the active one.',
+  ),
+  'log.recovering': event<{
+    readonly topic: string;
+    readonly partition: number;
+    /** The 1-based index of this directory among the `count` directories being loaded. */
+    readonly number: number;
+    readonly count: number;
+    /** Bytes of this log recovered so far. */
+    readonly doneBytes: number;
+    readonly totalBytes: number;
+  }>('A log that was not closed cleanly is being checked; the broker serves nobody yet.', 'high'),
+  'log.recovered': event<{
+    readonly topic: string;
+    readonly partition: number;
+    readonly truncatedBytes: number;
+    readonly logEndOffset: number;
+    readonly reason: string;
+  }>('A log that was not closed cleanly was checked, and cut where it was damaged.'),
+  'log.startRaised': event<{
+    readonly topic: string;
+    readonly partition: number;
+    readonly logStartOffset: number;
+  }>('Older records are no longer part of the log.'),
+  'log.cleaned': event<{
+    readonly topic: string;
+    readonly partition: number;
+    /** Start of the dirty range covered by the offset map, inclusive. */
+    readonly firstDirtyOffset: number;
+    /** End of the cleaned range, exclusive. The next round starts here. */
+    readonly endOffset: number;
+    /** Size of the rewritten segments before cleaning. */
+    readonly bytesBefore: number;
+    readonly bytesAfter: number;
+    readonly recordsBefore: number;
+    readonly recordsAfter: number;
+  }>('The log cleaner has compacted a log.'),
+  'log.cleanFailed': event<{
+    readonly topic: string;
+    readonly partition: number;
+    readonly reason: string;
+  }>('The log cleaner could not compact a log, and leaves it alone until the broker starts again.'),
+
+  'log.delivered': event<{
+    readonly topic: string;
+    readonly partition: number;
+    readonly isolation: 'read_committed' | 'read_uncommitted';
+    /** The next offset that the consumer will fetch. */
+    readonly position: number;
+    readonly deliveredCount: number;
+  }>("One of the lab's consumers advanced in a partition, or failed to read it.", 'high'),
+
+  'txn.stateChanged': event<{
+    readonly transactionalId: string;
+    readonly producerId: number;
+    readonly producerEpoch: number;
+    readonly from: string;
+    readonly to: string;
+    /**
+     * One of 'initProducerId', 'addPartitions', 'endTxn', 'timeout', 'fence', 'admin', 'markersWritten', 'expired' or
+     * 'loaded'.
+     */
+    readonly cause: string;
+    readonly timeoutMs: number;
+    readonly startedAtMs: number;
+    readonly partitions: readonly string[];
+    /** The `__transaction_state` partition that contains the state record. */
+    readonly logPartition: number;
+    readonly logOffset: number;
+  }>('A transactional id moved to another state, and the record about it is in __transaction_state.'),
+  'txn.refused': event<{
+    readonly transactionalId: string;
+    readonly api: string;
+    readonly producerId: number;
+    readonly producerEpoch: number;
+    readonly currentProducerId: number;
+    readonly currentEpoch: number;
+    readonly state: string;
+    readonly errorCode: number;
+  }>('The transaction coordinator refused a request.'),
+  'txn.markerRefused': event<{
+    readonly transactionalId: string;
+    readonly topic: string;
+    readonly partition: number;
+    readonly errorCode: number;
+    /**
+     * The coordinator's reaction: 'done' (skip a partition that cannot hold transactions), 'retry', or 'stop' (until it
+     * reloads).
+     */
+    readonly fate: 'done' | 'retry' | 'stop';
+  }>('A partition refused the marker that ends a transaction.'),
+  'coordinator.loaded': event<{
+    readonly topic: string;
+    readonly partition: number;
+    readonly records: number;
+  }>('A coordinator has read its partition and answers requests.'),
+  'coordinator.loadFailed': event<{
+    readonly topic: string;
+    readonly partition: number;
+    readonly message: string;
+  }>('A coordinator could not read its partition; its requests get NOT_COORDINATOR.'),
+
+  'group.stateChanged': event<{
+    readonly groupId: string;
+    readonly from: string;
+    readonly to: string;
+    readonly generation: number;
+    readonly members: number;
+    readonly reason: string;
+  }>('A group moved to another state.'),
+  'group.offsetCommitted': event<{
+    readonly groupId: string;
+    readonly topic: string;
+    readonly partition: number;
+    readonly offset: number;
+    /** −1 outside a transaction. */
+    readonly producerId: number;
+  }>("A group's offset was written."),
+
+  'lab.reset': event<{ readonly startedAtMs: number }>('All data and history of the lab were deleted.'),
+  'demo.changed': event<Record<string, never>>('The demo started a new run or finished a step.'),
+
+  'scenario.changed': event<{
+    readonly run: number;
+    readonly scenario: string;
+    /** 'running', 'asking', 'done', 'failed', 'cancelled'. */
+    readonly state: string;
+  }>('A guided scenario went on, asked something, or ended.'),
+
+  'opened.changed': event<{
+    /** The ID of the log source, such as `o1`. */
+    readonly opened: string;
+    /** The kind of change: 'opened', 'files', 'survey', 'closed' or 'gone'. */
+    readonly what: string;
+    readonly revision: number;
+  }>('Something was opened or closed, its files changed, or more is known of them.'),
+  'inspect.progress': event<{
+    /** The ID of the log source being scanned, or `lab` for the broker's own directory. */
+    readonly opened: string;
+    /** 'census' for a requested offset summary, or 'check' for the background integrity check. */
+    readonly doing: string;
+    readonly doneBytes: number;
+    readonly totalBytes: number;
+  }>('A scan of log files has come this far.', 'high'),
+
+  'evidence.progressed': event<{
+    /** The job ID chosen by the window. */
+    readonly job: string;
+    /** 'logs', 'timeline', 'frames', 'verify', 'read', 'records', 'compare'. */
+    readonly phase: string;
+    readonly doneBytes: number;
+    /** −1 while it is not known. */
+    readonly totalBytes: number;
+  }>('Something long went on: a pack being written, verified or opened, snapshots being compared.', 'high'),
+
+  'experiment.progressed': event<{
+    readonly experiment: string;
+    /** The number of completed runs. Both this and `total` are 0 once the experiment has ended. */
+    readonly done: number;
+    readonly total: number;
+  }>('An experiment went on, or ended.'),
+
+  'process.started': event<{
+    readonly process: string;
+    readonly osPid: number;
+    readonly name: string;
+    readonly transactionalId: string | null;
+  }>('A lab producer runs as an operating system process.'),
+  'process.stateChanged': event<{
+    readonly process: string;
+    readonly state: string;
+    readonly exitCode: number | null;
+    readonly signal: string | null;
+  }>('A lab process was frozen, thawed, fenced, killed, or ended.'),
+  'process.removed': event<{ readonly process: string }>('A dead process was removed from the lab.'),
+  'process.output': event<{ readonly process: string; readonly text: string }>(
+    'A lab process printed a line.',
+    'high',
+  ),
+  'producer.batchCreated': event<{
+    readonly process: string;
+    readonly topic: string;
+    readonly partition: number;
+    /** The batch number within this producer, starting at 1. */
+    readonly batch: number;
+    readonly reservedBytes: number;
+  }>("A batch was begun in a producer's accumulator.", 'high'),
+  'producer.batchClosed': event<{
+    readonly process: string;
+    readonly topic: string;
+    readonly partition: number;
+    readonly batch: number;
+    /** `full`, `noRoom`, `linger`, `flush`, `memory`, … */
+    readonly reason: string;
+    readonly recordCount: number;
+    /** The size including the header. An estimate for a compressed batch. */
+    readonly sizeBytes: number;
+    /** Time since the batch was created. */
+    readonly waitedMs: number;
+  }>('A batch takes no further record.', 'high'),
+  'producer.batchSent': event<{
+    readonly process: string;
+    readonly topic: string;
+    readonly partition: number;
+    readonly batch: number;
+    /** The attempt number, starting at 1. */
+    readonly attempt: number;
+    /** Shared by batches that were sent in the same request. */
+    readonly correlationId: number;
+    readonly recordCount: number;
+    readonly sizeBytes: number;
+  }>('A producer sent a batch.', 'high'),
+  'producer.batchCompleted': event<{
+    readonly process: string;
+    readonly topic: string;
+    readonly partition: number;
+    readonly batch: number;
+    /** The error name, or NONE on success. */
+    readonly error: string;
+    /** −1 if the broker returned no offset. */
+    readonly baseOffset: number;
+    /** 0 if the batch was never sent. */
+    readonly attempts: number;
+  }>('Every record of a batch has its outcome.', 'high'),
+  'producer.memoryWaited': event<{
+    readonly process: string;
+    /** The allocation status: `waiting` for buffer.memory, `granted`, or `exhausted` after max.block.ms. */
+    readonly what: string;
+    readonly bytes: number;
+    /** The wait time measured by the producer. 0 when the wait starts. */
+    readonly waitedMs: number;
+    readonly availableBytes: number;
+    readonly waitingCount: number;
+  }>('send() of a producer had to wait for buffer memory.', 'high'),
+
+  'process.belief': event<{
+    readonly process: string;
+    readonly producerId: number;
+    readonly producerEpoch: number;
+    readonly state: string;
+  }>('A lab process said what it believes: its producer id, epoch and transaction state.'),
+} as const satisfies { readonly [type: string]: EventDefinition<never> | EventDefinition<Json> };
+
+/** The name of an event: `noun.pastVerb`. */
+export type EventType = keyof typeof EVENTS;
+/** The payload of an event. */
+export type EventPayload<T extends EventType> =
+  (typeof EVENTS)[T] extends EventDefinition<infer P> ? P : never;

@@ -1,0 +1,103 @@
+/** Annotates a batch that is truncated by the end of the file. */
+
+import { parseMessage } from '#core/lab-api/message.ts';
+import type { DecodeFailureView } from '#core/lab-api/views/byte-views.ts';
+import type { ByteField } from '#core/lab-api/views/lab-views.ts';
+import type { ByteAnnotations } from './byte-annotator.ts';
+
+/** Maps each record field to the field that follows it. */
+const NEXT_FIELD: { readonly [leaf: string]: string } = {
+  length: 'attributes',
+  attributes: 'timestampDelta',
+  timestampDelta: 'offsetDelta',
+  offsetDelta: 'keyLength',
+  keyLength: 'key',
+  key: 'valueLength',
+  valueLength: 'value',
+  value: 'headerCount',
+};
+
+/** Annotates a truncated header whose full length is `size`, by running `annotateFull` on a zero-padded copy. */
+export function annotateTruncatedHeader(
+  bytes: Buffer,
+  size: number,
+  annotateFull: (padded: Buffer) => readonly ByteField[],
+): ByteAnnotations {
+  const padded = Buffer.alloc(size);
+  bytes.copy(padded);
+  const fields = annotateFull(padded);
+  const available = bytes.length;
+  const truncated = fields.find((field) => field.at < available && field.at + field.size > available);
+  const missing = fields.filter(({ at }) => at >= available).map(({ name }) => name);
+  const found = describeTruncation(available, truncated, missing);
+  return {
+    fields: [
+      ...fields.filter((field) => field.at + field.size <= available),
+      ...(truncated === undefined ? [] : [toTruncatedField(truncated, bytes.subarray(truncated.at))]),
+    ],
+    stop: createMismatchStop(truncated?.at ?? available, `a batch header of ${size} bytes`, found),
+  };
+}
+
+function describeTruncation(
+  available: number,
+  truncated: ByteField | undefined,
+  missing: readonly string[],
+): string {
+  const rest = missing.length === 0 ? '' : `; without ${missing.join(', ')}`;
+  if (truncated === undefined) return `${available} bytes${rest}`;
+  return `${available} bytes: ${truncated.name} has ${available - truncated.at} of ${truncated.size} bytes${rest}`;
+}
+
+/** Creates a parse stop at byte `at`. `expected` and `found` must match messages in the corruption catalogue. */
+export function createMismatchStop(at: number, expected: string, found: string): DecodeFailureView {
+  return {
+    at,
+    reason: `expected ${expected}, found ${found}`,
+    expected: parseMessage(expected, 'damage'),
+    found: parseMessage(found, 'damage'),
+  };
+}
+
+function toTruncatedField({ at, size, depth, name, type }: ByteField, available: Buffer): ByteField {
+  const say = { key: 'bytes.batch.cutField', params: { there: available.length, size, name } } as const;
+  return {
+    at,
+    size: available.length,
+    depth,
+    name,
+    type,
+    value: available.toString('hex', 0, 16),
+    isDeciding: false,
+    say,
+  };
+}
+
+/** Appends the incomplete last field, if the data ended in the middle of one. */
+export function appendTruncatedField(bytes: Buffer, { fields, stop }: ByteAnnotations): ByteAnnotations {
+  const last = fields.at(-1);
+  const at = last === undefined ? 0 : last.at + last.size;
+  if (stop === null || last === undefined || at >= bytes.length) return { fields, stop };
+  const available = bytes.subarray(at);
+  const name = getNextFieldName(last.name);
+  const say = { key: 'bytes.batch.cutRest', params: { there: available.length, name } } as const;
+  const value = available.toString('hex', 0, 16);
+  const { depth } = last;
+  const truncated: ByteField = {
+    at,
+    size: available.length,
+    depth,
+    name,
+    type: 'bytes',
+    value,
+    isDeciding: false,
+    say,
+  };
+  return { fields: [...fields, truncated], stop: { ...stop, at } };
+}
+
+function getNextFieldName(name: string): string {
+  if (name === 'recordCount') return 'records[0].length';
+  const dot = name.lastIndexOf('.') + 1;
+  return `${name.slice(0, dot)}${NEXT_FIELD[name.slice(dot)] ?? 'rest'}`;
+}

@@ -1,0 +1,129 @@
+/** Reads and validates the entries of indexes and producer snapshots. */
+import type { DiskFile } from '#core/base/disk.ts';
+import {
+  iterateTransactionIndex,
+  parseProducerSnapshot,
+  readProducerSnapshotBytes,
+  TXN_INDEX_ENTRY_SIZE,
+  validateProducerSnapshot,
+} from '../dump/auxiliary-dump.ts';
+import { OffsetIndexFile, TimeIndexFile } from '../dump/index-file.ts';
+import type { AuxiliaryEntries } from './auxiliary-entry.ts';
+import { toLosslessValue } from './auxiliary-entry.ts';
+import { IndexEntryValidator } from './index-entry-validator.ts';
+
+const OFFSET_ENTRY_SIZE = 8;
+const TIME_ENTRY_SIZE = 12;
+const TXN_INDEX_VERSION = 0;
+
+/** Returns an error message if `size` is not a multiple of the entry size, otherwise null. */
+function checkFileSize(size: number, entrySize: number): string | null {
+  const rest = size % entrySize;
+  return rest === 0
+    ? null
+    : `${size} bytes are not a multiple of ${entrySize}: the last ${rest} are no entry`;
+}
+
+/**
+ * Yields the entries of an `.index` and checks that offsets and positions never decrease. If `log` is provided, each
+ * entry must also point to a batch that starts at or before its offset.
+ * @throws {DumpFailure} If the file is too large or shrinks while it is read.
+ */
+export function* readOffsetIndexEntries(
+  file: DiskFile,
+  baseOffset: bigint,
+  log: DiskFile | undefined,
+): AuxiliaryEntries {
+  const index = new OffsetIndexFile(file, baseOffset);
+  const validator = log === undefined ? undefined : new IndexEntryValidator(log, Number(baseOffset));
+  let corruption: string | null = null;
+  let previous = { offset: baseOffset, position: 0 };
+  for (let i = 0; i < index.entries; i++) {
+    const entry = index.entry(i);
+    // A preallocated file ends in zeros; so does an empty one.
+    if (entry.offset === baseOffset && entry.position === 0) break;
+    const { offset, position } = entry;
+    if (offset < previous.offset || position < previous.position) {
+      corruption ??= `entry ${i} (offset ${offset}, position ${position}) is not sorted: the one before it is offset ${previous.offset}, position ${previous.position}`;
+    } else {
+      const problem = validator?.validate(position, Number(offset));
+      if (problem !== undefined)
+        corruption ??= `entry ${i} (offset ${offset}) points to byte ${position}, ${problem}`;
+    }
+    previous = entry;
+    yield { offset: toLosslessValue(offset), position };
+  }
+  return checkFileSize(index.size, OFFSET_ENTRY_SIZE) ?? corruption;
+}
+
+/**
+ * Yields the entries of a `.timeindex` and checks that timestamps and offsets never decrease.
+ * @throws {DumpFailure} If the file is too large or shrinks while it is read.
+ */
+export function* readTimeIndexEntries(file: DiskFile, baseOffset: bigint): AuxiliaryEntries {
+  const index = new TimeIndexFile(file, baseOffset);
+  let corruption: string | null = null;
+  let previous = { timestamp: -1n, offset: baseOffset };
+  for (let i = 0; i < index.entries; i++) {
+    const entry = index.entry(i);
+    if (entry.offset === baseOffset && entry.timestamp === 0n) break;
+    const { timestamp, offset } = entry;
+    if (timestamp < previous.timestamp || offset < previous.offset) {
+      corruption ??= `entry ${i} (timestamp ${timestamp}, offset ${offset}) is not sorted: the one before it is timestamp ${previous.timestamp}, offset ${previous.offset}`;
+    }
+    previous = entry;
+    yield { timestamp: toLosslessValue(timestamp), offset: toLosslessValue(offset) };
+  }
+  return checkFileSize(index.size, TIME_ENTRY_SIZE) ?? corruption;
+}
+
+/**
+ * Yields the entries of a `.txnindex` and checks that they are in marker order from the base offset. Stops at an
+ * unknown version.
+ */
+export function* readTransactionIndexEntries(file: DiskFile, baseOffset: bigint): AuxiliaryEntries {
+  let corruption: string | null = null;
+  let previous = baseOffset;
+  let i = 0;
+  for (const entry of iterateTransactionIndex(file)) {
+    const version = entry.readInt16BE(0);
+    if (version !== TXN_INDEX_VERSION) {
+      return `entry ${i} (byte ${i * TXN_INDEX_ENTRY_SIZE}) has version ${version}, ${TXN_INDEX_VERSION} is the only known`;
+    }
+    const [firstOffset, lastOffset] = [entry.readBigInt64BE(10), entry.readBigInt64BE(18)];
+    if (lastOffset < previous) corruption ??= `entry ${i} ends at offset ${lastOffset}, below ${previous}`;
+    if (firstOffset > lastOffset)
+      corruption ??= `entry ${i} begins at offset ${firstOffset}, behind its end at ${lastOffset}`;
+    previous = lastOffset;
+    i++;
+    yield {
+      producerId: toLosslessValue(entry.readBigInt64BE(2)),
+      firstOffset: toLosslessValue(firstOffset),
+      lastOffset: toLosslessValue(lastOffset),
+      lastStableOffset: toLosslessValue(entry.readBigInt64BE(26)),
+    };
+  }
+  return checkFileSize(file.size(), TXN_INDEX_ENTRY_SIZE) ?? corruption;
+}
+
+/**
+ * Yields the entries of a producer snapshot, even if its CRC is wrong.
+ * @throws {DumpFailure} If the file is too large.
+ */
+export function* readProducerSnapshotEntries(file: DiskFile): AuxiliaryEntries {
+  const bytes = readProducerSnapshotBytes(file);
+  for (const producer of parseProducerSnapshot(bytes)) {
+    yield {
+      ...producer,
+      producerId: toLosslessValue(producer.producerId),
+      lastOffset: toLosslessValue(producer.lastOffset),
+      timestamp: toLosslessValue(producer.timestamp),
+      currentTxnFirstOffset: toLosslessValue(producer.currentTxnFirstOffset),
+    };
+  }
+  const problem = validateProducerSnapshot(bytes);
+  // Kafka's reason for a truncated file is just "null", so provide a useful one.
+  if (problem?.endsWith(': null') === true)
+    return `the snapshot is cut: ${bytes.length} bytes are less than it claims to hold`;
+  return problem ?? null;
+}

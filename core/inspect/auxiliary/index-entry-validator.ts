@@ -1,0 +1,56 @@
+import type { DiskFile } from '#core/base/disk.ts';
+import { BATCH_HEADER_SIZE } from '#core/protocol/records/record-batch.ts';
+import { BatchVerifier } from '../scan/batch-verifier.ts';
+import { ByteWindow } from '../scan/byte-window.ts';
+import { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
+
+/** Index entries point far apart, so read only one header at a time. */
+const CHUNK_SIZE = BATCH_HEADER_SIZE;
+const MAGIC_CURRENT = 2;
+
+/** Checks that offset index entries point to batches in their segment. For v2 batches, only headers are checked. */
+export class IndexEntryValidator {
+  readonly #window: ByteWindow;
+  readonly #head = new MutableBatchHeader();
+  readonly #verifier: BatchVerifier;
+  readonly #log: DiskFile;
+  readonly #segment: number;
+  #size: number;
+
+  /** @param segment Base offset of the segment. */
+  constructor(log: DiskFile, segment: number) {
+    this.#segment = segment;
+    this.#log = log;
+    this.#size = log.size();
+    this.#window = new ByteWindow(log, CHUNK_SIZE);
+    this.#verifier = new BatchVerifier(this.#window, this.#head, this.#size);
+  }
+
+  /** Returns the reason why an entry that maps `offset` to `position` is invalid, or undefined if it is valid. */
+  validate(position: number, offset: number): string | undefined {
+    if (position >= this.#size) this.#refreshSize();
+    if (position < 0 || position >= this.#size) return `the log has ${this.#size}`;
+    if (!this.#verifier.checkStructure(position)) return 'where no batch begins';
+    const { magic, baseOffset, lastOffset, count } = this.#head;
+    // Any zero byte can look like a legacy magic, so verify the CRC. Offsets are not compared because a compressed
+    // wrapper stores only its last offset.
+    if (magic !== MAGIC_CURRENT)
+      return this.#verifier.checkContents() === true ? undefined : 'where no batch begins';
+    if (count < 0 || lastOffset < baseOffset) return 'where no batch begins';
+    if (baseOffset > offset || baseOffset < this.#segment)
+      return `where the batch of offset ${this.#formatBaseOffset(position)} begins`;
+    return undefined;
+  }
+
+  /** Rereads the segment size, since a running broker may have appended the indexed batch. */
+  #refreshSize(): void {
+    this.#size = this.#log.size();
+    this.#verifier.end = this.#size;
+  }
+
+  /** Formats the base offset without losing precision above 2^53. */
+  #formatBaseOffset(position: number): string {
+    const start = this.#window.ensureBuffered(position, BATCH_HEADER_SIZE);
+    return start < 0 ? String(this.#head.baseOffset) : String(this.#window.bytes.readBigInt64BE(start));
+  }
+}

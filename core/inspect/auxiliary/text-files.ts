@@ -1,0 +1,28 @@
+/** Presents the text files of a log directory as entries. */
+import { type ParsedCheckpoint, parsePartitionMetadata } from '#core/protocol/stored/text-files.ts';
+import { type AuxiliaryEntries, toLosslessValue } from './auxiliary-entry.ts';
+
+/** Yields the well-formed entries of a checkpoint, including those after a malformed line. */
+export function* readCheckpointEntries({
+  entries,
+  problem,
+}: ParsedCheckpoint<{ readonly [field: string]: string | number | bigint }>): AuxiliaryEntries {
+  for (const entry of entries) {
+    yield Object.fromEntries(
+      Object.entries(entry).map(([field, value]) => [
+        field,
+        typeof value === 'bigint' ? toLosslessValue(value) : value,
+      ]),
+    );
+  }
+  return problem;
+}
+
+/** Yields the version and topic ID of a `partition.metadata` file. */
+export function* readMetadataEntries(text: string): AuxiliaryEntries {
+  const metadata = parsePartitionMetadata(text);
+  if (metadata === undefined)
+    return 'it does not say "version: 0" and "topic_id: …" with an id of 22 characters';
+  yield metadata;
+  return null;
+}

@@ -1,0 +1,59 @@
+import type { Disk, DiskFile } from '#core/base/disk.ts';
+import type { BatchPositionView } from '#core/lab-api/views/log-source-views.ts';
+import { openSegmentFile } from '../read/file-access.ts';
+import type { PartitionFiles } from '../read/partition-files.ts';
+import type { ScanControl } from '../scan/scan-control.ts';
+import { SegmentScanner, SMALL_CHUNK_SIZE } from '../scan/segment-scanner.ts';
+
+/** The position in a segment after which to search. */
+export interface NextBatchSearch {
+  /** Base offset of the segment. */
+  readonly segment: number;
+  readonly position: number;
+  readonly control: ScanControl;
+}
+
+/**
+ * Returns the first batch after a byte position that has a valid CRC and offsets that fit its segment, continuing into
+ * later segments. Returns null if there is none.
+ * @throws {ScanCancelled}
+ */
+export async function findNextBatch(
+  disk: Disk,
+  { segments }: Pick<PartitionFiles, 'segments'>,
+  { segment, position, control }: NextBatchSearch,
+): Promise<BatchPositionView | null> {
+  for (const log of segments) {
+    const { baseOffset } = log;
+    const file = baseOffset < segment ? undefined : openSegmentFile(disk, log);
+    if (file === undefined) continue;
+    const from = baseOffset === segment ? position + 1 : 0;
+    const found = await searchSegment(file, { baseOffset, from, control });
+    if (found !== null) return found;
+  }
+  return null;
+}
+
+/** Searches one segment, then closes `file`. */
+async function searchSegment(
+  file: DiskFile,
+  {
+    baseOffset: segment,
+    from,
+    control,
+  }: { readonly baseOffset: number; readonly from: number; readonly control: ScanControl },
+): Promise<BatchPositionView | null> {
+  try {
+    const options = { segment, depth: 'contents', from, chunkSize: SMALL_CHUNK_SIZE } as const;
+    const scanner = new SegmentScanner(file, options);
+    for (let read = 0; ; read = scanner.readBytes) {
+      const step = scanner.next();
+      if (step === 'end') return null;
+      const match = step === 'batch' ? scanner.head : step === 'checking' ? null : scanner.resumed;
+      if (match !== null) return { segment, position: match.position, baseOffset: match.baseOffset };
+      if (scanner.readBytes > read) await control.yieldIfDue(scanner.readBytes - read);
+    }
+  } finally {
+    file.close();
+  }
+}

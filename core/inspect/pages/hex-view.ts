@@ -1,0 +1,158 @@
+/** Reads and annotates a range of a file, or a single batch, for the hex view. */
+import type { Disk, DiskFile } from '#core/base/disk.ts';
+import type { DecodeFailureView } from '#core/lab-api/views/byte-views.ts';
+import type { ByteView } from '#core/lab-api/views/lab-views.ts';
+import type { SourceFileKind } from '#core/lab-api/views/log-source-views.ts';
+import { annotateFile } from '../annotate/annotate-file.ts';
+import { createMismatchStop } from '../annotate/annotate-truncated.ts';
+import { explainBatch } from '../annotate/explain-batch.ts';
+import { baseName } from '../read/partition-files.ts';
+import { BatchVerifier } from '../scan/batch-verifier.ts';
+import { ByteWindow } from '../scan/byte-window.ts';
+import type { SegmentCorruption } from '../scan/corruption.ts';
+import { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
+import type { ScanControl } from '../scan/scan-control.ts';
+
+/** Maximum bytes displayed in one hex view. */
+const HEX_VIEW_BYTES_MAX = 64 * 1024;
+/** Maximum bytes read for one hex view. Decoding a batch or verifying a checksum needs more than is displayed. */
+const READ_BYTES_MAX = 16 * 1024 * 1024;
+const CHUNK_SIZE = 1 << 16;
+const READ_CHUNK_SIZE = 1 << 20;
+/** Maximum bytes displayed of an index or producer snapshot. */
+const ENTRY_BYTES_MAX = 16 * 1024;
+const ENTRY_SIZES: { readonly [kind in SourceFileKind]?: number } = {
+  index: 8,
+  timeindex: 12,
+  txnindex: 34,
+  snapshot: 46,
+};
+const SNAPSHOT_HEADER_SIZE = 10;
+
+/** The file and position to display. */
+export interface HexViewTarget {
+  readonly path: string;
+  readonly kind: SourceFileKind;
+  /** Base offset of the segment. */
+  readonly baseOffset: number;
+  /** Byte position at which the view starts. */
+  readonly position: number;
+  /** Keys and values of the internal topics are decoded. */
+  readonly topic: string | null;
+}
+
+/** Returns the hex view of a file from a position. For a `.log`, it covers the batch that starts there. */
+export async function readFileHexView(
+  disk: Disk,
+  target: HexViewTarget,
+  control: ScanControl,
+): Promise<ByteView> {
+  if (target.kind === 'log') return readBatchHexView(disk, target, control);
+  const file = disk.open(target.path, 'read');
+  try {
+    const { baseOffset, position, kind } = target;
+    const shownMax = getDisplayLimit(kind, position);
+    const yieldIfDue = () => control.yieldIfDue(0);
+    const { bytes, ...view } = await readByteRange(file, target, {
+      readMax: READ_BYTES_MAX,
+      shownMax,
+      yieldIfDue,
+    });
+    return { ...view, ...annotateFile(kind, bytes, { baseOffset, position, shownMax }) };
+  } finally {
+    file.close();
+  }
+}
+
+/** Returns the hex view of the batch at a position in a `.log`. Any corruption is reported in `stop`. */
+export async function readBatchHexView(
+  disk: Disk,
+  target: HexViewTarget,
+  control: ScanControl,
+): Promise<ByteView> {
+  const yieldIfDue = () => control.yieldIfDue(0);
+  const file = disk.open(target.path, 'read');
+  try {
+    const head = new MutableBatchHeader();
+    const check = new BatchVerifier(new ByteWindow(file, CHUNK_SIZE), head, file.size());
+    const isBatch = target.position < check.end && check.checkStructure(target.position);
+    const corruption = isBatch && (await check.checkContentsAsync(yieldIfDue)) ? null : check.corruption;
+    // Without a valid header the batch size is unknown, so show as many bytes as fit.
+    const size = isBatch ? head.size : HEX_VIEW_BYTES_MAX;
+    const readMax = Math.min(size, READ_BYTES_MAX);
+    const { bytes, ...view } = await readByteRange(file, target, {
+      readMax,
+      shownMax: HEX_VIEW_BYTES_MAX,
+      yieldIfDue,
+    });
+    const wholeSize = isBatch ? head.size : view.wholeSize;
+    const annotations = await explainBatch(bytes, {
+      shownMax: HEX_VIEW_BYTES_MAX,
+      topic: target.topic,
+      yieldIfDue,
+    });
+    return {
+      ...view,
+      wholeSize,
+      ...annotations,
+      stop:
+        corruption === null ? annotations.stop : toParseStop(corruption, target.position, annotations.stop),
+    };
+  } finally {
+    file.close();
+  }
+}
+
+/**
+ * Returns the display limit in bytes, rounded down to whole entries. It is lower than for batches because entries have
+ * many more fields per byte.
+ */
+function getDisplayLimit(kind: SourceFileKind, position: number): number {
+  const entrySize = ENTRY_SIZES[kind];
+  if (entrySize === undefined) return HEX_VIEW_BYTES_MAX;
+  const head = kind === 'snapshot' && position === 0 ? SNAPSHOT_HEADER_SIZE : 0;
+  return head + Math.floor(ENTRY_BYTES_MAX / entrySize) * entrySize;
+}
+
+/** Reads a byte range in chunks to avoid blocking the event loop. */
+async function readByteRange(
+  file: DiskFile,
+  { path, position }: HexViewTarget,
+  {
+    readMax,
+    shownMax,
+    yieldIfDue,
+  }: {
+    readonly readMax: number;
+    readonly shownMax: number;
+    readonly yieldIfDue: () => Promise<void> | undefined;
+  },
+) {
+  const fileSize = file.size();
+  const wholeSize = Math.max(0, fileSize - position);
+  const bytes = Buffer.allocUnsafe(Math.min(readMax, wholeSize));
+  let read = 0;
+  while (read < bytes.length) {
+    const bytesRead = file.read(position + read, bytes, read, Math.min(READ_CHUNK_SIZE, bytes.length - read));
+    // The file was truncated concurrently.
+    if (bytesRead === 0) break;
+    read += bytesRead;
+    await yieldIfDue();
+  }
+  const hex = bytes.toString('hex', 0, Math.min(read, shownMax));
+  return { bytes: bytes.subarray(0, read), file: baseName(path), position, fileSize, wholeSize, hex };
+}
+
+/** Returns where parsing stops: at the corruption, or earlier if a field already failed to parse. */
+function toParseStop(
+  corruption: SegmentCorruption,
+  position: number,
+  stopped: DecodeFailureView | null,
+): DecodeFailureView {
+  const at = corruption.kind === 'crc' ? (stopped?.at ?? corruption.at - position) : corruption.at - position;
+  const stop = createMismatchStop(Math.min(at, stopped?.at ?? at), corruption.expected, corruption.found);
+  // For a truncated header, prefer the annotator's message, which names the missing fields.
+  const isHeader = corruption.kind === 'cut' && stopped !== null && stopped.expected !== null;
+  if (!isHeader) return stop;
+  return { ...stop, reason: stopped.reason, found: stopped.found };
+}

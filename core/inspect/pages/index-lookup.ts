@@ -1,0 +1,190 @@
+/**
+ * Looks up offsets and timestamps through a segment's indexes, as Kafka does. An index entry is used only if it points
+ * to a valid batch at or before the target; otherwise the segment is scanned from the start.
+ */
+import type { Disk, DiskFile } from '#core/base/disk.ts';
+import { isDiskError } from '#core/base/disk-error.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { recordTimestamp } from '#core/protocol/records/batch-reader.ts';
+import { readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
+import { DumpFailure } from '../dump/dump-options.ts';
+import { OffsetIndexFile, TimeIndexFile } from '../dump/index-file.ts';
+import type { SegmentFile } from '../read/partition-directory.ts';
+import type { PartitionFiles } from '../read/partition-files.ts';
+import type { ScanControl } from '../scan/scan-control.ts';
+import { SegmentScanner } from '../scan/segment-scanner.ts';
+import { type LogPosition, walkBatches } from './walk-batches.ts';
+
+/** Returns the number of the last entry before an index's preallocated zeros, or −1 if it is empty. */
+function findLastEntry(index: { readonly entries: number; readonly isZero: (i: number) => boolean }): number {
+  let low = 0;
+  let high = index.entries;
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (index.isZero(middle)) high = middle;
+    else low = middle + 1;
+  }
+  return low - 1;
+}
+
+function withFile<T>(disk: Disk, path: string, use: (file: DiskFile) => T): T | undefined {
+  try {
+    const file = disk.open(path, 'read');
+    try {
+      return use(file);
+    } finally {
+      file.close();
+    }
+  } catch (error) {
+    // Without a readable index, the caller scans the segment from the start.
+    if (error instanceof DumpFailure || isDiskError(error)) return undefined;
+    throw error;
+  }
+}
+
+/** Returns true if a valid batch with a base offset of at most `offset` starts at `position`. */
+function isValidScanStart(
+  disk: Disk,
+  { path, baseOffset }: SegmentFile,
+  position: number,
+  offset: number,
+): boolean {
+  if (position === 0) return true;
+  const found = withFile(disk, path, (file) => {
+    if (position < 0 || position >= file.size()) return false;
+    const scanner = new SegmentScanner(file, { segment: baseOffset, depth: 'contents', from: position });
+    const step = scanner.next();
+    // Do not wait for the CRC of a large batch; it is verified when the batch is read.
+    return (step === 'batch' || step === 'checking') && scanner.head.baseOffset <= offset;
+  });
+  return found === true;
+}
+
+/** Returns the byte position of a batch at or before `offset` in a segment. */
+export function findSegmentPosition(disk: Disk, segment: SegmentFile, offset: number): number {
+  const position = withFile(disk, segment.path.replace(/\.log$/, '.index'), (file) => {
+    const index = new OffsetIndexFile(file, BigInt(segment.baseOffset));
+    const last = findLastEntry({
+      entries: index.entries,
+      isZero: (i) => {
+        const entry = index.entry(i);
+        return entry.position === 0 && entry.offset === index.baseOffset;
+      },
+    });
+    let low = 0;
+    let high = last;
+    let found = 0;
+    while (low <= high) {
+      const middle = Math.floor((low + high) / 2);
+      const entry = index.entry(middle);
+      if (Number(entry.offset) <= offset) {
+        found = entry.position;
+        low = middle + 1;
+      } else high = middle - 1;
+    }
+    return found;
+  });
+  return position !== undefined && isValidScanStart(disk, segment, position, offset) ? position : 0;
+}
+
+/**
+ * Returns the position from which to scan for `offset`. An offset below the first segment maps to its start. Returns
+ * undefined if there are no segments.
+ */
+export function findLogPosition(disk: Disk, files: PartitionFiles, offset: number): LogPosition | undefined {
+  const segment = files.segments.findLast(({ baseOffset }) => baseOffset <= offset) ?? files.segments[0];
+  if (segment === undefined) return undefined;
+  return { segment: segment.baseOffset, position: findSegmentPosition(disk, segment, offset) };
+}
+
+/** Returns the largest timestamp in a segment's time index and the offset from which to scan for `timestamp`. */
+function lookupTimeIndex(
+  disk: Disk,
+  { path, baseOffset }: SegmentFile,
+  timestamp: number,
+): { readonly largest: number; readonly offset: number } | undefined {
+  return withFile(disk, path.replace(/\.log$/, '.timeindex'), (file) => {
+    const index = new TimeIndexFile(file, BigInt(baseOffset));
+    const last = findLastEntry({
+      entries: index.entries,
+      isZero: (i) => {
+        const entry = index.entry(i);
+        return entry.timestamp === 0n && entry.offset === index.baseOffset;
+      },
+    });
+    let low = 0;
+    let high = last;
+    let offset = baseOffset;
+    while (low <= high) {
+      const middle = Math.floor((low + high) / 2);
+      const entry = index.entry(middle);
+      // Every record with a greater timestamp has a greater offset than the entry's.
+      if (Number(entry.timestamp) < timestamp) {
+        offset = Number(entry.offset);
+        low = middle + 1;
+      } else high = middle - 1;
+    }
+    return { largest: last < 0 ? -1 : Number(index.entry(last).timestamp), offset };
+  });
+}
+
+/** Result of a lookup by timestamp. */
+export interface TimestampLookupResult {
+  readonly offset: number;
+  readonly timestampMs: number;
+}
+
+/**
+ * Returns the first record at or after `fromOffset` whose timestamp is at least `timestamp`.
+ * @throws {ScanCancelled}
+ */
+export async function findOffsetByTimestamp(
+  { disk, files }: { readonly disk: Disk; readonly files: PartitionFiles },
+  { timestamp, fromOffset }: { readonly timestamp: number; readonly fromOffset: number },
+  control: Pick<ScanControl, 'yieldIfDue'>,
+): Promise<TimestampLookupResult | undefined> {
+  for (const [i, segment] of files.segments.entries()) {
+    const isNewest = i === files.segments.length - 1;
+    const times = lookupTimeIndex(disk, segment, timestamp);
+    // Never skip the active segment: its time index lacks the newest batches.
+    if (times !== undefined && times.largest < timestamp && !isNewest && times.largest >= 0) continue;
+    const from = {
+      segment: segment.baseOffset,
+      position: findSegmentPosition(disk, segment, times?.offset ?? segment.baseOffset),
+    };
+    const singleSegment = { ...files, segments: [segment] };
+    for await (const { scanner } of walkBatches(disk, singleSegment, { from, depth: 'headers', control })) {
+      if (scanner.head.maxTimestamp < timestamp || scanner.head.isControl) continue;
+      const found = await findFirstRecord(scanner, { timestamp, fromOffset });
+      if (found !== undefined) return found;
+    }
+    await control.yieldIfDue(0);
+  }
+  return undefined;
+}
+
+async function findFirstRecord(
+  scanner: SegmentScanner,
+  minimum: { readonly timestamp: number; readonly fromOffset: number },
+): Promise<TimestampLookupResult | undefined> {
+  const { head } = scanner;
+  try {
+    if (head.magic < 2) {
+      const record = readLegacyRecords(scanner.message()).find(
+        ({ timestamp, offset }) => timestamp >= minimum.timestamp && offset >= minimum.fromOffset,
+      );
+      return record === undefined ? undefined : { offset: record.offset, timestampMs: record.timestamp };
+    }
+    const batch = scanner.batch();
+    const cursor = await scanner.records();
+    while (cursor.next()) {
+      const offset = head.baseOffset + cursor.offsetDelta;
+      const timestampMs = recordTimestamp(batch, cursor);
+      if (timestampMs >= minimum.timestamp && offset >= minimum.fromOffset) return { offset, timestampMs };
+    }
+  } catch (error) {
+    // Skip a batch that cannot be decoded. The offset summary reports it.
+    if (!(error instanceof DecodeError)) throw error;
+  }
+  return undefined;
+}

@@ -1,0 +1,245 @@
+/**
+ * Determines a partition's state without a full scan. The log end offset is found by reading from the last valid index
+ * entry, and open transactions by replaying from the latest valid producer snapshot.
+ */
+
+import type { Disk } from '#core/base/disk.ts';
+import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
+import type { CorruptionView, SourcePartitionView } from '#core/lab-api/views/log-source-views.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { readMarker } from '#core/protocol/records/control-record.ts';
+import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';
+import { tryListDirectory as entriesOf } from '../auxiliary/auxiliary-file.ts';
+import { openSegmentFile, tryReadText } from '../read/file-access.ts';
+import type { PartitionFiles } from '../read/partition-files.ts';
+import { toCorruptionView } from '../scan/corruption.ts';
+import type { ScanControl } from '../scan/scan-control.ts';
+import { SegmentScanner, SMALL_CHUNK_SIZE } from '../scan/segment-scanner.ts';
+import { tryReadProducerSnapshot } from '../summary/auxiliary-state.ts';
+import { findLogPosition, findSegmentPosition } from './index-lookup.ts';
+import type { ListedPartition } from './listing.ts';
+import type { WalkedBatch } from './walk-batches.ts';
+import { walkBatches } from './walk-batches.ts';
+
+const TEXT_SIZE_MAX = 1 << 20;
+
+type OpenTransaction = PartitionView['openTransactions'][number];
+type PartitionListing = Pick<ListedPartition, 'files' | 'filesBySegment' | 'highWatermark' | 'damages'>;
+
+/** Returns a preliminary partition view, with offsets taken from the segment file names. */
+export function toPreliminaryView(listed: PartitionListing): SourcePartitionView {
+  const last = listed.files.segments.at(-1)?.baseOffset ?? 0;
+  const { damages } = listed;
+  return toView(listed, { logEndOffset: last, leaderEpoch: -1, open: [], damages });
+}
+
+/**
+ * Returns a partition view with the log end offset, but without open transactions.
+ * @throws {ScanCancelled}
+ */
+export async function readLogEnd(
+  disk: Disk,
+  listed: PartitionListing,
+  control: ScanControl,
+): Promise<SourcePartitionView> {
+  const { files } = listed;
+  const end = await findEnd(disk, files, control);
+  const leaderEpoch = Math.max(end.leaderEpoch, readLatestLeaderEpoch(disk, files));
+  const damages = [...listed.damages, ...end.damages];
+  const view = { ...toView(listed, { ...end, damages, leaderEpoch, open: [] }), isEndKnown: true };
+  const { highWatermark } = listed;
+  if (highWatermark === undefined) return view;
+  const { logStartOffset, logEndOffset } = view;
+  return { ...view, highWatermark: Math.min(Math.max(highWatermark, logStartOffset), logEndOffset) };
+}
+
+/**
+ * Adds the open transactions and the LSO to a view from `readLogEnd`. Without a producer snapshot, this scans the whole
+ * log.
+ * @throws {ScanCancelled}
+ */
+export async function readPartitionState(
+  disk: Disk,
+  { files, end }: { readonly files: PartitionFiles; readonly end: SourcePartitionView },
+  control: ScanControl,
+): Promise<SourcePartitionView> {
+  const { logEndOffset, logStartOffset } = end;
+  const openTransactions = await findOpenTransactions(disk, files, { logEndOffset, control });
+  const [oldest] = openTransactions;
+  return {
+    ...end,
+    openTransactions,
+    lastStableOffset: oldest === undefined ? logEndOffset : Math.max(oldest.firstOffset, logStartOffset),
+    isSurveyed: true,
+  };
+}
+
+/**
+ * Returns the last stable offset according to the log alone, ignoring the high watermark.
+ * @throws {ScanCancelled}
+ */
+export async function findLastStableOffset(
+  disk: Disk,
+  files: PartitionFiles,
+  control: Pick<ScanControl, 'yieldIfDue'>,
+): Promise<number> {
+  const { logEndOffset } = await findEnd(disk, files, control);
+  const [oldest] = await findOpenTransactions(disk, files, { logEndOffset, control });
+  return oldest === undefined ? logEndOffset : Math.max(oldest.firstOffset, files.checkpointedLogStart);
+}
+
+function toView(
+  { files, filesBySegment }: PartitionListing,
+  state: {
+    readonly logEndOffset: number;
+    readonly leaderEpoch: number;
+    readonly open: readonly OpenTransaction[];
+    readonly damages: readonly CorruptionView[];
+  },
+): SourcePartitionView {
+  const { topic, partition, segments } = files;
+  const logStartOffset = Math.max(files.checkpointedLogStart, segments[0]?.baseOffset ?? 0);
+  const logEndOffset = Math.max(state.logEndOffset, logStartOffset);
+  const [oldest] = state.open;
+  return {
+    topic,
+    partition,
+    isInternal: topic.startsWith('__'),
+    leaderEpoch: state.leaderEpoch,
+    sizeBytes: segments.reduce((sum, { size }) => sum + size, 0),
+    logStartOffset,
+    lastStableOffset: oldest === undefined ? logEndOffset : Math.max(oldest.firstOffset, logStartOffset),
+    highWatermark: logEndOffset,
+    logEndOffset,
+    segments: segments.map(({ baseOffset, size }, i) => ({
+      baseOffset,
+      nextOffset: segments[i + 1]?.baseOffset ?? logEndOffset,
+      sizeBytes: size,
+      isActive: i === segments.length - 1,
+      files: filesBySegment.get(baseOffset) ?? [],
+    })),
+    openTransactions: state.open,
+    isEndKnown: false,
+    isSurveyed: false,
+    isChecked: false,
+    damages: state.damages,
+  };
+}
+
+async function findEnd(
+  disk: Disk,
+  files: PartitionFiles,
+  control: Pick<ScanControl, 'yieldIfDue'>,
+): Promise<{
+  readonly logEndOffset: number;
+  readonly leaderEpoch: number;
+  readonly damages: readonly CorruptionView[];
+}> {
+  const segment = files.segments.at(-1);
+  // The listing already reports segments that cannot be opened.
+  const file =
+    segment === undefined || segment.refusal !== undefined ? undefined : openSegmentFile(disk, segment);
+  if (segment === undefined || file === undefined)
+    return { logEndOffset: segment?.baseOffset ?? 0, leaderEpoch: -1, damages: [] };
+  const { baseOffset, path } = segment;
+  const damages: CorruptionView[] = [];
+  let leaderEpoch = -1;
+  try {
+    const position = findSegmentPosition(disk, segment, Number.MAX_SAFE_INTEGER);
+    // Verify CRCs if little data remains. For a large segment without an index, read only headers.
+    const depth = position > 0 || file.size() < 1 << 26 ? 'contents' : 'headers';
+    const scanner = new SegmentScanner(file, {
+      segment: baseOffset,
+      depth,
+      from: position,
+      chunkSize: SMALL_CHUNK_SIZE,
+    });
+    for (let read = 0; ; read = scanner.readBytes) {
+      const step = scanner.next();
+      if (step === 'end') return { logEndOffset: scanner.nextOffset, leaderEpoch, damages };
+      if (step === 'damage' && scanner.isAtGrowingEnd)
+        return { logEndOffset: scanner.nextOffset, leaderEpoch, damages };
+      if (step === 'batch') leaderEpoch = scanner.head.leaderEpoch;
+      if (step === 'found') damages.pop();
+      if ((step === 'damage' || step === 'found') && scanner.corruption !== null) {
+        const name = path.slice(path.lastIndexOf('/') + 1);
+        const location = { file: name, segment: baseOffset, isNewest: true, next: scanner.resumed };
+        damages.push(toCorruptionView(scanner.corruption, location));
+      }
+      if (scanner.readBytes > read) await control.yieldIfDue(scanner.readBytes - read);
+    }
+  } finally {
+    file.close();
+  }
+}
+
+/** Returns the open transactions, oldest first. */
+async function findOpenTransactions(
+  disk: Disk,
+  files: PartitionFiles,
+  {
+    logEndOffset,
+    control,
+  }: { readonly logEndOffset: number; readonly control: Pick<ScanControl, 'yieldIfDue'> },
+): Promise<readonly OpenTransaction[]> {
+  const open = new Map<number, OpenTransaction>();
+  const start = loadLatestProducerSnapshot(disk, files, logEndOffset);
+  for (const producer of start.producers) open.set(producer.producerId, producer);
+  const from = findLogPosition(disk, files, start.offset);
+  if (from !== undefined && start.offset < logEndOffset) {
+    for await (const walked of walkBatches(disk, files, { from, depth: 'headers', control })) {
+      if (walked.scanner.head.baseOffset >= start.offset) updateOpenTransactions(walked, open);
+    }
+  }
+  return [...open.values()].sort((a, b) => a.firstOffset - b.firstOffset);
+}
+
+function loadLatestProducerSnapshot(
+  disk: Disk,
+  files: PartitionFiles,
+  logEndOffset: number,
+): { readonly offset: number; readonly producers: readonly OpenTransaction[] } {
+  const first = files.segments[0]?.baseOffset ?? 0;
+  const offsets = entriesOf(disk, files.directory)
+    .flatMap(({ name }) => /^([0-9]{20})\.snapshot$/.exec(name)?.[1] ?? [])
+    .map(Number)
+    .filter((offset) => offset >= first && offset <= logEndOffset);
+  for (const offset of offsets.sort((a, b) => b - a)) {
+    const path = `${files.directory}/${String(offset).padStart(20, '0')}.snapshot`;
+    const producers = tryReadProducerSnapshot(disk, path);
+    if (producers === undefined) continue;
+    const open = producers
+      .filter(({ currentTxnFirstOffset }) => currentTxnFirstOffset >= 0n)
+      .map((producer) => ({
+        producerId: Number(producer.producerId),
+        epoch: producer.producerEpoch,
+        firstOffset: Number(producer.currentTxnFirstOffset),
+        process: null,
+      }));
+    return { offset, producers: open };
+  }
+  return { offset: first, producers: [] };
+}
+
+function updateOpenTransactions({ scanner }: WalkedBatch, open: Map<number, OpenTransaction>): void {
+  const { head } = scanner;
+  if (!head.isTransactional || head.producerId < 0 || head.count === 0) return;
+  if (!head.isControl) {
+    if (open.has(head.producerId)) return;
+    const { producerId, producerEpoch: epoch, baseOffset: firstOffset } = head;
+    open.set(producerId, { producerId, epoch, firstOffset, process: null });
+    return;
+  }
+  try {
+    if (readMarker(scanner.batch()) !== undefined) open.delete(head.producerId);
+  } catch (error) {
+    // A malformed marker leaves its transaction open. The offset summary reports it.
+    if (!(error instanceof DecodeError)) throw error;
+  }
+}
+
+/** Returns the latest leader epoch in the partition's checkpoint, or −1 if there is none. */
+function readLatestLeaderEpoch(disk: Disk, files: PartitionFiles): number {
+  const path = `${files.directory}/leader-epoch-checkpoint`;
+  return parseEpochCheckpoint(tryReadText(disk, path, TEXT_SIZE_MAX) ?? '').entries.at(-1)?.epoch ?? -1;
+}

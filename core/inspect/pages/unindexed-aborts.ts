@@ -1,0 +1,70 @@
+/**
+ * Flags aborted batches that are missing from the transaction index, the broker's only source for reporting aborts to
+ * consumers.
+ */
+import type { Disk } from '#core/base/disk.ts';
+import { isDiskError } from '#core/base/disk-error.ts';
+import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+import { iterateTransactionIndex, TXN_INDEX_ENTRY_SIZE } from '../dump/auxiliary-dump.ts';
+import type { PartitionFiles } from '../read/partition-files.ts';
+import type { ScanControl } from '../scan/scan-control.ts';
+
+const ENTRIES_PER_YIELD = 1_024;
+
+type FlaggableBatch = { isAbortUnindexed?: BatchView['isAbortUnindexed'] } & Pick<
+  BatchView,
+  'verdict' | 'markerOffset'
+>;
+
+/**
+ * Sets `isAbortUnindexed` on aborted batches that have no `.txnindex` entry. `markers` maps ABORT marker offsets to
+ * segment base offsets. Unreadable indexes are skipped; `validateAuxiliaryFiles` reports them.
+ * @throws {ScanCancelled}
+ */
+export async function flagUnindexedAborts(
+  { disk, files }: { readonly disk: Disk; readonly files: PartitionFiles },
+  {
+    batches,
+    markers,
+  }: { readonly batches: readonly FlaggableBatch[]; readonly markers: ReadonlyMap<number, number> },
+  control: Pick<ScanControl, 'yieldIfDue'>,
+): Promise<void> {
+  const indexedBySegment = new Map<number, ReadonlySet<number> | undefined>();
+  for (const batch of batches) {
+    const { verdict, markerOffset } = batch;
+    const segment = markers.get(markerOffset ?? -1);
+    if (verdict !== 'aborted' || markerOffset === null || segment === undefined) continue;
+    if (!indexedBySegment.has(segment))
+      indexedBySegment.set(segment, await readIndexedAborts({ disk, files }, segment, control));
+    if (indexedBySegment.get(segment)?.has(markerOffset) === false) batch.isAbortUnindexed = true;
+  }
+}
+
+/** Returns the ABORT marker offsets in a segment's transaction index, or undefined if it is unreadable. */
+async function readIndexedAborts(
+  { disk, files }: { readonly disk: Disk; readonly files: PartitionFiles },
+  segment: number,
+  control: Pick<ScanControl, 'yieldIfDue'>,
+): Promise<ReadonlySet<number> | undefined> {
+  const log = files.segments.find(({ baseOffset }) => baseOffset === segment)?.path;
+  const path = log?.replace(/\.log$/, '.txnindex');
+  if (path === undefined) return undefined;
+  const offsets = new Set<number>();
+  try {
+    if (!disk.exists(path)) return offsets;
+    const file = disk.open(path, 'read');
+    try {
+      let count = 0;
+      for (const entry of iterateTransactionIndex(file)) {
+        offsets.add(Number(entry.readBigInt64BE(TXN_INDEX_ENTRY_SIZE - 16)));
+        if (++count % ENTRIES_PER_YIELD === 0) await control.yieldIfDue(0);
+      }
+    } finally {
+      file.close();
+    }
+  } catch (error) {
+    if (!isDiskError(error)) throw error;
+    return undefined;
+  }
+  return offsets;
+}

@@ -1,0 +1,66 @@
+import type { Disk, DiskFile } from '#core/base/disk.ts';
+import { openSegmentFile } from '../read/file-access.ts';
+import type { PartitionFiles } from '../read/partition-files.ts';
+import type { ScanControl } from '../scan/scan-control.ts';
+import { SegmentScanner, SMALL_CHUNK_SIZE } from '../scan/segment-scanner.ts';
+
+/** The segment and byte position at which a batch starts. */
+export interface LogPosition {
+  /** Base offset of the segment. */
+  readonly segment: number;
+  readonly position: number;
+}
+
+export interface WalkOptions {
+  readonly from: LogPosition;
+  /** `headers` reads only batch headers; `contents` also verifies CRCs. */
+  readonly depth: 'headers' | 'contents';
+  readonly control: Pick<ScanControl, 'yieldIfDue'>;
+  /** If true, each segment is read only up to its listed size, ignoring later appends. */
+  readonly isCut?: boolean;
+  /** Called for each corrupt region that is skipped. */
+  readonly onCorruption?: () => void;
+}
+
+/** The current batch of a scan. It is valid until the next is read. */
+export interface WalkedBatch {
+  readonly segment: number;
+  readonly scanner: SegmentScanner;
+  /** The open segment file. */
+  readonly file: DiskFile;
+}
+
+/**
+ * Yields a partition's batches from a position onwards, across segments, skipping corrupt regions.
+ * @throws {ScanCancelled}
+ */
+export async function* walkBatches(
+  disk: Disk,
+  files: PartitionFiles,
+  { from, depth, control, isCut = false, onCorruption }: WalkOptions,
+): AsyncGenerator<WalkedBatch, void> {
+  for (const log of files.segments) {
+    const { baseOffset: segment, size } = log;
+    const file = segment < from.segment ? undefined : openSegmentFile(disk, log);
+    if (file === undefined) continue;
+    try {
+      const position = segment === from.segment ? from.position : 0;
+      const scanner = new SegmentScanner(file, {
+        segment,
+        depth,
+        from: position,
+        chunkSize: SMALL_CHUNK_SIZE,
+        ...(isCut ? { size: Math.min(size, file.size()) } : {}),
+      });
+      for (let read = 0; ; read = scanner.readBytes) {
+        const step = scanner.next();
+        if (step === 'end') break;
+        if (step === 'damage') onCorruption?.();
+        if (scanner.readBytes > read) await control.yieldIfDue(scanner.readBytes - read);
+        if (step === 'batch') yield { segment, scanner, file };
+      }
+    } finally {
+      file.close();
+    }
+  }
+}

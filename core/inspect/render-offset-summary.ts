@@ -1,0 +1,119 @@
+/** Renders an offset summary as text, one paragraph per partition. */
+
+import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { pluralize } from '#core/base/pluralize.ts';
+import type {
+  CorruptionView,
+  OffsetCounts,
+  OffsetGap,
+  OffsetGapCause,
+  OffsetSummaryView,
+  PartitionSummaryView,
+  ProducerSummaryView,
+} from '#core/lab-api/views/log-source-views.ts';
+import { formatStartupEffects } from './format-startup-effects.ts';
+
+const COUNT_LABELS: { readonly [kind in keyof OffsetCounts]: string } = {
+  plain: 'plain',
+  committed: 'committed',
+  aborted: 'aborted',
+  open: 'open',
+  commitMarkers: 'COMMIT markers',
+  abortMarkers: 'ABORT markers',
+  otherControl: 'other control records',
+  compacted: 'compacted',
+  compactedAborted: 'compacted, of aborted transactions',
+  compactedMarkers: 'compacted markers',
+  deleted: 'deleted',
+  damaged: 'damaged',
+  missing: 'missing',
+};
+
+const CAUSE_LABELS: { readonly [cause in OffsetGapCause]: string } = {
+  'commit-marker': 'COMMIT marker',
+  'abort-marker': 'ABORT marker',
+  'other-control': 'control record',
+  compacted: 'removed by the log cleaner',
+  'compacted-aborted': 'removed by the log cleaner, of an aborted transaction',
+  'compacted-marker': 'a marker that the log cleaner removed',
+  deleted: 'before the log start',
+  damaged: 'cannot be read',
+  missing: 'no cause is left in the files',
+};
+
+/** Corruption kinds that apply to a whole file instead of a byte position. */
+const FILE_LEVEL_KINDS: ReadonlySet<CorruptionView['kind']> = new Set(['side-file', 'unreadable', 'no-log']);
+
+/** Formats the non-zero counts on one line. */
+function formatCounts(counts: OffsetCounts): string {
+  const parts = (Object.keys(COUNT_LABELS) as (keyof OffsetCounts)[])
+    .filter((kind) => counts[kind] > 0)
+    .map((kind) => `${counts[kind]} ${COUNT_LABELS[kind]}`);
+  return parts.length === 0 ? 'no offsets' : parts.join(', ');
+}
+
+function formatGap({ fromOffset, toOffset, cause, producerId }: OffsetGap): string {
+  const range = fromOffset === toOffset ? String(fromOffset) : `${fromOffset}–${toOffset}`;
+  // For other causes, the producer ID is that of the following batch, which may be unrelated.
+  const isMarker = cause === 'commit-marker' || cause === 'abort-marker';
+  const producerLabel = isMarker ? ` of producer id ${producerId}` : '';
+  return `  hole ${range}: ${CAUSE_LABELS[cause]}${producerLabel}`;
+}
+
+function formatProducer(producer: ProducerSummaryView): string {
+  const { producerId, producerEpoch, lastSequence, openSinceOffset, transactionalId, batches } = producer;
+  const idLabel = transactionalId === null ? '' : ` ${transactionalId}`;
+  const open = openSinceOffset < 0 ? '' : `, open since offset ${openSinceOffset}`;
+  const batchRanges = batches.map(({ firstOffset, lastOffset }) =>
+    firstOffset === lastOffset ? String(firstOffset) : `${firstOffset}–${lastOffset}`,
+  );
+  return `  producer ${producerId}${idLabel}: epoch ${producerEpoch}, last sequence ${lastSequence}, batches at ${batchRanges.join(' ') || 'none'}${open}`;
+}
+
+function formatCorruption({
+  file,
+  position,
+  kind,
+  reason,
+  nextPosition,
+  ...effects
+}: CorruptionView): string {
+  const location = position === 0 && FILE_LEVEL_KINDS.has(kind) ? file : `${file}: byte ${position}`;
+  const next = nextPosition === null ? '' : `; reading goes on at byte ${nextPosition}`;
+  return `  damage: ${location}: ${reason}${next}. ${formatStartupEffects(effects.cleanStart, effects.uncleanStart)}`;
+}
+
+function formatOmitted(count: number, noun: string): readonly string[] {
+  return count === 0 ? [] : [`  and ${count} more ${noun}`];
+}
+
+/** Renders a partition's offsets, counts, gaps, producers and corruption. */
+export function renderPartitionSummary(summary: PartitionSummaryView): string {
+  const { topic, partition, logStartOffset, lastStableOffset, highWatermark, logEndOffset } = summary;
+  const { pinnedBy, counts, segments, sizeBytes } = summary;
+  const lsoBlockerLines =
+    pinnedBy === null
+      ? []
+      : [
+          `  the LSO waits for ${pinnedBy.transactionalId ?? `producer id ${pinnedBy.producerId}`}, epoch ${pinnedBy.producerEpoch}, since offset ${pinnedBy.firstOffset}`,
+        ];
+  return [
+    `${topic}-${partition}: log start ${logStartOffset}, LSO ${lastStableOffset}, HW ${highWatermark}, LEO ${logEndOffset}; ${pluralize(segments.length, 'segment')}, ${pluralize(sizeBytes, 'byte')}`,
+    `  ${formatCounts(counts)}`,
+    ...lsoBlockerLines,
+    ...summary.holes.map(formatGap),
+    ...formatOmitted(summary.holesLeftOut, 'holes'),
+    ...summary.producers.map(formatProducer),
+    ...formatOmitted(summary.producersLeftOut, 'producers'),
+    ...summary.damages.map(formatCorruption),
+    ...formatOmitted(summary.damagesLeftOut, 'damaged places'),
+  ]
+    .map(escapeUnprintable)
+    .join('\n');
+}
+
+/** Renders the totals across all partitions. */
+export function renderSummaryTotals({ partitions, counts, bytesRead, tookMs }: OffsetSummaryView): string {
+  const count = pluralize(partitions.length, 'partition');
+  return `${count}: ${formatCounts(counts)}; ${bytesRead} bytes read in ${Math.round(tookMs)} ms`;
+}

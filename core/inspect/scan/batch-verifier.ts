@@ -1,0 +1,235 @@
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { LENGTH, MAGIC } from '#core/protocol/records/batch-layout.ts';
+import { SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
+import { crc32, crc32c } from '#core/protocol/records/checksum.ts';
+import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
+import type { ByteWindow } from './byte-window.ts';
+import type { SegmentCorruption } from './corruption.ts';
+import type { MutableBatchHeader } from './mutable-batch-header.ts';
+
+const MAGIC_MAX = 2;
+/** Minimum value of the length field, by magic. */
+const LENGTH_MIN = [14, 22, BATCH_HEADER_SIZE - BATCH_LOG_OVERHEAD] as const;
+/** Positions of the CRC and of the first byte that it covers, in v2 and in the legacy formats. */
+const CRC = { at: 17, from: 21 } as const;
+const LEGACY_CRC = { at: 12, from: 16 } as const;
+const CHUNK_SIZE = 1 << 20;
+/** The CRC of a larger batch is computed one chunk per call, without loading the whole batch. */
+const SINGLE_STEP_SIZE_MAX = 1 << 22;
+/** Larger batches are never loaded into memory in full. */
+export const LOADABLE_BATCH_SIZE_MAX = 1 << 25;
+
+function formatHex(value: number): string {
+  return `0x${value.toString(16).padStart(8, '0')}`;
+}
+
+function isZero(bytes: Buffer, start: number, length: number): boolean {
+  for (let i = start; i < start + length; i++) if (bytes[i] !== 0) return false;
+  return true;
+}
+
+/** Verifies the structure and CRC of batches in one `.log`, without decoding v2 records. */
+export class BatchVerifier {
+  readonly #window: ByteWindow;
+  readonly #head: MutableBatchHeader;
+  /** State of an incremental CRC: the batch position, the next byte to read and the value so far. */
+  #partialCrc = { position: -1, next: 0, crc: 0 };
+  /** Exclusive end position of the range to verify. */
+  end: number;
+  /** Set when `checkStructure` or `checkContents` returns false. */
+  corruption: SegmentCorruption | null = null;
+
+  constructor(window: ByteWindow, head: MutableBatchHeader, end: number) {
+    this.#window = window;
+    this.#head = head;
+    this.end = end;
+  }
+
+  /**
+   * Parses the header at `position`. Returns false and sets `corruption` if it is invalid. A legacy message's header is
+   * completed by `checkContents`.
+   * @param ahead Read-ahead in bytes.
+   */
+  checkStructure(position: number, ahead?: number): boolean {
+    const remaining = this.end - position;
+    const headerSize = Math.min(remaining, BATCH_HEADER_SIZE);
+    const start = this.#window.ensureBuffered(position, headerSize, ahead);
+    if (start < 0) return this.#fail('cut', position, position, `${headerSize} bytes`, 'the end of the file');
+    const { bytes } = this.#window;
+    // Kafka treats a remainder this short as the end of the log, whatever it contains. See Kafka's
+    // `FileLogInputStream.findNextBatch`.
+    if (remaining <= SIZE_UP_TO_MAGIC)
+      return this.#fail(
+        'cut',
+        position,
+        position + remaining,
+        `a batch header of ${BATCH_HEADER_SIZE} bytes`,
+        `${remaining} bytes`,
+      );
+    if (isZero(bytes, start, SIZE_UP_TO_MAGIC))
+      return this.#fail('zeros', position, position, 'a batch', 'zeros');
+    const length = bytes.readInt32BE(start + LENGTH);
+    const magic = bytes.readInt8(start + MAGIC);
+    const size = length + BATCH_LOG_OVERHEAD;
+    if (length < LENGTH_MIN[0])
+      return this.#fail(
+        'length',
+        position,
+        position + LENGTH,
+        `a length of at least ${LENGTH_MIN[0]}`,
+        String(length),
+      );
+    if (magic < 0 || magic > MAGIC_MAX) {
+      const kind = size > remaining || length < LENGTH_MIN[MAGIC_MAX] ? 'garbage' : 'magic';
+      return this.#fail(kind, position, position + MAGIC, 'magic 0, 1 or 2', String(magic));
+    }
+    const minLength = LENGTH_MIN[magic as 0 | 1 | 2];
+    if (length < minLength)
+      return this.#fail(
+        'length',
+        position,
+        position + LENGTH,
+        `a length of at least ${minLength}`,
+        String(length),
+      );
+    if (size > remaining)
+      return this.#fail(
+        'cut',
+        position,
+        position + remaining,
+        `a batch of ${size} bytes`,
+        `${remaining} bytes`,
+      );
+    if (magic === MAGIC_MAX) this.#head.readCurrent(bytes, start, position);
+    else {
+      this.#head.position = position;
+      this.#head.size = size;
+      this.#head.magic = magic;
+    }
+    return true;
+  }
+
+  /** Returns true if an incremental CRC is in progress for the batch at `position`. */
+  isChecking(position: number): boolean {
+    return this.#partialCrc.position === position;
+  }
+
+  /**
+   * Verifies the CRC of the batch found by `checkStructure`. Returns false and sets `corruption` on failure. Returns
+   * undefined if a large batch needs further calls.
+   */
+  checkContents(): boolean | undefined {
+    const { size, magic } = this.#head;
+    return magic === MAGIC_MAX && size > SINGLE_STEP_SIZE_MAX
+      ? this.#checkNextChunk()
+      : this.#checkInOneStep();
+  }
+
+  /** Runs `checkContents` to completion, yielding between chunks, since a corrupt length can span the whole file. */
+  async checkContentsAsync(yieldIfDue: () => Promise<void> | undefined): Promise<boolean> {
+    for (;;) {
+      const isValid = this.checkContents();
+      if (isValid !== undefined) return isValid;
+      await yieldIfDue();
+    }
+  }
+
+  #checkNextChunk(): boolean | undefined {
+    const { position, size } = this.#head;
+    if (!this.isChecking(position)) this.#partialCrc = { position, next: position + CRC.from, crc: 0 };
+    const partial = this.#partialCrc;
+    const end = Math.min(position + size, partial.next + CHUNK_SIZE);
+    for (const chunk of this.#readChunks(partial.next, end)) partial.crc = crc32c(chunk, partial.crc);
+    partial.next = end;
+    if (end < position + size) return undefined;
+    this.#partialCrc = { position: -1, next: 0, crc: 0 };
+    const start = this.#window.ensureBuffered(position, BATCH_HEADER_SIZE);
+    if (start < 0)
+      return this.#fail('cut', position, position, `a batch of ${size} bytes`, 'the end of the file');
+    const stored = this.#window.bytes.readUInt32BE(start + CRC.at);
+    return this.#compareChecksum(stored, partial.crc >>> 0) && this.#checkCounts();
+  }
+
+  #checkInOneStep(): boolean {
+    const { position, size, magic } = this.#head;
+    const { at, from } = magic === MAGIC_MAX ? CRC : LEGACY_CRC;
+    const start = this.#window.ensureBuffered(position, Math.min(size, LOADABLE_BATCH_SIZE_MAX));
+    if (start < 0)
+      return this.#fail('cut', position, position, `a batch of ${size} bytes`, 'the end of the file');
+    const { bytes } = this.#window;
+    const stored = bytes.readUInt32BE(start + at);
+    const computed =
+      size <= LOADABLE_BATCH_SIZE_MAX
+        ? computeChecksum(bytes.subarray(start + from, start + size), magic)
+        : this.#computeChunkedChecksum(position + from, position + size);
+    if (!this.#compareChecksum(stored, computed)) return false;
+    return magic === MAGIC_MAX ? this.#checkCounts() : this.#readLegacyHeader(start);
+  }
+
+  #compareChecksum(stored: number, computed: number): boolean {
+    if (stored === computed) return true;
+    const { position, magic } = this.#head;
+    const { at } = magic === MAGIC_MAX ? CRC : LEGACY_CRC;
+    const found = `${formatHex(stored)} in the header, ${formatHex(computed)} from the contents`;
+    return this.#fail('crc', position, position + at, 'a checksum that matches', found);
+  }
+
+  /** Checks that the record count and last offset delta are consistent, which a valid CRC does not guarantee. */
+  #checkCounts(): boolean {
+    const { position, count, lastOffset, baseOffset } = this.#head;
+    const records = lastOffset - baseOffset + 1;
+    if (records < 1)
+      return this.#fail(
+        'records',
+        position,
+        position + 23,
+        'a last offset delta of at least 0',
+        String(records - 1),
+      );
+    if (count < 0 || count > records)
+      return this.#fail('records', position, position + 57, `0 to ${records} records`, String(count));
+    return true;
+  }
+
+  #readLegacyHeader(start: number): boolean {
+    const { position } = this.#head;
+    try {
+      this.#head.readLegacy(this.#window.bytes, start, position);
+      return true;
+    } catch (error) {
+      if (!(error instanceof DecodeError)) throw error;
+      return this.#fail('records', position, position, 'messages that can be read', error.message);
+    }
+  }
+
+  #computeChunkedChecksum(from: number, end: number): number {
+    let crc = 0;
+    for (const chunk of this.#readChunks(from, end)) crc = crc32c(chunk, crc);
+    return crc >>> 0;
+  }
+
+  /** Yields a byte range in chunks, stopping at the end of the file. Each is valid until the next is read. */
+  *#readChunks(from: number, end: number): Generator<Buffer> {
+    for (let position = from; position < end; position += CHUNK_SIZE) {
+      const length = Math.min(CHUNK_SIZE, end - position);
+      const start = this.#window.ensureBuffered(position, length);
+      if (start < 0) return;
+      yield this.#window.bytes.subarray(start, start + length);
+    }
+  }
+
+  #fail(
+    kind: SegmentCorruption['kind'],
+    position: number,
+    at: number,
+    expected: string,
+    found: string,
+  ): false {
+    this.corruption = { kind, position, at, expected, found };
+    return false;
+  }
+}
+
+function computeChecksum(bytes: Buffer, magic: number): number {
+  return (magic === MAGIC_MAX ? crc32c(bytes) : crc32(bytes)) >>> 0;
+}

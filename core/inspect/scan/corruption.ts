@@ -1,0 +1,116 @@
+/** Describes segment corruption and its observed effect on Kafka's startup. */
+
+import { parseMessage } from '#core/lab-api/message.ts';
+import type { CorruptionKind, CorruptionView, StartUpEffect } from '#core/lab-api/views/log-source-views.ts';
+import { baseName, type PartitionFiles } from '../read/partition-files.ts';
+
+/** Corruption detected in a segment, before the next valid batch is known. */
+export interface SegmentCorruption {
+  readonly kind: CorruptionKind;
+  /** Byte position of the batch. */
+  readonly position: number;
+  /** Position of the offending byte. */
+  readonly at: number;
+  readonly expected: string;
+  readonly found: string;
+}
+
+/** The position of the first valid batch after a corruption. */
+export interface ResumePosition {
+  readonly position: number;
+  readonly baseOffset: number;
+}
+
+/**
+ * Startup effects observed by running Kafka 4.3.1 on corrupted copies of a log directory. After a clean shutdown it
+ * checks only the active segment's tail. After a crash it checks every batch from the recovery point on, but does not
+ * detect repeated or skipped offsets or an unknown magic.
+ */
+const STARTUP_EFFECTS: {
+  readonly [kind in CorruptionKind]: readonly [clean: StartUpEffect, unclean: StartUpEffect];
+} = {
+  cut: ['end-falls', 'truncates'],
+  length: ['does-not-start', 'truncates'],
+  garbage: ['unnoticed', 'truncates'],
+  magic: ['readers-fail', 'readers-fail'],
+  crc: ['readers-fail', 'truncates'],
+  records: ['readers-fail', 'readers-fail'],
+  'too-large': ['unnoticed', 'unnoticed'],
+  zeros: ['does-not-start', 'truncates'],
+  order: ['unnoticed', 'unnoticed'],
+  // Recovery treats this as an offset overflow but finds nothing to split. See Kafka's
+  // `LocalLog.splitOverflowedSegment`.
+  'below-segment': ['unnoticed', 'does-not-start'],
+  'outside-segment': ['unnoticed', 'unnoticed'],
+  'missing-segment': ['unnoticed', 'unnoticed'],
+  'side-file': ['unnoticed', 'rebuilt'],
+  unreadable: ['does-not-start', 'does-not-start'],
+  'no-log': ['rebuilt', 'rebuilt'],
+};
+
+/**
+ * Replacement effects for inactive segments, which are not checked after a clean shutdown, so that only fetches hit the
+ * corruption. The broker treats a truncated batch as the segment end and continues with the next segment.
+ * @see Kafka's `FileLogInputStream.nextBatch`
+ */
+const INACTIVE_SEGMENT_EFFECTS: { readonly [newest in StartUpEffect]?: StartUpEffect } = {
+  'end-falls': 'readers-skip',
+  'does-not-start': 'readers-fail',
+};
+
+/** Converts a corruption to its view, adding messages and startup effects. */
+export function toCorruptionView(
+  fault: SegmentCorruption,
+  location: {
+    readonly file: string;
+    readonly segment: number;
+    readonly isNewest: boolean;
+    readonly next: ResumePosition | null;
+  },
+): CorruptionView {
+  const [clean, unclean] = STARTUP_EFFECTS[fault.kind];
+  const isByteLevel = fault.expected !== '';
+  return {
+    ...fault,
+    file: location.file,
+    segment: location.segment,
+    reason: isByteLevel ? `expected ${fault.expected}, found ${fault.found}` : fault.found,
+    says: {
+      expected: isByteLevel ? parseMessage(fault.expected, 'damage') : null,
+      found: parseMessage(fault.found, isByteLevel ? 'damage' : 'side'),
+    },
+    nextPosition: location.next?.position ?? null,
+    nextOffset: location.next?.baseOffset ?? null,
+    cleanStart:
+      location.isNewest || fault.kind === 'unreadable' ? clean : (INACTIVE_SEGMENT_EFFECTS[clean] ?? clean),
+    uncleanStart: unclean,
+  };
+}
+
+/** Reports segments that cannot be opened, or the reason why a partition has none. */
+export function reportUnreadableSegments({
+  directory,
+  segments,
+  fault,
+}: PartitionFiles): readonly CorruptionView[] {
+  const newest = segments.at(-1);
+  const unreadable = segments.flatMap((segment) => {
+    if (segment.refusal === undefined) return [];
+    const found = `it cannot be read: ${segment.refusal}`;
+    const location = { segment: segment.baseOffset, isNewest: segment === newest, next: null };
+    return [
+      toCorruptionView(createFileCorruption('unreadable', found), {
+        ...location,
+        file: baseName(segment.path),
+      }),
+    ];
+  });
+  if (fault === undefined) return unreadable;
+  const location = { file: baseName(directory), segment: -1, isNewest: true, next: null };
+  return [toCorruptionView(createFileCorruption(fault.kind, fault.reason), location)];
+}
+
+/** Creates a corruption that applies to a whole file instead of a byte position. */
+function createFileCorruption(kind: CorruptionKind, found: string): SegmentCorruption {
+  return { kind, position: 0, at: 0, expected: '', found };
+}

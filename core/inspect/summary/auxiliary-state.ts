@@ -1,0 +1,96 @@
+/** Reads `.txnindex` and `.snapshot` files to explain removed offsets. Corrupt files are ignored. */
+import type { Disk } from '#core/base/disk.ts';
+import { isDiskError } from '#core/base/disk-error.ts';
+import {
+  iterateTransactionIndex,
+  parseProducerSnapshot,
+  type RawProducerSnapshotEntry,
+  readProducerSnapshotBytes,
+  validateProducerSnapshot,
+} from '../dump/auxiliary-dump.ts';
+import { DumpFailure } from '../dump/dump-options.ts';
+import type { PartitionFiles } from '../read/partition-files.ts';
+
+/** Maximum number of aborted transactions loaded per partition. */
+export const ABORTED_RANGES_MAX = 100_000;
+
+/** An entry of a transaction index. */
+export interface AbortedRange {
+  /** Base offset of the segment that the index belongs to. */
+  readonly segment: number;
+  readonly producerId: number;
+  readonly firstOffset: number;
+  /** Offset of the ABORT marker. */
+  readonly lastOffset: number;
+  /** The LSO when the marker was written. */
+  readonly lastStableOffset: number;
+}
+
+/** Returns the entries of a partition's transaction indexes, up to `ABORTED_RANGES_MAX`. */
+export function readAbortedRanges(disk: Disk, files: PartitionFiles): readonly AbortedRange[] {
+  const ranges: AbortedRange[] = [];
+  for (const { path, baseOffset } of files.segments) {
+    try {
+      addRanges(disk, { path: path.replace(/\.log$/, '.txnindex'), segment: baseOffset }, ranges);
+    } catch (error) {
+      // `validateAuxiliaryFiles` reports unreadable indexes.
+      if (!isDiskError(error)) throw error;
+    }
+  }
+  return ranges;
+}
+
+function addRanges(
+  disk: Disk,
+  { path, segment }: { readonly path: string; readonly segment: number },
+  ranges: AbortedRange[],
+): void {
+  if (!disk.exists(path)) return;
+  const file = disk.open(path, 'read');
+  try {
+    for (const entry of iterateTransactionIndex(file)) {
+      // Kafka checks only the first byte of the version and rejects values above 0.
+      if (entry.readInt8(0) > 0 || ranges.length === ABORTED_RANGES_MAX) break;
+      ranges.push({
+        segment,
+        producerId: Number(entry.readBigInt64BE(2)),
+        firstOffset: Number(entry.readBigInt64BE(10)),
+        lastOffset: Number(entry.readBigInt64BE(18)),
+        lastStableOffset: Number(entry.readBigInt64BE(26)),
+      });
+    }
+  } finally {
+    file.close();
+  }
+}
+
+/** Returns the entries of the producer snapshot at `offset`, or an empty array if it is missing or corrupt. */
+export function readProducerSnapshotAt(
+  disk: Disk,
+  files: PartitionFiles,
+  offset: number,
+): readonly RawProducerSnapshotEntry[] {
+  return (
+    tryReadProducerSnapshot(disk, `${files.directory}/${String(offset).padStart(20, '0')}.snapshot`) ?? []
+  );
+}
+
+/** Returns the entries of a producer snapshot, or undefined if it is missing or corrupt. */
+export function tryReadProducerSnapshot(
+  disk: Disk,
+  path: string,
+): readonly RawProducerSnapshotEntry[] | undefined {
+  if (!disk.exists(path)) return undefined;
+  try {
+    const file = disk.open(path, 'read');
+    try {
+      const bytes = readProducerSnapshotBytes(file);
+      return validateProducerSnapshot(bytes) === undefined ? [...parseProducerSnapshot(bytes)] : undefined;
+    } finally {
+      file.close();
+    }
+  } catch (error) {
+    if (error instanceof DumpFailure || isDiskError(error)) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,92 @@
+import type { OffsetGap } from '#core/lab-api/views/log-source-views.ts';
+import type { AbortedRange } from './auxiliary-state.ts';
+import type { OffsetCounter } from './offset-counter.ts';
+
+/** An inclusive range of offsets. */
+export interface GapRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The position and producer of the batch after a gap. */
+export type GapNeighbor = Omit<OffsetGap, 'fromOffset' | 'toOffset' | 'cause'>;
+
+/**
+ * Attributes offset gaps between batches to corruption, a deleted segment or compaction. Compaction is inferred from
+ * the cleaner checkpoint, a delete horizon, or a batch with fewer records than offsets.
+ */
+export class GapClassifier {
+  readonly #offsets: OffsetCounter;
+  readonly #cleanedTo: number;
+  /** Sorted by first offset. */
+  readonly #aborted: readonly AbortedRange[];
+  #deferredGap: GapRange | null = null;
+  /** True if the scan has just skipped corruption. */
+  isAfterCorruption = false;
+  /** True if the previous segment was deleted during the scan. */
+  isSegmentDeleted = false;
+  /** True once a batch has shown signs of compaction. */
+  isCleaned = false;
+
+  /** `cleanedTo` is the partition's offset in the cleaner checkpoint. */
+  constructor(
+    offsets: OffsetCounter,
+    options: { readonly cleanedTo: number; readonly aborted: readonly AbortedRange[] },
+  ) {
+    this.#offsets = offsets;
+    this.#cleanedTo = options.cleanedTo;
+    this.#aborted = [...options.aborted].sort((a, b) => a.firstOffset - b.firstOffset);
+  }
+
+  /** Defers classifying a gap until the marker after it has been decoded. */
+  deferUntilMarker(gap: GapRange, neighbor: GapNeighbor): void {
+    if (this.isAfterCorruption) this.add(gap, neighbor);
+    else this.#deferredGap = gap;
+  }
+
+  /** Classifies the deferred gap. `isEmptyAbort` is true for an ABORT marker whose transaction has no records left. */
+  resolveDeferred(neighbor: GapNeighbor, isEmptyAbort: boolean): void {
+    const gap = this.#deferredGap;
+    if (gap === null) return;
+    this.#deferredGap = null;
+    if (isEmptyAbort && this.#isCleanedAt(gap.from))
+      this.#offsets.addGap(gap.from, gap.to, 'compacted-aborted', neighbor);
+    else this.add(gap, neighbor);
+  }
+
+  add({ from, to }: GapRange, neighbor: GapNeighbor | undefined): void {
+    if (this.isAfterCorruption || this.isSegmentDeleted) {
+      this.#offsets.addGap(from, to, this.isSegmentDeleted ? 'deleted' : 'damaged', neighbor);
+      return;
+    }
+    if (!this.#isCleanedAt(from)) {
+      this.#offsets.addGap(from, to, 'missing', neighbor);
+      return;
+    }
+    const aborted = this.#findAbortedFrom(from);
+    if (aborted === undefined || aborted.firstOffset > to || aborted.lastOffset <= to) {
+      this.#offsets.addGap(from, to, 'compacted', neighbor);
+      return;
+    }
+    // The records of an aborted transaction began in this gap.
+    if (aborted.firstOffset > from)
+      this.#offsets.addGap(from, aborted.firstOffset - 1, 'compacted', neighbor);
+    this.#offsets.addGap(aborted.firstOffset, to, 'compacted-aborted', neighbor);
+  }
+
+  #isCleanedAt(offset: number): boolean {
+    return this.isCleaned || offset < this.#cleanedTo;
+  }
+
+  /** Returns the first aborted transaction that starts at or after an offset. */
+  #findAbortedFrom(offset: number): AbortedRange | undefined {
+    let low = 0;
+    let high = this.#aborted.length;
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((this.#aborted[middle] as AbortedRange).firstOffset < offset) low = middle + 1;
+      else high = middle;
+    }
+    return this.#aborted[low];
+  }
+}

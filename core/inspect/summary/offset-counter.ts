@@ -1,0 +1,197 @@
+import type { OffsetCounts, OffsetGap, OffsetGapCause } from '#core/lab-api/views/log-source-views.ts';
+import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
+import { GapList } from './gap-list.ts';
+
+type Mutable<T> = { -readonly [K in keyof T]: T[K] };
+
+/** Maximum number of gaps held per producer ID while waiting for its marker. */
+const PENDING_MAX = 1000;
+
+/** A transaction whose marker has not been read yet. */
+export interface UnresolvedTransaction {
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  readonly firstOffset: number;
+  lastTimestampMs: number;
+  /** Number of records at or above the log start offset. */
+  records: number;
+}
+
+interface PendingGaps {
+  readonly holes: OffsetGap[];
+  offsets: number;
+}
+
+/** The position and producer of the batch associated with a gap. */
+type BatchReference = Omit<OffsetGap, 'fromOffset' | 'toOffset' | 'cause'>;
+
+export const ZERO_COUNTS: OffsetCounts = {
+  plain: 0,
+  committed: 0,
+  aborted: 0,
+  open: 0,
+  commitMarkers: 0,
+  abortMarkers: 0,
+  otherControl: 0,
+  compacted: 0,
+  compactedAborted: 0,
+  compactedMarkers: 0,
+  deleted: 0,
+  damaged: 0,
+  missing: 0,
+};
+
+const COUNTER_BY_CAUSE: { readonly [cause in OffsetGapCause]: keyof OffsetCounts } = {
+  'commit-marker': 'commitMarkers',
+  'abort-marker': 'abortMarkers',
+  'other-control': 'otherControl',
+  compacted: 'compacted',
+  'compacted-aborted': 'compactedAborted',
+  'compacted-marker': 'compactedMarkers',
+  deleted: 'deleted',
+  damaged: 'damaged',
+  missing: 'missing',
+};
+
+/** Returns the sum of two sets of counts. */
+export function addCounts(a: OffsetCounts, b: OffsetCounts): OffsetCounts {
+  const sum: Mutable<OffsetCounts> = { ...a };
+  for (const key of Object.keys(ZERO_COUNTS) as (keyof OffsetCounts)[]) sum[key] += b[key];
+  return sum;
+}
+
+/**
+ * Counts each offset of a partition exactly once, by transaction status or gap cause.
+ *
+ * Transactional records are tallied per producer ID until their marker is read. The same applies to offsets that
+ * compaction removed from a transactional batch, since the marker determines whether they were aborted.
+ */
+export class OffsetCounter {
+  readonly #logStart: number;
+  readonly #counts: Mutable<OffsetCounts> = { ...ZERO_COUNTS };
+  readonly #gaps = new GapList();
+  readonly #pending = new Map<number, PendingGaps>();
+  /** Open transactions by producer ID, ordered by first offset. */
+  readonly open = new Map<number, UnresolvedTransaction>();
+
+  /** Offsets below `logStart` are counted only by `addDeleted`. */
+  constructor(logStart: number) {
+    this.#logStart = logStart;
+  }
+
+  /** Counts the offsets from `fromOffset` up to the log start offset as deleted. */
+  addDeleted(fromOffset: number): void {
+    const count = this.#logStart - fromOffset;
+    if (count <= 0) return;
+    this.#counts.deleted += count;
+    this.#gaps.add({ ...createGap(fromOffset, this.#logStart - 1, 'deleted'), ...NO_BATCH });
+  }
+
+  /** Counts an inclusive range of offsets that have no data records. */
+  addGap(from: number, to: number, cause: OffsetGapCause, batch: BatchReference = NO_BATCH): void {
+    const start = Math.max(from, this.#logStart);
+    if (to < start) return;
+    this.#counts[COUNTER_BY_CAUSE[cause]] += to - start + 1;
+    this.#gaps.add({ ...createGap(start, to, cause), ...batch });
+  }
+
+  /** Counts a batch's data records. `count` must exclude records below the log start offset. */
+  records(head: MutableBatchHeader, count: number): void {
+    if (!head.isTransactional || head.producerId < 0) {
+      this.#counts.plain += count;
+      return;
+    }
+    const open = this.#getOrOpenTransaction(head);
+    open.records += count;
+    open.lastTimestampMs = head.maxTimestamp;
+  }
+
+  #getOrOpenTransaction(head: MutableBatchHeader): UnresolvedTransaction {
+    const existing = this.open.get(head.producerId);
+    if (existing !== undefined) return existing;
+    const opened = {
+      producerId: head.producerId,
+      producerEpoch: head.producerEpoch,
+      firstOffset: head.baseOffset,
+      lastTimestampMs: head.maxTimestamp,
+      records: 0,
+    };
+    this.open.set(head.producerId, opened);
+    return opened;
+  }
+
+  /** Counts an inclusive range of offsets that compaction removed from a data batch. */
+  addCompacted(head: MutableBatchHeader, from: number, to: number, batch: BatchReference): void {
+    const start = Math.max(from, this.#logStart);
+    if (to < start) return;
+    if (!head.isTransactional || head.producerId < 0) {
+      this.addGap(start, to, 'compacted', batch);
+      return;
+    }
+    const pending = this.#pending.get(head.producerId) ?? { holes: [], offsets: 0 };
+    this.#pending.set(head.producerId, pending);
+    pending.offsets += to - start + 1;
+    if (pending.holes.length < PENDING_MAX)
+      pending.holes.push({ ...createGap(start, to, 'compacted'), ...batch });
+    else this.#gaps.omittedCount++;
+  }
+
+  /** Counts a marker and resolves its transaction. Returns true if the producer had an open transaction. */
+  addMarker(head: MutableBatchHeader, type: 'COMMIT' | 'ABORT', batch: BatchReference): boolean {
+    const isCommit = type === 'COMMIT';
+    this.addGap(head.baseOffset, head.lastOffset, isCommit ? 'commit-marker' : 'abort-marker', batch);
+    this.#resolve(head.producerId, isCommit ? 'compacted' : 'compacted-aborted');
+    const open = this.open.get(head.producerId);
+    if (open === undefined) return false;
+    this.open.delete(head.producerId);
+    this.#counts[isCommit ? 'committed' : 'aborted'] += open.records;
+    return true;
+  }
+
+  /** First offset of the oldest open transaction, if any. */
+  get firstUnstableOffset(): number | undefined {
+    let first: number | undefined;
+    for (const { firstOffset } of this.open.values()) first = Math.min(first ?? firstOffset, firstOffset);
+    return first;
+  }
+
+  #resolve(producerId: number, cause: OffsetGapCause): void {
+    const pending = this.#pending.get(producerId);
+    if (pending === undefined) return;
+    this.#pending.delete(producerId);
+    this.#counts[COUNTER_BY_CAUSE[cause]] += pending.offsets;
+    for (const gap of pending.holes) this.#gaps.add({ ...gap, cause });
+  }
+
+  /** Attributes all unexplained gaps to compaction, once later batches show that the log was compacted. */
+  reclassifyMissingAsCompacted(): void {
+    this.#counts.compacted += this.#counts.missing;
+    this.#counts.missing = 0;
+    this.#gaps.reclassify('missing', 'compacted');
+  }
+
+  /** Returns the totals at the log end. Transactions without a marker count as open. */
+  finish(): {
+    readonly counts: OffsetCounts;
+    readonly holes: readonly OffsetGap[];
+    readonly leftOut: number;
+  } {
+    for (const producerId of [...this.#pending.keys()]) this.#resolve(producerId, 'compacted');
+    const open = [...this.open.values()].reduce((sum, { records }) => sum + records, 0);
+    return {
+      counts: { ...this.#counts, open },
+      holes: this.#gaps.getSorted(),
+      leftOut: this.#gaps.omittedCount,
+    };
+  }
+}
+
+const NO_BATCH: BatchReference = { segment: null, position: null, producerId: -1, producerEpoch: -1 };
+
+function createGap(
+  fromOffset: number,
+  toOffset: number,
+  cause: OffsetGapCause,
+): Pick<OffsetGap, 'fromOffset' | 'toOffset' | 'cause'> {
+  return { fromOffset, toOffset, cause };
+}

@@ -1,0 +1,152 @@
+import type { Clock } from '#core/base/clock.ts';
+import type { Disk } from '#core/base/disk.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { OffsetSummaryView, PartitionSummaryView } from '#core/lab-api/views/log-source-views.ts';
+import { readOffsetCheckpoint } from '../read/offset-checkpoint.ts';
+import { dirName, findPartitions, type PartitionFiles } from '../read/partition-files.ts';
+import type { ScanControl, ScanYielder } from '../scan/scan-control.ts';
+import { addCounts, ZERO_COUNTS } from './offset-counter.ts';
+import { PartitionSummarizer } from './partition-summarizer.ts';
+import { isTransactionStateLog, readTransactionalIds } from './transactional-ids.ts';
+
+/** The scope and depth of an offset summary. */
+export interface OffsetSummaryOptions {
+  readonly path: string;
+  /** Selects one partition together with `partition`. Null selects all. */
+  readonly topic: string | null;
+  readonly partition: number;
+  readonly depth: 'contents' | 'records';
+  /** Base offset of the first segment to scan. Earlier segments are treated as absent. */
+  readonly fromSegment?: number | undefined;
+  /** A running broker's offsets by partition name, which override the checkpoint files. */
+  readonly known?: { readonly [partition: string]: LivePartitionOffsets } | undefined;
+}
+
+export interface LivePartitionOffsets {
+  readonly logStartOffset: number;
+  readonly highWatermark: number;
+  /** Fully written bytes of each segment, by base offset. An append may be in progress beyond them. */
+  readonly sizes: { readonly [baseOffset: string]: number };
+}
+
+function selectPartitions(
+  all: readonly PartitionFiles[],
+  { topic, partition, known, fromSegment = 0 }: OffsetSummaryOptions,
+): readonly PartitionFiles[] {
+  return all
+    .filter((files) => topic === null || (files.topic === topic && files.partition === partition))
+    .map((files) => applyLiveSizes(files, known?.[partitionName(files)]))
+    .map((files) => ({
+      ...files,
+      segments: files.segments.filter((segment) => segment.baseOffset >= fromSegment),
+    }));
+}
+
+function sumSegmentBytes(partitions: readonly PartitionFiles[]): number {
+  return partitions.reduce(
+    (sum, { segments }) => sum + segments.reduce((bytes, { size }) => bytes + size, 0),
+    0,
+  );
+}
+
+function applyLiveSizes(files: PartitionFiles, known: LivePartitionOffsets | undefined): PartitionFiles {
+  if (known === undefined) return files;
+  const segments = files.segments.flatMap((segment) => {
+    const size = known.sizes[String(segment.baseOffset)];
+    return size === undefined ? [] : [{ ...segment, size }];
+  });
+  return { ...files, segments };
+}
+
+/**
+ * Scans the partitions at a path and classifies every offset by transaction status or gap cause.
+ * @throws {NotALogError} If the path contains no Kafka files.
+ * @throws {ScanCancelled}
+ */
+export async function computeOffsetSummary(
+  { disk, clock }: { readonly disk: Disk; readonly clock: Clock },
+  options: OffsetSummaryOptions,
+  control: ScanControl,
+): Promise<OffsetSummaryView> {
+  const startedAtMs = clock.monotonicMs();
+  const all = findPartitions(disk, options.path);
+  const found = selectPartitions(all, options);
+  const stateLogs = all.filter(isTransactionStateLog);
+  control.totalBytes = sumSegmentBytes(found) + sumSegmentBytes(stateLogs);
+  const transactionalIds = await readTransactionalIds(disk, stateLogs, control);
+  const partitions: PartitionSummaryView[] = [];
+  const checkpoints = new CheckpointCache(disk);
+  for (const files of found) {
+    const [first] = files.segments;
+    const context = resolveOffsets(files, options, checkpoints);
+    const summarizer = new PartitionSummarizer(disk, files, {
+      ...context,
+      fromOffset: isSingleFile(disk, options.path) ? (first?.baseOffset ?? 0) : 0,
+      transactionalIds,
+      depth: options.depth,
+      checksAuxiliaryFiles: options.known === undefined && !isSingleFile(disk, options.path),
+    });
+    partitions.push(await summarizer.summarize(control));
+  }
+  return {
+    atMs: clock.nowMs(),
+    tookMs: clock.monotonicMs() - startedAtMs,
+    bytesRead: control.doneBytes,
+    partitions,
+    counts: partitions.reduce((sum, { counts }) => addCounts(sum, counts), ZERO_COUNTS),
+  };
+}
+
+/**
+ * Returns a function that summarises one partition of a log directory that is not in use. It validates auxiliary files
+ * but does not resolve transactional IDs. An error thrown by `control` aborts the scan.
+ */
+export function createOffsetSummarizer(
+  disk: Disk,
+): (files: PartitionFiles, control: ScanYielder) => Promise<PartitionSummaryView> {
+  const checkpoints = new CheckpointCache(disk);
+  return (files, control) =>
+    new PartitionSummarizer(disk, files, {
+      ...resolveOffsets(files, {}, checkpoints),
+      fromOffset: 0,
+      transactionalIds: new Map(),
+      depth: 'records',
+      checksAuxiliaryFiles: true,
+    }).summarize(control);
+}
+
+function isSingleFile(disk: Disk, path: string): boolean {
+  return disk.stat(path)?.isDirectory === false;
+}
+
+/** Caches checkpoint files, each of which covers all partitions. */
+class CheckpointCache {
+  readonly #disk: Disk;
+  readonly #cache = new Map<string, ReadonlyMap<string, number>>();
+
+  constructor(disk: Disk) {
+    this.#disk = disk;
+  }
+
+  getOffset(files: PartitionFiles, file: string): number | undefined {
+    const path = `${dirName(files.directory)}/${file}`;
+    const offsets = this.#cache.get(path) ?? readOffsetCheckpoint(this.#disk, path);
+    this.#cache.set(path, offsets);
+    return offsets.get(partitionName(files));
+  }
+}
+
+function resolveOffsets(
+  files: PartitionFiles,
+  { known }: Pick<OffsetSummaryOptions, 'known'>,
+  checkpoints: CheckpointCache,
+) {
+  const base = files.segments[0]?.baseOffset ?? 0;
+  const live = known?.[partitionName(files)];
+  return {
+    logStartOffset: live?.logStartOffset ?? Math.max(files.checkpointedLogStart, base),
+    highWatermark: live?.highWatermark ?? checkpoints.getOffset(files, 'replication-offset-checkpoint'),
+    recoveryPoint: checkpoints.getOffset(files, 'recovery-point-offset-checkpoint') ?? 0,
+    cleanedTo: checkpoints.getOffset(files, 'cleaner-offset-checkpoint') ?? 0,
+  };
+}

@@ -1,0 +1,401 @@
+import type { Disk } from '#core/base/disk.ts';
+import type {
+  CorruptionView,
+  PartitionSummaryView,
+  SegmentSummaryView,
+} from '#core/lab-api/views/log-source-views.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { readControlKey, readMarkerValue } from '#core/protocol/records/control-record.ts';
+import { readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
+import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
+import { openSegmentFile } from '../read/file-access.ts';
+import type { SegmentFile } from '../read/partition-directory.ts';
+import { baseName, type PartitionFiles } from '../read/partition-files.ts';
+import { isTooLarge } from '../scan/batch-too-large-error.ts';
+import { reportUnreadableSegments, toCorruptionView } from '../scan/corruption.ts';
+import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
+import type { ScanYielder } from '../scan/scan-control.ts';
+import { SegmentScanner } from '../scan/segment-scanner.ts';
+import { readAbortedRanges, readProducerSnapshotAt } from './auxiliary-state.ts';
+import { CorruptionList } from './corruption-list.ts';
+import { GapClassifier, type GapRange } from './gap-classifier.ts';
+import { MissingSegmentDetector } from './missing-segment-detector.ts';
+import { OffsetCounter, type UnresolvedTransaction } from './offset-counter.ts';
+import { ProducerSummaryBuilder } from './producer-summary-builder.ts';
+import { SegmentSummaryBuilder } from './segment-summary-builder.ts';
+import { TransactionIndexValidator } from './transaction-index-validator.ts';
+import { detectLostTail, validateAuxiliaryFiles } from './validate-auxiliary-files.ts';
+
+const MAGIC_CURRENT = 2;
+
+/** Scan options, and offsets taken from the checkpoints or a running broker. */
+export interface PartitionScanContext {
+  readonly logStartOffset: number;
+  /** If undefined, the log end offset is used. */
+  readonly highWatermark: number | undefined;
+  /** Crash recovery starts at the segment that contains this offset. 0 if unknown. */
+  readonly recoveryPoint: number;
+  /** Offset up to which the log has been compacted. 0 if unknown. */
+  readonly cleanedTo: number;
+  /** The first offset that is counted. */
+  readonly fromOffset: number;
+  readonly transactionalIds: ReadonlyMap<number, string>;
+  /** Whether to validate auxiliary files too. They must not be modified during the scan. */
+  readonly checksAuxiliaryFiles: boolean;
+  /**
+   * `records` decodes every record. `contents` verifies CRCs and decodes only control batches and batches with removed
+   * records.
+   */
+  readonly depth: 'contents' | 'records';
+}
+
+/**
+ * Computes a partition's offset summary in one full scan. Unreadable offsets are counted as corrupt, and the scan
+ * resumes at the next valid batch.
+ */
+export class PartitionSummarizer {
+  readonly #disk: Disk;
+  readonly #files: PartitionFiles;
+  readonly #context: PartitionScanContext;
+  readonly #offsets: OffsetCounter;
+  readonly #producers = new ProducerSummaryBuilder();
+  readonly #segments: SegmentSummaryView[] = [];
+  readonly #corruptions = new CorruptionList();
+  readonly #gaps: GapClassifier;
+  readonly #indexValidator: TransactionIndexValidator;
+  readonly #missingSegments = new MissingSegmentDetector();
+  /** The next offset that is not accounted for. */
+  #nextOffset: number;
+  #segment = 0;
+
+  constructor(disk: Disk, files: PartitionFiles, context: PartitionScanContext) {
+    this.#disk = disk;
+    this.#files = files;
+    this.#context = context;
+    this.#offsets = new OffsetCounter(context.logStartOffset);
+    this.#nextOffset = files.segments[0]?.baseOffset ?? context.logStartOffset;
+    const aborted = readAbortedRanges(disk, files);
+    this.#indexValidator = new TransactionIndexValidator(disk, files, aborted);
+    this.#gaps = new GapClassifier(this.#offsets, { cleanedTo: context.cleanedTo, aborted });
+  }
+
+  async summarize(control: ScanYielder): Promise<PartitionSummaryView> {
+    const { segments } = this.#files;
+    if (segments.length === 0)
+      for (const corruption of reportUnreadableSegments(this.#files)) this.#corruptions.add(corruption);
+    this.#offsets.addDeleted(this.#context.fromOffset);
+    this.#restoreProducerState();
+    for (const [i, segment] of segments.entries()) {
+      this.#segment = segment.baseOffset;
+      const gap = { from: this.#nextOffset, to: segment.baseOffset - 1 };
+      if (gap.to >= gap.from) {
+        if (!this.#gaps.isAfterCorruption && !this.#gaps.isSegmentDeleted)
+          this.#missingSegments.addGap(gap, segment);
+        this.#gaps.add(gap, undefined);
+      }
+      this.#gaps.isAfterCorruption = false;
+      this.#nextOffset = Math.max(this.#nextOffset, segment.baseOffset);
+      await this.#scanSegment(segment, i === segments.length - 1, control);
+    }
+    if (this.#context.checksAuxiliaryFiles) {
+      const corruptSegments = new Set(this.#corruptions.entries.map(({ segment }) => segment));
+      // Corruption in a segment is a more specific finding than a lost tail.
+      const lostTail =
+        corruptSegments.size === 0 ? detectLostTail(this.#disk, this.#files, this.#nextOffset) : undefined;
+      if (lostTail !== undefined) this.#corruptions.add(lostTail);
+      this.#validateTransactionIndexes();
+      for (const corruption of await validateAuxiliaryFiles(this.#disk, this.#files, control, {
+        corruptSegments,
+        hasProducers: !this.#producers.isEmpty,
+      }))
+        this.#corruptions.addAuxiliary(corruption);
+    }
+    return this.#buildSummary();
+  }
+
+  /** Restores the producer state from the producer snapshot at the first segment's base offset, as a broker does. */
+  #restoreProducerState(): void {
+    for (const entry of readProducerSnapshotAt(this.#disk, this.#files, this.#nextOffset)) {
+      this.#producers.restore(entry);
+      const firstOffset = Number(entry.currentTxnFirstOffset);
+      if (firstOffset < 0) continue;
+      this.#offsets.open.set(Number(entry.producerId), {
+        producerId: Number(entry.producerId),
+        producerEpoch: entry.producerEpoch,
+        firstOffset: Math.max(firstOffset, this.#context.logStartOffset),
+        lastTimestampMs: Number(entry.timestamp),
+        records: 0,
+      });
+    }
+  }
+
+  async #scanSegment(segment: SegmentFile, isNewest: boolean, control: ScanYielder): Promise<void> {
+    // A running broker may have deleted the segment since it was listed.
+    const file = openSegmentFile(this.#disk, segment);
+    this.#gaps.isSegmentDeleted = file === undefined;
+    if (file === undefined) return;
+    const stats = new SegmentSummaryBuilder(segment.baseOffset);
+    try {
+      const scanner = new SegmentScanner(file, {
+        segment: segment.baseOffset,
+        depth: 'contents',
+        fromOffset: this.#nextOffset,
+        size: segment.refusal === undefined ? Math.min(segment.size, file.size()) : file.size(),
+      });
+      for (let read = 0; ; read = scanner.readBytes) {
+        const step = scanner.next();
+        if (step === 'end') break;
+        if (step === 'batch') {
+          const pending = this.#countBatch(scanner, stats);
+          if (pending !== undefined) await pending;
+        }
+        if (step === 'damage' && isNewest && scanner.isAtGrowingEnd) break;
+        if (step === 'damage' || step === 'found') this.#recordCorruption(scanner, isNewest, step);
+        if (scanner.readBytes > read) await control.yieldIfDue(scanner.readBytes - read);
+      }
+    } finally {
+      file.close();
+    }
+    this.#segments.push(stats.build(segment.size));
+  }
+
+  /** Counts the current batch. Returns a promise only if it needs asynchronous decompression. */
+  #countBatch(scanner: SegmentScanner, stats: SegmentSummaryBuilder): Promise<void> | undefined {
+    const { head } = scanner;
+    if (head.baseOffset > this.#nextOffset) {
+      const gap = { from: this.#nextOffset, to: head.baseOffset - 1 };
+      // Only compaction leaves gaps between legacy messages.
+      if (head.magic < MAGIC_CURRENT) this.#gaps.isCleaned = true;
+      if (head.isControl && head.count > 0) this.#gaps.deferUntilMarker(gap, this.#toBatchReference(head));
+      else this.#gaps.add(gap, this.#toBatchReference(head));
+      if (!this.#gaps.isAfterCorruption && !this.#gaps.isSegmentDeleted)
+        this.#missingSegments.hasOtherGaps = true;
+    }
+    this.#gaps.isAfterCorruption = false;
+    this.#nextOffset = head.lastOffset + 1;
+    stats.add(head);
+    if (head.hasDeleteHorizon || (head.magic === MAGIC_CURRENT && head.isSparse)) this.#gaps.isCleaned = true;
+    if (head.magic < MAGIC_CURRENT) {
+      this.#countLegacyMessage(scanner);
+      return undefined;
+    }
+    if (head.producerId >= 0 && !head.isControl) this.#producers.addDataBatch(head);
+    const isBelowStart = head.baseOffset < this.#context.logStartOffset;
+    if (head.count === 0) {
+      this.#countEmptyBatch(head);
+      return undefined;
+    }
+    const mustRead = this.#context.depth === 'records' || head.isControl || head.isSparse || isBelowStart;
+    if (!mustRead) {
+      this.#offsets.records(head, head.count);
+      return undefined;
+    }
+    return this.#decodeRecords(scanner);
+  }
+
+  #countEmptyBatch(head: MutableBatchHeader): void {
+    const { baseOffset, lastOffset } = head;
+    if (head.isControl)
+      this.#offsets.addGap(baseOffset, lastOffset, 'compacted-marker', this.#toBatchReference(head));
+    else this.#offsets.addCompacted(head, baseOffset, lastOffset, this.#toBatchReference(head));
+  }
+
+  #decodeRecords(scanner: SegmentScanner): Promise<void> | undefined {
+    try {
+      const cursor = scanner.records();
+      if (cursor instanceof Promise) return this.#decodeRecordsAsync(scanner, cursor);
+      this.#countRecords(scanner.head, cursor);
+    } catch (error) {
+      this.#handleDecodeError(scanner, error);
+    }
+    return undefined;
+  }
+
+  async #decodeRecordsAsync(scanner: SegmentScanner, cursor: Promise<RecordCursor>): Promise<void> {
+    try {
+      this.#countRecords(scanner.head, await cursor);
+    } catch (error) {
+      this.#handleDecodeError(scanner, error);
+    }
+  }
+
+  /** Counts the records of a batch. Decodes all of them first, because counts cannot be undone after a decode error. */
+  #countRecords(head: MutableBatchHeader, cursor: RecordCursor): void {
+    const { logStartOffset } = this.#context;
+    const gaps: GapRange[] = [];
+    let next = head.baseOffset;
+    let count = 0;
+    let control: { readonly type: string; readonly coordinatorEpoch: number } | undefined;
+    while (cursor.next()) {
+      const offset = head.baseOffset + cursor.offsetDelta;
+      if (offset < next || offset > head.lastOffset)
+        throw new DecodeError(
+          `record ${cursor.index} has offset ${offset}, ${next} to ${head.lastOffset} fit`,
+          0,
+        );
+      if (offset > next) gaps.push({ from: next, to: offset - 1 });
+      next = offset + 1;
+      if (offset >= logStartOffset) count++;
+      if (head.isControl) control ??= decodeControlRecord(cursor);
+    }
+    if (next <= head.lastOffset) gaps.push({ from: next, to: head.lastOffset });
+    if (control !== undefined) this.#countControlBatch(head, control);
+    else {
+      this.#offsets.records(head, count);
+      const reference = this.#toBatchReference(head);
+      for (const { from, to } of gaps) this.#offsets.addCompacted(head, from, to, reference);
+    }
+  }
+
+  #countControlBatch(
+    head: MutableBatchHeader,
+    control: { readonly type: string; readonly coordinatorEpoch: number },
+  ): void {
+    const { type, coordinatorEpoch } = control;
+    const reference = this.#toBatchReference(head);
+    this.#gaps.resolveDeferred(reference, type === 'ABORT' && !this.#offsets.open.has(head.producerId));
+    if (type !== 'COMMIT' && type !== 'ABORT') {
+      this.#offsets.addGap(head.baseOffset, head.lastOffset, 'other-control', reference);
+      return;
+    }
+    const open = this.#offsets.open.get(head.producerId);
+    const hasEnded = this.#offsets.addMarker(head, type, reference);
+    if (type === 'ABORT') {
+      const lastStableOffset = this.#offsets.firstUnstableOffset ?? head.lastOffset + 1;
+      const ended = open && { firstOffset: open.firstOffset, lastStableOffset, isSure: this.#isIntactSoFar };
+      this.#indexValidator.checkMarker(head, this.#segment, ended);
+    }
+    this.#producers.addMarker(head, { type, coordinatorEpoch, ended: hasEnded });
+  }
+
+  #countLegacyMessage(scanner: SegmentScanner): void {
+    const { head } = scanner;
+    if (head.count === 1 && head.baseOffset >= this.#context.logStartOffset) {
+      this.#offsets.records(head, 1);
+      return;
+    }
+    let next = head.baseOffset;
+    for (const { offset } of readLegacyRecords(scanner.message())) {
+      if (offset > next) this.#offsets.addGap(next, offset - 1, 'compacted', this.#toBatchReference(head));
+      if (offset >= this.#context.logStartOffset) this.#offsets.records(head, 1);
+      next = offset + 1;
+    }
+  }
+
+  /**
+   * Handles malformed records in a batch with a valid CRC. They come from a faulty producer, and consumers fail on
+   * them.
+   */
+  #handleDecodeError(scanner: SegmentScanner, error: unknown): void {
+    if (!(error instanceof DecodeError)) throw error;
+    const { head } = scanner;
+    const reference = this.#toBatchReference(head);
+    this.#gaps.resolveDeferred(reference, false);
+    scanner.reportDecodeError(error);
+    // A batch that is too large to decode is not corrupt, so use the count in its header.
+    if (isTooLarge(error) && !head.isControl) this.#offsets.records(head, head.count);
+    else this.#offsets.addGap(head.baseOffset, head.lastOffset, 'damaged', reference);
+    const corruption = this.#describeCorruption(scanner, false);
+    if (corruption !== undefined) this.#corruptions.add(corruption);
+  }
+
+  #recordCorruption(scanner: SegmentScanner, isNewest: boolean, step: 'damage' | 'found'): void {
+    this.#gaps.isAfterCorruption = true;
+    const corruption = this.#describeCorruption(scanner, isNewest);
+    if (corruption === undefined) return;
+    if (step === 'found') this.#corruptions.replaceLast(corruption);
+    else this.#corruptions.add(corruption);
+  }
+
+  #describeCorruption(
+    { corruption: fault, resumed: next }: SegmentScanner,
+    isNewest: boolean,
+  ): CorruptionView | undefined {
+    const location = { file: this.#fileName, segment: this.#segment, isNewest, next };
+    return fault === null ? undefined : toCorruptionView(fault, location);
+  }
+
+  #validateTransactionIndexes(): void {
+    const { logStartOffset, cleanedTo } = this.#context;
+    const isCleaned = this.#gaps.isCleaned || cleanedTo > 0;
+    const isLogComplete =
+      this.#isIntactSoFar && !isCleaned && logStartOffset <= (this.#files.segments[0]?.baseOffset ?? 0);
+    for (const corruption of this.#indexValidator.collectCorruptions(this.#nextOffset, isLogComplete))
+      this.#corruptions.add(corruption);
+  }
+
+  /** True if no corruption or missing segment has been found so far. */
+  get #isIntactSoFar(): boolean {
+    return this.#corruptions.entries.length === 0 && this.#missingSegments.isEmpty;
+  }
+
+  #toBatchReference(head: MutableBatchHeader) {
+    return {
+      segment: this.#segment,
+      position: head.position,
+      producerId: head.producerId,
+      producerEpoch: head.producerEpoch,
+    };
+  }
+
+  get #fileName(): string {
+    return baseName(this.#files.segments.find(({ baseOffset }) => baseOffset === this.#segment)?.path ?? '');
+  }
+
+  #buildSummary(): PartitionSummaryView {
+    const { topic, partition } = this.#files;
+    const { logStartOffset, highWatermark, transactionalIds, fromOffset, recoveryPoint } = this.#context;
+    const logEndOffset = Math.max(this.#nextOffset, logStartOffset);
+    if (this.#gaps.isCleaned || this.#context.cleanedTo > 0) this.#missingSegments.hasOtherGaps = true;
+    for (const corruption of this.#missingSegments.collectCorruptions()) this.#corruptions.add(corruption);
+    if (this.#gaps.isCleaned) this.#offsets.reclassifyMissingAsCompacted();
+    const { counts, holes, leftOut } = this.#offsets.finish();
+    const open = [...this.#offsets.open.values()].sort((a, b) => a.firstOffset - b.firstOffset);
+    const { producers, leftOut: producersLeftOut } = this.#producers.build(
+      this.#offsets.open,
+      transactionalIds,
+    );
+    const oldestOpen = open[0];
+    const firstRecoveredSegment = this.#files.segments.findLast(
+      ({ baseOffset }) => baseOffset <= recoveryPoint,
+    );
+    return {
+      topic,
+      partition,
+      isInternal: topic.startsWith('__'),
+      sizeBytes: this.#files.segments.reduce((sum, { size }) => sum + size, 0),
+      fromOffset,
+      logStartOffset,
+      lastStableOffset:
+        oldestOpen === undefined ? logEndOffset : Math.max(oldestOpen.firstOffset, logStartOffset),
+      highWatermark: Math.min(Math.max(highWatermark ?? logEndOffset, logStartOffset), logEndOffset),
+      logEndOffset,
+      segments: this.#segments,
+      counts,
+      holes,
+      holesLeftOut: leftOut,
+      pinnedBy: oldestOpen === undefined ? null : describeLsoBlocker(oldestOpen, transactionalIds),
+      producers,
+      producersLeftOut,
+      damages: this.#corruptions.applyRecoveryPoint(firstRecoveredSegment?.baseOffset ?? 0),
+      damagesLeftOut: this.#corruptions.omittedCount,
+    };
+  }
+}
+
+function decodeControlRecord(cursor: RecordCursor): {
+  readonly type: string;
+  readonly coordinatorEpoch: number;
+} {
+  const { name } = readControlKey(cursor.key);
+  const isMarker = name === 'COMMIT' || name === 'ABORT';
+  return { type: name, coordinatorEpoch: isMarker ? readMarkerValue(cursor.value) : -1 };
+}
+
+function describeLsoBlocker(
+  { producerId, producerEpoch, firstOffset, lastTimestampMs }: UnresolvedTransaction,
+  transactionalIds: ReadonlyMap<number, string>,
+): PartitionSummaryView['pinnedBy'] {
+  const transactionalId = transactionalIds.get(producerId) ?? null;
+  return { producerId, producerEpoch, firstOffset, lastTimestampMs, transactionalId };
+}

@@ -1,0 +1,149 @@
+import type { Disk } from '#core/base/disk.ts';
+import type { CorruptionView, StartUpEffect } from '#core/lab-api/views/log-source-views.ts';
+import type { PartitionFiles } from '../read/partition-files.ts';
+import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
+import { ABORTED_RANGES_MAX, type AbortedRange } from './auxiliary-state.ts';
+import { createAuxiliaryCorruption } from './validate-auxiliary-files.ts';
+
+/** An aborted transaction as derived from the log. */
+export interface ObservedAbort {
+  readonly firstOffset: number;
+  /** The LSO after the marker: the first offset of the oldest open transaction, or else the next offset. */
+  readonly lastStableOffset: number;
+  /** True if no corruption or missing segment precedes the marker. */
+  readonly isSure: boolean;
+}
+
+interface Finding {
+  readonly damage: CorruptionView;
+  /** True if compaction or retention could explain the mismatch, so that it is reported only for a complete log. */
+  readonly needsWholeLog: boolean;
+}
+
+/** Checks that a partition's `.txnindex` entries match the ABORT markers in its log. */
+export class TransactionIndexValidator {
+  readonly #disk: Disk;
+  readonly #files: PartitionFiles;
+  /** Base offset of the first segment. */
+  readonly #firstBaseOffset: number;
+  /** Index entries by marker offset. */
+  readonly #entries: ReadonlyMap<number, AbortedRange>;
+  /** True if the entry limit was reached, so that some entries may not be loaded. */
+  readonly #isCapped: boolean;
+  /** Offsets of the index entries whose ABORT marker was found in the log. */
+  readonly #seen = new Set<number>();
+  /** At most one finding per index file, by segment base offset. */
+  readonly #findings = new Map<number, Finding>();
+
+  constructor(disk: Disk, files: PartitionFiles, aborted: readonly AbortedRange[]) {
+    this.#disk = disk;
+    this.#files = files;
+    this.#firstBaseOffset = files.segments[0]?.baseOffset ?? 0;
+    this.#isCapped = aborted.length >= ABORTED_RANGES_MAX;
+    this.#entries = new Map(aborted.map((range) => [range.lastOffset, range]));
+  }
+
+  /** Checks an ABORT marker against the index. `ended` is undefined if the log has no data of its transaction. */
+  checkMarker(
+    { baseOffset, producerId }: MutableBatchHeader,
+    segment: number,
+    ended: ObservedAbort | undefined,
+  ): void {
+    const entry = this.#entries.get(baseOffset);
+    if (entry !== undefined) {
+      this.#seen.add(baseOffset);
+      if (ended?.isSure === true) this.#compare(entry, producerId, ended);
+    } else if (ended !== undefined && !this.#isCapped)
+      this.#reportMissingEntry(segment, { baseOffset, producerId });
+  }
+
+  /** Reports a missing entry, which makes read_committed consumers receive aborted records. */
+  #reportMissingEntry(
+    segment: number,
+    { baseOffset, producerId }: Pick<MutableBatchHeader, 'baseOffset' | 'producerId'>,
+  ): void {
+    const reason = this.#disk.exists(`${this.#files.directory}/${getIndexFileName(segment)}`)
+      ? `the transaction that producer id ${producerId} aborted at offset ${baseOffset} is not in it`
+      : `it is missing, and the log has the ABORT marker of producer id ${producerId} at offset ${baseOffset}`;
+    this.#addFinding(segment, reason, { effect: 'aborted-delivered' });
+  }
+
+  #compare(entry: AbortedRange, producerId: number, ended: ObservedAbort): void {
+    const { segment, lastOffset } = entry;
+    const transaction = `the transaction that producer id ${producerId} aborted at offset ${lastOffset}`;
+    if (entry.producerId !== producerId) {
+      this.#addFinding(segment, `${transaction} is in it with producer id ${entry.producerId}`, {
+        effect: 'aborted-delivered',
+      });
+    }
+    if (this.#isMismatch(entry.firstOffset, ended.firstOffset)) {
+      const isLater = entry.firstOffset > ended.firstOffset;
+      this.#addFinding(
+        segment,
+        `${transaction} begins at offset ${ended.firstOffset}, in it at ${entry.firstOffset}`,
+        {
+          effect: isLater ? 'aborted-delivered' : 'committed-withheld',
+          needsWholeLog: !isLater && entry.firstOffset >= 0,
+        },
+      );
+    }
+    // Too low an LSO only makes the broker scan further; too high an LSO makes it miss aborted transactions. See
+    // Kafka's `TransactionIndex.collectAbortedTxns`.
+    if (this.#isMismatch(entry.lastStableOffset, ended.lastStableOffset)) {
+      const isLater = entry.lastStableOffset > ended.lastStableOffset;
+      this.#addFinding(
+        segment,
+        `the last stable offset behind ${transaction} is ${ended.lastStableOffset}, in it ${entry.lastStableOffset}`,
+        {
+          effect: isLater ? 'aborted-delivered' : 'unnoticed',
+          needsWholeLog: isLater ? ended.lastStableOffset !== lastOffset + 1 : entry.lastStableOffset >= 0,
+        },
+      );
+    }
+  }
+
+  /** Compares two offsets, ignoring index offsets below the first segment, which can no longer be verified. */
+  #isMismatch(inIndex: number, inLog: number): boolean {
+    return inIndex !== inLog && (inIndex < 0 || inIndex >= this.#firstBaseOffset);
+  }
+
+  /**
+   * Returns the mismatches found.
+   * @param end The log end offset.
+   * @param isLogComplete True if no part of the log is compacted, corrupt or deleted.
+   */
+  collectCorruptions(end: number, isLogComplete: boolean): readonly CorruptionView[] {
+    if (isLogComplete) {
+      for (const { segment, producerId, lastOffset } of this.#entries.values()) {
+        if (lastOffset < this.#firstBaseOffset || lastOffset >= end || this.#seen.has(lastOffset)) continue;
+        const reason = `it has a transaction of producer id ${producerId} that ends at offset ${lastOffset}, where the log has no ABORT marker`;
+        this.#addFinding(segment, reason, { effect: 'committed-withheld' });
+      }
+    }
+    return [...this.#findings.values()]
+      .filter(({ needsWholeLog }) => isLogComplete || !needsWholeLog)
+      .map(({ damage: corruption }) => corruption);
+  }
+
+  #addFinding(
+    segment: number,
+    reason: string,
+    { effect, needsWholeLog = false }: { readonly effect: StartUpEffect; readonly needsWholeLog?: boolean },
+  ): void {
+    const existing = this.#findings.get(segment);
+    if (existing !== undefined && (needsWholeLog || !existing.needsWholeLog)) return;
+    const indexFile = {
+      name: getIndexFileName(segment),
+      kind: 'txnindex',
+      baseOffset: BigInt(segment),
+    } as const;
+    this.#findings.set(segment, {
+      damage: { ...createAuxiliaryCorruption(indexFile, reason), cleanStart: effect },
+      needsWholeLog,
+    });
+  }
+}
+
+function getIndexFileName(segment: number): string {
+  return `${String(segment).padStart(20, '0')}.txnindex`;
+}

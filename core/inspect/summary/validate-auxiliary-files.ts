@@ -1,0 +1,306 @@
+/**
+ * Validates a partition's index, producer snapshot, checkpoint and metadata files, and predicts how each problem
+ * affects Kafka's startup.
+ */
+import type { Disk } from '#core/base/disk.ts';
+import { parseMessage } from '#core/lab-api/message.ts';
+import type { CorruptionView, StartUpEffect } from '#core/lab-api/views/log-source-views.ts';
+import {
+  type AuxiliaryFile,
+  describeAuxiliaryReadError,
+  describeInvalidEntry,
+  identifyAuxiliaryFile,
+  readAuxiliaryEntries,
+  tryListDirectory,
+} from '../auxiliary/auxiliary-file.ts';
+import { tryReadText } from '../read/file-access.ts';
+import { baseName, dirName, type PartitionFiles } from '../read/partition-files.ts';
+import { ScanCancelled, type ScanYielder } from '../scan/scan-control.ts';
+
+const ENTRIES_PER_YIELD = 256;
+const SEGMENT_NAME = /^[0-9]{20}\./;
+const BYTE_RANGE = 256;
+const TEXT_SIZE_MAX = 1 << 20;
+const CLEAN_SHUTDOWN_FILE = '.kafka_cleanshutdown';
+const INDEXES = ['index', 'timeindex'] as const;
+/** Reason reported for a missing file. A broker rebuilds missing indexes. */
+const MISSING_REASON = 'it is missing';
+
+/** Effect of a corrupt file on startup after a clean shutdown, by file kind. */
+const CLEAN_START_EFFECTS: { readonly [kind: string]: StartUpEffect } = {
+  snapshot: 'older-snapshot',
+  'partition.metadata': 'does-not-start',
+  'leader-epoch-checkpoint': 'does-not-start',
+};
+
+/**
+ * Returns the problems in a partition's auxiliary files, ignoring files below the first segment. Options:
+ *
+ * - `shapeOnly`: skips comparing index entries with the log, which costs one read per entry.
+ * - `corruptSegments`: base offsets of the segments whose `.log` is itself corrupt.
+ * - `hasProducers`: the log contains producer IDs, so a missing producer snapshot matters.
+ *
+ * @throws {ScanCancelled}
+ */
+export async function validateAuxiliaryFiles(
+  disk: Disk,
+  files: PartitionFiles,
+  control: ScanYielder,
+  {
+    shapeOnly = false,
+    corruptSegments = new Set(),
+    hasProducers = false,
+  }: {
+    readonly shapeOnly?: boolean;
+    readonly corruptSegments?: ReadonlySet<number>;
+    readonly hasProducers?: boolean;
+  } = {},
+): Promise<readonly CorruptionView[]> {
+  const { directory, segments } = files;
+  const first = BigInt(segments[0]?.baseOffset ?? 0);
+  const corruptions: CorruptionView[] = [];
+  const names = new Set<string>();
+  for (const entry of tryListDirectory(disk, directory)) {
+    const { name } = entry;
+    names.add(name);
+    const problem = describeInvalidEntry(disk, directory, entry);
+    if (problem !== undefined) {
+      corruptions.push(createInvalidEntryCorruption(name, problem));
+      continue;
+    }
+    const file = entry.isFile ? identifyAuxiliaryFile(`${directory}/${name}`) : undefined;
+    if (file === undefined || (SEGMENT_NAME.test(name) && file.baseOffset < first)) continue;
+    const reason = await findCorruption(disk, file, { control, shapeOnly });
+    if (reason === null) continue;
+    const corruption = createAuxiliaryCorruption(file, reason);
+    const isNewest = corruption.segment === segments.at(-1)?.baseOffset;
+    corruptions.push(
+      corruptSegments.has(corruption.segment)
+        ? adjustForCorruptSegment(corruption, isNewest)
+        : adjustForInactiveSegment(corruption, isNewest),
+    );
+  }
+  return [
+    ...corruptions,
+    ...checkMissingIndexes(disk, segments, names),
+    ...(hasProducers ? checkMissingProducerSnapshot(disk, files, names) : []),
+    ...checkMissingMetadata(disk, directory, names),
+  ];
+}
+
+/** Adjusts the startup effect for an inactive segment, whose index does not determine the log end offset. */
+function adjustForInactiveSegment(corruption: CorruptionView, isNewest: boolean): CorruptionView {
+  const { cleanStart } = corruption;
+  const affectsLogEnd = cleanStart === 'end-falls' || cleanStart === 'end-uncertain';
+  return affectsLogEnd && !isNewest ? { ...corruption, cleanStart: 'seekers-miss' } : corruption;
+}
+
+/** Clears the effect of an index mismatch that results from a corrupt segment, which is reported separately. */
+function adjustForCorruptSegment(corruption: CorruptionView, isNewest: boolean): CorruptionView {
+  const { cleanStart } = adjustForInactiveSegment(corruption, isNewest);
+  const isCausedByLog = cleanStart === 'end-uncertain' || cleanStart === 'seekers-miss';
+  return isCausedByLog ? { ...corruption, cleanStart: 'unnoticed' } : { ...corruption, cleanStart };
+}
+
+/** Reports missing offset and time indexes. A broker creates both no later than a segment's first append. */
+function checkMissingIndexes(
+  disk: Disk,
+  segments: PartitionFiles['segments'],
+  names: ReadonlySet<string>,
+): readonly CorruptionView[] {
+  return segments.flatMap(({ baseOffset, path, size }) => {
+    const missing = INDEXES.filter((kind) => !names.has(baseName(path).replace(/log$/, kind)));
+    // A running broker may be deleting the segment's files one by one.
+    if (size === 0 || missing.length === 0 || !disk.exists(path)) return [];
+    return missing.map((kind) =>
+      createAuxiliaryCorruption(
+        { name: baseName(path).replace(/log$/, kind), kind, baseOffset: BigInt(baseOffset) },
+        MISSING_REASON,
+      ),
+    );
+  });
+}
+
+/**
+ * Reports a cleanly shut down, non-empty log without a producer snapshot. A broker would assume that it predates
+ * producer IDs and not rebuild the producer state.
+ * @see Kafka's `UnifiedLog.rebuildProducerState`
+ */
+function checkMissingProducerSnapshot(
+  disk: Disk,
+  { directory, segments, checkpointedLogStart }: PartitionFiles,
+  names: ReadonlySet<string>,
+): readonly CorruptionView[] {
+  const last = segments.at(-1);
+  // DeleteRecords removes producer snapshots along with the records.
+  const isNeeded = segments.some(({ size, baseOffset }) => size > 0 && baseOffset >= checkpointedLogStart);
+  if (last === undefined || !isNeeded || [...names].some((name) => name.endsWith('.snapshot'))) return [];
+  if (!disk.exists(`${dirName(directory)}/${CLEAN_SHUTDOWN_FILE}`)) return [];
+  const file = { name: '*.snapshot', kind: 'snapshot', baseOffset: BigInt(last.baseOffset) } as const;
+  return [{ ...createAuxiliaryCorruption(file, MISSING_REASON), cleanStart: 'producers-forgotten' }];
+}
+
+/**
+ * Reports a missing `partition.metadata`, without which a KRaft broker treats the partition as stray. It is optional in
+ * ZooKeeper mode.
+ * @see Kafka's `BrokerMetadataPublisher`, `LogManager.isStrayReplica`
+ */
+function checkMissingMetadata(
+  disk: Disk,
+  directory: string,
+  names: ReadonlySet<string>,
+): readonly CorruptionView[] {
+  const properties = tryReadText(disk, `${dirName(directory)}/meta.properties`, TEXT_SIZE_MAX) ?? '';
+  if (names.size === 0 || names.has('partition.metadata') || !/^[ \t]*version[ \t=:]+1\s*$/m.test(properties))
+    return [];
+  const file = { name: 'partition.metadata', kind: 'partition.metadata', baseOffset: 0n } as const;
+  return [
+    {
+      ...createAuxiliaryCorruption(file, MISSING_REASON),
+      segment: -1,
+      cleanStart: 'set-aside',
+      uncleanStart: 'set-aside',
+    },
+  ];
+}
+
+/**
+ * Detects a truncated log after a clean shutdown: the producer snapshot written at shutdown is above the log end offset
+ * `end`.
+ */
+export function detectLostTail(
+  disk: Disk,
+  { directory, segments }: PartitionFiles,
+  end: number,
+): CorruptionView | undefined {
+  if (!disk.exists(`${dirName(directory)}/${CLEAN_SHUTDOWN_FILE}`)) return undefined;
+  const offsets = tryListDirectory(disk, directory).flatMap(
+    ({ name }) => /^([0-9]{20})\.snapshot$/.exec(name)?.[1] ?? [],
+  );
+  const newest = offsets.sort().at(-1);
+  if (newest === undefined || Number(newest) <= end) return undefined;
+  const file = { name: `${newest}.snapshot`, kind: 'snapshot', baseOffset: BigInt(newest) } as const;
+  const reason = `it was taken at offset ${BigInt(newest)}, and the log ends at ${end}: the log has lost its end`;
+  const segment = segments.at(-1)?.baseOffset ?? 0;
+  return {
+    ...createAuxiliaryCorruption(file, reason),
+    segment,
+    cleanStart: 'end-falls',
+    uncleanStart: 'end-falls',
+  };
+}
+
+/**
+ * Returns the reason why an auxiliary file is corrupt, or null if it is valid or not an auxiliary file.
+ * @throws {ScanCancelled}
+ */
+export async function validateAuxiliaryFile(
+  disk: Disk,
+  path: string,
+  control: ScanYielder,
+): Promise<string | null> {
+  const file = identifyAuxiliaryFile(path);
+  return file === undefined ? null : findCorruption(disk, file, { control, shapeOnly: false });
+}
+
+async function findCorruption(
+  disk: Disk,
+  file: AuxiliaryFile,
+  { control, shapeOnly }: { readonly control: ScanYielder; readonly shapeOnly: boolean },
+): Promise<string | null> {
+  try {
+    const entries = readAuxiliaryEntries(disk, file, { shapeOnly });
+    for (let i = 1; ; i++) {
+      const { done, value } = entries.next();
+      if (done === true) return value;
+      if (i % ENTRIES_PER_YIELD === 0) await control.yieldIfDue(0);
+    }
+  } catch (error) {
+    if (error instanceof ScanCancelled) throw error;
+    return describeAuxiliaryReadError(error);
+  }
+}
+
+/** Creates the corruption view for a directory entry with an invalid name or file type. */
+export function createInvalidEntryCorruption(name: string, reason: string): CorruptionView {
+  const start: StartUpEffect = reason.includes('NumberFormatException') ? 'does-not-start' : 'passed-over';
+  const corruption = createAuxiliaryCorruption({ name, kind: 'index', baseOffset: 0n }, reason);
+  return { ...corruption, segment: -1, cleanStart: start, uncleanStart: start };
+}
+
+/** Creates the corruption view for an auxiliary file, including its startup effects. */
+export function createAuxiliaryCorruption(
+  { name, kind, baseOffset }: Pick<AuxiliaryFile, 'name' | 'kind' | 'baseOffset'>,
+  reason: string,
+): CorruptionView {
+  return {
+    file: name,
+    segment: Number(baseOffset),
+    kind: 'side-file',
+    position: 0,
+    at: 0,
+    expected: '',
+    found: '',
+    reason,
+    says: { expected: null, found: parseMessage(reason, 'side') },
+    nextPosition: null,
+    nextOffset: null,
+    cleanStart: getCleanStartEffect({ kind, baseOffset }, reason),
+    uncleanStart: isNeverRebuilt(kind) || hasUnknownVersion(kind, reason) ? 'does-not-start' : 'rebuilt',
+  };
+}
+
+/** Returns true for files that recovery reads instead of rebuilding. */
+function isNeverRebuilt(kind: AuxiliaryFile['kind']): boolean {
+  return kind === 'partition.metadata' || kind === 'leader-epoch-checkpoint';
+}
+
+/**
+ * Returns true if Kafka would reject a transaction index entry's version. It checks only the first of the two bytes.
+ * @see Kafka's `AbortedTxn`
+ */
+function hasUnknownVersion(kind: AuxiliaryFile['kind'], reason: string): boolean {
+  const version = Number(/ has version (-?[0-9]+),/.exec(reason)?.[1] ?? 0);
+  return kind === 'txnindex' && version >= BYTE_RANGE;
+}
+
+function getCleanStartEffect(
+  { kind, baseOffset }: Pick<AuxiliaryFile, 'kind' | 'baseOffset'>,
+  reason: string,
+): StartUpEffect {
+  if (reason === MISSING_REASON) return 'rebuilt';
+  switch (kind) {
+    case 'index':
+      return getOffsetIndexEffect(reason);
+    case 'timeindex':
+      return hasPartialEntry(reason) ? 'rebuilt' : 'unnoticed';
+    case 'txnindex':
+      return getTransactionIndexEffect(baseOffset, reason);
+    default:
+      return CLEAN_START_EFFECTS[kind] ?? 'unnoticed';
+  }
+}
+
+/**
+ * Returns true if the index size is not a multiple of the entry size. Kafka rebuilds such an index on any startup.
+ * @see Kafka's `AbstractIndex.sanityCheck`
+ */
+function hasPartialEntry(reason: string): boolean {
+  return reason.includes(' are not a multiple of ');
+}
+
+function getOffsetIndexEffect(reason: string): StartUpEffect {
+  if (hasPartialEntry(reason)) return 'rebuilt';
+  // An entry that points past the end of the segment lowers the log end offset.
+  if (reason.includes('the log has')) return 'end-falls';
+  return reason.startsWith('entry ') ? 'end-uncertain' : 'unnoticed';
+}
+
+function getTransactionIndexEffect(baseOffset: bigint, reason: string): StartUpEffect {
+  if (hasUnknownVersion('txnindex', reason)) return 'does-not-start';
+  if (reason.includes(' has version ')) return 'unnoticed';
+  // The only other startup check is for entries that end below the base offset. See Kafka's
+  // `TransactionIndex.sanityCheck`.
+  const endsAt = / ends at offset (-?[0-9]+), below /.exec(reason)?.[1];
+  return endsAt !== undefined && BigInt(endsAt) < baseOffset ? 'rebuilt' : 'aborted-delivered';
+}

@@ -1,0 +1,12 @@
+/** Input schemas shared by several calls. */
+import { integer, maxLength, maxValue, minLength, minValue, number, pipe, regex, string } from 'valibot';
+
+export const OFFSET_MAX = Number.MAX_SAFE_INTEGER;
+
+/** Returns a schema for an integer from `min` to `max`, inclusive. */
+export const integerBetween = (min: number, max: number) =>
+  pipe(number(), integer(), minValue(min), maxValue(max));
+/** The characters and length allowed by Kafka's `Topic.validate`. */
+export const topic = pipe(string(), regex(/^[a-zA-Z0-9._-]{1,249}$/, 'is not a legal topic name'));
+export const partitionNumber = integerBetween(0, 2 ** 31 - 1);
+export const transactionalId = pipe(string(), minLength(1), maxLength(32_767));

@@ -1,0 +1,161 @@
+/**
+ * View types for guided scenarios. A scenario tests claims from the course notes against the broker and reports the
+ * expected and observed values for each.
+ */
+import type { TransactionVersion } from './lab-views.ts';
+
+/** The claims in course order. IDs must not change: tests, translations and saved runs refer to them. */
+export const CLAIM_IDS = [
+  ...['C01', 'C02', 'C03', 'C04', 'C05', 'C06', 'C07', 'C08'],
+  ...['C09', 'C10', 'C11', 'C12', 'C13', 'C14', 'C15', 'C16'],
+  ...['C17', 'C18', 'C19', 'C20', 'C21', 'C22', 'C23', 'C24', 'C25', 'C26', 'C27', 'C28', 'C29'],
+  ...['C30', 'C31', 'C32', 'C33', 'C34', 'C35', 'C36', 'C37', 'C38', 'C39', 'C40', 'C41', 'C42', 'C43'],
+] as const;
+
+/** `C01` to `C43`. */
+export type ClaimId = (typeof CLAIM_IDS)[number];
+
+export const CHAPTERS = ['partitioner', 'batching', 'delivery', 'transactions'] as const;
+export type Chapter = (typeof CHAPTERS)[number];
+
+/** The major version of the Java client that a run emulates. */
+export type ClientMajorVersion = '2.x' | '3.x' | '4.x';
+
+/** The client version and transaction version of a run. */
+export type ScenarioVariant = {
+  readonly profile: ClientMajorVersion;
+  readonly transactionVersion: TransactionVersion;
+  /** The exact Java client release, such as `2.3.1`. Absent in run requests and in older log snapshots. */
+  readonly release?: string;
+};
+
+/**
+ * The possible results of a check or a claim.
+ *
+ * - `passed`, `failed`: a deterministic comparison with Kafka's behaviour.
+ * - `inconclusive`: the run did not finish, or a timing was outside its expected range. This never refutes a claim.
+ * - `observed`: a figure that depends on the machine and has no pass mark.
+ */
+export const SCENARIO_RESULTS = ['passed', 'failed', 'inconclusive', 'observed'] as const;
+export type ScenarioResult = (typeof SCENARIO_RESULTS)[number];
+
+/**
+ * The possible origins of a result.
+ *
+ * - `measured`: this run, on the lab's broker and client.
+ * - `recorded`: a comparison with output recorded from a real client.
+ * - `emulated-client`: the lab's client following the rules of an older Java client.
+ * - `emulated-brokers`: the lab's one broker advertised as several, whose requests it serves in sequence.
+ */
+export const RESULT_SOURCES = ['measured', 'recorded', 'emulated-client', 'emulated-brokers'] as const;
+export type ResultSource = (typeof RESULT_SOURCES)[number];
+
+/** A run's conclusion about a claim. `version` is the first release in which it holds (`since`) or no longer holds (`until`). */
+export type ClaimConclusion =
+  | { readonly kind: 'holds' }
+  | { readonly kind: 'since' | 'until'; readonly version: string }
+  | { readonly kind: 'doesNotHold' }
+  | { readonly kind: 'inconclusive' }
+  | { readonly kind: 'measured'; readonly value: string };
+
+/** A link to the batch, frame, process or transaction that supports a check. */
+export type CheckLink =
+  | {
+      readonly kind: 'batch';
+      readonly topic: string;
+      readonly partition: number;
+      readonly baseOffset: number;
+    }
+  | { readonly kind: 'frame'; readonly frame: number; readonly side: 'request' | 'response' }
+  | { readonly kind: 'process'; readonly process: string }
+  | { readonly kind: 'transaction'; readonly transactionalId: string };
+
+/**
+ * A comparison of an expected and an observed value. Values are Kafka identifiers and numbers and are not translated.
+ */
+export type ScenarioCheckView = {
+  readonly claim: ClaimId;
+  /** Key in `ScenarioText.checks`. */
+  readonly id: string;
+  /** Empty for an observation without an expected range. */
+  readonly expected: string;
+  readonly observed: string;
+  readonly result: ScenarioResult;
+  readonly sources: readonly ResultSource[];
+  readonly refs: readonly CheckLink[];
+};
+
+export type StepView = {
+  /** Key in `ScenarioText.steps`. */
+  readonly id: string;
+  readonly state: 'waiting' | 'running' | 'done' | 'failed' | 'inconclusive';
+  readonly startedAtMs: number | null;
+  readonly endedAtMs: number | null;
+  readonly checks: readonly ScenarioCheckView[];
+};
+
+/** A quiz question in which the user predicts the result of the key step. */
+export type QuestionView = {
+  readonly options: readonly string[];
+  /** Null if no option has been chosen. Skipping is reported by `isSkipped`. */
+  readonly chosen: string | null;
+  readonly isSkipped: boolean;
+  /** The correct option, or null until it is known. */
+  readonly right: string | null;
+};
+
+/** The result of one run for one claim. A claim that is false in Kafka has the result `passed` and the verdict `doesNotHold`. */
+export type ClaimOutcome = {
+  readonly claim: ClaimId;
+  /** True if the run finished and no check of the claim failed. Timing never affects it. */
+  readonly ok: boolean;
+  readonly result: ScenarioResult;
+  readonly sources: readonly ResultSource[];
+  readonly verdict: ClaimConclusion;
+};
+
+export type ScenarioRunView = ScenarioVariant & {
+  readonly run: number;
+  readonly scenario: string;
+  /** `asking`: paused at the quiz question. */
+  readonly state: 'running' | 'asking' | 'done' | 'failed' | 'cancelled';
+  readonly startedAtMs: number;
+  readonly endedAtMs: number | null;
+  readonly steps: readonly StepView[];
+  readonly question: QuestionView | null;
+  readonly outcomes: readonly ClaimOutcome[];
+  /** Recorded values that fill the placeholders in the scenario's text. */
+  readonly facts: { readonly [name: string]: number | string };
+  /** False once the run's data has been deleted. Its topics, processes and links are then empty. */
+  readonly hasData: boolean;
+  /** The topics to display for this run. */
+  readonly topics: readonly string[];
+  readonly processes: readonly string[];
+  /** The error that stopped the run, or null. */
+  readonly failure: string | null;
+};
+
+export type ScenarioView = {
+  readonly id: string;
+  readonly chapter: Chapter;
+  readonly claims: readonly ClaimId[];
+  /** The first variant is the default. */
+  readonly variants: readonly ScenarioVariant[];
+  readonly steps: readonly string[];
+  readonly hasQuestion: boolean;
+  /** The outcomes of each variant's latest run. They survive a restart. */
+  readonly progress: readonly {
+    readonly variant: ScenarioVariant;
+    readonly outcomes: readonly ClaimOutcome[];
+  }[];
+  /** Each variant's latest run since the lab started. */
+  readonly lastRuns: readonly ScenarioRunView[];
+};
+
+/** All scenarios and the current run. */
+export type ScenariosView = {
+  readonly scenarios: readonly ScenarioView[];
+  readonly current: ScenarioRunView | null;
+  /** Number of runs that `scenarios.runAll` still has queued. */
+  readonly waitingRuns: number;
+};

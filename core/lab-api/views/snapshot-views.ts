@@ -1,0 +1,289 @@
+/**
+ * View types for exporting, opening and comparing log snapshots (`.fence` archives). Sizes are in bytes and times in
+ * milliseconds since the Unix epoch.
+ *
+ * The caller gives each long-running call a unique `job` ID, which `evidence.progressed` events carry.
+ * `evidence.cancel` makes the call fail with `CANCELLED` and removes any partial output.
+ */
+import type { Json } from '#core/events/events.ts';
+
+/**
+ * The contents to include in a snapshot. Logs are included in full, because a record's status depends on earlier
+ * records.
+ */
+export type SnapshotSelection = {
+  /** If this and `transactionalIds` are both empty, all topics are included. */
+  readonly topics: readonly string[];
+  /** Adds the topics that their transactions wrote to. */
+  readonly transactionalIds: readonly string[];
+  /** Time range of the timeline and captured frames. Null is unbounded. */
+  readonly fromMs: number | null;
+  readonly toMs: number | null;
+  /** Defaults to all parts. `scenario` includes the scenario's results. */
+  readonly parts?: readonly SnapshotArchivePart[] | undefined;
+};
+
+/** The optional parts of a snapshot. */
+export const SNAPSHOT_ARCHIVE_PARTS = ['logs', 'timeline', 'frames', 'scenario'] as const;
+export type SnapshotArchivePart = (typeof SNAPSHOT_ARCHIVE_PARTS)[number];
+
+/**
+ * A check on a planned or open snapshot, translated under `evidence.check.…`. Each comment starts with the check's
+ * parameters.
+ */
+export type SnapshotCheckName =
+  /** `partitions`, `sizeBytes`: all log end offsets were captured atomically, in one event-loop tick. */
+  | 'oneTurn'
+  /** The directory had a clean shutdown, so its files are copied unchanged. */
+  | 'closedInOrder'
+  /** After an unclean shutdown, logs are copied up to their last valid batch. Kafka's recovery rebuilds the rest. */
+  | 'notClosedInOrder'
+  /** `count`: transactions were open at capture time and remain open in the snapshot. */
+  | 'openTransactions'
+  /** `count`, `ids`: transactions were prepared but not complete at capture time. See `PreparedTransactionView`. */
+  | 'decidedTransactions'
+  /** `transactionalId`: the transactional ID is unknown. */
+  | 'unknownTransactionalId'
+  /** `topic`: there is no such topic. */
+  | 'unknownTopic'
+  /**
+   * `file`, `reason`: a corrupt file was copied unchanged. Occurs only in older snapshots, which omit the effect on
+   * Kafka.
+   */
+  | 'damagedFile'
+  /**
+   * `file`, `position`, `expected`, `found`, `clean`, `unclean`: a corrupt region was copied unchanged. `expected` is
+   * empty if no specific byte is wrong. `clean` and `unclean` are the `StartUpEffect` after each kind of shutdown.
+   */
+  | 'damage'
+  /** `partition`, `count`: the partition has more corrupt regions than are listed. */
+  | 'damageNotListed'
+  /** `topic`: the topic ID, which current brokers require, was missing and has been derived from the name. */
+  | 'topicIdMade'
+  /** `file`, `bytes`, `reason`: bytes after the last valid batch are omitted. */
+  | 'cutTail'
+  /** `partition`, `segments`: segments after a corrupt one are omitted, because Kafka's recovery deletes them. */
+  | 'segmentsLeftOut'
+  /** `file`, `position`, `reason`: records after a corrupt byte are omitted from the export. */
+  | 'recordsEnd'
+  /** `file`, `reason`: a file that a broker would not read is omitted. */
+  | 'leftOut'
+  /** `count`, `frames`: the bytes of these frames are no longer retained. */
+  | 'framesForgotten'
+  /** The event journal no longer covers the start of the selected time range. */
+  | 'timelineForgotten'
+  /** There are no frames and no timeline: the logs come from a directory. */
+  | 'onlyLogs'
+  /** `freeBytes`, `neededBytes` (uncompressed logs and frames): there is enough disk space. */
+  | 'roomEnough'
+  /** `freeBytes`, `neededBytes`: there is not enough disk space, so nothing is written. */
+  | 'roomMissing'
+  /** `files`: all checksums in the archive were verified. */
+  | 'checksumsAgree';
+
+/** The full translation key of a check. */
+export type SnapshotCheckKey = `evidence.check.${SnapshotCheckName}`;
+
+export type SnapshotCheck = {
+  readonly check: SnapshotCheckName;
+  readonly outcome: 'good' | 'note' | 'bad';
+  readonly params: { readonly [name: string]: string | number };
+};
+
+/** The state of a partition at capture time. */
+export type SnapshotPartitionView = {
+  readonly topic: string;
+  readonly partition: number;
+  readonly isInternal: boolean;
+  readonly logStartOffset: number;
+  readonly lastStableOffset: number;
+  readonly highWatermark: number;
+  /** Exclusive upper bound of the offsets in the snapshot. */
+  readonly logEndOffset: number;
+  readonly sizeBytes: number;
+};
+
+/**
+ * A transaction in PrepareCommit or PrepareAbort at capture time. Its records count as open in the snapshot, and a
+ * broker started on the logs completes it.
+ */
+export type PreparedTransactionView = {
+  readonly transactionalId: string;
+  readonly producerId: number;
+  /** The epoch that the markers will carry. */
+  readonly epoch: number;
+  readonly outcome: 'committed' | 'aborted';
+  /**
+   * The snapshot's partitions that lack a marker, such as `orders-0`. Empty if only the final state record is missing.
+   */
+  readonly partitions: readonly string[];
+};
+
+/** The contents of a planned snapshot and the results of the checks that precede writing it. */
+export type SnapshotPlanView = {
+  readonly selection: SnapshotSelection;
+  readonly atMs: number;
+  readonly partitions: readonly SnapshotPartitionView[];
+  /** Number of files in the log directory. */
+  readonly fileCount: number;
+  /** Uncompressed size of the logs. */
+  readonly logBytes: number;
+  readonly timelineEvents: number;
+  readonly frameCount: number;
+  readonly frameBytes: number;
+  readonly checks: readonly SnapshotCheck[];
+};
+
+/** A scenario and its results, stored in the archive verbatim. */
+export type SnapshotScenario = {
+  readonly id: string;
+  readonly definition: Json;
+  readonly verdicts: readonly Json[];
+};
+
+/** An exported file that has been read back and verified. */
+export type ExportedFileView = {
+  /** Null if the file is a pending download. */
+  readonly path: string | null;
+  /** The download ID for `evidence.fetch`, or null if the file was written to a path. */
+  readonly download: string | null;
+  readonly name: string;
+  readonly sizeBytes: number;
+  readonly checks: readonly SnapshotCheck[];
+};
+
+/** A chunk of an upload or download, at most 256 KiB before base64 encoding. */
+export type TransferChunk = {
+  readonly position: number;
+  readonly base64: string;
+  readonly sizeBytes: number;
+  readonly isLast: boolean;
+};
+
+/** The part of a log to export. `toOffset` is exclusive; null means the log end. */
+export type ExportScope =
+  | { readonly kind: 'partition' }
+  | { readonly kind: 'segment'; readonly baseOffset: number }
+  | {
+      readonly kind: 'records';
+      readonly format: 'csv' | 'json';
+      readonly fromOffset: number;
+      readonly toOffset: number | null;
+    };
+
+/** A partition's record counts by transaction status. */
+export type RecordStatusCounts = { readonly [status: string]: number };
+
+/**
+ * A verified snapshot archive that is open read-only. Its extracted files are deleted on `evidence.close` or when the
+ * lab stops.
+ */
+export type SnapshotArchiveView = {
+  readonly pack: string;
+  readonly name: string;
+  readonly sizeBytes: number;
+  /** The extracted log directory, used for inspection, traces and comparisons. */
+  readonly directory: string;
+  readonly writtenBy: string;
+  readonly createdAtMs: number;
+  readonly clusterId: string;
+  /**
+   * How it was captured: atomically from a running lab (`turn`), or from a directory after a clean (`closed`) or
+   * unclean (`crashed`) shutdown.
+   */
+  readonly point: 'turn' | 'closed' | 'crashed';
+  readonly selection: SnapshotSelection;
+  readonly partitions: readonly (SnapshotPartitionView & { readonly verdicts: RecordStatusCounts })[];
+  readonly timeline: {
+    readonly events: number;
+    readonly firstMs: number | null;
+    readonly lastMs: number | null;
+    readonly byType: { readonly [type: string]: number };
+  };
+  readonly frames: { readonly count: number; readonly byApi: { readonly [api: string]: number } };
+  readonly scenario: SnapshotScenario | null;
+  readonly checks: readonly SnapshotCheck[];
+  readonly decided: readonly PreparedTransactionView[];
+};
+
+/** The logs to compare or trace: the running lab, a log directory or an open snapshot archive. */
+export type SnapshotRef =
+  | { readonly kind: 'lab' }
+  | { readonly kind: 'path'; readonly path: string }
+  | { readonly kind: 'pack'; readonly pack: string };
+
+/** One side of a comparison, for one partition. */
+export type ComparedPartition = {
+  readonly logStartOffset: number;
+  readonly lastStableOffset: number;
+  readonly logEndOffset: number;
+  /** Number of records, excluding control records. */
+  readonly records: number;
+  /** Number of transaction markers. */
+  readonly markers: number;
+  readonly sizeBytes: number;
+  readonly segments: readonly number[];
+};
+
+/** A transaction whose status in a partition differs between the two sides. */
+export type TransactionStatusChange = {
+  readonly producerId: number;
+  readonly epoch: number;
+  readonly firstOffset: number;
+  readonly lastOffset: number;
+  readonly records: number;
+  readonly from: string;
+  readonly to: string;
+  readonly markerOffset: number | null;
+};
+
+export type EpochChange = {
+  readonly producerId: number;
+  /** The epoch on side `a`. Either epoch is −1 if the producer is unknown on that side. */
+  readonly from: number;
+  readonly to: number;
+};
+
+export type PartitionDifference = {
+  readonly topic: string;
+  readonly partition: number;
+  readonly isInternal: boolean;
+  readonly change: 'same' | 'changed' | 'added' | 'removed';
+  readonly a: ComparedPartition | null;
+  readonly b: ComparedPartition | null;
+  /** Number of records, including markers, that are only in `b`. `recordsRemoved` counts those only in `a`. */
+  readonly recordsAdded: number;
+  readonly recordsRemoved: number;
+  /** Number of offsets whose record bytes differ. If not 0, `b` is not a later state of the same log. */
+  readonly recordsAltered: number;
+  readonly verdicts: readonly TransactionStatusChange[];
+  readonly epochs: readonly EpochChange[];
+  readonly segmentsAdded: readonly number[];
+  readonly segmentsRemoved: readonly number[];
+};
+
+/** The `__transaction_state` entry of a transactional ID on each side, or null if absent. */
+export type TransactionalIdDifference = {
+  readonly transactionalId: string;
+  readonly a: { readonly state: string; readonly producerId: number; readonly epoch: number } | null;
+  readonly b: { readonly state: string; readonly producerId: number; readonly epoch: number } | null;
+};
+
+/** A comparison of two snapshots. Lists put differences first and are truncated for display; `totals` are complete. */
+export type ComparisonView = {
+  readonly a: { readonly label: string };
+  readonly b: { readonly label: string };
+  /** `unknown` if either side lacks `meta.properties`. */
+  readonly cluster: 'same' | 'different' | 'unknown';
+  readonly partitions: readonly PartitionDifference[];
+  readonly transactionalIds: readonly TransactionalIdDifference[];
+  readonly totals: {
+    readonly partitionsChanged: number;
+    readonly recordsAdded: number;
+    readonly recordsRemoved: number;
+    readonly recordsAltered: number;
+    readonly verdictsChanged: number;
+    readonly epochsRaised: number;
+    readonly segmentsRemoved: number;
+  };
+};

@@ -1,0 +1,79 @@
+import { labError } from '#core/lab-api/lab-error.ts';
+import type { SnapshotRef } from '#core/lab-api/views/snapshot-views.ts';
+import type { TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
+import { CancellableTask } from '#core/snapshot/cancellable-task.ts';
+import type { Lab } from '../lab.ts';
+import { toSnapshotError } from '../snapshots/snapshot-errors.ts';
+import { resolveLogSource } from '../snapshots/snapshot-refs.ts';
+import { readTrace } from '../trace/read-trace.ts';
+import type { TraceEvents, TraceProgress } from '../trace/trace-source.ts';
+import type { NamespaceHandlers } from './handler-support.ts';
+
+/** Returns the handler that builds transaction traces. */
+export function createTraceCalls(lab: Lab): NamespaceHandlers<'xray'> {
+  const { disk, clock } = lab.platform;
+  return {
+    'xray.read': async ({ job, source, target }) => {
+      const read = async (task: CancellableTask): Promise<TransactionTraceView> => {
+        const progress = createTraceProgress(task);
+        const logs = await resolveLogSource(lab, source, () => progress.yieldIfDue(0));
+        try {
+          return await readTrace({ disk, logs, lab: findTraceEvents(lab, source), pace: progress }, target);
+        } finally {
+          logs.release();
+        }
+      };
+      try {
+        return await (lab.snapshots === undefined
+          ? read(new CancellableTask(clock))
+          : lab.snapshots.jobs.run(job, read));
+      } catch (error) {
+        throw toSnapshotError(error, 'The X-ray was not made');
+      }
+    },
+  };
+}
+
+function createTraceProgress(task: CancellableTask): TraceProgress {
+  return {
+    expect: (bytes) => task.setRemaining(bytes),
+    yieldIfDue: (bytes) => {
+      if (bytes > 0) task.advance(bytes);
+      return task.yieldIfDue();
+    },
+  };
+}
+
+/**
+ * Returns the recorded events of the running lab or a snapshot archive. Returns null if the source has only log files.
+ */
+function findTraceEvents(lab: Lab, source: SnapshotRef): TraceEvents | null {
+  switch (source.kind) {
+    case 'lab':
+      return {
+        events: lab.journal.since(0),
+        isComplete: lab.journal.hasAllSince(0),
+        findProcessId: (clientId) => lab.processes.findProcessId(clientId),
+        hasFrame: (frame) => lab.frames.get(frame) !== undefined,
+      };
+    case 'path':
+      return null;
+    case 'pack': {
+      const archive = lab.snapshots?.getArchive(source.pack);
+      if (archive === undefined)
+        throw labError('NO_SUCH_PACK', `No pack ${source.pack} is open.`, 'Open it again.');
+      if (archive.lines.length === 0) return null;
+      const frames = new Set(
+        archive.lines.flatMap((line) =>
+          line.type === 'frame.exchanged' && line.packets != null ? [line.data.frame] : [],
+        ),
+      );
+      return {
+        events: archive.lines,
+        isComplete: archive.view.checks.every(({ check }) => check !== 'timelineForgotten'),
+        findProcessId: (clientId) => archive.findProcessId(clientId),
+        hasFrame: (frame) => frames.has(frame),
+      };
+    }
+  }
+}

@@ -1,0 +1,232 @@
+/**
+ * One real KafkaConsumer that reads every watched partition at one isolation level. The window draws what it received.
+ *
+ * It fetches only while a partition has unread records, so an idle lab sends no requests. It reads one partition at a time, so a
+ * partition that fails does not stop the others.
+ */
+import type { Cancel } from '#core/base/clock.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { ClientPlatform } from '#core/client/client-platform.ts';
+import type { Consumer } from '#core/client/consumer/consumer.ts';
+import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
+import type { PartitionLog } from '#core/log/partition-log.ts';
+import { getLabConsumerClientId } from './consumer-client-id.ts';
+
+/** A value of `isolation.level`. */
+export type Isolation = 'read_committed' | 'read_uncommitted';
+
+/** Received offsets retained per partition; the most that a lane can request. */
+const OFFSETS_MAX = 5_000;
+/** A partition that is already larger when it is first watched is read from its last OFFSETS_MAX offsets only. */
+const BACKLOG_BYTES_MAX = 64 * 1024 * 1024;
+const POLL_MS = 1_000;
+/** Consecutive polls without progress after which a partition is reported as failed. */
+const EMPTY_POLLS_MAX = 10;
+const RETRY_MS = 5_000;
+
+interface Progress {
+  readonly log: PartitionLog;
+  /** Offset at which reading began if earlier records were skipped, else null. */
+  readonly countedFrom: number | null;
+  /** End of the records that were readable when watching began. `count` is incomplete below it. */
+  readonly backlogEnd: number;
+  position: number;
+  count: number;
+  /** The latest received offsets, ascending. */
+  offsets: number[];
+  emptyPolls: number;
+  hasFailed: boolean;
+}
+
+/** The records that a consumer has received from one partition. */
+export type Delivery = Readonly<Progress>;
+
+/** Dependencies of the lab's consumers. */
+export interface LabConsumerOptions {
+  readonly platform: ClientPlatform;
+  readonly bus: EventBus;
+  readonly bootstrap: () => string;
+}
+
+/** The lab's consumer for one isolation level. Publishes `log.delivered` when it advances or fails. */
+export class LabConsumer {
+  readonly isolation: Isolation;
+  readonly #options: LabConsumerOptions;
+  readonly #partitions = new Map<string, Progress>();
+  /** Partitions with unread records, in round-robin order. */
+  readonly #pending = new Set<Progress>();
+  readonly #unsubscribe: Cancel;
+  #client: { readonly consumer: Consumer; assigned: ReadonlySet<Progress> } | undefined;
+  #cancelRetry: Cancel | undefined;
+  #isReading = false;
+  #isClosed = false;
+
+  constructor(isolation: Isolation, options: LabConsumerOptions) {
+    this.isolation = isolation;
+    this.#options = options;
+    this.#unsubscribe = options.bus.subscribe(({ type, data }) => {
+      if (type !== 'log.appended' && type !== 'log.startRaised') return;
+      const progress = this.#partitions.get(partitionName(data));
+      if (progress?.hasFailed === false) this.#enqueue(progress);
+    });
+  }
+
+  /** Starts reading a partition, unless it is already being read. */
+  watch(log: PartitionLog): void {
+    const known = this.find(log.topicPartition);
+    if (this.#isClosed || known?.log === log) return;
+    if (known !== undefined) this.forget(log.topicPartition.topic);
+    const tailOffset = log.logEndOffset - OFFSETS_MAX;
+    const countedFrom =
+      log.sizeBytes > BACKLOG_BYTES_MAX && tailOffset > log.logStartOffset ? tailOffset : null;
+    const progress: Progress = {
+      log,
+      countedFrom,
+      backlogEnd: this.#readableEnd(log),
+      position: countedFrom ?? log.logStartOffset,
+      count: 0,
+      offsets: [],
+      emptyPolls: 0,
+      hasFailed: false,
+    };
+    this.#partitions.set(partitionName(log.topicPartition), progress);
+    this.#enqueue(progress);
+  }
+
+  /** Discards the state of a deleted topic, including the client's cached topic ID and fetched records. */
+  forget(topic: string): void {
+    for (const [name, progress] of this.#partitions) {
+      if (progress.log.topicPartition.topic !== topic) continue;
+      this.#partitions.delete(name);
+      this.#pending.delete(progress);
+      if (this.#client?.assigned.has(progress)) void this.#disconnect();
+    }
+  }
+
+  /** Returns what was received from a partition, or undefined if it is not watched. */
+  find(partition: TopicPartition): Delivery | undefined {
+    return this.#partitions.get(partitionName(partition));
+  }
+
+  /** Stops reading and closes the connection. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#unsubscribe();
+    this.#cancelRetry?.();
+    this.#partitions.clear();
+    this.#pending.clear();
+    await this.#disconnect();
+  }
+
+  #readableEnd(log: PartitionLog): number {
+    return this.isolation === 'read_committed' ? log.lastStableOffset : log.highWatermark;
+  }
+
+  #hasUnread(progress: Progress): boolean {
+    return (
+      this.find(progress.log.topicPartition) === progress &&
+      progress.position < this.#readableEnd(progress.log)
+    );
+  }
+
+  #enqueue(progress: Progress): void {
+    if (!this.#hasUnread(progress)) return;
+    this.#pending.add(progress);
+    if (this.#isReading) return;
+    this.#isReading = true;
+    // Deferred, so that partitions watched together share one metadata request and no fetch starts inside an append.
+    void Promise.resolve().then(() => this.#readPending());
+  }
+
+  async #readPending(): Promise<void> {
+    // A Set iterator also visits the entries that are added during the loop.
+    for (const progress of this.#pending) {
+      const hasSucceeded = await this.#poll(progress);
+      this.#pending.delete(progress);
+      if (hasSucceeded) this.#enqueue(progress);
+      else this.#fail(progress);
+    }
+    this.#isReading = false;
+  }
+
+  /** Polls one partition once. Returns false if it cannot be read. */
+  async #poll(progress: Progress): Promise<boolean> {
+    const partition = progress.log.topicPartition;
+    const consumer = this.#connect(progress);
+    try {
+      consumer.resume([partition]);
+      const records = await consumer.poll(POLL_MS);
+      const position = await consumer.position(partition);
+      consumer.pause([partition]);
+      if (position === progress.position) return ++progress.emptyPolls < EMPTY_POLLS_MAX;
+      progress.position = position;
+      progress.count += records.length;
+      progress.offsets = [...progress.offsets, ...records.map(({ offset }) => offset)].slice(-OFFSETS_MAX);
+      progress.emptyPolls = 0;
+      progress.hasFailed = false;
+      this.#publish(progress);
+      return true;
+    } catch {
+      // A poll that was interrupted by forget() or close() is not a failure of this partition.
+      return this.#client?.consumer !== consumer;
+    }
+  }
+
+  #fail(progress: Progress): void {
+    if (this.#isClosed) return;
+    void this.#disconnect();
+    progress.hasFailed = true;
+    this.#publish(progress);
+    this.#cancelRetry ??= this.#options.platform.clock.schedule(RETRY_MS, () => {
+      this.#cancelRetry = undefined;
+      for (const watched of this.#partitions.values()) this.#enqueue(watched);
+    });
+  }
+
+  #publish({ log, position, count }: Progress): void {
+    this.#options.bus.publish('log.delivered', {
+      ...log.topicPartition,
+      isolation: this.isolation,
+      position,
+      deliveredCount: count,
+    });
+  }
+
+  /** Returns a consumer whose assignment includes the partition. All its partitions are paused. */
+  #connect(progress: Progress): Consumer {
+    this.#client ??= { consumer: this.#createConsumer(), assigned: new Set() };
+    const { consumer, assigned } = this.#client;
+    if (assigned.has(progress)) return consumer;
+    const watched = [...this.#partitions.values()];
+    this.#client.assigned = new Set(watched);
+    consumer.assign(watched.map(({ log }) => log.topicPartition));
+    consumer.pause(consumer.assignment());
+    for (const { log, position } of watched) consumer.seek(log.topicPartition, position);
+    return consumer;
+  }
+
+  #createConsumer(): Consumer {
+    return new KafkaConsumer({
+      platform: this.#options.platform,
+      config: {
+        'bootstrap.servers': this.#options.bootstrap(),
+        'client.id': getLabConsumerClientId(this.isolation),
+        'isolation.level': this.isolation,
+        'enable.auto.commit': 'false',
+        'auto.offset.reset': 'earliest',
+        // Otherwise a metadata refresh would recreate a deleted topic.
+        'allow.auto.create.topics': 'false',
+        // The prefetch at the end of one partition must not delay the next partition.
+        'fetch.max.wait.ms': '1',
+        'max.partition.fetch.bytes': String(256 * 1024),
+      },
+    });
+  }
+
+  async #disconnect(): Promise<void> {
+    const client = this.#client;
+    this.#client = undefined;
+    await client?.consumer.close(0);
+  }
+}

@@ -1,0 +1,47 @@
+import { requireNonNull } from '#core/base/assert.ts';
+import type {
+  BenchmarkVariantView,
+  MetricName,
+  RunMetrics,
+  SummaryStats,
+} from '#core/lab-api/views/experiment-views.ts';
+import type { BenchmarkVariantOptions } from './benchmark-variant.ts';
+
+const METRICS = [
+  ...(['acknowledged', 'failed', 'elapsedMs', 'recordsPerSecond', 'megabytesPerSecond'] as const),
+  ...(['p50Ms', 'p90Ms', 'p99Ms', 'maxMs', 'cpuMs'] as const),
+  ...(['requests', 'batches', 'recordsPerBatch', 'bytesOnDisk', 'ratio'] as const),
+] satisfies readonly MetricName[];
+
+/**
+ * Returns the median, minimum and maximum, all NaN for empty input. For an even count, the median is the mean of the
+ * middle two.
+ */
+export function computeSummaryStats(values: readonly number[]): SummaryStats {
+  const sorted = values.toSorted((a, b) => a - b);
+  const middle = (sorted.length - 1) / 2;
+  const [low = Number.NaN, high = Number.NaN] = [sorted[Math.floor(middle)], sorted[Math.ceil(middle)]];
+  return { median: (low + high) / 2, min: sorted[0] ?? Number.NaN, max: sorted.at(-1) ?? Number.NaN };
+}
+
+/** Returns summary statistics for each metric. */
+function summarizeRuns(runs: readonly RunMetrics[]): BenchmarkVariantView['summary'] {
+  const entries = METRICS.map(
+    (metric) => [metric, computeSummaryStats(runs.map((run) => run[metric]))] as const,
+  );
+  return Object.fromEntries(entries) as BenchmarkVariantView['summary'];
+}
+
+/** Merges the results of one variant that was run in several successive processes. */
+export function mergeVariantResults(parts: readonly BenchmarkVariantView[]): BenchmarkVariantView {
+  const runs = parts.flatMap((part) => part.runs);
+  return { ...requireNonNull(parts[0], 'one process at least'), runs, summary: summarizeRuns(runs) };
+}
+
+/** Returns a variant's configuration, runs and summary statistics. */
+export function toVariantView(
+  { id, config, profile, release }: BenchmarkVariantOptions,
+  runs: readonly RunMetrics[],
+): BenchmarkVariantView {
+  return { id, config, profile, release: release ?? null, runs, summary: summarizeRuns(runs) };
+}

@@ -1,0 +1,103 @@
+import type { Cancel } from '#core/base/clock.ts';
+import type { AnyEvent, EventBus, LabEvent } from '#core/events/event-bus.ts';
+import type { EpochHistoryEntry } from '#core/lab-api/views/lab-views.ts';
+
+/** Entries retained per transactional ID; the oldest are evicted. */
+const ENTRIES_MAX = 200;
+
+interface RecordedEpoch extends Omit<EpochHistoryEntry, 'standing' | 'process'> {
+  process: string | null;
+}
+
+/** The API that triggers each kind of epoch bump. */
+const API_BY_CAUSE: { readonly [cause in EpochHistoryEntry['cause']]?: string } = {
+  initTransactions: 'InitProducerId',
+  producerIdRotated: 'InitProducerId',
+  fence: 'InitProducerId',
+  endTxnCommit: 'EndTxn',
+  endTxnAbort: 'EndTxn',
+};
+
+/**
+ * Records the epochs of each transactional ID and the cause of each bump. An entry is added when the coordinator
+ * changes the epoch, and attributed to a process when the request that caused it completes.
+ */
+export class EpochHistory {
+  readonly #entriesById = new Map<string, RecordedEpoch[]>();
+  /** Epochs whose request has been seen. One from an external client must not be attributed to a later request. */
+  readonly #attributed = new WeakSet<RecordedEpoch>();
+  readonly #findProcessId: (clientId: string | null) => string | null;
+  readonly #unsubscribe: Cancel;
+
+  constructor(bus: EventBus, findProcessId: (clientId: string | null) => string | null) {
+    this.#findProcessId = findProcessId;
+    this.#unsubscribe = bus.subscribe((event) => this.#onEvent(event));
+  }
+
+  close(): void {
+    this.#unsubscribe();
+  }
+
+  /** Discards the epochs of all transactional IDs. */
+  clear(): void {
+    this.#entriesById.clear();
+  }
+
+  /** Returns the epochs of a transactional ID, oldest first. */
+  list(transactionalId: string): readonly Omit<EpochHistoryEntry, 'standing'>[] {
+    return this.#entriesById.get(transactionalId) ?? [];
+  }
+
+  #onEvent(event: AnyEvent): void {
+    if (event.type === 'txn.stateChanged') this.#recordEpoch(event);
+    else if (event.type === 'frame.exchanged') this.#attribute(event.data);
+  }
+
+  #recordEpoch({ atMs, data }: LabEvent<'txn.stateChanged'>): void {
+    const { transactionalId, producerId, producerEpoch: epoch } = data;
+    if (data.to === 'Dead') {
+      this.#entriesById.delete(transactionalId);
+      return;
+    }
+    if (epoch < 0) return;
+    const entries = this.#entriesById.get(transactionalId) ?? [];
+    this.#entriesById.set(transactionalId, entries);
+    const latest = entries.at(-1);
+    if (latest?.producerId === producerId && latest.epoch >= epoch) return;
+    const hasRotated = latest !== undefined && latest.producerId !== producerId;
+    // EndTxn raises the epoch only under TV2, which cannot be detected without the previous epoch.
+    const isUnknown = latest === undefined && data.cause === 'endTxn';
+    const cause = hasRotated ? 'producerIdRotated' : isUnknown ? 'unknown' : toEpochCause(data);
+    entries.push({ producerId, epoch, atMs, cause, process: null });
+    if (entries.length > ENTRIES_MAX) entries.shift();
+  }
+
+  /**
+   * Attributes the latest unattributed entries to this request's process. Requests for one transactional ID are handled
+   * sequentially.
+   */
+  #attribute({ transactionalId, api, clientId }: LabEvent<'frame.exchanged'>['data']): void {
+    if (transactionalId === null || (api !== 'InitProducerId' && api !== 'EndTxn')) return;
+    const entries = this.#entriesById.get(transactionalId) ?? [];
+    const process = this.#findProcessId(clientId);
+    for (const entry of entries.slice(-2)) {
+      if (this.#attributed.has(entry) || API_BY_CAUSE[entry.cause] !== api) continue;
+      this.#attributed.add(entry);
+      entry.process = process;
+    }
+  }
+}
+
+function toEpochCause({ cause, to }: LabEvent<'txn.stateChanged'>['data']): EpochHistoryEntry['cause'] {
+  switch (cause) {
+    case 'initProducerId':
+      return 'initTransactions';
+    case 'endTxn':
+      return to.endsWith('Abort') ? 'endTxnAbort' : 'endTxnCommit';
+    case 'fence':
+    case 'timeout':
+      return cause;
+    default:
+      return 'unknown';
+  }
+}

@@ -1,0 +1,361 @@
+import type { Clock } from '#core/base/clock.ts';
+import type { Disk } from '#core/base/disk.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { findCorruptAuxiliaryFiles } from '#core/inspect/auxiliary/auxiliary-file.ts';
+import { type ListedPartition, listPath, type PathListing } from '#core/inspect/pages/listing.ts';
+import { readLogEnd, readPartitionState, toPreliminaryView } from '#core/inspect/pages/partition-state.ts';
+import { runQuickCheck } from '#core/inspect/pages/quick-check.ts';
+import { baseName, NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import { ScanCancelled, ScanControl } from '#core/inspect/scan/scan-control.ts';
+import type { RunningScan, ScanProgress, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
+import { isTransactionStateLog, readTransactionalIds } from '#core/inspect/summary/transactional-ids.ts';
+import { validateAuxiliaryFile } from '#core/inspect/summary/validate-auxiliary-files.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { type Message, parseMessage } from '#core/lab-api/message.ts';
+import type {
+  KnownGapsView,
+  LogSourceView,
+  OffsetSummaryView,
+  SourcePartitionView,
+} from '#core/lab-api/views/log-source-views.ts';
+import { BackgroundCheck } from './background-check.ts';
+import { sortBySeverity } from './sort-by-severity.ts';
+
+/** Maximum time that `partitions` waits for the background load. */
+const LOAD_WAIT_MS = 100;
+
+/** The cached state of a partition, valid while its file signature is unchanged. */
+interface CachedPartition {
+  readonly signature: string;
+  readonly end: Promise<SourcePartitionView>;
+  /** The full partition state. Loaded after the end offset, because it can be slow. */
+  fullState: Promise<SourcePartitionView> | undefined;
+  /** The most complete view loaded so far. */
+  view: SourcePartitionView;
+}
+
+export interface DirectoryLogSourceOptions {
+  readonly id: string;
+  readonly disk: Disk;
+  readonly clock: Clock;
+  readonly scans: ScanWorker;
+  /** Reports a change, with the same values as the `opened.changed` event. */
+  readonly onChange: (change: 'files' | 'survey' | 'gone') => void;
+  /** Reports progress of the background integrity check. */
+  readonly onProgress: (progress: ScanProgress) => void;
+}
+
+/**
+ * A Kafka log directory or file opened read-only. Partition end offsets load in the background; a partition that is
+ * requested explicitly loads immediately.
+ */
+export class DirectoryLogSource {
+  readonly id: string;
+  readonly openedAtMs: number;
+  readonly #options: DirectoryLogSourceOptions;
+  readonly #controls = new Set<ScanControl>();
+  readonly #cache = new Map<string, CachedPartition>();
+  readonly #check: BackgroundCheck;
+  #listing: PathListing;
+  #fileCorruptions: ReadonlyMap<string, Message> = new Map();
+  #loading: Promise<void> = Promise.resolve();
+  #exists = true;
+  #isClosed = false;
+  /** The transactional IDs loaded so far, by producer ID. */
+  #transactionalIds: ReadonlyMap<number, string> = new Map();
+  revision = 1;
+  #summaryScan: RunningScan<OffsetSummaryView> | undefined;
+
+  private constructor(options: DirectoryLogSourceOptions, listing: PathListing) {
+    this.id = options.id;
+    this.#options = options;
+    this.openedAtMs = options.clock.nowMs();
+    this.#listing = listing;
+    const { clock, scans, onProgress, onChange } = options;
+    this.#check = new BackgroundCheck(
+      { clock, scans, onProgress, onChange: () => onChange('survey') },
+      listing,
+    );
+    this.#validateFiles();
+    this.#loadPartitions();
+    this.#check.update(listing);
+  }
+
+  /**
+   * Opens a path.
+   * @throws {NotALogError} If it contains no Kafka files.
+   */
+  static async open(options: DirectoryLogSourceOptions, path: string): Promise<DirectoryLogSource> {
+    const { disk, clock } = options;
+    return new DirectoryLogSource(options, await listPath(disk, path, new ScanControl({ clock })));
+  }
+
+  get path(): string {
+    return this.#listing.path;
+  }
+
+  view(): LogSourceView {
+    const { path, kind, partitions, files, isCleanlyStopped, clusterId, sizeBytes } = this.#listing;
+    return {
+      id: this.id,
+      path,
+      name: baseName(path),
+      kind,
+      openedAtMs: this.openedAtMs,
+      revision: this.revision,
+      isThere: this.#exists,
+      partitionCount: partitions.length,
+      sizeBytes,
+      files: files.map((file) => ({ ...file, damage: this.#fileCorruptions.get(file.name) ?? null })),
+      isCleanlyStopped,
+      clusterId,
+      check: this.#check.view(),
+    };
+  }
+
+  /** Validates the files that are outside any partition directory. */
+  #validateFiles(): void {
+    const { kind, path, files, partitions } = this.#listing;
+    if (files.length === 0) return;
+    if (kind === 'file' && partitions.length === 0) void this.#validateFile(path).catch(() => undefined);
+    if (kind !== 'log-directory') return;
+    const damages = findCorruptAuxiliaryFiles(this.#options.disk, path);
+    this.#fileCorruptions = new Map(damages.map(({ file, damage }) => [file, parseMessage(damage, 'side')]));
+  }
+
+  /** Validates a single auxiliary file. Yields periodically, because an index can be large. */
+  async #validateFile(path: string): Promise<void> {
+    const corruption = await this.run((control) => validateAuxiliaryFile(this.#options.disk, path, control));
+    this.#fileCorruptions = new Map(
+      corruption === null ? [] : [[baseName(path), parseMessage(corruption, 'side')]],
+    );
+    this.#options.onChange('survey');
+  }
+
+  /**
+   * Runs a scan that is cancelled when this source is closed.
+   * @throws {ScanCancelled}
+   */
+  async run<T>(scan: (control: ScanControl) => Promise<T>): Promise<T> {
+    if (this.#isClosed) throw new ScanCancelled();
+    const control = new ScanControl({ clock: this.#options.clock });
+    this.#controls.add(control);
+    try {
+      return await scan(control);
+    } finally {
+      this.#controls.delete(control);
+    }
+  }
+
+  /** Returns all partitions. Those that have not loaded in time contain only data derived from the file listing. */
+  async partitions(): Promise<readonly SourcePartitionView[]> {
+    const { clock } = this.#options;
+    let stopWaiting: () => void = () => undefined;
+    const waited = new Promise<void>((resolve) => {
+      stopWaiting = clock.schedule(LOAD_WAIT_MS, resolve);
+    });
+    await Promise.race([this.#loading, waited]);
+    stopWaiting();
+    return this.#listing.partitions.map((listed) => {
+      const cached = this.#cache.get(partitionName(listed.files));
+      const view = cached?.signature === listed.signature ? cached.view : toPreliminaryView(listed);
+      const { damages, isChecked } = this.#check.getResult(listed, view.damages);
+      return { ...view, isChecked, damages: sortBySeverity(damages) };
+    });
+  }
+
+  /**
+   * Returns a partition once its end offset has loaded.
+   * @throws {LabError} If the partition does not exist.
+   */
+  async partition(topicPartition: TopicPartition): Promise<{
+    readonly listed: ListedPartition;
+    readonly view: SourcePartitionView;
+    /** Loads the full state, including open transactions. */
+    readonly loadFullState: () => Promise<SourcePartitionView>;
+  }> {
+    const name = partitionName(topicPartition);
+    this.#check.prioritize(topicPartition);
+    const listed = this.#listing.partitions.find(({ files }) => partitionName(files) === name);
+    if (listed === undefined) {
+      throw labError(
+        'NO_SUCH_PARTITION',
+        `There is no partition ${name} in ${this.path}.`,
+        'Choose another.',
+      );
+    }
+    return {
+      listed,
+      view: await this.#getOrLoad(listed).end,
+      loadFullState: () => this.#loadFullState(listed),
+    };
+  }
+
+  #getOrLoad(listed: ListedPartition): CachedPartition {
+    const name = partitionName(listed.files);
+    const cached = this.#cache.get(name);
+    if (cached?.signature === listed.signature) return cached;
+    const end = this.run((control) => readLogEnd(this.#options.disk, listed, control));
+    const fresh: CachedPartition = {
+      signature: listed.signature,
+      end,
+      fullState: undefined,
+      view: toPreliminaryView(listed),
+    };
+    this.#cache.set(name, fresh);
+    end.then(
+      (view) => {
+        fresh.view = view;
+      },
+      // Evict the entry, so that the next request retries.
+      () => this.#evict(name, fresh),
+    );
+    return fresh;
+  }
+
+  #evict(name: string, cached: CachedPartition): void {
+    if (this.#cache.get(name) === cached) this.#cache.delete(name);
+  }
+
+  #loadFullState(listed: ListedPartition): Promise<SourcePartitionView> {
+    const cached = this.#getOrLoad(listed);
+    const { files } = listed;
+    const isDirectory = this.#listing.kind !== 'file';
+    cached.fullState ??= cached.end
+      .then((end) =>
+        this.run(async (control) => {
+          const { disk } = this.#options;
+          const view = await readPartitionState(disk, { files, end }, control);
+          const quick = isDirectory ? await runQuickCheck(disk, files, control) : [];
+          return { ...view, damages: [...view.damages, ...quick] };
+        }),
+      )
+      .then((view) => {
+        cached.view = view;
+        return view;
+      });
+    cached.fullState.catch(() => this.#evict(partitionName(files), cached));
+    return cached.fullState;
+  }
+
+  /** Loads the end offsets of all new or changed partitions sequentially, then their full state. */
+  #loadPartitions(): void {
+    const { partitions } = this.#listing;
+    const loadAll = async (): Promise<void> => {
+      for (const step of [
+        (listed: ListedPartition) => this.#getOrLoad(listed).end,
+        this.#loadFullState.bind(this),
+      ]) {
+        for (const listed of partitions) {
+          if (this.#isClosed || partitions !== this.#listing.partitions) return;
+          await step(listed);
+        }
+      }
+      if (this.#isClosed) return;
+      this.#options.onChange('survey');
+    };
+    // A partition that fails to load is retried when it is requested.
+    this.#loading = loadAll().catch(() => undefined);
+    void this.#loading
+      .then(() => this.#readTransactionalIds(partitions.map(({ files }) => files)))
+      .catch(() => undefined);
+  }
+
+  /** Returns the offset gaps that the background check found, or null if there is no up-to-date result. */
+  findKnownGaps(topicPartition: TopicPartition): KnownGapsView | null {
+    const name = partitionName(topicPartition);
+    const listed = this.#listing.partitions.find(({ files }) => partitionName(files) === name);
+    return listed === undefined ? null : this.#check.findGaps(listed);
+  }
+
+  /**
+   * Runs the offset summary that `start` begins. Cancels the previous summary and suspends the background check.
+   * @throws {ScanCancelled}
+   * @throws {NotALogError}
+   */
+  async runSummary(start: () => RunningScan<OffsetSummaryView>): Promise<OffsetSummaryView> {
+    this.#summaryScan?.cancel();
+    const check = this.#check.suspend();
+    const running = start();
+    this.#summaryScan = running;
+    try {
+      const summary = await running.result;
+      check.recordSummary(summary);
+      this.#options.onChange('survey');
+      return summary;
+    } finally {
+      check.resume();
+    }
+  }
+
+  cancelSummary(): void {
+    this.#summaryScan?.cancel();
+  }
+
+  async #readTransactionalIds(partitions: readonly PartitionFiles[]): Promise<void> {
+    const { disk } = this.#options;
+    const stateLogs = partitions.filter(isTransactionStateLog);
+    if (stateLogs.length === 0) return;
+    this.#transactionalIds = await this.run((control) => readTransactionalIds(disk, stateLogs, control));
+    this.#options.onChange('survey');
+  }
+
+  /**
+   * Returns the transactional ID of a producer ID from this directory's `__transaction_state`, or null if it is unknown
+   * or not loaded yet.
+   */
+  findTransactionalId(producerId: number): string | null {
+    return this.#transactionalIds.get(producerId) ?? null;
+  }
+
+  /**
+   * Lists the files again and returns true if any were added, changed or removed.
+   * @throws {ScanCancelled}
+   */
+  async refresh(): Promise<boolean> {
+    const listing = await this.#listAgain();
+    if (this.#isClosed) return false;
+    if (listing === undefined) {
+      if (!this.#exists) return false;
+      this.#exists = false;
+      this.#notifyChange('gone');
+      return true;
+    }
+    const isSame = this.#exists && computeSignature(listing) === computeSignature(this.#listing);
+    this.#exists = true;
+    if (isSame) return false;
+    this.#listing = listing;
+    this.#validateFiles();
+    this.#loadPartitions();
+    this.#check.update(listing);
+    this.#notifyChange('files');
+    return true;
+  }
+
+  #notifyChange(change: 'files' | 'gone'): void {
+    this.revision++;
+    this.#options.onChange(change);
+  }
+
+  async #listAgain(): Promise<PathListing | undefined> {
+    try {
+      return await this.run((control) => listPath(this.#options.disk, this.path, control));
+    } catch (error) {
+      if (error instanceof NotALogError) return undefined;
+      throw error;
+    }
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#summaryScan?.cancel();
+    this.#check.close();
+    for (const control of this.#controls) control.cancel();
+  }
+}
+
+function computeSignature({ partitions, files, isCleanlyStopped }: PathListing): string {
+  const sizes = files.map(({ name, sizeBytes }) => `${name} ${sizeBytes}`);
+  const parts = partitions.map((listed) => `${partitionName(listed.files)}\n${listed.signature}`);
+  return [...parts, ...sizes, String(isCleanlyStopped)].join('\n');
+}

@@ -1,0 +1,190 @@
+import type { Cancel, Clock } from '#core/base/clock.ts';
+import type { Disk } from '#core/base/disk.ts';
+import { isDiskError } from '#core/base/disk-error.ts';
+import { normalizeSeparators } from '#core/base/normalize-separators.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
+import { describeIoError } from '#core/inspect/read/file-access.ts';
+import { NotALogError, UnreadableError } from '#core/inspect/read/partition-files.ts';
+import { ScanCancelled } from '#core/inspect/scan/scan-control.ts';
+import type { RunningScan, ScanProgress, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
+import type { OffsetSummaryOptions } from '#core/inspect/summary/offset-summary.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import type { LogSourceView, OffsetSummaryView } from '#core/lab-api/views/log-source-views.ts';
+import { DirectoryLogSource } from './directory-log-source.ts';
+
+const POLL_INTERVAL_MS = 2_000;
+/** Limits polling to about 1/20 of the elapsed time for directories that are slow to list. */
+const POLL_DELAY_FACTOR = 20;
+
+export interface LogSourceRegistryOptions {
+  readonly disk: Disk;
+  readonly clock: Clock;
+  readonly bus: EventBus;
+  readonly scans: ScanWorker;
+}
+
+/** The opened log sources, by ID. Polls them for changes and never writes or locks their files. */
+export class LogSourceRegistry {
+  readonly #options: LogSourceRegistryOptions;
+  readonly #sources = new Map<string, DirectoryLogSource>();
+  /** Pending opens by path, so that concurrent calls share one source. */
+  readonly #opening = new Map<string, Promise<DirectoryLogSource>>();
+  readonly #pollTimers = new Map<string, Cancel>();
+  #nextId = 1;
+  #labSummaryScan: RunningScan<OffsetSummaryView> | undefined;
+
+  constructor(options: LogSourceRegistryOptions) {
+    this.#options = options;
+  }
+
+  /** Returns the sources in the order in which they were opened. */
+  list(): readonly LogSourceView[] {
+    return [...this.#sources.values()].map((source) => source.view());
+  }
+
+  /** @throws {LabError} NOT_OPENED */
+  get(id: string): DirectoryLogSource {
+    const source = this.#sources.get(id);
+    if (source === undefined) throw labError('NOT_OPENED', `Nothing is opened as ${id}.`, 'Open it again.');
+    return source;
+  }
+
+  /**
+   * Opens a path, or returns its source if it is already open.
+   * @throws {LabError} If the path is unreadable or contains no Kafka files.
+   */
+  open(path: string): Promise<DirectoryLogSource> {
+    return withUserErrors(path, async () => {
+      const normalizedPath = normalizeAbsolutePath(path);
+      const existing = [...this.#sources.values()].find((source) => source.path === normalizedPath);
+      if (existing !== undefined) return existing;
+      const opening = this.#opening.get(normalizedPath) ?? this.#openNow(normalizedPath);
+      this.#opening.set(normalizedPath, opening);
+      return opening.finally(() => this.#opening.delete(normalizedPath));
+    });
+  }
+
+  async #openNow(path: string): Promise<DirectoryLogSource> {
+    const { disk, clock, scans, bus } = this.#options;
+    const id = `o${this.#nextId++}`;
+    const onChange = (what: string): void => this.#publish(id, what);
+    const onProgress = (progress: ScanProgress): void =>
+      bus.publish('inspect.progress', { opened: id, doing: 'check', ...progress });
+    const source = await DirectoryLogSource.open({ id, disk, clock, scans, onChange, onProgress }, path);
+    this.#sources.set(id, source);
+    this.#publish(id, 'opened');
+    this.#schedulePoll(source, POLL_INTERVAL_MS);
+    return source;
+  }
+
+  close(id: string): void {
+    const source = this.get(id);
+    this.#pollTimers.get(id)?.();
+    this.#pollTimers.delete(id);
+    source.close();
+    this.#sources.delete(id);
+    this.#options.bus.publish('opened.changed', { opened: id, what: 'closed', revision: source.revision });
+  }
+
+  /**
+   * Checks a source for changes now.
+   * @throws {LabError} If it is not open or cannot be read.
+   */
+  refresh(id: string): Promise<LogSourceView> {
+    const source = this.get(id);
+    return withUserErrors(source.path, async () => {
+      await source.refresh();
+      return source.view();
+    });
+  }
+
+  /** Computes the offset summary of a source, cancelling its previous one. */
+  summarize(
+    id: string,
+    filter: Pick<OffsetSummaryOptions, 'topic' | 'partition'>,
+  ): Promise<OffsetSummaryView> {
+    const source = this.get(id);
+    return withUserErrors(source.path, () =>
+      source.runSummary(() => this.#scan(id, { path: source.path, ...filter, depth: 'records' })),
+    );
+  }
+
+  /** Like `summarize`, for the lab's own data directory. */
+  summarizeLab(options: Omit<OffsetSummaryOptions, 'depth'>): Promise<OffsetSummaryView> {
+    this.#labSummaryScan?.cancel();
+    const running = this.#scan('lab', { ...options, depth: 'contents' });
+    this.#labSummaryScan = running;
+    return withUserErrors(options.path, () => running.result);
+  }
+
+  cancelLabSummary(): void {
+    this.#labSummaryScan?.cancel();
+  }
+
+  #scan(opened: string, options: OffsetSummaryOptions): RunningScan<OffsetSummaryView> {
+    const { scans, bus } = this.#options;
+    return scans.startSummary(options, (progress) =>
+      bus.publish('inspect.progress', { opened, doing: 'census', ...progress }),
+    );
+  }
+
+  async closeAll(): Promise<void> {
+    for (const id of [...this.#sources.keys()]) this.close(id);
+    this.cancelLabSummary();
+    await this.#options.scans.close();
+  }
+
+  #publish(id: string, what: string): void {
+    const revision = this.#sources.get(id)?.revision;
+    // The source is still being opened and has not been announced yet.
+    if (revision === undefined) return;
+    this.#options.bus.publish('opened.changed', { opened: id, what, revision });
+  }
+
+  #schedulePoll(source: DirectoryLogSource, delayMs: number): void {
+    const { clock } = this.#options;
+    const poll = async (): Promise<void> => {
+      const startMs = clock.monotonicMs();
+      // Keep polling: the directory may become readable again.
+      await source.refresh().catch(() => false);
+      const tookMs = clock.monotonicMs() - startMs;
+      if (this.#sources.get(source.id) === source) {
+        this.#schedulePoll(source, Math.max(POLL_INTERVAL_MS, tookMs * POLL_DELAY_FACTOR));
+      }
+    };
+    this.#pollTimers.set(
+      source.id,
+      clock.schedule(delayMs, () => void poll()),
+    );
+  }
+}
+
+/**
+ * Normalises a path and removes its trailing slash.
+ * @throws {LabError} If the path is not absolute.
+ */
+function normalizeAbsolutePath(path: string): string {
+  const normalized = normalizeSeparators(path);
+  if (!/^(\/|[A-Za-z]:\/)/.test(normalized)) {
+    throw labError('BAD_INPUT', `${path} is not an absolute path.`, 'Give the whole path.');
+  }
+  return normalized.length > 1 && normalized.endsWith('/') ? normalized.slice(0, -1) : normalized;
+}
+
+/** Runs `read` and converts cancellation, format and disk errors to user-facing `LabError`s. */
+export async function withUserErrors<T>(path: string, read: () => Promise<T>): Promise<T> {
+  try {
+    return await read();
+  } catch (error) {
+    if (error instanceof ScanCancelled) throw labError('CANCELLED', 'The scan was cancelled.');
+    if (error instanceof UnreadableError) throw labError('CANNOT_READ', error.message);
+    if (error instanceof NotALogError) {
+      const [what = '', hint] = error.message.split(/ (?=Expected |Give )/);
+      throw labError('NOT_A_LOG', what, hint ?? null);
+    }
+    if (isDiskError(error)) {
+      throw labError('CANNOT_READ', `${path} cannot be read: ${describeIoError(error)}`);
+    }
+    throw error;
+  }
+}

@@ -1,0 +1,180 @@
+import type { Clock } from '#core/base/clock.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { createProcessId, toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { Workspace } from '#core/lab-api/workspace.ts';
+import { findFreeName } from '../free-name.ts';
+import { LabProcess, type LabProcessOptions } from './lab-process.ts';
+import type { ProcessLauncher } from './launcher.ts';
+
+const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
+/** Each process uses about 50 MB of memory. */
+const LIVE_MAX = 24;
+
+/** Dependencies of {@link ProcessManager}. */
+export interface ProcessManagerOptions {
+  readonly clock: Clock;
+  readonly bus: EventBus;
+  readonly launcher: ProcessLauncher;
+  readonly bootstrap: () => string;
+  readonly findFrame: LabProcessOptions['findFrame'];
+  /** Called before a process is launched. Throws to prevent the launch. */
+  readonly admit: (workspace: Workspace, settings: ProducerSettings) => void;
+}
+
+interface StartOptions {
+  readonly workspace: Workspace;
+  /** `bootstrap.servers` of a broker other than the lab's. */
+  readonly externalBootstrap?: string | undefined;
+}
+
+interface StartedProcess {
+  readonly process: LabProcess;
+  /** Resolves when the producer is initialised; rejects if initialisation fails or the process exits first. */
+  readonly ready: Promise<unknown>;
+}
+
+/** The registry of the lab's producer processes. Process IDs and client IDs are never reused. */
+export class ProcessManager {
+  readonly #options: ProcessManagerOptions;
+  readonly #processes = new Map<string, LabProcess>();
+  /** Includes removed processes, because their requests and batches remain visible. */
+  readonly #idByClientId = new Map<string, string>();
+  /** Each workspace's current run and the number of labels it has used. */
+  readonly #runs = new Map<Workspace, { readonly number: number; labelCount: number }>([
+    ['sandbox', { number: 0, labelCount: 0 }],
+  ]);
+  #lastRunNumber = 0;
+
+  constructor(options: ProcessManagerOptions) {
+    this.#options = options;
+  }
+
+  get pauseMethod(): 'signal' | 'pipe' {
+    return this.#options.launcher.pauseMethod;
+  }
+
+  /** Returns the processes of all workspaces in start order, including dead ones that have not been removed. */
+  all(): readonly LabProcess[] {
+    return [...this.#processes.values()];
+  }
+
+  /** @throws {LabError} NO_SUCH_PROCESS */
+  get(id: string): LabProcess {
+    const process = this.#processes.get(id);
+    if (process === undefined) {
+      throw labError('NO_SUCH_PROCESS', `There is no process ${toProcessLabel(id)}.`, 'Choose another.');
+    }
+    return process;
+  }
+
+  /** Returns the ID of the process that uses a client ID, or null for any other client. */
+  findProcessId(clientId: string | null): string | null {
+    return clientId === null ? null : (this.#idByClientId.get(clientId) ?? null);
+  }
+
+  /**
+   * Starts a process with the workspace's next label.
+   *
+   * @throws {LabError} TOO_MANY_PROCESSES, PROCESS_NOT_STARTED, or the error thrown by `admit`.
+   */
+  async start(
+    settings: ProducerSettings,
+    { workspace, externalBootstrap }: StartOptions,
+  ): Promise<StartedProcess> {
+    const { clock, bus, findFrame, admit } = this.#options;
+    this.#checkCapacity();
+    if (externalBootstrap === undefined) admit(workspace, settings);
+    const id = this.#nextId(workspace);
+    const clientId = this.#findFreeClientId(`${settings.name}-${toProcessLabel(id)}`);
+    const bootstrap = externalBootstrap ?? this.#options.bootstrap();
+    const process = new LabProcess({ id, workspace, clientId, bootstrap, settings, clock, bus, findFrame });
+    this.#processes.set(id, process);
+    this.#idByClientId.set(clientId, id);
+    try {
+      return await this.#launch(process);
+    } catch (error) {
+      this.#processes.delete(id);
+      throw error;
+    }
+  }
+
+  /**
+   * Runs a dead producer again in a new OS process. It keeps its ID, label, settings and earlier output.
+   *
+   * @throws {LabError} PROCESS_RUNS, TOO_MANY_PROCESSES, PROCESS_NOT_STARTED, or the error thrown by `admit`.
+   */
+  async restart(process: LabProcess): Promise<StartedProcess> {
+    checkDead(process);
+    this.#checkCapacity();
+    this.#options.admit(process.workspace, process.settings);
+    return await this.#launch(process);
+  }
+
+  /** Removes a dead process. @throws {LabError} NO_SUCH_PROCESS, PROCESS_RUNS */
+  dismiss(id: string): void {
+    checkDead(this.get(id));
+    this.#unregister(id);
+  }
+
+  /** Removes a process, killing it if necessary. Resolves when it has exited. */
+  async remove(process: LabProcess): Promise<void> {
+    await process.kill();
+    this.#unregister(process.id);
+  }
+
+  /** Removes all processes of a workspace. Its labels restart at A. */
+  async clear(workspace: Workspace): Promise<void> {
+    this.#runs.delete(workspace);
+    const owned = this.all().filter((process) => process.workspace === workspace);
+    await Promise.all(owned.map((process) => this.remove(process)));
+  }
+
+  #unregister(id: string): void {
+    if (this.#processes.delete(id)) this.#options.bus.publish('process.removed', { process: id });
+  }
+
+  async #launch(process: LabProcess): Promise<StartedProcess> {
+    try {
+      return { process, ...(await process.launch(this.#options.launcher)) };
+    } catch (error) {
+      throw createStartError(process.label, error);
+    }
+  }
+
+  #checkCapacity(): void {
+    const live = this.all().filter((process) => process.state !== 'dead').length;
+    if (live >= LIVE_MAX) {
+      throw labError('TOO_MANY_PROCESSES', `${live} producers run already.`, 'Close or kill one first.');
+    }
+  }
+
+  /** Labels run from A to Z, then from A2 to Z2, and so on. */
+  #nextId(workspace: Workspace): string {
+    const run = this.#runs.get(workspace) ?? { number: ++this.#lastRunNumber, labelCount: 0 };
+    this.#runs.set(workspace, run);
+    const index = run.labelCount++;
+    const round = Math.floor(index / LETTERS.length) + 1;
+    return createProcessId(`${LETTERS[index % LETTERS.length]}${round === 1 ? '' : round}`, run.number);
+  }
+
+  #findFreeClientId(wanted: string): string {
+    return findFreeName(wanted, (clientId) => this.#idByClientId.has(clientId));
+  }
+}
+
+function checkDead({ state, label }: LabProcess): void {
+  if (state !== 'dead')
+    throw labError('PROCESS_RUNS', `Process ${label} still runs.`, 'Close or kill it first.');
+}
+
+function createStartError(label: string, error: unknown): Error {
+  const code = (error as { readonly code?: unknown }).code;
+  const reason = typeof code === 'string' ? code : String(error);
+  return labError(
+    'PROCESS_NOT_STARTED',
+    `Producer ${label} could not start (${reason}).`,
+    `Close some programs, then start ${label} again.`,
+  );
+}

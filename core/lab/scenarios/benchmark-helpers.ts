@@ -1,0 +1,36 @@
+/** Helpers for scenarios that run a short version of an experiment. */
+import type { BenchmarkVariantView, MetricName } from '#core/lab-api/views/experiment-views.ts';
+import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
+import type { ScenarioContext } from './runner/scenario-context.ts';
+
+/** Checks that every variant completed all its runs without a failed record. */
+export function checkRuns(
+  context: ScenarioContext,
+  claim: ClaimId,
+  variants: readonly BenchmarkVariantView[],
+  rounds: number,
+): void {
+  const successful = variants.filter(
+    ({ runs, summary }) => runs.length === rounds && summary.failed.max === 0 && summary.acknowledged.min > 0,
+  );
+  context.check({
+    claim,
+    id: 'runs',
+    expected: `${variants.length} × ${rounds}`,
+    observed: `${successful.length} × ${rounds}`,
+  });
+}
+
+/** Returns one variant's median for a metric, or NaN if there is no such variant. */
+export function getMedian(variants: readonly BenchmarkVariantView[], id: string, metric: MetricName): number {
+  return variants.find((variant) => variant.id === id)?.summary[metric].median ?? Number.NaN;
+}
+
+/** Formats each variant's median for a metric, such as `roundRobin 8.2, sticky 64.0`. */
+export function formatMedians(
+  variants: readonly BenchmarkVariantView[],
+  metric: MetricName,
+  digits = 0,
+): string {
+  return variants.map(({ id, summary }) => `${id} ${summary[metric].median.toFixed(digits)}`).join(', ');
+}

@@ -1,0 +1,295 @@
+import * as v from 'valibot';
+import { isDiskError } from '#core/base/disk-error.ts';
+import { Scope } from '#core/base/scope.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { CLAIM_OUTCOME } from '#core/lab-api/stored-run.ts';
+import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import type {
+  ClaimOutcome,
+  ScenarioRunView,
+  ScenariosView,
+  ScenarioVariant,
+  ScenarioView,
+} from '#core/lab-api/views/scenario-views.ts';
+import { CATALOGUE } from '../catalogue.ts';
+import type { LabContext } from './lab-context.ts';
+import type { Scenario } from './scenario.ts';
+import { ScenarioContext } from './scenario-context.ts';
+import { ScenarioFailure } from './scenario-errors.ts';
+import { type ScenarioExport, toScenarioExport } from './scenario-export.ts';
+import { ScenarioRun } from './scenario-run.ts';
+
+const PROGRESS_KEY = 'scenarios.progress';
+const PROGRESS = v.record(v.string(), v.array(CLAIM_OUTCOME));
+/** Holds the user's transaction version while a run uses a different one. */
+const USER_VERSION_KEY = 'scenarios.userTransactionVersion';
+
+/** The scenario and variant to run. */
+export interface ScenarioRunRequest {
+  readonly scenario: string;
+  /** Defaults to the scenario's first variant. */
+  readonly variant?: ScenarioVariant;
+  /** If false, the quiz question is skipped. */
+  readonly isInteractive: boolean;
+}
+
+interface RunningScenario {
+  readonly scenarioRun: ScenarioRun;
+  readonly ended: Promise<ScenarioRunView>;
+}
+
+/**
+ * Runs guided scenarios, one at a time because a run sets the broker's transaction version, and stores the course progress.
+ * A run's topics, processes and IDs remain until the next run starts or the lab stops.
+ */
+export class ScenarioRunner {
+  readonly #lab: LabContext;
+  readonly #catalogue: readonly Scenario[];
+  readonly #lastRuns = new Map<string, ScenarioRunView>();
+  #progress: { readonly [variantKey: string]: readonly ClaimOutcome[] };
+  #running: RunningScenario | undefined;
+  #nextRun = 1;
+  #queue: ScenarioRunRequest[] = [];
+  /**
+   * The number of runs per topic prefix. Ensures that no two runs share a topic, even if the earlier one still has
+   * pending writes.
+   */
+  readonly #runCountByPrefix = new Map<string, number>();
+
+  constructor(lab: LabContext, catalogue: readonly Scenario[] = CATALOGUE) {
+    this.#lab = lab;
+    this.#catalogue = catalogue;
+    this.#progress = lab.state.read(PROGRESS_KEY, PROGRESS) ?? {};
+  }
+
+  /** Undoes a run's change of the transaction version, also after a crash. A `chosen` version takes precedence. */
+  restoreTransactionVersion(chosen?: TransactionVersion): void {
+    const saved = this.#lab.state.read(USER_VERSION_KEY, v.picklist([0, 1, 2]));
+    if (saved === undefined) return;
+    this.#lab.transactionVersion = chosen ?? saved;
+    this.#lab.state.write(USER_VERSION_KEY, null);
+  }
+
+  list(): ScenariosView {
+    return {
+      scenarios: this.#catalogue.map((scenario) => this.#view(scenario)),
+      current: this.#running?.scenarioRun.view() ?? null,
+      waitingRuns: this.#queue.length,
+    };
+  }
+
+  /**
+   * Starts a run. The returned `ended` promise resolves when the run ends, even if the scenario fails.
+   * @throws {LabError} NO_SUCH_SCENARIO, NO_SUCH_VARIANT, SCENARIO_BUSY
+   */
+  start(request: ScenarioRunRequest): RunningScenario {
+    const scenario = this.#getScenario(request.scenario);
+    const variant = resolveVariant(scenario, request.variant);
+    this.assertIdle();
+    const run = this.#nextRun++;
+    const scenarioRun = new ScenarioRun({
+      clock: this.#lab.clock,
+      scenario,
+      run,
+      variant,
+      isInteractive: request.isInteractive,
+      onChange: () => this.#publishChange(scenarioRun, run, scenario.id),
+    });
+    const ended = this.#runAndSave(scenario, variant, run, scenarioRun);
+    this.#running = { scenarioRun, ended };
+    return this.#running;
+  }
+
+  /**
+   * Guards operations that would interfere with a running scenario.
+   * @throws {LabError} SCENARIO_BUSY
+   */
+  assertIdle(): void {
+    if (this.#running === undefined) return;
+    throw labError('SCENARIO_BUSY', 'A scenario is under way.', 'Wait until it is over, or cancel it.');
+  }
+
+  /** Returns the export selection of a finished run. @throws {LabError} NO_SUCH_RUN if its data has been deleted. */
+  getExport(run: number): ScenarioExport {
+    const view = [...this.#lastRuns.values()].find((candidate) => candidate.run === run);
+    if (view?.hasData !== true) {
+      throw labError('NO_SUCH_RUN', `Run ${run} is not kept.`, 'Run the scenario again, then keep it.');
+    }
+    return toScenarioExport(this.#getScenario(view.scenario), view);
+  }
+
+  /** Runs every variant of every scenario, one after the other, without questions. */
+  startAll(): void {
+    this.#queue = this.#catalogue.flatMap((scenario) =>
+      scenario.variants.map((variant) => ({ scenario: scenario.id, variant, isInteractive: false })),
+    );
+    this.#startNext();
+  }
+
+  /**
+   * Submits the user's choice for the pending quiz question; null skips it.
+   * @throws {LabError} NOT_ASKED
+   */
+  answer(option: string | null): void {
+    if (this.#running?.scenarioRun.answer(option) !== true) {
+      throw labError('NOT_ASKED', 'No scenario asks this now.');
+    }
+  }
+
+  /** Cancels the current run and all queued runs. Resolves when the current run has ended. */
+  async cancel(): Promise<void> {
+    this.#queue = [];
+    this.#running?.scenarioRun.cancel();
+    await this.#running?.ended;
+  }
+
+  /** Cancels any run and deletes the scenario data. Data that the disk cannot delete now is deleted at the next start. */
+  async close(): Promise<void> {
+    await this.cancel();
+    await this.#deleteData().catch(ignoreDiskError);
+  }
+
+  /** Cancels any run and deletes the scenario data, and optionally the results and course progress. */
+  async reset({ includeProgress }: { readonly includeProgress: boolean }): Promise<void> {
+    await this.close();
+    if (!includeProgress) return;
+    this.#lab.state.write(PROGRESS_KEY, {});
+    this.#progress = {};
+    this.#lastRuns.clear();
+  }
+
+  #startNext(): void {
+    if (this.#running !== undefined) return;
+    const request = this.#queue.shift();
+    if (request !== undefined) this.start(request);
+  }
+
+  async #runAndSave(
+    scenario: Scenario,
+    variant: ScenarioVariant,
+    run: number,
+    scenarioRun: ScenarioRun,
+  ): Promise<ScenarioRunView> {
+    try {
+      await this.#deleteData();
+      scenarioRun.throwIfStopped();
+      await this.#perform(scenario, variant, scenarioRun);
+      scenarioRun.end();
+    } catch (error) {
+      scenarioRun.end(error instanceof Error ? error : new Error(String(error)));
+    }
+    const view = scenarioRun.view();
+    try {
+      if (view.state === 'cancelled') await this.#deleteData();
+      else this.#save(view);
+    } catch (error) {
+      // The result is still shown, and the next run repeats both the write and the deletion.
+      ignoreDiskError(error);
+    } finally {
+      this.#running = undefined;
+    }
+    this.#publishChange(scenarioRun, run, scenario.id);
+    this.#startNext();
+    return view;
+  }
+
+  async #perform(scenario: Scenario, variant: ScenarioVariant, scenarioRun: ScenarioRun): Promise<void> {
+    const lab = this.#lab;
+    const scope = new Scope();
+    const { shiftMs } = lab.clock;
+    const hasOtherVersion = (): boolean => lab.transactionVersion !== variant.transactionVersion;
+    if (hasOtherVersion()) {
+      lab.state.write(USER_VERSION_KEY, lab.transactionVersion);
+      lab.transactionVersion = variant.transactionVersion;
+      scope.add(() => this.restoreTransactionVersion(hasOtherVersion() ? lab.transactionVersion : undefined));
+    }
+    try {
+      const prefix = this.#newPrefix(scenario);
+      const context = new ScenarioContext({
+        lab,
+        prefix,
+        variant,
+        scenarioRun,
+        scope,
+        sources: scenario.sources ?? [],
+      });
+      // A cancelled run may be blocked, so it is not awaited. Closing the scope ends its processes and hooks.
+      await Promise.race([scenario.run(context), scenarioRun.rejectOnCancel()]);
+      if (hasOtherVersion() || lab.clock.shiftMs !== shiftMs) {
+        throw new ScenarioFailure(
+          'The transaction version or the clock was changed during the run. Run the scenario again.',
+        );
+      }
+    } finally {
+      scope.close();
+    }
+  }
+
+  /** Returns a unique topic prefix: `c17` for the first run, then `c17-2`, `c17-3`, … */
+  #newPrefix({ id, claims }: Scenario): string {
+    const prefix = (claims[0] ?? id).toLowerCase();
+    const runs = (this.#runCountByPrefix.get(prefix) ?? 0) + 1;
+    this.#runCountByPrefix.set(prefix, runs);
+    return runs === 1 ? prefix : `${prefix}-${runs}`;
+  }
+
+  #save(view: ScenarioRunView): void {
+    const key = toVariantKey(view.scenario, view);
+    this.#lastRuns.set(key, view);
+    this.#progress = { ...this.#progress, [key]: view.outcomes };
+    this.#lab.state.write(PROGRESS_KEY, this.#progress);
+  }
+
+  async #deleteData(): Promise<void> {
+    for (const [key, view] of this.#lastRuns) if (view.hasData) this.#lastRuns.set(key, removeLinks(view));
+    await this.#lab.workspaces.clear('scenario');
+    await this.#lab.workspaces.clear('experiment');
+  }
+
+  #getScenario(id: string): Scenario {
+    const scenario = this.#catalogue.find((candidate) => candidate.id === id);
+    if (scenario === undefined) throw labError('NO_SUCH_SCENARIO', `There is no scenario ${id}.`);
+    return scenario;
+  }
+
+  #publishChange(scenarioRun: ScenarioRun, run: number, scenario: string): void {
+    this.#lab.bus.publish('scenario.changed', { run, scenario, state: scenarioRun.view().state });
+  }
+
+  #view({ id, chapter, claims, variants, steps, question }: Scenario): ScenarioView {
+    const lastRuns = variants.flatMap((variant) => this.#lastRuns.get(toVariantKey(id, variant)) ?? []);
+    const progress = variants.map((variant) => ({
+      variant,
+      outcomes: this.#progress[toVariantKey(id, variant)] ?? [],
+    }));
+    return { id, chapter, claims, variants, steps, hasQuestion: question !== undefined, progress, lastRuns };
+  }
+}
+
+function removeLinks(view: ScenarioRunView): ScenarioRunView {
+  const steps = view.steps.map((step) => ({
+    ...step,
+    checks: step.checks.map((check) => ({ ...check, refs: [] })),
+  }));
+  return { ...view, steps, hasData: false, topics: [], processes: [] };
+}
+
+function ignoreDiskError(error: unknown): void {
+  if (!isDiskError(error)) throw error;
+}
+
+function toVariantKey(scenario: string, { profile, transactionVersion }: ScenarioVariant): string {
+  return `${scenario} ${profile} ${transactionVersion}`;
+}
+
+function resolveVariant(scenario: Scenario, requested: ScenarioVariant | undefined): ScenarioVariant {
+  const { id, variants } = scenario;
+  const variant =
+    requested === undefined
+      ? variants[0]
+      : variants.find((candidate) => toVariantKey(id, candidate) === toVariantKey(id, requested));
+  if (variant === undefined) {
+    throw labError('NO_SUCH_VARIANT', `Scenario ${id} is not told under these rules.`);
+  }
+  return variant;
+}

@@ -1,0 +1,32 @@
+import { RELEASE_BY_PROFILE } from '#core/config/client/client-profile.ts';
+import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
+import type { ScenarioContext } from './scenario-context.ts';
+import type { ScenarioOutline } from './scenario-outline.ts';
+
+/**
+ * A guided scenario. Each is defined in a file named after its ID in its chapter's folder, and listed in `CATALOGUE`.
+ */
+export interface Scenario extends ScenarioOutline {
+  /** Runs all steps. Checks must rely on events, frames and stored bytes, never on private state. */
+  readonly run: (context: ScenarioContext) => Promise<void>;
+}
+
+/** Returns a variant whose client follows the last release of a generation. */
+export function createVariant(
+  profile: ScenarioVariant['profile'],
+  transactionVersion: ScenarioVariant['transactionVersion'],
+): ScenarioVariant {
+  return { profile, transactionVersion, release: RELEASE_BY_PROFILE[profile] };
+}
+
+/** A 4.x client with transaction version 2. */
+export const KAFKA_4_TV2: ScenarioVariant = createVariant('4.x', 2);
+/** A 4.x client with transaction version 1, the protocol before KIP-890. */
+export const KAFKA_4_TV1: ScenarioVariant = createVariant('4.x', 1);
+/** A 3.9 client, which uses the protocol before KIP-890 even though the broker supports transaction version 2. */
+export const KAFKA_3_CLIENT: ScenarioVariant = createVariant('3.x', 2);
+
+/** Returns true if both the client and the cluster use the KIP-890 transaction protocol. */
+export function usesKip890({ profile, transactionVersion }: ScenarioVariant): boolean {
+  return profile === '4.x' && transactionVersion === 2;
+}

@@ -1,0 +1,59 @@
+import type { Disk } from '#core/base/disk.ts';
+import { coordinatorPartition } from '#core/base/java-hash.ts';
+import { decodeTransactionRecord } from '#core/coordinator/transaction/transaction-record.ts';
+import type { InspectedBatch } from '#core/inspect/read/inspected-batch.ts';
+import { findPartitions } from '#core/inspect/read/partition-files.ts';
+import { SegmentReader } from '#core/inspect/read/segment-reader.ts';
+import { readControlKey } from '#core/protocol/records/control-record.ts';
+import { TRANSACTION_STATE } from './transaction-helpers.ts';
+
+/** The default transaction.state.log.num.partitions. */
+const STATE_PARTITIONS = 50;
+
+/** Reads a data directory's segment files directly, so that it also works while the broker is down. */
+export class DataDirectoryReader {
+  readonly #disk: Disk;
+  readonly #directory: string;
+
+  constructor(disk: Disk, directory: string) {
+    this.#disk = disk;
+    this.#directory = directory;
+  }
+
+  /** Returns the stored states of a transactional ID, such as `Empty Ongoing PrepareCommit`. */
+  async readStates(transactionalId: string): Promise<string> {
+    const partition = coordinatorPartition(transactionalId, STATE_PARTITIONS);
+    const states: string[] = [];
+    for (const { records } of await this.#readBatches(`${TRANSACTION_STATE}-${partition}`)) {
+      for (const { key, value } of records) {
+        const decoded = key === null ? undefined : decodeTransactionRecord(key, value);
+        if (decoded?.transactionalId === transactionalId) states.push(decoded.metadata?.state ?? 'null');
+      }
+    }
+    return states.join(' ');
+  }
+
+  /** Returns the record keys and marker types of partition 0 in offset order, such as `o-1 COMMIT`. */
+  async readContents(topic: string): Promise<string> {
+    const batches = await this.#readBatches(`${topic}-0`);
+    const labels = batches.flatMap(({ control, records }) =>
+      records.map(({ key }) => {
+        if (key === null) return 'null';
+        return control ? readControlKey(key).name : key.toString('utf8');
+      }),
+    );
+    return labels.join(' ');
+  }
+
+  async #readBatches(partitionDirectory: string): Promise<InspectedBatch[]> {
+    const batches: InspectedBatch[] = [];
+    for (const { segments } of findPartitions(this.#disk, `${this.#directory}/${partitionDirectory}`)) {
+      for (const { path, baseOffset } of segments) {
+        await SegmentReader.withFile(this.#disk, path, baseOffset, async (reader) => {
+          for await (const batch of reader.batches()) batches.push(batch);
+        });
+      }
+    }
+    return batches;
+  }
+}

@@ -1,0 +1,51 @@
+/** Tracks long-running jobs by caller-chosen name, publishes their progress and supports cancellation. */
+import type { Clock } from '#core/base/clock.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { CancellableTask, TaskCancelledError } from '#core/snapshot/cancellable-task.ts';
+
+export class JobRegistry {
+  readonly #clock: Clock;
+  readonly #bus: EventBus;
+  readonly #running = new Map<string, { readonly task: CancellableTask; readonly ended: Promise<unknown> }>();
+  #isClosed = false;
+
+  constructor(clock: Clock, bus: EventBus) {
+    this.#clock = clock;
+    this.#bus = bus;
+  }
+
+  /**
+   * Runs `action` under the name `job`.
+   * @throws {LabError} JOB_EXISTS if a running job has that name.
+   */
+  async run<T>(job: string, action: (task: CancellableTask) => Promise<T>): Promise<T> {
+    if (this.#isClosed) throw new TaskCancelledError('the lab ends');
+    if (this.#running.has(job)) throw labError('JOB_EXISTS', `A job named ${job} is running.`);
+    const task = new CancellableTask(this.#clock, (progress) =>
+      this.#bus.publish('evidence.progressed', { job, ...progress }),
+    );
+    const running = action(task);
+    this.#running.set(job, { task, ended: running.catch(() => undefined) });
+    try {
+      return await running;
+    } finally {
+      this.#running.delete(job);
+    }
+  }
+
+  /** Cancels a job. Returns false if it is not running. */
+  cancel(job: string): boolean {
+    const running = this.#running.get(job);
+    running?.task.cancel();
+    return running !== undefined;
+  }
+
+  /** Cancels all jobs and rejects new ones. Resolves when every job has finished its cleanup. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    const running = [...this.#running.values()];
+    for (const { task } of running) task.cancel();
+    await Promise.all(running.map(({ ended }) => ended));
+  }
+}

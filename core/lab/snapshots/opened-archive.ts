@@ -1,0 +1,119 @@
+import type { Disk } from '#core/base/disk.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import { annotateFrame } from '#core/inspect/annotate/annotate-frame.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import type { ByteView, Sequenced, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
+import { ARCHIVE_FILES, type SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
+import { readScenario } from '#core/snapshot/archive/read-scenario.ts';
+import { readTimeline, type TimelineLine } from '#core/snapshot/archive/timeline.ts';
+import type { VerifiedLogs } from '#core/snapshot/archive/verify-logs.ts';
+import { extractFrame } from '#core/snapshot/capture/packet-capture.ts';
+import { toTimelineItems } from '../views/timeline-items.ts';
+
+const ITEMS_MAX = 5_000;
+const HEX_VIEW_BYTES_MAX = 64 * 1024;
+
+/** A snapshot archive that has been extracted to a temporary directory. */
+export class OpenedArchive {
+  readonly folder: string;
+  readonly view: SnapshotArchiveView;
+  readonly #disk: Disk;
+  /** Loaded on first access. */
+  #lines: readonly TimelineLine[] | undefined;
+  #processes: ReadonlyMap<string, string | null> | undefined;
+
+  constructor(
+    disk: Disk,
+    opened: {
+      readonly pack: string;
+      readonly name: string;
+      readonly sizeBytes: number;
+      readonly folder: string;
+      readonly facts: SnapshotManifest;
+      readonly logs: VerifiedLogs;
+    },
+  ) {
+    const { facts, folder } = opened;
+    const { verdicts, damages: corruptions } = opened.logs;
+    this.#disk = disk;
+    this.folder = folder;
+    this.view = {
+      pack: opened.pack,
+      name: opened.name,
+      sizeBytes: opened.sizeBytes,
+      directory: `${folder}/${ARCHIVE_FILES.logs}`,
+      writtenBy: facts.writtenBy,
+      createdAtMs: facts.createdAtMs,
+      clusterId: facts.clusterId,
+      point: facts.point,
+      selection: facts.selection,
+      partitions: facts.partitions.map((entry) => ({
+        ...entry,
+        verdicts: verdicts.get(partitionName(entry)) ?? {},
+      })),
+      timeline: facts.timeline,
+      frames: { count: facts.frames.count, byApi: facts.frames.byApi },
+      scenario: readScenario(disk, folder),
+      checks: [...facts.checks, ...corruptions],
+      decided: facts.decided,
+    };
+  }
+
+  /** The recorded events, oldest first. Empty if the archive contains only logs. */
+  get lines(): readonly TimelineLine[] {
+    if (this.#lines === undefined) {
+      const path = `${this.folder}/${ARCHIVE_FILES.timeline}`;
+      const text = this.#disk.exists(path) ? this.#disk.readFile(path).toString('utf8') : '';
+      this.#lines = [...readTimeline(text)];
+    }
+    return this.#lines;
+  }
+
+  /** Returns the ID of the lab process that used a client ID, or null if the archive records none. */
+  findProcessId(clientId: string | null): string | null {
+    this.#processes ??= new Map(
+      this.lines.flatMap((line) =>
+        line.type === 'frame.exchanged' && line.data.clientId !== null
+          ? [[line.data.clientId, line.process ?? null] as const]
+          : [],
+      ),
+    );
+    return clientId === null ? null : (this.#processes.get(clientId) ?? null);
+  }
+
+  /**
+   * Returns a page of timeline items, like `timeline.read`. A page never splits an event; its `seq` is the cursor for
+   * the next page.
+   */
+  readTimelinePage(sinceSeq: number): Sequenced<readonly TimelineItem[]> {
+    const items: TimelineItem[] = [];
+    for (const line of this.lines) {
+      if (line.seq <= sinceSeq) continue;
+      items.push(...toTimelineItems(line, (clientId) => this.findProcessId(clientId)));
+      if (items.length >= ITEMS_MAX) return { seq: line.seq, value: items };
+    }
+    return { seq: this.lines.at(-1)?.seq ?? 0, value: items };
+  }
+
+  readFrameBytes(frame: number, side: 'request' | 'response'): ByteView {
+    const line = this.lines.find((entry) => entry.type === 'frame.exchanged' && entry.data.frame === frame);
+    const packet = line?.packets?.[side] ?? null;
+    const capture = `${this.folder}/${ARCHIVE_FILES.frames}`;
+    if (line?.type !== 'frame.exchanged' || packet === null || !this.#disk.exists(capture)) {
+      throw labError('NO_SUCH_FRAME', `The pack has no bytes of the ${side} of frame ${frame}.`);
+    }
+    const fullFrame = extractFrame(this.#disk.readFile(capture), packet);
+    if (fullFrame === undefined)
+      throw labError('NO_SUCH_FRAME', `Packet ${packet} of the capture is no whole frame.`);
+    const { apiKey, version } = line.data;
+    return {
+      file: `frame ${frame} ${side}`,
+      position: 0,
+      fileSize: fullFrame.length,
+      wholeSize: fullFrame.length,
+      hex: fullFrame.subarray(0, HEX_VIEW_BYTES_MAX).toString('hex'),
+      ...annotateFrame(fullFrame, { apiKey, version, side, shownMax: HEX_VIEW_BYTES_MAX }),
+    };
+  }
+}

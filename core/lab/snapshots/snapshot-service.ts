@@ -1,0 +1,292 @@
+import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
+import { normalizeSeparators } from '#core/base/normalize-separators.ts';
+import { parsePartitionName } from '#core/base/topic-partition.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import type {
+  ExportedFileView,
+  SnapshotArchiveView,
+  SnapshotCheck,
+  SnapshotPlanView,
+  SnapshotScenario,
+  SnapshotSelection,
+} from '#core/lab-api/views/snapshot-views.ts';
+import { TimeSlices } from '#core/log/scheduling/time-slices.ts';
+import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
+import { isEventSelected } from '#core/snapshot/archive/timeline.ts';
+import { verifyHistory } from '#core/snapshot/archive/verify-history.ts';
+import { verifyExtractedLogs } from '#core/snapshot/archive/verify-logs.ts';
+import { type SnapshotHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
+import type { CapturedFrame } from '#core/snapshot/capture/packet-capture.ts';
+import type { LogSnapshot } from '#core/snapshot/source/log-snapshot.ts';
+import { findPreparedTransactions } from '#core/snapshot/source/prepared-transactions.ts';
+import {
+  hasPart,
+  type ResolvedSelection,
+  resolveSelection,
+} from '#core/snapshot/source/resolve-selection.ts';
+import { snapshotLiveLogs } from '#core/snapshot/source/snapshot-live-logs.ts';
+import { readTransactionRecords } from '../views/transaction-records.ts';
+import { exportLogPart, type LogPartSelection } from './export-log-part.ts';
+import { createEmptySelectionError, formatUnknownSelection, getExportFileName } from './export-messages.ts';
+import { FileTransfers } from './file-transfers.ts';
+import { JobRegistry } from './job-registry.ts';
+import { OpenedArchive } from './opened-archive.ts';
+import { toSnapshotError } from './snapshot-errors.ts';
+import type { SnapshotServiceContext } from './snapshot-service-context.ts';
+
+/** The host facilities that `SnapshotService` needs in addition to `Platform`. */
+export interface SnapshotPlatform {
+  readonly packing: ArchiveCodecs;
+  /** Creates an empty temporary directory and returns its path. */
+  readonly makeFolder: () => string;
+  readonly writtenBy: string;
+}
+
+const OPEN_ARCHIVES_MAX = 16;
+const STATE_TOPIC = '__transaction_state';
+
+/**
+ * Exports snapshot archives and parts of logs, and opens existing archives. Its temporary files are deleted when the
+ * lab stops.
+ */
+export class SnapshotService {
+  readonly jobs: JobRegistry;
+  readonly transfers: FileTransfers;
+  readonly #lab: SnapshotServiceContext;
+  readonly #host: SnapshotPlatform;
+  readonly #archives = new Map<string, OpenedArchive>();
+  #openedCount = 0;
+
+  constructor(lab: SnapshotServiceContext, host: SnapshotPlatform) {
+    this.#lab = lab;
+    this.#host = host;
+    this.jobs = new JobRegistry(lab.platform.clock, lab.bus);
+    this.transfers = new FileTransfers(lab.platform.disk, host.makeFolder);
+  }
+
+  /** Cancels all jobs, which delete their partial output, and removes all temporary files. */
+  async close(): Promise<void> {
+    await this.jobs.close();
+    this.transfers.close();
+    for (const archiveId of [...this.#archives.keys()]) this.closeArchive(archiveId);
+  }
+
+  /** Returns the contents and size of an export without writing it. A null `path` means a temporary directory. */
+  async plan(selection: SnapshotSelection, path: string | null): Promise<SnapshotPlanView> {
+    const selected = await this.#select(selection);
+    const snapshot = await this.#captureLogs(selected);
+    try {
+      const history = this.#getHistory();
+      const events = history.events.filter((event) => isEventSelected(event, selected.selection));
+      const frames = events.flatMap((event) => {
+        const frame = event.type === 'frame.exchanged' ? history.frameOf(event.data.frame) : undefined;
+        return frame === undefined ? [] : [frame];
+      });
+      const logBytes = snapshot.files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+      const frameBytes = frames.reduce(
+        (sum, frame) => sum + frame.request.length + (frame.response?.length ?? 0),
+        0,
+      );
+      const written =
+        (hasPart(selection, 'logs') ? logBytes : 0) + (hasPart(selection, 'frames') ? frameBytes : 0);
+      return {
+        selection: selected.selection,
+        atMs: this.#lab.clock.nowMs(),
+        partitions: snapshot.partitions,
+        fileCount: snapshot.files.length,
+        logBytes,
+        timelineEvents: events.length,
+        frameCount: frames.length,
+        frameBytes,
+        checks: [
+          ...selected.checks,
+          ...snapshot.checks,
+          ...this.#checkHistory(),
+          this.#checkFreeSpace(path, written),
+        ],
+      };
+    } finally {
+      snapshot.release();
+    }
+  }
+
+  export(
+    selection: SnapshotSelection,
+    options: {
+      readonly path: string | null;
+      readonly job: string;
+      readonly scenario: SnapshotScenario | null;
+    },
+  ): Promise<ExportedFileView> {
+    return this.#runExport(options, 'evidence.fence', async (path, task) => {
+      if (selection.parts?.length === 0) throw createEmptySelectionError();
+      const selected = await this.#select(selection);
+      const unknown = selected.checks.find(({ outcome }) => outcome === 'bad');
+      if (unknown !== undefined) throw labError('UNKNOWN_SELECTION', formatUnknownSelection(unknown));
+      const snapshot = await this.#captureLogs(selected);
+      try {
+        const { disk, clock } = this.#lab.platform;
+        const { packing, writtenBy } = this.#host;
+        const written = await writeArchive(
+          { disk, clock, packing, path, work: task },
+          {
+            snapshot,
+            selection: selected.selection,
+            history: this.#getHistory(),
+            scenario: options.scenario,
+            checks: this.#checkHistory(),
+            writtenBy,
+          },
+        );
+        return [
+          ...written.facts.checks,
+          { check: 'checksumsAgree', outcome: 'good', params: { files: written.files } },
+        ];
+      } finally {
+        snapshot.release();
+      }
+    });
+  }
+
+  /** Exports a partition, a segment or a record range to a file. */
+  save(
+    part: LogPartSelection,
+    options: { readonly path: string | null; readonly job: string },
+  ): Promise<ExportedFileView> {
+    return this.#runExport(options, getExportFileName(part), async (path, task) => {
+      return exportLogPart(this.#lab, this.#host.packing, { ...part, path, work: task });
+    });
+  }
+
+  open(options: {
+    readonly job: string;
+    readonly path: string | null;
+    readonly upload: string | null;
+  }): Promise<SnapshotArchiveView> {
+    const { job, upload } = options;
+    const received = upload === null ? null : this.transfers.getCompletedUpload(upload);
+    const path = received?.path ?? (options.path === null ? null : normalizeSeparators(options.path));
+    if (path === null) throw labError('BAD_INPUT', 'evidence.open wants a path or an upload.');
+    if (this.#archives.size >= OPEN_ARCHIVES_MAX) {
+      throw labError('TOO_MANY_PACKS', `${OPEN_ARCHIVES_MAX} packs are open.`, 'Close one first.');
+    }
+    const name = received?.name ?? path.slice(path.lastIndexOf('/') + 1);
+    return this.jobs.run(job, async (task) => {
+      const { disk } = this.#lab.platform;
+      const folder = this.#host.makeFolder();
+      try {
+        const facts = await extractArchive({ disk, packing: this.#host.packing, path, work: task }, folder);
+        await verifyHistory(disk, folder, { facts, work: task });
+        const logs = await verifyExtractedLogs(disk, folder, { facts, work: task });
+        const archiveId = `p${++this.#openedCount}`;
+        const sizeBytes = disk.stat(path)?.size ?? 0;
+        const opened = new OpenedArchive(disk, { pack: archiveId, name, sizeBytes, folder, facts, logs });
+        this.#archives.set(archiveId, opened);
+        return opened.view;
+      } catch (error) {
+        disk.removeDirectory(folder);
+        throw toSnapshotError(error, `${name} was not opened`);
+      } finally {
+        if (upload !== null) this.transfers.dropUpload(upload);
+      }
+    });
+  }
+
+  listArchives(): readonly SnapshotArchiveView[] {
+    return [...this.#archives.values()].map(({ view }) => view);
+  }
+
+  getArchive(archiveId: string): OpenedArchive {
+    const opened = this.#archives.get(archiveId);
+    if (opened === undefined)
+      throw labError('NO_SUCH_PACK', `No pack ${archiveId} is open.`, 'Open it again.');
+    return opened;
+  }
+
+  closeArchive(archiveId: string): void {
+    const opened = this.#archives.get(archiveId);
+    this.#archives.delete(archiveId);
+    if (opened !== undefined) this.#lab.platform.disk.removeDirectory(opened.folder);
+  }
+
+  /** Runs `write` as a job. If `path` is null, it writes to a temporary file that the window can download. */
+  async #runExport(
+    { path, job }: { readonly path: string | null; readonly job: string },
+    name: string,
+    write: (
+      path: string,
+      task: Parameters<Parameters<JobRegistry['run']>[1]>[0],
+    ) => Promise<readonly SnapshotCheck[]>,
+  ): Promise<ExportedFileView> {
+    const { disk } = this.#lab.platform;
+    const destination =
+      path === null
+        ? this.transfers.createDownload(name)
+        : { download: null, path: normalizeSeparators(path) };
+    const fileName = destination.path.slice(destination.path.lastIndexOf('/') + 1);
+    try {
+      const checks = await this.jobs.run(job, (task) => write(destination.path, task));
+      return {
+        path: destination.download === null ? destination.path : null,
+        download: destination.download,
+        name: fileName,
+        sizeBytes: disk.stat(destination.path)?.size ?? 0,
+        checks,
+      };
+    } catch (error) {
+      if (destination.download !== null) this.transfers.drop(destination.download);
+      throw toSnapshotError(error, `${fileName} was not written`);
+    }
+  }
+
+  #captureLogs({ selects }: ResolvedSelection): Promise<LogSnapshot> {
+    const { platform, broker } = this.#lab;
+    const { disk, clock } = platform;
+    const decided = () => findPreparedTransactions(broker.transactions.transactions());
+    return snapshotLiveLogs({ disk, clock, logs: broker.logs, selects, decided });
+  }
+
+  #select(selection: SnapshotSelection): Promise<ResolvedSelection> {
+    const { broker, platform } = this.#lab;
+    return resolveSelection(selection, {
+      topics: new Set([...broker.topics.all()].map(({ name }) => name)),
+      findTopics: async (transactionalId) => {
+        const partition = broker.transactions.partitionFor(transactionalId);
+        const log = broker.topics.log({ topic: STATE_TOPIC, partition });
+        const slices = new TimeSlices(platform.clock);
+        const records = log === undefined ? [] : await readTransactionRecords(log, transactionalId, slices);
+        if (records.length === 0) return undefined;
+        const partitions = records.flatMap(({ value }) => value?.partitions ?? []);
+        return new Set(partitions.map((name) => parsePartitionName(name)?.topic ?? name));
+      },
+    });
+  }
+
+  #getHistory(): SnapshotHistory {
+    const { journal, frames, processes, broker } = this.#lab;
+    return {
+      events: journal.since(0),
+      frameOf: (frame): CapturedFrame | undefined => frames.get(frame),
+      processOf: (clientId) => processes.findProcessId(clientId),
+      brokerPort: broker.port,
+    };
+  }
+
+  #checkHistory(): readonly SnapshotCheck[] {
+    return this.#lab.journal.hasAllSince(0)
+      ? []
+      : [{ check: 'timelineForgotten', outcome: 'note', params: {} }];
+  }
+
+  #checkFreeSpace(path: string | null, neededBytes: number): SnapshotCheck {
+    const { disk } = this.#lab.platform;
+    const folder = path === null ? this.#lab.directory : path.slice(0, path.lastIndexOf('/')) || '/';
+    const freeBytes = disk.exists(folder) ? disk.statVolume(folder).usableBytes : 0;
+    const isEnough = freeBytes >= neededBytes;
+    return {
+      check: isEnough ? 'roomEnough' : 'roomMissing',
+      outcome: isEnough ? 'good' : 'bad',
+      params: { freeBytes, neededBytes },
+    };
+  }
+}

@@ -1,0 +1,76 @@
+/** The consumer column of a transaction trace: the records that each isolation level receives now. */
+import { partitionName } from '#core/base/topic-partition.ts';
+import { findLastStableOffset } from '#core/inspect/pages/partition-state.ts';
+import { readOffsetCheckpoint } from '#core/inspect/read/offset-checkpoint.ts';
+import type { TraceMessageId } from '#core/lab-api/views/trace-messages.ts';
+import type { TraceNode } from '#core/lab-api/views/trace-views.ts';
+import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
+import { createSearchControl, type TraceScanSource } from './scan-batches.ts';
+import { createTraceMessage, type TraceGraph, toRangeParams } from './trace-graph.ts';
+
+/** The records of one transaction in one partition, or a single non-transactional record. */
+interface TracedRecords {
+  readonly files: PartitionSource;
+  readonly firstOffset: number;
+  readonly lastOffset: number;
+  readonly markerOffset: number | null;
+  readonly outcome: 'plain' | 'open' | 'committed' | 'aborted' | 'abortedUnindexed';
+  /** IDs of the nodes for the write and for the outcome. */
+  readonly causes: { readonly write: readonly string[]; readonly end: readonly string[] };
+}
+
+/** Adds the consumer nodes for the records, limited by the log start offset, the LSO and the high watermark. */
+export async function addConsumers(
+  graph: TraceGraph,
+  source: TraceScanSource,
+  records: TracedRecords,
+): Promise<void> {
+  const { files, lastOffset, markerOffset, outcome, causes } = records;
+  const partitionLabel = partitionName(files);
+  const firstOffset = Math.max(records.firstOffset, files.checkpointedLogStart);
+  const add = (key: TraceMessageId, tone: TraceNode['tone'], params: TraceNode['say']['params']): void => {
+    const chapter = key === 'reader.uncommittedGets' ? 'write' : 'end';
+    graph.add({
+      id: `${key} ${partitionLabel}`,
+      column: 'reader',
+      chapter,
+      atMs: null,
+      say: createTraceMessage(key, { place: partitionLabel, ...params }),
+      tone,
+      causes: causes[chapter],
+      place: { topic: files.topic, partition: files.partition },
+    });
+  };
+  const addBelow = (endOffset: number, key: TraceMessageId, tone: TraceNode['tone']): void => {
+    if (firstOffset < endOffset)
+      add(key, tone, toRangeParams({ firstOffset, lastOffset: Math.min(lastOffset, endOffset - 1) }));
+  };
+  if (firstOffset > lastOffset) return add('reader.belowLogStart', 'signal', { logStartOffset: firstOffset });
+
+  const highWatermark = findCheckpointedHighWatermark(source, files) ?? Number.POSITIVE_INFINITY;
+  addBelow(highWatermark, 'reader.uncommittedGets', 'normal');
+  const isReplicated = (markerOffset ?? lastOffset) < highWatermark;
+  if (!isReplicated) add('reader.aboveHighWatermark', 'signal', { highWatermark });
+  // Finding the LSO may scan the log, and an indexed abort is skipped wherever the LSO is.
+  if (outcome === 'aborted') return addBelow(lastOffset + 1, 'reader.committedSkips', 'refused');
+  if (!isReplicated && outcome !== 'open') return;
+
+  const lastStableOffset =
+    files.lastStableOffset ??
+    (await findLastStableOffset(source.disk, files, createSearchControl(source, files)));
+  if (outcome === 'abortedUnindexed') addBelow(lastStableOffset, 'reader.committedGetsAborted', 'signal');
+  else if (outcome !== 'open') addBelow(lastStableOffset, 'reader.committedGets', 'good');
+  if (lastOffset >= lastStableOffset) add('reader.committedWaits', 'signal', { lastStableOffset });
+}
+
+/** Returns undefined for the running broker, whose high watermark is always its log end offset. */
+function findCheckpointedHighWatermark(
+  { disk }: TraceScanSource,
+  files: PartitionSource,
+): number | undefined {
+  if (files.lastStableOffset !== undefined) return undefined;
+  const logDirectory = files.directory.slice(0, files.directory.lastIndexOf('/'));
+  return readOffsetCheckpoint(disk, `${logDirectory}/replication-offset-checkpoint`).get(
+    partitionName(files),
+  );
+}

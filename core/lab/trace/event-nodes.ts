@@ -1,0 +1,282 @@
+/** Trace nodes derived from recorded events: process activity, requests and rejections. */
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { TracePhase } from '#core/lab-api/views/trace-views.ts';
+import { ERRORS, errorName } from '#core/protocol/errors.ts';
+import { toBatchNodeId, toMarkerNodeId, toStateNodeId } from './log-nodes.ts';
+import { addProcesses, type ProcessNodes } from './process-nodes.ts';
+import {
+  type FrameEvent,
+  getFrameErrorCode,
+  getPhaseAt,
+  isLateRejection,
+  isWithin,
+  type TraceBounds,
+} from './trace-bounds.ts';
+import { createTraceMessage, type TraceGraph } from './trace-graph.ts';
+import type { TraceEvents } from './trace-source.ts';
+
+/**
+ * More than this many consecutive requests with the same API, process, epoch and error code are collapsed into one
+ * node.
+ */
+const COLLAPSE_THRESHOLD = 3;
+/** APIs that are irrelevant to a transaction's progress. */
+const IGNORED_APIS = new Set([
+  'ApiVersions',
+  'Metadata',
+  'FindCoordinator',
+  'Fetch',
+  'ListOffsets',
+  'Heartbeat',
+]);
+
+/** Adds the nodes for recorded events and links them to the nodes derived from the logs. */
+export function addEvents(graph: TraceGraph, lab: TraceEvents, bounds: TraceBounds): void {
+  const events = lab.events.filter((event) => isWithin(event, bounds) || isLateRejection(event, bounds));
+  const frames = events.filter((event): event is FrameEvent => isRelevantFrame(event, bounds));
+  const processes = new Set(frames.flatMap(({ data }) => lab.findProcessId(data.clientId) ?? []));
+  const processNodes = addProcesses(graph, lab.events, { processes, bounds });
+  addFrames(graph, lab, { frames, bounds, processNodes });
+  for (const frame of frames) addRejectedWrites(graph, frame, bounds);
+  for (const event of events) addRejectionOrDuplicate(graph, event, bounds);
+  linkCauses(graph, events, { frames, bounds });
+}
+
+function isRelevantFrame(event: AnyEvent, bounds: TraceBounds): boolean {
+  if (event.type !== 'frame.exchanged' || IGNORED_APIS.has(event.data.api)) return false;
+  const { transactionalId, producerId } = event.data;
+  if (bounds.transactionalId !== null && transactionalId === bounds.transactionalId) return true;
+  return producerId === bounds.producerId && producerId >= 0;
+}
+
+/** Returns the ID of the node for a request. */
+export const toFrameNodeId = (frame: number): string => `frame ${frame}`;
+
+function addFrames(
+  graph: TraceGraph,
+  lab: TraceEvents,
+  {
+    frames,
+    bounds,
+    processNodes,
+  }: {
+    readonly frames: readonly FrameEvent[];
+    readonly bounds: TraceBounds;
+    readonly processNodes: ProcessNodes;
+  },
+): void {
+  for (const group of groupFrames(frames, lab)) {
+    const [first] = group;
+    const last = group.at(-1);
+    if (first === undefined || last === undefined) continue;
+    const { data, seq } = first;
+    const process = lab.findProcessId(data.clientId);
+    const code = getFrameErrorCode(first);
+    const isRejected = code !== 0 && !ERRORS[errorName(code)].retriable;
+    const cause = processNodes.byProcess.get(process ?? '')?.findLast((mark) => mark.seq < seq)?.id;
+    const params = {
+      api: data.api,
+      version: data.version,
+      correlationId: data.correlationId,
+      frame: data.frame,
+      epoch: data.producerEpoch,
+      tookMs: Math.round(data.tookMs * 10) / 10,
+      error: errorName(code),
+      code,
+    };
+    graph.add({
+      id: toFrameNodeId(data.frame),
+      column: 'wire',
+      chapter: findApiPhase(data.api) ?? getPhaseAt(seq, bounds),
+      atMs: data.receivedAtMs,
+      lastAtMs: last.data.receivedAtMs,
+      count: group.length,
+      say: createTraceMessage(
+        data.responseSize < 0 ? 'wire.unanswered' : code === 0 ? 'wire.exchange' : 'wire.refused',
+        params,
+      ),
+      tone: isRejected ? 'refused' : 'normal',
+      causes: cause === undefined ? [] : [cause],
+      bytes: group
+        .filter(({ data: { frame } }) => lab.hasFrame(frame))
+        .slice(0, COLLAPSE_THRESHOLD)
+        .flatMap(({ data: { frame, responseSize } }) => [
+          { kind: 'frame', frame, side: 'request' } as const,
+          ...(responseSize < 0 ? [] : [{ kind: 'frame', frame, side: 'response' } as const]),
+        ]),
+      process,
+    });
+  }
+}
+
+function findApiPhase(api: string): TracePhase | undefined {
+  return api === 'EndTxn' || api === 'WriteTxnMarkers' ? 'end' : undefined;
+}
+
+/** Groups long runs of equivalent requests. Every other request forms its own group. */
+function groupFrames(frames: readonly FrameEvent[], lab: TraceEvents): readonly (readonly FrameEvent[])[] {
+  const groups: FrameEvent[][] = [];
+  const toGroupKey = (frame: FrameEvent): string =>
+    `${frame.data.api} ${getFrameErrorCode(frame)} ${lab.findProcessId(frame.data.clientId)} ${frame.data.producerEpoch}`;
+  for (const frame of frames) {
+    const group = groups.at(-1);
+    const [before] = group ?? [];
+    if (group !== undefined && before !== undefined && toGroupKey(before) === toGroupKey(frame))
+      group.push(frame);
+    else groups.push([frame]);
+  }
+  return groups.flatMap((group) =>
+    group.length > COLLAPSE_THRESHOLD ? [group] : group.map((frame) => [frame]),
+  );
+}
+
+function addRejectionOrDuplicate(graph: TraceGraph, event: AnyEvent, bounds: TraceBounds): void {
+  if (event.type === 'txn.refused' && event.data.transactionalId === bounds.transactionalId) {
+    const { api, producerEpoch, currentEpoch, state, errorCode } = event.data;
+    graph.add({
+      id: `event ${event.seq}`,
+      column: 'coordinator',
+      chapter: getPhaseAt(event.seq, bounds),
+      atMs: event.atMs,
+      say: createTraceMessage('coordinator.refused', {
+        api,
+        epoch: producerEpoch,
+        currentEpoch,
+        state,
+        code: errorCode,
+        error: errorName(errorCode),
+      }),
+      tone: 'refused',
+    });
+  }
+  if (event.type !== 'log.duplicate' || event.data.producerId !== bounds.producerId) return;
+  const { topic, partition, producerEpoch, baseSequence } = event.data;
+  graph.add({
+    id: `event ${event.seq}`,
+    column: 'partition',
+    chapter: getPhaseAt(event.seq, bounds),
+    atMs: event.atMs,
+    say: createTraceMessage('partition.duplicate', {
+      place: partitionName({ topic, partition }),
+      epoch: producerEpoch,
+      sequence: baseSequence,
+    }),
+    place: { topic, partition },
+  });
+}
+
+/**
+ * Adds a node for each non-retriable partition error in a Produce response. Rejected writes leave nothing in the log.
+ */
+function addRejectedWrites(graph: TraceGraph, { seq, atMs, data }: FrameEvent, bounds: TraceBounds): void {
+  if (data.api !== 'Produce') return;
+  for (const { topic, partition, errorCode: code } of data.partitionErrors) {
+    const error = errorName(code);
+    if (ERRORS[error].retriable) continue;
+    const partitionLabel = partitionName({ topic, partition });
+    graph.add({
+      id: `refused ${data.frame} ${partitionLabel}`,
+      column: 'partition',
+      chapter: getPhaseAt(seq, bounds),
+      atMs,
+      say: createTraceMessage('partition.refused', {
+        place: partitionLabel,
+        epoch: data.producerEpoch,
+        code,
+        error,
+      }),
+      tone: 'refused',
+      causes: [toFrameNodeId(data.frame)],
+      place: { topic, partition },
+    });
+  }
+}
+
+/**
+ * Links each effect to the first matching request after it, because a request's event is published just after its
+ * effects.
+ */
+function linkCauses(
+  graph: TraceGraph,
+  events: readonly AnyEvent[],
+  { frames }: { readonly frames: readonly FrameEvent[]; readonly bounds: TraceBounds },
+): void {
+  const nodes = mapFramesToNodes(graph, frames);
+  const findNodeAfter = (seq: number, matches: (frame: FrameEvent) => boolean): string | undefined => {
+    for (let i = findFirstFrameAfter(frames, seq); i < frames.length; i++)
+      if (matches(frames[i] as FrameEvent)) return nodes[i];
+    return undefined;
+  };
+  for (const event of events) {
+    const found = findEffect(event);
+    if (found === undefined || !graph.has(found.effect)) continue;
+    // Use the broker's time instead of the record timestamp.
+    graph.setTimestamp(found.effect, event.atMs);
+    const cause = findNodeAfter(event.seq, found.matches);
+    if (cause !== undefined) graph.link(cause, found.effect);
+  }
+}
+
+/** Returns the node ID of each frame. Collapsed frames share the node of their group. */
+function mapFramesToNodes(graph: TraceGraph, frames: readonly FrameEvent[]): readonly string[] {
+  let last: string | undefined;
+  return frames.map(({ data }) => {
+    const nodeId = toFrameNodeId(data.frame);
+    if (last === undefined || graph.has(nodeId)) last = nodeId;
+    return last;
+  });
+}
+
+/** Returns the index of the first frame after `seq`. Uses binary search, because it is called for every event. */
+function findFirstFrameAfter(frames: readonly FrameEvent[], seq: number): number {
+  let low = 0;
+  let high = frames.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((frames[middle]?.seq ?? 0) > seq) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+function findEffect(
+  event: AnyEvent,
+): { readonly effect: string; readonly matches: (frame: FrameEvent) => boolean } | undefined {
+  switch (event.type) {
+    case 'log.appended': {
+      const { topic, partition, baseOffset, marker, producerId } = event.data;
+      const partitionLabel = partitionName({ topic, partition });
+      if (marker !== '')
+        return {
+          effect: toMarkerNodeId(partitionLabel, baseOffset),
+          matches: ({ data }) => data.api === 'WriteTxnMarkers',
+        };
+      const apis = topic === '__consumer_offsets' ? ['TxnOffsetCommit'] : ['Produce'];
+      return {
+        effect: toBatchNodeId(partitionLabel, baseOffset),
+        matches: ({ data }) => apis.includes(data.api) && data.producerId === producerId,
+      };
+    }
+    case 'txn.stateChanged': {
+      const { logPartition, logOffset, cause } = event.data;
+      const apis: { readonly [cause: string]: readonly string[] } = {
+        initProducerId: ['InitProducerId'],
+        fence: ['InitProducerId'],
+        addPartitions: ['AddPartitionsToTxn', 'AddOffsetsToTxn', 'Produce', 'TxnOffsetCommit'],
+        endTxn: ['EndTxn'],
+      };
+      const causingApis = apis[cause] ?? [];
+      return {
+        effect: toStateNodeId(logPartition, logOffset),
+        matches: ({ data }) => causingApis.includes(data.api),
+      };
+    }
+    case 'log.duplicate':
+      return { effect: `event ${event.seq}`, matches: ({ data }) => data.api === 'Produce' };
+    case 'txn.refused':
+      return { effect: `event ${event.seq}`, matches: ({ data }) => data.api === event.data.api };
+    default:
+      return undefined;
+  }
+}

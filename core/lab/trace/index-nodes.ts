@@ -1,0 +1,165 @@
+/** Trace nodes for a transaction's entries in the transaction index and the producer snapshot. */
+import { partitionName } from '#core/base/topic-partition.ts';
+import { iterateTransactionIndex, TXN_INDEX_ENTRY_SIZE } from '#core/inspect/dump/auxiliary-dump.ts';
+import { tryReadProducerSnapshot } from '#core/inspect/summary/auxiliary-state.ts';
+import { segmentFileName } from '#core/log/file-names.ts';
+import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
+import { toAuxiliaryBytesRef } from './file-bytes.ts';
+import { listProducerSnapshotOffsets } from './find-transaction.ts';
+import type { PartitionTransaction } from './partition-transaction.ts';
+import type { TraceScanSource } from './scan-batches.ts';
+import { createTraceMessage, type TraceGraph } from './trace-graph.ts';
+import type { TraceSource } from './trace-source.ts';
+
+const SNAPSHOT_HEADER_SIZE = 10;
+const SNAPSHOT_ENTRY_SIZE = 46;
+
+/** Returns the ID of the node for a transaction index entry. */
+export const toAbortIndexNodeId = (files: PartitionSource, markerOffset: number): string =>
+  `aborted ${partitionName(files)} ${markerOffset}`;
+
+/** The reason for a missing index entry: the file is missing (`gone`), truncated (`cut`), or neither (`other`). */
+type MissingEntryReason = 'gone' | 'cut' | 'other';
+
+/**
+ * Adds the node for an aborted transaction's `.txnindex` entry, from which brokers report aborts to read_committed
+ * consumers.
+ * @returns `has` if the entry exists or none is needed, otherwise the reason why it is missing.
+ * @see Kafka's `TransactionIndex.collectAbortedTxns`
+ */
+export async function addAbortedIndex(
+  graph: TraceGraph,
+  { disk, pace: progress }: TraceSource,
+  { files, marker, transaction }: PartitionTransaction,
+  markerNodeId: string | undefined,
+): Promise<'has' | MissingEntryReason> {
+  if (marker?.type !== 'ABORT' || markerNodeId === undefined) return 'has';
+  const partitionLabel = partitionName(files);
+  const node = {
+    id: toAbortIndexNodeId(files, marker.baseOffset),
+    column: 'partition',
+    chapter: 'end',
+    atMs: null,
+    causes: [markerNodeId],
+    place: { topic: files.topic, partition: files.partition },
+  } as const;
+  const path = `${files.directory}/${segmentFileName(marker.segment, 'txnindex')}`;
+  const target = { producerId: transaction.producerId, markerOffset: marker.baseOffset };
+  const entry = await findIndexEntry({ disk, pace: progress }, path, target);
+  if (entry === undefined) {
+    // A transaction without records needs no index entry.
+    if (transaction.records === 0) return 'has';
+    const why = explainMissingEntry(disk, path);
+    graph.add({
+      ...node,
+      say: createTraceMessage('partition.noAbortedIndex', { place: partitionLabel, why }),
+      tone: 'refused',
+    });
+    return why;
+  }
+  const { position, firstOffset, lastStableOffset } = entry;
+  graph.add({
+    ...node,
+    say: createTraceMessage('partition.abortedIndex', {
+      place: partitionLabel,
+      firstOffset,
+      lastOffset: marker.baseOffset,
+      lastStableOffset,
+    }),
+    bytes: [
+      toAuxiliaryBytesRef(files, {
+        segment: marker.segment,
+        file: 'txnindex',
+        position,
+        size: TXN_INDEX_ENTRY_SIZE,
+      }),
+    ],
+  });
+  return 'has';
+}
+
+function explainMissingEntry(disk: TraceScanSource['disk'], path: string): MissingEntryReason {
+  if (!disk.exists(path)) return 'gone';
+  const file = disk.open(path, 'read');
+  try {
+    return file.size() % TXN_INDEX_ENTRY_SIZE === 0 ? 'other' : 'cut';
+  } finally {
+    file.close();
+  }
+}
+
+async function findIndexEntry(
+  { disk, pace: progress }: TraceScanSource,
+  path: string,
+  { producerId, markerOffset }: { readonly producerId: number; readonly markerOffset: number },
+): Promise<
+  { readonly position: number; readonly firstOffset: number; readonly lastStableOffset: number } | undefined
+> {
+  if (!disk.exists(path)) return undefined;
+  const file = disk.open(path, 'read');
+  try {
+    let position = 0;
+    for (const entry of iterateTransactionIndex(file)) {
+      if (
+        Number(entry.readBigInt64BE(2)) === producerId &&
+        Number(entry.readBigInt64BE(18)) === markerOffset
+      ) {
+        const firstOffset = Number(entry.readBigInt64BE(10));
+        return { position, firstOffset, lastStableOffset: Number(entry.readBigInt64BE(26)) };
+      }
+      position += TXN_INDEX_ENTRY_SIZE;
+      const pause = position % (1024 * TXN_INDEX_ENTRY_SIZE) === 0 ? progress.yieldIfDue(0) : undefined;
+      if (pause !== undefined) await pause;
+    }
+    return undefined;
+  } finally {
+    file.close();
+  }
+}
+
+/**
+ * Adds the node for the producer's entry in the latest producer snapshot after the transaction's first offset. Returns
+ * false if there is no such snapshot.
+ */
+export function addProducerState(
+  graph: TraceGraph,
+  { disk }: TraceSource,
+  { files, transaction }: PartitionTransaction,
+  cause: string | undefined,
+): boolean {
+  const { directory } = files;
+  const snapshotOffset = listProducerSnapshotOffsets(disk, directory).findLast(
+    (offset) => offset > transaction.firstOffset,
+  );
+  if (snapshotOffset === undefined) return false;
+  const partitionLabel = partitionName(files);
+  const producers =
+    tryReadProducerSnapshot(disk, `${directory}/${segmentFileName(snapshotOffset, 'snapshot')}`) ?? [];
+  const index = producers.findIndex(({ producerId }) => Number(producerId) === transaction.producerId);
+  const entry = producers[index];
+  if (entry === undefined) return true;
+  graph.add({
+    id: `snapshot ${partitionLabel} ${snapshotOffset}`,
+    column: 'partition',
+    chapter: 'end',
+    atMs: null,
+    say: createTraceMessage('partition.producerState', {
+      place: partitionLabel,
+      snapshot: snapshotOffset,
+      epoch: entry.producerEpoch,
+      lastSequence: entry.lastSequence,
+      openSince: Number(entry.currentTxnFirstOffset),
+    }),
+    causes: cause === undefined ? [] : [cause],
+    bytes: [
+      toAuxiliaryBytesRef(files, {
+        segment: snapshotOffset,
+        file: 'snapshot',
+        position: SNAPSHOT_HEADER_SIZE + index * SNAPSHOT_ENTRY_SIZE,
+        size: SNAPSHOT_ENTRY_SIZE,
+      }),
+    ],
+    place: { topic: files.topic, partition: files.partition },
+  });
+  return true;
+}

@@ -1,0 +1,69 @@
+/** Batch scanning with progress reporting, for transaction traces. */
+
+import { findLogPosition } from '#core/inspect/pages/index-lookup.ts';
+import { type LogPosition, type WalkedBatch, walkBatches } from '#core/inspect/pages/walk-batches.ts';
+import type { ScanControl } from '#core/inspect/scan/scan-control.ts';
+import type { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
+import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
+import type { TraceSource } from './trace-source.ts';
+
+export type TraceScanSource = Pick<TraceSource, 'disk' | 'pace'>;
+
+/**
+ * Yields batch headers from a position to the captured end of the log, skipping corrupt regions. Each value is valid
+ * only until the next iteration.
+ */
+export async function* scanBatchesFrom(
+  { disk, pace: progress }: TraceScanSource,
+  files: PartitionSource,
+  from: LogPosition | undefined,
+  onCorruption: () => void = () => undefined,
+): AsyncGenerator<WalkedBatch, void> {
+  if (from === undefined) return;
+  progress.expect(countBytesFrom(files, from));
+  const control = { yieldIfDue: () => progress.yieldIfDue(0) };
+  const options = { from, depth: 'headers', control, isCut: true, onCorruption } as const;
+  for await (const batch of walkBatches(disk, files, options)) {
+    const { size } = batch.scanner.head;
+    yield batch;
+    const pause = progress.yieldIfDue(size);
+    if (pause !== undefined) await pause;
+  }
+}
+
+/** Returns the position from which to scan for an offset, or the start of the log if the offset is below it. */
+export function findScanStart(
+  { disk }: TraceScanSource,
+  files: PartitionSource,
+  offset: number,
+): LogPosition | undefined {
+  return findLogPosition(disk, files, offset);
+}
+
+/** Creates a scan control that reports progress against the total size of a partition. */
+export function createSearchControl(
+  { pace: progress }: TraceScanSource,
+  { segments }: PartitionSource,
+): Pick<ScanControl, 'yieldIfDue'> {
+  progress.expect(segments.reduce((sum, { size }) => sum + size, 0));
+  return { yieldIfDue: (bytes) => progress.yieldIfDue(bytes) };
+}
+
+function countBytesFrom({ segments }: PartitionSource, { segment, position }: LogPosition): number {
+  let bytes = -position;
+  for (const { baseOffset, size } of segments) if (baseOffset >= segment) bytes += size;
+  return Math.max(0, bytes);
+}
+
+/** Returns the marker in the scanner's current batch, or undefined if the batch has no decodable marker. */
+export function tryReadMarker(scanner: SegmentScanner): Marker | undefined {
+  if (!scanner.head.isControl || scanner.head.count === 0) return undefined;
+  try {
+    return readMarker(scanner.batch());
+  } catch (error) {
+    if (!(error instanceof DecodeError)) throw error;
+    return undefined;
+  }
+}

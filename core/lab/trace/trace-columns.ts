@@ -1,0 +1,119 @@
+import { partitionName } from '#core/base/topic-partition.ts';
+import type {
+  TraceColumn,
+  TraceMessage,
+  TraceNode,
+  TransactionTraceView,
+} from '#core/lab-api/views/trace-views.ts';
+import type { PartitionTransaction } from './partition-transaction.ts';
+import { STATE_TOPIC } from './state-topic.ts';
+import { createTraceMessage } from './trace-graph.ts';
+import type { TraceSource } from './trace-source.ts';
+import type { TransactionHistory } from './transaction-history.ts';
+
+/** The data that was found for a trace. */
+export interface TraceFindings {
+  readonly nodes: readonly TraceNode[];
+  readonly history: TransactionHistory | undefined;
+  /** The topic of a non-transactional record; null for a transaction. */
+  readonly plainTopic: string | null;
+  /** False if the retained events do not include the write. */
+  readonly isWriteRecorded: boolean;
+  /** The transaction's data in each partition. */
+  readonly partitionTxns: readonly PartitionTransaction[];
+  /** The missing auxiliary files of each partition. */
+  readonly missingFiles: readonly { readonly place: string; readonly files: readonly string[] }[];
+}
+
+/** Returns how complete each column of a trace is, with the reason for any missing data. */
+export function describeColumns(
+  source: TraceSource,
+  findings: TraceFindings,
+): TransactionTraceView['columns'] {
+  const describeColumn = (
+    column: TraceColumn,
+    reason: TraceMessage | null,
+    isEmpty: boolean,
+  ): TransactionTraceView['columns'][number] => ({
+    column,
+    known: reason === null ? 'all' : isEmpty ? 'nothing' : 'part',
+    reason,
+  });
+  const count = (column: TraceColumn): number =>
+    findings.nodes.filter((node) => node.column === column).length;
+  return [
+    describeColumn(
+      'process',
+      explainMissingProcesses(source, findings, count('process')),
+      count('process') === 0,
+    ),
+    describeColumn('wire', explainMissingRequests(source, findings), count('wire') === 0),
+    describeColumn('coordinator', explainMissingStates(source, findings), count('coordinator') === 0),
+    describeColumn('partition', explainMissingPartitionData(findings), false),
+    describeColumn('reader', null, false),
+  ];
+}
+
+function explainMissingPartitionData({
+  partitionTxns,
+  history,
+  missingFiles,
+}: TraceFindings): TraceMessage | null {
+  if (partitionTxns.some(({ isCorrupt }) => isCorrupt)) return createTraceMessage('missing.damaged');
+  if (partitionTxns.some(({ files, transaction }) => transaction.firstOffset < files.checkpointedLogStart))
+    return createTraceMessage('missing.startDeleted');
+  if (partitionTxns.some(({ batchCount }) => batchCount === 0))
+    return createTraceMessage('missing.recordsGone');
+  const found = new Set(partitionTxns.map(({ files }) => partitionName(files)));
+  const partitionNames = new Set(history?.records.flatMap(({ partitions }) => partitions) ?? []);
+  const missingPartitions = [...partitionNames].filter((name) => !found.has(name));
+  const [place] = missingPartitions;
+  if (place !== undefined)
+    return createTraceMessage('missing.partitions', { count: missingPartitions.length, place });
+  const incomplete = missingFiles.find(({ files }) => files.length > 0);
+  return incomplete === undefined
+    ? null
+    : createTraceMessage('missing.beside', { place: incomplete.place, files: incomplete.files.join(', ') });
+}
+
+function explainMissingProcesses(
+  { lab }: TraceSource,
+  findings: TraceFindings,
+  count: number,
+): TraceMessage | null {
+  if (lab === null) return createTraceMessage('missing.notInSnapshot');
+  if (count > 0) return null;
+  if (!lab.isComplete) return createTraceMessage('missing.forgotten');
+  return findings.isWriteRecorded
+    ? createTraceMessage('missing.noProcess')
+    : createTraceMessage('missing.earlierProcess');
+}
+
+function explainMissingRequests(
+  { lab }: TraceSource,
+  { nodes, isWriteRecorded }: TraceFindings,
+): TraceMessage | null {
+  if (lab === null) return createTraceMessage('missing.notInSnapshot');
+  const requestNodes = nodes.filter(({ column }) => column === 'wire');
+  if (requestNodes.length === 0)
+    return createTraceMessage(
+      lab.isComplete && !isWriteRecorded ? 'missing.earlierWire' : 'missing.forgotten',
+    );
+  return requestNodes.some(({ bytes }) => bytes.length === 0)
+    ? createTraceMessage('missing.framesForgotten')
+    : null;
+}
+
+function explainMissingStates(
+  { logs }: TraceSource,
+  { history, plainTopic }: TraceFindings,
+): TraceMessage | null {
+  if (plainTopic !== null)
+    return createTraceMessage(plainTopic === STATE_TOPIC ? 'missing.noTransactionYet' : 'missing.plain');
+  if (!logs.partitions.some(({ topic }) => topic === STATE_TOPIC))
+    return createTraceMessage('missing.noTransactionState');
+  if (history === undefined || !history.records.some(({ state }) => state === 'Ongoing')) {
+    return createTraceMessage('missing.transactionStateCompacted');
+  }
+  return null;
+}

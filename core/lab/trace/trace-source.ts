@@ -1,0 +1,39 @@
+/** The inputs of a transaction trace: logs and, where available, recorded events and frames. */
+import type { Disk } from '#core/base/disk.ts';
+import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { LogSource, PartitionSource } from '#core/snapshot/compare/log-source.ts';
+import { STATE_TOPIC } from './state-topic.ts';
+
+export interface TraceEvents {
+  /** Oldest first. */
+  readonly events: readonly AnyEvent[];
+  /** False if older events have been dropped. */
+  readonly isComplete: boolean;
+  readonly findProcessId: (clientId: string | null) => string | null;
+  /** Returns true if a frame's bytes are still available. */
+  readonly hasFrame: (frame: number) => boolean;
+}
+
+/** Progress reporting, yielding and cancellation for a trace. */
+export interface TraceProgress {
+  /** Declares the maximum number of bytes that the next scan will read. */
+  expect(bytes: number): void;
+  /**
+   * Reports bytes read. If it returns a promise, the caller must await it to yield. Throws if the trace was cancelled.
+   */
+  yieldIfDue(bytes: number): Promise<void> | undefined;
+}
+
+export interface TraceSource {
+  readonly disk: Disk;
+  readonly logs: LogSource;
+  /** The recorded events; null if the source has only log files. */
+  readonly lab: TraceEvents | null;
+  readonly pace: TraceProgress;
+}
+
+/** Returns true if a partition can contain transactional records, which excludes `__transaction_state`. */
+export function isDataPartition(files: PartitionSource): boolean {
+  return files.topic !== STATE_TOPIC && parsePartitionName(partitionName(files)) !== undefined;
+}

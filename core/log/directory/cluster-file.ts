@@ -1,0 +1,163 @@
+/**
+ * `fencepost.json`, this broker's counterpart of Kafka's metadata log: topics, finalized features, dynamic configuration and the
+ * next producer ID block. Every change replaces the file atomically before it is acknowledged.
+ */
+import type { Disk } from '#core/base/disk.ts';
+import { LogDirectoryError } from './log-directory-error.ts';
+
+/** Name of the file in the data directory. Kafka ignores it. */
+export const CLUSTER_FILE = 'fencepost.json';
+const FILE_VERSION = 1;
+
+/** The stored leader epoch of a partition that this broker has never led. */
+export const NO_LEADER_EPOCH = -1;
+
+export interface StoredTopic {
+  readonly name: string;
+  readonly id: string;
+  /** The leader epoch of each partition, incremented whenever this broker becomes its leader. */
+  readonly leaderEpochs: readonly number[];
+  /** Raw topic-level config overrides. */
+  readonly configs: { readonly [key: string]: string };
+  /** Set if the topic was found on disk without its configuration. Cleared when it is reconfigured. */
+  readonly hasUnknownConfigs?: true;
+}
+
+/** The raw config overrides of one group. */
+export interface StoredGroup {
+  readonly groupId: string;
+  readonly configs: { readonly [key: string]: string };
+}
+
+export interface ClusterState {
+  /** Finalized level of `transaction.version`, or undefined if it has not been set yet. */
+  readonly transactionVersion: number | undefined;
+  /** Finalized levels of the other features, if they were updated. */
+  readonly featureLevels: { readonly [name: string]: number };
+  /** Incremented on every feature update so that clients can detect it. */
+  readonly featuresEpoch: number;
+  /** The first producer ID of the next unallocated block. */
+  readonly nextProducerId: number;
+  readonly topics: readonly StoredTopic[];
+  /** IDs of topics whose deletion has not completed. */
+  readonly deletedTopicIds: readonly string[];
+  /** Raw dynamic per-broker configs. */
+  readonly brokerConfigs: { readonly [key: string]: string };
+  /** Raw dynamic cluster-wide default configs. */
+  readonly brokerDefaultConfigs: { readonly [key: string]: string };
+  /** The groups that have config overrides. */
+  readonly groupConfigs: readonly StoredGroup[];
+  /** True if the logs come from another broker, whose static configuration (`server.properties`) is not recorded. */
+  readonly hasUnknownDefaults: boolean;
+  /** End offset of Kafka's metadata log when it was last imported. */
+  readonly importedMetadataOffset: number | undefined;
+}
+
+/** The state of a new data directory. */
+export const EMPTY_CLUSTER_STATE: ClusterState = {
+  transactionVersion: undefined,
+  featureLevels: {},
+  featuresEpoch: 1,
+  nextProducerId: 0,
+  topics: [],
+  deletedTopicIds: [],
+  brokerConfigs: {},
+  brokerDefaultConfigs: {},
+  groupConfigs: [],
+  hasUnknownDefaults: false,
+  importedMetadataOffset: undefined,
+};
+
+/**
+ * Returns the state stored in a data directory, or undefined if it has no cluster file.
+ * @throws {LogDirectoryError} If the file is malformed.
+ */
+export function readClusterState(disk: Disk, directory: string): ClusterState | undefined {
+  const path = `${directory}/${CLUSTER_FILE}`;
+  return disk.exists(path) ? parseClusterState(path, disk.readFile(path)) : undefined;
+}
+
+/** The current cluster state and its file. Nothing is written before the first update. */
+export class ClusterFile {
+  readonly #disk: Disk;
+  readonly #path: string;
+  #state: ClusterState;
+
+  constructor(disk: Disk, directory: string, state = EMPTY_CLUSTER_STATE) {
+    this.#disk = disk;
+    this.#path = `${directory}/${CLUSTER_FILE}`;
+    this.#state = state;
+  }
+
+  get state(): ClusterState {
+    return this.#state;
+  }
+
+  /**
+   * Applies and persists a change.
+   * @throws On an I/O error. The state is unchanged in that case.
+   */
+  update(change: Partial<ClusterState>): void {
+    const next = { ...this.#state, ...change };
+    this.#disk.replace(this.#path, formatClusterState(next));
+    this.#state = next;
+  }
+}
+
+/** Returns the contents of the cluster file: JSON with one topic per line. */
+export function formatClusterState({ topics, ...rest }: ClusterState): string {
+  const head = JSON.stringify({ version: FILE_VERSION, ...rest }, null, 1).slice(0, -2);
+  const lines = topics.map((topic) => `  ${JSON.stringify(topic)}`);
+  return `${head},\n "topics": [\n${lines.join(',\n')}\n ]\n}\n`;
+}
+
+function parseClusterState(path: string, bytes: Buffer): ClusterState {
+  let value: Partial<ClusterState> & { readonly version?: number };
+  try {
+    value = JSON.parse(bytes.toString('utf8'));
+  } catch (cause) {
+    throw new LogDirectoryError('unreadable', `${path} is damaged: it is not JSON`, { cause });
+  }
+  const isValid =
+    typeof value === 'object' &&
+    value !== null &&
+    value.version === FILE_VERSION &&
+    isNonNegativeInteger(value.featuresEpoch) &&
+    isNonNegativeInteger(value.nextProducerId) &&
+    Array.isArray(value.topics) &&
+    value.topics.every(isStoredTopic) &&
+    (value.groupConfigs === undefined ||
+      (Array.isArray(value.groupConfigs) && value.groupConfigs.every(isStoredGroup)));
+  if (!isValid) throw new LogDirectoryError('unreadable', `${path} is not of a kind this version knows`);
+  // A file from before `hasUnknownDefaults` existed may belong to an export or to a Kafka directory.
+  return { ...EMPTY_CLUSTER_STATE, hasUnknownDefaults: true, ...pickKnownFields(value) };
+}
+
+/** Returns only the known, defined fields. */
+function pickKnownFields(value: Partial<ClusterState>): Partial<ClusterState> {
+  const known = Object.keys(EMPTY_CLUSTER_STATE) as (keyof ClusterState)[];
+  return Object.fromEntries(
+    known.filter((key) => value[key] !== undefined).map((key) => [key, value[key]]),
+  ) as Partial<ClusterState>;
+}
+
+function isNonNegativeInteger(value: unknown): boolean {
+  return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
+}
+
+function isStoredGroup(group: unknown): boolean {
+  const { groupId, configs } = (group ?? {}) as Partial<StoredGroup>;
+  return typeof groupId === 'string' && typeof configs === 'object' && configs !== null;
+}
+
+function isStoredTopic(topic: unknown): boolean {
+  const { name, id, leaderEpochs, configs } = (topic ?? {}) as Partial<StoredTopic>;
+  return (
+    typeof name === 'string' &&
+    typeof id === 'string' &&
+    Array.isArray(leaderEpochs) &&
+    leaderEpochs.every((epoch) => epoch === NO_LEADER_EPOCH || isNonNegativeInteger(epoch)) &&
+    typeof configs === 'object' &&
+    configs !== null
+  );
+}

@@ -1,0 +1,13 @@
+/** The reason why a data directory cannot be opened. */
+export type LogDirectoryProblem = 'notALogDirectory' | 'locked' | 'unreadable';
+
+/** Thrown when a data directory cannot be opened. */
+export class LogDirectoryError extends Error {
+  override readonly name = 'LogDirectoryError';
+  readonly problem: LogDirectoryProblem;
+
+  constructor(problem: LogDirectoryProblem, message: string, options?: ErrorOptions) {
+    super(message, options);
+    this.problem = problem;
+  }
+}

@@ -1,0 +1,136 @@
+import type { Disk } from '#core/base/disk.ts';
+import { readInt64, writeInt64 } from '#core/base/int64.ts';
+
+const ENTRY_SIZE = 34;
+const VERSION = 0;
+
+/** One aborted transaction of one partition. */
+export interface AbortedTxn {
+  readonly producerId: number;
+  readonly firstOffset: number;
+  /** Offset of the ABORT marker. */
+  readonly lastOffset: number;
+  /** The last stable offset once the marker was written. */
+  readonly lastStableOffset: number;
+}
+
+/**
+ * The aborted transactions whose ABORT marker is in a segment, in marker order. Entry layout:
+ *
+ *   int16 version 0 │ int64 producer ID │ int64 first offset │ int64 last offset │ int64 last stable offset
+ *
+ * The file is created with the first entry.
+ * @see Kafka's `TransactionIndex`, `AbortedTxn`
+ */
+export class TransactionIndex {
+  readonly path: string;
+  readonly #disk: Disk;
+  /** Undefined until loaded. */
+  #entries: AbortedTxn[] | undefined;
+  /** True if the file still contains an entry removed by `dropLast`. */
+  #hasStaleEnd = false;
+
+  constructor(disk: Disk, path: string) {
+    this.#disk = disk;
+    this.path = path;
+  }
+
+  get sizeBytes(): number {
+    return this.all().length * ENTRY_SIZE;
+  }
+
+  all(): readonly AbortedTxn[] {
+    this.#entries ??= readEntries(this.#disk, this.path);
+    return this.#entries;
+  }
+
+  /**
+   * Writes an entry to the file immediately. Aborts are rare, and the entry is needed as soon as the marker is
+   * readable.
+   */
+  append(entry: AbortedTxn): void {
+    const count = this.all().length;
+    const file = this.#disk.open(this.path, 'write');
+    try {
+      file.write(count * ENTRY_SIZE, encodeEntry(entry));
+    } finally {
+      file.close();
+    }
+    this.#entries?.push(entry);
+  }
+
+  /** Removes the last entry after its marker failed to be written. `store` truncates the file. */
+  dropLast(): void {
+    if (this.#entries?.pop() !== undefined) this.#hasStaleEnd = true;
+  }
+
+  /** Truncates the file if an entry was dropped. */
+  store(): void {
+    if (!this.#hasStaleEnd) return;
+    this.#truncate(this.all().length * ENTRY_SIZE);
+    this.#hasStaleEnd = false;
+  }
+
+  /**
+   * Adds the aborted transactions that overlap [`fetchOffset`, `upperBound`) to `found`. Returns true if later segments
+   * need not be searched.
+   */
+  collectAbortedTxns(fetchOffset: number, upperBound: number, found: AbortedTxn[]): boolean {
+    for (const entry of this.all()) {
+      if (entry.lastOffset >= fetchOffset && entry.firstOffset < upperBound) found.push(entry);
+      if (entry.lastStableOffset >= upperBound) return true;
+    }
+    return false;
+  }
+
+  /** Returns false if an entry ends below `baseOffset`, in which case the segment must be recovered. */
+  passesSanityCheck(baseOffset: number): boolean {
+    return this.all().every((entry) => entry.lastOffset >= baseOffset);
+  }
+
+  /** Empties the file, if there is one. */
+  reset(): void {
+    this.#entries = [];
+    this.#hasStaleEnd = false;
+    if (this.#disk.exists(this.path)) this.#truncate(0);
+  }
+
+  release(): void {
+    if (!this.#hasStaleEnd) this.#entries = undefined;
+  }
+
+  #truncate(size: number): void {
+    const file = this.#disk.open(this.path, 'write');
+    try {
+      file.truncate(size);
+    } finally {
+      file.close();
+    }
+  }
+}
+
+function encodeEntry(entry: AbortedTxn): Buffer {
+  const bytes = Buffer.alloc(ENTRY_SIZE);
+  bytes.writeInt16BE(VERSION, 0);
+  writeInt64(bytes, 2, entry.producerId);
+  writeInt64(bytes, 10, entry.firstOffset);
+  writeInt64(bytes, 18, entry.lastOffset);
+  writeInt64(bytes, 26, entry.lastStableOffset);
+  return bytes;
+}
+
+/** Reads all complete entries. As in Kafka, a trailing partial entry is ignored. */
+function readEntries(disk: Disk, path: string): AbortedTxn[] {
+  if (!disk.exists(path)) return [];
+  const bytes = disk.readFile(path);
+  const entries: AbortedTxn[] = [];
+  for (let position = 0; position + ENTRY_SIZE <= bytes.length; position += ENTRY_SIZE) {
+    entries.push({
+      producerId: readInt64(bytes, position + 2),
+      firstOffset: readInt64(bytes, position + 10),
+      lastOffset: readInt64(bytes, position + 18),
+      lastStableOffset: readInt64(bytes, position + 26),
+    });
+  }
+  return entries;
+}

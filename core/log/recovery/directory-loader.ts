@@ -1,0 +1,92 @@
+import type { TopicPartition } from '#core/base/topic-partition.ts';
+import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
+import { uuidFromBytes } from '#core/protocol/uuid.ts';
+import type { Checkpoints } from '../directory/log-directory.ts';
+import { toLogDirectoryError } from '../directory/log-directory.ts';
+import { readTopicId, writeTopicId } from '../directory/partition-metadata.ts';
+import { isDeletedDirectoryName } from '../file-names.ts';
+import type { LogConfig } from '../log-config.ts';
+import type { LogEnvironment } from '../log-state.ts';
+import { PartitionLog } from '../partition-log.ts';
+import { LogLoadTask } from './log-load-task.ts';
+import { loadLog } from './log-loader.ts';
+
+const CLUSTER_METADATA_TOPIC = '__cluster_metadata';
+
+export interface LoadLogsOptions {
+  readonly environment: LogEnvironment;
+  readonly directory: string;
+  readonly checkpoints: Checkpoints;
+  readonly hadCleanShutdown: boolean;
+  readonly topicConfig: (topic: string) => LogConfig;
+  readonly findTopicId: (topic: string) => string | undefined;
+  /** Called with each loaded log. */
+  readonly onLoaded: (log: PartitionLog) => void;
+}
+
+/**
+ * Loads every partition in a data directory and removes the directories of deleted partitions. The KRaft metadata log
+ * and unrelated files are ignored.
+ * @throws {LogDirectoryError} If a partition cannot be read.
+ * @see Kafka's `LogManager.loadLogs`
+ */
+export async function loadLogs(options: LoadLogsOptions): Promise<void> {
+  const { environment, directory } = options;
+  const { disk } = environment;
+  const task = new LogLoadTask(environment.clock, environment.bus);
+  let currentPath = directory;
+  try {
+    const folders = disk.list(directory).filter(({ isDirectory }) => isDirectory);
+    for (const [i, { name }] of folders.entries()) {
+      currentPath = `${directory}/${name}`;
+      if (isDeletedDirectoryName(name)) disk.removeDirectory(currentPath);
+      const partition = parsePartitionName(name);
+      if (partition === undefined || partition.topic === CLUSTER_METADATA_TOPIC) continue;
+      task.beginPartition(partition, i + 1, folders.length);
+      options.onLoaded(
+        await loadPartition(options, { topicPartition: partition, directory: currentPath, task }),
+      );
+      await task.yieldIfDue();
+    }
+  } catch (error) {
+    throw toLogDirectoryError(currentPath, error);
+  }
+}
+
+async function loadPartition(
+  options: LoadLogsOptions,
+  {
+    topicPartition,
+    directory,
+    task,
+  }: { readonly topicPartition: TopicPartition; readonly directory: string; readonly task: LogLoadTask },
+): Promise<PartitionLog> {
+  const { environment, checkpoints } = options;
+  const name = partitionName(topicPartition);
+  const state = await loadLog({
+    environment,
+    topicPartition,
+    directory,
+    topicId: resolveTopicId(options, topicPartition.topic, directory),
+    config: options.topicConfig(topicPartition.topic),
+    hadCleanShutdown: options.hadCleanShutdown,
+    logStartOffset: checkpoints.logStarts.get(name) ?? 0,
+    recoveryPoint: checkpoints.recoveryPoints.get(name) ?? 0,
+    highWatermark: checkpoints.highWatermarks.get(name) ?? 0,
+    task,
+  });
+  return new PartitionLog(state);
+}
+
+/** Reads a partition's topic ID. If it is missing, writes the ID already known for the topic, or a new one. */
+function resolveTopicId(
+  { environment, findTopicId }: LoadLogsOptions,
+  topic: string,
+  directory: string,
+): string {
+  const stored = readTopicId(environment.disk, directory);
+  if (stored !== undefined) return stored;
+  const id = findTopicId(topic) ?? uuidFromBytes(environment.random.nextBytes(16));
+  writeTopicId(environment.disk, directory, id);
+  return id;
+}

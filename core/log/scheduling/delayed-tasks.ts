@@ -1,0 +1,36 @@
+/** A set of delayed tasks that are cancelled together on close. */
+import type { Cancel, Clock } from '#core/base/clock.ts';
+import { isDiskError } from '#core/base/disk-error.ts';
+
+export class DelayedTasks {
+  readonly #clock: Clock;
+  readonly #pending = new Set<Cancel>();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** Runs `task` once after `delayMs`. I/O errors are ignored, leaving the cleanup to the next startup. */
+  schedule(delayMs: number, task: () => void): void {
+    const cancel = this.#clock.schedule(delayMs, () => {
+      this.#pending.delete(cancel);
+      ignoreDiskErrors(task);
+    });
+    this.#pending.add(cancel);
+  }
+
+  /** Cancels all pending tasks. */
+  close(): void {
+    for (const cancel of this.#pending) cancel();
+    this.#pending.clear();
+  }
+}
+
+/** Runs a task and ignores I/O errors. Intended for background work that is retried later. */
+export function ignoreDiskErrors(task: () => void): void {
+  try {
+    task();
+  } catch (error) {
+    if (!isDiskError(error)) throw error;
+  }
+}

@@ -1,0 +1,46 @@
+import type { Clock } from '#core/base/clock.ts';
+import type { PartitionLog } from '../partition-log.ts';
+import { ignoreDiskErrors } from './delayed-tasks.ts';
+import { TimeSlices } from './time-slices.ts';
+
+export interface LogSweepOptions {
+  readonly logs: () => Iterable<PartitionLog>;
+  /** Returns whether the log is still open. Checked just before each visit. */
+  readonly isServed: (log: PartitionLog) => boolean;
+  readonly visit: (log: PartitionLog) => void;
+  /** Called after the last log. */
+  readonly rest: () => void;
+}
+
+/**
+ * Returns a task that visits every log, yielding every few milliseconds and ignoring I/O errors. Calling the task while
+ * it is running has no effect.
+ */
+export function createLogSweep(
+  clock: Clock,
+  { logs, isServed: isOpen, visit, rest: onComplete }: LogSweepOptions,
+): () => void {
+  let isRunning = false;
+  const sweep = async (): Promise<void> => {
+    const slices = new TimeSlices(clock);
+    for (const log of [...logs()]) {
+      if (isOpen(log)) ignoreDiskErrors(() => visit(log));
+      if (slices.shouldYield) await slices.yieldNow();
+    }
+    ignoreDiskErrors(onComplete);
+  };
+  return () => {
+    if (isRunning) return;
+    isRunning = true;
+    sweep()
+      .catch((error: unknown) => {
+        // Rethrow from a timer so that the bug is reported like any other timer failure.
+        clock.schedule(0, () => {
+          throw error;
+        });
+      })
+      .finally(() => {
+        isRunning = false;
+      });
+  };
+}

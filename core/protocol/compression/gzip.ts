@@ -1,0 +1,84 @@
+/**
+ * gzip (RFC 1952). Concatenated members are read as one stream, like Java's `GZIPInputStream`.
+ * @see Kafka's `GzipCompression`
+ */
+import { promisify } from 'node:util';
+import zlib from 'node:zlib';
+import { CompressionError, corruptDataError, outputTooLargeError } from './compression-error.ts';
+
+const FLAGS_OFFSET = 3;
+const RESERVED_FLAGS = 0xe0;
+
+const gzipAsync = promisify<Buffer, zlib.ZlibOptions, Buffer>(zlib.gzip);
+const gunzipAsync = promisify<Buffer, zlib.ZlibOptions, Buffer>(zlib.gunzip);
+
+/** Compresses with gzip. `level` is 1 to 9, or −1 for zlib's default. */
+export function compressGzip(bytes: Buffer, level = -1): Buffer {
+  return zlib.gzipSync(bytes, { level });
+}
+
+/** Like `compressGzip`, but runs in the thread pool. */
+export function compressGzipAsync(bytes: Buffer, level = -1): Promise<Buffer> {
+  return gzipAsync(bytes, { level });
+}
+
+/**
+ * Decompresses gzip data.
+ * @throws {CompressionError} If it is corrupt or expands beyond `maxSize` bytes.
+ */
+export function decompressGzip(bytes: Buffer, maxSize: number): Buffer {
+  try {
+    return checkOutputSize(
+      'gzip',
+      maxSize,
+      zlib.gunzipSync(clearReservedFlags(bytes), outputLimitOptions(maxSize)),
+    );
+  } catch (error) {
+    throw toCompressionError('gzip', maxSize, error);
+  }
+}
+
+/** Like `decompressGzip`, but runs in the thread pool. */
+export async function decompressGzipAsync(bytes: Buffer, maxSize: number): Promise<Buffer> {
+  try {
+    return checkOutputSize(
+      'gzip',
+      maxSize,
+      await gunzipAsync(clearReservedFlags(bytes), outputLimitOptions(maxSize)),
+    );
+  } catch (error) {
+    throw toCompressionError('gzip', maxSize, error);
+  }
+}
+
+/** Clears the reserved header flags, which zlib rejects but Java ignores. */
+function clearReservedFlags(bytes: Buffer): Buffer {
+  const flags = bytes[FLAGS_OFFSET] ?? 0;
+  if ((flags & RESERVED_FLAGS) === 0) return bytes;
+  const cleared = Buffer.from(bytes);
+  cleared[FLAGS_OFFSET] = flags & ~RESERVED_FLAGS;
+  return cleared;
+}
+
+/** Returns node:zlib options that limit output to `maxSize` bytes. The smallest limit it accepts is 1. */
+export function outputLimitOptions(maxSize: number): { readonly maxOutputLength: number } {
+  return { maxOutputLength: Math.max(maxSize, 1) };
+}
+
+/**
+ * Returns `output` after checking its size.
+ * @throws {CompressionError} If it exceeds `maxSize` bytes.
+ */
+export function checkOutputSize(codec: string, maxSize: number, output: Buffer): Buffer {
+  if (output.length > maxSize) throw outputTooLargeError(codec, maxSize);
+  return output;
+}
+
+/** Converts a node:zlib error to a `CompressionError`. */
+export function toCompressionError(codec: string, maxSize: number, error: unknown): CompressionError {
+  if (error instanceof CompressionError) return error;
+  const code = (error as { readonly code?: unknown }).code;
+  return code === 'ERR_BUFFER_TOO_LARGE'
+    ? outputTooLargeError(codec, maxSize)
+    : corruptDataError(codec, error);
+}

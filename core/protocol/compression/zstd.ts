@@ -1,0 +1,222 @@
+/**
+ * zstd (RFC 8878). Uses node:zlib on Node 22.15+ and Electron, otherwise an async-only native addon. The addon has no
+ * output limit, so the size is bounded in advance from the frame structure. Concatenated frames are read as one stream.
+ * @see Kafka's `ZstdCompression`
+ */
+import { promisify } from 'node:util';
+import zlib from 'node:zlib';
+import { loadNativeAddon } from '../records/native-addon.ts';
+import { CompressionError, corruptDataError, outputTooLargeError } from './compression-error.ts';
+import { checkOutputSize, outputLimitOptions, toCompressionError } from './gzip.ts';
+
+/** Kafka's default level. */
+const DEFAULT_LEVEL = 3;
+
+/** True if this runtime supports synchronous zstd. */
+export const isZstdSync = typeof zlib.zstdDecompressSync === 'function';
+
+const zlibAsync = isZstdSync
+  ? {
+      compress: promisify<Buffer, zlib.ZstdOptions, Buffer>(zlib.zstdCompress),
+      decompress: promisify<Buffer, zlib.ZstdOptions, Buffer>(zlib.zstdDecompress),
+    }
+  : undefined;
+
+/** Loads the bindings directly because the package's entry point drops the compression level. */
+function loadBindings() {
+  return loadNativeAddon<typeof import('@mongodb-js/zstd')>('@mongodb-js/zstd/bindings.js').get();
+}
+
+function levelOptions(level: number): zlib.ZstdOptions {
+  return { params: { [zlib.constants.ZSTD_c_compressionLevel]: level } };
+}
+
+/** Compresses with zstd. Requires `isZstdSync`. */
+export function compressZstd(bytes: Buffer, level = DEFAULT_LEVEL): Buffer {
+  return zlib.zstdCompressSync(bytes, levelOptions(level));
+}
+
+/** Compresses with zstd in the thread pool, on any runtime. */
+export async function compressZstdAsync(bytes: Buffer, level = DEFAULT_LEVEL): Promise<Buffer> {
+  if (zlibAsync !== undefined) return zlibAsync.compress(bytes, levelOptions(level));
+  return loadBindings().compress(bytes, level);
+}
+
+/**
+ * Decompresses zstd data. Requires `isZstdSync`.
+ * @throws {CompressionError} If it is corrupt or expands beyond `maxSize` bytes.
+ */
+export function decompressZstd(bytes: Buffer, maxSize: number): Buffer {
+  const parts: Buffer[] = [];
+  let remaining = maxSize;
+  // Decompress one frame per call, because node:zlib silently stops after the first.
+  for (const frame of splitZstdFrames(bytes)) {
+    try {
+      parts.push(
+        checkOutputSize(
+          'zstd',
+          remaining,
+          zlib.zstdDecompressSync(frame.bytes, outputLimitOptions(remaining)),
+        ),
+      );
+    } catch (error) {
+      throw toCompressionError('zstd', maxSize, error);
+    }
+    remaining -= parts.at(-1)?.length ?? 0;
+  }
+  return concatParts(parts);
+}
+
+/** Like `decompressZstd`, but runs in the thread pool, on any runtime. */
+export async function decompressZstdAsync(bytes: Buffer, maxSize: number): Promise<Buffer> {
+  const frames = splitZstdFrames(bytes);
+  if (zlibAsync === undefined) return decompressWithAddon(bytes, frames, maxSize);
+  const parts: Buffer[] = [];
+  let remaining = maxSize;
+  for (const frame of frames) {
+    try {
+      parts.push(
+        checkOutputSize(
+          'zstd',
+          remaining,
+          await zlibAsync.decompress(frame.bytes, outputLimitOptions(remaining)),
+        ),
+      );
+    } catch (error) {
+      throw toCompressionError('zstd', maxSize, error);
+    }
+    remaining -= parts.at(-1)?.length ?? 0;
+  }
+  return concatParts(parts);
+}
+
+function concatParts(parts: readonly Buffer[]): Buffer {
+  return parts.length === 1 ? (parts[0] as Buffer) : Buffer.concat(parts);
+}
+
+/**
+ * Short blocks make the upper bound an overestimate, so the bound causes a rejection only above this many bytes. The
+ * actual size is checked against the caller's limit after decompression.
+ */
+const OUTPUT_BOUND_THRESHOLD = 268435456;
+
+async function decompressWithAddon(
+  bytes: Buffer,
+  frames: readonly ZstdFrame[],
+  maxSize: number,
+): Promise<Buffer> {
+  const declaredSize = frames.reduce((sum, frame) => sum + frame.claimed, 0);
+  const maxOutputSize = frames.reduce((sum, frame) => sum + frame.atMost, 0);
+  if (declaredSize > maxSize || maxOutputSize > Math.max(maxSize, OUTPUT_BOUND_THRESHOLD))
+    throw outputTooLargeError('zstd', maxSize);
+  const { decompress } = loadBindings();
+  let output: Buffer;
+  try {
+    output = await decompress(bytes);
+  } catch (error) {
+    throw corruptDataError('zstd', error);
+  }
+  return checkOutputSize('zstd', maxSize, output);
+}
+
+const FRAME_MAGIC = 0xfd2fb528;
+const SKIPPABLE_MAGIC = 0x184d2a50;
+const BLOCK_MAX = 131072;
+const DICTIONARY_ID_SIZES = [0, 1, 2, 4];
+
+/** A frame with its declared content size (0 if absent) and an upper bound on its decompressed size, both in bytes. */
+export interface ZstdFrame {
+  readonly bytes: Buffer;
+  readonly claimed: number;
+  readonly atMost: number;
+}
+
+/**
+ * Splits data into frames, omitting skippable ones.
+ * @throws {CompressionError} If a frame is invalid or truncated.
+ */
+export function splitZstdFrames(bytes: Buffer): ZstdFrame[] {
+  const frames: ZstdFrame[] = [];
+  let position = 0;
+  while (position < bytes.length) {
+    requireBytes(bytes, position, 4);
+    const magic = bytes.readUInt32LE(position);
+    if ((magic & 0xfffffff0) >>> 0 === SKIPPABLE_MAGIC) {
+      requireBytes(bytes, position, 8);
+      position += 8 + bytes.readUInt32LE(position + 4);
+      continue;
+    }
+    if (magic !== FRAME_MAGIC) throw new CompressionError('corrupt', 'zstd: not a zstd frame', position);
+    const header = readFrameHeader(bytes, position);
+    const blocks = walkBlocks(bytes, header.end);
+    const end = blocks.end + (header.hasChecksum ? 4 : 0);
+    frames.push({ bytes: bytes.subarray(position, end), claimed: header.contentSize, atMost: blocks.atMost });
+    position = end;
+  }
+  if (position === 0 || position > bytes.length) {
+    throw new CompressionError('corrupt', 'zstd: ends within a frame', bytes.length);
+  }
+  return frames;
+}
+
+function requireBytes(bytes: Buffer, position: number, size: number): void {
+  if (bytes.length - position < size)
+    throw new CompressionError('corrupt', 'zstd: ends within a frame', bytes.length);
+}
+
+interface FrameHeader {
+  readonly contentSize: number;
+  readonly hasChecksum: boolean;
+  readonly end: number;
+}
+
+function readFrameHeader(bytes: Buffer, start: number): FrameHeader {
+  requireBytes(bytes, start, 5);
+  const descriptor = bytes[start + 4] as number;
+  const isSingleSegment = (descriptor & 0x20) !== 0;
+  const sizeFlag = descriptor >> 6;
+  const dictionaryIdSize = DICTIONARY_ID_SIZES[descriptor & 0x03] as number;
+  const sizeAt = start + 5 + (isSingleSegment ? 0 : 1) + dictionaryIdSize;
+  const sizeBytes = sizeFlag === 0 ? (isSingleSegment ? 1 : 0) : 2 ** sizeFlag;
+  requireBytes(bytes, sizeAt, sizeBytes);
+  return {
+    contentSize: readContentSize(bytes, sizeAt, sizeBytes),
+    hasChecksum: (descriptor & 0x04) !== 0,
+    end: sizeAt + sizeBytes,
+  };
+}
+
+function readContentSize(bytes: Buffer, position: number, size: number): number {
+  switch (size) {
+    case 0:
+      return 0;
+    case 1:
+      return bytes[position] as number;
+    case 2:
+      return bytes.readUInt16LE(position) + 256;
+    case 4:
+      return bytes.readUInt32LE(position);
+    default:
+      return bytes.readUInt32LE(position) + bytes.readUInt32LE(position + 4) * 4294967296;
+  }
+}
+
+/**
+ * Returns a frame's end and output bound. Raw and RLE blocks declare their size; a compressed block expands to at most
+ * 128 KiB.
+ */
+function walkBlocks(bytes: Buffer, start: number): { readonly atMost: number; readonly end: number } {
+  let maxOutputSize = 0;
+  let position = start;
+  for (;;) {
+    requireBytes(bytes, position, 3);
+    const header = bytes.readUIntLE(position, 3);
+    const type = (header >> 1) & 0x03;
+    const size = header >> 3;
+    maxOutputSize += type === 2 ? BLOCK_MAX : size;
+    position += 3 + (type === 1 ? 1 : size);
+    if (position > bytes.length)
+      throw new CompressionError('corrupt', 'zstd: ends within a block', bytes.length);
+    if ((header & 1) === 1) return { atMost: maxOutputSize, end: position };
+  }
+}

@@ -1,0 +1,168 @@
+/** Schema and parser of `pack.json`, the manifest of a snapshot archive. */
+import {
+  array,
+  boolean,
+  literal,
+  maxValue,
+  minValue,
+  nullable,
+  number,
+  object,
+  optional,
+  parse,
+  picklist,
+  pipe,
+  record,
+  regex,
+  safeInteger,
+  string,
+  union,
+  unknown,
+  ValiError,
+} from 'valibot';
+import {
+  type PreparedTransactionView,
+  SNAPSHOT_ARCHIVE_PARTS,
+  type SnapshotCheck,
+  type SnapshotPartitionView,
+  type SnapshotSelection,
+} from '#core/lab-api/views/snapshot-views.ts';
+import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
+
+/** Entry names in a snapshot archive. */
+export const ARCHIVE_FILES = {
+  facts: 'pack.json',
+  logs: 'logs',
+  timeline: 'timeline.ndjson',
+  frames: 'frames.pcap',
+  scenario: 'scenario.json',
+  verdicts: 'verdicts.ndjson',
+  readme: 'README.md',
+  checksums: 'SHA256SUMS',
+} as const;
+
+const FORMAT = 'fencepost-evidence';
+const VERSION = 1;
+
+export interface SnapshotManifest {
+  readonly format: typeof FORMAT;
+  readonly version: typeof VERSION;
+  readonly writtenBy: string;
+  readonly createdAtMs: number;
+  readonly point: 'turn' | 'closed' | 'crashed';
+  readonly clusterId: string;
+  readonly selection: SnapshotSelection;
+  readonly partitions: readonly SnapshotPartitionView[];
+  readonly checks: readonly SnapshotCheck[];
+  /** Transactions in PrepareCommit or PrepareAbort. A broker that starts on these logs completes them. */
+  readonly decided: readonly PreparedTransactionView[];
+  readonly timeline: {
+    readonly events: number;
+    readonly firstMs: number | null;
+    readonly lastMs: number | null;
+    readonly byType: { readonly [type: string]: number };
+  };
+  readonly frames: {
+    readonly count: number;
+    readonly packets: number;
+    /** The port to pass to tshark's `-d tcp.port==`. */
+    readonly brokerPort: number;
+    readonly byApi: { readonly [api: string]: number };
+  };
+  /** Scenario ID, or null if the snapshot has no scenario. */
+  readonly scenario: string | null;
+}
+
+const DATE_MS_MAX = 8_640_000_000_000_000;
+
+/** Epoch ms within the range of `Date`. */
+const timeSchema = pipe(number(), minValue(-DATE_MS_MAX), maxValue(DATE_MS_MAX));
+const offsetSchema = pipe(number(), safeInteger(), minValue(-1));
+
+const partitionSchema = object({
+  topic: pipe(string(), regex(/^[a-zA-Z0-9._-]{1,249}$/, 'a topic has a name that Kafka does not allow')),
+  partition: pipe(number(), safeInteger(), minValue(0)),
+  isInternal: boolean(),
+  logStartOffset: offsetSchema,
+  lastStableOffset: offsetSchema,
+  highWatermark: offsetSchema,
+  logEndOffset: offsetSchema,
+  sizeBytes: pipe(number(), safeInteger(), minValue(0)),
+});
+
+const manifestSchema = object({
+  format: literal(FORMAT),
+  version: literal(VERSION),
+  writtenBy: string(),
+  createdAtMs: timeSchema,
+  point: picklist(['turn', 'closed', 'crashed']),
+  clusterId: string(),
+  selection: object({
+    topics: array(string()),
+    transactionalIds: array(string()),
+    fromMs: nullable(number()),
+    toMs: nullable(number()),
+    parts: optional(array(picklist(SNAPSHOT_ARCHIVE_PARTS))),
+  }),
+  partitions: array(partitionSchema),
+  checks: array(
+    object({
+      check: string(),
+      outcome: picklist(['good', 'note', 'bad']),
+      params: record(string(), union([string(), number()])),
+    }),
+  ),
+  // Absent in older snapshots.
+  decided: optional(
+    array(
+      object({
+        transactionalId: string(),
+        producerId: number(),
+        epoch: number(),
+        outcome: picklist(['committed', 'aborted']),
+        partitions: array(string()),
+      }),
+    ),
+    [],
+  ),
+  timeline: object({
+    events: number(),
+    firstMs: nullable(timeSchema),
+    lastMs: nullable(timeSchema),
+    byType: record(string(), number()),
+  }),
+  frames: object({
+    count: number(),
+    packets: number(),
+    brokerPort: number(),
+    byApi: record(string(), number()),
+  }),
+  scenario: nullable(string()),
+});
+
+/** Format name and version written to every manifest. */
+export const MANIFEST_HEADER = { format: FORMAT, version: VERSION } as const;
+
+/**
+ * Parses and validates a manifest.
+ * @throws {InvalidSnapshotError} If it is malformed or has an unsupported version.
+ */
+export function parseManifest(text: string): SnapshotManifest {
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+    const version = parse(object({ format: literal(FORMAT), version: unknown() }), value);
+    if (version.version !== VERSION) {
+      throw new InvalidSnapshotError(
+        `it is of version ${JSON.stringify(version.version)}; this Fencepost reads version ${VERSION}`,
+      );
+    }
+    return parse(manifestSchema, value) as SnapshotManifest;
+  } catch (error) {
+    if (error instanceof SyntaxError) throw new InvalidSnapshotError(`${ARCHIVE_FILES.facts} is not JSON`);
+    if (!(error instanceof ValiError)) throw error;
+    throw new InvalidSnapshotError(
+      `${ARCHIVE_FILES.facts} is not what a pack says of itself: ${error.message}`,
+    );
+  }
+}

@@ -1,0 +1,192 @@
+/**
+ * Reads an untrusted snapshot archive. Validates the ZIP central directory first, then verifies each entry's checksum
+ * while extracting it. Nothing is written outside the target directory, which is removed on any error.
+ */
+
+import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
+import type { Disk, DiskFile } from '#core/base/disk.ts';
+import { isDiskError } from '#core/base/disk-error.ts';
+import type { CancellableTask } from '../cancellable-task.ts';
+import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
+import type { ZipEntry } from '../zip/zip-format.ts';
+import { ZipReader } from '../zip/zip-reader.ts';
+import { ARCHIVE_FILES, parseManifest, type SnapshotManifest } from './manifest.ts';
+
+const ENTRIES_MAX = 1_000_000;
+/** Extracted size in bytes that is always allowed, however small the archive. */
+const UNPACKED_MIN = 1024 * 1024 * 1024;
+/** Maximum expansion ratio of larger archives. Real logs compress far less than this. */
+const RATIO_MAX = 200;
+const SMALL_FILE_MAX = 64 * 1024 * 1024;
+/** Typical file system block size, in bytes. */
+const BLOCK_SIZE = 4096;
+const CHECKSUM_LINE = /^([0-9a-f]{64}) [ *](.+)$/;
+
+export interface ArchiveSource {
+  readonly disk: Disk;
+  readonly packing: ArchiveCodecs;
+  readonly path: string;
+  readonly work: CancellableTask;
+  /** Maximum extracted size in bytes. The default depends on the archive size. */
+  readonly unpackedMax?: number | undefined;
+}
+
+/**
+ * Verifies every checksum without extracting, and returns the number of files verified.
+ * @throws {InvalidSnapshotError} If the archive is invalid.
+ */
+export async function verifyArchive(archive: ArchiveSource): Promise<number> {
+  return withArchive({ unpackedMax: Number.MAX_SAFE_INTEGER, ...archive }, async (reader, sums) => {
+    for (const entry of reader.entries)
+      await checkEntry(archive, reader, { entry, sums, keep: () => undefined });
+    return sums.size;
+  });
+}
+
+/**
+ * Extracts an archive into `folder` and returns its manifest. The directory is created, and removed again on failure.
+ * @throws {InvalidSnapshotError} If the archive is invalid.
+ * @throws {TaskCancelledError} If cancelled. I/O errors propagate.
+ */
+export async function extractArchive(archive: ArchiveSource, folder: string): Promise<SnapshotManifest> {
+  const { disk } = archive;
+  try {
+    return await withArchive(archive, async (reader, sums) => {
+      assertFreeSpace(disk, folder, reader.entries);
+      const manifest = parseManifest(await readTextEntry(reader, ARCHIVE_FILES.facts));
+      disk.makeDirectory(`${folder}/${ARCHIVE_FILES.logs}`);
+      for (const entry of reader.entries) await extractEntry(archive, reader, { entry, sums, folder });
+      return manifest;
+    });
+  } catch (error) {
+    disk.removeDirectory(folder);
+    throw error;
+  }
+}
+
+/**
+ * Checks that the declared entry sizes, rounded up to whole blocks, fit on the disk. False sizes are detected during
+ * extraction.
+ */
+function assertFreeSpace(disk: Disk, folder: string, entries: readonly ZipEntry[]): void {
+  const parent = folder.slice(0, folder.lastIndexOf('/')) || '/';
+  const freeBytes = disk.statVolume(disk.exists(folder) ? folder : parent).usableBytes;
+  const neededBytes = entries.reduce(
+    (sum, { sizeBytes }) => sum + Math.ceil(sizeBytes / BLOCK_SIZE) * BLOCK_SIZE,
+    0,
+  );
+  if (neededBytes > freeBytes)
+    throw new InvalidSnapshotError(`unpacked it takes ${neededBytes} bytes, and ${freeBytes} are free`);
+}
+
+async function withArchive<T>(
+  archive: ArchiveSource,
+  use: (reader: ZipReader, sums: ReadonlyMap<string, string>) => Promise<T>,
+): Promise<T> {
+  const { disk, packing, path, work } = archive;
+  const file = disk.open(path, 'read');
+  try {
+    const bytesMax = archive.unpackedMax ?? Math.max(UNPACKED_MIN, file.size() * RATIO_MAX);
+    const yieldIfDue = async (): Promise<void> => work.yieldIfDue();
+    const reader = await ZipReader.open(file, packing, { entriesMax: ENTRIES_MAX, bytesMax, yieldIfDue });
+    const names = new Set(reader.entries.map(({ name }) => name));
+    for (const needed of [ARCHIVE_FILES.facts, ARCHIVE_FILES.checksums]) {
+      if (!names.has(needed))
+        throw new InvalidSnapshotError(`it is a ZIP file, but no evidence pack: it has no ${needed}`);
+    }
+    const sums = parseChecksums(await readTextEntry(reader, ARCHIVE_FILES.checksums), names);
+    work.beginPhase(
+      'verify',
+      reader.entries.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+    );
+    return await use(reader, sums);
+  } catch (error) {
+    if (isDiskError(error) && error.code === 'EISDIR') throw new InvalidSnapshotError('it is a folder');
+    throw error;
+  } finally {
+    file.close();
+  }
+}
+
+/** Parses `SHA256SUMS`, which must list every other entry exactly once. */
+function parseChecksums(text: string, names: ReadonlySet<string>): ReadonlyMap<string, string> {
+  const sums = new Map<string, string>();
+  for (const line of text.split('\n')) {
+    if (line === '') continue;
+    const [, sum, name] = CHECKSUM_LINE.exec(line) ?? [];
+    if (sum === undefined || name === undefined)
+      throw new InvalidSnapshotError(`${ARCHIVE_FILES.checksums} is not a list of checksums`);
+    if (!names.has(name)) throw new InvalidSnapshotError(`${name} has a checksum, but is missing`);
+    if (sums.has(name)) throw new InvalidSnapshotError(`${name} has two checksums`);
+    sums.set(name, sum);
+  }
+  for (const name of names) {
+    if (name !== ARCHIVE_FILES.checksums && !sums.has(name))
+      throw new InvalidSnapshotError(`${name} has no checksum`);
+  }
+  return sums;
+}
+
+async function checkEntry(
+  { packing, work }: ArchiveSource,
+  reader: ZipReader,
+  options: {
+    readonly entry: ZipEntry;
+    readonly sums: ReadonlyMap<string, string>;
+    readonly keep: (chunk: Buffer, position: number) => void;
+  },
+): Promise<void> {
+  const { entry, sums, keep } = options;
+  const digest = packing.sha256();
+  let position = 0;
+  for await (const chunk of reader.read(entry)) {
+    work.advance(chunk.length);
+    digest.update(chunk);
+    keep(chunk, position);
+    position += chunk.length;
+    const pause = work.yieldIfDue();
+    if (pause !== undefined) await pause;
+  }
+  const expected = sums.get(entry.name);
+  if (expected !== undefined && digest.hex() !== expected) {
+    throw new InvalidSnapshotError(`${entry.name} does not match its SHA-256 checksum`);
+  }
+}
+
+async function extractEntry(
+  archive: ArchiveSource,
+  reader: ZipReader,
+  options: { readonly entry: ZipEntry; readonly sums: ReadonlyMap<string, string>; readonly folder: string },
+): Promise<void> {
+  const { disk } = archive;
+  const { entry, folder } = options;
+  const path = `${folder}/${entry.name}`;
+  disk.makeDirectory(path.slice(0, path.lastIndexOf('/')));
+  if (disk.exists(path)) {
+    throw new InvalidSnapshotError(
+      `${entry.name} is there already: this disk takes it and another name for one`,
+    );
+  }
+  let file: DiskFile | undefined;
+  try {
+    const opened = disk.open(path, 'write');
+    file = opened;
+    await checkEntry(archive, reader, {
+      ...options,
+      keep: (chunk, position) => opened.write(position, chunk),
+    });
+  } finally {
+    file?.close();
+  }
+  disk.setModified(path, entry.modifiedMs);
+}
+
+async function readTextEntry(reader: ZipReader, name: string): Promise<string> {
+  const entry = reader.entries.find((candidate) => candidate.name === name);
+  if (entry === undefined) throw new InvalidSnapshotError(`it has no ${name}`);
+  if (entry.sizeBytes > SMALL_FILE_MAX)
+    throw new InvalidSnapshotError(`${name} is too large: ${entry.sizeBytes} bytes`);
+  const chunks: Buffer[] = [];
+  for await (const chunk of reader.read(entry)) chunks.push(chunk);
+  return Buffer.concat(chunks).toString('utf8');
+}

@@ -1,0 +1,281 @@
+import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
+import type { Clock } from '#core/base/clock.ts';
+import type { Disk } from '#core/base/disk.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import type {
+  SnapshotCheck,
+  SnapshotScenario,
+  SnapshotSelection,
+} from '#core/lab-api/views/snapshot-views.ts';
+import type { CancellableTask } from '../cancellable-task.ts';
+import { type CapturedFrame, PacketCapture } from '../capture/packet-capture.ts';
+import { assertSafeOutputPath, openPartial } from '../save/output-path.ts';
+import type { LogSnapshot } from '../source/log-snapshot.ts';
+import { hasPart } from '../source/resolve-selection.ts';
+import { ZipWriter } from '../zip/zip-writer.ts';
+import { coalesceChunks } from './coalesce-chunks.ts';
+import { ARCHIVE_FILES, MANIFEST_HEADER, type SnapshotManifest } from './manifest.ts';
+import { verifyArchive } from './read-archive.ts';
+import { renderReadme } from './render-readme.ts';
+import { formatTimelineLine, isEventSelected } from './timeline.ts';
+
+/** The events and request frames that the lab recorded. */
+export interface SnapshotHistory {
+  /** Oldest first. */
+  readonly events: readonly AnyEvent[];
+  readonly frameOf: (frame: number) => CapturedFrame | undefined;
+  readonly processOf: (clientId: string | null) => string | null;
+  readonly brokerPort: number;
+}
+
+export interface ArchiveContents {
+  readonly snapshot: LogSnapshot;
+  /** The selection, with transactional IDs resolved to topics. */
+  readonly selection: SnapshotSelection;
+  /** Null for a snapshot of a directory, which has only logs. */
+  readonly history: SnapshotHistory | null;
+  readonly scenario: SnapshotScenario | null;
+  /** Additional checks to record in the manifest. */
+  readonly checks: readonly SnapshotCheck[];
+  readonly writtenBy: string;
+}
+
+export interface ArchiveTarget {
+  readonly disk: Disk;
+  readonly clock: Clock;
+  readonly packing: ArchiveCodecs;
+  readonly path: string;
+  readonly work: CancellableTask;
+}
+
+export interface WrittenArchive {
+  readonly sizeBytes: number;
+  readonly files: number;
+  readonly facts: SnapshotManifest;
+}
+
+/**
+ * Writes a snapshot archive, which is a standard ZIP file. It is written under a temporary name, verified and then
+ * renamed, so a failure leaves no partial file.
+ * @throws {SnapshotChangedError} If the source files change during the export.
+ * @throws {TaskCancelledError} If cancelled. I/O errors such as ENOSPC propagate.
+ */
+export async function writeArchive(
+  target: ArchiveTarget,
+  contents: ArchiveContents,
+): Promise<WrittenArchive> {
+  const { disk, path } = target;
+  assertSafeOutputPath(disk, path, 'fence');
+  const partialPath = `${path}.partial`;
+  try {
+    const { facts, files } = await writeInto(target, partialPath, contents);
+    await verifyArchive({ ...target, path: partialPath });
+    disk.rename(partialPath, path);
+    return { sizeBytes: disk.stat(path)?.size ?? 0, files, facts };
+  } catch (error) {
+    disk.remove(partialPath);
+    throw error;
+  }
+}
+
+async function writeInto(
+  target: ArchiveTarget,
+  partialPath: string,
+  contents: ArchiveContents,
+): Promise<{ readonly facts: SnapshotManifest; readonly files: number }> {
+  const { disk, packing } = target;
+  const file = openPartial(disk, partialPath);
+  try {
+    const writer = new ArchiveWriter(target, new ZipWriter(file, packing));
+    const facts = await writer.write(contents);
+    await file.sync();
+    return { facts, files: writer.fileCount };
+  } finally {
+    file.close();
+  }
+}
+
+class ArchiveWriter {
+  readonly #target: ArchiveTarget;
+  readonly #zip: ZipWriter;
+  readonly #checksumLines: string[] = [];
+  readonly #nowMs: number;
+
+  constructor(target: ArchiveTarget, zip: ZipWriter) {
+    this.#target = target;
+    this.#zip = zip;
+    this.#nowMs = target.clock.nowMs();
+  }
+
+  get fileCount(): number {
+    return this.#checksumLines.length;
+  }
+
+  async write(contents: ArchiveContents): Promise<SnapshotManifest> {
+    if (hasPart(contents.selection, 'logs')) await this.#writeLogs(contents.snapshot);
+    const history = await this.#writeHistory(contents);
+    const scenario = hasPart(contents.selection, 'scenario') ? contents.scenario : null;
+    if (scenario !== null) {
+      const { verdicts, ...rest } = scenario;
+      await this.#addText(ARCHIVE_FILES.scenario, [JSON.stringify(rest, null, 1), '\n']);
+      await this.#addText(
+        ARCHIVE_FILES.verdicts,
+        verdicts.map((verdict) => `${JSON.stringify(verdict)}\n`),
+      );
+    }
+    const facts: SnapshotManifest = {
+      ...MANIFEST_HEADER,
+      writtenBy: contents.writtenBy,
+      createdAtMs: this.#nowMs,
+      point: contents.snapshot.point,
+      clusterId: contents.snapshot.clusterId,
+      selection: contents.selection,
+      partitions: hasPart(contents.selection, 'logs') ? contents.snapshot.partitions : [],
+      checks: [
+        ...contents.snapshot.checks,
+        ...contents.checks,
+        ...(hasPart(contents.selection, 'frames') ? checkEvictedFrames(history) : []),
+      ],
+      decided: hasPart(contents.selection, 'logs') ? contents.snapshot.decided : [],
+      ...history,
+      scenario: scenario?.id ?? null,
+    };
+    await this.#addText(ARCHIVE_FILES.facts, [JSON.stringify(facts, null, 1), '\n']);
+    await this.#addText(ARCHIVE_FILES.readme, [
+      renderReadme(facts, { createdAt: formatIsoTime(this.#nowMs), hasHistory: contents.history !== null }),
+    ]);
+    await this.#addText(ARCHIVE_FILES.checksums, [...this.#checksumLines], false);
+    this.#zip.finish();
+    return facts;
+  }
+
+  async #writeLogs(snapshot: LogSnapshot): Promise<void> {
+    const { work } = this.#target;
+    work.beginPhase(
+      'logs',
+      snapshot.files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+    );
+    for (const { path, modifiedMs, contents } of snapshot.files) {
+      await this.#addChunks(`${ARCHIVE_FILES.logs}/${path}`, modifiedMs, trackProgress(contents(), work));
+      const pause = work.yieldIfDue();
+      if (pause !== undefined) await pause;
+    }
+    snapshot.assertUnchanged();
+  }
+
+  async #writeHistory({
+    history,
+    selection,
+  }: ArchiveContents): Promise<Pick<SnapshotManifest, 'timeline' | 'frames'>> {
+    const { work } = this.#target;
+    const hasTimeline = hasPart(selection, 'timeline');
+    const hasFrames = hasPart(selection, 'frames');
+    const events = history?.events.filter((event) => isEventSelected(event, selection)) ?? [];
+    const frames = events.flatMap((event) => {
+      const frame =
+        hasFrames && event.type === 'frame.exchanged' ? history?.frameOf(event.data.frame) : undefined;
+      return frame === undefined ? [] : [frame];
+    });
+    const capture = new PacketCapture(frames, {
+      brokerPort: history?.brokerPort ?? 0,
+      getClientPort: createPortLookup(history?.events ?? []),
+    });
+    if (history !== null) {
+      const { processOf } = history;
+      const packetsOf = (frame: number) => capture.packets.get(frame);
+      const lines = function* (): Generator<Buffer, void> {
+        for (const event of events) yield Buffer.from(formatTimelineLine(event, { processOf, packetsOf }));
+      };
+      if (hasTimeline) {
+        work.beginPhase('timeline');
+        await this.#addChunks(
+          ARCHIVE_FILES.timeline,
+          this.#nowMs,
+          trackProgress(coalesceChunks(lines()), work),
+        );
+      }
+      if (hasFrames) {
+        work.beginPhase('frames');
+        await this.#addChunks(
+          ARCHIVE_FILES.frames,
+          this.#nowMs,
+          trackProgress(coalesceChunks(capture.contents()), work),
+        );
+      }
+    }
+    const timelineEvents = hasTimeline ? events : [];
+    return {
+      timeline: {
+        events: timelineEvents.length,
+        firstMs: timelineEvents[0]?.atMs ?? null,
+        lastMs: timelineEvents.at(-1)?.atMs ?? null,
+        byType: countBy(timelineEvents.map(({ type }) => type)),
+      },
+      frames: {
+        count: frames.length,
+        packets: capture.packetCount,
+        brokerPort: history?.brokerPort ?? 0,
+        byApi: hasFrames
+          ? countBy(events.flatMap((event) => (event.type === 'frame.exchanged' ? [event.data.api] : [])))
+          : {},
+      },
+    };
+  }
+
+  #addText(name: string, chunks: readonly string[], hasChecksum = true): Promise<void> {
+    return this.#addChunks(
+      name,
+      this.#nowMs,
+      coalesceChunks(chunks.map((chunk) => Buffer.from(chunk))),
+      hasChecksum,
+    );
+  }
+
+  async #addChunks(
+    name: string,
+    modifiedMs: number,
+    contents: Iterable<Buffer>,
+    hasChecksum = true,
+  ): Promise<void> {
+    const { sha256 } = await this.#zip.add({ name, modifiedMs, contents });
+    if (hasChecksum) this.#checksumLines.push(`${sha256}  ${name}\n`);
+  }
+}
+
+/** Reports requests in the timeline whose frames have been evicted from memory. */
+function checkEvictedFrames({
+  timeline,
+  frames,
+}: Pick<SnapshotManifest, 'timeline' | 'frames'>): readonly SnapshotCheck[] {
+  const count = (timeline.byType['frame.exchanged'] ?? 0) - frames.count;
+  return count <= 0 ? [] : [{ check: 'framesForgotten', outcome: 'note', params: { count } }];
+}
+
+function* trackProgress(chunks: Iterable<Buffer>, work: CancellableTask): Generator<Buffer, void> {
+  for (const chunk of chunks) {
+    work.advance(chunk.length);
+    yield chunk;
+  }
+}
+
+/** Returns a lookup of client ports, built from the retained `connection.opened` events. */
+function createPortLookup(events: readonly AnyEvent[]): (connection: number) => number | undefined {
+  const ports = new Map<number, number>();
+  for (const event of events) {
+    if (event.type !== 'connection.opened') continue;
+    const port = Number(/:([0-9]+)$/.exec(event.data.remoteAddress)?.[1]);
+    if (port > 0 && port < 65_536) ports.set(event.data.connection, port);
+  }
+  return (connection) => ports.get(connection);
+}
+
+function countBy(names: readonly string[]): { readonly [name: string]: number } {
+  const counts = new Map<string, number>();
+  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
+  return Object.fromEntries([...counts].sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+function formatIsoTime(ms: number): string {
+  // biome-ignore lint/style/noRestrictedGlobals: formats a timestamp without reading the clock.
+  return new Date(ms).toISOString();
+}

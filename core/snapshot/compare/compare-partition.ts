@@ -1,0 +1,241 @@
+/**
+ * Compares two versions of a partition in two passes: the first resolves each log's transactions, the second reads both
+ * logs in step. Keeps one entry per transaction and producer ID in memory, but no records.
+ */
+import type { Disk } from '#core/base/disk.ts';
+import type {
+  ComparedPartition,
+  EpochChange,
+  PartitionDifference,
+  TransactionStatusChange,
+} from '#core/lab-api/views/snapshot-views.ts';
+import { isLegacyFormat } from '#core/log/segment/stored-batch.ts';
+import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import type { CancellableTask } from '../cancellable-task.ts';
+import { isInternalTopic } from '../source/log-snapshot.ts';
+import { iterateBatches } from '../summary/iterate-batches.ts';
+import { type ScannedBatch, summarizePartition } from '../summary/summarize-partition.ts';
+import { TransactionOutcomes } from '../summary/transaction-outcomes.ts';
+import type { PartitionSource } from './log-source.ts';
+
+/** Maximum entries per list of changes. Totals are not capped. */
+const LIST_MAX = 200;
+
+interface ScannedPartition {
+  readonly files: PartitionSource;
+  readonly point: ComparedPartition;
+  readonly outcomes: TransactionOutcomes;
+  /** Highest epoch by producer ID. */
+  readonly epochs: ReadonlyMap<number, number>;
+}
+
+/** The differences of a partition, with totals that include changes omitted from the capped lists. */
+export interface PartitionComparison {
+  readonly difference: PartitionDifference;
+  readonly verdictsChanged: number;
+  readonly epochsRaised: number;
+}
+
+/**
+ * Returns the changes to records, transaction statuses, epochs and segments from `a` to `b`. Either may be undefined.
+ * @throws {TaskCancelledError} If cancelled. I/O errors propagate.
+ */
+export async function comparePartition(
+  disk: Disk,
+  sides: { readonly a: PartitionSource | undefined; readonly b: PartitionSource | undefined },
+  work: CancellableTask,
+): Promise<PartitionComparison> {
+  const a = sides.a === undefined ? undefined : await scanPartition(disk, sides.a, work);
+  const b = sides.b === undefined ? undefined : await scanPartition(disk, sides.b, work);
+  const records = await compareRecords(disk, { a, b }, work);
+  const epochs = findEpochChanges(a?.epochs ?? new Map(), b?.epochs ?? new Map());
+  const { topic, partition } = sides.b ?? sides.a ?? { topic: '', partition: 0 };
+  const [before, after] = [a?.point.segments ?? [], b?.point.segments ?? []];
+  const difference = {
+    topic,
+    partition,
+    isInternal: isInternalTopic(topic),
+    a: a?.point ?? null,
+    b: b?.point ?? null,
+    recordsAdded: records.added,
+    recordsRemoved: records.removed,
+    recordsAltered: records.altered,
+    verdicts: records.verdicts.slice(0, LIST_MAX),
+    epochs: epochs.slice(0, LIST_MAX),
+    segmentsAdded: after.filter((base) => !before.includes(base)),
+    segmentsRemoved: before.filter((base) => !after.includes(base)),
+  };
+  return {
+    difference: { ...difference, change: classifyChange(difference) },
+    verdictsChanged: records.verdicts.reduce((sum, change) => sum + change.records, 0),
+    epochsRaised: epochs.filter(({ from, to }) => from >= 0 && to > from).length,
+  };
+}
+
+function classifyChange(difference: Omit<PartitionDifference, 'change'>): PartitionDifference['change'] {
+  const { a, b } = difference;
+  if (a === null) return 'added';
+  if (b === null) return 'removed';
+  const isSame =
+    difference.recordsAdded + difference.recordsRemoved + difference.recordsAltered === 0 &&
+    difference.verdicts.length + difference.epochs.length === 0 &&
+    difference.segmentsAdded.length + difference.segmentsRemoved.length === 0 &&
+    a.logStartOffset === b.logStartOffset &&
+    a.lastStableOffset === b.lastStableOffset &&
+    a.logEndOffset === b.logEndOffset;
+  return isSame ? 'same' : 'changed';
+}
+
+async function scanPartition(
+  disk: Disk,
+  files: PartitionSource,
+  work: CancellableTask,
+): Promise<ScannedPartition> {
+  const outcomes = new TransactionOutcomes();
+  const epochs = new Map<number, number>();
+  const summary = await summarizePartition(disk, files, {
+    checksCrc: false,
+    yieldIfDue: work.yieldIfDue,
+    onBatch: ({ batch }) => {
+      work.advance(batch.size);
+      if (isLegacyFormat(batch) || batch.producerId < 0) return;
+      epochs.set(batch.producerId, Math.max(batch.producerEpoch, epochs.get(batch.producerId) ?? -1));
+    },
+    onTransaction: (transaction) => outcomes.add(transaction),
+  });
+  const { 'marker-commit': commits = 0, 'marker-abort': aborts = 0, control = 0 } = summary.verdicts;
+  const point = {
+    logStartOffset: summary.logStartOffset,
+    lastStableOffset: summary.lastStableOffset,
+    logEndOffset: summary.logEndOffset,
+    records: summary.records - commits - aborts - control,
+    markers: commits + aborts,
+    sizeBytes: files.segments.reduce((sum, { size }) => sum + size, 0),
+    segments: files.segments.map(({ baseOffset }) => baseOffset),
+  };
+  return { files, point, outcomes, epochs };
+}
+
+interface RecordChanges {
+  readonly added: number;
+  readonly removed: number;
+  readonly altered: number;
+  readonly verdicts: readonly TransactionStatusChange[];
+}
+
+type ChangeCounts = { added: number; removed: number; altered: number };
+
+async function compareRecords(
+  disk: Disk,
+  { a, b }: { readonly a: ScannedPartition | undefined; readonly b: ScannedPartition | undefined },
+  work: CancellableTask,
+): Promise<RecordChanges> {
+  const before = a === undefined ? [].values() : iterateBatches(disk, a.files);
+  const after = b === undefined ? [].values() : iterateBatches(disk, b.files);
+  const counts: ChangeCounts = { added: 0, removed: 0, altered: 0 };
+  const statusChanges = new StatusChangeCollector(a?.outcomes, b?.outcomes);
+  try {
+    let left = nextBatch(before);
+    let right = nextBatch(after);
+    while (left !== undefined || right !== undefined) {
+      const order = (left?.batch.baseOffset ?? Infinity) - (right?.batch.baseOffset ?? Infinity);
+      if (order === 0 && left !== undefined && right !== undefined) {
+        compareBatches(left, right, counts);
+        statusChanges.compare(right);
+      } else if (order < 0) counts.removed += left?.count ?? 0;
+      else counts.added += right?.count ?? 0;
+      if (order <= 0) left = nextBatch(before);
+      if (order >= 0) right = nextBatch(after);
+      const pause = work.yieldIfDue();
+      if (pause !== undefined) await pause;
+    }
+  } finally {
+    before.return?.();
+    after.return?.();
+  }
+  return { ...counts, verdicts: statusChanges.all() };
+}
+
+function nextBatch(batches: Iterator<ScannedBatch, unknown>): ScannedBatch | undefined {
+  const { done, value } = batches.next();
+  return done === true ? undefined : (value as ScannedBatch);
+}
+
+/**
+ * Compares two batches with the same base offset. The log cleaner may remove records or set a delete horizon; any other
+ * change counts as altered.
+ */
+function compareBatches(left: ScannedBatch, right: ScannedBatch, counts: ChangeCounts): void {
+  if (left.count !== right.count) {
+    counts.removed += Math.max(0, left.count - right.count);
+    counts.added += Math.max(0, right.count - left.count);
+    return;
+  }
+  if (readCrc(left.batch) === readCrc(right.batch)) return;
+  if (!isLegacyFormat(right.batch) && right.batch.hasDeleteHorizon) return;
+  counts.altered += right.count;
+}
+
+function readCrc(batch: RecordBatch): number {
+  return isLegacyFormat(batch) ? batch.bytes.readUInt32BE(batch.start + 12) : batch.crc;
+}
+
+/** Collects records present in both logs whose transaction status differs, because a marker was added or removed. */
+class StatusChangeCollector {
+  readonly #before: TransactionOutcomes | undefined;
+  readonly #after: TransactionOutcomes | undefined;
+  readonly #changes = new Map<
+    string,
+    { -readonly [K in keyof TransactionStatusChange]: TransactionStatusChange[K] }
+  >();
+
+  constructor(before: TransactionOutcomes | undefined, after: TransactionOutcomes | undefined) {
+    this.#before = before;
+    this.#after = after;
+  }
+
+  compare({ batch, count }: ScannedBatch): void {
+    if (isLegacyFormat(batch) || !batch.isTransactional || batch.isControl || count === 0) return;
+    const { producerId, baseOffset, lastOffset } = batch;
+    const from = this.#before?.findByOffset(producerId, baseOffset)?.outcome ?? 'plain';
+    const current = this.#after?.findByOffset(producerId, baseOffset);
+    const to = current?.outcome ?? 'plain';
+    if (from === to) return;
+    const key = `${producerId} ${current?.firstOffset ?? baseOffset} ${from}`;
+    const existing = this.#changes.get(key);
+    if (existing !== undefined) {
+      existing.records += count;
+      existing.lastOffset = lastOffset;
+      return;
+    }
+    this.#changes.set(key, {
+      producerId,
+      epoch: batch.producerEpoch,
+      firstOffset: baseOffset,
+      lastOffset,
+      records: count,
+      from,
+      to,
+      markerOffset: current?.markerOffset ?? null,
+    });
+  }
+
+  all(): readonly TransactionStatusChange[] {
+    return [...this.#changes.values()];
+  }
+}
+
+function findEpochChanges(
+  before: ReadonlyMap<number, number>,
+  after: ReadonlyMap<number, number>,
+): readonly EpochChange[] {
+  const producers = new Set([...before.keys(), ...after.keys()]);
+  return [...producers]
+    .sort((a, b) => a - b)
+    .map((producerId) => ({
+      producerId,
+      from: before.get(producerId) ?? -1,
+      to: after.get(producerId) ?? -1,
+    }))
+    .filter(({ from, to }) => from !== to);
+}

@@ -1,0 +1,103 @@
+import type { Disk } from '#core/base/disk.ts';
+import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
+import type {
+  ComparisonView,
+  PartitionDifference,
+  TransactionalIdDifference,
+} from '#core/lab-api/views/snapshot-views.ts';
+import type { CancellableTask } from '../cancellable-task.ts';
+import { comparePartition } from './compare-partition.ts';
+import type { LogSource } from './log-source.ts';
+import { readTransactionStates } from './transaction-states.ts';
+
+/**
+ * Returns the differences from log source `a` to `b`, partition by partition. The caller must release both sources.
+ * @throws {TaskCancelledError} If cancelled. I/O errors propagate.
+ */
+export async function compareSnapshots(
+  disk: Disk,
+  sources: { readonly a: LogSource; readonly b: LogSource },
+  work: CancellableTask,
+): Promise<ComparisonView> {
+  const { a, b } = sources;
+  const sizes = [...a.partitions, ...b.partitions].flatMap(({ segments }) =>
+    segments.map(({ size }) => size),
+  );
+  work.beginPhase(
+    'compare',
+    sizes.reduce((sum, size) => sum + size, 0),
+  );
+  const before = new Map(a.partitions.map((entry) => [partitionName(entry), entry]));
+  const after = new Map(b.partitions.map((entry) => [partitionName(entry), entry]));
+  const partitions: PartitionDifference[] = [];
+  const totals = {
+    partitionsChanged: 0,
+    recordsAdded: 0,
+    recordsRemoved: 0,
+    recordsAltered: 0,
+    verdictsChanged: 0,
+    epochsRaised: 0,
+    segmentsRemoved: 0,
+  };
+  for (const name of new Set([...before.keys(), ...after.keys()])) {
+    const compared = await comparePartition(disk, { a: before.get(name), b: after.get(name) }, work);
+    const { difference } = compared;
+    if (isUnused(difference)) continue;
+    partitions.push(difference);
+    if (difference.change !== 'same') totals.partitionsChanged++;
+    totals.recordsAdded += difference.recordsAdded;
+    totals.recordsRemoved += difference.recordsRemoved;
+    totals.recordsAltered += difference.recordsAltered;
+    totals.verdictsChanged += compared.verdictsChanged;
+    totals.epochsRaised += compared.epochsRaised;
+    totals.segmentsRemoved += difference.segmentsRemoved.length;
+  }
+  return {
+    a: { label: a.label },
+    b: { label: b.label },
+    cluster: compareClusterIds(a, b),
+    partitions: partitions.sort(compareChangedFirst),
+    transactionalIds: await compareTransactionalIds(disk, sources, work),
+    totals,
+  };
+}
+
+function compareClusterIds(
+  { clusterId: a }: LogSource,
+  { clusterId: b }: LogSource,
+): ComparisonView['cluster'] {
+  if (a === '' || b === '') return 'unknown';
+  return a === b ? 'same' : 'different';
+}
+
+/**
+ * Returns true for an internal topic partition that was never written to in either source. Snapshots omit these while a
+ * running broker has them all, so they are not a real difference.
+ */
+function isUnused({ isInternal, a, b }: PartitionDifference): boolean {
+  return isInternal && (a?.logEndOffset ?? 0) === 0 && (b?.logEndOffset ?? 0) === 0;
+}
+
+/** Sorts changed partitions first, and user topics before internal topics. */
+function compareChangedFirst(a: PartitionDifference, b: PartitionDifference): number {
+  const rank = (entry: PartitionDifference): number =>
+    (entry.change === 'same' ? 2 : 0) + (entry.isInternal ? 1 : 0);
+  return rank(a) - rank(b) || comparePartitions(a, b);
+}
+
+async function compareTransactionalIds(
+  disk: Disk,
+  { a, b }: { readonly a: LogSource; readonly b: LogSource },
+  work: CancellableTask,
+): Promise<readonly TransactionalIdDifference[]> {
+  const before = await readTransactionStates(disk, a, work);
+  const after = await readTransactionStates(disk, b, work);
+  return [...new Set([...before.keys(), ...after.keys()])]
+    .sort()
+    .map((transactionalId) => ({
+      transactionalId,
+      a: before.get(transactionalId) ?? null,
+      b: after.get(transactionalId) ?? null,
+    }))
+    .filter((entry) => JSON.stringify(entry.a) !== JSON.stringify(entry.b));
+}

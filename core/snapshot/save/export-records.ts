@@ -1,0 +1,219 @@
+/**
+ * Exports records as CSV (RFC 4180) or as a JSON array, one record per line. Keys and values are never truncated. They
+ * are written as text if they are UTF-8 with no control characters except tabs and line breaks, and otherwise as
+ * base64; `keyEncoding` and `valueEncoding` indicate which. A marker's key is written as COMMIT or ABORT.
+ */
+import type { Disk } from '#core/base/disk.ts';
+import { isUtf8 } from '#core/base/utf8.ts';
+import type { InspectedRecord, LazyBatch, SegmentReadFailure } from '#core/inspect/read/inspected-batch.ts';
+import { SegmentReader } from '#core/inspect/read/segment-reader.ts';
+import { readControlStatus } from '#core/inspect/transactions/transaction-resolver.ts';
+import type { CancellableTask } from '../cancellable-task.ts';
+import { type PartitionSegments, summarizePartition } from '../summary/summarize-partition.ts';
+import { TransactionOutcomes } from '../summary/transaction-outcomes.ts';
+
+export interface RecordExportOptions {
+  readonly disk: Disk;
+  readonly files: PartitionSegments;
+  readonly format: 'csv' | 'json';
+  readonly fromOffset: number;
+  /** Exclusive; null is the log end. */
+  readonly toOffset: number | null;
+  /** Inclusive timestamp range. Null or undefined means unbounded. */
+  readonly fromMs?: number | null;
+  readonly toMs?: number | null;
+  readonly work: CancellableTask;
+  /** Called if the export stops at corruption. Later records are not exported. */
+  readonly onCorruption?: (corruption: SegmentReadFailure) => void;
+}
+
+interface ExportedRecord {
+  readonly offset: number;
+  readonly timestamp: number;
+  readonly verdict: string;
+  readonly producerId: number;
+  readonly epoch: number;
+  readonly sequence: number;
+  readonly transactionFirstOffset: number | null;
+  readonly markerOffset: number | null;
+  readonly key: string | null;
+  readonly keyEncoding: Encoding;
+  readonly value: string | null;
+  readonly valueEncoding: Encoding;
+  readonly headers: readonly (readonly [string, string | null, Encoding])[];
+}
+
+type Encoding = 'utf8' | 'base64' | 'marker' | 'null';
+
+/** Approximate number of characters per output chunk. */
+const CHUNK_SIZE = 256 * 1024;
+/** Number of records between checks for yielding to the event loop. */
+const RECORDS_PER_YIELD = 200;
+
+/** Without it, Excel on Windows decodes a CSV file in the local code page and garbles Korean text. */
+const BYTE_ORDER_MARK = '\ufeff';
+
+const COLUMNS = [
+  'offset',
+  'timestamp',
+  'verdict',
+  'producerId',
+  'epoch',
+  'sequence',
+  'transactionFirstOffset',
+  'markerOffset',
+  'key',
+  'keyEncoding',
+  'value',
+  'valueEncoding',
+  'headers',
+] as const satisfies readonly (keyof ExportedRecord)[];
+
+function isInRange(
+  { offset, timestamp }: Pick<InspectedRecord, 'offset' | 'timestamp'>,
+  { fromOffset, toOffset, fromMs, toMs }: RecordExportOptions,
+): boolean {
+  if (offset < fromOffset || offset >= (toOffset ?? Infinity)) return false;
+  return timestamp >= (fromMs ?? -Infinity) && timestamp <= (toMs ?? Infinity);
+}
+
+/**
+ * Yields the export file in chunks, stopping at the first corruption.
+ * @throws {TaskCancelledError} If cancelled. I/O errors propagate.
+ */
+export async function* exportRecords(options: RecordExportOptions): AsyncGenerator<Buffer, void> {
+  const { format, work } = options;
+  const outcomes = new TransactionOutcomes();
+  const selectedSegments = selectSegments(options);
+  work.beginPhase('read', sumSegmentBytes(options.files.segments));
+  await summarizePartition(options.disk, options.files, {
+    checksCrc: false,
+    yieldIfDue: work.yieldIfDue,
+    onBatch: ({ batch }) => work.advance(batch.size),
+    onTransaction: (transaction) => outcomes.add(transaction),
+  });
+  work.beginPhase('records', sumSegmentBytes(selectedSegments));
+  let lines = format === 'csv' ? `${BYTE_ORDER_MARK}${COLUMNS.join(',')}\r\n` : '[';
+  let isFirst = true;
+  let recordsSinceYield = 0;
+  for await (const batch of readBatches(options, selectedSegments)) {
+    for (const record of batch.records()) {
+      if (!isInRange(record, options)) continue;
+      const exported = toExportedRecord(batch, record, outcomes);
+      lines +=
+        format === 'csv' ? formatCsvRow(exported) : `${isFirst ? '\n' : ',\n'}${JSON.stringify(exported)}`;
+      isFirst = false;
+      if (lines.length >= CHUNK_SIZE) {
+        yield Buffer.from(lines);
+        lines = '';
+      }
+      if (++recordsSinceYield < RECORDS_PER_YIELD) continue;
+      recordsSinceYield = 0;
+      const pause = work.yieldIfDue();
+      if (pause !== undefined) await pause;
+    }
+    work.advance(batch.size);
+  }
+  yield Buffer.from(format === 'json' ? `${lines}\n]\n` : lines);
+}
+
+type Segments = PartitionSegments['segments'];
+
+/** Returns the segments that overlap the offset range. */
+function selectSegments({ files: { segments }, fromOffset, toOffset }: RecordExportOptions): Segments {
+  return segments.filter(({ baseOffset }, i) => {
+    const next = segments[i + 1]?.baseOffset ?? Infinity;
+    return next > fromOffset && baseOffset < (toOffset ?? Infinity);
+  });
+}
+
+function sumSegmentBytes(segments: Segments): number {
+  return segments.reduce((sum, { size }) => sum + size, 0);
+}
+
+async function* readBatches(
+  { disk, toOffset, work, onCorruption }: RecordExportOptions,
+  segments: Segments,
+): AsyncGenerator<LazyBatch, void> {
+  for (const { path, baseOffset, isPreallocated = false } of segments) {
+    const file = Object.assign(disk.open(path, 'read'), { isPreallocated });
+    try {
+      const reader = new SegmentReader(file, baseOffset);
+      for await (const batch of reader.lazyBatches({ yieldIfDue: work.yieldIfDue })) {
+        const pause = work.yieldIfDue();
+        if (pause !== undefined) await pause;
+        // Stop at the end offset: a running broker may be appending beyond it.
+        if (batch.baseOffset >= (toOffset ?? Infinity)) return;
+        yield batch;
+      }
+      if (reader.ioError !== null) throw reader.ioError;
+      if (reader.failure !== null) {
+        onCorruption?.(reader.failure);
+        return;
+      }
+    } finally {
+      file.close();
+    }
+  }
+}
+
+function toExportedRecord(
+  batch: LazyBatch,
+  record: InspectedRecord,
+  outcomes: TransactionOutcomes,
+): ExportedRecord {
+  const control = batch.control ? readControlStatus({ ...batch, records: [record] }) : undefined;
+  const transaction = batch.control
+    ? outcomes.findByMarker(batch.producerId, record.offset)
+    : batch.transactional
+      ? outcomes.findByOffset(batch.producerId, record.offset)
+      : undefined;
+  const marker = MARKER_KEYS.get(control?.verdict ?? '');
+  const [key, keyEncoding] = marker === undefined ? encodeBytes(record.key) : ([marker, 'marker'] as const);
+  const [value, valueEncoding] = encodeBytes(record.value);
+  return {
+    offset: record.offset,
+    timestamp: record.timestamp,
+    verdict: control?.verdict ?? transaction?.outcome ?? 'plain',
+    producerId: batch.producerId,
+    epoch: batch.epoch,
+    sequence: record.sequence,
+    transactionFirstOffset: transaction?.firstOffset ?? null,
+    markerOffset: batch.control ? record.offset : (transaction?.markerOffset ?? null),
+    key,
+    keyEncoding,
+    value,
+    valueEncoding,
+    headers: record.headers.map((header) => [header.key, ...encodeBytes(header.value)] as const),
+  };
+}
+
+/** Exported key of a marker, by its status. */
+const MARKER_KEYS: ReadonlyMap<string, string> = new Map([
+  ['marker-commit', 'COMMIT'],
+  ['marker-abort', 'ABORT'],
+]);
+
+/** Fast pre-check for binary data: control characters, or the replacement character that invalid UTF-8 decodes to. */
+const POSSIBLY_BINARY = /[\p{Cc}\ufffd]/u;
+const NOT_TEXT = /(?![\t\n\r])\p{Cc}/u;
+
+function encodeBytes(bytes: Buffer | null): readonly [string | null, Encoding] {
+  if (bytes === null) return [null, 'null'];
+  const text = bytes.toString('utf8');
+  return POSSIBLY_BINARY.test(text) && (NOT_TEXT.test(text) || !isUtf8(bytes))
+    ? [bytes.toString('base64'), 'base64']
+    : [text, 'utf8'];
+}
+
+/** Formats a record as a CSV row in `COLUMNS` order. */
+function formatCsvRow(record: ExportedRecord): string {
+  const { offset, timestamp, verdict, producerId, epoch, sequence, key, value, headers } = record;
+  const { transactionFirstOffset, markerOffset, keyEncoding, valueEncoding } = record;
+  const headersCell = headers.length === 0 ? '[]' : quoteCsv(JSON.stringify(headers));
+  return `${offset},${timestamp},${verdict},${producerId},${epoch},${sequence},${transactionFirstOffset ?? ''},${markerOffset ?? ''},${quoteCsv(key ?? '')},${keyEncoding},${quoteCsv(value ?? '')},${valueEncoding},${headersCell}\r\n`;
+}
+
+function quoteCsv(text: string): string {
+  return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+}

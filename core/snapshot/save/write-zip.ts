@@ -1,0 +1,43 @@
+import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
+import type { Disk } from '#core/base/disk.ts';
+import type { CancellableTask } from '../cancellable-task.ts';
+import type { SnapshotFile } from '../source/log-snapshot.ts';
+import { ZipWriter } from '../zip/zip-writer.ts';
+import { assertSafeOutputPath, openPartial } from './output-path.ts';
+
+/** Writes files to a temporary ZIP file and renames it to `path`. On error, removes the temporary file and rethrows. */
+export async function writeZip(
+  target: {
+    readonly disk: Disk;
+    readonly packing: ArchiveCodecs;
+    readonly path: string;
+    readonly work: CancellableTask;
+  },
+  files: readonly SnapshotFile[],
+): Promise<void> {
+  const { disk, packing, path, work } = target;
+  assertSafeOutputPath(disk, path, 'zip');
+  const partial = `${path}.partial`;
+  try {
+    const file = openPartial(disk, partial);
+    try {
+      const zip = new ZipWriter(file, packing);
+      work.beginPhase(
+        'logs',
+        files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+      );
+      for (const { path: name, modifiedMs, sizeBytes, contents } of files) {
+        await zip.add({ name, modifiedMs, contents: contents() });
+        work.advance(sizeBytes);
+        await work.yieldIfDue();
+      }
+      zip.finish();
+    } finally {
+      file.close();
+    }
+    disk.rename(partial, path);
+  } catch (error) {
+    disk.remove(partial);
+    throw error;
+  }
+}

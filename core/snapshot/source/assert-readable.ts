@@ -1,0 +1,64 @@
+/**
+ * Prevents silently incomplete snapshots: an unreadable file in a selected partition fails the export. Files that a
+ * broker could not use either are excluded and reported.
+ */
+import type { Disk, DiskEntry } from '#core/base/disk.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import { identifyAuxiliaryFile, tryListDirectory } from '#core/inspect/auxiliary/auxiliary-file.ts';
+import { describeNonFile, findOpenError } from '#core/inspect/read/file-access.ts';
+import { describeInvalidName, matchSegmentFileName } from '#core/inspect/read/file-names.ts';
+import { baseName, NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
+import { CLEAN_SHUTDOWN_FILE } from '#core/log/directory/log-directory.ts';
+import { META_PROPERTIES_FILE } from '#core/log/directory/meta-properties.ts';
+
+const METADATA_FILES = new Set([CLEAN_SHUTDOWN_FILE, META_PROPERTIES_FILE, 'fencepost.json']);
+
+/**
+ * Checks the metadata and checkpoint files of a log directory.
+ * @throws {NotALogError} If one is unreadable.
+ */
+export function assertDirectoryReadable(disk: Disk, directory: string): void {
+  for (const entry of tryListDirectory(disk, directory)) {
+    const isKafkaFile =
+      METADATA_FILES.has(entry.name) || identifyAuxiliaryFile(entry.name)?.kind === 'offset-checkpoint';
+    if (isKafkaFile) assertFileReadable(disk, directory, entry);
+  }
+}
+
+/**
+ * Checks a partition directory and its Kafka files.
+ * @throws {NotALogError} If one is unreadable.
+ */
+export function assertPartitionReadable(disk: Disk, { directory, fault }: PartitionFiles): void {
+  if (fault?.kind === 'unreadable') {
+    throw new NotALogError(`${directory} ${fault.reason.replace(/^it /, '')}`);
+  }
+  for (const entry of tryListDirectory(disk, directory)) {
+    const isKafkaFile =
+      matchSegmentFileName(entry.name) !== undefined || identifyAuxiliaryFile(entry.name) !== undefined;
+    if (isKafkaFile) assertFileReadable(disk, directory, entry);
+  }
+}
+
+function assertFileReadable(disk: Disk, directory: string, { name, isFile }: DiskEntry): void {
+  const path = `${directory}/${name}`;
+  const reason = isFile ? findOpenError(disk, path) : describeNonFile(disk, path);
+  if (reason !== undefined) throw new NotALogError(`${path} cannot be read: ${reason}`);
+}
+
+/** Reports exclusions from a snapshot: a partition without segments, and files with names that Kafka cannot use. */
+export function checkExcludedFiles(disk: Disk, files: PartitionFiles): readonly SnapshotCheck[] {
+  const name = partitionName(files);
+  const fileChecks = tryListDirectory(disk, files.directory).flatMap(({ name: file, isFile }) => {
+    const reason = isFile ? describeInvalidName(file) : undefined;
+    return reason === undefined ? [] : [createExclusionCheck(`${name}/${file}`, reason)];
+  });
+  return files.fault === undefined
+    ? fileChecks
+    : [createExclusionCheck(baseName(files.directory), files.fault.reason), ...fileChecks];
+}
+
+function createExclusionCheck(file: string, reason: string): SnapshotCheck {
+  return { check: 'leftOut', outcome: 'bad', params: { file, reason } };
+}

@@ -1,0 +1,124 @@
+import type { Disk, DiskFile } from '#core/base/disk.ts';
+import { isDiskError } from '#core/base/disk-error.ts';
+import type { TopicPartition } from '#core/base/topic-partition.ts';
+import type {
+  PreparedTransactionView,
+  SnapshotCheck,
+  SnapshotPartitionView,
+} from '#core/lab-api/views/snapshot-views.ts';
+
+/** Bytes per read. Small enough that checksumming a chunk does not block the event loop. */
+const CHUNK_SIZE = 256 * 1024;
+
+/** A file to export. Its path is relative to the log directory. */
+export interface SnapshotFile {
+  readonly path: string;
+  readonly sizeBytes: number;
+  readonly modifiedMs: number;
+  /**
+   * Yields the contents in chunks, each valid until the next is read.
+   * @throws {SnapshotChangedError} If the file was removed or truncated.
+   */
+  contents(): Iterable<Buffer>;
+}
+
+/** A log directory prepared for export: the files to copy, their sizes, and the checks to record in the manifest. */
+export interface LogSnapshot {
+  readonly point: 'turn' | 'closed' | 'crashed';
+  readonly clusterId: string;
+  readonly partitions: readonly SnapshotPartitionView[];
+  readonly files: readonly SnapshotFile[];
+  readonly checks: readonly SnapshotCheck[];
+  /** Transactions that were in PrepareCommit or PrepareAbort when the snapshot was taken. */
+  readonly decided: readonly PreparedTransactionView[];
+  /**
+   * Checks that the source is unchanged. Call it after reading all files.
+   * @throws {SnapshotChangedError} If it changed.
+   */
+  assertUnchanged(): void;
+  /** Releases the hold on the segment files. */
+  release(): void;
+}
+
+/** Returns true for partitions to include in a snapshot. */
+export type PartitionFilter = (partition: TopicPartition) => boolean;
+
+/** Thrown when the source of a snapshot is in use or changes while it is read. The message is user-facing. */
+export class SnapshotChangedError extends Error {
+  override readonly name = 'SnapshotChangedError';
+}
+
+/** Returns true for a coordinator's topic. Its non-empty partitions are included in every snapshot. */
+export function isInternalTopic(topic: string): boolean {
+  return topic === '__transaction_state' || topic === '__consumer_offsets' || topic === '__share_group_state';
+}
+
+/** Creates a snapshot entry from in-memory contents. */
+export function createMemoryFile(path: string, contents: Buffer | string, modifiedMs: number): SnapshotFile {
+  const bytes = typeof contents === 'string' ? Buffer.from(contents) : contents;
+  return { path, sizeBytes: bytes.length, modifiedMs, contents: () => [bytes] };
+}
+
+/** Creates a snapshot entry from the first `sizeBytes` bytes of a file, followed by `end`. */
+export function referenceFilePrefix(
+  disk: Disk,
+  from: string,
+  target: { readonly path: string; readonly sizeBytes: number; readonly end?: Buffer | undefined },
+): SnapshotFile {
+  const { path, sizeBytes, end = Buffer.alloc(0) } = target;
+  return {
+    path,
+    sizeBytes: sizeBytes + end.length,
+    modifiedMs: disk.stat(from)?.modifiedMs ?? 0,
+    *contents() {
+      yield* readPrefix(disk, from, sizeBytes);
+      if (end.length > 0) yield end;
+    },
+  };
+}
+
+/** Returns a snapshot entry for an entire file, or an empty array if the file does not exist. */
+export function referenceFileIfExists(disk: Disk, from: string, path: string): readonly SnapshotFile[] {
+  const sizeBytes = disk.stat(from)?.size;
+  return sizeBytes === undefined ? [] : [referenceFilePrefix(disk, from, { path, sizeBytes })];
+}
+
+/**
+ * Opens a previously listed file for reading.
+ * @throws {SnapshotChangedError} If it was removed.
+ */
+export function openSourceFile(disk: Disk, path: string): DiskFile {
+  try {
+    return disk.open(path, 'read');
+  } catch (error) {
+    throw mapMissingFileError(error, path);
+  }
+}
+
+/** Converts ENOENT for a previously listed file to `SnapshotChangedError`. Returns other errors unchanged. */
+export function mapMissingFileError(error: unknown, path: string): unknown {
+  return isDiskError(error) && error.code === 'ENOENT'
+    ? new SnapshotChangedError(`${path} was removed while it was read; try again`)
+    : error;
+}
+
+/**
+ * Yields the first `sizeBytes` bytes of a file, reusing one buffer.
+ * @throws {SnapshotChangedError} If the file was removed or truncated.
+ */
+export function* readPrefix(disk: Disk, path: string, sizeBytes: number): Generator<Buffer, void> {
+  const file = openSourceFile(disk, path);
+  try {
+    const chunk = Buffer.allocUnsafe(Math.min(CHUNK_SIZE, sizeBytes));
+    for (let done = 0; done < sizeBytes; ) {
+      const bytesRead = file.read(done, chunk, 0, Math.min(chunk.length, sizeBytes - done));
+      if (bytesRead === 0) {
+        throw new SnapshotChangedError(`${path} became shorter while it was copied; export again`);
+      }
+      done += bytesRead;
+      yield chunk.subarray(0, bytesRead);
+    }
+  } finally {
+    file.close();
+  }
+}

@@ -1,0 +1,81 @@
+/**
+ * Finds transactions in PrepareCommit or PrepareAbort. Their outcome is final, but their records count as open until
+ * the markers are written. A broker that starts on such logs writes the markers after loading `__transaction_state`, so
+ * consumers see different records than the snapshot reports. Snapshots therefore avoid this state or record it.
+ */
+import type { Disk } from '#core/base/disk.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { TransactionDescription } from '#core/coordinator/transaction/list-transactions.ts';
+import { isPrepared } from '#core/coordinator/transaction/transaction-state.ts';
+import type { PreparedTransactionView, SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
+import { readTransactionMetadata, type StateLog } from '../summary/transaction-metadata.ts';
+
+/** Maximum number of transactional IDs named in the message. */
+const NAMED_MAX = 3;
+
+/** A scanned partition, with the producer IDs that have an open transaction in it. */
+export interface ScannedLog extends StateLog {
+  readonly openProducers: readonly number[];
+}
+
+/** Returns the prepared transactions of a running coordinator. */
+export function findPreparedTransactions(
+  transactions: readonly TransactionDescription[],
+): readonly PreparedTransactionView[] {
+  return transactions
+    .filter(({ state }) => isPrepared(state))
+    .map((transaction) => ({
+      transactionalId: transaction.transactionalId,
+      producerId: transaction.producerId,
+      epoch: transaction.producerEpoch,
+      outcome: transaction.state === 'PrepareCommit' ? 'committed' : 'aborted',
+      partitions: transaction.partitions.map(partitionName),
+    }));
+}
+
+/** Returns the prepared transactions recorded in `__transaction_state` on disk. I/O errors propagate. */
+export async function readPreparedTransactions(
+  disk: Disk,
+  logs: readonly ScannedLog[],
+  yieldIfDue: () => Promise<void> | undefined,
+): Promise<readonly PreparedTransactionView[]> {
+  const open = new Map(logs.map((log) => [partitionName(log), new Set(log.openProducers)]));
+  const states = await readTransactionMetadata(disk, logs, yieldIfDue);
+  return [...states.values()]
+    .filter(({ state }) => isPrepared(state))
+    .map(({ transactionalId, producerId, producerEpoch, state, partitions }) => ({
+      transactionalId,
+      producerId,
+      epoch: producerEpoch,
+      outcome: state === 'PrepareCommit' ? 'committed' : 'aborted',
+      partitions: partitions.map(partitionName).filter((name) => open.get(name)?.has(producerId) === true),
+    }));
+}
+
+/**
+ * Returns checks that count the open and the prepared transactions, omitting zero counts. A transaction that spans
+ * several partitions counts once.
+ */
+export function checkIncompleteTransactions(
+  openProducers: Iterable<number>,
+  prepared: readonly PreparedTransactionView[],
+): readonly SnapshotCheck[] {
+  const open = new Set(openProducers);
+  for (const { producerId } of prepared) open.delete(producerId);
+  const names = prepared.slice(0, NAMED_MAX).map(({ transactionalId }) => transactionalId);
+  const ids = `${names.join(', ')}${prepared.length > NAMED_MAX ? ', …' : ''}`;
+  return [
+    ...(open.size === 0
+      ? []
+      : [{ check: 'openTransactions' as const, outcome: 'note' as const, params: { count: open.size } }]),
+    ...(prepared.length === 0
+      ? []
+      : [
+          {
+            check: 'decidedTransactions' as const,
+            outcome: 'note' as const,
+            params: { count: prepared.length, ids },
+          },
+        ]),
+  ];
+}

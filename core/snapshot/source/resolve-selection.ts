@@ -1,0 +1,53 @@
+import type {
+  SnapshotArchivePart,
+  SnapshotCheck,
+  SnapshotSelection,
+} from '#core/lab-api/views/snapshot-views.ts';
+import { isInternalTopic, type PartitionFilter } from './log-snapshot.ts';
+
+export interface ResolvedSelection {
+  /** The selection, extended with the topics that its transactional IDs wrote to. */
+  readonly selection: SnapshotSelection;
+  readonly selects: PartitionFilter;
+  readonly checks: readonly SnapshotCheck[];
+}
+
+export interface KnownTopics {
+  readonly topics: ReadonlySet<string>;
+  /** Returns the topics that a transactional ID wrote to, or undefined if the ID is unknown. */
+  readonly findTopics: (transactionalId: string) => Promise<ReadonlySet<string> | undefined>;
+}
+
+/** Returns true if the selection includes this part of a snapshot archive. */
+export function hasPart({ parts }: Pick<SnapshotSelection, 'parts'>, part: SnapshotArchivePart): boolean {
+  return parts?.includes(part) ?? true;
+}
+
+/**
+ * Resolves the selected topics and transactional IDs to a partition filter. An empty selection matches everything, and
+ * internal topics always match.
+ */
+export async function resolveSelection(
+  selection: SnapshotSelection,
+  known: KnownTopics,
+): Promise<ResolvedSelection> {
+  const checks: SnapshotCheck[] = [];
+  const topics = new Set<string>();
+  for (const topic of selection.topics) {
+    if (known.topics.has(topic)) topics.add(topic);
+    else checks.push({ check: 'unknownTopic', outcome: 'bad', params: { topic } });
+  }
+  for (const transactionalId of selection.transactionalIds) {
+    const found = await known.findTopics(transactionalId);
+    if (found === undefined) {
+      checks.push({ check: 'unknownTransactionalId', outcome: 'bad', params: { transactionalId } });
+    }
+    for (const topic of found ?? []) topics.add(topic);
+  }
+  const isEverything = selection.topics.length + selection.transactionalIds.length === 0;
+  return {
+    selection: { ...selection, topics: [...topics].sort() },
+    selects: ({ topic }) => isEverything || topics.has(topic) || isInternalTopic(topic),
+    checks,
+  };
+}

@@ -1,0 +1,327 @@
+/**
+ * Takes a log snapshot of a directory that is not in use, without modifying or locking it. After a clean shutdown,
+ * files are copied unchanged. After a crash, logs are copied up to their last valid batch, with only the auxiliary
+ * files that Kafka's recovery would trust; a broker rebuilds the rest.
+ */
+
+import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
+import type { Disk } from '#core/base/disk.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import { baseName, findPartitions, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import type { SnapshotCheck, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
+import {
+  formatOffsetCheckpoint,
+  HIGH_WATERMARK_CHECKPOINT,
+  RECOVERY_POINT_CHECKPOINT,
+} from '#core/log/directory/checkpoint-file.ts';
+import { CLEAN_SHUTDOWN_FILE, LOCK_FILE } from '#core/log/directory/log-directory.ts';
+import {
+  DEFAULT_META_PROPERTIES,
+  formatMetaProperties,
+  META_PROPERTIES_FILE,
+  readClusterId,
+  readMetaProperties,
+} from '#core/log/directory/meta-properties.ts';
+import {
+  LEADER_EPOCH_FILE,
+  PARTITION_METADATA_FILE,
+  parseSegmentFileName,
+  SWAP_SUFFIX,
+} from '#core/log/file-names.ts';
+import { importClusterState } from '#core/log/kraft/import-state.ts';
+import { decodeProducerSnapshot } from '#core/log/producer-state/producer-snapshot.ts';
+import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';
+import type { CancellableTask } from '../cancellable-task.ts';
+import { assertDirectoryReadable, assertPartitionReadable, checkExcludedFiles } from './assert-readable.ts';
+import {
+  type CheckpointedPartition,
+  createCheckpointFiles,
+  createCleanerCheckpoint,
+  createClusterFile,
+  createLogStartCheckpoint,
+  tryReadClusterState,
+} from './directory-files.ts';
+import { createExportPlanner, type ExportRange } from './export-planner.ts';
+import {
+  createMemoryFile,
+  isInternalTopic,
+  type LogSnapshot,
+  mapMissingFileError,
+  type PartitionFilter,
+  referenceFileIfExists,
+  referenceFilePrefix,
+  SnapshotChangedError,
+  type SnapshotFile,
+} from './log-snapshot.ts';
+import {
+  checkIncompleteTransactions,
+  readPreparedTransactions,
+  type ScannedLog,
+} from './prepared-transactions.ts';
+import { checkTopicIds, createTopicIdFiles } from './topic-ids.ts';
+
+export interface DirectorySnapshotOptions {
+  readonly disk: Disk;
+  readonly packing: ArchiveCodecs;
+  readonly directory: string;
+  readonly selects: PartitionFilter;
+  readonly nowMs: number;
+  readonly work: CancellableTask;
+}
+
+/**
+ * Scans a log directory and returns the files to export. I/O errors propagate.
+ * @throws {SnapshotChangedError} If a running process holds the directory's lock, or a file disappears.
+ * @throws {NotALogError} If there are no logs, or a selected partition is unreadable.
+ */
+export async function snapshotDirectory(source: DirectorySnapshotOptions): Promise<LogSnapshot> {
+  const { disk, directory } = source;
+  try {
+    return await buildSnapshot(source);
+  } catch (error) {
+    // A file that disappears after listing means that a process without the lock is rolling, deleting or compacting
+    // segments.
+    throw disk.exists(directory) ? mapMissingFileError(error, directory) : error;
+  }
+}
+
+async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnapshot> {
+  const { disk, directory, selects, work } = source;
+  assertNotLocked(disk, directory);
+  const isClean = disk.exists(`${directory}/${CLEAN_SHUTDOWN_FILE}`);
+  const ranges: ExportRange[] = [];
+  const exclusions: SnapshotCheck[] = [];
+  const found = findPartitions(disk, directory);
+  assertDirectoryReadable(disk, directory);
+  const planExport = createExportPlanner(source, isClean);
+  work.beginPhase('read', sumSegmentBytes(found.filter(selects)));
+  for (const files of found) {
+    if (!selects(files) || isMetadataTopic(files.topic)) continue;
+    assertPartitionReadable(disk, files);
+    exclusions.push(...checkExcludedFiles(disk, files));
+    if (files.segments.length === 0) continue;
+    const range = await planExport(files);
+    if (!isInternalTopic(files.topic) || range.logEndOffset > 0) ranges.push(range);
+  }
+  const decided = await readPreparedTransactions(disk, ranges.map(toValidPrefix), work.yieldIfDue);
+  const checks: SnapshotCheck[] = [
+    {
+      check: isClean ? 'closedInOrder' : 'notClosedInOrder',
+      outcome: isClean ? 'good' : 'note',
+      params: { partitions: ranges.length },
+    },
+    ...checkTopicIds(
+      disk,
+      ranges.map(({ files }) => files),
+    ),
+    ...checkIncompleteTransactions(
+      ranges.flatMap(({ survey: summary }) => summary.openProducers),
+      decided,
+    ),
+    ...ranges.flatMap(({ truncations }) => truncations),
+    ...ranges.flatMap(({ damages }) => damages),
+    ...(isClean ? [] : ranges.flatMap((range) => checkEpochCheckpoint(disk, range))),
+    ...exclusions,
+  ];
+  const files = [
+    ...(await collectClusterFiles(source)),
+    ...(isClean ? createCleanCheckpoints(source, ranges) : createRecoveryCheckpoints(source, ranges)),
+    ...ranges.flatMap((range) => [
+      ...(isClean ? collectFilesAfterCleanShutdown(disk, range) : collectFilesAfterCrash(disk, range)),
+      ...createTopicIdFiles(source, range.files),
+    ]),
+  ];
+  return {
+    point: isClean ? 'closed' : 'crashed',
+    clusterId: readClusterId(disk, directory),
+    partitions: ranges.map(toManifestPartition),
+    files,
+    checks,
+    decided,
+    assertUnchanged: () => {
+      assertNotLocked(disk, directory);
+      const isSame = isClean === disk.exists(`${directory}/${CLEAN_SHUTDOWN_FILE}`);
+      const hasSizeChanged = ranges.some(({ files: { segments } }) =>
+        segments.some(({ path, size }) => disk.stat(path)?.size !== size),
+      );
+      if (!isSame || hasSizeChanged) {
+        throw new SnapshotChangedError(
+          `${directory} changed while it was copied; export again once nothing writes to it`,
+        );
+      }
+    },
+    release: () => undefined,
+  };
+}
+
+function sumSegmentBytes(partitions: readonly PartitionFiles[]): number {
+  return partitions.flatMap(({ segments }) => segments).reduce((sum, { size }) => sum + size, 0);
+}
+
+function assertNotLocked(disk: Disk, directory: string): void {
+  const holder = disk.lockHolder(`${directory}/${LOCK_FILE}`);
+  if (holder === undefined) return;
+  throw new SnapshotChangedError(
+    `${directory} is in use by process ${holder}: stop it first, or copy the directory and export the copy; a lab that runs exports its own data under Evidence`,
+  );
+}
+
+/** Returns true for the KRaft metadata log, which is not exported. */
+function isMetadataTopic(topic: string): boolean {
+  return topic === '__cluster_metadata';
+}
+
+/** Returns the part of a partition before its first corruption. */
+function toValidPrefix({ files, survey: summary }: ExportRange): ScannedLog {
+  const segments = files.segments
+    .slice(0, summary.validBytes.length)
+    .map((segment, i) => ({ ...segment, size: summary.validBytes[i] ?? 0 }));
+  return { ...files, segments, openProducers: summary.openProducers };
+}
+
+function toManifestPartition({ files, survey: summary, ...planned }: ExportRange): SnapshotPartitionView {
+  return {
+    topic: files.topic,
+    partition: files.partition,
+    isInternal: isInternalTopic(files.topic),
+    logStartOffset: summary.logStartOffset,
+    lastStableOffset: planned.lastStableOffset,
+    highWatermark: planned.logEndOffset,
+    logEndOffset: planned.logEndOffset,
+    sizeBytes: planned.keptBytes.reduce((sum, bytes) => sum + bytes, 0),
+  };
+}
+
+function toCheckpointedPartition({
+  files,
+  survey: summary,
+  logEndOffset,
+}: ExportRange): CheckpointedPartition {
+  return {
+    partition: files,
+    firstSegmentOffset: files.segments[0]?.baseOffset ?? 0,
+    logStartOffset: summary.logStartOffset,
+    highWatermark: logEndOffset,
+    logEndOffset,
+  };
+}
+
+/** Returns the files that describe the directory as a whole: its IDs, its settings and the clean shutdown marker. */
+async function collectClusterFiles(source: DirectorySnapshotOptions): Promise<readonly SnapshotFile[]> {
+  const { disk, directory, nowMs, work } = source;
+  const copy = (name: string) => referenceFileIfExists(disk, `${directory}/${name}`, name);
+  const meta = readMetaProperties(disk, directory);
+  const stored = tryReadClusterState(disk, directory);
+  const { state } = await importClusterState(disk, directory, {
+    stored,
+    task: { yieldIfDue: work.yieldIfDue },
+  });
+  return [
+    // An export is always a KRaft directory, like the topic IDs that it adds.
+    ...(meta?.version === 1
+      ? copy(META_PROPERTIES_FILE)
+      : [
+          createMemoryFile(
+            META_PROPERTIES_FILE,
+            formatMetaProperties(meta ?? DEFAULT_META_PROPERTIES),
+            nowMs,
+          ),
+        ]),
+    ...copy(CLEAN_SHUTDOWN_FILE),
+    ...createClusterFile(state, source),
+  ];
+}
+
+function createCleanCheckpoints(
+  source: DirectorySnapshotOptions,
+  ranges: readonly ExportRange[],
+): readonly SnapshotFile[] {
+  const { disk, directory, nowMs } = source;
+  const partitions = ranges.map(({ files }) => files);
+  return [
+    ...createCheckpointFiles(ranges.map(toCheckpointedPartition), nowMs).filter(
+      // Write a high watermark checkpoint only if the source has one, because Kafka trusts it on startup.
+      ({ path }) => path !== HIGH_WATERMARK_CHECKPOINT || disk.exists(`${directory}/${path}`),
+    ),
+    ...createCleanerCheckpoint(disk, directory, { partitions, nowMs }),
+  ];
+}
+
+/** Creates the recovery point and log start offset checkpoints after an unclean shutdown. See `ExportRange`. */
+function createRecoveryCheckpoints(
+  { nowMs }: DirectorySnapshotOptions,
+  planned: readonly ExportRange[],
+): readonly SnapshotFile[] {
+  const recoveryPoints = planned.flatMap(({ files, recoveryPoint }) =>
+    recoveryPoint > 0 ? [{ partition: files, offset: recoveryPoint }] : [],
+  );
+  return [
+    ...(recoveryPoints.length === 0
+      ? []
+      : [createMemoryFile(RECOVERY_POINT_CHECKPOINT, formatOffsetCheckpoint(recoveryPoints), nowMs)]),
+    createLogStartCheckpoint(planned.map(toCheckpointedPartition), nowMs),
+  ];
+}
+
+/** Returns the partition files that Kafka reads, unchanged. Files pending deletion are excluded. */
+function collectFilesAfterCleanShutdown(disk: Disk, { files }: ExportRange): readonly SnapshotFile[] {
+  const folder = partitionName(files);
+  return disk.list(files.directory).flatMap(({ name, isDirectory }) => {
+    if (isDirectory || name === PARTITION_METADATA_FILE) return [];
+    const parsed = parseSegmentFileName(name);
+    const isRead = parsed === undefined ? name === LEADER_EPOCH_FILE : isInUse(parsed.temporary);
+    return isRead ? referenceFileIfExists(disk, `${files.directory}/${name}`, `${folder}/${name}`) : [];
+  });
+}
+
+/** Returns true for regular files and for `.swap` files, which Kafka puts in place at the next startup. */
+function isInUse(temporary: string): boolean {
+  return temporary === '' || temporary === SWAP_SUFFIX;
+}
+
+function collectFilesAfterCrash(
+  disk: Disk,
+  { files, keptBytes, trusted }: ExportRange,
+): readonly SnapshotFile[] {
+  const folder = partitionName(files);
+  const logs = keptBytes.flatMap((sizeBytes, i) => {
+    const segment = files.segments[i];
+    if (segment === undefined) return [];
+    const path = `${folder}/${baseName(segment.path)}`;
+    return [referenceFilePrefix(disk, segment.path, { path, sizeBytes })];
+  });
+  const baseOffsets = files.segments.slice(0, logs.length).map(({ baseOffset }) => baseOffset);
+  const trustedBaseOffsets = new Set(baseOffsets.slice(0, trusted));
+  const auxiliaryFiles = disk.list(files.directory).flatMap(({ name }) => {
+    const path = `${files.directory}/${name}`;
+    const copyUnchanged = () => referenceFileIfExists(disk, path, `${folder}/${name}`);
+    if (name === LEADER_EPOCH_FILE) return isValidEpochCheckpoint(disk, path) ? copyUnchanged() : [];
+    const parsed = parseSegmentFileName(name);
+    // Kafka completes an interrupted swap before recovery.
+    if (parsed?.temporary === SWAP_SUFFIX) return copyUnchanged();
+    if (parsed === undefined || parsed.temporary !== '' || parsed.kind === 'log') return [];
+    if (parsed.kind !== 'snapshot') return trustedBaseOffsets.has(parsed.baseOffset) ? copyUnchanged() : [];
+    const isKept =
+      baseOffsets.includes(parsed.baseOffset) && decodeProducerSnapshot(disk.readFile(path)) !== undefined;
+    return isKept ? copyUnchanged() : [];
+  });
+  return [...logs, ...auxiliaryFiles];
+}
+
+/**
+ * Validates a leader epoch checkpoint. A malformed one always fails Kafka's startup, whereas recovery rebuilds a
+ * missing one.
+ */
+function isValidEpochCheckpoint(disk: Disk, path: string): boolean {
+  const { entries, problem } = parseEpochCheckpoint(disk.readFile(path).toString('utf8'));
+  return problem === null && entries.every(({ epoch, startOffset }) => epoch >= 0 && startOffset >= 0n);
+}
+
+/** Reports a malformed leader epoch checkpoint that is excluded after an unclean shutdown. */
+function checkEpochCheckpoint(disk: Disk, { files }: ExportRange): readonly SnapshotCheck[] {
+  const path = `${files.directory}/${LEADER_EPOCH_FILE}`;
+  if (!disk.exists(path) || isValidEpochCheckpoint(disk, path)) return [];
+  const file = `${partitionName(files)}/${LEADER_EPOCH_FILE}`;
+  const reason = 'it is malformed: Kafka ends with an error and does not start; without it, it makes another';
+  return [{ check: 'leftOut', outcome: 'bad', params: { file, reason } }];
+}

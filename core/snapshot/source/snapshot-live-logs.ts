@@ -1,0 +1,229 @@
+/**
+ * Takes a consistent log snapshot of a running broker. The end positions and in-memory state of all logs are captured
+ * in one event-loop tick. The files are then copied up to those positions while producers keep writing. The result
+ * equals the directory that a clean shutdown at that instant would have left.
+ */
+import { type Clock, sleep } from '#core/base/clock.ts';
+import type { Disk } from '#core/base/disk.ts';
+import { comparePartitions, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
+import type { PreparedTransactionView, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
+import { formatCheckpoint } from '#core/log/directory/checkpoint-file.ts';
+import { CLEAN_SHUTDOWN_FILE, CLEAN_SHUTDOWN_TEXT } from '#core/log/directory/log-directory.ts';
+import { formatMetaProperties, META_PROPERTIES_FILE } from '#core/log/directory/meta-properties.ts';
+import { formatPartitionMetadata } from '#core/log/directory/partition-metadata.ts';
+import {
+  LEADER_EPOCH_FILE,
+  PARTITION_METADATA_FILE,
+  parseSegmentFileName,
+  segmentFileName,
+} from '#core/log/file-names.ts';
+import type { LogCapture, SegmentCapture } from '#core/log/log-capture.ts';
+import type { LogManager } from '#core/log/log-manager.ts';
+import {
+  createCheckpointFiles,
+  createCleanerCheckpoint,
+  createClusterFile,
+  tryReadClusterState,
+} from './directory-files.ts';
+import {
+  createMemoryFile,
+  isInternalTopic,
+  type LogSnapshot,
+  type PartitionFilter,
+  referenceFilePrefix,
+  type SnapshotFile,
+} from './log-snapshot.ts';
+import { checkIncompleteTransactions } from './prepared-transactions.ts';
+
+export interface LiveSnapshotOptions {
+  readonly disk: Disk;
+  readonly clock: Clock;
+  readonly logs: LogManager;
+  readonly selects: PartitionFilter;
+  /** Returns the transactions that are currently in PrepareCommit or PrepareAbort. */
+  readonly decided: () => readonly PreparedTransactionView[];
+}
+
+/**
+ * Maximum wait for an instant with no prepared transactions. Markers are written within a tick or two, so such instants
+ * are frequent even under load.
+ */
+const MARKER_WAIT_MS_MAX = 500;
+const MARKER_POLL_MS = 1;
+
+/**
+ * Captures the logs, preferably while no transaction is waiting for its markers. The files are retained until the
+ * snapshot is released.
+ */
+export async function snapshotLiveLogs(source: LiveSnapshotOptions): Promise<LogSnapshot> {
+  const { logs, clock, disk, selects } = source;
+  const release = await logs.hold();
+  try {
+    const deadlineMs = clock.monotonicMs() + MARKER_WAIT_MS_MAX;
+    while (source.decided().length > 0 && clock.monotonicMs() < deadlineMs) {
+      await sleep(clock, MARKER_POLL_MS);
+    }
+    // Do not await between the check above and the capture of the last log.
+    const nowMs = clock.nowMs();
+    const decided = source.decided().map((transaction) => restrictToSelection(transaction, selects));
+    const logStates = [...logs.partitions()]
+      .filter(({ topicPartition }) => selects(topicPartition))
+      .map((log) => log.capture())
+      .filter((logState) => !isInternalTopic(logState.topicPartition.topic) || logState.logEndOffset > 0);
+    const auxiliaryFiles = [
+      ...createClusterFile(tryReadClusterState(disk, logs.directory), { selects, nowMs }),
+      ...createCleanerCheckpoint(disk, logs.directory, {
+        partitions: logStates.map(({ topicPartition }) => topicPartition),
+        nowMs,
+      }),
+    ];
+    // The capture is complete. Write buffered index entries, so that the files contain at least the captured sizes.
+    for (const { topicPartition } of logStates) logs.get(topicPartition)?.storeQuietly();
+    logStates.sort((a, b) => comparePartitions(a.topicPartition, b.topicPartition));
+    const partitions = logStates.map(toManifestPartition);
+    return {
+      point: 'turn',
+      clusterId: logs.clusterId,
+      partitions,
+      files: [
+        ...createIdentityFiles(logs, nowMs),
+        ...auxiliaryFiles,
+        ...createCheckpointFiles(
+          logStates.map((logState) => ({
+            ...logState,
+            partition: logState.topicPartition,
+            firstSegmentOffset: logState.segments[0]?.baseOffset ?? logState.logStartOffset,
+          })),
+          nowMs,
+        ),
+        ...logStates.flatMap((logState) => collectPartitionFiles(disk, logState, nowMs)),
+      ],
+      checks: [
+        {
+          check: 'oneTurn',
+          outcome: 'good',
+          params: {
+            partitions: partitions.length,
+            sizeBytes: partitions.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+          },
+        },
+        ...checkIncompleteTransactions(
+          logStates.flatMap(({ openProducers }) => openProducers),
+          decided,
+        ),
+      ],
+      decided,
+      assertUnchanged: () => undefined,
+      release,
+    };
+  } catch (error) {
+    release();
+    throw error;
+  }
+}
+
+function restrictToSelection(
+  transaction: PreparedTransactionView,
+  selects: PartitionFilter,
+): PreparedTransactionView {
+  const isSelected = (name: string): boolean => {
+    const partition = parsePartitionName(name);
+    return partition !== undefined && selects(partition);
+  };
+  return { ...transaction, partitions: transaction.partitions.filter(isSelected) };
+}
+
+function toManifestPartition(logState: LogCapture): SnapshotPartitionView {
+  return {
+    ...logState.topicPartition,
+    isInternal: isInternalTopic(logState.topicPartition.topic),
+    logStartOffset: logState.logStartOffset,
+    lastStableOffset: logState.lastStableOffset,
+    highWatermark: logState.highWatermark,
+    logEndOffset: logState.logEndOffset,
+    sizeBytes: logState.segments.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+  };
+}
+
+function createIdentityFiles(logs: LogManager, nowMs: number): readonly SnapshotFile[] {
+  const { clusterId, nodeId, directoryId } = logs;
+  return [
+    createMemoryFile(META_PROPERTIES_FILE, formatMetaProperties({ clusterId, nodeId, directoryId }), nowMs),
+    createMemoryFile(CLEAN_SHUTDOWN_FILE, CLEAN_SHUTDOWN_TEXT, nowMs),
+  ];
+}
+
+function collectPartitionFiles(disk: Disk, logState: LogCapture, nowMs: number): readonly SnapshotFile[] {
+  const folder = partitionName(logState.topicPartition);
+  const epochs = logState.epochs.map(({ epoch, startOffset }) => `${epoch} ${startOffset}`);
+  return [
+    ...logState.segments.flatMap((segment) => collectSegmentFiles(disk, logState, segment)),
+    ...collectProducerSnapshots(disk, logState),
+    // Kafka writes no producer snapshot for a log that was never appended to.
+    ...(logState.logEndOffset === 0
+      ? []
+      : [
+          createMemoryFile(
+            `${folder}/${segmentFileName(logState.logEndOffset, 'snapshot')}`,
+            logState.producerSnapshot,
+            nowMs,
+          ),
+        ]),
+    createMemoryFile(`${folder}/${LEADER_EPOCH_FILE}`, formatCheckpoint(epochs), nowMs),
+    createMemoryFile(
+      `${folder}/${PARTITION_METADATA_FILE}`,
+      formatPartitionMetadata(logState.topicId),
+      nowMs,
+    ),
+  ];
+}
+
+function collectSegmentFiles(
+  disk: Disk,
+  logState: LogCapture,
+  segment: SegmentCapture,
+): readonly SnapshotFile[] {
+  const folder = partitionName(logState.topicPartition);
+  const file = (
+    kind: 'log' | 'index' | 'timeindex' | 'txnindex',
+    sizeBytes: number | undefined,
+    end?: Buffer,
+  ): readonly SnapshotFile[] => {
+    const name = segmentFileName(segment.baseOffset, kind);
+    const from = `${logState.directory}/${name}`;
+    const size = sizeBytes ?? disk.stat(from)?.size;
+    return size === undefined
+      ? []
+      : [referenceFilePrefix(disk, from, { path: `${folder}/${name}`, sizeBytes: size, end })];
+  };
+  const { active } = segment;
+  const log = file('log', segment.sizeBytes);
+  if (active === undefined) {
+    const sealed = (['index', 'timeindex', 'txnindex'] as const).flatMap((kind) => file(kind, undefined));
+    return [...log, ...sealed];
+  }
+  return [
+    ...log,
+    ...file('index', active.indexBytes),
+    ...file('timeindex', active.timeIndexBytes, active.timeIndexEnd),
+    ...(active.transactionIndexBytes === 0 ? [] : file('txnindex', active.transactionIndexBytes)),
+  ];
+}
+
+/** Returns the producer snapshots at segment base offsets, from which recovery starts. These files are immutable. */
+function collectProducerSnapshots(disk: Disk, logState: LogCapture): readonly SnapshotFile[] {
+  const baseOffsets = new Set(logState.segments.map(({ baseOffset }) => baseOffset));
+  return disk.list(logState.directory).flatMap(({ name }) => {
+    const parsed = parseSegmentFileName(name);
+    if (parsed?.kind !== 'snapshot' || parsed.temporary !== '') return [];
+    if (parsed.baseOffset >= logState.logEndOffset || !baseOffsets.has(parsed.baseOffset)) return [];
+    const from = `${logState.directory}/${name}`;
+    const sizeBytes = disk.stat(from)?.size ?? 0;
+    return [
+      referenceFilePrefix(disk, from, {
+        path: `${partitionName(logState.topicPartition)}/${name}`,
+        sizeBytes,
+      }),
+    ];
+  });
+}

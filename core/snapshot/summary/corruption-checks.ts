@@ -1,0 +1,90 @@
+/** Converts a partition's corruption into snapshot checks, which include the effect on Kafka's startup. */
+import { partitionName } from '#core/base/topic-partition.ts';
+import { tryFormatStartupEffects } from '#core/inspect/format-startup-effects.ts';
+import { describeInvalidName } from '#core/inspect/read/file-names.ts';
+import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import {
+  type CorruptionView,
+  isMissingFile,
+  type PartitionSummaryView,
+} from '#core/lab-api/views/log-source-views.ts';
+import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
+import { PARTITION_METADATA_FILE } from '#core/log/file-names.ts';
+
+/** Maximum number of corruptions listed per partition, to keep the report readable. */
+const LISTED_MAX = 50;
+
+/** Returns a check for each corruption in a cleanly shut down partition, which a broker loads without validation. */
+export function createCorruptionChecks(summary: PartitionSummaryView): readonly SnapshotCheck[] {
+  const remaining = summary.damages.filter(shouldReport);
+  return toChecks(summary, remaining, summary.damagesLeftOut);
+}
+
+/**
+ * Returns checks for the corruption that would survive recovery after an unclean shutdown. Truncated data and rebuilt
+ * indexes and producer snapshots are omitted.
+ *
+ * `keptBytes` holds the exported size of each segment. `trusted` is the number of leading segments that recovery skips.
+ */
+export function createCorruptionChecksAfterCrash(
+  files: PartitionFiles,
+  summary: PartitionSummaryView,
+  { keptBytes, trusted }: { readonly keptBytes: readonly number[]; readonly trusted: number },
+): readonly SnapshotCheck[] {
+  const sizes = new Map(files.segments.map(({ baseOffset }, i) => [baseOffset, keptBytes[i] ?? 0]));
+  const checkedFrom = files.segments[trusted]?.baseOffset ?? 0;
+  const remaining = summary.damages.filter((corruption) => {
+    const { kind, segment, position, uncleanStart } = corruption;
+    if (segment >= 0 && segment < checkedFrom) return shouldReport(corruption);
+    return kind !== 'side-file' && uncleanStart !== 'rebuilt' && position < (sizes.get(segment) ?? 0);
+  });
+  return toChecks(summary, remaining, 0);
+}
+
+/** Excludes invalid file names and unreadable topic IDs, which have their own checks. */
+function shouldReport(corruption: CorruptionView): boolean {
+  const hasValidName = isMissingFile(corruption) || describeInvalidName(corruption.file) === undefined;
+  return hasValidName && corruption.file !== PARTITION_METADATA_FILE;
+}
+
+function toChecks(
+  summary: PartitionSummaryView,
+  corruptions: readonly CorruptionView[],
+  omittedCount: number,
+): readonly SnapshotCheck[] {
+  const partition = partitionName(summary);
+  const listed = corruptions.slice(0, LISTED_MAX);
+  const count = corruptions.length - listed.length + omittedCount;
+  const rest: SnapshotCheck = { check: 'damageNotListed', outcome: 'bad', params: { partition, count } };
+  return [...listed.map((corruption) => toCheck(partition, corruption)), ...(count === 0 ? [] : [rest])];
+}
+
+function toCheck(partition: string, corruption: CorruptionView): SnapshotCheck {
+  const { file, position, expected, found, reason, cleanStart: clean, uncleanStart: unclean } = corruption;
+  return {
+    check: 'damage',
+    outcome: clean === 'rebuilt' ? 'note' : 'bad',
+    params: {
+      file: `${partition}/${file}`,
+      position,
+      expected,
+      found: expected === '' ? found || reason : found,
+      clean,
+      unclean,
+    },
+  };
+}
+
+/** Formats a corruption check for the terminal or the archive's README. */
+export function formatCorruptionCheck({
+  file,
+  position,
+  expected,
+  found,
+  clean,
+  unclean,
+}: SnapshotCheck['params']): string {
+  const reason = expected ? `byte ${position}: expected ${expected}, found ${found}` : found;
+  const effect = tryFormatStartupEffects(clean, unclean);
+  return `damage, left as it was found: ${file}: ${reason}${effect === undefined ? '' : `. ${effect}`}`;
+}

@@ -1,0 +1,224 @@
+import type { Disk } from '#core/base/disk.ts';
+import type { SegmentFile } from '#core/inspect/read/partition-directory.ts';
+import type { RecordStatusCounts } from '#core/lab-api/views/snapshot-views.ts';
+import { isIntactChunked } from '#core/log/recovery/batch-checksum.ts';
+import { BatchWalker, CorruptBatchError } from '#core/log/segment/batch-walker.ts';
+import { getLastOffset, isLegacyFormat } from '#core/log/segment/stored-batch.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { readMarker } from '#core/protocol/records/control-record.ts';
+import { LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
+import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { openSourceFile } from '../source/log-snapshot.ts';
+
+/** The segments and checkpointed log start offset of a partition. */
+export interface PartitionSegments {
+  readonly checkpointedLogStart: number;
+  readonly segments: readonly SegmentFile[];
+}
+
+export interface PartitionScanSummary {
+  readonly logStartOffset: number;
+  readonly logEndOffset: number;
+  readonly lastStableOffset: number;
+  readonly records: number;
+  readonly verdicts: RecordStatusCounts;
+  /** Producer IDs with an open transaction at the log end. */
+  readonly openProducers: readonly number[];
+  /** Length of each segment's valid prefix, in order. Segments after a corrupt one have no entry. */
+  readonly validBytes: readonly number[];
+  readonly damage: { readonly path: string; readonly position: number; readonly reason: string } | null;
+}
+
+/** A batch with its segment and byte position. */
+export interface ScannedBatch {
+  readonly batch: RecordBatch;
+  readonly segment: number;
+  readonly position: number;
+  /** Number of records; 0 if compaction emptied the batch. */
+  readonly count: number;
+}
+
+/** A transaction in one partition, reported at its marker or at the log end. */
+export interface ScannedTransaction {
+  readonly producerId: number;
+  /** Producer epoch of the first batch. */
+  readonly epoch: number;
+  readonly firstOffset: number;
+  readonly lastOffset: number;
+  readonly records: number;
+  readonly outcome: 'committed' | 'aborted' | 'open';
+  readonly markerOffset: number | null;
+}
+
+export interface SummarizeOptions {
+  /** Whether to verify CRCs. If false, only unparsable data counts as corruption. */
+  readonly checksCrc: boolean;
+  /** Called after each batch to yield to the event loop. */
+  readonly yieldIfDue: () => Promise<void> | undefined;
+  readonly onBatch?: (batch: ScannedBatch) => void;
+  readonly onTransaction?: (transaction: ScannedTransaction) => void;
+}
+
+type OngoingTransaction = { -readonly [K in keyof ScannedTransaction]: ScannedTransaction[K] };
+
+/**
+ * Reads a partition up to its first corruption and returns its offsets and its record counts by transaction status.
+ * Keeps only open transactions in memory. I/O errors propagate.
+ */
+export async function summarizePartition(
+  disk: Disk,
+  files: PartitionSegments,
+  options: SummarizeOptions,
+): Promise<PartitionScanSummary> {
+  const builder = new SummaryBuilder(options);
+  const validBytes: number[] = [];
+  let damage: PartitionScanSummary['damage'] = null;
+  for (const segment of files.segments) {
+    builder.end = segment.baseOffset;
+    const { validLength, reason } = await walkSegment(disk, segment, builder, options);
+    validBytes.push(validLength);
+    if (reason === undefined) continue;
+    damage = { path: segment.path, position: validLength, reason };
+    break;
+  }
+  return { ...builder.build(files), validBytes, damage };
+}
+
+async function walkSegment(
+  disk: Disk,
+  segment: PartitionSegments['segments'][number],
+  builder: SummaryBuilder,
+  { checksCrc, yieldIfDue }: SummarizeOptions,
+): Promise<{ readonly validLength: number; readonly reason: string | undefined }> {
+  const file = openSourceFile(disk, segment.path);
+  let validLength = 0;
+  try {
+    const readAt = (position: number, target: Buffer, length: number): number =>
+      file.read(position, target, 0, length);
+    const walker = new BatchWalker(readAt, {
+      position: 0,
+      end: segment.size,
+      mode: 'contents',
+      reusesBuffer: true,
+    });
+    for (let batch = walker.next(); batch !== undefined; batch = walker.next()) {
+      if (checksCrc && !(await isIntactChunked(batch, { readAt, position: validLength, yieldIfDue })))
+        return { validLength, reason: 'a batch whose checksum does not fit' };
+      builder.add(batch, { segment: segment.baseOffset, position: validLength });
+      validLength = walker.nextPosition;
+      const pause = yieldIfDue();
+      if (pause !== undefined) await pause;
+    }
+  } catch (error) {
+    if (
+      !(error instanceof CorruptBatchError || error instanceof DecodeError || error instanceof RangeError)
+    ) {
+      throw error;
+    }
+    return { validLength, reason: error.message };
+  } finally {
+    file.close();
+  }
+  return {
+    validLength,
+    reason: validLength < segment.size ? `${segment.size - validLength} bytes that are no batch` : undefined,
+  };
+}
+
+class SummaryBuilder {
+  readonly #options: SummarizeOptions;
+  readonly #open = new Map<number, OngoingTransaction>();
+  readonly #statusCounts = new Map<string, number>();
+  #records = 0;
+  /**
+   * The log end offset. The newest segment determines it, even if an older one has higher offsets.
+   * @see Kafka's `LogSegment.readNextOffset`
+   */
+  end = 0;
+
+  constructor(options: SummarizeOptions) {
+    this.#options = options;
+  }
+
+  add(batch: RecordBatch, location: { readonly segment: number; readonly position: number }): void {
+    const count = countRecords(batch);
+    this.#options.onBatch?.({ batch, count, ...location });
+    this.#records += count;
+    this.end = getLastOffset(batch) + 1;
+    if (isLegacyFormat(batch) || !batch.isTransactional || batch.producerId < 0) {
+      this.#count(batch.isControl && !isLegacyFormat(batch) ? 'control' : 'plain', count);
+    } else if (batch.isControl) {
+      this.#addControlBatch(batch, count);
+    } else {
+      this.#addDataBatch(batch, count);
+    }
+  }
+
+  build(files: PartitionSegments): Omit<PartitionScanSummary, 'validBytes' | 'damage'> {
+    const logStartOffset = Math.max(files.checkpointedLogStart, files.segments[0]?.baseOffset ?? 0);
+    const logEndOffset = Math.max(this.end, logStartOffset);
+    let firstUnstableOffset = logEndOffset;
+    for (const transaction of this.#open.values()) {
+      this.#count('open', transaction.records);
+      firstUnstableOffset = Math.min(firstUnstableOffset, transaction.firstOffset);
+      this.#options.onTransaction?.(transaction);
+    }
+    return {
+      logStartOffset,
+      logEndOffset,
+      lastStableOffset: Math.max(firstUnstableOffset, logStartOffset),
+      records: this.#records,
+      verdicts: Object.fromEntries([...this.#statusCounts].sort(([a], [b]) => (a < b ? -1 : 1))),
+      openProducers: [...this.#open.keys()],
+    };
+  }
+
+  /**
+   * Adds a data batch to its transaction. As in Kafka's producer state, a batch emptied by compaction still opens one.
+   */
+  #addDataBatch(batch: RecordBatch, records: number): void {
+    const open = this.#open.get(batch.producerId);
+    if (open !== undefined) {
+      open.records += records;
+      if (records > 0) open.lastOffset = batch.lastOffset;
+      return;
+    }
+    this.#open.set(batch.producerId, {
+      producerId: batch.producerId,
+      epoch: batch.producerEpoch,
+      firstOffset: batch.baseOffset,
+      lastOffset: batch.lastOffset,
+      records,
+      outcome: 'open',
+      markerOffset: null,
+    });
+  }
+
+  #addControlBatch(batch: RecordBatch, count: number): void {
+    const marker = readMarker(batch);
+    if (marker === undefined) {
+      this.#count('control', count);
+      return;
+    }
+    this.#count(marker.type === 'COMMIT' ? 'marker-commit' : 'marker-abort', count);
+    const open = this.#open.get(batch.producerId);
+    if (open === undefined) return;
+    this.#open.delete(batch.producerId);
+    open.outcome = marker.type === 'COMMIT' ? 'committed' : 'aborted';
+    open.markerOffset = batch.baseOffset;
+    this.#count(open.outcome, open.records);
+    this.#options.onTransaction?.(open);
+  }
+
+  #count(status: string, records: number): void {
+    if (records > 0) this.#statusCounts.set(status, (this.#statusCounts.get(status) ?? 0) + records);
+  }
+}
+
+/**
+ * Returns the number of records in a batch. Legacy compressed messages have no count field and must be decompressed.
+ */
+export function countRecords(batch: RecordBatch): number {
+  if (!isLegacyFormat(batch)) return batch.recordCount;
+  return readLegacyRecords(new LegacyMessage(batch.bytes, batch.start)).length;
+}

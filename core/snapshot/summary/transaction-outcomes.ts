@@ -1,0 +1,43 @@
+/** An in-memory index of a partition's transactions, used to look up the status of a record. */
+import type { ScannedTransaction } from './summarize-partition.ts';
+
+export class TransactionOutcomes {
+  /** Transactions by producer ID, in offset order. */
+  readonly #byProducer = new Map<number, ScannedTransaction[]>();
+
+  /** Adds a transaction. Each producer's transactions must be added in offset order. */
+  add(transaction: ScannedTransaction): void {
+    const list = this.#byProducer.get(transaction.producerId);
+    if (list === undefined) this.#byProducer.set(transaction.producerId, [transaction]);
+    else list.push(transaction);
+  }
+
+  /** Returns the producer's transaction that contains `offset`, if any. */
+  findByOffset(producerId: number, offset: number): ScannedTransaction | undefined {
+    const found = this.#findFirst(producerId, (candidate) => candidate.lastOffset >= offset);
+    return found !== undefined && found.firstOffset <= offset ? found : undefined;
+  }
+
+  /** Returns the producer's transaction that the marker at `offset` ended, if any. */
+  findByMarker(producerId: number, offset: number): ScannedTransaction | undefined {
+    const found = this.#findFirst(producerId, (candidate) => (candidate.markerOffset ?? Infinity) >= offset);
+    return found?.markerOffset === offset ? found : undefined;
+  }
+
+  /** Binary-searches a producer's transactions for the first that satisfies the predicate. */
+  #findFirst(
+    producerId: number,
+    predicate: (transaction: ScannedTransaction) => boolean,
+  ): ScannedTransaction | undefined {
+    const list = this.#byProducer.get(producerId) ?? [];
+    let low = 0;
+    let high = list.length;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      const candidate = list[middle];
+      if (candidate !== undefined && predicate(candidate)) high = middle;
+      else low = middle + 1;
+    }
+    return list[low];
+  }
+}

@@ -1,0 +1,68 @@
+<script lang="ts">
+  /** The progress of a background job, with a cancel button. */
+  import { formatBytes } from '../../i18n/format-units.ts';
+  import { hasMessage } from '../../i18n/messages.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import Progress from '../../ui/Progress.svelte';
+  import { useLabWindow } from '../lab-window.svelte.ts';
+  import type { BackgroundJob } from './background-job.svelte.ts';
+
+  interface Props {
+    readonly job: BackgroundJob;
+    readonly label: string;
+    /** Shows the label before the phase. */
+    readonly isLabelled?: boolean;
+  }
+
+  const { job, label, isLabelled = false }: Props = $props();
+  const labWindow = useLabWindow();
+  const text = useText();
+  const progress = $derived(job.progress);
+  const fraction = $derived(
+    progress === null || progress.totalBytes === null || progress.totalBytes === 0
+      ? null
+      : Math.min(1, progress.doneBytes / progress.totalBytes),
+  );
+  const phase = $derived.by(() => {
+    const key = `evidence.phase.${progress?.phase ?? 'begun'}`;
+    return hasMessage(key) ? text.t(key) : label;
+  });
+</script>
+
+{#if progress}
+  <div class="job">
+    <p role="status">
+      {isLabelled ? `${label}: ${phase}` : phase}
+      {#if progress.totalBytes !== null}
+        <span class="mono">
+          {text.t('evidence.progress', {
+            done: formatBytes(progress.doneBytes),
+            total: formatBytes(progress.totalBytes),
+          })}
+        </span>
+      {/if}
+    </p>
+    <Progress {label} value={fraction} />
+    <Button size="small" onclick={() => void labWindow.attempt(() => job.cancel())}>
+      {text.t('action.cancel')}
+    </Button>
+  </div>
+{/if}
+
+<style>
+  .job {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px 12px;
+    align-items: center;
+  }
+  p {
+    flex: 1 0 100%;
+    color: var(--text-2);
+  }
+  .mono {
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+  }
+</style>

@@ -1,0 +1,44 @@
+<script lang="ts">
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import ErrorBlock from '../../ui/ErrorBlock.svelte';
+  import { useLabWindow } from '../lab-window.svelte.ts';
+  /** Status banners: a lost connection, a stopped broker, a failed refresh, or temporary data. */
+  import { toLabFailure } from './lab-session.svelte.ts';
+  import { refreshFailures, retryFailedRefreshes } from './refresh-failures.ts';
+
+  const { session } = useLabWindow();
+  const text = useText();
+  const isDown = $derived(session.connectionState === 'connected' && session.lab?.broker.state === 'stopped');
+  const failed = $derived([...refreshFailures.values()][0]);
+  let isFallbackDismissed = $state(false);
+</script>
+
+{#if session.connectionState === 'lost' && session.lab !== null}
+  <div role="status"><ErrorBlock isBar glyph="waiting" title={text.t('link.lost')} /></div>
+{:else if isDown}
+  <div role="alert">
+    <ErrorBlock isBar title={text.t('broker.down', { reason: session.lab?.broker.reason ?? 'none' })} />
+  </div>
+{:else if failed !== undefined}
+  <div>
+    <ErrorBlock
+      isBar
+      title={text.t('link.refreshFailed')}
+      text={text.format(toLabFailure(failed.error).says.message)}
+    >
+      {#snippet actions()}
+        <Button size="small" onclick={() => void retryFailedRefreshes()}>{text.t('link.retry')}</Button>
+      {/snippet}
+    </ErrorBlock>
+  </div>
+{/if}
+{#if session.lab?.dataFallback && !isFallbackDismissed}
+  {@const { directory, reason, detail } = session.lab.dataFallback}
+  <ErrorBlock
+    isBar
+    title={text.t('dataFallback.title')}
+    text={text.t(`dataFallback.${reason}`, { directory, detail })}
+    onClose={() => (isFallbackDismissed = true)}
+  />
+{/if}

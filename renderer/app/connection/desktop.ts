@@ -1,0 +1,22 @@
+/** The API exposed by Electron's preload script. It is absent in a browser. */
+
+export interface DesktopApi {
+  /** Path of a file that was dropped or chosen; empty when it has none. */
+  readonly pathOf: (file: File) => string;
+  /** Shows the native open dialog. Resolves with null if the user cancels. */
+  readonly choosePath: (kind: 'file' | 'directory') => Promise<string | null>;
+  /** Shows the native save dialog. Resolves with null if the user cancels. */
+  readonly chooseTarget: (name: string) => Promise<string | null>;
+  /** Registers a listener for paths opened from the menu, the operating system or a second launch. */
+  readonly onOpen: (listener: (path: string) => void) => void;
+  /** Sets the language of the native menu and dialogs. */
+  readonly setLanguage: (language: 'en' | 'ko') => void;
+}
+
+declare global {
+  interface Window {
+    readonly fencepost?: DesktopApi;
+  }
+}
+
+export const desktop: DesktopApi | undefined = globalThis.window?.fencepost;

@@ -1,0 +1,130 @@
+import { type EventBatchListener, LabClient } from '#core/lab-api/client.ts';
+import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
+import { createLabFailure as plainFailure } from '#core/lab-api/lab-error.ts';
+import type { LabFailure, LabView } from '#core/lab-api/views/lab-views.ts';
+import { nextFrame } from '../../ui/next-frame.ts';
+import { saveView } from '../saved-view.ts';
+import type { Connector } from './connect.ts';
+import { trackRefresh } from './refresh-failures.ts';
+import type { Ticker } from './ticker.svelte.ts';
+
+/** A batch of events, as the lab sends it. */
+export type LabEventBatch = Parameters<EventBatchListener>[0];
+
+/** The connection state. `noKey`: the URL has no access key. `refused`: the first connection attempt failed. */
+export type LabConnectionState = 'connecting' | 'connected' | 'lost' | 'refused' | 'noKey';
+
+const RETRY_INITIAL_MS = 400;
+const RETRY_MAX_MS = 4000;
+
+/** Converts any thrown value to a failure that can be displayed. */
+export function toLabFailure(error: unknown): LabFailure {
+  if (error instanceof Error && 'failure' in error) return error.failure as LabFailure;
+  const message = error instanceof Error ? error.message : String(error);
+  return plainFailure({ code: 'WINDOW', exception: null, message, hint: null });
+}
+
+/**
+ * The connection to the lab, which carries calls and event batches. It reconnects with exponential backoff, after which
+ * the `onReady` listeners reload all state.
+ */
+export class LabSession {
+  connectionState: LabConnectionState = $state('connecting');
+  lab: LabView | null = $state.raw(null);
+
+  readonly #connector: Connector;
+  readonly #ticker: Ticker;
+  readonly #readyListeners: (() => Promise<number>)[] = [];
+  readonly #batchListeners: ((batch: LabEventBatch) => void)[] = [];
+  #client: LabClient | undefined;
+  #wasConnected = false;
+  #retryMs = RETRY_INITIAL_MS;
+
+  constructor(connector: Connector, ticker: Ticker) {
+    this.#connector = connector;
+    this.#ticker = ticker;
+  }
+
+  /**
+   * Registers a listener that loads state after each connection and returns the sequence number of the last event
+   * included.
+   */
+  onReady(listener: () => Promise<number>): void {
+    this.#readyListeners.push(listener);
+  }
+
+  onBatch(listener: (batch: LabEventBatch) => void): void {
+    this.#batchListeners.push(listener);
+  }
+
+  /** Whether calls can be made, which is the case before the initial load has finished. */
+  get isOpen(): boolean {
+    return this.#client !== undefined;
+  }
+
+  /** Connects, and reconnects whenever the connection is lost. */
+  start(): void {
+    if (this.#connector.canConnect) void this.#connect();
+    else this.connectionState = 'noKey';
+  }
+
+  /**
+   * Calls the lab.
+   * @throws {LabError} If the lab rejects the call.
+   * @throws {Error} If there is no connection.
+   */
+  async call<N extends CallName>(name: N, input: InputOf<N>): Promise<OutputOf<N>> {
+    if (this.#client === undefined) throw new Error('The lab is not connected.');
+    return this.#client.call(name, input);
+  }
+
+  async #connect(): Promise<void> {
+    try {
+      const client = new LabClient(await this.#connector.open());
+      this.#client = client;
+      client.onClose(() => this.#onLost());
+      await this.#loadEverything(client);
+      this.#wasConnected = true;
+      this.#retryMs = RETRY_INITIAL_MS;
+      this.connectionState = 'connected';
+    } catch {
+      if (this.#wasConnected) this.#onLost();
+      else this.connectionState = 'refused';
+    }
+  }
+
+  async #loadEverything(client: LabClient): Promise<void> {
+    await this.describe();
+    const seqs = await Promise.all(this.#readyListeners.map((listener) => listener()));
+    client.subscribe({ sinceSeq: Math.min(...seqs), onBatch: (batch) => this.#onBatch(client, batch) });
+  }
+
+  /** Reloads the lab's description and synchronises the clock. */
+  async describe(): Promise<void> {
+    const lab = await this.call('lab.describe', null);
+    if (this.lab !== null && this.lab.startedAtMs !== lab.startedAtMs) {
+      // The lab was reset. Reloading discards every selection and cache that refers to the deleted data.
+      saveView(null);
+      location.reload();
+    }
+    this.lab = lab;
+    this.#ticker.synchronise(this.lab.nowMs);
+  }
+
+  /** Dispatches events and resolves after the next animation frame, which applies backpressure to the lab. */
+  async #onBatch(client: LabClient, batch: LabEventBatch): Promise<void> {
+    for (const listener of this.#batchListeners) listener(batch);
+    if (batch.events.some((event) => event.type.startsWith('broker.') || event.type === 'lab.reset'))
+      void trackRefresh(this, () => this.describe());
+    if (batch.resync && client === this.#client) await this.#loadEverything(client);
+    await nextFrame();
+  }
+
+  #onLost(): void {
+    this.#client = undefined;
+    this.connectionState = 'lost';
+    if (!this.#connector.canReconnect) return;
+    setTimeout(() => void this.#connect(), this.#retryMs);
+    this.#retryMs = Math.min(this.#retryMs * 2, RETRY_MAX_MS);
+  }
+}

@@ -1,0 +1,403 @@
+import { getContext, setContext } from 'svelte';
+import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import type { CheckLink, ClaimId, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
+import type { Workspace } from '#core/lab-api/workspace.ts';
+import { DemoStore } from '../features/demo/demo-store.svelte.ts';
+import { DoctorStore } from '../features/doctor/doctor-store.svelte.ts';
+import { ExperimentsStore } from '../features/experiments/experiments-store.svelte.ts';
+import { KeyTesterStore } from '../features/experiments/key-tester-store.svelte.ts';
+import { LabStore } from '../features/lab/lab-store.svelte.ts';
+import type { ProcessAction } from '../features/lab/process/process-action.ts';
+import { LogsStore } from '../features/logs/logs-store.svelte.ts';
+import { OpenedLogsStore } from '../features/logs/opened/opened-logs-store.svelte.ts';
+import { type OpenedKind, SourceOpener } from '../features/logs/opened/source-opener.svelte.ts';
+import {
+  createPartitionReader,
+  isSamePartition,
+  type PartitionRef,
+} from '../features/logs/partition-reader.ts';
+import { OffsetSummaryStore } from '../features/logs/summary/offset-summary-store.svelte.ts';
+import { ScenariosStore } from '../features/scenarios/scenarios-store.svelte.ts';
+import { SnapshotsStore } from '../features/snapshots/snapshots-store.svelte.ts';
+import { TimelineStore } from '../features/timeline/timeline-store.svelte.ts';
+import { TraceStore } from '../features/trace/trace-store.svelte.ts';
+import { toTraceTarget } from '../features/trace/trace-target.ts';
+import { TransactionsStore } from '../features/transactions/transactions-store.svelte.ts';
+import type { Area } from './areas.ts';
+import type { Connector } from './connection/connect.ts';
+import { type LabEventBatch, LabSession, toLabFailure } from './connection/lab-session.svelte.ts';
+import { retryFailedRefreshes } from './connection/refresh-failures.ts';
+import { Ticker } from './connection/ticker.svelte.ts';
+import { loadView, saveView } from './saved-view.ts';
+import { SelectedBatchStore } from './selection/selected-batch-store.svelte.ts';
+import { type SelectedItem, SelectionStore } from './selection/selection-store.svelte.ts';
+import { SettingsStore } from './settings-store.svelte.ts';
+import { Announcer } from './shell/announcer.svelte.ts';
+import { LayoutStore } from './shell/layout-store.svelte.ts';
+import { PanelsStore } from './shell/panels-store.svelte.ts';
+import { ToastsStore } from './shell/toasts-store.svelte.ts';
+
+/** Margin before the start of a run, so that its first append is visible on the timeline. */
+const RUN_LEAD_MS = 200;
+
+/** The root of the renderer's state. Owns the feature stores, routes events to them, and navigates between features. */
+export class LabWindow {
+  readonly ticker = new Ticker();
+  readonly settings: SettingsStore = new SettingsStore(
+    async (changes) =>
+      this.session.isOpen && this.attempt(() => this.session.call('lab.updateWindowSettings', changes)),
+  );
+  readonly selection = new SelectionStore();
+  readonly toasts = new ToastsStore();
+  readonly announcer = new Announcer();
+  readonly panels = new PanelsStore();
+  readonly layout = new LayoutStore(this.settings);
+  readonly session: LabSession;
+  readonly labStore: LabStore;
+  readonly timeline: TimelineStore;
+  readonly transactions: TransactionsStore;
+  readonly logs: LogsStore;
+  readonly opened: OpenedLogsStore;
+  readonly offsetSummary: OffsetSummaryStore;
+  readonly snapshots: SnapshotsStore;
+  readonly opener: SourceOpener;
+  readonly demo: DemoStore;
+  readonly scenarios: ScenariosStore;
+  readonly doctor: DoctorStore;
+  readonly keyTester: KeyTesterStore;
+  readonly experiments: ExperimentsStore;
+  readonly inspected: SelectedBatchStore;
+  readonly trace: TraceStore;
+  #area: Area = $state('theatre');
+  readonly #savedView = loadView();
+  #isInitialised = false;
+  /** The selection to restore when the transaction trace closes. */
+  #selectionBeforeTrace: SelectedItem | null = null;
+
+  constructor(connector: Connector) {
+    this.session = new LabSession(connector, this.ticker);
+    this.labStore = new LabStore(this.session);
+    this.timeline = new TimelineStore(this.session);
+    this.transactions = new TransactionsStore(this.session);
+    this.opened = new OpenedLogsStore(this.session);
+    this.logs = new LogsStore(this.session, this.opened);
+    this.offsetSummary = new OffsetSummaryStore(this.session);
+    this.snapshots = new SnapshotsStore(this.session, () => this.ticker.nowMs);
+    this.trace = new TraceStore(this.session, this.opened, this.snapshots);
+    this.opener = new SourceOpener({
+      logs: this.logs,
+      opened: this.opened,
+      snapshots: this.snapshots,
+      selection: this.selection,
+      onOpened: (kind) => this.#showOpened(kind),
+    });
+    this.demo = new DemoStore(this);
+    this.scenarios = new ScenariosStore(this.session, this.selection);
+    this.doctor = new DoctorStore(this.session);
+    this.keyTester = new KeyTesterStore(this.session);
+    this.experiments = new ExperimentsStore(this.session);
+    this.inspected = new SelectedBatchStore(this.session, this.selection, this.labStore, this.logs);
+    this.#restoreView();
+    this.session.onReady(() => this.#reloadEverything());
+    this.session.onBatch((batch) => this.#handleEvents(batch));
+  }
+
+  get area(): Area {
+    return this.#area;
+  }
+
+  /** Changing the area closes the transaction trace. */
+  set area(area: Area) {
+    this.#area = area;
+    if (this.selection.current?.kind === 'xrayNode') this.closeTrace();
+    else this.trace.close();
+  }
+
+  /** The workspace that the current area shows; null in areas that show the whole broker. */
+  get workspace(): Workspace | null {
+    if (this.area === 'theatre') return this.labStore.mode === 'lab' ? 'sandbox' : 'demo';
+    if (this.area === 'scenarios') return 'scenario';
+    return this.area === 'experiments' ? 'experiment' : null;
+  }
+
+  /** Connects and starts the clock. Returns a function that stops the clock. */
+  start(): () => void {
+    this.session.start();
+    return this.ticker.start();
+  }
+
+  /** The origin for displayed times: the start of the demo or scenario on screen, otherwise the start of the lab. */
+  readonly runStartMs = $derived.by(() => {
+    const labStartMs = this.session.lab?.startedAtMs ?? 0;
+    const view = this.demo.view;
+    if (this.area === 'scenarios' && this.scenarios.shown !== null) {
+      return this.scenarios.shown.startedAtMs - RUN_LEAD_MS;
+    }
+    if (this.area !== 'theatre' || this.labStore.mode !== 'demo' || view === null) return labStartMs;
+    return Math.max(labStartMs, view.startedAtMs - RUN_LEAD_MS);
+  });
+
+  /** The bootstrap address of the lab's broker. */
+  get bootstrap(): string {
+    return this.session.lab?.bootstrap ?? 'localhost:9092';
+  }
+
+  /** Runs a user action and shows a toast if it fails. Returns whether it succeeded. */
+  async attempt(action: () => Promise<unknown>): Promise<boolean> {
+    try {
+      await action();
+      return true;
+    } catch (error) {
+      this.toasts.addFailure(toLabFailure(error));
+      return false;
+    }
+  }
+
+  /** Switches the broker's protocol. On the demo's screen this restarts a run in progress, after confirmation. */
+  async setTransactionVersion(transactionVersion: TransactionVersion): Promise<void> {
+    if (this.isDemoShown && this.demo.hasStarted) this.panels.protocolToConfirm = transactionVersion;
+    else await this.#switchProtocol(transactionVersion);
+  }
+
+  /** Switches the broker's protocol and starts a new run of the demo. */
+  async restartDemo(transactionVersion: TransactionVersion): Promise<void> {
+    if (await this.#switchProtocol(transactionVersion)) await this.demo.reset();
+  }
+
+  #switchProtocol(transactionVersion: TransactionVersion): Promise<boolean> {
+    return this.attempt(async () => {
+      this.session.lab = await this.session.call('lab.setTransactionVersion', { transactionVersion });
+    });
+  }
+
+  get isDemoShown(): boolean {
+    return this.area === 'theatre' && this.labStore.mode === 'demo' && !this.trace.isOpen;
+  }
+
+  goTo(area: Area): void {
+    this.area = area;
+  }
+
+  /** Selects an exchange by its number; nothing happens when the timeline no longer has it. */
+  selectFrame(number: number): void {
+    const item = this.timeline.items.findLast(
+      (candidate) => candidate.kind === 'frame' && candidate.frame.frame === number,
+    );
+    if (item?.kind === 'frame') this.selection.select({ kind: 'frame', frame: item.frame });
+  }
+
+  /** Runs a command from a process card. */
+  async runProcessAction(process: string, action: ProcessAction): Promise<void> {
+    await this.attempt(() => this.labStore.runCommand(process, action));
+  }
+
+  /** Opens the selection in its own area: a batch in Logs, or a transaction in Transactions. */
+  async openSelection(): Promise<void> {
+    const selected = this.selection.current;
+    if (selected?.kind === 'batch') await this.openBatch(selected, selected.baseOffset);
+    if (selected?.kind === 'transaction') await this.openTransaction(selected.transactionalId);
+    if (selected?.kind === 'state') await this.openTransaction(selected.state.transactionalId);
+    if (selected?.kind === 'rung') await this.openTransaction(selected.transactionalId);
+    if (selected?.kind === 'xrayNode') await this.#openNode(selected.node);
+  }
+
+  /** Opens the batch that a trace node refers to. */
+  async #openNode(node: string): Promise<void> {
+    const bytes = this.trace
+      .find(node)
+      ?.bytes.find((candidate) => candidate.kind === 'file' && candidate.baseOffset !== null);
+    if (bytes?.kind !== 'file' || bytes.baseOffset === null) return;
+    const { baseOffset } = bytes;
+    await this.attempt(async () => this.openBatch(await this.trace.resolvePartition(bytes), baseOffset));
+  }
+
+  /** Opens the trace of the selected record or transaction; nothing happens when something else is selected. */
+  async openTrace(): Promise<void> {
+    const selected = this.selection.current;
+    const target = toTraceTarget(selected, {
+      batch: this.inspected.batch?.batch ?? null,
+      findTransaction: (id) => this.transactions.find(id),
+    });
+    if (target === null) return;
+    this.#selectionBeforeTrace = selected;
+    const source = this.trace.resolveSource(selected?.kind === 'batch' ? selected : {});
+    await this.trace.open({ source, target });
+  }
+
+  /** Closes the transaction trace and restores the previous selection. */
+  closeTrace(): void {
+    this.trace.close();
+    this.selection.removeWhere(({ kind }) => kind === 'xrayNode');
+    if (this.#selectionBeforeTrace !== null) this.selection.select(this.#selectionBeforeTrace);
+  }
+
+  /** Opens a batch in Logs and shows its bytes. */
+  async openBatch(ref: PartitionRef, baseOffset: number): Promise<void> {
+    const { topic, partition, opened } = ref;
+    this.area = 'logs';
+    this.selection.select({ kind: 'batch', topic, partition, opened, baseOffset, offset: baseOffset });
+    await this.attempt(async () => {
+      await this.logs.openPartition({ topic, partition, opened });
+      await this.logs.showBytes({ kind: 'batch', baseOffset });
+    });
+  }
+
+  /** Opens the batch that contains an offset, or just the partition if there is none. */
+  async openOffset(ref: PartitionRef, offset: number): Promise<void> {
+    await this.attempt(async () => {
+      const log = createPartitionReader(this.session, ref);
+      const read = await log.readBatches({ fromOffset: offset, direction: 'up', recordsMax: 1 });
+      const batch = read.find(
+        (candidate) => candidate.baseOffset <= offset && candidate.lastOffset >= offset,
+      );
+      if (batch !== undefined) return this.openBatch(ref, batch.baseOffset);
+      this.area = 'logs';
+      await this.logs.openPartition(ref);
+    });
+  }
+
+  /** Opens a claim in Scenarios. */
+  openClaim(claim: ClaimId): void {
+    this.area = 'scenarios';
+    this.scenarios.showList();
+    this.selection.select({ kind: 'claim', claim });
+  }
+
+  /** Runs the first scenario of a claim. */
+  async runClaim(claim: ClaimId): Promise<void> {
+    const [scenario] = this.scenarios.findByClaim(claim);
+    if (scenario !== undefined) await this.runScenario(scenario.id, null);
+  }
+
+  /** Starts and shows a scenario; a null variant is its first. */
+  async runScenario(scenario: string, variant: ScenarioVariant | null): Promise<void> {
+    this.area = 'scenarios';
+    await this.attempt(() => this.scenarios.run(scenario, variant));
+  }
+
+  /** Opens the batch, request, process or transaction that a scenario check refers to. */
+  async openReference(ref: CheckLink): Promise<void> {
+    if (ref.kind === 'batch') await this.openBatch(ref, ref.baseOffset);
+    else if (ref.kind === 'frame') this.selectFrame(ref.frame);
+    else if (ref.kind === 'process') this.selection.select({ kind: 'process', process: ref.process });
+    else await this.openTransaction(ref.transactionalId);
+  }
+
+  async openTransaction(transactionalId: string): Promise<void> {
+    this.area = 'transactions';
+    this.selection.select({ kind: 'transaction', transactionalId });
+    await this.attempt(() => this.transactions.show(transactionalId));
+  }
+
+  /** Opens the record table of the selected lane, or of the first lane. */
+  async openLane(): Promise<void> {
+    const selected = this.selection.current;
+    const lane = selected?.kind === 'batch' ? selected : this.labStore.lanes.value[0];
+    if (lane !== undefined) await this.openTable(lane);
+  }
+
+  /** Opens the record table of a partition. */
+  async openTable(ref: PartitionRef): Promise<void> {
+    const selected = this.selection.current;
+    // A selected batch in another partition would make Logs switch back to that partition.
+    if (selected?.kind === 'batch' && !isSamePartition(selected, ref)) this.selection.clear();
+    this.area = 'logs';
+    await this.attempt(() => this.logs.openPartition(ref));
+  }
+
+  /** Saves the current area and mode for the next page load. */
+  saveView(): void {
+    saveView({ area: this.area, isSandbox: this.labStore.mode === 'lab' });
+  }
+
+  #restoreView(): void {
+    const saved = this.#savedView;
+    if (saved === null) return;
+    this.#area = saved.area;
+    if (saved.isSandbox) this.labStore.mode = 'lab';
+  }
+
+  #showOpened(kind: OpenedKind): void {
+    this.area = kind === 'pack' ? 'evidence' : 'logs';
+    if (this.selection.current?.kind === 'batch') this.selection.clear();
+  }
+
+  async #reloadEverything(): Promise<number> {
+    this.settings.restore(this.session.lab?.windowSettings ?? {});
+    const seq = await this.timeline.reload();
+    await Promise.all([
+      this.labStore.ownership.reload(),
+      this.labStore.processes.reload(),
+      this.labStore.lanes.reload(),
+      this.transactions.list.reload(),
+      this.labStore.rejectedWithoutLane.reload(),
+      this.logs.partitions.reload(),
+      this.opened.groups.reload(),
+      this.snapshots.archives.reload(),
+      this.demo.live.reload(),
+      this.scenarios.list.reload(),
+      this.experiments.live.reload(),
+    ]);
+    // Views that are not reloaded above may have failed while the connection was down.
+    await retryFailedRefreshes();
+    await this.#showStartupSource();
+    this.opener.start();
+    return seq;
+  }
+
+  /**
+   * Shows the path that the lab was started with. Runs only on the first connection, so reconnecting keeps the view.
+   */
+  async #showStartupSource(): Promise<void> {
+    const startupSource = this.session.lab?.given ?? null;
+    if (this.#isInitialised) return;
+    this.#isInitialised = true;
+    if (this.session.lab?.hasUnknownSettings)
+      this.toasts.add({ glyph: 'waiting', title: '', titleKey: 'toast.unknownSettings' });
+    if (startupSource === null) return;
+    await this.attempt(() => this.opener.showStartupSource(startupSource));
+    this.#restoreView();
+  }
+
+  /** Passes events to the stores and invalidates the affected views, which throttle their own reloads. */
+  #handleEvents(batch: LabEventBatch): void {
+    const areas = new Set(batch.events.map((event) => event.type.slice(0, event.type.indexOf('.'))));
+    // The types of dropped events are unknown.
+    if (batch.dropped > 0) areas.add('log').add('produce');
+    this.announcer.handleEvents(batch);
+    this.timeline.invalidate();
+    this.offsetSummary.handleEvents(batch);
+    this.opened.handleEvents(batch);
+    this.trace.handleEvents(batch);
+    this.snapshots.handleEvents(batch);
+    // An external write to the demo's topic transfers it to the sandbox.
+    if (areas.has('topic') || areas.has('txn') || areas.has('log')) this.labStore.ownership.invalidate();
+    if (areas.has('opened')) this.opened.groups.invalidate();
+    if (areas.has('produce') || areas.has('topic')) this.labStore.rejectedWithoutLane.invalidate();
+    if (areas.has('produce')) this.labStore.lanes.invalidate();
+    if (areas.has('log') || areas.has('topic')) {
+      this.labStore.lanes.invalidate();
+      this.logs.partitions.invalidate();
+    }
+    if (areas.has('log') || areas.has('txn') || areas.has('process')) {
+      this.labStore.processes.invalidate();
+      this.transactions.invalidate();
+    }
+    if (areas.has('experiment')) this.experiments.live.invalidate();
+    if (areas.has('scenario')) this.scenarios.list.invalidate();
+    if (['demo', 'process', 'txn', 'log', 'topic'].some((area) => areas.has(area)))
+      this.demo.live.invalidate();
+  }
+}
+
+const KEY = Symbol('lab window');
+
+/** Provides the `LabWindow` to descendant components. */
+export function setLabWindow(labWindow: LabWindow): void {
+  setContext(KEY, labWindow);
+}
+
+/** Returns the `LabWindow` from the Svelte context. Call it during component initialisation. */
+export function useLabWindow(): LabWindow {
+  return getContext<LabWindow>(KEY);
+}

@@ -1,0 +1,173 @@
+<script lang="ts">
+  /** The command palette, which searches areas, commands and lab resources by name. */
+  import Search from '@lucide/svelte/icons/search';
+  import { Command, Dialog } from 'bits-ui';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import { useLabWindow } from '../lab-window.svelte.ts';
+  import { searchPalette } from './palette-entries.ts';
+
+  const labWindow = useLabWindow();
+  const { panels } = labWindow;
+  const text = useText();
+  let query = $state('');
+  const groups = $derived(panels.isPaletteOpen ? searchPalette(labWindow, query, text) : []);
+
+  $effect(() => {
+    if (!panels.isPaletteOpen) query = '';
+  });
+
+  function run(action: () => void): void {
+    panels.isPaletteOpen = false;
+    action();
+  }
+</script>
+
+<Dialog.Root bind:open={panels.isPaletteOpen}>
+  <Dialog.Portal>
+    <Dialog.Overlay>
+      {#snippet child({ props })}
+        <div {...props} class="scrim"></div>
+      {/snippet}
+    </Dialog.Overlay>
+    <Dialog.Content aria-label={text.t('palette.label')}>
+      {#snippet child({ props })}
+        <div {...props} class="palette">
+          <Command.Root shouldFilter={false} label={text.t('palette.label')}>
+            <div class="query">
+              <Search size={16} strokeWidth={1.5} aria-hidden="true" />
+              <Command.Input
+                bind:value={query}
+                placeholder={text.t('palette.placeholder')}
+                aria-label={text.t('palette.placeholder')}
+                class="palette-input"
+              />
+              <kbd>Esc</kbd>
+            </div>
+            <Command.List class="palette-list">
+              <Command.Viewport>
+                {#each groups as group (group.id)}
+                  <Command.Group value={group.id}>
+                    <Command.GroupHeading class="palette-heading">{group.title}</Command.GroupHeading>
+                    <Command.GroupItems>
+                      {#each group.entries as entry (entry.id)}
+                        <Command.Item value={entry.id} class="palette-item" onSelect={() => run(entry.run)}>
+                          <entry.icon size={16} strokeWidth={1.5} aria-hidden="true" />
+                          <span>{entry.title}</span>
+                          <span class="hint">{entry.hint}</span>
+                        </Command.Item>
+                      {/each}
+                    </Command.GroupItems>
+                  </Command.Group>
+                {:else}
+                  <p class="none">{text.t('palette.none')}</p>
+                {/each}
+              </Command.Viewport>
+            </Command.List>
+          </Command.Root>
+          <div class="help">
+            <span><kbd>↑</kbd><kbd>↓</kbd>{text.t('palette.choose')}</span>
+            <span><kbd>&gt;</kbd>{text.t('palette.commandsOnly')}</span>
+            <span><kbd>@</kbd>{text.t('palette.offset')}</span>
+          </div>
+        </div>
+      {/snippet}
+    </Dialog.Content>
+  </Dialog.Portal>
+</Dialog.Root>
+
+<style>
+  .scrim {
+    position: fixed;
+    inset: 0;
+    z-index: var(--z-palette);
+    background: var(--scrim);
+  }
+  .palette {
+    position: fixed;
+    top: 12vh;
+    left: 50%;
+    z-index: var(--z-palette);
+    width: 640px;
+    max-width: calc(100vw - 48px);
+    overflow: hidden;
+    border-radius: var(--r-3);
+    background: var(--bg-2);
+    box-shadow: var(--shadow-2);
+    translate: -50% 0;
+  }
+  .query {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    height: 48px;
+    padding: 0 14px;
+    border-bottom: 1px solid var(--line);
+  }
+  .palette :global(.palette-input) {
+    flex: 1;
+    border: 0;
+    outline: 0;
+    background: none;
+    font-size: var(--fs-lead);
+  }
+  .palette :global(.palette-list) {
+    max-height: 62vh;
+    overflow: auto;
+    padding-bottom: 6px;
+  }
+  .palette :global(.palette-heading) {
+    padding: 8px 14px 4px;
+    color: var(--text-3);
+    font-size: var(--fs-micro);
+    font-weight: var(--fw-medium);
+  }
+  .palette :global(.palette-item) {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    height: 34px;
+    padding: 0 14px;
+    cursor: pointer;
+  }
+  .palette :global(.palette-item svg) {
+    flex: none;
+    color: var(--text-3);
+  }
+  .palette :global(.palette-item[data-selected]) {
+    background: var(--chalk-wash);
+    box-shadow: inset 2px 0 0 var(--chalk);
+  }
+  .hint {
+    margin-left: auto;
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+  }
+  .none {
+    padding: 14px;
+    color: var(--text-2);
+  }
+  .help {
+    display: flex;
+    gap: 16px;
+    padding: 8px 14px;
+    border-top: 1px solid var(--line);
+    color: var(--text-3);
+    font-size: var(--fs-micro);
+  }
+  .help span {
+    display: flex;
+    align-items: center;
+    gap: 5px;
+  }
+  kbd {
+    min-width: 18px;
+    padding: 1px 4px;
+    border: 1px solid var(--line-strong);
+    border-bottom-width: 2px;
+    border-radius: var(--r-1);
+    background: var(--bg-2);
+    color: var(--text-2);
+    font-size: var(--fs-micro);
+    text-align: center;
+  }
+</style>

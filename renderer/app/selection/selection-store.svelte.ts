@@ -1,0 +1,110 @@
+/** A timeline item for a transaction state change. */
+
+import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
+
+export type StateChangeItem = Extract<TimelineItem, { kind: 'state' }>;
+
+export type SelectedItem =
+  | { readonly kind: 'process'; readonly process: string }
+  | { readonly kind: 'claim'; readonly claim: ClaimId }
+  | { readonly kind: 'frame'; readonly frame: FrameView }
+  | { readonly kind: 'state'; readonly state: StateChangeItem }
+  | { readonly kind: 'transaction'; readonly transactionalId: string }
+  | {
+      readonly kind: 'batch';
+      readonly topic: string;
+      readonly partition: number;
+      /** ID of the opened log source. Omitted for the lab's broker. */
+      readonly opened?: string | undefined;
+      readonly baseOffset: number;
+      /** Offset of the selected record, or the base offset of a marker. */
+      readonly offset: number;
+    }
+  | { readonly kind: 'pack'; readonly pack: string }
+  /** A node of the open transaction trace. */
+  | { readonly kind: 'xrayNode'; readonly node: string }
+  | { readonly kind: 'refusal'; readonly topic: string; readonly partition: number; readonly id: number }
+  | {
+      readonly kind: 'rung';
+      readonly transactionalId: string;
+      readonly producerId: number;
+      readonly epoch: number;
+    };
+
+const HISTORY_MAX = 100;
+
+/** Returns a key that is equal for two selections of the same item. */
+export function getSelectionKey(selected: SelectedItem): string {
+  switch (selected.kind) {
+    case 'process':
+      return `process ${selected.process}`;
+    case 'claim':
+      return `claim ${selected.claim}`;
+    case 'frame':
+      return `frame ${selected.frame.frame}`;
+    case 'state':
+      return `state ${selected.state.id}`;
+    case 'transaction':
+      return `transaction ${selected.transactionalId}`;
+    case 'batch':
+      return `batch ${selected.opened ?? ''} ${selected.topic}-${selected.partition} ${selected.baseOffset}`;
+    case 'xrayNode':
+      return `xray ${selected.node}`;
+    case 'pack':
+      return `pack ${selected.pack}`;
+    case 'refusal':
+      return `refusal ${selected.id}`;
+    case 'rung':
+      return `rung ${selected.transactionalId} ${selected.producerId} ${selected.epoch}`;
+  }
+}
+
+/** Holds the selected item, the hovered item, and the back and forward history. */
+export class SelectionStore {
+  current: SelectedItem | null = $state.raw(null);
+  hovered: SelectedItem | null = $state.raw(null);
+  #history: readonly SelectedItem[] = $state.raw([]);
+  #index = $state(-1);
+
+  get canGoBack(): boolean {
+    return this.#index > 0;
+  }
+
+  get canGoForward(): boolean {
+    return this.#index < this.#history.length - 1;
+  }
+
+  select(selected: SelectedItem): void {
+    const isSame = this.current !== null && getSelectionKey(this.current) === getSelectionKey(selected);
+    this.current = selected;
+    if (isSame) return;
+    this.#history = [...this.#history.slice(0, this.#index + 1), selected].slice(-HISTORY_MAX);
+    this.#index = this.#history.length - 1;
+  }
+
+  clear(): void {
+    this.current = null;
+  }
+
+  /** Removes matching items from the selection and its history. */
+  removeWhere(matches: (selected: SelectedItem) => boolean): void {
+    const { current } = this;
+    if (current !== null && matches(current)) this.current = null;
+    this.#index -= this.#history.slice(0, this.#index + 1).filter(matches).length;
+    this.#history = this.#history.filter((item) => !matches(item));
+  }
+
+  back(): void {
+    if (this.canGoBack) this.#goTo(this.#index - 1);
+  }
+
+  forward(): void {
+    if (this.canGoForward) this.#goTo(this.#index + 1);
+  }
+
+  #goTo(index: number): void {
+    this.#index = index;
+    this.current = this.#history[index] ?? null;
+  }
+}

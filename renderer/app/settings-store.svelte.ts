@@ -1,0 +1,150 @@
+import type { WindowSettings } from '#core/lab-api/window-settings.ts';
+import type { Language } from '../i18n/messages.svelte.ts';
+import type { Area } from './areas.ts';
+
+export type Theme = 'system' | 'dark' | 'light';
+
+const STORAGE_KEY = 'fencepost.window';
+
+/** Bounds of the resizable panels, in pixels at 100 %. */
+export const INSPECTOR_WIDTH = { min: 264, max: 560 } as const;
+export const TIMELINE_HEIGHT_MIN = 96;
+
+interface SavedSettings {
+  theme: Theme;
+  language: Language;
+  /** Null if it follows the window size. */
+  isTimelineFolded: boolean | null;
+  isInspectorHidden: boolean;
+  /** Pixels by area; absent if it follows the window size. */
+  inspectorWidth: { [area in Area]?: number };
+  timelineHeight: { [area in Area]?: number };
+}
+
+function createDefaults(): SavedSettings {
+  return {
+    theme: 'system',
+    language: navigator.language.startsWith('ko') ? 'ko' : 'en',
+    isTimelineFolded: null,
+    isInspectorHidden: false,
+    inspectorWidth: {},
+    timelineHeight: {},
+  };
+}
+
+function loadSettings(): SavedSettings {
+  try {
+    const saved: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '{}');
+    return typeof saved === 'object' && saved !== null ? { ...createDefaults(), ...saved } : createDefaults();
+  } catch {
+    return createDefaults();
+  }
+}
+
+/**
+ * The window's settings. They are stored in the lab's data directory, because in browser mode the origin, and with it
+ * localStorage, changes at every start. localStorage holds the panel sizes and a copy of the rest, which applies until
+ * the lab is connected.
+ */
+export class SettingsStore {
+  readonly #saved: SavedSettings = $state(loadSettings());
+  #systemIsDark = $state(matchMedia('(prefers-color-scheme: dark)').matches);
+  readonly #store: (changes: WindowSettings) => Promise<boolean>;
+  /** Changes that the lab has not confirmed. They take precedence over its values and are sent again after a reconnect. */
+  #pending: WindowSettings = {};
+
+  /** @param store Sends changes to the lab and resolves with whether they were stored. */
+  constructor(store: (changes: WindowSettings) => Promise<boolean>) {
+    this.#store = store;
+    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', (event) => {
+      this.#systemIsDark = event.matches;
+    });
+  }
+
+  /** Applies the settings stored in the lab. Called after every connection. */
+  restore(stored: WindowSettings): void {
+    Object.assign(this.#saved, stored, this.#pending);
+    this.#saveLocally();
+    if (Object.keys(this.#pending).length > 0) void this.#storePending();
+  }
+
+  get theme(): Theme {
+    return this.#saved.theme;
+  }
+
+  /** The effective theme, with `system` resolved. */
+  get shownTheme(): 'dark' | 'light' {
+    if (this.#saved.theme !== 'system') return this.#saved.theme;
+    return this.#systemIsDark ? 'dark' : 'light';
+  }
+
+  get language(): Language {
+    return this.#saved.language;
+  }
+
+  get isTimelineFolded(): boolean | null {
+    return this.#saved.isTimelineFolded;
+  }
+
+  get isInspectorHidden(): boolean {
+    return this.#saved.isInspectorHidden;
+  }
+
+  /** Switches between the dark and the light theme. */
+  toggleTheme(): void {
+    this.#change({ theme: this.shownTheme === 'dark' ? 'light' : 'dark' });
+  }
+
+  setLanguage(language: Language): void {
+    this.#change({ language });
+  }
+
+  foldTimeline(isFolded: boolean): void {
+    this.#change({ isTimelineFolded: isFolded });
+  }
+
+  hideInspector(isHidden: boolean): void {
+    this.#change({ isInspectorHidden: isHidden });
+  }
+
+  inspectorWidth(area: Area): number | undefined {
+    return this.#saved.inspectorWidth[area];
+  }
+
+  timelineHeight(area: Area): number | undefined {
+    return this.#saved.timelineHeight[area];
+  }
+
+  /** Sets the width in pixels. Undefined restores the default. */
+  setInspectorWidth(area: Area, width: number | undefined): void {
+    if (width === undefined) delete this.#saved.inspectorWidth[area];
+    else this.#saved.inspectorWidth[area] = width;
+    this.#saveLocally();
+  }
+
+  setTimelineHeight(area: Area, height: number | undefined): void {
+    if (height === undefined) delete this.#saved.timelineHeight[area];
+    else this.#saved.timelineHeight[area] = height;
+    this.#saveLocally();
+  }
+
+  #change(changes: WindowSettings): void {
+    Object.assign(this.#saved, changes);
+    this.#saveLocally();
+    this.#pending = { ...this.#pending, ...changes };
+    void this.#storePending();
+  }
+
+  async #storePending(): Promise<void> {
+    const sent = this.#pending;
+    if ((await this.#store(sent)) && this.#pending === sent) this.#pending = {};
+  }
+
+  #saveLocally(): void {
+    try {
+      localStorage.setItem(STORAGE_KEY, JSON.stringify(this.#saved));
+    } catch {
+      // localStorage is disabled or full. Only the panel sizes are lost.
+    }
+  }
+}

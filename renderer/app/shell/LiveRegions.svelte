@@ -1,0 +1,28 @@
+<script lang="ts">
+  import { formatNarration } from '../../features/demo/demo-text.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  /** Screen reader announcements: the demo's narration, or elsewhere a summary of appends each second. */
+  import { useLabWindow } from '../lab-window.svelte.ts';
+
+  const labWindow = useLabWindow();
+  const { demo, announcer } = labWindow;
+  const text = useText();
+
+  const announcement = $derived.by(() => {
+    if (labWindow.isDemoShown) {
+      const view = demo.view;
+      if (view === null) return '';
+      const { headline, explanation } = formatNarration(view, text);
+      return `${headline} ${explanation}`;
+    }
+    return announcer.bursts
+      .map(({ partition, appends, markers }) => {
+        const key = appends === 0 ? 'burst.markers' : markers === 0 ? 'burst.appends' : 'burst.both';
+        const what = text.t(key, { count: appends + markers, appends, markers });
+        return text.t('burst.on', { what, partition });
+      })
+      .join('. ');
+  });
+</script>
+
+<div class="sr-only" aria-live="polite">{announcement}</div>

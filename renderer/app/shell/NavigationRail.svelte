@@ -1,0 +1,70 @@
+<script lang="ts">
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  /** Navigation buttons for the areas, in the order of their number shortcuts. */
+  import { AREAS } from '../areas.ts';
+  import { useLabWindow } from '../lab-window.svelte.ts';
+  import { AREA_ICONS } from './area-icons.ts';
+
+  const labWindow = useLabWindow();
+  const text = useText();
+</script>
+
+<nav class="rail" aria-label={text.t('areas.label')} data-region>
+  {#each AREAS as area, i (area)}
+    {@const AreaIcon = AREA_ICONS[area]}
+    <button
+      type="button"
+      aria-current={labWindow.area === area ? 'page' : undefined}
+      aria-keyshortcuts={String(i + 1)}
+      onclick={() => labWindow.goTo(area)}
+    >
+      <AreaIcon size={18} strokeWidth={1.5} aria-hidden="true" />
+      <span class={{ 'sr-only': labWindow.layout.isNarrow }}>{text.t(`area.${area}`)}</span>
+    </button>
+  {/each}
+</nav>
+
+<style>
+  .rail {
+    display: flex;
+    grid-area: rail;
+    flex-direction: column;
+    gap: 1px;
+    padding: 6px 0;
+    overflow: auto;
+    border-right: 1px solid var(--line);
+    background: var(--bg-0);
+  }
+  button {
+    display: flex;
+    flex: 0 1 52px;
+    flex-direction: column;
+    align-items: center;
+    justify-content: center;
+    gap: 4px;
+    min-height: 44px;
+    margin: 0 3px;
+    padding: 0;
+    border: 0;
+    border-radius: var(--r-2);
+    background: none;
+    color: var(--text-3);
+    font-size: 0.6563rem;
+    line-height: 1;
+    cursor: pointer;
+  }
+  button:hover {
+    background: var(--bg-2);
+    color: var(--text-1);
+  }
+  [aria-current="page"] {
+    background: var(--bg-3);
+    color: var(--text-1);
+  }
+  [aria-current="page"] :global(svg) {
+    color: var(--post);
+  }
+  span {
+    white-space: nowrap;
+  }
+</style>

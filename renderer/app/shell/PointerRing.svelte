@@ -1,0 +1,24 @@
+<script lang="ts">
+  /** Highlights the pointer in presenter mode. */
+  let position = $state.raw<{ readonly x: number; readonly y: number } | null>(null);
+</script>
+
+<svelte:window onpointermove={(event) => (position = { x: event.clientX, y: event.clientY })} />
+
+{#if position}
+  <div class="ring" style:left="{position.x}px" style:top="{position.y}px"></div>
+{/if}
+
+<style>
+  .ring {
+    position: fixed;
+    z-index: var(--z-toast);
+    width: 36px;
+    height: 36px;
+    margin: -18px 0 0 -18px;
+    border: 2px solid var(--chalk);
+    border-radius: 50%;
+    background: var(--chalk-wash);
+    pointer-events: none;
+  }
+</style>

@@ -1,0 +1,67 @@
+<script lang="ts">
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import Dialog from '../../ui/overlays/Dialog.svelte';
+  /** Lists the data that resetting the lab deletes and requires confirmation. */
+  import { useLabWindow } from '../lab-window.svelte.ts';
+
+  const labWindow = useLabWindow();
+  const { panels, session, labStore } = labWindow;
+  const text = useText();
+  let includeProgress = $state(false);
+  let isResetting = $state(false);
+
+  async function reset(): Promise<void> {
+    isResetting = true;
+    // On success the lab notifies every window, and each reloads.
+    isResetting = await labWindow.attempt(() => session.call('lab.reset', { includeProgress }));
+  }
+</script>
+
+<Dialog bind:isOpen={panels.isResetOpen} title={text.t('reset.title')} description={text.t('reset.warning')}>
+  <div class="content">
+    <ul>
+      <li>
+        {text.t('reset.topics')}
+        {#if labStore.topics.length > 0}
+          <p class="mono">{labStore.topics.join(', ')}</p>
+        {/if}
+      </li>
+      <li>{text.t('reset.clients')}</li>
+      <li>{text.t('reset.history')}</li>
+    </ul>
+    <label><input type="checkbox" bind:checked={includeProgress}>{text.t('reset.progress')}</label>
+    <p>{text.t('reset.kept')}</p>
+    {#if session.lab !== null}
+      <p>{text.t('sandbox.dataFolder', { directory: session.lab.dataDirectory })}</p>
+    {/if}
+  </div>
+  {#snippet actions()}
+    <Button disabled={isResetting} onclick={() => (panels.isResetOpen = false)}
+      >{text.t('action.cancel')}</Button
+    >
+    <Button kind="danger" isBusy={isResetting} onclick={() => void reset()}>{text.t('reset.confirm')}</Button>
+  {/snippet}
+</Dialog>
+
+<style>
+  .content,
+  ul {
+    display: grid;
+    gap: 10px;
+  }
+  ul {
+    padding-left: 18px;
+    list-style: disc;
+  }
+  label {
+    display: flex;
+    gap: 8px;
+    align-items: center;
+    min-height: 24px;
+  }
+  p {
+    color: var(--text-2);
+    overflow-wrap: anywhere;
+  }
+</style>

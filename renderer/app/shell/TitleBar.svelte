@@ -1,0 +1,167 @@
+<script lang="ts">
+  /** The title bar: broker status, command palette, transaction version, presenter mode, language and theme. */
+  import Moon from '@lucide/svelte/icons/moon';
+  import Presentation from '@lucide/svelte/icons/presentation';
+  import Search from '@lucide/svelte/icons/search';
+  import Sun from '@lucide/svelte/icons/sun';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
+  import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
+  import { formatShortcut } from '../../ui/shortcuts.ts';
+  import { useLabWindow } from '../lab-window.svelte.ts';
+  import Wordmark from './Wordmark.svelte';
+
+  const labWindow = useLabWindow();
+  const { session, settings, panels, layout } = labWindow;
+  const text = useText();
+  const lab = $derived(session.lab);
+  const isUp = $derived(session.connectionState === 'connected' && lab?.broker.state === 'running');
+</script>
+
+<div class="bar">
+  <Wordmark name={text.t('app.wordmark')} />
+  {#if lab}
+    <ul class="facts">
+      <li>
+        <i class={{ up: isUp }}></i>
+        <span class="mono">{lab.bootstrap}</span>
+        {#if session.connectionState === 'lost'}
+          <span>{text.t('bar.disconnected')}</span>
+        {:else if lab.broker.state === 'stopped'}
+          <span>{text.t('bar.brokerStopped')}</span>
+        {/if}
+      </li>
+      <li class="rules">{text.t('bar.rules', { version: lab.kafkaVersion })}</li>
+      <li class="version">{text.t('bar.transactionVersion', { version: lab.transactionVersion })}</li>
+    </ul>
+  {/if}
+  <span class="space"></span>
+  <button type="button" class="search" onclick={() => panels.togglePalette()}>
+    <Search size={14} strokeWidth={1.5} aria-hidden="true" />
+    <span>{text.t('bar.search')}</span>
+    <kbd>{formatShortcut('Ctrl K')}</kbd>
+  </button>
+  {#if lab}
+    <SegmentedControl
+      label={text.t('bar.transactionVersions')}
+      options={[
+        { value: '1', label: 'TV1', title: text.t('bar.oldProtocol') },
+        { value: '2', label: 'TV2', title: text.t('bar.newProtocol') },
+      ]}
+      value={String(lab.transactionVersion)}
+      onChange={(version) => void labWindow.setTransactionVersion(version === '1' ? 1 : 2)}
+    />
+  {/if}
+  <Button
+    kind="quiet"
+    size="small"
+    icon={Presentation}
+    isPressed={layout.isPresenting}
+    onclick={() => layout.togglePresenting()}
+  >
+    {text.t('demo.present')}
+  </Button>
+  <SegmentedControl
+    label={text.t('bar.language')}
+    options={[
+      { value: 'en', label: 'EN' },
+      { value: 'ko', label: '한국어' },
+    ]}
+    value={settings.language}
+    onChange={(language) => settings.setLanguage(language)}
+  />
+  <IconButton
+    size="small"
+    icon={settings.shownTheme === 'dark' ? Sun : Moon}
+    label={text.t('bar.theme', { theme: settings.shownTheme })}
+    onclick={() => settings.toggleTheme()}
+  />
+</div>
+
+<style>
+  .bar {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    height: 100%;
+    padding: 0 10px 0 15px;
+    border-bottom: 1px solid var(--line);
+    background: var(--bg-0);
+  }
+  .facts {
+    display: flex;
+    min-width: 0;
+    margin-left: 16px;
+    overflow: hidden;
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    height: 18px;
+    padding: 0 10px;
+    border-left: 1px solid var(--line);
+    white-space: nowrap;
+  }
+  i {
+    width: 7px;
+    height: 7px;
+    border-radius: 50%;
+    background: var(--v-aborted);
+  }
+  i.up {
+    background: var(--s-running);
+  }
+  .space {
+    flex: 1;
+  }
+  .search {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    flex: 0 1 344px;
+    min-width: 180px;
+    height: 26px;
+    padding: 0 8px;
+    border: 1px solid var(--line);
+    border-radius: var(--r-2);
+    background: var(--bg-1);
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+    text-align: left;
+    cursor: pointer;
+  }
+  .search span {
+    flex: 1;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .search:hover {
+    border-color: var(--line-strong);
+    color: var(--text-2);
+  }
+  kbd {
+    display: inline-flex;
+    align-items: center;
+    height: 17px;
+    padding: 0 4px;
+    border: 1px solid var(--line-strong);
+    border-bottom-width: 2px;
+    border-radius: var(--r-1);
+    background: var(--bg-2);
+    color: var(--text-2);
+    font-size: var(--fs-micro);
+    line-height: 1;
+    white-space: nowrap;
+  }
+  @media (max-width: 1100px) {
+    .rules,
+    .version {
+      display: none;
+    }
+  }
+</style>

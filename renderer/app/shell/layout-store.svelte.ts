@@ -1,0 +1,100 @@
+import type { Area } from '../areas.ts';
+import { INSPECTOR_WIDTH, type SettingsStore, TIMELINE_HEIGHT_MIN } from '../settings-store.svelte.ts';
+
+export type Density = 'compact' | 'normal' | 'roomy';
+
+/** Below this width the inspector overlays the main area and the navigation rail shows only icons. */
+const NARROW_WIDTH = 1100;
+const TIMELINE_FOLDED = 32;
+const TIMELINE_SHARE_MAX = 0.5;
+const PRESENTER_ZOOM_MAX = 1.5;
+/** The smallest layout that holds the whole demo in presenter mode, in CSS pixels. */
+const PRESENTER_LAYOUT = { width: 1200, height: 680 };
+/** Below this height the timeline starts folded, so that both of the demo's partitions fit. */
+const SHORT_HEIGHT = 820;
+
+/** Derives panel sizes, density and zoom from the window size and the user's settings. */
+export class LayoutStore {
+  width = $state(innerWidth);
+  height = $state(innerHeight);
+  isPresenting = $state(false);
+  /** Whether a transaction trace is shown. It has its own time axis, so the timeline collapses. */
+  isTraceShown = $state(false);
+
+  readonly #settings: SettingsStore;
+
+  constructor(settings: SettingsStore) {
+    this.#settings = settings;
+  }
+
+  /** Tracks the window size. Returns a function that stops tracking. */
+  trackWindowSize(): () => void {
+    const onResize = (): void => {
+      this.width = innerWidth;
+      this.height = innerHeight;
+    };
+    addEventListener('resize', onResize);
+    return () => removeEventListener('resize', onResize);
+  }
+
+  /** Presenter mode enlarges everything as far as the demo still fits. */
+  readonly zoom = $derived.by(() => {
+    if (!this.isPresenting) return 1;
+    const { width, height } = PRESENTER_LAYOUT;
+    return Math.max(1, Math.min(PRESENTER_ZOOM_MAX, this.width / width, this.height / height));
+  });
+  readonly isNarrow = $derived(this.width / this.zoom < NARROW_WIDTH);
+
+  readonly density: Density = $derived.by(() => {
+    const height = this.height / this.zoom;
+    if (height < 860 || this.isNarrow) return 'compact';
+    return height > 1000 && this.width / this.zoom >= 1600 ? 'roomy' : 'normal';
+  });
+
+  readonly railWidth = $derived(this.isNarrow ? 56 : this.width / this.zoom <= 1360 ? 72 : 76);
+
+  /** Returns the inspector's width in pixels, or 0 if it is hidden. */
+  getInspectorWidth(area: Area): number {
+    if (this.#settings.isInspectorHidden && !this.isPresenting) return 0;
+    return this.#settings.inspectorWidth(area) ?? this.#getDefaultInspectorWidth();
+  }
+
+  /** Returns the timeline's height in pixels, including its header. */
+  getTimelineHeight(area: Area): number {
+    if (this.isPresenting) return 0;
+    if (this.isTimelineFolded) return TIMELINE_FOLDED;
+    return this.#settings.timelineHeight(area) ?? this.#getDefaultTimelineHeight();
+  }
+
+  get isTimelineFolded(): boolean {
+    return (
+      this.isPresenting ||
+      this.isTraceShown ||
+      (this.#settings.isTimelineFolded ?? (this.isNarrow || this.height < SHORT_HEIGHT))
+    );
+  }
+
+  togglePresenting(): void {
+    this.isPresenting = !this.isPresenting;
+  }
+
+  dragInspector(area: Area, width: number): void {
+    const { min, max } = INSPECTOR_WIDTH;
+    this.#settings.setInspectorWidth(area, Math.round(Math.min(max, Math.max(min, width))));
+  }
+
+  dragTimeline(area: Area, height: number): void {
+    const max = (this.height / this.zoom) * TIMELINE_SHARE_MAX;
+    this.#settings.setTimelineHeight(area, Math.round(Math.min(max, Math.max(TIMELINE_HEIGHT_MIN, height))));
+  }
+
+  #getDefaultInspectorWidth(): number {
+    const width = this.width / this.zoom;
+    if (width <= 1360) return 288;
+    return this.density === 'roomy' ? 400 : 336;
+  }
+
+  #getDefaultTimelineHeight(): number {
+    return { compact: 136, normal: 168, roomy: 208 }[this.density];
+  }
+}

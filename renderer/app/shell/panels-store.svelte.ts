@@ -1,0 +1,44 @@
+import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+
+/** Tracks which dialogs are open and whether the timeline is shown as a list. */
+export class PanelsStore {
+  isPaletteOpen = $state(false);
+  isShortcutsOpen = $state(false);
+  isAddProducerOpen = $state(false);
+  isAddTopicOpen = $state(false);
+  isResetOpen = $state(false);
+  /** The protocol switch that awaits confirmation because it restarts the demo. */
+  protocolToConfirm: TransactionVersion | null = $state(null);
+  isEventList = $state(false);
+
+  get isAnyOpen(): boolean {
+    return (
+      this.isPaletteOpen ||
+      this.isShortcutsOpen ||
+      this.isResetOpen ||
+      this.protocolToConfirm !== null ||
+      this.isAddProducerOpen ||
+      this.isAddTopicOpen
+    );
+  }
+
+  togglePalette(): void {
+    this.isPaletteOpen = !this.isPaletteOpen;
+  }
+
+  toggleEventList(): void {
+    this.isEventList = !this.isEventList;
+  }
+
+  openReset(): void {
+    this.isResetOpen = true;
+  }
+
+  openShortcuts(): void {
+    this.isShortcutsOpen = true;
+  }
+
+  openAddProducer(): void {
+    this.isAddProducerOpen = true;
+  }
+}

@@ -1,0 +1,26 @@
+import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
+import type { ToastView } from '../../ui/overlays/toast-view.ts';
+
+const SHOWN_MAX = 4;
+
+/** Holds the most recent toast notifications. */
+export class ToastsStore {
+  shown: readonly ToastView[] = $state.raw([]);
+  #count = 0;
+
+  add(toast: Omit<ToastView, 'id'>): void {
+    this.#count++;
+    this.shown = [...this.shown, { ...toast, id: String(this.#count) }].slice(-SHOWN_MAX);
+  }
+
+  /** Shows a failed command's message and hint. */
+  addFailure(failure: LabFailure): void {
+    // Input validation messages are meant for API developers, so show a generic one.
+    if (failure.code === 'BAD_INPUT') this.add({ glyph: 'fails', title: '', titleKey: 'toast.badInput' });
+    else this.add({ glyph: 'fails', title: '', failure });
+  }
+
+  close(id: string): void {
+    this.shown = this.shown.filter((toast) => toast.id !== id);
+  }
+}

@@ -1,0 +1,219 @@
+<script lang="ts">
+  /** The epochs of a producer ID, newest first, with the cause of each bump and the processes that hold each epoch. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import type { EpochHistoryEntry } from '#core/lab-api/views/lab-views.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import { type EpochHolder, getEpochRowHeight, layoutEpochHistory } from './epoch-history-layout.ts';
+
+  interface Props {
+    /** Oldest first. */
+    readonly rungs: readonly EpochHistoryEntry[];
+    /** Minimum number of rows. Placeholders fill the rest, so that the layout does not shift during the demo. */
+    readonly rungsAtLeast?: number;
+    /** Available height in pixels. A row is at most 30 px high. */
+    readonly height?: number | undefined;
+    readonly isSelected?: (entry: EpochHistoryEntry) => boolean;
+    readonly onOpen?: ((entry: EpochHistoryEntry) => void) | undefined;
+  }
+
+  const { rungs, rungsAtLeast = 1, height, isSelected = () => false, onOpen }: Props = $props();
+  const text = useText();
+  const rows = $derived(layoutEpochHistory(rungs, rungsAtLeast));
+  const rowHeight = $derived(height === undefined ? 26 : getEpochRowHeight(rows.length, height));
+
+  function formatCause(entry: EpochHistoryEntry): string {
+    return text.t(`ladder.${entry.cause}`, {
+      process: toProcessLabel(entry.process) ?? text.t('ladder.someone'),
+    });
+  }
+
+  function formatAccessibleName(entry: EpochHistoryEntry): string {
+    const holders = entry.standing.map(toProcessLabel).join(', ') || 'none';
+    return text.t('ladder.rungName', { epoch: entry.epoch, cause: formatCause(entry), standing: holders });
+  }
+
+  const isFencingBump = (entry: EpochHistoryEntry) => entry.cause === 'fence' || entry.cause === 'timeout';
+</script>
+
+{#snippet holderList(holders: readonly EpochHolder[])}
+  {#each holders as holder (holder.process)}
+    <span class={['person', { stale: holder.isStale }]}>{toProcessLabel(holder.process)}</span>
+  {/each}
+{/snippet}
+
+{#snippet entryContent(entry: EpochHistoryEntry, holders: readonly EpochHolder[])}
+  <span class="step"><span class="rung"></span><b>{entry.epoch}</b></span>
+  <span class="cause" title={formatCause(entry)}>{formatCause(entry)}</span>
+  {@render holderList(holders)}
+{/snippet}
+
+<ol class="ladder" aria-label={text.t('ladder.name')} style:--row="{rowHeight}px">
+  {#each rows as row (row.key)}
+    <li>
+      {#if row.kind === 'rung'}
+        {@const classes = [
+          'row',
+          { top: row.isTop, fence: isFencingBump(row.entry), selected: isSelected(row.entry) },
+        ]}
+        {#if onOpen}
+          <button
+            type="button"
+            class={classes}
+            aria-label={formatAccessibleName(row.entry)}
+            onclick={() => onOpen(row.entry)}
+          >
+            {@render entryContent(row.entry, row.standing)}
+          </button>
+        {:else}
+          <div class={classes}>{@render entryContent(row.entry, row.standing)}</div>
+        {/if}
+      {:else if row.kind === 'toCome'}
+        <div class="row coming" aria-hidden="true">
+          <span class="step"><span class="rung"></span></span>
+        </div>
+      {:else if row.kind === 'fold'}
+        <div class="row fold">
+          <span class="step"></span><span class="cause">{text.t('ladder.folded', { count: row.count })}</span>
+        </div>
+      {:else}
+        <div class="row fold">
+          <span class="step"></span>
+          <span class="cause">
+            {text.t('ladder.earlierProducerId', { producerId: row.producerId, count: row.count })}
+          </span>
+          {@render holderList(row.standing)}
+        </div>
+      {/if}
+    </li>
+  {/each}
+</ol>
+
+<style>
+  .ladder {
+    position: relative;
+    width: 100%;
+    padding: 4px 0;
+  }
+  .ladder::before,
+  .ladder::after {
+    position: absolute;
+    top: 2px;
+    bottom: 2px;
+    left: 10.5px;
+    width: 3px;
+    border-radius: 2px;
+    background: var(--post-dim);
+    content: "";
+  }
+  .ladder::after {
+    left: 42.5px;
+  }
+  .row {
+    position: relative;
+    z-index: 1;
+    display: flex;
+    align-items: center;
+    gap: 3px;
+    width: 100%;
+    height: var(--row);
+    padding: 0 3px 0 12px;
+    border: 0;
+    border-radius: var(--r-1);
+    background: none;
+    color: var(--text-2);
+    font-size: 0.72rem;
+    text-align: left;
+  }
+  button.row {
+    cursor: pointer;
+  }
+  .step {
+    position: relative;
+    display: grid;
+    flex: none;
+    place-items: center;
+    width: 32px;
+    height: 100%;
+    margin-right: 9px;
+  }
+  .rung {
+    position: absolute;
+    right: 0;
+    left: 0;
+    height: 2.6px;
+    background: var(--post-dim);
+  }
+  b {
+    position: relative;
+    display: grid;
+    place-items: center;
+    min-width: 18px;
+    height: 16px;
+    padding: 0 3px 1px;
+    border: 1.3px solid var(--post-dim);
+    border-radius: 3px;
+    background: var(--bg-2);
+    color: var(--text-1);
+    font: var(--fw-strong) 11px / 1 var(--font-mono);
+  }
+  .top .rung {
+    height: 4px;
+    background: var(--post);
+  }
+  .top b {
+    border-color: var(--post);
+    background: var(--post);
+    color: var(--post-ink);
+  }
+  .fence {
+    color: var(--v-refused);
+  }
+  .fence .rung {
+    background: var(--v-refused);
+  }
+  .fence b {
+    border-color: var(--v-refused);
+    background: var(--bg-2);
+    color: var(--v-refused);
+  }
+  .coming .rung {
+    height: 0;
+    border-top: 1.5px dashed var(--line-strong);
+    background: none;
+  }
+  .fold {
+    color: var(--text-3);
+  }
+  .selected {
+    background: var(--chalk-wash);
+    box-shadow: inset 2px 0 0 var(--chalk);
+  }
+  .cause {
+    flex: 1;
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  button.row:hover .cause {
+    text-decoration: underline;
+    text-underline-offset: 2px;
+  }
+  .person {
+    display: grid;
+    flex: none;
+    place-items: center;
+    min-width: 19px;
+    height: 19px;
+    padding: 0 2px;
+    border-radius: 10px;
+    background: var(--text-1);
+    color: var(--bg-1);
+    font: var(--fw-strong) 11px / 1 var(--font-mono);
+  }
+  .stale {
+    border: 1.6px dashed var(--v-refused);
+    background: var(--bg-2);
+    color: var(--v-refused);
+  }
+</style>

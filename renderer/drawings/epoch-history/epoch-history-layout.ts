@@ -1,0 +1,107 @@
+/** Row layout of the epoch history: entries, placeholders and collapsed ranges. */
+import type { EpochHistoryEntry } from '#core/lab-api/views/lab-views.ts';
+
+/** A process that holds an epoch. It is stale if a newer epoch exists. */
+export interface EpochHolder {
+  readonly process: string;
+  readonly isStale: boolean;
+}
+
+export type EpochHistoryRow =
+  | {
+      readonly kind: 'rung';
+      readonly key: string;
+      readonly entry: EpochHistoryEntry;
+      readonly isTop: boolean;
+      readonly standing: readonly EpochHolder[];
+    }
+  | { readonly kind: 'toCome'; readonly key: string }
+  /** A collapsed range of entries. */
+  | { readonly kind: 'fold'; readonly key: string; readonly count: number }
+  /** The collapsed history of an earlier producer ID. */
+  | {
+      readonly kind: 'earlier';
+      readonly key: string;
+      readonly producerId: number;
+      readonly count: number;
+      readonly standing: readonly EpochHolder[];
+    };
+
+/** Longer histories are collapsed in the middle. */
+const ENTRIES_MAX = 9;
+const KEPT_AT_TOP = 4;
+const KEPT_AT_BOTTOM = 2;
+
+/**
+ * Returns the rows for one transactional ID, top to bottom. Each earlier producer ID collapses into one row.
+ *
+ * @param entries The epoch history, oldest first.
+ */
+export function layoutEpochHistory(
+  entries: readonly EpochHistoryEntry[],
+  minRows: number,
+): EpochHistoryRow[] {
+  const producerId = entries.at(-1)?.producerId;
+  const currentEntries = entries.filter((entry) => entry.producerId === producerId);
+  const rows: EpochHistoryRow[] = [];
+  for (let missing = minRows; missing > currentEntries.length; missing--) {
+    rows.push({ kind: 'toCome', key: `toCome${missing}` });
+  }
+  rows.push(...collapseEntries(currentEntries));
+  rows.push(...collapseEarlierProducerIds(entries, producerId));
+  return rows;
+}
+
+function collapseEntries(entries: readonly EpochHistoryEntry[]): EpochHistoryRow[] {
+  const top = entries.length - 1;
+  const isKept = (entry: EpochHistoryEntry, index: number) =>
+    entries.length <= ENTRIES_MAX ||
+    index > top - KEPT_AT_TOP ||
+    index < KEPT_AT_BOTTOM ||
+    entry.standing.length > 0;
+  const rows: EpochHistoryRow[] = [];
+  for (let index = top; index >= 0; index--) {
+    const entry = entries[index];
+    if (entry === undefined) continue;
+    const last = rows.at(-1);
+    if (isKept(entry, index)) {
+      rows.push({
+        kind: 'rung',
+        key: `${entry.producerId}:${entry.epoch}:${index}`,
+        entry,
+        isTop: index === top,
+        standing: entry.standing.map((process) => ({ process, isStale: index !== top })),
+      });
+    } else if (last?.kind === 'fold') {
+      rows[rows.length - 1] = { ...last, count: last.count + 1 };
+    } else {
+      rows.push({ kind: 'fold', key: `fold${index}`, count: 1 });
+    }
+  }
+  return rows;
+}
+
+function collapseEarlierProducerIds(
+  entries: readonly EpochHistoryEntry[],
+  current: number | undefined,
+): EpochHistoryRow[] {
+  const earlier = new Map<number, EpochHistoryEntry[]>();
+  for (const entry of entries) {
+    if (entry.producerId === current) continue;
+    const list = earlier.get(entry.producerId);
+    if (list) list.push(entry);
+    else earlier.set(entry.producerId, [entry]);
+  }
+  return [...earlier].reverse().map(([producerId, list]) => ({
+    kind: 'earlier' as const,
+    key: `earlier${producerId}`,
+    producerId,
+    count: list.length,
+    standing: list.flatMap((entry) => entry.standing.map((process) => ({ process, isStale: true }))),
+  }));
+}
+
+/** Returns the row height that fits all rows, clamped to 18–30 px. */
+export function getEpochRowHeight(rowCount: number, height: number): number {
+  return Math.max(18, Math.min(30, (height - 8) / Math.max(1, rowCount)));
+}

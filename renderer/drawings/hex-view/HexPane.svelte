@@ -1,0 +1,197 @@
+<script lang="ts">
+  /** A hex and ASCII dump in groups of eight bytes. It is a single tab stop with the ARIA slider role. */
+  import { VirtualRows } from '../../ui/table/virtual-rows.svelte.ts';
+  import { buildHexLine, type HexPaneInput } from './hex-lines.ts';
+  import { countPositionDigits } from './hex-view-layout.ts';
+
+  interface Props extends HexPaneInput {
+    readonly cursorText: string;
+    readonly label: string;
+    readonly onHover: (field: number | null) => void;
+    readonly onChoose: (at: number) => void;
+    readonly onKeyDown: (event: KeyboardEvent) => void;
+  }
+
+  const { cursorText, label, onHover, onChoose, onKeyDown, ...picture }: Props = $props();
+
+  /** Kept small because each line has about 40 elements. */
+  const OVERSCAN = 2;
+  let container: HTMLElement | undefined = $state();
+  let rem = $state(16);
+  const rowHeight = $derived(1.25 * rem);
+  const rows = new VirtualRows(
+    () => Math.ceil(picture.data.length / picture.perLine),
+    () => rowHeight,
+    OVERSCAN,
+  );
+  const digits = $derived(countPositionDigits(picture.position, picture.data.length));
+  const lines = $derived.by(() => {
+    const { data, owners, tints, lit, litField, cursor, position, stopAt, perLine } = picture;
+    const input = { data, owners, tints, lit, litField, cursor, position, stopAt, perLine };
+    return rows.rows.map((row) => buildHexLine(row, input));
+  });
+
+  $effect(() => {
+    rem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
+  });
+
+  const getRowIndex = (at: number) => Math.floor(at / picture.perLine);
+
+  /** Renders the lines around a byte before `reveal` is called. See `VirtualRows.prepareReveal`. */
+  export function foresee(at: number): void {
+    rows.prepareReveal(getRowIndex(at));
+  }
+
+  /** Scrolls a byte into view. */
+  export function reveal(at: number): void {
+    if (container) rows.reveal(container, getRowIndex(at));
+  }
+
+  export function focus(): void {
+    container?.focus();
+  }
+
+  function findTargetByte(event: Event): number | undefined {
+    const at = event.target instanceof HTMLElement ? event.target.dataset['at'] : undefined;
+    return at === undefined ? undefined : Number(at);
+  }
+
+  function onPointerMove(event: PointerEvent): void {
+    const at = findTargetByte(event);
+    const owner = at === undefined ? -1 : (picture.owners[at] ?? -1);
+    onHover(owner >= 0 ? owner : null);
+  }
+
+  function onClick(event: MouseEvent): void {
+    const at = findTargetByte(event);
+    if (at !== undefined) onChoose(at);
+  }
+</script>
+
+<div
+  bind:this={container}
+  bind:clientHeight={rows.viewHeight}
+  class="hex"
+  style:--offset-digits={digits}
+  role="slider"
+  tabindex="0"
+  aria-label={label}
+  aria-valuemin={picture.position}
+  aria-valuemax={picture.position + Math.max(0, picture.data.length - 1)}
+  aria-valuenow={picture.position + picture.cursor}
+  aria-valuetext={cursorText}
+  onscroll={(event) => (rows.scrollTop = event.currentTarget.scrollTop)}
+  onpointermove={onPointerMove}
+  onpointerleave={() => onHover(null)}
+  onclick={onClick}
+  onkeydown={onKeyDown}
+>
+  <div style:height="{rows.spaceBefore}px"></div>
+  <!-- Unkeyed, so that scrolling reuses the DOM nodes. -->
+  {#each lines as { offset, cells }}
+    <div class="line" style:height="{rowHeight}px">
+      <span class="offset">{offset}</span>
+      <span class="bytes">
+        {#each cells as { at, hex, tint, className }}
+          <i class={className} data-at={at} data-tint={tint}>{hex}</i>
+        {/each}
+      </span>
+      <span class="text">
+        {#each cells as { at, char, isHighlighted }}
+          <i class={{ on: isHighlighted }} data-at={at}>{char}</i>
+        {/each}
+      </span>
+    </div>
+  {/each}
+  <div style:height="{rows.spaceAfter}px"></div>
+</div>
+
+<style>
+  .hex {
+    min-height: 0;
+    overflow: auto;
+    /* Lines are recycled, so scroll anchoring does not apply. */
+    overflow-anchor: none;
+    padding: 8px 12px;
+    border-right: 1px solid var(--line);
+    background: var(--bg-well);
+    font: var(--fs-dense) / 1 var(--font-mono);
+    cursor: text;
+  }
+  .hex:focus-visible {
+    outline-offset: -2px;
+  }
+  .line {
+    display: flex;
+    align-items: center;
+    white-space: nowrap;
+  }
+  .offset {
+    flex: none;
+    width: calc(var(--offset-digits) * 1ch + 1.4ch);
+    color: var(--text-3);
+  }
+  .bytes {
+    display: flex;
+    height: 100%;
+  }
+  i {
+    font-style: normal;
+  }
+  .bytes i {
+    width: 2.9ch;
+    height: 100%;
+    color: var(--text-2);
+    line-height: 1.25rem;
+    text-align: center;
+  }
+  .bytes .gap {
+    margin-right: 8px;
+  }
+  [data-tint="1"] {
+    background: var(--byte-1);
+  }
+  [data-tint="2"] {
+    background: var(--byte-2);
+  }
+  [data-tint="3"] {
+    background: var(--byte-3);
+  }
+  [data-tint="4"] {
+    background: var(--byte-4);
+  }
+  .bytes .broken {
+    background: repeating-linear-gradient(45deg, var(--v-aborted-wash) 0 3px, transparent 3px 6px);
+    color: var(--v-aborted);
+  }
+  .bytes .first {
+    box-shadow: inset 0 0 0 1.5px var(--v-aborted);
+  }
+  .bytes .on {
+    background: var(--chalk);
+    color: var(--chalk-ink);
+    font-weight: var(--fw-strong);
+  }
+  .bytes .broken.on {
+    background: var(--v-aborted);
+    color: var(--v-on);
+  }
+  .hex:focus-visible .cursor {
+    outline: 2px solid var(--text-1);
+    outline-offset: -2px;
+  }
+  .text {
+    display: flex;
+    margin-left: 14px;
+    color: var(--text-3);
+  }
+  .text .on {
+    color: var(--chalk);
+    font-weight: var(--fw-strong);
+  }
+  @container (max-width: 900px) {
+    .text {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,306 @@
+<script lang="ts">
+  /**
+   * Shows bytes on the left, decoded fields on the right, and the selected field's description below. Hovering over one
+   * pane highlights the other.
+   *
+   * - Bytes: arrow keys move by byte and Tab by field.
+   * - Fields: Up and Down move by field, Left and Right by record. Enter opens a compressed block or focuses the
+   *   field's bytes. Escape goes up a level.
+   * - Both: G goes to a position. C copies the field; H, J and T copy it as hex, JSON or annotated text. With Shift
+   *   they copy everything shown.
+   */
+  import { tick, untrack } from 'svelte';
+  import type { ByteField, ByteView } from '#core/lab-api/views/lab-views.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import { Copier } from '../../ui/copier.svelte.ts';
+  import { getShortcutKey } from '../../ui/shortcuts.ts';
+  import FieldList from './FieldList.svelte';
+  import GoToByte from './GoToByte.svelte';
+  import HexPane from './HexPane.svelte';
+  import HexViewFooter from './HexViewFooter.svelte';
+  import { type CopyFormat, formatForClipboard } from './hex-view-copy.ts';
+  import {
+    assignFieldTints,
+    BYTES_PER_LINE,
+    findByteForKey,
+    findRecordField,
+    formatHexByte,
+    isCompressedField,
+    mapBytesToFields,
+    parseHexBytes,
+  } from './hex-view-layout.ts';
+
+  interface Props {
+    readonly bytes: ByteView;
+    /** Index of the selected field, or null for none. If omitted, the component manages its own selection. */
+    readonly selected?: number | null | undefined;
+    readonly onSelect?: (field: number | null) => void;
+    /** Returns the localised description of a field. */
+    readonly say: (field: ByteField) => string;
+    /** Offset of the record to select when a compressed block is opened. */
+    readonly offset?: number | null;
+    /** Called on Escape at the top level of the field list. */
+    readonly onLeave?: () => void;
+    /** Whether field positions are relative to the file instead of the first byte shown. */
+    readonly hasFilePositions?: boolean;
+  }
+
+  const {
+    bytes,
+    selected,
+    onSelect,
+    say,
+    offset = null,
+    onLeave,
+    hasFilePositions = false,
+  }: Props = $props();
+  const text = useText();
+  const copier = new Copier();
+  const COPY_KEYS: { readonly [letter: string]: CopyFormat } = { h: 'hex', j: 'json', t: 'text' };
+  /** Width in pixels below which 16 bytes per line leave no space for the field list. */
+  const NARROW = 660;
+
+  let localSelection = $state<number | null>(null);
+  let hovered = $state<number | null>(null);
+  /** Index of the byte at the keyboard cursor. */
+  let cursor = $state(0);
+  /** Whether to show the decompressed contents instead of the compressed block. */
+  let wantsDecompressed = $state(false);
+  let width = $state(0);
+  let isGoToOpen = $state(false);
+  let hexPane: HexPane | undefined = $state();
+  let fieldList: FieldList | undefined = $state();
+
+  const isDecompressed = $derived(wantsDecompressed && bytes.inside !== undefined);
+  const view = $derived(isDecompressed && bytes.inside !== undefined ? bytes.inside : bytes);
+  const data = $derived(parseHexBytes(view.hex));
+  const owners = $derived(mapBytesToFields(data.length, view.fields));
+  const tints = $derived(assignFieldTints(owners, view.fields.length));
+  /** Bytes per line: 16, or 8 in a narrow pane. */
+  const perLine = $derived(width > 0 && width < NARROW ? BYTES_PER_LINE / 2 : BYTES_PER_LINE);
+  const chosen = $derived(selected === undefined || isDecompressed ? localSelection : selected);
+  const highlighted = $derived(hovered ?? chosen);
+  const highlightedField = $derived(highlighted === null ? undefined : view.fields[highlighted]);
+
+  const chosenField = $derived(chosen === null ? undefined : view.fields[chosen]);
+
+  $effect.pre(() => {
+    const [index, field] = [chosen, chosenField];
+    if (index === null || field === undefined) return;
+    untrack(() => {
+      if (owners[cursor] !== index) cursor = field.at;
+      hexPane?.foresee(field.at);
+      fieldList?.foresee(index);
+    });
+  });
+  $effect(() => {
+    const [index, field] = [chosen, chosenField];
+    if (index === null || field === undefined) return;
+    // The description resizes the panes, so scroll after it has rendered. Do not scroll on hover, which would move
+    // another field under the pointer.
+    void tick().then(() => {
+      hexPane?.reveal(field.at);
+      fieldList?.reveal(index);
+    });
+  });
+
+  function selectField(field: number | null): void {
+    // A keyboard selection takes precedence over the hovered field.
+    hovered = null;
+    localSelection = field;
+    if (!isDecompressed) onSelect?.(field);
+  }
+
+  function toggleDecompressed(): void {
+    wantsDecompressed = !isDecompressed;
+    const recordField = offset === null || !isDecompressed ? undefined : findRecordField(view.fields, offset);
+    localSelection = recordField ?? null;
+    cursor = 0;
+  }
+
+  /** Opens the selected compressed block, or otherwise focuses the hex pane. */
+  function openField(): void {
+    const field = chosen === null ? undefined : view.fields[chosen];
+    if (field === undefined || isDecompressed || bytes.inside === undefined || !isCompressedField(field)) {
+      hexPane?.focus();
+      return;
+    }
+    toggleDecompressed();
+    if (localSelection === null) selectField(0);
+  }
+
+  /** Closes the decompressed view or calls `onLeave`. Returns false if neither applies. */
+  function leaveFields(): boolean {
+    if (isDecompressed) {
+      toggleDecompressed();
+      const block = bytes.fields.findIndex(isCompressedField);
+      if (block >= 0) selectField(block);
+      return true;
+    }
+    onLeave?.();
+    return onLeave !== undefined;
+  }
+
+  function selectByte(at: number): void {
+    cursor = at;
+    const owner = owners[at] ?? -1;
+    selectField(owner >= 0 ? owner : null);
+    hexPane?.reveal(at);
+  }
+
+  function stepField(by: number): boolean {
+    const from = chosen ?? (by > 0 ? -1 : view.fields.length);
+    const next = from + by;
+    const field = view.fields[next];
+    if (!field) return false;
+    cursor = field.at;
+    selectField(next);
+    return true;
+  }
+
+  /** Copies as `name = value` (C), hex (H), JSON (J) or annotated text (T). Returns whether the key was handled. */
+  function handleCopyKey(event: KeyboardEvent): boolean {
+    if (event.altKey) return false;
+    const field = chosen === null ? null : (view.fields[chosen] ?? null);
+    const letter = getShortcutKey(event).toLowerCase();
+    const isMod = event.ctrlKey || event.metaKey;
+    if (isMod && (letter !== 'c' || window.getSelection()?.isCollapsed === false)) return false;
+    const form = COPY_KEYS[letter];
+    const isAll = event.shiftKey && !isMod;
+    if (letter !== 'c' && form === undefined) return false;
+    if (field === null && !isAll) return true;
+    const source = { bytes: view, field: isAll ? null : field, say };
+    const plain =
+      field !== null && !isAll ? `${field.name} = ${field.value}` : formatForClipboard(source, 'text');
+    void copier.copy(form === undefined ? plain : formatForClipboard(source, form), 'key');
+    return true;
+  }
+
+  /** Opens the position prompt on G. Returns whether the key was handled. */
+  function handleGoToKey(event: KeyboardEvent): boolean {
+    const { ctrlKey, metaKey, altKey } = event;
+    if (getShortcutKey(event) !== 'g' || ctrlKey || metaKey || altKey || data.length === 0) return false;
+    isGoToOpen = true;
+    return true;
+  }
+
+  async function cancelGoTo(): Promise<void> {
+    isGoToOpen = false;
+    await tick();
+    hexPane?.focus();
+  }
+
+  async function goTo(position: number): Promise<void> {
+    isGoToOpen = false;
+    selectByte(position - view.position);
+    await tick();
+    hexPane?.focus();
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    if (handleCopyKey(event) || handleGoToKey(event)) {
+      event.preventDefault();
+      event.stopPropagation();
+      return;
+    }
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    const next = findByteForKey(cursor, event.key, { size: data.length, perLine });
+    if (next !== undefined) {
+      selectByte(next);
+    } else if (event.key === 'Tab') {
+      if (!stepField(event.shiftKey ? -1 : 1)) return;
+    } else if (event.key === 'Enter' || event.key === 'Escape') {
+      fieldList?.focus();
+    } else {
+      return;
+    }
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  const cursorText = $derived(
+    text.t('ruler.byteName', {
+      position: view.position + cursor,
+      value: formatHexByte(data[cursor] ?? 0),
+      field: view.fields[owners[cursor] ?? -1]?.name ?? text.t('ruler.notRead'),
+    }),
+  );
+</script>
+
+<div class="ruler" bind:clientWidth={width}>
+  <div class="panes">
+    <HexPane
+      bind:this={hexPane}
+      {data}
+      {owners}
+      {tints}
+      lit={highlighted}
+      litField={highlightedField}
+      {cursor}
+      {cursorText}
+      position={view.position}
+      stopAt={view.stop?.at ?? null}
+      {perLine}
+      label={text.t('ruler.bytes', { file: view.file })}
+      onHover={(field) => (hovered = field)}
+      onChoose={selectByte}
+      {onKeyDown}
+    />
+    <FieldList
+      bind:this={fieldList}
+      fields={view.fields}
+      {tints}
+      lit={highlighted}
+      {chosen}
+      base={hasFilePositions && !isDecompressed ? view.position : 0}
+      label={text.t('ruler.fields', { file: view.file })}
+      onHover={(field) => (hovered = field)}
+      onChoose={selectField}
+      onOpen={openField}
+      onLeave={leaveFields}
+      onSharedKey={(event) => handleCopyKey(event) || handleGoToKey(event)}
+    />
+  </div>
+  {#if isGoToOpen}
+    <GoToByte
+      first={view.position}
+      last={view.position + data.length - 1}
+      onGo={(position) => void goTo(position)}
+      onCancel={() => void cancelGoTo()}
+    />
+  {/if}
+  <HexViewFooter
+    bytes={view}
+    field={highlightedField}
+    chosen={chosen === null ? null : (view.fields[chosen] ?? null)}
+    {say}
+    isInside={isDecompressed}
+    isCopied={copier.isCopied('key')}
+    turnInside={bytes.inside === undefined ? undefined : () => toggleDecompressed()}
+  />
+</div>
+
+<style>
+  .ruler {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+    container-type: inline-size;
+  }
+  .panes {
+    display: grid;
+    flex: 1;
+    grid-template-rows: minmax(0, 1fr);
+    grid-template-columns: auto minmax(0, 1fr);
+    min-height: 0;
+    overflow: hidden;
+  }
+  @container (max-width: 480px) {
+    .panes {
+      grid-template-rows: minmax(0, 1fr) minmax(0, 1fr);
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
+</style>

@@ -1,0 +1,126 @@
+<script lang="ts">
+  /** Shows the highlighted field's description and varint bits, or the reason decoding stopped, and the copy menu. */
+  import { parseVarintBits } from '#core/lab-api/varint-bits.ts';
+  import type { ByteField, ByteView } from '#core/lab-api/views/lab-views.ts';
+  import { formatDecodeError } from '../../i18n/format-decode-error.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import CopyMenu from './CopyMenu.svelte';
+  import { formatVarintBits, getHexDigits } from './hex-view-copy.ts';
+  import { getTruncationSizes } from './hex-view-layout.ts';
+
+  interface Props {
+    readonly bytes: ByteView;
+    readonly field: ByteField | undefined;
+    readonly chosen: ByteField | null;
+    readonly say: (field: ByteField) => string;
+    /** Toggles the decompressed view. Undefined if there is none. */
+    readonly turnInside?: (() => void) | undefined;
+    readonly isInside: boolean;
+    /** Whether a keyboard shortcut has just copied text. */
+    readonly isCopied: boolean;
+  }
+
+  const { bytes, field, chosen, say, turnInside, isInside, isCopied }: Props = $props();
+  const text = useText();
+  const part = $derived(getTruncationSizes(bytes));
+  const bits = $derived.by(() => {
+    const varint = field === undefined ? undefined : parseVarintBits(field.type, getHexDigits(bytes, field));
+    if (field === undefined || varint === undefined) return null;
+    const params = { bits: formatVarintBits(varint), raw: varint.raw, value: field.value };
+    return text.t(varint.isZigZag ? 'ruler.zigZag' : 'ruler.varint', params);
+  });
+</script>
+
+<div class="say">
+  <div class="words" aria-live="polite">
+    {#if field}
+      <span class="mono"><b>{field.name}</b> = {field.value}</span>
+      <p>
+        {say(field)}
+        {#if bits}
+          <span class="bits">{bits}</span>
+        {/if}
+      </p>
+    {:else if bytes.stop}
+      <p>
+        <span class="stopped">{text.t('ruler.stopped', { at: bytes.position + bytes.stop.at })}</span>
+        {formatDecodeError(bytes.stop, text)}
+      </p>
+    {:else}
+      <p>{text.t('ruler.point')}</p>
+    {/if}
+  </div>
+  {#if part}
+    <span class="part">{text.t('ruler.partial', part)}</span>
+  {/if}
+  <span class="part" role="status">{isCopied ? text.t('ui.copied') : ''}</span>
+  {#if turnInside}
+    <Button size="small" isPressed={isInside} onclick={turnInside}>{text.t('ruler.inside')}</Button>
+  {/if}
+  <CopyMenu copied={{ bytes, field: chosen, say }} />
+</div>
+
+<style>
+  .say {
+    display: flex;
+    flex: none;
+    gap: 12px;
+    align-items: flex-start;
+    max-height: 45%;
+    min-height: 36px;
+    padding: 5px 8px 5px 12px;
+    overflow: auto;
+    border-top: 1px solid var(--line);
+    color: var(--text-2);
+    font-size: var(--fs-read);
+  }
+  .words {
+    display: flex;
+    flex: 1;
+    gap: 2px 18px;
+    align-items: baseline;
+    min-width: 0;
+    padding: 2px 0;
+  }
+  .mono {
+    flex: none;
+    max-width: 50%;
+    font-family: var(--font-mono);
+    font-size: var(--fs-base);
+    overflow-wrap: anywhere;
+  }
+  b {
+    color: var(--chalk);
+    font-weight: var(--fw-strong);
+  }
+  p {
+    min-width: 0;
+    color: var(--text-1);
+    overflow-wrap: anywhere;
+  }
+  .bits {
+    color: var(--text-2);
+    font: var(--fs-dense) / var(--lh-base) var(--font-mono);
+  }
+  .stopped {
+    color: var(--v-aborted);
+  }
+  .part:empty {
+    display: none;
+  }
+  .part {
+    flex: none;
+    padding-top: 3px;
+    color: var(--text-3);
+    font-size: var(--fs-base);
+  }
+  @container (max-width: 660px) {
+    .words {
+      flex-direction: column;
+    }
+    .mono {
+      max-width: none;
+    }
+  }
+</style>

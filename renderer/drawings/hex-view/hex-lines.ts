@@ -1,0 +1,71 @@
+/** One byte of the hex pane, precomputed as plain values so that it is cheap to render. */
+import type { ByteField } from '#core/lab-api/views/lab-views.ts';
+import { formatHexByte, formatHexPosition, toPrintableChar } from './hex-view-layout.ts';
+
+export interface HexCell {
+  /** Index into the shown bytes. Undefined for padding after the last byte. */
+  readonly at: number | undefined;
+  readonly hex: string;
+  readonly char: string;
+  readonly tint: number | undefined;
+  /** Space-separated CSS classes. */
+  readonly className: string;
+  readonly isHighlighted: boolean;
+}
+
+export interface HexLine {
+  readonly offset: string;
+  readonly cells: readonly HexCell[];
+}
+
+/** The bytes and highlight state from which lines are computed. */
+export interface HexPaneInput {
+  readonly data: Uint8Array;
+  readonly owners: Int32Array;
+  readonly tints: Uint8Array;
+  readonly lit: number | null;
+  readonly litField: ByteField | undefined;
+  readonly cursor: number;
+  /** File position of the first byte. */
+  readonly position: number;
+  readonly stopAt: number | null;
+  /** Bytes per line. */
+  readonly perLine: number;
+}
+
+/** The last byte of the first group of eight. */
+const GROUP_END = 7;
+
+/** Builds the line with a zero-based row index. */
+export function buildHexLine(row: number, input: HexPaneInput): HexLine {
+  const { position, perLine } = input;
+  const start = row * perLine;
+  const cells = Array.from({ length: perLine }, (_, column) => buildHexCell(start + column, column, input));
+  return { offset: formatHexPosition(position + start), cells };
+}
+
+function buildHexCell(at: number, column: number, input: HexPaneInput): HexCell {
+  const { data, owners, tints, lit, litField, cursor, stopAt } = input;
+  const byte = data[at];
+  const gap = column === GROUP_END ? 'gap' : '';
+  if (byte === undefined)
+    return { at: undefined, hex: '', char: '', tint: undefined, className: gap, isHighlighted: false };
+  const owner = owners[at] ?? -1;
+  const isCovered = litField !== undefined && at >= litField.at && at < litField.at + litField.size;
+  const isHighlighted = lit !== null && (owner === lit || isCovered);
+  const classes = [
+    gap,
+    isHighlighted ? 'on' : '',
+    stopAt !== null && at >= stopAt ? 'broken' : '',
+    at === stopAt ? 'first' : '',
+    at === cursor ? 'cursor' : '',
+  ];
+  return {
+    at,
+    hex: formatHexByte(byte),
+    char: toPrintableChar(byte),
+    tint: tints[owner] || undefined,
+    className: classes.filter((name) => name !== '').join(' '),
+    isHighlighted,
+  };
+}

@@ -1,0 +1,200 @@
+/** Byte-to-field mapping, formatting and keyboard navigation for the hex view. */
+import type { ByteField, ByteView } from '#core/lab-api/views/lab-views.ts';
+import { formatBytes } from '../../i18n/format-units.ts';
+
+export const BYTES_PER_LINE = 16;
+const TINTS = 4;
+const NO_FIELD = -1;
+
+/** Parses a hex string. A trailing odd digit is ignored. */
+export function parseHexBytes(hex: string): Uint8Array {
+  const bytes = new Uint8Array(hex.length >> 1);
+  for (let index = 0; index < bytes.length; index++) {
+    bytes[index] = Number.parseInt(hex.slice(index * 2, index * 2 + 2), 16);
+  }
+  return bytes;
+}
+
+/**
+ * Returns, for each byte, the index of the innermost field that covers it, or -1. At equal depth the later field wins.
+ */
+export function mapBytesToFields(size: number, fields: readonly ByteField[]): Int32Array {
+  const owners = new Int32Array(size).fill(NO_FIELD);
+  const depths = new Int32Array(size).fill(NO_FIELD);
+  fields.forEach((field, index) => {
+    const end = Math.min(size, field.at + field.size);
+    for (let at = Math.max(0, field.at); at < end; at++) {
+      if (field.depth < (depths[at] ?? NO_FIELD)) continue;
+      owners[at] = index;
+      depths[at] = field.depth;
+    }
+  });
+  return owners;
+}
+
+/** Assigns tints 1 to 4 in rotation so that adjacent fields differ. A field that has no bytes of its own gets 0. */
+export function assignFieldTints(owners: Int32Array, fieldCount: number): Uint8Array {
+  const tints = new Uint8Array(fieldCount);
+  let next = 0;
+  let last = NO_FIELD;
+  for (const owner of owners) {
+    if (owner === last || owner === NO_FIELD) continue;
+    last = owner;
+    if (tints[owner] === 0) tints[owner] = (next++ % TINTS) + 1;
+  }
+  return tints;
+}
+
+/** Returns the formatted shown and total sizes, or undefined if all bytes are shown. */
+export function getTruncationSizes(
+  bytes: ByteView,
+): { readonly shown: string; readonly whole: string } | undefined {
+  const shown = bytes.hex.length / 2;
+  if (shown >= bytes.wholeSize) return undefined;
+  return { shown: formatBytes(shown), whole: formatBytes(bytes.wholeSize) };
+}
+
+/** Formats a byte as two hex digits. */
+export function formatHexByte(value: number): string {
+  return value.toString(16).padStart(2, '0');
+}
+
+/** Formats a position as at least six hex digits. */
+export function formatHexPosition(position: number): string {
+  return position.toString(16).padStart(6, '0');
+}
+
+/** Returns the number of digits needed for the highest position in a byte range. */
+export function countPositionDigits(position: number, size: number): number {
+  return formatHexPosition(position + Math.max(0, size - 1)).length;
+}
+
+/** Returns a byte's ASCII character, or a dot if it is not printable. */
+export function toPrintableChar(value: number): string {
+  return value >= 0x20 && value < 0x7f ? String.fromCharCode(value) : '·';
+}
+
+/** Formats a field's byte range as `68–69` or `70`. */
+export function formatFieldRange(field: ByteField, base: number): string {
+  const first = base + field.at;
+  return field.size > 1 ? `${first}–${first + field.size - 1}` : String(first);
+}
+
+/** Splits a field name into its path (`records[0].key.`) and leaf (`type`). */
+export function splitName(name: string): { readonly path: string; readonly leaf: string } {
+  const element = name.lastIndexOf('].') + 2;
+  const end = element > 1 ? Math.max(element, name.lastIndexOf('.') + 1) : 0;
+  return { path: name.slice(0, end), leaf: name.slice(end) };
+}
+
+/** Returns the last part of a path: `key.` for `records[0].key.`. */
+export function getPathEnd(path: string): string {
+  return path.slice(path.lastIndexOf('.', path.length - 2) + 1);
+}
+
+/** Returns a field's array element prefix, such as `records[3].` or `[3].`. Empty for header fields. */
+function getElementPrefix(field: ByteField | undefined): string {
+  return /^[^.]*?\[\d+\]\.?/.exec(field?.name ?? '')?.[0] ?? '';
+}
+
+/** Returns whether a field is part of a compressed block. */
+export function isCompressedField({ say }: ByteField): boolean {
+  return say.key.startsWith('bytes.codec.') || say.key.endsWith('.compressed');
+}
+
+/** Message keys of the fields that determine a record's offset. */
+const RECORD_OFFSETS: ReadonlySet<string> = new Set([
+  'bytes.record.offsetDelta',
+  'bytes.legacy.relativeOffset',
+]);
+
+/** Returns the index of the first field of the record at an offset, or undefined if there is none. */
+export function findRecordField(fields: readonly ByteField[], offset: number): number | undefined {
+  const at = fields.findIndex(({ value, say: { key, params } }) => {
+    if (key === 'bytes.legacy.innerOffset') return value === String(offset);
+    return RECORD_OFFSETS.has(key) && params['offset'] === offset;
+  });
+  return at < 0 ? undefined : findElementStart(fields, at);
+}
+
+function findElementStart(fields: readonly ByteField[], at: number): number {
+  const element = getElementPrefix(fields[at]);
+  let first = at;
+  while (first > 0 && getElementPrefix(fields[first - 1]) === element) first--;
+  return first;
+}
+
+/**
+ * Returns the index of the field that a key press moves to, or undefined if the key is not handled. Left and Right move
+ * by record; `page` is the number of rows per page.
+ */
+export function findFieldForKey(
+  fields: readonly ByteField[],
+  key: string,
+  { current, page }: { readonly current: number; readonly page: number },
+): number | undefined {
+  const last = fields.length - 1;
+  const clamp = (at: number) => Math.max(0, Math.min(last, at));
+  switch (key) {
+    case 'ArrowDown':
+      return clamp(current + 1);
+    case 'ArrowUp':
+      return clamp(current - 1);
+    case 'PageDown':
+      return clamp(current + page);
+    case 'PageUp':
+      return clamp(current - page);
+    case 'Home':
+      return 0;
+    case 'End':
+      return last;
+    case 'ArrowRight': {
+      const element = getElementPrefix(fields[current]);
+      const next = fields.findIndex((field, at) => at > current && getElementPrefix(field) !== element);
+      return next < 0 ? clamp(current) : next;
+    }
+    case 'ArrowLeft': {
+      const first = findElementStart(fields, clamp(current));
+      return first < current || first === 0 ? first : findElementStart(fields, first - 1);
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** Returns the index of the byte that a key press moves to, or undefined if the key is not handled. */
+export function findByteForKey(
+  current: number,
+  key: string,
+  { size, perLine }: { readonly size: number; readonly perLine: number },
+): number | undefined {
+  const clamp = (at: number) => Math.max(0, Math.min(size - 1, at));
+  switch (key) {
+    case 'ArrowRight':
+      return clamp(current + 1);
+    case 'ArrowLeft':
+      return clamp(current - 1);
+    case 'ArrowDown':
+      return current + perLine < size ? current + perLine : current;
+    case 'ArrowUp':
+      return current >= perLine ? current - perLine : current;
+    case 'PageDown':
+      return clamp(current + 8 * perLine);
+    case 'PageUp':
+      return clamp(current - 8 * perLine);
+    case 'Home':
+      return 0;
+    case 'End':
+      return size - 1;
+    default:
+      return undefined;
+  }
+}
+
+/** Parses a position as decimal, or as hex if it has `0x` or a letter. Returns undefined if it is invalid. */
+export function parsePosition(text: string): number | undefined {
+  const trimmed = text.trim().toLowerCase();
+  if (/^\d+$/.test(trimmed)) return Number(trimmed);
+  if (/^(0x)?[0-9a-f]+$/.test(trimmed)) return Number.parseInt(trimmed.replace('0x', ''), 16);
+  return undefined;
+}

@@ -1,0 +1,99 @@
+<script lang="ts">
+  /** Renders the visible part of a lane as SVG, or on a viewport-sized canvas above 400 marks. */
+  import Hatches from '../marks/Hatches.svelte';
+  import MarkCanvas from '../marks/MarkCanvas.svelte';
+  import Marks from '../marks/Marks.svelte';
+  import { SVG_MARKS_MAX } from '../marks/mark.ts';
+  import type { LaneAnimator } from './lane-animator.ts';
+  import { flattenMarks, type VisiblePart } from './visible-part.ts';
+
+  interface Props {
+    readonly part: VisiblePart;
+    readonly hatchId: string;
+    readonly motion: LaneAnimator;
+    /** Whether records are arriving too fast to animate. */
+    readonly isBurst: boolean;
+    /** Whether a new marker is animating in, which delays the transitions of flags and transaction spans. */
+    readonly hasNewPost: boolean;
+    /** Visible width of the track in pixels. */
+    readonly width: number;
+    readonly scrollLeft: number;
+  }
+
+  const { part, hatchId, motion, isBurst, hasNewPost, width, scrollLeft }: Props = $props();
+  const scene = $derived(part.scene);
+</script>
+
+{#if part.markCount > SVG_MARKS_MAX}
+  <div class="painted" style:width="{width}px">
+    <MarkCanvas marks={flattenMarks(part)} {width} height={scene.height} offsetX={scrollLeft} />
+  </div>
+{:else}
+  <svg
+    class={{ settling: hasNewPost, still: isBurst, scrolls: scene.trackWidth > width + 1 }}
+    width={scene.trackWidth}
+    height={scene.height}
+    aria-hidden="true"
+  >
+    <Hatches {hatchId} />
+    <Marks marks={scene.background} {hatchId} />
+    {#each part.spans as group (group.key)}
+      <g><Marks marks={group.marks} {hatchId} /></g>
+    {/each}
+    {#each part.blocks as block (block.key)}
+      <g {@attach motion.getAttachment(block.kind === 'post' ? 'drive' : 'land', block.batch.baseOffset)}>
+        <Marks marks={block.marks} {hatchId} />
+      </g>
+    {/each}
+    {#each part.rows as group (group.key)}
+      <g><Marks marks={group.marks} {hatchId} /></g>
+    {/each}
+    {#each scene.flags as flag (`${flag.key} ${scene.cellWidth}`)}
+      <g class="flag" style:transform="translateX({flag.x}px)"><Marks marks={flag.marks} {hatchId} /></g>
+    {/each}
+    {#if scene.barrier.length > 0}
+      <g><Marks marks={scene.barrier} {hatchId} /></g>
+    {/if}
+    {#each scene.rejections as group (group.key)}
+      <g {@attach group.key === 'refusalWords' ? undefined : motion.getAttachment('refuse', 0)}>
+        <Marks marks={group.marks} {hatchId} />
+      </g>
+    {/each}
+    {#if scene.incoming.length > 0}
+      <g class="incoming"><Marks marks={scene.incoming} {hatchId} /></g>
+    {/if}
+  </svg>
+{/if}
+
+<style>
+  svg {
+    display: block;
+    overflow: visible;
+  }
+  .scrolls {
+    overflow: hidden;
+  }
+  .painted {
+    position: sticky;
+    left: 0;
+  }
+  .settling {
+    --settle: var(--ms-3);
+  }
+  .flag {
+    transition: transform var(--ms-2) var(--ease-out) var(--settle, 0ms);
+  }
+  .still .flag {
+    transition: none;
+  }
+  @media (prefers-reduced-motion: no-preference) {
+    :global(:root:not([data-motion="none"])) .incoming {
+      animation: pace 1.6s var(--ease-inout) infinite alternate;
+    }
+  }
+  @keyframes pace {
+    to {
+      transform: translateX(-10px);
+    }
+  }
+</style>

@@ -1,0 +1,80 @@
+/** Producer labels and accessible names for a lane. */
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { BatchView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
+import type { Translate } from '../../i18n/use-text.svelte.ts';
+import type { LaneColumn } from './lane-columns.ts';
+
+/** Returns the label of the lab process that wrote a batch, or the PID of an external producer. */
+export function formatProducer(
+  batch: { readonly process: string | null; readonly producerId: number },
+  t: Translate,
+): string {
+  return toProcessLabel(batch.process) ?? t('lane.writer', { pid: batch.producerId });
+}
+
+/** Returns the candidate labels for a transaction, longest first. */
+export function formatProducerLabels(batch: BatchView, t: Translate): string[] {
+  const params = { writer: formatProducer(batch, t), epoch: batch.producerEpoch };
+  return [t('lane.writerEpoch', params), t('lane.writerEpochShort', params), `e${batch.producerEpoch}`];
+}
+
+/** Returns the lab process that sent a rejected write, or else its client ID or PID. */
+function nameSender(write: RejectedWriteView, t: Translate): string {
+  if (write.process !== null) return toProcessLabel(write.process);
+  return write.clientId || (write.producerId < 0 ? t('ladder.someone') : formatProducer(write, t));
+}
+
+/** Returns the labels for a rejected write, longest first. Epochs are compared only if fencing was the cause. */
+export function formatRejectionLabels(write: RejectedWriteView, t: Translate): string[] {
+  if (write.isInjected) return [t('lane.injectedFault')];
+  const writer = nameSender(write, t);
+  const { producerEpoch: epoch, currentEpoch: current } = write;
+  const short = t('lane.writerEpochShort', { writer, epoch });
+  if (current === null) return epoch < 0 ? [writer] : [t('lane.writerEpoch', { writer, epoch }), short];
+  return [t('lane.refusedEpoch', { writer, epoch, current }), `${short} < ${current}`, short, `e${epoch}`];
+}
+
+/** Returns a cell's accessible name, such as `orders-0, offset 5, aborted, key o-20, A epoch 1`. */
+export function formatCellName(partition: string, column: LaneColumn, t: Translate): string {
+  const { batch, record } = column;
+  if (batch?.marker) {
+    return t('lane.markerName', {
+      partition,
+      offset: column.first,
+      verdict: t(batch.marker.type === 'COMMIT' ? 'glyph.marker-commit' : 'glyph.marker-abort'),
+      writer: formatProducer(batch, t),
+      epoch: batch.producerEpoch,
+      coordinatorEpoch: batch.marker.coordinatorEpoch,
+    });
+  }
+  const status = record === null ? 'hole' : (batch?.verdict ?? 'hole');
+  const offset = column.last > column.first ? `${column.first}..${column.last}` : column.first;
+  if (batch === null || record === null) {
+    return `${t('lane.cellName', { partition, offset, verdict: t('glyph.hole'), hasKey: 'no', hasWriter: 'no' })}`;
+  }
+  return t('lane.cellName', {
+    partition,
+    offset,
+    verdict: t(`glyph.${status}`),
+    hasKey: record.key === null ? 'no' : 'yes',
+    key: record.key ?? '',
+    hasWriter: batch.producerId < 0 ? 'no' : 'yes',
+    writer: formatProducer(batch, t),
+    epoch: batch.producerEpoch,
+  });
+}
+
+/** Returns the accessible name of a rejected write. */
+export function formatRejectionName(partition: string, write: RejectedWriteView, t: Translate): string {
+  return t('lane.refusedName', {
+    partition,
+    code: write.errorCode,
+    hasCount: write.recordCount === null ? 'no' : 'yes',
+    count: write.recordCount ?? '',
+    writer: nameSender(write, t),
+    epoch: write.producerEpoch < 0 ? 'none' : write.producerEpoch,
+    current: write.currentEpoch ?? 'none',
+    isInjected: write.isInjected ? 'yes' : 'no',
+    earlier: write.ordinal - 1,
+  });
+}

@@ -1,0 +1,176 @@
+/** Draws rejected writes to the right of the log end, separated from the log by a barrier. */
+import { getErrorName } from '../error-labels.ts';
+import type { Mark } from '../marks/mark.ts';
+import { findFittingLabel } from '../marks/text-width.ts';
+import { drawCell } from './lane-blocks.ts';
+import { BATCH_GAP, CELL_WIDTH_NARROW } from './lane-geometry.ts';
+import { formatRejectionLabels } from './lane-labels.ts';
+import type { LaneContext, MarkGroup } from './lane-scene.ts';
+
+const CELLS_MAX = 3;
+const BARRIER_WIDTH = 31;
+const SMALL = 10.5;
+
+/** Horizontal bounds of the latest rejected write. */
+export interface RejectedWriteBounds {
+  readonly x: number;
+  readonly width: number;
+}
+
+/** Left edge of the barrier. */
+function getBarrierX(context: LaneContext): number {
+  return context.columns.getX(context.lane.logEndOffset) + (context.cellWidth < CELL_WIDTH_NARROW ? 4 : 6);
+}
+
+function countShownCells(context: LaneContext): number {
+  const newest = context.rejectedWrites.at(-1);
+  return Math.min(CELLS_MAX, Math.max(1, newest?.recordCount ?? 0));
+}
+
+/** Returns the bounds of the latest rejected write, or undefined if there is none. */
+export function getRejectedWriteBounds(context: LaneContext): RejectedWriteBounds | undefined {
+  if (context.rejectedWrites.length === 0) return undefined;
+  const x = getBarrierX(context) + BARRIER_WIDTH;
+  return { x, width: countShownCells(context) * (context.cellWidth - 1) };
+}
+
+/** Draws the barrier between the log end and a rejected write. */
+export function drawBarrier(context: LaneContext): Mark[] {
+  if (context.rejectedWrites.length === 0) return [];
+  const { railY, blockY, blockHeight } = context.geometry;
+  const x = getBarrierX(context);
+  const end = blockY + blockHeight;
+  const rails = `M${x - 3} ${blockY + 5}h28M${x - 3} ${end - 11}h28`;
+  return [
+    ...[0, 8, 16].map(
+      (dx): Mark => ({
+        kind: 'path',
+        d: `M${x + dx} ${end}V${railY - 4}l3-5 3 5V${end}z`,
+        fill: 'v-refused',
+      }),
+    ),
+    { kind: 'path', d: rails, stroke: 'v-refused', width: 3 },
+    { kind: 'path', d: rails, stroke: 'bg-2', width: 0.8 },
+  ];
+}
+
+/** Draws the latest rejected write and its caption. */
+export function drawRejectedWrite(context: LaneContext): MarkGroup[] {
+  const newest = context.rejectedWrites.at(-1);
+  const box = getRejectedWriteBounds(context);
+  if (newest === undefined || box === undefined) return [];
+  const { cellWidth, geometry, t } = context;
+  const count = countShownCells(context);
+  const marks: Mark[] = [];
+  for (let index = 0; index < count; index++) {
+    const isLast = index === count - 1;
+    const rest = (newest.recordCount ?? count) - count;
+    marks.push(
+      ...drawCell(context, {
+        x: box.x + index * (cellWidth - 1),
+        width: cellWidth - (isLast ? BATCH_GAP : 0),
+        verdict: 'refused',
+        isFirst: index === 0,
+        isLast,
+        text: isLast && rest > 0 ? `+${rest + 1}` : (newest.keys[index] ?? null),
+      }),
+    );
+  }
+  const style = { size: 11.5, weight: 500, font: 'ui' } as const;
+  const room = Math.max(box.width, context.trackWidth - box.x);
+  const label = findFittingLabel(formatRejectionLabels(newest, t), room, style) ?? '';
+  marks.push({
+    kind: 'text',
+    x: box.x,
+    y: geometry.blockY - 6,
+    text: label,
+    ...style,
+    fill: 'v-refused',
+  });
+  return [
+    { key: `r${newest.id}`, marks, x: box.x, width: box.width },
+    { key: 'refusalWords', marks: drawCaption(context), x: box.x - BARRIER_WIDTH, width: 180 },
+  ];
+}
+
+/** Draws the error code, the error name if it fits, and a note that the write is not in the log. */
+function drawCaption(context: LaneContext): Mark[] {
+  const newest = context.rejectedWrites.at(-1);
+  if (newest === undefined) return [];
+  const { geometry, t, trackWidth } = context;
+  const x = getBarrierX(context) - 2;
+  const code = newest.errorCode;
+  const style = { size: SMALL, weight: 600 } as const;
+  const label = `${code} ${getErrorName(code)}`.trim();
+  const layouts = [
+    [label],
+    ...(context.hasConsumers ? splitAtUnderscores(label) : []),
+    [t('lane.refusedShort', { code })],
+  ];
+  const fits = (line: string): boolean => findFittingLabel([line], trackWidth - x, style) === line;
+  const [text = String(code), wrapped] = layouts.find((lines) => lines.every(fits)) ?? [];
+  const marks: Mark[] = [{ kind: 'text', x, y: geometry.offsetY + 1, text, fill: 'v-refused', ...style }];
+  if (!context.hasConsumers) return marks;
+  const notes = [
+    t('lane.neverInTheLog'),
+    ...(newest.ordinal > 1 ? [t('lane.moreRefused', { count: newest.ordinal - 1 })] : []),
+  ];
+  const rows = wrapped === undefined ? notes : [wrapped, ...notes.slice(-1)];
+  rows.forEach((row, index) => {
+    const y = geometry.consumerY[index as 0 | 1] + geometry.consumerHeight / 2 + 4.5;
+    const rowStyle =
+      row === wrapped
+        ? ({ ...style, fill: 'v-refused' } as const)
+        : ({ size: SMALL, fill: 'text-3' } as const);
+    marks.push({ kind: 'text', x, y, text: row, ...rowStyle });
+  });
+  return marks;
+}
+
+/** Returns every way to break an error label into two lines after an underscore. */
+function splitAtUnderscores(label: string): string[][] {
+  return [...label.matchAll(/_/g)].map(({ index }) => [label.slice(0, index + 1), label.slice(index + 1)]);
+}
+
+/** Draws a batch that the broker has not received yet. */
+export function drawIncomingBatch(context: LaneContext): Mark[] {
+  const { incoming, cellWidth, geometry, columns, trackWidth, t } = context;
+  if (incoming === null) return [];
+  const count = Math.min(CELLS_MAX, Math.max(1, incoming.keys.length));
+  const end = columns.getX(context.lane.logEndOffset);
+  const x = Math.min(end + cellWidth * 1.1, trackWidth - count * cellWidth - 6);
+  const middle = geometry.blockY + geometry.blockHeight / 2;
+  const marks: Mark[] = [];
+  for (let index = 0; index < count; index++) {
+    const isLast = index === count - 1;
+    marks.push(
+      ...drawCell(context, {
+        x: x + index * cellWidth,
+        width: cellWidth - (isLast ? BATCH_GAP : 0),
+        verdict: 'hole',
+        isFirst: index === 0,
+        isLast,
+        text: incoming.keys[index] ?? null,
+      }).filter((mark) => mark.kind !== 'glyph'),
+    );
+  }
+  const reach = Math.max(8, Math.min(cellWidth * 0.62, x - end - 16));
+  marks.push(
+    {
+      kind: 'path',
+      d: `M${x - 8} ${middle}h${-reach}m6-4.5-6 4.5 6 4.5`,
+      stroke: 'text-2',
+      width: 1.5,
+    },
+    {
+      kind: 'text',
+      x,
+      y: geometry.blockY - 6,
+      text: t('lane.writerEpoch', { writer: incoming.writer, epoch: incoming.epoch }),
+      size: 11.5,
+      font: 'ui',
+      fill: 'text-2',
+    },
+  );
+  return marks;
+}

@@ -1,0 +1,99 @@
+<script lang="ts">
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { formatFailure } from '../../i18n/format-failure.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import ErrorBlock from '../../ui/ErrorBlock.svelte';
+  import Progress from '../../ui/Progress.svelte';
+  import DemoActions from './DemoActions.svelte';
+  import DemoNavigation from './DemoNavigation.svelte';
+  import DemoScene from './DemoScene.svelte';
+  /** The fencing demo: narration, actions and progress above the producers and partitions. */
+  import DemoStepper from './DemoStepper.svelte';
+  import { formatNarration, formatSteps } from './demo-text.ts';
+  import SwitchProtocolDialog from './SwitchProtocolDialog.svelte';
+
+  const { demo, panels } = useLabWindow();
+  const text = useText();
+  const view = $derived(demo.view);
+</script>
+
+{#if view}
+  {@const { headline, explanation } = formatNarration(view, text)}
+  <section class={['demo', { first: view.situation === 'ready' }]} aria-label={text.t('demo.title')}>
+    <div class="row">
+      <h1>{headline}</h1>
+      <DemoActions {view} />
+    </div>
+    <div class="row">
+      <p>{explanation}</p>
+      <DemoNavigation />
+    </div>
+    <DemoStepper
+      name={text.t('demo.stepper')}
+      steps={formatSteps(demo.live.value ?? view, text)}
+      current={demo.shownStep}
+      reachable={demo.step}
+      onStep={(step) => void demo.show(step)}
+    />
+  </section>
+  {#if demo.failure}
+    <div role="alert"><ErrorBlock isBar {...formatFailure(demo.failure, text)} /></div>
+  {/if}
+  <DemoScene {view} />
+{:else}
+  <div class="loading">
+    <h1 class="sr-only">{text.t('demo.title')}</h1>
+    <Progress label={text.t('demo.preparing')} value={null} />
+  </div>
+{/if}
+{#if panels.protocolToConfirm !== null}
+  <SwitchProtocolDialog version={panels.protocolToConfirm} />
+{/if}
+
+<style>
+  .demo {
+    flex: none;
+    padding: 2px 4px 0;
+  }
+  .row {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 16px;
+  }
+  h1 {
+    font-size: var(--fs-say);
+    font-weight: var(--fw-strong);
+    line-height: 1.25;
+    letter-spacing: -0.015em;
+    text-wrap: balance;
+  }
+  p {
+    max-width: 110ch;
+    min-height: 2.9em;
+    color: var(--text-2);
+    font-size: var(--fs-read);
+    line-height: 1.45;
+    text-wrap: pretty;
+  }
+  .first h1 {
+    font-size: var(--fs-stage);
+    line-height: 1.2;
+    letter-spacing: -0.02em;
+  }
+  .first p {
+    min-height: 0;
+    font-size: var(--fs-lead);
+  }
+  :global([data-density="compact"]) .first h1 {
+    font-size: 1.625rem;
+  }
+  :global([data-density="compact"]) .first p {
+    font-size: var(--fs-read);
+  }
+  .loading {
+    display: grid;
+    flex: 1;
+    place-items: center;
+  }
+</style>

@@ -1,0 +1,88 @@
+<script lang="ts">
+  /** The actions that the demo offers now. */
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
+  import FastForward from '@lucide/svelte/icons/fast-forward';
+  import Pause from '@lucide/svelte/icons/pause';
+  import Play from '@lucide/svelte/icons/play';
+  import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
+  import Search from '@lucide/svelte/icons/search';
+  import Skull from '@lucide/svelte/icons/skull';
+  import type { DemoAction, DemoView } from '#core/lab-api/views/demo-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import type { Icon } from '../../ui/icon.ts';
+
+  interface Choice {
+    readonly label: string;
+    readonly icon: Icon;
+    /** Omitted for the default choice, which is `demo.advance()`. */
+    readonly run?: () => Promise<void>;
+  }
+
+  const { view }: { readonly view: DemoView } = $props();
+  const { demo } = useLabWindow();
+  const text = useText();
+  const ICONS: { readonly [Kind in DemoAction['kind']]: Icon } = {
+    start: Play,
+    open: ChevronRight,
+    kill: Skull,
+    pause: Pause,
+    resume: Play,
+    restart: RotateCcw,
+    skipToTimeout: FastForward,
+    commit: ChevronRight,
+    send: ChevronRight,
+  };
+
+  const next = $derived(demo.next);
+  const choices = $derived.by((): readonly Choice[] => {
+    if (next.kind === 'forward')
+      return [{ label: text.t('demo.forward', { step: demo.shownStep + 1 }), icon: ChevronRight }];
+    if (next.kind === 'wait') return [{ label: text.t('demo.inProgress'), icon: ChevronRight }];
+    if (next.kind === 'act') {
+      return view.actions.map((action) => ({
+        label: text.t(`demo.action.${action.kind}`, action),
+        icon: ICONS[action.kind],
+        ...(action === next.action ? {} : { run: () => demo.act(action) }),
+      }));
+    }
+    if (next.kind !== 'inspect') return [{ label: text.t('demo.startOver'), icon: RotateCcw }];
+    const otherPath = view.situation === 'rejected' ? 'kill' : 'pause';
+    return [
+      {
+        label: text.t(next.target.kind === 'batch' ? 'demo.inspectMarker' : 'demo.inspectRejection'),
+        icon: Search,
+      },
+      { label: text.t(`demo.try.${otherPath}`), icon: ICONS[otherPath], run: () => demo.tryPath(otherPath) },
+    ];
+  });
+</script>
+
+<fieldset aria-label={text.t('demo.actions')}>
+  <!-- Keyed by position, so that keyboard focus survives a step. -->
+  {#each choices as { label, icon, run }, index (index)}
+    <Button
+      kind={run === undefined || view.situation === 'open' ? 'primary' : 'normal'}
+      {icon}
+      keyHint={run === undefined ? 'Space' : undefined}
+      data-primary={run === undefined ? '' : undefined}
+      isBusy={demo.isBusy || next.kind === 'wait'}
+      onclick={() => void (run?.() ?? demo.advance())}
+    >
+      {label}
+    </Button>
+  {/each}
+</fieldset>
+
+<style>
+  fieldset {
+    display: flex;
+    align-items: center;
+    flex: none;
+    gap: 8px;
+    margin: 0;
+    padding: 0;
+    border: 0;
+  }
+</style>

@@ -1,0 +1,62 @@
+<script lang="ts">
+  /** The demo's secondary controls: automatic play, the sandbox, Back and Start over. */
+  import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+  import FlaskConical from '@lucide/svelte/icons/flask-conical';
+  import Play from '@lucide/svelte/icons/play';
+  import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
+  import Square from '@lucide/svelte/icons/square';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
+
+  const { demo, labStore } = useLabWindow();
+  const text = useText();
+  const next = $derived(demo.next);
+</script>
+
+<div class="quiet">
+  {#if next.kind === 'act' || next.kind === 'wait'}
+    <Button
+      kind="quiet"
+      size="small"
+      icon={demo.isPlaying ? Square : Play}
+      data-play
+      onclick={() => (demo.isPlaying ? demo.stopPlaying() : demo.play())}
+    >
+      {text.t(demo.isPlaying ? 'demo.stop' : demo.hasStarted ? 'demo.playOn' : 'demo.play')}
+    </Button>
+  {/if}
+  <Button kind="quiet" size="small" icon={FlaskConical} onclick={() => (labStore.mode = 'lab')}>
+    {text.t('demo.sandbox')}
+  </Button>
+  {#if demo.hasStarted}
+    <Button
+      kind="quiet"
+      size="small"
+      icon={ChevronLeft}
+      keyHint="←"
+      disabled={demo.shownStep === 0}
+      onclick={() => void demo.back()}
+    >
+      {text.t('demo.back')}
+    </Button>
+    {#if next.kind !== 'startOver'}
+      <IconButton
+        size="small"
+        icon={RotateCcw}
+        label={text.t('demo.startOver')}
+        onclick={() => void demo.reset()}
+      />
+    {/if}
+  {/if}
+</div>
+
+<style>
+  .quiet {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 2px;
+  }
+</style>

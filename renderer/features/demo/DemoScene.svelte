@@ -1,0 +1,141 @@
+<script lang="ts">
+  /** The demo's two producers, their epoch history and the topic's partitions. */
+  import type { DemoRole, DemoView } from '#core/lab-api/views/demo-views.ts';
+  import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { getSelectionKey } from '../../app/selection/selection-store.svelte.ts';
+  import EpochHistory from '../../drawings/epoch-history/EpochHistory.svelte';
+  import LegendList from '../../drawings/glyphs/LegendList.svelte';
+  import type { IncomingBatch } from '../../drawings/lane/lane-scene.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Panel from '../../ui/Panel.svelte';
+  import Lanes from '../lab/Lanes.svelte';
+  import ProcessCard from '../lab/process/ProcessCard.svelte';
+  import { createPlaceholder } from './placeholder-process.ts';
+
+  interface Props {
+    readonly view: DemoView;
+  }
+
+  const { view }: Props = $props();
+  const labWindow = useLabWindow();
+  const { demo, session, ticker, layout, selection } = labWindow;
+  const text = useText();
+  /** Width in cells of a complete run: eleven offsets and the rejected write. */
+  const CELLS = 13.62;
+  const OFFSETS = 11;
+  /** Sizes with which both partitions fit, by the window height above the timeline in CSS pixels. */
+  const LAYOUTS = [
+    { minHeight: 870, laneSize: 'large', lineCount: 5, ladderHeight: 160 },
+    { minHeight: 810, laneSize: 'normal', lineCount: 5, ladderHeight: 150 },
+    { minHeight: 730, laneSize: 'compact', lineCount: 4, ladderHeight: 140 },
+    { minHeight: 675, laneSize: 'compact', lineCount: 3, ladderHeight: 130 },
+  ] as const;
+  const SMALLEST = { laneSize: 'compact', lineCount: 2, ladderHeight: 110 } as const;
+  const EXPECTED_EPOCHS = { 0: 3, 1: 3, 2: 5 } as const;
+
+  const { processes, lanes, transaction } = $derived(demo.scene);
+  const { topic, transactionalId } = $derived(view.values);
+  const version = $derived(session.lab?.transactionVersion ?? 2);
+  const settings = $derived([
+    { key: 'id', label: 'transactional.id', value: transactionalId, isMono: true },
+    {
+      key: 'protocol',
+      label: text.t('demo.protocol'),
+      value: `transaction.version ${version}`,
+      isMono: true,
+    },
+  ]);
+  const extraCells = $derived(Math.max(0, (lanes[0]?.logEndOffset ?? 0) - OFFSETS));
+  const nowMs = $derived(demo.checkpoint?.atMs ?? ticker.nowMs);
+  const height = $derived(layout.height / layout.zoom - layout.getTimelineHeight(labWindow.area));
+  const { laneSize, lineCount, ladderHeight } = $derived(
+    LAYOUTS.find(({ minHeight }) => height >= minHeight) ?? SMALLEST,
+  );
+  const isCompact = $derived(laneSize === 'compact');
+  /** The batch that the zombie is about to send. */
+  const incoming = $derived.by((): IncomingBatch | null => {
+    const { producer, epoch } = view.values;
+    if (view.pendingKeys.length === 0 || epoch === undefined) return null;
+    return { writer: producer, epoch, keys: view.pendingKeys };
+  });
+  const cards = $derived([findCard('A'), findCard('B')]);
+
+  function findCard(role: DemoRole): ProcessView {
+    const process =
+      processes.find(({ id }) => id === view.processes[role]) ?? createPlaceholder(role, view.values);
+    // A checkpoint has no controls: they would act on the live process.
+    return demo.checkpoint === null ? process : { ...process, can: [] };
+  }
+
+  function isEpochSelected(producerId: number, epoch: number): boolean {
+    const entry = { kind: 'rung', transactionalId, producerId, epoch } as const;
+    return selection.current !== null && getSelectionKey(selection.current) === getSelectionKey(entry);
+  }
+</script>
+
+<div class="cards">
+  {#each cards as process, i (i)}
+    <ProcessCard
+      {process}
+      {nowMs}
+      startedAtMs={labWindow.runStartMs}
+      layout="demo"
+      {lineCount}
+      {isCompact}
+      isSelected={selection.current?.kind === 'process' && selection.current.process === process.id}
+      note={text.t(i === 0 ? 'demo.waitA' : 'demo.waitB')}
+      facts={settings}
+      onAction={(action) => void labWindow.runProcessAction(process.id, action)}
+      onSelect={process.state === 'notStarted'
+        ? undefined
+        : () => selection.select({ kind: 'process', process: process.id })}
+      onOpenFrame={(number) => labWindow.selectFrame(number)}
+    />
+  {/each}
+  <Panel
+    title={text.t('demo.ladder')}
+    subtitle={transaction ? text.t('timeline.pid', { producerId: transaction.producerId }) : ''}
+  >
+    <div class="ladder">
+      <EpochHistory
+        rungs={transaction?.ladder ?? []}
+        rungsAtLeast={EXPECTED_EPOCHS[version]}
+        height={ladderHeight}
+        isSelected={(entry) => isEpochSelected(entry.producerId, entry.epoch)}
+        onOpen={(entry) =>
+          selection.select({
+            kind: 'rung',
+            transactionalId,
+            producerId: entry.producerId,
+            epoch: entry.epoch,
+          })}
+      />
+    </div>
+  </Panel>
+</div>
+<Panel
+  title={topic}
+  subtitle={lanes[0] && text.t('demo.lanes', { partitions: lanes.length, epoch: lanes[0].leaderEpoch })}
+  isFilled
+>
+  {#snippet tools()}
+    <LegendList />
+  {/snippet}
+  <Lanes {lanes} size={laneSize} cellCount={CELLS + extraCells} {incoming} />
+</Panel>
+
+<style>
+  .cards {
+    display: grid;
+    flex: none;
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) clamp(238px, 25%, 264px);
+    gap: var(--gutter);
+  }
+  .ladder {
+    display: flex;
+    flex: 1;
+    align-items: flex-end;
+    padding: 6px 12px;
+  }
+</style>

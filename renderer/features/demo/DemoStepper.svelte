@@ -1,0 +1,156 @@
+<script lang="ts">
+  /**
+   * Step navigation for the demo. Each button's accessible name is its step number and its label is the description,
+   * because the demo's main button already uses that label as its name.
+   */
+  import { useText } from '../../i18n/use-text.svelte.ts';
+
+  interface Props {
+    /** Accessible name of the navigation. */
+    readonly name: string;
+    readonly steps: readonly string[];
+    /** Current step, from 1. 0 means not started; a value above the step count means finished. */
+    readonly current: number;
+    readonly onStep: (step: number) => void;
+    /** Highest enabled step. By default all steps are enabled. */
+    readonly reachable?: number | undefined;
+  }
+
+  const { name, steps, current, onStep, reachable }: Props = $props();
+  const text = useText();
+  const id = $props.id();
+  let width = $state(0);
+  const getCentreX = (step: number) => (width * (step - 0.5)) / steps.length;
+  const doneUntil = $derived(current > steps.length ? width : current > 0 ? getCentreX(current) : 0);
+</script>
+
+<nav aria-label={name} bind:clientWidth={width}>
+  <svg {width} height="27" aria-hidden="true">
+    {#each [10, 17] as y (y)}
+      <line class="ahead" x1={doneUntil > 0 ? doneUntil + 9 : 0} x2={width} y1={y} y2={y} />
+      <line class="done" x1="0" x2={doneUntil} y1={y} y2={y} />
+    {/each}
+  </svg>
+  <ol>
+    {#each steps as label, index (index)}
+      {@const step = index + 1}
+      {@const isCurrent = step === current}
+      {@const isDone = step < current}
+      <li>
+        <button
+          type="button"
+          class={{ current: isCurrent, done: isDone }}
+          aria-current={isCurrent ? 'step' : undefined}
+          aria-label={text.t('stepper.step', { step, count: steps.length })}
+          aria-describedby="{id}-{step}"
+          disabled={reachable !== undefined && step > reachable}
+          onclick={() => onStep(step)}
+        >
+          <svg width="16" height="26" viewBox="-8 0 16 26" aria-hidden="true">
+            {#if isDone || isCurrent}
+              <path class="picket" d="M-7 25V8l7-8 7 8v17z" />
+            {:else}
+              <path class="outline" d="M-5.5 24.5v-16l5.5-6.5 5.5 6.5v16z" />
+            {/if}
+            {#if isDone}
+              <path class="check" d="M-3 15l2.2 2.4 3.8-5" />
+            {:else}
+              <text y="18.5">{step}</text>
+            {/if}
+          </svg>
+          <span id="{id}-{step}">{label}</span>
+        </button>
+      </li>
+    {/each}
+  </ol>
+</nav>
+
+<style>
+  nav {
+    position: relative;
+    height: 42px;
+  }
+  nav > svg {
+    position: absolute;
+    top: 0;
+    left: 0;
+  }
+  line.done {
+    stroke: var(--post);
+    stroke-width: 2;
+  }
+  .ahead {
+    stroke: var(--line-strong);
+    stroke-width: 1.3;
+    stroke-dasharray: 3 5;
+  }
+  ol {
+    position: relative;
+    display: flex;
+    height: 100%;
+  }
+  li {
+    display: flex;
+    flex: 1 1 0;
+    min-width: 0;
+    justify-content: center;
+  }
+  button {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    align-items: center;
+    gap: 0;
+    min-width: 0;
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+    line-height: 16px;
+    white-space: nowrap;
+    cursor: pointer;
+  }
+  button svg {
+    flex: none;
+  }
+  button span {
+    overflow: visible;
+  }
+  button.done {
+    color: var(--text-2);
+  }
+  button.current {
+    color: var(--text-1);
+    font-weight: var(--fw-strong);
+  }
+  button:hover:not(:disabled) {
+    color: var(--text-1);
+  }
+  button:disabled {
+    cursor: default;
+  }
+  .picket {
+    fill: var(--post);
+  }
+  .outline {
+    fill: var(--bg-1);
+    stroke: var(--line-strong);
+    stroke-width: 1.4;
+  }
+  .check {
+    fill: none;
+    stroke: var(--post-ink);
+    stroke-width: 1.7;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  text {
+    fill: var(--text-3);
+    font: var(--fw-strong) 10.5px var(--font-mono);
+    text-anchor: middle;
+  }
+  .current text {
+    fill: var(--post-ink);
+  }
+</style>

@@ -1,0 +1,69 @@
+import {
+  type DemoSituation,
+  type DemoStep,
+  type DemoView,
+  toTextParams,
+} from '#core/lab-api/views/demo-views.ts';
+import type { MessageKey } from '../../i18n/en.ts';
+import type { Translator } from '../../i18n/use-text.svelte.ts';
+
+const STEP_LABELS: { readonly [Situation in DemoSituation]?: MessageKey } = {
+  idle: 'demo.step.idle',
+  open: 'demo.step.open',
+  killed: 'demo.step.killed',
+  dead: 'demo.step.killed',
+  paused: 'demo.step.paused',
+  suspended: 'demo.step.paused',
+  timedOut: 'demo.step.timedOut',
+  restarted: 'demo.step.restarted',
+  takenOver: 'demo.step.takenOver',
+  committed: 'demo.step.committed',
+  zombie: 'demo.step.zombie',
+  rejected: 'demo.step.rejected',
+  recovered: 'demo.step.recovered',
+};
+
+const KILL_PATH: readonly DemoStep[] = [
+  { situation: 'killed', producer: 'A' },
+  { situation: 'restarted', producer: 'A' },
+  { situation: 'recovered', producer: 'A' },
+];
+const PAUSE_PATH: readonly DemoStep[] = [
+  { situation: 'paused', producer: 'A' },
+  { situation: 'takenOver', producer: 'B' },
+  { situation: 'committed', producer: 'B' },
+  { situation: 'zombie', producer: 'A' },
+  { situation: 'rejected', producer: 'A' },
+];
+const BEFORE_CHOICE = ['demo.step.open', 'demo.step.choice', 'demo.step.abort', 'demo.step.outcome'] as const;
+
+/** Returns the headline and explanation in the window's language. */
+export function formatNarration(
+  { situation, sentences, values }: DemoView,
+  text: Translator,
+): { readonly headline: string; readonly explanation: string } {
+  const params = toTextParams(values);
+  return {
+    headline: text.t(`demo.headline.${situation}`, params),
+    explanation: sentences.map((sentence) => text.t(`demo.sentence.${sentence}`, params)).join(' '),
+  };
+}
+
+/** Returns the labels of the progress bar: the steps taken after `ready`, followed by the steps expected next. */
+export function formatSteps({ steps, actions }: DemoView, text: Translator): readonly string[] {
+  const format = ({ situation, producer }: DemoStep): string =>
+    text.t(STEP_LABELS[situation] ?? 'demo.step.interrupted', { producer });
+  const taken = steps.slice(1).map(format);
+  const last = steps.at(-1);
+  if (last?.situation === 'ready' || last?.situation === 'open') {
+    const expected = BEFORE_CHOICE.slice(last.situation === 'open' ? 1 : 0);
+    return [...taken, ...expected.map((key) => text.t(key, { producer: 'A' }))];
+  }
+  for (const path of [KILL_PATH, PAUSE_PATH]) {
+    const index = path.findIndex(
+      ({ situation, producer }) => situation === last?.situation && producer === last.producer,
+    );
+    if (index >= 0) return [...taken, ...path.slice(index + 1).map(format)];
+  }
+  return actions.length > 0 ? [...taken, text.t('demo.step.outcome')] : taken;
+}

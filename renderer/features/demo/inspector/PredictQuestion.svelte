@@ -1,0 +1,46 @@
+<script lang="ts">
+  /** The quiz before the zombie's write. The correct option is the error code that the broker returned. */
+  import { type DemoValues, toTextParams } from '#core/lab-api/views/demo-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import QuestionOptions from '../../../ui/controls/QuestionOptions.svelte';
+  import type { Prediction } from '../demo-store.svelte.ts';
+
+  interface Props {
+    readonly values: DemoValues;
+  }
+
+  const { values }: Props = $props();
+  const { demo } = useLabWindow();
+  const text = useText();
+  const OPTIONS: readonly Prediction[] = ['append', 'appendAbort', '47', '90'];
+  const params = $derived(toTextParams(values));
+  const right = $derived(OPTIONS.find((option) => option === String(values.rejectedCode)) ?? null);
+  const isAnswered = $derived(right !== null);
+</script>
+
+<fieldset>
+  <legend class="sr-only">{text.t('demo.ask', params)}</legend>
+  <QuestionOptions
+    options={OPTIONS.map((id) => ({ id, label: text.t(`demo.ask.${id}`) }))}
+    chosen={demo.prediction}
+    {right}
+    disabled={isAnswered}
+    onChoose={(option) => (demo.prediction = option)}
+  />
+</fieldset>
+{#if isAnswered && demo.prediction !== null}
+  <p>{text.t(demo.prediction === right ? 'demo.ask.right' : 'demo.ask.wrong', params)}</p>
+{/if}
+
+<style>
+  fieldset {
+    min-width: 0;
+    margin: 0;
+    padding: 0;
+    border: 0;
+  }
+  p {
+    color: var(--text-2);
+  }
+</style>

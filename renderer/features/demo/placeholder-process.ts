@@ -1,0 +1,34 @@
+import type { DemoRole, DemoValues } from '#core/lab-api/views/demo-views.ts';
+import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
+
+const SERVICE = 'order-service';
+
+/** Returns the placeholder for the card of a producer that the demo has not started yet. */
+export function createPlaceholder(role: DemoRole, values: DemoValues): ProcessView {
+  return {
+    id: role,
+    name: SERVICE,
+    osPid: null,
+    state: 'notStarted',
+    sinceMs: 0,
+    startedAtMs: 0,
+    endedAtMs: null,
+    exit: null,
+    settings: {
+      name: SERVICE,
+      transactionalId: values.transactionalId,
+      topic: values.topic,
+      recordsPerTransaction: 3,
+      transactionsPerSecond: 0,
+      transactionTimeoutMs: 60_000,
+      config: {},
+    },
+    believes: null,
+    brokerKnows: null,
+    openTransaction: null,
+    workspace: 'demo',
+    freezesBy: 'signal',
+    output: [],
+    can: [],
+  };
+}

@@ -1,0 +1,101 @@
+<script lang="ts">
+  /** Lists configuration findings, unknown keys, and the messages that the client would log. */
+  import type { ConfigExaminationView } from '#core/lab-api/views/config-views.ts';
+  import Glyph from '../../drawings/glyphs/Glyph.svelte';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Panel from '../../ui/Panel.svelte';
+
+  interface Props {
+    readonly result: ConfigExaminationView;
+  }
+
+  const { result }: Props = $props();
+  const text = useText();
+  /** Maximum number of unknown keys listed. */
+  const LISTED_MAX = 100;
+  const count = $derived(result.findings.length + result.unknown.length + result.notes.length);
+</script>
+
+<Panel title={text.t('doctor.findings')} {count} isFilled>
+  {#if count === 0}
+    <p class="none">{text.t('doctor.nothing')}</p>
+  {:else}
+    <ul>
+      {#each result.findings as finding, i (i)}
+        <li>
+          <Glyph name={finding.severity === 'warning' ? 'depends' : 'notRun'} size={12} />
+          <div>
+            <b class="mono">{finding.keys.join(', ')}</b>
+            <span>{text.t(`doctor.finding.${finding.code}`, finding.params)}</span>
+          </div>
+        </li>
+      {/each}
+      {#each result.unknown.slice(0, LISTED_MAX) as unknown, i (i)}
+        <li>
+          <Glyph name="hole" size={12} />
+          <div>
+            <b class="mono">{unknown.key}</b>
+            <span>{text.t(`doctor.unknown.${unknown.reason}`)}</span>
+            {#if unknown.nearest}
+              <span>{text.t('doctor.nearest', { key: unknown.nearest })}</span>
+            {/if}
+          </div>
+        </li>
+      {/each}
+      {#if result.unknown.length > LISTED_MAX}
+        <li>
+          <Glyph name="hole" size={12} />
+          <div>
+            <span>{text.t('doctor.unknown.more', { count: result.unknown.length - LISTED_MAX })}</span>
+          </div>
+        </li>
+      {/if}
+      {#each result.notes as note, i (i)}
+        <li>
+          <Glyph name={note.level === 'warn' ? 'depends' : 'notRun'} size={12} />
+          <div>
+            <span>{text.t('doctor.inTheLog')}</span>
+            <code>{note.sentence}</code>
+          </div>
+        </li>
+      {/each}
+    </ul>
+  {/if}
+</Panel>
+
+<style>
+  .none {
+    padding: 12px;
+    color: var(--text-3);
+  }
+  li {
+    display: grid;
+    grid-template-columns: 14px minmax(0, 1fr);
+    gap: 8px;
+    align-items: start;
+    padding: 7px 12px;
+    border-bottom: 1px solid var(--line);
+  }
+  li:last-child {
+    border-bottom: 0;
+  }
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px 8px;
+    line-height: 1.45;
+  }
+  b {
+    font-weight: var(--fw-medium);
+  }
+  span {
+    color: var(--text-2);
+  }
+  code {
+    width: 100%;
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+    overflow-wrap: anywhere;
+    user-select: text;
+  }
+</style>

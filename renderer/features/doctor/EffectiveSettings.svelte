@@ -1,0 +1,68 @@
+<script lang="ts">
+  /** The effective configuration, with each value's source and its default in each client version. */
+  import type { ConfigExaminationView, SettingView } from '#core/lab-api/views/config-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import Panel from '../../ui/Panel.svelte';
+  import Table from '../../ui/table/Table.svelte';
+  import type { TableColumn } from '../../ui/table/table-column.ts';
+
+  interface Props {
+    readonly result: ConfigExaminationView;
+  }
+
+  const { result }: Props = $props();
+  const { doctor } = useLabWindow();
+  const text = useText();
+
+  const rows = $derived(
+    doctor.showsAll ? result.settings : result.settings.filter(({ source }) => source !== 'default'),
+  );
+  const columns: readonly TableColumn<SettingView>[] = $derived([
+    { id: 'key', title: text.t('doctor.key'), text: ({ key }) => key, isMono: true, width: '30%' },
+    { id: 'value', title: text.t('doctor.value'), text: ({ value }) => formatValue(value), isMono: true },
+    { id: 'source', title: text.t('doctor.source'), text: formatSource, width: '16%' },
+    ...(['2.x', '3.x', '4.x'] as const).map((profile) => ({
+      id: profile,
+      title: text.t('doctor.default', { profile }),
+      text: ({ defaults }: SettingView) =>
+        defaults[profile].exists ? formatValue(defaults[profile].value) : '–',
+      isMono: true,
+      isDim: true,
+    })),
+  ]);
+
+  function formatValue(value: string | null): string {
+    return value === null ? 'null' : value === '' ? '""' : value;
+  }
+  function formatSource({ source, given }: SettingView): string {
+    if (source !== 'changed' || given === null) return text.t(`doctor.source.${source}`);
+    return text.t('doctor.source.changedFrom', { given });
+  }
+</script>
+
+<div class="settings">
+  <Panel title={text.t('doctor.effective')} count={rows.length} isFilled>
+    {#snippet tools()}
+      <Button
+        size="small"
+        kind="quiet"
+        isPressed={doctor.showsAll}
+        onclick={() => (doctor.showsAll = !doctor.showsAll)}
+      >
+        {text.t('doctor.showAll')}
+      </Button>
+    {/snippet}
+    <Table label={text.t('doctor.effective')} {columns} {rows} keyOf={({ key }) => key} />
+  </Panel>
+</div>
+
+<style>
+  .settings {
+    display: flex;
+    flex: 4 1 0;
+    flex-direction: column;
+    min-height: 0;
+  }
+</style>

@@ -1,0 +1,118 @@
+<script lang="ts">
+  /**
+   * Shows whether the client starts and whether idempotence is enabled, for the selected and the other client versions.
+   */
+  import type { ConfigExaminationView, IdempotenceView } from '#core/lab-api/views/config-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import Glyph from '../../drawings/glyphs/Glyph.svelte';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+
+  interface Props {
+    readonly result: ConfigExaminationView;
+  }
+
+  const { result }: Props = $props();
+  const { doctor } = useLabWindow();
+  const text = useText();
+
+  function formatIdempotence({ isOn, reason, because }: IdempotenceView): string {
+    return `${text.t(isOn ? 'doctor.idempotent' : 'doctor.notIdempotent')} ${text.t(`doctor.idempotence.${reason}`, { because: because.join(', ') })}`;
+  }
+</script>
+
+<section class={{ refused: result.refusal !== null }} aria-live="polite">
+  <h2>
+    <Glyph name={result.refusal === null ? 'holds' : 'fails'} size={14} />
+    {text.t(result.refusal === null ? 'doctor.starts' : 'doctor.refused', { release: result.release })}
+  </h2>
+  {#if result.refusal}
+    <code>{result.refusal.exception}: {result.refusal.sentence}</code>
+    {#if result.refusal.cause}
+      <code>Caused by: {result.refusal.cause.exception}: {result.refusal.cause.sentence}</code>
+    {/if}
+    {#if result.refusal.root}
+      <code>Caused by: {result.refusal.root.exception}: {result.refusal.root.sentence}</code>
+    {/if}
+    {#if result.refusal.line !== null}
+      <p>{text.t('doctor.onLine', { line: result.refusal.line })}</p>
+    {/if}
+  {:else if result.idempotence}
+    <p class="idempotence">
+      <Glyph name={result.idempotence.isOn ? 'holds' : 'depends'} size={12} />
+      {formatIdempotence(result.idempotence)}
+    </p>
+  {/if}
+  <ul>
+    {#each result.elsewhere as other (other.profile)}
+      <li>
+        <button type="button" class="mono" onclick={() => doctor.selectProfile(other.profile)}>
+          {other.profile}
+        </button>
+        {#if other.refusal}
+          <Glyph name="fails" size={12} /> {text.t('doctor.elsewhere.refused')}
+        {:else}
+          {#if other.idempotence}
+            <Glyph name={other.idempotence.isOn ? 'holds' : 'depends'} size={12} />
+            {text.t(other.idempotence.isOn ? 'doctor.idempotent' : 'doctor.notIdempotent')}
+          {:else}
+            <Glyph name="holds" size={12} /> {text.t('doctor.elsewhere.starts')}
+          {/if}
+          {#if other.differs.length > 0}
+            {text.t('doctor.elsewhere.differs', { count: other.differs.length })}
+          {/if}
+        {/if}
+      </li>
+    {/each}
+  </ul>
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex: none;
+    flex-direction: column;
+    gap: 8px;
+    padding: 12px;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-3);
+    background: var(--bg-2);
+  }
+  .refused {
+    border-color: var(--v-aborted);
+  }
+  h2 {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    font-size: var(--fs-read);
+    font-weight: var(--fw-strong);
+  }
+  code {
+    color: var(--v-aborted);
+    font-size: var(--fs-dense);
+    overflow-wrap: anywhere;
+    user-select: text;
+  }
+  p,
+  li {
+    color: var(--text-2);
+  }
+  .idempotence,
+  li {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+  }
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 4px 20px;
+  }
+  button {
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--chalk);
+    cursor: pointer;
+  }
+</style>

@@ -1,0 +1,69 @@
+<script lang="ts">
+  /** A stack of partition lanes, connected to the selection. */
+  import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import type { IncomingBatch } from '../../drawings/lane/lane-scene.ts';
+  import type { LaneSize, LaneTarget } from '../../drawings/lane/lane-target.ts';
+  import PartitionLane from '../../drawings/lane/PartitionLane.svelte';
+
+  interface Props {
+    readonly lanes: readonly LaneView[];
+    readonly size: LaneSize;
+    /** Offsets that must fit on each lane. */
+    readonly cellCount?: number;
+    /** A batch about to be sent to the first lane's partition. */
+    readonly incoming?: IncomingBatch | null;
+  }
+
+  const { lanes, size, cellCount, incoming = null }: Props = $props();
+  const labWindow = useLabWindow();
+  const { selection, inspected } = labWindow;
+
+  function isSelected(lane: LaneView, target: LaneTarget): boolean {
+    if (target.kind === 'batch') return inspected.isSelected(lane, target.batch);
+    const selected = selection.current;
+    return selected?.kind === 'refusal' && selected.id === target.refused.id;
+  }
+
+  function select(lane: LaneView, target: LaneTarget): void {
+    const { topic, partition } = lane;
+    if (target.kind === 'refused') {
+      selection.select({ kind: 'refusal', topic, partition, id: target.refused.id });
+    } else {
+      const { baseOffset } = target.batch;
+      selection.select({ kind: 'batch', topic, partition, baseOffset, offset: target.offset });
+    }
+  }
+
+  function open(lane: LaneView, target: LaneTarget): void {
+    select(lane, target);
+    if (target.kind === 'batch') void labWindow.openBatch(lane, target.batch.baseOffset);
+  }
+</script>
+
+<div class="lanes">
+  {#each lanes as lane, i (`${lane.topic}-${lane.partition}`)}
+    <PartitionLane
+      {lane}
+      {size}
+      {cellCount}
+      incoming={i === 0 ? incoming : null}
+      isSelected={(target) => isSelected(lane, target)}
+      isLinked={(batch) => inspected.isLinked(lane, batch)}
+      onSelect={(target) => select(lane, target)}
+      onOpen={(target) => open(lane, target)}
+      onTable={() => void labWindow.openTable(lane)}
+    />
+  {/each}
+</div>
+
+<style>
+  .lanes {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    justify-content: space-evenly;
+    gap: 10px;
+    padding: 8px 12px 6px;
+  }
+</style>

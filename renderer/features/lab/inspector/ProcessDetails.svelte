@@ -1,0 +1,155 @@
+<script lang="ts">
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
+  import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
+  import MissingDetails from '../../../app/inspector/MissingDetails.svelte';
+  /** A producer process: its status, client and coordinator state, settings and output. */
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatRelativeTime } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Chip from '../../../ui/Chip.svelte';
+  import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import ProcessStatus from './ProcessStatus.svelte';
+  import { formatExit, listProducerStateRows, listSettingRows } from './process-rows.ts';
+
+  interface Props {
+    readonly id: string;
+  }
+
+  const { id }: Props = $props();
+  const labWindow = useLabWindow();
+  const { labStore, demo } = labWindow;
+  const text = useText();
+  const process = $derived(
+    demo.checkpoint?.processes.find((item) => item.id === id) ?? labStore.findProcess(id),
+  );
+  const transactions = $derived(
+    demo.checkpoint?.transaction ? [demo.checkpoint.transaction] : labWindow.transactions.list.value,
+  );
+</script>
+
+{#if process === null}
+  <MissingDetails title={text.t('inspector.process', { process: toProcessLabel(id) })} />
+{:else}
+  <InspectorHeader
+    glyph={process.state}
+    title={text.t('inspector.process', { process: toProcessLabel(process.id) })}
+  />
+  <InspectorSection>
+    <div><Chip glyph={process.state} /></div>
+    <ProcessStatus {process} {transactions} />
+    <KeyValueList
+      rows={[
+        {
+          key: 'name',
+          label: text.t('producer.name'),
+          value: `${process.name} (${text.t(`workspace.${process.workspace}`)})`,
+        },
+        {
+          key: 'osProcess',
+          label: text.t('inspector.osProcess'),
+          value: process.osPid === null ? null : String(process.osPid),
+          isMono: true,
+          isCopied: true,
+        },
+        {
+          key: 'started',
+          label: text.t('inspector.started'),
+          value: formatRelativeTime(process.startedAtMs, labWindow.runStartMs),
+          isMono: true,
+        },
+        ...(process.endedAtMs === null
+          ? []
+          : [
+              {
+                key: 'ended',
+                label: text.t('inspector.ended'),
+                value: `${formatRelativeTime(process.endedAtMs, labWindow.runStartMs)}  ${formatExit(process, text)}`,
+                isMono: true,
+              },
+            ]),
+        {
+          key: 'freezes',
+          label: text.t('inspector.freezesBy'),
+          value: text.t(
+            process.freezesBy === 'signal' ? 'inspector.freezesBySignal' : 'inspector.freezesByPipe',
+          ),
+        },
+      ]}
+    />
+  </InspectorSection>
+  <InspectorSection title={text.t('inspector.believes')}>
+    <KeyValueList rows={listProducerStateRows(process.believes, text.t('inspector.clientState'), text)} />
+  </InspectorSection>
+  {#if process.settings.transactionalId !== null}
+    <InspectorSection title={text.t('inspector.brokerKnows')}>
+      <KeyValueList
+        rows={listProducerStateRows(process.brokerKnows, text.t('inspector.coordinatorState'), text)}
+      />
+    </InspectorSection>
+  {/if}
+  <InspectorSection title={text.t('inspector.settings')}>
+    <KeyValueList rows={listSettingRows(process.settings)} />
+  </InspectorSection>
+  <InspectorSection title={text.t('inspector.output')}>
+    <ol class="mono">
+      {#each process.output as line, i (i)}
+        <li class={line.tone}>
+          <time>{formatRelativeTime(line.atMs, labWindow.runStartMs)}</time>
+          {#if line.frame !== null}
+            {@const { frame } = line}
+            <button type="button" onclick={() => labWindow.selectFrame(frame)}>{line.text}</button>
+          {:else}
+            <span>{line.text}</span>
+          {/if}
+        </li>
+      {/each}
+    </ol>
+  </InspectorSection>
+{/if}
+
+<style>
+  ol {
+    padding: 8px 10px;
+    border-radius: var(--r-2);
+    background: var(--bg-well);
+    font-size: var(--fs-dense);
+    line-height: 1.5;
+  }
+  li {
+    display: grid;
+    grid-template-columns: max-content minmax(0, 1fr);
+    gap: 10px;
+    align-items: center;
+    overflow-wrap: anywhere;
+  }
+  button {
+    min-height: 24px;
+    padding: 0;
+    border: 0;
+    background: none;
+    font: inherit;
+    text-align: left;
+    cursor: pointer;
+  }
+  button:hover {
+    text-decoration: underline;
+    text-underline-offset: 2px;
+  }
+  time {
+    color: var(--text-3);
+  }
+  span,
+  button {
+    color: var(--text-2);
+  }
+  .signal span {
+    color: var(--s-frozen);
+  }
+  .good :is(span, button) {
+    color: var(--v-committed);
+  }
+  .refused :is(span, button) {
+    color: var(--v-refused);
+  }
+</style>

@@ -1,0 +1,214 @@
+<script lang="ts">
+  /** A rejected write: its request, the response, and the checks that the broker recorded. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import type { FrameView, RejectedWriteDetails } from '#core/lab-api/views/lab-views.ts';
+  import { toLabFailure } from '../../../app/connection/lab-session.svelte.ts';
+  import { createProducerRow, createTimeRow } from '../../../app/inspector/common-rows.ts';
+  import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
+  import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
+  import MissingDetails from '../../../app/inspector/MissingDetails.svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import type { SelectedItem } from '../../../app/selection/selection-store.svelte.ts';
+  import { formatErrorLabel, getErrorTone } from '../../../drawings/error-labels.ts';
+  import Glyph from '../../../drawings/glyphs/Glyph.svelte';
+  import { formatErrorCode } from '../../../i18n/format-error-code.ts';
+  import { formatOffsets } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import CommandBlock from '../../../ui/CommandBlock.svelte';
+  import ErrorBlock from '../../../ui/ErrorBlock.svelte';
+  import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import type { KeyValueRow } from '../../../ui/key-value-row.ts';
+  import RequestList from '../../timeline/inspector/RequestList.svelte';
+  import {
+    formatDescribeCommand,
+    formatDescribeProducersCommand,
+  } from '../../transactions/inspector/kafka-commands.ts';
+  import RejectedWriteList from './RejectedWriteList.svelte';
+
+  interface Props {
+    readonly selected: Extract<SelectedItem, { kind: 'refusal' }>;
+  }
+
+  const FENCED_REQUESTS_MAX = 6;
+
+  const { selected }: Props = $props();
+  const labWindow = useLabWindow();
+  const { session, labStore, timeline } = labWindow;
+  const text = useText();
+
+  const partition = $derived(`${selected.topic}-${selected.partition}`);
+  const details = $derived(session.call('log.rejectedWrite', { id: selected.id }));
+  const partitionWrites = $derived(
+    labStore.lanes.value.find(
+      (lane) => lane.topic === selected.topic && lane.partition === selected.partition,
+    )?.refused ?? [],
+  );
+
+  function createRow(label: string, value: string | null): KeyValueRow {
+    return { key: label, label, value: value ?? text.t('word.none'), isMono: true };
+  }
+
+  function describeRequest(write: RejectedWriteDetails): readonly KeyValueRow[] {
+    const { version, acks, recordCount, process, producerId, baseSequence } = write;
+    return [
+      {
+        ...createRow('Produce', `v${version}, ${partition}, acks=${acks}`),
+        onOpen: () => labWindow.selectFrame(write.frame),
+      },
+      createRow('client.id', write.clientId),
+      createRow('transactional.id', write.transactionalId),
+      ...(process === null ? [] : [createRow(text.t('inspector.from'), toProcessLabel(process))]),
+      ...(producerId < 0 ? [] : [createProducerRow(producerId, write.producerEpoch, text)]),
+      ...(baseSequence < 0
+        ? []
+        : [createRow(text.t('inspector.sequence'), formatOffsets(baseSequence, write.lastSequence))]),
+      ...(recordCount === null ? [] : [createRow(text.t('logs.col.records'), String(recordCount))]),
+      createTimeRow(write.atMs, labWindow.runStartMs, text),
+    ];
+  }
+
+  function formatInputs({ inputs }: RejectedWriteDetails['checks'][number]): string {
+    return Object.entries(inputs)
+      .flatMap(([name, value]) => (value === undefined ? [] : `${name}=${value}`))
+      .join(', ');
+  }
+
+  function findFencedRequests(write: RejectedWriteDetails): readonly FrameView[] {
+    return timeline.findLastFrames(
+      FENCED_REQUESTS_MAX,
+      Number.POSITIVE_INFINITY,
+      (frame) =>
+        frame.producerId === write.producerId &&
+        frame.producerEpoch === write.producerEpoch &&
+        getErrorTone(frame.errorCode) === 'refused',
+    );
+  }
+</script>
+
+{#await details then write}
+  {#if write === null}
+    <MissingDetails title={partition} />
+  {:else}
+    {@const fencedRequests = write.currentEpoch === null ? [] : findFencedRequests(write)}
+    {@const failedCheck = write.isInjected ? undefined : write.checks.at(-1)}
+    <InspectorHeader glyph="refused" title={text.t('rejection.title')} />
+    <InspectorSection>
+      <b class="mono">{formatErrorLabel(write.errorCode)}</b>
+      {#if failedCheck?.outcome === 'failed'}
+        <p class="failed">
+          {text.t('rejection.failedCheck', { check: text.t(`rejection.check.${failedCheck.check}`) })}
+          <code>{formatInputs(failedCheck)}</code>
+          {#if 'coordinatorResult' in failedCheck.inputs}
+            {text.t('rejection.coordinatorResult')}
+          {/if}
+        </p>
+      {:else}
+        <p>{write.isInjected ? text.t('rejection.injected') : formatErrorCode(write.errorCode, text)}</p>
+      {/if}
+      {#if write.returnedErrorCode === null}
+        <p>{text.t(write.acks === 0 ? 'rejection.acksZero' : 'rejection.responseDropped')}</p>
+      {:else if write.returnedErrorCode !== write.errorCode}
+        <p>{text.t('rejection.responseReplaced', { error: formatErrorLabel(write.returnedErrorCode) })}</p>
+      {/if}
+      <KeyValueList rows={describeRequest(write)} />
+    </InspectorSection>
+    <InspectorSection title={text.t('rejection.checks')}>
+      <ol aria-label={text.t('rejection.checks')}>
+        {#each write.checks as check (check.check)}
+          <li class={check.outcome}>
+            <span class="dot"
+              ><Glyph name={check.outcome === 'passed' ? 'holds' : 'refused'} size={12} isInherited /></span
+            >
+            <div>
+              <b>{text.t(`rejection.check.${check.check}`)}</b>
+              <span class={{ 'sr-only': check.outcome === 'passed' }}
+                >{text.t(`rejection.${check.outcome}`)}</span
+              >
+              <code>{formatInputs(check)}</code>
+            </div>
+          </li>
+        {/each}
+      </ol>
+    </InspectorSection>
+    {#if fencedRequests.length > 0}
+      <InspectorSection title={text.t('rejection.fencedRequests')}>
+        <RequestList frames={fencedRequests} />
+        <p>{text.t('rejection.fencingCodes')}</p>
+      </InspectorSection>
+    {/if}
+    {#if write.producerId >= 0}
+      <InspectorSection title={text.t('inspector.atWork')}>
+        <CommandBlock
+          command={write.transactionalId === null
+            ? formatDescribeProducersCommand(labWindow.bootstrap, write.topic, write.partition)
+            : formatDescribeCommand(labWindow.bootstrap, write.transactionalId)}
+          changeable={[labWindow.bootstrap]}
+        />
+      </InspectorSection>
+    {/if}
+  {/if}
+{:catch error}
+  <ErrorBlock title={text.t('rejection.loadFailed')} text={text.format(toLabFailure(error).says.message)} />
+{/await}
+{#if partitionWrites.length > 1}
+  <InspectorSection title={text.t('rejection.inPartition')}>
+    <RejectedWriteList writes={partitionWrites} />
+  </InspectorSection>
+{/if}
+
+<style>
+  p {
+    color: var(--text-2);
+    font-size: var(--fs-read);
+    line-height: var(--lh-read);
+  }
+  li {
+    position: relative;
+    display: grid;
+    grid-template-columns: 18px 1fr;
+    gap: 8px;
+    padding: 0 0 5px;
+    color: var(--text-2);
+  }
+  li:not(:last-child)::before {
+    position: absolute;
+    top: 17px;
+    bottom: -2px;
+    left: 8px;
+    width: 1px;
+    background: var(--line-strong);
+    content: "";
+  }
+  .dot {
+    z-index: 1;
+    display: grid;
+    width: 17px;
+    height: 17px;
+    place-items: center;
+    border-radius: 50%;
+    background: var(--bg-3);
+    color: var(--text-2);
+  }
+  .passed .dot {
+    background: color-mix(in srgb, var(--v-committed) 18%, var(--bg-2));
+    color: var(--v-committed);
+  }
+  .failed .dot {
+    background: color-mix(in srgb, var(--v-refused) 22%, var(--bg-2));
+    color: var(--v-refused);
+  }
+  b {
+    color: var(--text-1);
+    font-weight: var(--fw-medium);
+  }
+  code {
+    display: block;
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+    line-height: 1.5;
+    overflow-wrap: anywhere;
+  }
+  .failed code {
+    color: var(--v-refused);
+  }
+</style>

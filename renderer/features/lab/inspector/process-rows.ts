@@ -1,0 +1,60 @@
+/** Key-value rows for the process inspector. */
+
+import type { ProcessView, ProducerSettings, ProducerStatusView } from '#core/lab-api/views/lab-views.ts';
+import { createMarkerCauseRow } from '../../../app/inspector/common-rows.ts';
+import type { Translator } from '../../../i18n/use-text.svelte.ts';
+import type { KeyValueRow } from '../../../ui/key-value-row.ts';
+
+/** Formats a process's exit code or signal. Returns an empty string if it has not exited. */
+export function formatExit(process: ProcessView, text: Translator): string {
+  if (process.exit === null) return '';
+  if (process.exit.signal !== null) return text.t('process.exitSignal', { signal: process.exit.signal });
+  return text.t('process.exitCode', { code: process.exit.code ?? text.t('process.nothing') });
+}
+
+/** Returns rows for the producer ID, epoch and transaction state reported by the client or the coordinator. */
+export function listProducerStateRows(
+  producerState: ProducerStatusView | null,
+  stateLabel: string,
+  text: Translator,
+): readonly KeyValueRow[] {
+  if (producerState === null) {
+    return [{ key: 'producer', label: text.t('inspector.producer'), value: null }];
+  }
+  const marker = producerState.lastMarker;
+  return [
+    {
+      key: 'producer',
+      label: text.t('inspector.producer'),
+      value: text.t('inspector.pidEpoch', { pid: producerState.producerId, epoch: producerState.epoch }),
+      isMono: true,
+    },
+    { key: 'state', label: stateLabel, value: producerState.transaction, isMono: true },
+    ...(marker === null
+      ? []
+      : [
+          {
+            key: 'marker',
+            label: text.t('inspector.lastMarker'),
+            value: `${marker.type} ${marker.topic}-${marker.partition} @${marker.offset}`,
+            isMono: true,
+          },
+          createMarkerCauseRow(marker.cause, text),
+        ]),
+  ];
+}
+
+/** Returns rows for a producer's settings, labelled with Kafka's config names. */
+export function listSettingRows(settings: ProducerSettings): readonly KeyValueRow[] {
+  const createRow = (key: string, value: string): KeyValueRow => ({ key, label: key, value, isMono: true });
+  return [
+    ...(settings.transactionalId === null
+      ? []
+      : [
+          createRow('transactional.id', settings.transactionalId),
+          createRow('transaction.timeout.ms', String(settings.transactionTimeoutMs)),
+        ]),
+    createRow('topic', settings.topic),
+    ...Object.entries(settings.config).map(([key, value]) => createRow(key, value)),
+  ];
+}

@@ -1,0 +1,54 @@
+import type { EpochHistoryEntry, ProcessView } from '#core/lab-api/views/lab-views.ts';
+
+type ProcessStatus =
+  | 'starting'
+  | 'dead'
+  | 'deadWithTransaction'
+  | 'fatal'
+  | 'timedOut'
+  | 'zombie'
+  | 'paused'
+  | 'pausedWithTransaction'
+  | 'nonTransactional'
+  | 'mustAbort'
+  | 'inTransaction'
+  | 'begunLocally'
+  | 'idle';
+
+/**
+ * Classifies a process for the inspector's explanation.
+ *
+ * @param currentEpoch The newest epoch of the process's transactional ID, if it has one.
+ */
+export function classifyProcess(
+  process: ProcessView,
+  currentEpoch: EpochHistoryEntry | undefined,
+): ProcessStatus {
+  const { state } = process;
+  const isOpen = process.openTransaction !== null;
+  if (state === 'dead') return isOpen ? 'deadWithTransaction' : 'dead';
+  if (state === 'fenced') return 'fatal';
+  if (state === 'starting' || state === 'notStarted') return 'starting';
+  const stale = classifyStaleEpoch(process, currentEpoch);
+  if (stale !== undefined) return stale;
+  if (state === 'frozen') return isOpen ? 'pausedWithTransaction' : 'paused';
+  return classifyRunning(process);
+}
+
+function classifyStaleEpoch(
+  { id, believes }: ProcessView,
+  current: EpochHistoryEntry | undefined,
+): ProcessStatus | undefined {
+  if (believes === null || current === undefined) return undefined;
+  const lag = current.producerId === believes.producerId ? current.epoch - believes.epoch : Infinity;
+  // A producer that raised the epoch itself is not stale; it has only not processed the response yet.
+  if (lag <= 0 || current.process === id) return undefined;
+  return lag === 1 && current.cause === 'timeout' ? 'timedOut' : 'zombie';
+}
+
+function classifyRunning({ settings, believes, openTransaction }: ProcessView): ProcessStatus {
+  if (settings.transactionalId === null) return 'nonTransactional';
+  if (believes?.transaction === 'ABORTABLE_ERROR') return 'mustAbort';
+  if (openTransaction !== null) return 'inTransaction';
+  return believes?.transaction === 'IN_TRANSACTION' ? 'begunLocally' : 'idle';
+}

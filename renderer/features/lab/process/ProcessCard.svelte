@@ -1,0 +1,295 @@
+<script lang="ts">
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
+  import { formatSeconds } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Chip from '../../../ui/Chip.svelte';
+  import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import type { KeyValueRow } from '../../../ui/key-value-row.ts';
+  /** A producer process: its identity, client and coordinator state, output and controls. */
+  import TimeoutCountdown from '../../transactions/TimeoutCountdown.svelte';
+  import ProcessActions from './ProcessActions.svelte';
+  import ProcessOutput from './ProcessOutput.svelte';
+  import ProducerStateComparison from './ProducerStateComparison.svelte';
+  import type { ProcessAction } from './process-action.ts';
+
+  interface Props {
+    readonly process: ProcessView;
+    readonly nowMs: number;
+    /** Start of the run. Output timestamps are relative to it. */
+    readonly startedAtMs: number;
+    /** `demo` shows only the lifecycle buttons; `lab` shows every command. */
+    readonly layout?: 'demo' | 'lab';
+    /** Output lines shown. */
+    readonly lineCount?: number;
+    readonly isCompact?: boolean;
+    readonly isSelected?: boolean;
+    /** Text shown instead of the output before the process starts. */
+    readonly note?: string | undefined;
+    readonly facts?: readonly KeyValueRow[];
+    /** The command in progress. */
+    readonly busyAction?: ProcessAction | null;
+    readonly onAction: (action: ProcessAction) => void;
+    readonly onSelect?: (() => void) | undefined;
+    /** Called when an output line that refers to a request is clicked. */
+    readonly onOpenFrame?: ((frame: number) => void) | undefined;
+  }
+
+  const {
+    process,
+    nowMs,
+    startedAtMs,
+    layout = 'demo',
+    lineCount = 5,
+    isCompact = false,
+    isSelected = false,
+    note,
+    facts = [],
+    busyAction = null,
+    onAction,
+    onSelect,
+    onOpenFrame,
+  }: Props = $props();
+
+  const text = useText();
+  const label = $derived(toProcessLabel(process.id));
+  const { transactionalId } = $derived(process.settings);
+  /** A running producer in auto mode ends its transactions too quickly for a countdown to be readable. */
+  const isAutoCommitting = $derived(
+    process.state === 'running' && process.settings.transactionsPerSecond > 0,
+  );
+  const isStarted = $derived(process.state !== 'notStarted');
+  const stateLabel = $derived(text.t(`glyph.${process.state}`));
+  const seconds = $derived(formatSeconds(nowMs - process.sinceMs));
+  const chipLabel = $derived(
+    process.state === 'frozen' ? text.t('process.frozenFor', { state: stateLabel, seconds }) : stateLabel,
+  );
+  const identity = $derived.by(() => {
+    const { exit, osPid } = process;
+    if (exit?.signal) return text.t('process.exitSignal', { signal: exit.signal });
+    if (exit) return text.t('process.exitCode', { code: exit.code ?? text.t('process.nothing') });
+    return osPid === null ? '' : text.t('process.osProcess', { osPid });
+  });
+</script>
+
+{#snippet heading()}
+  <span class="badge" aria-hidden="true">{label}</span>
+  <span class="who"><b title={process.name}>{process.name}</b><span>{identity}</span></span>
+{/snippet}
+
+<section
+  class={['card', process.state, { compact: isCompact, selected: isSelected, lab: layout === 'lab' }]}
+  aria-label={text.t('process.name', { id: label, state: stateLabel })}
+>
+  <header>
+    {#if onSelect && isStarted}
+      <button type="button" class="identity" onclick={onSelect} aria-pressed={isSelected}>
+        {@render heading()}
+      </button>
+    {:else}
+      <span class="identity">{@render heading()}</span>
+    {/if}
+    <Chip glyph={process.state} label={chipLabel} />
+  </header>
+  {#if isStarted}
+    <p class="ids">
+      <b title={text.t('process.pidHint')}>
+        {text.t('process.pid', { pid: process.believes?.producerId ?? text.t('process.nothing') })}
+      </b>
+      <span title={transactionalId}>
+        {transactionalId === null
+          ? text.t('process.noTransactionalId')
+          : `transactional.id=${transactionalId}`}
+      </span>
+    </p>
+    <ProducerStateComparison {process} isTall={layout === 'lab'} />
+    <ProcessOutput
+      label={text.t('process.output', { id: label })}
+      lines={process.output}
+      {startedAtMs}
+      {lineCount}
+      isFrozen={process.state === 'frozen'}
+      silence={process.state === 'frozen' && layout === 'demo' ? text.t('process.silent', { seconds }) : null}
+      {isCompact}
+      {onOpenFrame}
+    />
+    <div class="controls">
+      <ProcessActions {process} {busyAction} {onAction} isLifecycleOnly={layout !== 'lab'} />
+      {#if process.openTransaction !== null && !isAutoCommitting}
+        <div class="timeout">
+          <TimeoutCountdown
+            transaction={process.openTransaction}
+            {nowMs}
+            onSkip={layout === 'lab' ? () => onAction('skipToTimeout') : undefined}
+          />
+        </div>
+      {/if}
+    </div>
+  {:else}
+    <div class="waiting">
+      {#if note}
+        <p>{note}</p>
+      {/if}
+      <KeyValueList rows={facts} isDense />
+    </div>
+  {/if}
+</section>
+
+<style>
+  .card {
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 168px;
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: var(--r-3);
+    background: var(--bg-2);
+    box-shadow: var(--shadow-1);
+    container-type: inline-size;
+  }
+  .compact {
+    min-height: 146px;
+  }
+  .lab {
+    min-height: 0;
+  }
+  header {
+    display: flex;
+    flex: none;
+    gap: 8px;
+    align-items: center;
+    justify-content: space-between;
+    height: 38px;
+    padding: 0 8px 0 10px;
+  }
+  .compact header {
+    height: 34px;
+  }
+  .identity {
+    display: flex;
+    gap: 8px;
+    align-items: center;
+    min-width: 0;
+    padding: 2px 0;
+    border: 0;
+    background: none;
+    text-align: left;
+  }
+  button.identity {
+    cursor: pointer;
+  }
+  .badge {
+    display: grid;
+    flex: none;
+    place-items: center;
+    min-width: 22px;
+    height: 22px;
+    padding: 0 2px;
+    border-radius: 11px;
+    background: var(--text-1);
+    color: var(--bg-1);
+    font: var(--fw-strong) 0.75rem / 1 var(--font-mono);
+  }
+  .who {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    line-height: 1.15;
+  }
+  .who b {
+    overflow: hidden;
+    font-weight: var(--fw-strong);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .who span {
+    color: var(--text-3);
+    font: var(--fs-micro) / 1.15 var(--font-mono);
+    white-space: nowrap;
+  }
+  .ids {
+    flex: none;
+    padding: 2px 10px 4px;
+    overflow: hidden;
+    color: var(--text-2);
+    font: var(--fs-micro) / 1.2 var(--font-mono);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .ids b {
+    color: var(--text-1);
+    font-weight: var(--fw-strong);
+  }
+  .controls {
+    display: flex;
+    flex: none;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    border-top: 1px solid var(--line);
+  }
+  .lab .controls {
+    display: block;
+  }
+  .timeout {
+    margin-left: auto;
+    padding-right: 10px;
+  }
+  .lab .timeout {
+    padding: 0 10px 7px;
+  }
+  .notStarted {
+    border-style: dashed;
+    background: transparent;
+    box-shadow: none;
+  }
+  .notStarted .badge {
+    background: none;
+    box-shadow: inset 0 0 0 1.5px var(--line-strong);
+    color: var(--text-3);
+  }
+  .frozen {
+    border-color: color-mix(in srgb, var(--s-frozen) 55%, var(--line));
+  }
+  .frozen header {
+    background: var(--s-frozen-wash);
+  }
+  .frozen .badge {
+    background: var(--s-frozen);
+    color: var(--v-on);
+  }
+  .fenced {
+    border-color: color-mix(in srgb, var(--s-fenced) 60%, var(--line));
+  }
+  .fenced .badge {
+    background: none;
+    box-shadow: inset 0 0 0 1.8px var(--s-fenced);
+    color: var(--s-fenced);
+  }
+  .dead .badge {
+    background: var(--s-dead);
+  }
+  .selected {
+    border-color: var(--chalk);
+    box-shadow: 0 0 0 1px var(--chalk);
+  }
+  button.identity:hover b {
+    text-decoration: underline;
+    text-underline-offset: 2px;
+  }
+  .waiting {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    gap: 10px;
+    justify-content: center;
+    padding: 0 12px 12px;
+    color: var(--text-2);
+  }
+  .compact .waiting {
+    gap: 6px;
+    padding-bottom: 8px;
+  }
+</style>

@@ -1,0 +1,100 @@
+<script lang="ts">
+  /** Compares the state last reported by a producer with the coordinator's state. A stale epoch is highlighted. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import { formatProducerState, hasEpochMismatch } from './producer-state-labels.ts';
+
+  interface Props {
+    readonly process: ProcessView;
+    /** Lets the transaction state wrap below the epoch. */
+    readonly isTall: boolean;
+  }
+
+  const { process, isTall }: Props = $props();
+  const text = useText();
+  const isStale = $derived(hasEpochMismatch(process.believes, process.brokerKnows));
+</script>
+
+{#snippet column(title: string, producerState: ProcessView['believes'], classes: { readonly wrong: boolean })}
+  <div class={['half', classes]}>
+    <span class="title">{title}</span>
+    <span class="standing">
+      {#if producerState}
+        <b>{text.t('process.epoch', { epoch: producerState.epoch })}</b>
+        <span>{formatProducerState(producerState, text.t)}</span>
+      {:else}
+        {text.t('process.nothing')}
+      {/if}
+    </span>
+  </div>
+{/snippet}
+
+<div class={['truth', { tall: isTall }]}>
+  {@render column(text.t('process.believes', { id: toProcessLabel(process.id) }), process.believes, {
+    wrong: isStale,
+  })}
+  {@render column(text.t('process.brokerKnows'), process.brokerKnows, { wrong: false })}
+</div>
+
+<style>
+  .truth {
+    display: grid;
+    flex: none;
+    grid-template-columns: 1fr 1fr;
+    border-block: 1px solid var(--line);
+    font-size: var(--fs-dense);
+  }
+  .half {
+    display: flex;
+    flex-direction: column;
+    gap: 1px;
+    min-width: 0;
+    padding: 5px 10px 6px;
+  }
+  .half + .half {
+    border-left: 1px solid var(--line);
+  }
+  .title {
+    color: var(--text-3);
+    font-size: var(--fs-micro);
+  }
+  .standing {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 7px;
+    height: 1.4em;
+    overflow: hidden;
+    color: var(--text-2);
+    white-space: nowrap;
+  }
+  b {
+    color: var(--text-1);
+    font-weight: var(--fw-strong);
+  }
+  .wrong {
+    background: var(--v-refused-wash);
+  }
+  .wrong b {
+    color: var(--v-refused);
+  }
+  .tall .half {
+    padding-block: 4px 5px;
+  }
+  .tall .standing {
+    height: auto;
+  }
+  @container (max-width: 350px) {
+    .half {
+      padding-inline: 8px;
+    }
+    .standing {
+      gap: 0 5px;
+    }
+    .standing > span {
+      overflow: hidden;
+      font-size: var(--fs-micro);
+      text-overflow: ellipsis;
+    }
+  }
+</style>

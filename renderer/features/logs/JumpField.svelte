@@ -1,0 +1,93 @@
+<script lang="ts">
+  /** An input for an offset or a time. Enter selects the matching batch. */
+  import Crosshair from '@lucide/svelte/icons/crosshair';
+  import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import TextField from '../../ui/controls/TextField.svelte';
+  import { nextFrame } from '../../ui/next-frame.ts';
+  import { parseJump } from './jump-target.ts';
+  import type { PartitionRef } from './partition-reader.ts';
+
+  interface Props {
+    readonly partition: PartitionView & PartitionRef;
+  }
+
+  const { partition }: Props = $props();
+  const labWindow = useLabWindow();
+  const { logs, selection } = labWindow;
+  const text = useText();
+  let input = $state('');
+  let error = $state<string | undefined>(undefined);
+
+  async function jump(): Promise<void> {
+    if (input.trim() === '') return;
+    const target = parseJump(input);
+    if (target === undefined) {
+      error = text.t('jump.bad', { text: input.trim() });
+      return;
+    }
+    if (logs.mode === 'census') logs.mode = 'records';
+    await labWindow.attempt(async () => {
+      const batch =
+        target.kind === 'offset'
+          ? await logs.jumpTo(target.offset)
+          : await logs.jumpToTime(target.timestampMs);
+      if (batch === null) {
+        error = text.t('jump.none');
+        return;
+      }
+      // Render the rows and the inspector in separate frames.
+      await nextFrame();
+      const { topic, partition: number, opened } = partition;
+      const { baseOffset } = batch;
+      const offset = target.kind === 'offset' ? Math.max(baseOffset, target.offset) : baseOffset;
+      selection.select({ kind: 'batch', topic, partition: number, opened, baseOffset, offset });
+    });
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.key !== 'Enter') return;
+    event.preventDefault();
+    void jump();
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_static_element_interactions (captures Enter from the focused input) -->
+<div class="jump" data-jump onkeydowncapture={onKeyDown}>
+  <TextField
+    label={text.t('jump.label')}
+    isLabelHidden
+    isMono
+    size="header"
+    type="search"
+    icon={Crosshair}
+    placeholder={text.t('jump.hint')}
+    value={input}
+    {error}
+    onInput={(value) => {
+      input = value;
+      error = undefined;
+    }}
+  />
+</div>
+
+<style>
+  .jump {
+    position: relative;
+    flex: 0 1 190px;
+    min-width: 120px;
+  }
+  /* Float the error so that the header's height does not change. */
+  .jump :global(.error) {
+    position: absolute;
+    top: 28px;
+    right: 0;
+    z-index: var(--z-popover);
+    width: 300px;
+    padding: 6px 9px;
+    border-radius: var(--r-2);
+    background: var(--bg-3);
+    box-shadow: var(--shadow-2);
+  }
+</style>

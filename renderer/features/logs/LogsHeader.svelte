@@ -1,0 +1,84 @@
+<script lang="ts">
+  /** The open log's name and offsets, the jump field, and the Open button. */
+  import FolderOpen from '@lucide/svelte/icons/folder-open';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { formatId } from '../../i18n/format.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import ScreenHeader from '../../ui/ScreenHeader.svelte';
+  import JumpField from './JumpField.svelte';
+  import { assignDisplayNames } from './opened/opened-names.ts';
+  import { formatPartitionLabel } from './partition-reader.ts';
+
+  const { snapshots, logs, opener, opened } = useLabWindow();
+  const text = useText();
+  const partition = $derived(logs.partition);
+  const names = $derived(
+    assignDisplayNames({ packs: snapshots.archives.value, groups: opened.groups.value }).groups,
+  );
+  const source = $derived(opened.find(logs.open?.opened ?? logs.standaloneFile?.opened ?? ''));
+  /** Includes the source when logs are open, because several sources can have the same partition name. */
+  const subtitle = $derived.by(() => {
+    const name = partition ? formatPartitionLabel(partition) : logs.standaloneFile?.file;
+    if (name === undefined) return undefined;
+    if (source !== null) {
+      const place = names.get(source.view.id) ?? source.view.name;
+      return place === name ? text.t('opened.alone', { name }) : text.t('opened.in', { name, place });
+    }
+    return opened.groups.value.length > 0 ? text.t('opened.ofLab', { name }) : name;
+  });
+  /** An opened log's offsets load in the background. */
+  const isEndKnown = $derived(logs.openedPartition?.isEndKnown ?? true);
+  const isStableKnown = $derived(logs.openedPartition?.isSurveyed ?? true);
+</script>
+
+{#snippet offsetValue(offset: number, isKnown: boolean)}
+  <dd class="mono" title={isKnown ? undefined : text.t('opened.surveying')}>
+    {isKnown ? formatId(offset) : '…'}
+  </dd>
+{/snippet}
+
+<ScreenHeader title={text.t('logs.title')} {subtitle} hint={source?.view.path} isMono>
+  {#if partition}
+    <JumpField {partition} />
+    <dl>
+      <div>
+        <dt class="lso" title={text.t('term.LSO')}>LSO</dt>
+        {@render offsetValue(partition.lastStableOffset, isStableKnown)}
+      </div>
+      <div>
+        <dt title={text.t('term.HW')}>HW</dt>
+        {@render offsetValue(partition.highWatermark, isEndKnown)}
+      </div>
+      <div>
+        <dt title={text.t('term.LEO')}>LEO</dt>
+        {@render offsetValue(partition.logEndOffset, isEndKnown)}
+      </div>
+    </dl>
+  {/if}
+  <Button icon={FolderOpen} onclick={() => opener.showDialog()}>{text.t('open.action')}</Button>
+</ScreenHeader>
+
+<style>
+  dl {
+    display: flex;
+    flex: none;
+    gap: 2px;
+  }
+  dl div {
+    display: flex;
+    gap: 6px;
+    padding: 3px 8px;
+    border: 1px solid var(--line);
+    border-radius: var(--r-1);
+    background: var(--bg-2);
+    font-size: var(--fs-dense);
+  }
+  dt {
+    color: var(--text-3);
+    font-weight: var(--fw-medium);
+  }
+  .lso {
+    color: var(--f-lso);
+  }
+</style>

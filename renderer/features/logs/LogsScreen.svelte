@@ -1,0 +1,101 @@
+<script lang="ts">
+  /** The Logs area: browses partitions, segments, batches, records and bytes. */
+  import { untrack } from 'svelte';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import Panel from '../../ui/Panel.svelte';
+  import BytesPanel from './bytes/BytesPanel.svelte';
+  import StandaloneFilePanel from './bytes/StandaloneFilePanel.svelte';
+  import LogsHeader from './LogsHeader.svelte';
+  import CorruptionBanner from './opened/CorruptionBanner.svelte';
+  import PartialCheckNotice from './opened/PartialCheckNotice.svelte';
+  import PartitionTree from './PartitionTree.svelte';
+  import { formatPartitionName } from './partition-reader.ts';
+  import SegmentsPanel from './segments/SegmentsPanel.svelte';
+  import RecordsPanel from './table/RecordsPanel.svelte';
+
+  const labWindow = useLabWindow();
+  const { logs, opened, opener, selection } = labWindow;
+  const text = useText();
+  const partition = $derived(logs.partition);
+  const corruptions = $derived(logs.openedPartition?.damages ?? []);
+
+  /** Deselects a source that another window has closed. */
+  $effect(() => {
+    const id = logs.open?.opened ?? logs.standaloneFile?.opened;
+    if (id === undefined || !opened.groups.isLoaded || opened.find(id) !== null) return;
+    untrack(() => opener.deselect(id));
+  });
+
+  /** Opens the selected batch or, by default, the first non-internal partition. */
+  $effect(() => {
+    const selected = selection.current;
+    if (selected?.kind === 'batch') {
+      untrack(() => void labWindow.attempt(() => logs.follow(selected)));
+    } else if (logs.open === null && logs.standaloneFile === null) {
+      const first = logs.partitions.value.find((item) => !item.isInternal) ?? logs.partitions.value[0];
+      if (first !== undefined) untrack(() => void labWindow.attempt(() => logs.openPartition(first)));
+    }
+  });
+
+  /** Selects the newest batch of a newly opened partition. */
+  $effect(() => {
+    const newest = logs.batches[0];
+    const { open } = logs;
+    if (open === null || newest === undefined || logs.source !== null) return;
+    const { baseOffset, lastOffset } = newest;
+    untrack(() => {
+      if (selection.current?.kind !== 'batch') {
+        selection.select({ kind: 'batch', ...open, baseOffset, offset: lastOffset });
+      }
+    });
+  });
+</script>
+
+<LogsHeader />
+<div class="columns">
+  <PartitionTree />
+  <div class="main">
+    {#if partition}
+      {#if logs.openedPartition && corruptions.length > 0}
+        {#key `${partition.opened} ${formatPartitionName(partition)}`}
+          <CorruptionBanner partition={logs.openedPartition} damages={corruptions} />
+        {/key}
+      {/if}
+      {#if logs.openedPartition}
+        <PartialCheckNotice partition={logs.openedPartition} />
+      {/if}
+      {#if logs.mode !== 'census' && partition.segments.length > 0}
+        <SegmentsPanel {partition} damages={corruptions} />
+      {/if}
+      <RecordsPanel {partition} />
+      <BytesPanel {partition} />
+    {:else if logs.standaloneFile}
+      <StandaloneFilePanel loose={logs.standaloneFile} />
+    {:else}
+      <Panel title={text.t('logs.records')} isFilled isLoading={!logs.partitions.isLoaded}>
+        <EmptyState title={text.t('logs.noPartition')} text={text.t('logs.noPartition.body')} />
+      </Panel>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .columns {
+    display: flex;
+    flex: 1;
+    gap: var(--gutter);
+    min-height: 0;
+  }
+  .main {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    gap: var(--gutter);
+    min-width: 0;
+    min-height: 0;
+    /* A corruption banner can make the panels overflow. */
+    overflow-y: auto;
+  }
+</style>

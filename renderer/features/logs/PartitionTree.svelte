@@ -1,0 +1,121 @@
+<script lang="ts">
+  /**
+   * Lists the lab's partitions by topic. Internal partitions come last and appear only if they have been written to.
+   */
+  import Folder from '@lucide/svelte/icons/folder';
+  import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Panel from '../../ui/Panel.svelte';
+  import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
+  import OpenedTree from './opened/OpenedTree.svelte';
+  import { formatPartitionName, isSamePartition } from './partition-reader.ts';
+
+  const labWindow = useLabWindow();
+  const { logs, selection } = labWindow;
+  const text = useText();
+
+  const shown = $derived(logs.partitions.value.filter((view) => !view.isInternal || view.logEndOffset > 0));
+  const groups = $derived(
+    [...new Set(shown.map((view) => view.topic))].map((topic) => ({
+      topic,
+      partitions: shown.filter((view) => view.topic === topic),
+    })),
+  );
+
+  function open(partition: PartitionView): void {
+    // A selected batch in another partition would make Logs switch back to that partition.
+    if (selection.current?.kind === 'batch') selection.clear();
+    void labWindow.attempt(() => logs.openPartition(partition));
+  }
+
+  function isOpen(partition: PartitionView): boolean {
+    return logs.open !== null && isSamePartition(logs.open, partition);
+  }
+</script>
+
+<div class="tree">
+  <Panel title={text.t('logs.partitions')} isFilled isLoading={!logs.partitions.isLoaded}>
+    <div
+      class="topics"
+      role="toolbar"
+      aria-orientation="vertical"
+      aria-label={text.t('logs.partitions')}
+      {@attach attachRovingTabindex}
+    >
+      {#each groups as { topic, partitions } (topic)}
+        <h3><Folder size={13} strokeWidth={1.5} aria-hidden="true" /><span title={topic}>{topic}</span></h3>
+        {#each partitions as partition (partition.partition)}
+          <button
+            type="button"
+            class="mono"
+            aria-current={isOpen(partition) ? 'true' : undefined}
+            aria-label={formatPartitionName(partition)}
+            onclick={() => open(partition)}
+          >
+            <span class="name" title={formatPartitionName(partition)}
+              >{partition.isInternal ? `-${partition.partition}` : formatPartitionName(partition)}</span
+            >
+            <span class="end">{partition.logEndOffset}</span>
+          </button>
+        {/each}
+      {/each}
+      <OpenedTree />
+    </div>
+  </Panel>
+</div>
+
+<style>
+  .tree {
+    display: flex;
+    flex: none;
+    flex-direction: column;
+    width: 186px;
+  }
+  .topics {
+    padding: 4px 0 8px;
+  }
+  h3 {
+    display: flex;
+    align-items: center;
+    gap: 7px;
+    padding: 8px 12px 4px;
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+    font-weight: var(--fw-normal);
+  }
+  h3 span,
+  .name {
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  h3 :global(svg) {
+    flex: none;
+  }
+  button {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 8px;
+    width: 100%;
+    height: 26px;
+    padding: 0 12px 0 32px;
+    border: 0;
+    background: none;
+    font-size: var(--fs-dense);
+    cursor: pointer;
+    outline-offset: -2px;
+  }
+  button:hover {
+    background: var(--bg-3);
+  }
+  [aria-current="true"] {
+    background: var(--chalk-wash);
+    box-shadow: inset 2px 0 0 var(--chalk);
+  }
+  .end {
+    color: var(--text-3);
+  }
+</style>

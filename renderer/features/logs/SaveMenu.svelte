@@ -1,0 +1,135 @@
+<script lang="ts">
+  /** A menu that saves the partition, one segment, or its records to a file. */
+  import FileDown from '@lucide/svelte/icons/file-down';
+  import { parseMessage } from '#core/lab-api/message.ts';
+  import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
+  import type { ExportedFileView, ExportScope, SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { formatBytes } from '../../i18n/format-units.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import IconButton from '../../ui/controls/IconButton.svelte';
+  import Popover from '../../ui/overlays/Popover.svelte';
+  import { formatPartitionName, type PartitionRef } from './partition-reader.ts';
+
+  interface Props {
+    readonly partition: PartitionView & PartitionRef;
+  }
+
+  const { partition }: Props = $props();
+  const labWindow = useLabWindow();
+  const { snapshots, logs, opened, toasts } = labWindow;
+  const text = useText();
+  let isOpen = $state(false);
+  const segment = $derived.by(() => {
+    const { source } = logs;
+    if (source !== null && source.kind !== 'batch') return source.segment;
+    const batch = logs.batches.find((item) => item.baseOffset === logs.lastBatchOffset);
+    return batch?.segment ?? partition.segments.at(-1)?.baseOffset ?? 0;
+  });
+
+  /** Whether a single file was opened, in which case the whole partition cannot be saved. */
+  const isSingleFile = $derived(
+    partition.opened !== undefined && opened.find(partition.opened)?.view.kind === 'file',
+  );
+
+  const choices: readonly { readonly id: string; readonly label: string; readonly part: ExportScope }[] =
+    $derived([
+      {
+        id: 'csv',
+        label: text.t('save.csv'),
+        part: { kind: 'records', format: 'csv', fromOffset: 0, toOffset: null },
+      },
+      {
+        id: 'json',
+        label: text.t('save.json'),
+        part: { kind: 'records', format: 'json', fromOffset: 0, toOffset: null },
+      },
+      {
+        id: 'segment',
+        label: text.t('save.shownSegment', { segment }),
+        part: { kind: 'segment', baseOffset: segment },
+      },
+      ...(isSingleFile
+        ? []
+        : [
+            {
+              id: 'partition',
+              label: text.t('save.partition'),
+              part: { kind: 'partition' } as const,
+            },
+          ]),
+    ]);
+
+  function getFileName(part: ExportScope): string {
+    if (part.kind === 'segment') return `${String(part.baseOffset).padStart(20, '0')}.log`;
+    return `${formatPartitionName(partition)}.${part.kind === 'records' ? part.format : 'zip'}`;
+  }
+
+  async function save(part: ExportScope): Promise<void> {
+    isOpen = false;
+    const { topic, partition: number, opened: id } = partition;
+    const name = getFileName(part);
+    await labWindow.attempt(async () => {
+      showResult(await snapshots.save({ topic, partition: number, opened: id, part, name }), name);
+    });
+  }
+
+  function showResult(written: ExportedFileView | null, name: string): void {
+    const { failure, wasCancelled } = snapshots.saving;
+    if (written !== null) {
+      const size = formatBytes(written.sizeBytes);
+      const failedCheck = written.checks.find(({ outcome }) => outcome === 'bad');
+      toasts.add({
+        glyph: failedCheck === undefined ? 'holds' : 'depends',
+        title: text.t('save.done', { name: written.name, size }),
+        text:
+          failedCheck === undefined
+            ? (written.path ?? text.t('evidence.downloaded'))
+            : formatCheck(failedCheck),
+      });
+    } else if (failure !== null) toasts.addFailure(failure);
+    else if (wasCancelled) toasts.add({ glyph: 'notRun', title: text.t('save.cancelled', { name }) });
+    snapshots.saving.clearResult();
+  }
+
+  function formatCheck({ check, params }: SnapshotCheck): string {
+    const reason = text.format(parseMessage(String(params['reason'] ?? ''), 'bytes'));
+    return text.t(`evidence.check.${check}`, { ...params, reason });
+  }
+</script>
+
+<Popover label={text.t('save.label')} bind:isOpen align="end">
+  {#snippet trigger(props)}
+    <IconButton
+      {...props}
+      size="small"
+      icon={FileDown}
+      label={text.t('save.label')}
+      disabled={snapshots.saving.isRunning}
+    />
+  {/snippet}
+  <div class="list">
+    {#each choices as choice (choice.id)}
+      <button type="button" onclick={() => void save(choice.part)}>{choice.label}</button>
+    {/each}
+  </div>
+</Popover>
+
+<style>
+  .list {
+    display: grid;
+    min-width: 220px;
+  }
+  button {
+    height: 28px;
+    padding: 0 8px;
+    border: 0;
+    border-radius: var(--r-1);
+    background: none;
+    text-align: left;
+    cursor: pointer;
+  }
+  button:hover {
+    background: var(--bg-4);
+  }
+</style>

@@ -1,0 +1,162 @@
+<script lang="ts">
+  /** The hex view of the selected batch or of one of its segment's auxiliary files. */
+  import type { ByteField, PartitionView, SegmentView } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatFieldDescription } from '../../../drawings/hex-view/format-field.ts';
+  import HexView from '../../../drawings/hex-view/HexView.svelte';
+  import { formatDecodeError } from '../../../i18n/format-decode-error.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Tabs from '../../../ui/controls/Tabs.svelte';
+  import EmptyState from '../../../ui/EmptyState.svelte';
+  import ErrorBlock from '../../../ui/ErrorBlock.svelte';
+  import Panel from '../../../ui/Panel.svelte';
+  import { applyPendingFocus, focusRows } from '../logs-focus.ts';
+  import type { PartitionRef } from '../partition-reader.ts';
+  import { findInitialField } from './initial-field.ts';
+
+  type SegmentFileView = SegmentView['files'][number];
+
+  interface Props {
+    readonly partition: PartitionView & PartitionRef;
+  }
+
+  const { partition }: Props = $props();
+  const labWindow = useLabWindow();
+  const { logs, inspected, selection } = labWindow;
+  const text = useText();
+  const bytes = $derived(logs.bytes);
+
+  const shownBatch = $derived.by(() => {
+    const source = logs.loadedSource;
+    const offset = source?.kind === 'batch' ? source.baseOffset : logs.lastBatchOffset;
+    const inspectedBatch = inspected.batch?.batch ?? null;
+    if (inspectedBatch?.baseOffset === offset) return inspectedBatch;
+    return logs.batches.find((batch) => batch.baseOffset === offset) ?? null;
+  });
+  const segment = $derived.by(() => {
+    const source = logs.loadedSource;
+    const base = source === null || source.kind === 'batch' ? shownBatch?.segment : source.segment;
+    return partition.segments.find((candidate) => candidate.baseOffset === base) ?? partition.segments.at(-1);
+  });
+  const tabs = $derived([
+    ...(logs.loadedSource?.kind === 'place'
+      ? [{ id: 'place', label: text.t('logs.tab.place', { byte: logs.loadedSource.position }) }]
+      : []),
+    {
+      id: 'batch',
+      label: shownBatch?.marker
+        ? text.t('logs.tab.marker', { offset: shownBatch.baseOffset, type: shownBatch.marker.type })
+        : text.t('logs.tab.batch', { offset: shownBatch?.baseOffset ?? '–' }),
+    },
+    ...(segment?.files ?? [])
+      .filter((file) => hasTab(file))
+      .map((file) => ({ id: file.name, label: formatFileLabel(file) })),
+  ]);
+  const selectedTab = $derived(
+    logs.loadedSource?.kind === 'file' ? logs.loadedSource.name : (logs.loadedSource?.kind ?? 'batch'),
+  );
+  const selectedOffset = $derived(selection.current?.kind === 'batch' ? selection.current.offset : null);
+  /** The selected field. It resets to the most relevant field when the bytes change. */
+  let selectedField = $derived(bytes === null ? null : findInitialField(bytes, selectedOffset));
+  $effect(() => {
+    if (bytes !== null) applyPendingFocus();
+  });
+  const range = $derived(
+    bytes === null ? '' : `${bytes.position}..${bytes.position + bytes.hex.length / 2 - 1}`,
+  );
+
+  /** Returns whether a file gets a tab: it is currently shown, or is a non-empty auxiliary file. */
+  function hasTab({ name, kind, sizeBytes }: SegmentFileView): boolean {
+    if (logs.loadedSource?.kind === 'file' && logs.loadedSource.name === name) return true;
+    return kind !== 'log' && kind !== 'partition-metadata' && sizeBytes > 0;
+  }
+
+  /** Returns the suffix of a segment's file, or the full name of a partition-level file. */
+  function formatFileLabel({ name, kind }: SegmentFileView): string {
+    if (kind === 'partition-metadata') return 'partition.metadata';
+    if (kind === 'leader-epoch-checkpoint') return kind;
+    // A segment can have several producer snapshots, so include the offset.
+    const offset = Number.parseInt(name, 10);
+    return offset === segment?.baseOffset ? `.${kind}` : `${offset}.${kind}`;
+  }
+
+  function selectTab(id: string): void {
+    void labWindow.attempt(async () => {
+      if (id === 'place') return;
+      if (id !== 'batch') {
+        const file = segment?.files.find((candidate) => candidate.name === id);
+        if (segment === undefined || file === undefined) return;
+        await logs.showBytes({ kind: 'file', segment: segment.baseOffset, file: file.kind, name: file.name });
+      } else if (shownBatch !== null) {
+        await logs.showBytes({ kind: 'batch', baseOffset: shownBatch.baseOffset });
+      }
+    });
+  }
+</script>
+
+<div
+  class={['bytes', { place: logs.loadedSource?.kind === 'place' }]}
+  style:--range-digits={range.length + 1}
+  data-log-bytes
+>
+  <Panel
+    title={text.t('logs.ruler')}
+    subtitle={bytes === null ? '' : text.t('logs.rulerRange', { range, file: bytes.file })}
+    isFilled
+  >
+    {#snippet tools()}
+      <Tabs label={text.t('logs.files')} {tabs} selected={selectedTab} isMono onSelect={selectTab} />
+    {/snippet}
+    {#if bytes === null}
+      <EmptyState title={text.t(logs.hasReadFailed ? 'logs.rulerFailed' : 'logs.rulerEmpty')} />
+    {:else}
+      {#if bytes.stop && logs.loadedSource?.kind !== 'place'}
+        <ErrorBlock
+          isBar
+          title={text.t('ruler.stopped', { at: bytes.position + bytes.stop.at })}
+          machineText={formatDecodeError(bytes.stop, text)}
+        />
+      {/if}
+      <HexView
+        {bytes}
+        selected={selectedField}
+        offset={selectedOffset}
+        onLeave={focusRows}
+        onSelect={(field) => (selectedField = field)}
+        hasFilePositions={logs.loadedSource?.kind === 'place'}
+        say={(field: ByteField) => formatFieldDescription(field, text)}
+      />
+    {/if}
+  </Panel>
+</div>
+
+<style>
+  .bytes {
+    display: flex;
+    flex: 0 1 232px;
+    flex-direction: column;
+    min-height: 150px;
+  }
+  .bytes :global(header h2) {
+    flex: none;
+  }
+  /* The file name may be truncated, but not the byte range. */
+  .bytes :global(header .subtitle) {
+    min-width: calc(var(--range-digits) * 1ch);
+  }
+  .bytes :global(header .root) {
+    overflow-x: auto;
+    scrollbar-width: thin;
+  }
+  :global([data-density="compact"]) .bytes {
+    flex-basis: 210px;
+  }
+  :global([data-density="roomy"]) .bytes {
+    flex-basis: 300px;
+  }
+  /* When corrupt bytes are shown, take space from the record table. */
+  .bytes.place {
+    flex: 3 1 0;
+    min-height: 200px;
+  }
+</style>

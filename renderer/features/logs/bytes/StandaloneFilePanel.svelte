@@ -1,0 +1,53 @@
+<script lang="ts">
+  /** The hex view of an opened file that belongs to no partition. */
+  import type { ByteField } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatFieldDescription } from '../../../drawings/hex-view/format-field.ts';
+  import HexView from '../../../drawings/hex-view/HexView.svelte';
+  import { formatDecodeError } from '../../../i18n/format-decode-error.ts';
+  import { formatBytes } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import EmptyState from '../../../ui/EmptyState.svelte';
+  import ErrorBlock from '../../../ui/ErrorBlock.svelte';
+  import Panel from '../../../ui/Panel.svelte';
+  import type { StandaloneFileRef } from '../logs-store.svelte.ts';
+
+  interface Props {
+    readonly loose: StandaloneFileRef;
+  }
+
+  const { loose }: Props = $props();
+  const { logs, opened } = useLabWindow();
+  const text = useText();
+  const bytes = $derived(logs.bytes);
+  const file = $derived(
+    opened.find(loose.opened)?.view.files.find((item) => item.name === loose.file) ?? null,
+  );
+</script>
+
+{#if file?.damage}
+  <ErrorBlock
+    isBar
+    title={text.t('damage.titleFile', { file: file.name })}
+    machineText={text.format(file.damage)}
+  />
+{/if}
+<Panel
+  title={loose.file}
+  subtitle="{formatBytes(file?.sizeBytes ?? 0)}, {text.t('opened.file')}"
+  isFilled
+  isLoading={bytes === null && !logs.hasReadFailed}
+>
+  {#if bytes}
+    {#if bytes.stop && !file?.damage}
+      <ErrorBlock
+        isBar
+        title={text.t('ruler.stopped', { at: bytes.position + bytes.stop.at })}
+        machineText={formatDecodeError(bytes.stop, text)}
+      />
+    {/if}
+    <HexView {bytes} say={(field: ByteField) => formatFieldDescription(field, text)} hasFilePositions />
+  {:else if logs.hasReadFailed}
+    <EmptyState title={text.t('logs.rulerFailed')} />
+  {/if}
+</Panel>

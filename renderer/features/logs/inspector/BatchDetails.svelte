@@ -1,0 +1,274 @@
+<script lang="ts">
+  import Binary from '@lucide/svelte/icons/binary';
+  import Merge from '@lucide/svelte/icons/merge';
+  import Play from '@lucide/svelte/icons/play';
+  import Scan from '@lucide/svelte/icons/scan-line';
+  /** Inspector panel for a batch or marker: its status, file position, transaction and records. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import { createMarkerCauseRow } from '../../../app/inspector/common-rows.ts';
+  import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
+  import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
+  import MissingDetails from '../../../app/inspector/MissingDetails.svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import type { SelectedItem } from '../../../app/selection/selection-store.svelte.ts';
+  import { formatRecordPart } from '../../../i18n/format-record.ts';
+  import { formatDateTime, formatOffsets, formatRelativeTime } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Chip from '../../../ui/Chip.svelte';
+  import CommandBlock from '../../../ui/CommandBlock.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import { formatAbortCommand } from '../../transactions/inspector/kafka-commands.ts';
+  import OpenTransactionTimer from '../../transactions/inspector/OpenTransactionTimer.svelte';
+  import { formatPartitionLabel } from '../partition-reader.ts';
+  import RecordContents from './RecordContents.svelte';
+  import RecordStatus from './RecordStatus.svelte';
+
+  interface Props {
+    readonly selected: Extract<SelectedItem, { kind: 'batch' }>;
+  }
+
+  const { selected }: Props = $props();
+  const labWindow = useLabWindow();
+  const { inspected, transactions, labStore } = labWindow;
+  const text = useText();
+
+  const batch = $derived(inspected.batch?.batch ?? null);
+  const partition = $derived(formatPartitionLabel(selected));
+  /** The lab's coordinator has no state for opened files. */
+  const isLabPartition = $derived(selected.opened === undefined);
+  const transaction = $derived(
+    isLabPartition && batch?.transactionalId != null ? transactions.find(batch.transactionalId) : null,
+  );
+  const isOpen = $derived(batch?.verdict === 'open');
+  /** Offset of the marker that ends the transaction, which is this batch if it is a marker. */
+  const markerOffset = $derived(batch?.marker ? batch.baseOffset : (batch?.markerOffset ?? null));
+  const writer = $derived(batch?.process == null ? null : labStore.findProcess(batch.process));
+  /** Formats a time relative to the run, or as a date for opened files and earlier records. */
+  const formatTime = (ms: number) =>
+    selected.opened === undefined ? formatRelativeTime(ms, labWindow.runStartMs) : formatDateTime(ms);
+  /** Maximum number of records listed around the selected one. */
+  const LISTED_MAX = 60;
+  const listed = $derived.by(() => {
+    const records = batch?.records ?? [];
+    const at = records.findIndex(({ offset }) => offset === selected.offset);
+    const from = Math.max(0, Math.min(at - LISTED_MAX / 2, records.length - LISTED_MAX));
+    return records.slice(from, from + LISTED_MAX);
+  });
+  const chosenOffset = $derived.by(() => {
+    if (batch === null || batch.marker !== null) return null;
+    const chosen = batch.records.find(({ offset }) => offset === selected.offset);
+    // A large batch may still hold another slice while the selected record loads.
+    return (chosen ?? (batch.slice === undefined ? batch.records[0] : undefined))?.offset ?? null;
+  });
+  /** Timestamp of the batch's first record, if it is loaded. */
+  const firstTimeMs = $derived(
+    (batch?.slice?.index ?? 0) === 0 ? (batch?.records[0]?.timestampMs ?? null) : null,
+  );
+  const sequences = $derived.by(() => {
+    if (batch === null || batch.baseSequence < 0) return '-1';
+    // Compaction removes records but keeps the batch's sequence range.
+    const last = batch.baseSequence + batch.lastOffset - batch.baseOffset;
+    return last > batch.baseSequence ? `${batch.baseSequence}..${last}` : String(batch.baseSequence);
+  });
+</script>
+
+{#if batch === null}
+  {#if inspected.isMissing}
+    <MissingDetails title="{partition} @{selected.baseOffset}" />
+  {/if}
+{:else}
+  <InspectorHeader
+    glyph={batch.verdict}
+    title={partition}
+    end="@{formatOffsets(batch.baseOffset, batch.lastOffset)}"
+    isMono
+  />
+  <InspectorSection>
+    <div><Chip glyph={batch.verdict} /></div>
+    <p class="say">
+      <RecordStatus source={selected} {batch} offset={selected.offset} />
+    </p>
+    <div class="buttons">
+      <Button
+        size="small"
+        icon={Binary}
+        keyHint="B"
+        onclick={() => void labWindow.openBatch(selected, selected.baseOffset)}
+      >
+        {text.t('inspector.openBytes')}
+      </Button>
+      <Button size="small" icon={Scan} keyHint="X" onclick={() => void labWindow.openTrace()}>
+        {text.t('xrayView.open')}
+      </Button>
+      {#if writer?.can.includes('thaw')}
+        <Button size="small" icon={Play} onclick={() => void labWindow.runProcessAction(writer.id, 'thaw')}>
+          {text.t('inspector.thaw', { process: toProcessLabel(writer.id) })}
+        </Button>
+      {/if}
+    </div>
+  </InspectorSection>
+  {#if isOpen && transaction?.state === 'Ongoing'}
+    <InspectorSection><OpenTransactionTimer {transaction} /></InspectorSection>
+  {/if}
+  <InspectorSection title={text.t(batch.marker ? 'inspector.marker' : 'inspector.batch')}>
+    <KeyValueList
+      rows={[
+        ...(batch.marker
+          ? [
+              { key: 'type', label: text.t('inspector.markerType'), value: batch.marker.type, isMono: true },
+              createMarkerCauseRow(batch.marker.cause, text),
+              {
+                key: 'coordinator',
+                label: text.t('inspector.coordinatorEpoch'),
+                value: String(batch.marker.coordinatorEpoch),
+                isMono: true,
+              },
+            ]
+          : []),
+        {
+          key: 'producer',
+          label: text.t('inspector.producer'),
+          value:
+            batch.producerId < 0
+              ? '-1'
+              : text.t('inspector.pidEpoch', { pid: batch.producerId, epoch: batch.producerEpoch }),
+          isMono: true,
+        },
+        { key: 'sequence', label: text.t('inspector.sequence'), value: sequences, isMono: true },
+        {
+          key: 'file',
+          label: text.t('inspector.file'),
+          value: `${String(batch.segment).padStart(20, '0')}.log`,
+          isMono: true,
+        },
+        {
+          key: 'bytes',
+          label: text.t('inspector.bytes'),
+          value: `${batch.position}..${batch.position + batch.size - 1}  (${batch.size})`,
+          isMono: true,
+        },
+        ...(batch.marker
+          ? []
+          : [{ key: 'codec', label: text.t('inspector.codec'), value: batch.codec, isMono: true }]),
+        {
+          key: 'time',
+          label: text.t('inspector.time'),
+          value: firstTimeMs === null ? null : formatTime(firstTimeMs),
+          isMono: true,
+        },
+      ].filter((row) => row.key !== 'time' || row.value !== null)}
+    />
+  </InspectorSection>
+  {#if batch.transactionalId}
+    <InspectorSection title={text.t('inspector.itsTransaction')}>
+      <KeyValueList
+        rows={[
+          {
+            key: 'id',
+            label: 'transactional.id',
+            value: batch.transactionalId,
+            isMono: true,
+            onOpen: isLabPartition
+              ? () => void labWindow.openTransaction(batch.transactionalId ?? '')
+              : undefined,
+          },
+          {
+            key: 'first',
+            label: text.t('inspector.firstOffset'),
+            value: batch.transactionFirstOffset === null ? null : String(batch.transactionFirstOffset),
+            isMono: true,
+          },
+          {
+            key: 'marker',
+            label: text.t('inspector.marker'),
+            value: markerOffset === null ? null : `@${markerOffset}`,
+            reason: isOpen ? text.t('inspector.noMarker') : undefined,
+            isMono: true,
+          },
+        ]}
+      />
+      {#if isLabPartition}
+        <div class="buttons">
+          <Button
+            size="small"
+            icon={Merge}
+            onclick={() => void labWindow.openTransaction(batch.transactionalId ?? '')}
+          >
+            {text.t('inspector.openTransaction')}
+          </Button>
+        </div>
+      {/if}
+    </InspectorSection>
+  {/if}
+  {#if chosenOffset !== null}
+    <RecordContents place={selected} {batch} offset={chosenOffset} />
+  {/if}
+  {#if batch.records.length > 1 && batch.marker === null}
+    <InspectorSection title={text.t('inspector.records')}>
+      <ol class="records mono">
+        <!-- Unkeyed, so that selecting another batch reuses the DOM nodes. -->
+        {#each listed as record}
+          <li class={{ here: record.offset === selected.offset }}>
+            <span class="faint">{record.offset}</span>
+            <span>{formatRecordPart(record, 'key', text) ?? 'null'}</span>
+            <span class="value">{formatRecordPart(record, 'value', text) ?? 'null'}</span>
+          </li>
+        {/each}
+      </ol>
+      {#if listed.length < batch.recordCount}
+        <p class="faint">
+          {text.t('inspector.moreRecords', { count: batch.recordCount - listed.length })}
+        </p>
+      {/if}
+    </InspectorSection>
+  {/if}
+  {#if isLabPartition && isOpen && batch.transactionFirstOffset !== null}
+    <InspectorSection title={text.t('inspector.wouldEnd')}>
+      <CommandBlock
+        command={formatAbortCommand({
+          bootstrap: labWindow.bootstrap,
+          topic: selected.topic,
+          partition: selected.partition,
+          startOffset: batch.transactionFirstOffset,
+        })}
+        changeable={[labWindow.bootstrap]}
+      />
+    </InspectorSection>
+  {/if}
+{/if}
+
+<style>
+  .say {
+    font-size: var(--fs-read);
+    line-height: var(--lh-read);
+  }
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+  }
+  li {
+    display: grid;
+    grid-template-columns: max-content max-content minmax(0, 1fr);
+    gap: 10px;
+    padding: 0 4px;
+    font-size: var(--fs-dense);
+    line-height: 1.75;
+    /* Most rows are off screen. */
+    content-visibility: auto;
+    contain-intrinsic-block-size: auto 21px;
+  }
+  .here {
+    background: var(--chalk-wash);
+  }
+  .faint {
+    color: var(--text-3);
+  }
+  .value {
+    overflow: hidden;
+    color: var(--text-2);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,166 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+  /** The selected record's key, value and headers. Large contents load on demand. */
+  import type { ContentView, RecordContentsView } from '#core/lab-api/views/record-views.ts';
+  import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatInternalRecord } from '../../../i18n/format-record.ts';
+  import { formatBytes } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import { createPartitionReader, type PartitionRef } from '../partition-reader.ts';
+  import { formatContent } from './format-content.ts';
+
+  interface Props {
+    readonly place: PartitionRef;
+    readonly batch: BatchView;
+    readonly offset: number;
+  }
+
+  const { place, batch, offset }: Props = $props();
+  const labWindow = useLabWindow();
+  const text = useText();
+  /** Initial byte limit for each part. Loading more multiplies it by `GROWTH_FACTOR`. */
+  const INITIAL_BYTES = 2048;
+  const GROWTH_FACTOR = 16;
+  const MAX_BYTES = 4 * 1024 * 1024;
+  let contents = $state.raw<RecordContentsView | null>(null);
+  let isReading = $state(false);
+
+  async function read(bytesMax: number): Promise<void> {
+    const requestedOffset = offset;
+    isReading = true;
+    await labWindow.attempt(async () => {
+      const found = await createPartitionReader(labWindow.session, place).readRecord(
+        batch,
+        requestedOffset,
+        bytesMax,
+      );
+      if (requestedOffset === offset) contents = found;
+    });
+    isReading = false;
+  }
+
+  $effect(() => {
+    void offset;
+    void batch.position;
+    untrack(() => {
+      contents = null;
+      void read(INITIAL_BYTES);
+    });
+  });
+
+  const isTruncated = (content: ContentView | null) =>
+    content !== null && content.shownBytes < content.sizeBytes;
+  const shown = $derived(
+    Math.max(INITIAL_BYTES, contents?.value?.shownBytes ?? 0, contents?.key?.shownBytes ?? 0),
+  );
+  const hasMore = $derived(
+    contents !== null &&
+      [contents.key, contents.value, ...contents.headers.map(({ value }) => value)].some(isTruncated),
+  );
+</script>
+
+{#snippet part(label: string, content: ContentView | null)}
+  <div class="part">
+    <span class="label">
+      {label}
+      {#if content !== null}
+        <span class="size">{formatBytes(content.sizeBytes)}{content.form === 'hex' ? ', hex' : ''}</span>
+      {/if}
+    </span>
+    {#if content === null}
+      <span class="null">null</span>
+    {:else if content.sizeBytes === 0}
+      <span class="null">{text.t('inspector.content.empty')}</span>
+    {:else}
+      <pre>{formatContent(content)}</pre>
+      {#if isTruncated(content)}
+        <span class="size"
+          >{text.t('inspector.content.cut', {
+            shown: formatBytes(content.shownBytes),
+            whole: formatBytes(content.sizeBytes),
+          })}</span
+        >
+      {/if}
+    {/if}
+  </div>
+{/snippet}
+
+{#if contents !== null}
+  <InspectorSection title={text.t('inspector.content', { offset })}>
+    {#if contents.stored}
+      {@const { words, key, value } = contents.stored}
+      <p class="words">
+        {[words.key, words.value]
+          .map((summary) => (summary ? formatInternalRecord(summary, text) : '…'))
+          .join(' → ')}
+      </p>
+      {#each [
+        { name: 'key', json: key },
+        { name: 'value', json: value },
+      ] as const as decoded (decoded.name)}
+        {#if decoded.json !== null}
+          <div class="part">
+            <span class="label">{text.t(`inspector.content.${decoded.name}Decoded`)}</span>
+            <pre>{decoded.json}</pre>
+          </div>
+        {/if}
+      {/each}
+    {/if}
+    {@render part(text.t('logs.col.key'), contents.key)}
+    {@render part(text.t('logs.col.value'), contents.value)}
+    {#each contents.headers as header, i (i)}
+      {@render part(text.t('inspector.content.header', { name: header.key }), header.value)}
+    {/each}
+    {#if hasMore && shown < MAX_BYTES}
+      <div>
+        <Button
+          size="small"
+          isBusy={isReading}
+          onclick={() => void read(Math.min(MAX_BYTES, shown * GROWTH_FACTOR))}
+        >
+          {text.t('inspector.content.more')}
+        </Button>
+      </div>
+    {:else if hasMore}
+      <p class="size">{text.t('inspector.content.save')}</p>
+    {/if}
+  </InspectorSection>
+{/if}
+
+<style>
+  .part {
+    display: grid;
+    gap: 2px;
+    min-width: 0;
+  }
+  .words {
+    overflow-wrap: anywhere;
+  }
+  .label {
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+    overflow-wrap: anywhere;
+  }
+  .size {
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+  }
+  .null {
+    color: var(--text-3);
+    font: var(--fs-dense) / 1.6 var(--font-mono);
+  }
+  pre {
+    max-height: 240px;
+    margin: 0;
+    overflow: auto;
+    padding: 6px 8px;
+    border-radius: var(--r-2);
+    background: var(--bg-well);
+    font: var(--fs-dense) / 1.5 var(--font-mono);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+</style>

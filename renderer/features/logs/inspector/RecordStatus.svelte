@@ -1,0 +1,55 @@
+<script lang="ts">
+  /** The transaction status of a batch, and the consumers that receive one of its offsets now. */
+  import { determineVisibility } from '#core/lab-api/record-visibility.ts';
+  import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import { isSamePartition, type PartitionRef } from '../partition-reader.ts';
+
+  interface Props {
+    readonly source: PartitionRef;
+    readonly batch: BatchView;
+    readonly offset: number;
+  }
+
+  const { source, batch, offset }: Props = $props();
+  const { logs, opened, labStore, transactions } = useLabWindow();
+  const text = useText();
+
+  const isLive = $derived(source.opened === undefined);
+  const openedPartition = $derived(isLive ? null : opened.findPartition(source));
+  const partition = $derived.by(() => {
+    if (!isLive) return openedPartition?.isSurveyed ? openedPartition : null;
+    return (
+      [...labStore.lanes.value, ...logs.partitions.value].find((item) => isSamePartition(item, source)) ??
+      null
+    );
+  });
+  const lsoHolder = $derived.by(() => {
+    const open = partition?.openTransactions.find(
+      ({ firstOffset }) => firstOffset <= partition.lastStableOffset,
+    );
+    if (open === undefined) return text.t('ui.notKnown');
+    const known = isLive
+      ? transactions.list.value.find(({ producerId }) => producerId === open.producerId)
+      : undefined;
+    return known?.transactionalId ?? text.t('lane.writer', { pid: open.producerId });
+  });
+</script>
+
+{text.t(`inspector.why.${batch.isAbortUnindexed ? 'aborted-unindexed' : batch.verdict}`, {
+  marker: batch.markerOffset ?? 'unknown',
+  pid: batch.producerId,
+})}
+{text.t(`inspector.visibility.${determineVisibility(batch, offset, partition)}`, {
+  offset,
+  holder: lsoHolder,
+  ...(partition && {
+    start: partition.logStartOffset,
+    lso: partition.lastStableOffset,
+    hw: partition.highWatermark,
+  }),
+})}
+{#if openedPartition !== null && openedPartition.damages.length > 0}
+  {text.t('inspector.visibility.corruption')}
+{/if}

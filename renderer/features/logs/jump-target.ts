@@ -1,0 +1,18 @@
+/** An offset or a timestamp to jump to. */
+export type JumpTarget =
+  | { readonly kind: 'offset'; readonly offset: number }
+  | { readonly kind: 'time'; readonly timestampMs: number };
+
+/**
+ * Parses an offset (`1042`), Unix time in milliseconds (`@1764499320900`) or an ISO date, which is local unless it has
+ * a zone (`2026-11-30T20:50:01Z`). Returns undefined if the input is invalid.
+ */
+export function parseJump(text: string): JumpTarget | undefined {
+  const trimmed = text.trim();
+  if (/^\d{1,15}$/.test(trimmed)) return { kind: 'offset', offset: Number(trimmed) };
+  if (/^@\d{1,15}$/.test(trimmed)) return { kind: 'time', timestampMs: Number(trimmed.slice(1)) };
+  if (!/^\d{4}-\d{2}-\d{2}/.test(trimmed)) return undefined;
+  // A date alone would be read as UTC.
+  const timestampMs = Date.parse(trimmed.length === 10 ? `${trimmed}T00:00` : trimmed.replace(' ', 'T'));
+  return Number.isNaN(timestampMs) || timestampMs < 0 ? undefined : { kind: 'time', timestampMs };
+}

@@ -1,0 +1,321 @@
+import { untrack } from 'svelte';
+import type { BatchView, ByteView, FileKind, PartitionView } from '#core/lab-api/views/lab-views.ts';
+import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
+import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { nextFrame } from '../../ui/next-frame.ts';
+import type { OpenedLogsStore, OpenedPartition } from './opened/opened-logs-store.svelte.ts';
+import { FilteredLog } from './paging/filtered-log.svelte.ts';
+import type { LogBounds, PageUnit } from './paging/log-pages.ts';
+import { createBatchRow, getRecordRows, getRowRecord } from './paging/log-rows.ts';
+import { LogScroll } from './paging/log-scroll.svelte.ts';
+import {
+  type BatchLocator,
+  type BatchRangeQuery,
+  createPartitionReader,
+  isSamePartition,
+  type PartitionRef,
+  type RemotePartitionReader,
+} from './partition-reader.ts';
+import { getSearchableKeys, parseRecordFilter } from './table/record-filter.ts';
+
+/**
+ * The content of the hex view. The `place` kind is a byte position in an opened segment, which may hold a corrupt
+ * batch.
+ */
+export type HexViewTarget =
+  | { readonly kind: 'batch'; readonly baseOffset: number }
+  | { readonly kind: 'place'; readonly segment: number; readonly position: number }
+  | { readonly kind: 'file'; readonly segment: number; readonly file: FileKind; readonly name: string };
+
+/** A file of an opened folder that belongs to no partition. */
+export interface StandaloneFileRef {
+  readonly opened: string;
+  readonly file: string;
+}
+
+export type LogsMode = 'records' | 'batches' | 'census';
+
+const REFRESH_INTERVAL_MS = 200;
+
+/** State of the log explorer: the open partition, its table rows, and the bytes in the hex view. */
+export class LogsStore {
+  readonly partitions: LiveView<readonly PartitionView[]>;
+  /** The unfiltered table, which covers the whole log. */
+  readonly scroll: LogScroll;
+  /** The records searched while a filter is set. */
+  readonly filtered: FilteredLog;
+  open: PartitionRef | null = $state.raw(null);
+  standaloneFile: StandaloneFileRef | null = $state.raw(null);
+  isNewestFirst = $state(true);
+  #filterText = $state('');
+  #mode: LogsMode = $state('records');
+  /** The table's row unit, retained while the offset summary is shown. */
+  #unit: PageUnit = $state('records');
+  source: HexViewTarget | null = $state.raw(null);
+  bytes: ByteView | null = $state.raw(null);
+  /** The target of the last completed read, successful or not. `source` is the latest requested target. */
+  loadedSource: HexViewTarget | null = $state.raw(null);
+  /** Whether the last read of bytes failed. */
+  hasReadFailed = $state(false);
+  /** Base offset of the last batch shown, used to return from a file view. */
+  lastBatchOffset: number | null = $state(null);
+
+  readonly #session: LabSession;
+  readonly #opened: OpenedLogsStore;
+
+  constructor(session: LabSession, opened: OpenedLogsStore) {
+    this.#session = session;
+    this.#opened = opened;
+    this.partitions = new LiveView<readonly PartitionView[]>(
+      [],
+      () => this.#readPartitions(),
+      REFRESH_INTERVAL_MS,
+    );
+    const read = (query: BatchRangeQuery) => this.#readBatches(query);
+    const range = () => this.#range;
+    this.filtered = new FilteredLog({ read, range });
+    this.scroll = new LogScroll({
+      read,
+      range,
+      unit: () => this.#unit,
+      isNewestFirst: () => this.isNewestFirst,
+      lastStableOffset: () => this.#unstableFrom,
+    });
+    // This effect lasts for the lifetime of the page and needs no cleanup.
+    $effect.root(() => {
+      $effect(() => this.#readWhenChanged());
+    });
+  }
+
+  /** Metadata of the open partition, from the broker or from its files. */
+  readonly partition: (PartitionView & PartitionRef) | null = $derived.by(() => {
+    const { open } = this;
+    if (open === null) return null;
+    if (open.opened !== undefined) return this.#opened.findPartition(open);
+    return this.partitions.value.find((view) => isSamePartition(view, open)) ?? null;
+  });
+
+  /** The open partition and its corruptions. Null for the lab's own partitions. */
+  readonly openedPartition: OpenedPartition | null = $derived.by(() =>
+    this.open === null ? null : this.#opened.findPartition(this.open),
+  );
+
+  readonly filter = $derived(parseRecordFilter(this.filterText));
+
+  readonly isFiltering = $derived(this.#filterText.trim() !== '');
+
+  get filterText(): string {
+    return this.#filterText;
+  }
+
+  set filterText(text: string) {
+    const wasFiltering = this.isFiltering;
+    this.#filterText = text;
+    if (this.isFiltering && !wasFiltering) void this.filtered.readNewest();
+  }
+
+  get mode(): LogsMode {
+    return this.#mode;
+  }
+
+  set mode(mode: LogsMode) {
+    this.#mode = mode;
+    if (mode === 'census' || mode === this.#unit) return;
+    this.#unit = mode;
+    void this.scroll.reread();
+  }
+
+  /** Tracked because compaction changes a log's size but not its offset range. */
+  readonly #sizeBytes = $derived(this.partition?.sizeBytes);
+  readonly #logStart = $derived(this.partition?.logStartOffset ?? 0);
+  readonly #logEnd = $derived(this.partition?.logEndOffset ?? 0);
+  /** Derived from primitives so that it changes only with the offsets. Any append reloads all partition views. */
+  readonly #range: LogBounds = $derived({ start: this.#logStart, end: this.#logEnd });
+
+  /** The last stable offset if it is below the log end, otherwise null. */
+  readonly #unstableFrom: number | null = $derived.by(() => {
+    const { partition } = this;
+    if (partition === null || partition.lastStableOffset >= partition.logEndOffset) return null;
+    return partition.lastStableOffset;
+  });
+
+  /** Batches of the open partition that are in memory, newest first; with the unit `batches`, without their records. */
+  readonly batches = $derived.by(() =>
+    this.isFiltering ? this.filtered.batches.value : this.scroll.batches,
+  );
+
+  /** Rows that pass the filter, in the order of the table. */
+  readonly matchingRows = $derived.by(() => {
+    const { filter } = this.filter;
+    const rows = this.filtered.batches.value.flatMap(getRecordRows).filter((row) => {
+      const { offset, batch } = row;
+      const record = getRowRecord(row);
+      return (
+        filter?.({ ...batch, offset, keys: record === undefined ? [] : getSearchableKeys(record) }) ?? true
+      );
+    });
+    return rows.sort((a, b) => (this.isNewestFirst ? b.offset - a.offset : a.offset - b.offset));
+  });
+
+  /** Rows for the batches that contain at least one matching record. */
+  readonly matchingBatchRows = $derived.by(() =>
+    [...new Set(this.matchingRows.map((row) => row.batch))].map(createBatchRow),
+  );
+
+  /** Opens a partition. Does nothing if it is already open. */
+  async openPartition(ref: PartitionRef): Promise<void> {
+    if (this.open !== null && isSamePartition(this.open, ref)) return;
+    const { topic, partition, opened } = ref;
+    const reading = this.#show({ topic, partition, opened });
+    if (this.partition === null) {
+      await (opened === undefined ? this.partitions : this.#opened.groups).reload();
+      await this.#reload();
+      return;
+    }
+    await Promise.all([reading, this.isFiltering ? this.filtered.batches.reload() : null]);
+  }
+
+  /** Shows the bytes of a file that belongs to no partition. */
+  async openStandaloneFile(standaloneFile: StandaloneFileRef): Promise<void> {
+    void this.#show(null);
+    this.standaloneFile = standaloneFile;
+    const target = {
+      id: standaloneFile.opened,
+      topic: null,
+      partition: 0,
+      file: standaloneFile.file,
+      position: 0,
+    };
+    const reading = this.#session.call('opened.fileBytes', target);
+    await this.#storeBytes(reading, { source: null, isWanted: () => this.standaloneFile === standaloneFile });
+  }
+
+  /** Clears the open partition or file if it belongs to a log source that was closed. */
+  handleSourceClosed(id: string): void {
+    if (this.open?.opened === id || this.standaloneFile?.opened === id) void this.#show(null);
+  }
+
+  /** Switches to a partition and resolves when its log end has loaded. */
+  #show(open: PartitionRef | null): Promise<void> {
+    this.open = open;
+    this.standaloneFile = null;
+    this.source = null;
+    this.lastBatchOffset = null;
+    this.bytes = null;
+    this.loadedSource = null;
+    this.hasReadFailed = false;
+    this.filtered.clear();
+    const reading = this.scroll.restart();
+    if (this.mode === 'census') this.mode = 'records';
+    return reading;
+  }
+
+  async #reload(): Promise<void> {
+    await Promise.all([this.scroll.restart(), this.isFiltering ? this.filtered.batches.reload() : null]);
+  }
+
+  /** Refreshes the records when the partition's offsets or size change. */
+  #readWhenChanged(): void {
+    const { start, end } = this.#range;
+    const unstableFrom = this.#unstableFrom;
+    const sizeBytes = this.#sizeBytes;
+    untrack(() => {
+      if (end <= start && sizeBytes === 0 && unstableFrom === null && this.batches.length === 0) return;
+      if (this.scroll.isLoaded) void this.scroll.refresh();
+      if (this.isFiltering) this.filtered.batches.invalidate();
+    });
+  }
+
+  /** Scrolls to an offset and returns the batch that contains or follows it. Returns null at or above the log end. */
+  async jumpTo(offset: number): Promise<BatchView | null> {
+    const { partition } = this;
+    if (partition === null || offset >= partition.logEndOffset) return null;
+    await this.scroll.reveal(offset);
+    const shown = this.scroll.batches.findLast((batch) => batch.lastOffset >= offset);
+    if (shown !== undefined) return shown;
+    const [next] = await this.#readBatches({ fromOffset: offset, direction: 'up', recordsMax: 1 });
+    return next ?? null;
+  }
+
+  /** Like `jumpTo`, for the first record at or after a timestamp. */
+  async jumpToTime(timestampMs: number): Promise<BatchView | null> {
+    const offset = (await this.#createReader()?.findOffsetForTime(timestampMs)) ?? null;
+    return offset === null ? null : this.jumpTo(offset);
+  }
+
+  /** Opens the partition of a batch that was selected anywhere, and shows its bytes. */
+  async follow(ref: PartitionRef & { readonly baseOffset: number }): Promise<void> {
+    await this.openPartition(ref);
+    const { source } = this;
+    const isRequested = source?.kind === 'batch' && source.baseOffset === ref.baseOffset;
+    if (isRequested && !this.hasReadFailed) return;
+    await this.showBytes({ kind: 'batch', baseOffset: ref.baseOffset });
+  }
+
+  /** Reverses the row order and keeps the position. */
+  toggleOrder(): void {
+    this.isNewestFirst = !this.isNewestFirst;
+    void this.scroll.reread();
+  }
+
+  /** Loads a batch, byte position or file into the hex view. */
+  async showBytes(source: HexViewTarget): Promise<void> {
+    const log = this.#createReader();
+    if (log === null) return;
+    this.source = source;
+    if (source.kind === 'batch') this.lastBatchOffset = source.baseOffset;
+    await this.#storeBytes(this.#read(log, source), { source, isWanted: () => this.source === source });
+  }
+
+  /** Stores the result of a read unless it was superseded. The previous bytes and title stay visible until then. */
+  async #storeBytes(
+    reading: Promise<ByteView | null>,
+    { source, isWanted }: { readonly source: HexViewTarget | null; readonly isWanted: () => boolean },
+  ): Promise<void> {
+    let bytes: ByteView | null = null;
+    let isRead = false;
+    try {
+      bytes = await reading;
+      isRead = true;
+    } finally {
+      // Deserialising and rendering thousands of fields are both slow, so give each its own frame.
+      await nextFrame();
+      if (isWanted()) {
+        this.bytes = bytes;
+        this.loadedSource = source;
+        this.hasReadFailed = !isRead;
+      }
+    }
+  }
+
+  async #read(log: RemotePartitionReader, source: HexViewTarget): Promise<ByteView | null> {
+    if (source.kind === 'file') {
+      return log.readFileBytes({ segment: source.segment, kind: source.file, name: source.name });
+    }
+    if (source.kind === 'place') return log.readBatchBytes({ ...source, baseOffset: -1 });
+    const target = await this.#locateBatch(log, source.baseOffset);
+    return target === null ? null : log.readBatchBytes(target);
+  }
+
+  async #locateBatch(log: RemotePartitionReader, baseOffset: number): Promise<BatchLocator | null> {
+    if (this.open?.opened === undefined) return { baseOffset, segment: -1, position: -1 };
+    const known = this.batches.find((batch) => batch.baseOffset === baseOffset);
+    if (known !== undefined) return known;
+    const read = await log.readBatches({ fromOffset: baseOffset, direction: 'up', recordsMax: 1 });
+    return read.find((batch) => batch.baseOffset === baseOffset) ?? null;
+  }
+
+  #createReader(): RemotePartitionReader | null {
+    return this.partition === null ? null : createPartitionReader(this.#session, this.partition);
+  }
+
+  /** Loads the partitions, with internal topics last. */
+  async #readPartitions(): Promise<readonly PartitionView[]> {
+    const { value } = await this.#session.call('log.partitions', null);
+    return [...value.filter((view) => !view.isInternal), ...value.filter((view) => view.isInternal)];
+  }
+
+  async #readBatches(query: BatchRangeQuery): Promise<readonly BatchView[]> {
+    return (await this.#createReader()?.readBatches(query)) ?? [];
+  }
+}

@@ -1,0 +1,190 @@
+<script lang="ts">
+  /**
+   * Describes a corruption and its effect on Kafka's startup, with actions to show its bytes or find the next valid
+   * batch.
+   */
+  import Binary from '@lucide/svelte/icons/binary';
+  import Check from '@lucide/svelte/icons/check';
+  import Copy from '@lucide/svelte/icons/copy';
+  import Search from '@lucide/svelte/icons/search';
+  import { type CorruptionView, isMissingFile } from '#core/lab-api/views/log-source-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import Glyph from '../../../drawings/glyphs/Glyph.svelte';
+  import { formatCorruptionKind } from '../../../i18n/format-corruption.ts';
+  import { formatDecodeError } from '../../../i18n/format-decode-error.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import IconButton from '../../../ui/controls/IconButton.svelte';
+  import { Copier } from '../../../ui/copier.svelte.ts';
+  import type { OpenedPartition } from './opened-logs-store.svelte.ts';
+
+  interface Props {
+    readonly partition: OpenedPartition;
+    readonly damages: readonly CorruptionView[];
+  }
+
+  const FILE_LEVEL_KINDS: ReadonlySet<CorruptionView['kind']> = new Set([
+    'side-file',
+    'unreadable',
+    'no-log',
+  ]);
+
+  const { partition, damages }: Props = $props();
+  const labWindow = useLabWindow();
+  const { logs, opened, selection } = labWindow;
+  const text = useText();
+  const copier = new Copier();
+  let index = $state(0);
+  let hasNoNextBatch = $state(false);
+  const corruption = $derived(damages[Math.min(index, damages.length - 1)]);
+  /** Whether the corruption is at a position in a segment rather than in a whole file or directory. */
+  const isInLog = $derived(corruption !== undefined && !FILE_LEVEL_KINDS.has(corruption.kind));
+
+  const title = $derived.by(() => {
+    if (corruption === undefined) return '';
+    if (corruption.kind === 'unreadable') return text.t('damage.titleUnreadable', { file: corruption.file });
+    if (isMissingFile(corruption)) return text.t('damage.titleMissing', { file: corruption.file });
+    if (!isInLog) return text.t('damage.titleFile', { file: corruption.file });
+    const { position, file } = corruption;
+    if (corruption.kind === 'missing-segment') return text.t('damage.titleMissingSegment', { file });
+    if (corruption.kind === 'too-large') return text.t('damage.titleTooLarge', { byte: position });
+    return position === 0
+      ? text.t('damage.titleFirst')
+      : text.t('damage.title', { byte: position, last: position - 1 });
+  });
+  const found = $derived.by(() => {
+    if (corruption === undefined) return '';
+    const { found: message } = corruption.says;
+    // The title already reports that the file is missing.
+    if (message.key === 'lab.side.missing') return '';
+    const { reason } = message.params;
+    if (corruption.kind === 'unreadable' && typeof reason === 'object') return text.format(reason);
+    return corruption.kind === 'too-large' ? text.format(message) : formatDecodeError(corruption.says, text);
+  });
+  const kindDescription = $derived(
+    corruption === undefined ? '' : formatCorruptionKind(corruption, damages, text),
+  );
+  const startupEffects = $derived.by(() => {
+    if (corruption === undefined) return '';
+    const clean = text.t(`damage.effect.${corruption.cleanStart}`);
+    const unclean = text.t(`damage.effect.${corruption.uncleanStart}`);
+    return clean === unclean
+      ? text.t('damage.bothStarts', { effect: clean })
+      : text.t('damage.twoStarts', { clean, unclean });
+  });
+
+  function formatReport(): string {
+    if (corruption === undefined) return '';
+    return [`${corruption.file}: ${title}`, kindDescription, found, startupEffects].join('\n');
+  }
+
+  function showBytes({ segment, position }: { readonly segment: number; readonly position: number }): void {
+    void labWindow.attempt(() => logs.showBytes({ kind: 'place', segment, position }));
+  }
+
+  function goToNextBatch({ segment, position }: CorruptionView): void {
+    void labWindow.attempt(async () => {
+      const next = await opened.findNextBatch(partition, { segment, position });
+      hasNoNextBatch = next === null;
+      if (next === null) return;
+      const { topic, partition: number, opened: id } = partition;
+      const { baseOffset } = next;
+      await logs.jumpTo(baseOffset);
+      selection.select({
+        kind: 'batch',
+        topic,
+        partition: number,
+        opened: id,
+        baseOffset,
+        offset: baseOffset,
+      });
+    });
+  }
+
+  function showNext(): void {
+    index = (index + 1) % damages.length;
+    hasNoNextBatch = false;
+  }
+</script>
+
+{#if corruption}
+  <div class="banner" role="alert">
+    <Glyph name="fails" size={16} />
+    <div class="words">
+      <b>{title}</b>
+      {#if isInLog && corruption.kind !== 'missing-segment'}
+        <span class="mono">{corruption.file}</span>
+      {/if}
+      <p>{kindDescription} <span class="mono">{found}</span></p>
+      <p>{startupEffects}</p>
+      {#if hasNoNextBatch}
+        <p role="status">{text.t('damage.none')}</p>
+      {/if}
+    </div>
+    <div class="actions">
+      {#if isInLog}
+        <Button size="small" icon={Binary} onclick={() => showBytes(corruption)}>
+          {text.t('damage.showBytes')}
+        </Button>
+        <Button size="small" icon={Search} onclick={() => goToNextBatch(corruption)}
+          >{text.t('damage.search')}</Button
+        >
+      {/if}
+      <div class="beside">
+        {#if damages.length > 1}
+          <Button size="small" kind="quiet" onclick={showNext}>
+            {text.t('damage.more', { count: damages.length - 1 })}
+          </Button>
+        {/if}
+        <IconButton
+          size="small"
+          icon={copier.isCopied('report') ? Check : Copy}
+          label={text.t('damage.copy')}
+          onclick={() => copier.copy(formatReport(), 'report')}
+        />
+      </div>
+    </div>
+  </div>
+{/if}
+
+<style>
+  .banner {
+    display: flex;
+    flex: none;
+    gap: 10px;
+    padding: 10px 12px;
+    border: 1px solid var(--v-aborted);
+    border-radius: var(--r-3);
+    background: var(--v-aborted-wash);
+  }
+  .banner > :global(svg) {
+    flex: none;
+    margin-top: 1px;
+  }
+  .words {
+    flex: 1;
+    min-width: 0;
+  }
+  b {
+    font-weight: var(--fw-strong);
+  }
+  p {
+    color: var(--text-2);
+    line-height: var(--lh-base);
+  }
+  .mono {
+    font-size: var(--fs-dense);
+  }
+  .actions {
+    display: flex;
+    flex: none;
+    flex-direction: column;
+    gap: 4px;
+    align-items: stretch;
+  }
+  .beside {
+    display: flex;
+    gap: 4px;
+    justify-content: flex-end;
+  }
+</style>

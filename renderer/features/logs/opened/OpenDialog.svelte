@@ -1,0 +1,75 @@
+<script lang="ts">
+  /** Prompts for a path to open. The desktop application also offers native file dialogs. */
+  import FileIcon from '@lucide/svelte/icons/file';
+  import FolderOpen from '@lucide/svelte/icons/folder-open';
+  import { desktop } from '../../../app/connection/desktop.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import TextField from '../../../ui/controls/TextField.svelte';
+  import Dialog from '../../../ui/overlays/Dialog.svelte';
+  import { formatOpenError } from './format-open-error.ts';
+
+  const { opener } = useLabWindow();
+  const EXAMPLE = '/var/lib/kafka/orders-0';
+  const text = useText();
+  const problem = $derived(
+    opener.failure === null ? undefined : formatOpenError(opener.failure, { path: opener.path, text }),
+  );
+</script>
+
+<Dialog
+  bind:isOpen={opener.isDialogOpen}
+  title={text.t('open.title')}
+  description={text.t('open.body')}
+  width={560}
+>
+  <form
+    class="fields"
+    onsubmit={(event) => {
+      event.preventDefault();
+      void opener.submit();
+    }}
+  >
+    {#if opener.droppedName !== null}
+      <p role="status">{text.t('open.noPath', { name: opener.droppedName })}</p>
+    {/if}
+    <TextField
+      clearsOnEscape={false}
+      label={text.t('open.path')}
+      isMono
+      placeholder={EXAMPLE}
+      value={opener.path}
+      error={problem}
+      onInput={(value) => (opener.path = value)}
+    />
+  </form>
+  {#snippet actions()}
+    {#if desktop}
+      <Button icon={FileIcon} onclick={() => void opener.choose('file')}>{text.t('open.chooseFile')}</Button>
+      <Button icon={FolderOpen} onclick={() => void opener.choose('directory')}>
+        {text.t('open.chooseDirectory')}
+      </Button>
+    {/if}
+    <Button onclick={() => (opener.isDialogOpen = false)}>{text.t('action.cancel')}</Button>
+    <Button
+      kind="primary"
+      isBusy={opener.isBusy}
+      disabled={opener.path.trim() === ''}
+      onclick={() => void opener.submit()}
+    >
+      {text.t('open.go')}
+    </Button>
+  {/snippet}
+</Dialog>
+
+<style>
+  .fields {
+    display: grid;
+    gap: 12px;
+  }
+  p {
+    color: var(--text-2);
+    line-height: var(--lh-read);
+  }
+</style>

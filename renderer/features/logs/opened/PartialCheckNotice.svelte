@@ -1,0 +1,47 @@
+<script lang="ts">
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  /** Shown if an opened partition was too large to check automatically. Offers a full scan. */
+  import { formatBytes } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import type { OpenedPartition } from './opened-logs-store.svelte.ts';
+
+  interface Props {
+    readonly partition: OpenedPartition;
+  }
+
+  const { partition }: Props = $props();
+  const { logs, opened, offsetSummary } = useLabWindow();
+  const text = useText();
+  const check = $derived(opened.getCheck(partition.opened));
+  const isShown = $derived(
+    check?.state === 'too-large' && !partition.isChecked && !offsetSummary.isRunning(partition),
+  );
+
+  function startScan(): void {
+    logs.mode = 'census';
+    void offsetSummary.scan(partition);
+  }
+</script>
+
+{#if isShown && check}
+  <p>
+    {text.t('opened.onlyEnds.why', { total: formatBytes(check.totalBytes) })}
+    <Button size="small" onclick={startScan}>{text.t('census.start')}</Button>
+  </p>
+{/if}
+
+<style>
+  p {
+    display: flex;
+    flex: none;
+    gap: 12px;
+    align-items: center;
+    justify-content: space-between;
+    padding: 6px 12px;
+    border: 1px solid var(--line);
+    border-radius: var(--r-3);
+    background: var(--bg-2);
+    color: var(--text-2);
+  }
+</style>

@@ -1,0 +1,64 @@
+<script lang="ts">
+  import type { BatchView, PartitionView, SegmentView } from '#core/lab-api/views/lab-views.ts';
+  /** The segment map of the open partition. */
+  import type { CorruptionView } from '#core/lab-api/views/log-source-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import LegendList from '../../../drawings/glyphs/LegendList.svelte';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Panel from '../../../ui/Panel.svelte';
+  import { formatPartitionName, type PartitionRef } from '../partition-reader.ts';
+  import SegmentMap from './SegmentMap.svelte';
+
+  interface Props {
+    readonly partition: PartitionView & PartitionRef;
+    readonly damages: readonly CorruptionView[];
+  }
+
+  const { partition, damages }: Props = $props();
+  const labWindow = useLabWindow();
+  const { logs, inspected, selection, layout } = labWindow;
+  const text = useText();
+  const oldestFirst = $derived(logs.batches.toReversed());
+  const selectedOffset = $derived(
+    logs.source?.kind === 'batch' ? logs.source.baseOffset : (inspected.batch?.batch.baseOffset ?? null),
+  );
+
+  function select(batch: BatchView): void {
+    const { topic, partition: number, opened } = partition;
+    const { baseOffset } = batch;
+    selection.select({ kind: 'batch', topic, partition: number, opened, baseOffset, offset: baseOffset });
+  }
+
+  function showCorruption({ segment, position }: CorruptionView): void {
+    void labWindow.attempt(() => logs.showBytes({ kind: 'place', segment, position }));
+  }
+
+  function openFile({ segment, name }: { readonly segment: SegmentView; readonly name: string }): void {
+    const file = segment.files.find((item) => item.name === name);
+    if (file === undefined) return;
+    void labWindow.attempt(() =>
+      logs.showBytes({ kind: 'file', segment: segment.baseOffset, file: file.kind, name }),
+    );
+  }
+</script>
+
+<Panel
+  title={text.t('logs.segments')}
+  subtitle={layout.density === 'compact' ? '' : text.t('logs.segmentsSub')}
+  isPadded
+>
+  {#snippet tools()}
+    <LegendList items={['plain', 'open', 'committed', 'aborted', 'marker-commit', 'marker-abort']} />
+  {/snippet}
+  <SegmentMap
+    partition={formatPartitionName(partition)}
+    segments={partition.segments}
+    batches={oldestFirst}
+    {damages}
+    onDamage={showCorruption}
+    {selectedOffset}
+    isLinked={(batch) => inspected.isLinked(partition, batch)}
+    onSelect={select}
+    onFile={openFile}
+  />
+</Panel>

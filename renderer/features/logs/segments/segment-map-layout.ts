@@ -1,0 +1,304 @@
+import type { BatchView, RecordStatus, SegmentView } from '#core/lab-api/views/lab-views.ts';
+import { type CorruptionView, isMissingFile } from '#core/lab-api/views/log-source-views.ts';
+import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../../../drawings/glyphs/glyph-name.ts';
+import type { Mark } from '../../../drawings/marks/mark.ts';
+import { findFittingLabel, measureText } from '../../../drawings/marks/text-width.ts';
+import { formatBytes, formatOffsets } from '../../../i18n/format-units.ts';
+import type { Translate } from '../../../i18n/use-text.svelte.ts';
+
+export const SEGMENT_MAP_HEIGHT = 74;
+const GAP = 26;
+const TAB_TOP = 14.5;
+const BOX_TOP = 22.5;
+const BOX_END = 54;
+const BLOCK_Y = 26;
+const BLOCK_HEIGHT = 24;
+const BLOCK_WIDTH_MIN = 3;
+
+export interface SegmentBlock {
+  readonly batch: BatchView;
+  readonly x: number;
+  readonly width: number;
+  readonly name: string;
+  readonly marks: readonly Mark[];
+}
+
+export interface SegmentFileLabel {
+  readonly segment: SegmentView;
+  readonly name: string;
+  /** The file's suffix and size, such as `.index 0 B`. */
+  readonly label: string;
+  readonly x: number;
+  readonly width: number;
+  readonly isCorrupt: boolean;
+  /** Whether the file is expected but does not exist. */
+  readonly isMissing: boolean;
+}
+
+/** A corrupt byte range in the segment map. */
+export interface CorruptionBlock {
+  readonly corruption: CorruptionView;
+  readonly x: number;
+  readonly width: number;
+  readonly name: string;
+  readonly marks: readonly Mark[];
+}
+
+export interface SegmentDrawing {
+  readonly segment: SegmentView;
+  readonly x: number;
+  readonly width: number;
+  readonly marks: readonly Mark[];
+  readonly blocks: readonly SegmentBlock[];
+  readonly damages: readonly CorruptionBlock[];
+  readonly files: readonly SegmentFileLabel[];
+}
+
+/**
+ * Gives each segment up to 120 px, so that an empty one is visible, and divides the remaining width by size in bytes.
+ */
+function computeSegmentWidths(segments: readonly SegmentView[], width: number): number[] {
+  const space = Math.max(0, width - GAP * (segments.length - 1));
+  const minWidth = Math.min(120, space / Math.max(1, segments.length));
+  const total = segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
+  const spare = space - minWidth * segments.length;
+  return segments.map(
+    (segment) => minWidth + (total > 0 ? (segment.sizeBytes / total) * spare : spare / segments.length),
+  );
+}
+
+/** Lays out segments side by side, scaled by size, with their batches, corrupt ranges and auxiliary files. */
+export function layoutSegments(
+  segments: readonly SegmentView[],
+  batches: readonly BatchView[],
+  options: { readonly width: number; readonly t: Translate; readonly damages?: readonly CorruptionView[] },
+): SegmentDrawing[] {
+  const widths = computeSegmentWidths(segments, options.width);
+  let x = 0;
+  return segments.map((segment, index) => {
+    const width = widths[index] ?? 0;
+    const own = batches.filter((batch) => batch.segment === segment.baseOffset);
+    const corrupt = (options.damages ?? []).filter(
+      (corruption) => corruption.segment === segment.baseOffset && corruption.kind !== 'side-file',
+    );
+    const context = { x, width, t: options.t };
+    const corruptions = corrupt.map((corruption) => drawCorruption(corruption, segment, context));
+    const files = layoutFileLabels(segment, options.damages ?? [], context);
+    const drawing = { ...drawSegment(segment, own, context), damages: corruptions, files };
+    x += width + GAP;
+    return drawing;
+  });
+}
+
+interface SegmentContext {
+  readonly x: number;
+  readonly width: number;
+  readonly t: Translate;
+}
+
+const TITLE = { size: 11, weight: 500 } as const;
+const SMALL = { size: 10.5 } as const;
+/** Spacing between a segment's name and its size. */
+const CAPTION_GAP = 8;
+
+/**
+ * Returns the longest name and state that fit. Numbers are never truncated, and the state is dropped before the name.
+ */
+function fitCaption(
+  { baseOffset, sizeBytes, isActive }: SegmentView,
+  { width, t }: SegmentContext,
+): { readonly name: string; readonly state: string } {
+  const size = formatBytes(sizeBytes);
+  const file = `${String(baseOffset).padStart(20, '0')}.log`;
+  const short = `${baseOffset}.log`;
+  const state = t(isActive ? 'segments.active' : 'segments.closed', { size });
+  const candidates = [
+    { name: file, state },
+    { name: short, state },
+    { name: short, state: size },
+    { name: String(baseOffset), state: size },
+    { name: short, state: '' },
+    { name: String(baseOffset), state: '' },
+  ];
+  const fits = (candidate: { readonly name: string; readonly state: string }) => {
+    const gap = candidate.state === '' ? 0 : CAPTION_GAP;
+    return 2 + measureText(candidate.name, TITLE) + gap + measureText(candidate.state, SMALL) <= width;
+  };
+  return candidates.find(fits) ?? { name: '', state: '' };
+}
+
+function drawSegment(
+  segment: SegmentView,
+  batches: readonly BatchView[],
+  context: SegmentContext,
+): Omit<SegmentDrawing, 'damages' | 'files'> {
+  const { x, width } = context;
+  const { name, state } = fitCaption(segment, context);
+  const tab = Math.min(Math.max(24, width - 20), 236);
+  const marks: Mark[] = [
+    {
+      kind: 'path',
+      d: `M${x + 0.5} ${BOX_END}V${TAB_TOP + 4}q0-4 4-4h${tab}l8 8H${x + width - 0.5}V${BOX_END}z`,
+      fill: 'bg-well',
+      stroke: 'line-strong',
+    },
+    { kind: 'text', x: x + 2, y: 10, text: name, fill: 'text-1', ...TITLE },
+    { kind: 'text', x: x + width, y: 10, text: state, fill: 'text-3', anchor: 'end', ...SMALL },
+  ];
+  return {
+    segment,
+    x,
+    width,
+    marks,
+    blocks: batches.map((batch) => drawBlock(batch, segment, context)),
+  };
+}
+
+function drawBlock(batch: BatchView, segment: SegmentView, context: SegmentContext): SegmentBlock {
+  const inner = context.width - 8;
+  const scale = inner / Math.max(1, segment.sizeBytes);
+  const x = context.x + 4 + batch.position * scale;
+  const width = Math.max(BLOCK_WIDTH_MIN, batch.size * scale);
+  const offsets = formatOffsets(batch.baseOffset, batch.lastOffset);
+  const name = context.t('segments.batch', {
+    offset: offsets,
+    verdict: context.t(`glyph.${batch.verdict}`),
+    size: formatBytes(batch.size),
+  });
+  const marks = batch.marker ? drawMarker(batch, x + width / 2) : drawBatch(batch, { x, width, offsets });
+  return { batch, x, width, name, marks };
+}
+
+/** Draws the range from the first corrupt byte to the next valid batch. */
+function drawCorruption(
+  corruption: CorruptionView,
+  segment: SegmentView,
+  context: SegmentContext,
+): CorruptionBlock {
+  const scale = (context.width - 8) / Math.max(1, segment.sizeBytes);
+  const x = context.x + 4 + corruption.position * scale;
+  const end = corruption.nextPosition ?? segment.sizeBytes;
+  const width = Math.max(BLOCK_WIDTH_MIN, (end - corruption.position) * scale);
+  const name = context.t('damage.block', { byte: corruption.position });
+  const box = { x: x + 1, y: BLOCK_Y, w: Math.max(1, width - 2), h: BLOCK_HEIGHT, radius: 2 } as const;
+  const marks: Mark[] = [
+    { kind: 'rect', ...box, fill: 'hatch-aborted', stroke: 'v-aborted', width: 1.3, dash: '2 3' },
+  ];
+  const style = { size: 11 } as const;
+  const label = findFittingLabel([formatBytes(end - corruption.position)], width - 14, style);
+  if (label !== undefined) {
+    const w = measureText(label, style) + 4;
+    marks.push({ kind: 'rect', x: x + 5, y: 31, w, h: 14, radius: 2, fill: 'bg-well' });
+    marks.push({ kind: 'text', x: x + 7, y: 42, text: label, fill: 'v-aborted', ...style });
+  }
+  return { corruption, x, width, name, marks };
+}
+
+const EDGES: Readonly<Partial<Record<RecordStatus, { fill?: string; dash?: string }>>> = {
+  plain: { fill: 'bg-4' },
+  open: { dash: '4 3' },
+  committed: { fill: GLYPH_BACKGROUNDS.committed },
+  aborted: { fill: 'hatch-aborted' },
+};
+
+function drawBatch(
+  batch: BatchView,
+  context: { readonly x: number; readonly width: number; readonly offsets: string },
+): Mark[] {
+  const { x, width, offsets } = context;
+  const { verdict } = batch;
+  const marks: Mark[] = [
+    {
+      kind: 'rect',
+      x: x + 1,
+      y: BLOCK_Y,
+      w: Math.max(1, width - 2),
+      h: BLOCK_HEIGHT,
+      radius: 2,
+      stroke: verdict === 'plain' ? 'line-strong' : GLYPH_COLOURS[verdict],
+      width: 1.3,
+      ...EDGES[verdict],
+    },
+  ];
+  if (width >= 22) marks.push({ kind: 'glyph', name: verdict, x: x + 7, y: 32, size: 11 });
+  const style = { size: 11 } as const;
+  const label = findFittingLabel([offsets, String(batch.baseOffset)], width - 27, style);
+  if (label === undefined) return marks;
+  if (verdict === 'aborted') {
+    const w = measureText(label, style) + 4;
+    marks.push({ kind: 'rect', x: x + 20, y: 31, w, h: 14, radius: 2, fill: 'bg-well' });
+  }
+  marks.push({ kind: 'text', x: x + 22, y: 42, text: label, fill: 'text-1', ...style });
+  return marks;
+}
+
+function drawMarker(batch: BatchView, centre: number): Mark[] {
+  if (batch.marker?.type === 'COMMIT') {
+    return [
+      { kind: 'path', d: `M${centre - 6} 50V29l6-8 6 8v21z`, fill: 'post' },
+      { kind: 'path', d: `M${centre - 6} 29l6-8 6 8v3h-12z`, fill: 'v-committed' },
+    ];
+  }
+  return [
+    {
+      kind: 'path',
+      d: `M${centre - 5.5} 49.5V24l3.5-1.5 2 3 2.5-3 3 1.5v25.5z`,
+      fill: 'bg-well',
+      stroke: 'post',
+      width: 1.5,
+    },
+    {
+      kind: 'path',
+      d: `M${centre - 8} 31l16 10M${centre + 8} 31l-16 10`,
+      stroke: 'v-aborted',
+      width: 2.2,
+    },
+  ];
+}
+
+/** Returns the suffix of a segment's file, or the full name of a partition-level file. */
+function formatFileLabel({ kind, name }: SegmentView['files'][number]): string {
+  return kind === 'leader-epoch-checkpoint' || kind === 'partition-metadata' ? name : `.${kind}`;
+}
+
+/** Lays out as many auxiliary files as fit below a segment, corrupt ones first. */
+function layoutFileLabels(
+  segment: SegmentView,
+  corruptions: readonly CorruptionView[],
+  context: SegmentContext,
+): SegmentFileLabel[] {
+  const corrupt = new Set(corruptions.map(({ file }) => file));
+  const findIndexKind = (kind: string) => INDEX_KINDS.find((candidate) => kind.endsWith(`.${candidate}`));
+  const missing = corruptions
+    .filter((corruption) => corruption.segment === segment.baseOffset && isMissingFile(corruption))
+    .map(({ file }) => ({
+      name: file,
+      label: context.t('segments.missing', { file: `.${findIndexKind(file) ?? ''}` }),
+      isMissing: true,
+    }));
+  const existing = segment.files
+    .filter(({ kind }) => kind !== 'log')
+    .map((file) => ({
+      name: file.name,
+      label: `${formatFileLabel(file)} ${formatBytes(file.sizeBytes)}`,
+      isMissing: false,
+    }));
+  const all = [...existing.filter(({ name }) => corrupt.has(name)), ...missing];
+  const files: SegmentFileLabel[] = [];
+  let x = context.x + 2;
+  for (const file of [...all, ...existing.filter(({ name }) => !corrupt.has(name))]) {
+    const isCorrupt = corrupt.has(file.name);
+    const width = measureText(file.label, { size: 10.5 }) + (isCorrupt ? CORRUPTION_ICON_WIDTH : 0);
+    if (x + width > context.x + context.width) break;
+    files.push({ ...file, segment, x, width, isCorrupt });
+    x += width + 16;
+  }
+  return files;
+}
+
+/** Width of the icon before a corrupt file's label. */
+const CORRUPTION_ICON_WIDTH = 13;
+const INDEX_KINDS = ['index', 'timeindex', 'txnindex'] as const;
+
+/** Vertical bounds of a block's click target. */
+export const SEGMENT_BLOCK_BOX = { y: BOX_TOP + 1, height: BOX_END - BOX_TOP - 2 } as const;

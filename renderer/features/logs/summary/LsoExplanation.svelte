@@ -1,0 +1,70 @@
+<script lang="ts">
+  /** Explains which open transaction, if any, holds back the last stable offset. */
+  import type { PartitionSummaryView } from '#core/lab-api/views/log-source-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import type { PartitionRef } from '../partition-reader.ts';
+
+  interface Props {
+    readonly census: PartitionSummaryView;
+    readonly partition: PartitionRef;
+  }
+
+  const { census, partition }: Props = $props();
+  const labWindow = useLabWindow();
+  const text = useText();
+  const blocker = $derived(census.pinnedBy);
+
+  const explanation = $derived.by(() => {
+    const { lastStableOffset: lso, highWatermark: hw, logEndOffset } = census;
+    if (blocker !== null) {
+      const { producerId: pid, producerEpoch: epoch, transactionalId: id, firstOffset: first } = blocker;
+      const who =
+        id === null
+          ? text.t('census.pinnedPid', { pid, epoch })
+          : text.t('census.pinnedId', { id, pid, epoch });
+      return text.t('census.pins', { lso, who, first, held: logEndOffset - lso });
+    }
+    return lso < logEndOffset
+      ? text.t('census.notPinnedButBehind', { hw })
+      : text.t('census.notPinned', { lso });
+  });
+</script>
+
+<p>
+  <b>{text.t('census.pinned')}</b>
+  {explanation}
+  {#if blocker}
+    <button type="button" onclick={() => void labWindow.openOffset(partition, blocker.firstOffset)}>
+      @{blocker.firstOffset}
+    </button>
+  {/if}
+</p>
+
+<style>
+  p {
+    flex: none;
+    padding: 8px 12px;
+    border-top: 1px solid var(--line);
+    color: var(--text-1);
+    line-height: var(--lh-base);
+  }
+  b {
+    margin-right: 8px;
+    color: var(--f-lso);
+    font-size: var(--fs-dense);
+    font-weight: var(--fw-medium);
+  }
+  button {
+    padding: 0 2px;
+    border: 0;
+    background: none;
+    color: var(--chalk);
+    font-family: var(--font-mono);
+    cursor: pointer;
+  }
+  button:hover {
+    text-decoration: underline;
+    text-underline-offset: 2px;
+  }
+</style>

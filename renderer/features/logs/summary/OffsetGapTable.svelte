@@ -1,0 +1,97 @@
+<script lang="ts">
+  /** Lists the offset ranges that deliver no records, with their causes. Selecting a row shows the related bytes. */
+  import type { OffsetGap } from '#core/lab-api/views/log-source-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatCount } from '../../../i18n/format.ts';
+  import { formatOffsets } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Chip from '../../../ui/Chip.svelte';
+  import EmptyState from '../../../ui/EmptyState.svelte';
+  import Table from '../../../ui/table/Table.svelte';
+  import type { TableColumn } from '../../../ui/table/table-column.ts';
+  import type { PartitionRef } from '../partition-reader.ts';
+  import { GAP_GLYPHS } from './offset-kinds.ts';
+
+  interface Props {
+    readonly holes: readonly OffsetGap[];
+    readonly leftOut: number;
+    readonly partition: PartitionRef;
+  }
+
+  const { holes, leftOut, partition }: Props = $props();
+  const labWindow = useLabWindow();
+  const text = useText();
+  const highlightedOffset = $derived(labWindow.offsetSummary.getHighlightedOffset(partition));
+  /** Initially the gap that the user opened from the log table. */
+  let selected = $derived.by<OffsetGap | null>(() => {
+    const offset = highlightedOffset;
+    if (offset === null) return null;
+    return holes.find(({ fromOffset, toOffset }) => fromOffset <= offset && toOffset >= offset) ?? null;
+  });
+
+  const columns: readonly TableColumn<OffsetGap>[] = $derived([
+    {
+      id: 'offsets',
+      title: text.t('census.col.offsets'),
+      text: (gap) => formatOffsets(gap.fromOffset, gap.toOffset),
+      isNumeric: true,
+      isMono: true,
+      width: '110px',
+    },
+    {
+      id: 'count',
+      title: text.t('census.col.count'),
+      text: (gap) => formatCount(gap.toOffset - gap.fromOffset + 1),
+      isNumeric: true,
+      isMono: true,
+      isDim: true,
+      width: '70px',
+    },
+    {
+      id: 'cause',
+      title: text.t('census.col.cause'),
+      text: (gap) => text.t(`census.cause.${gap.cause}`),
+      cell: cause,
+    },
+  ]);
+
+  function open(gap: OffsetGap): void {
+    selected = gap;
+    const { segment, position } = gap;
+    if (segment === null || position === null) return;
+    if (gap.cause === 'damaged' || partition.opened !== undefined) {
+      void labWindow.attempt(() => labWindow.logs.showBytes({ kind: 'place', segment, position }));
+    } else {
+      void labWindow.attempt(() => labWindow.logs.showBytes({ kind: 'batch', baseOffset: gap.fromOffset }));
+    }
+  }
+</script>
+
+{#snippet cause(gap: OffsetGap)}
+  <Chip glyph={GAP_GLYPHS[gap.cause]} label={text.t(`census.cause.${gap.cause}`)} isFlat />
+{/snippet}
+{#snippet empty()}
+  <EmptyState title={text.t('census.noHoles')} />
+{/snippet}
+
+<Table
+  label={text.t('census.holes')}
+  {columns}
+  rows={holes}
+  keyOf={(gap) => String(gap.fromOffset)}
+  isSelected={(gap) => gap.fromOffset === selected?.fromOffset}
+  onSelect={open}
+  onOpen={open}
+  {empty}
+/>
+{#if leftOut > 0}
+  <p>{text.t('census.holesLeftOut', { count: leftOut })}</p>
+{/if}
+
+<style>
+  p {
+    padding: 4px 12px;
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+  }
+</style>

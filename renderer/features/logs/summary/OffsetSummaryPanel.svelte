@@ -1,0 +1,154 @@
+<script lang="ts">
+  /**
+   * A partition's offset summary: counts by kind, offset gaps, the transaction that holds back the LSO, and producers.
+   */
+  import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatBytes } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import EmptyState from '../../../ui/EmptyState.svelte';
+  import ErrorBlock from '../../../ui/ErrorBlock.svelte';
+  import Progress from '../../../ui/Progress.svelte';
+  import type { PartitionRef } from '../partition-reader.ts';
+  import LsoExplanation from './LsoExplanation.svelte';
+  import OffsetGapTable from './OffsetGapTable.svelte';
+  import OffsetSummaryBar from './OffsetSummaryBar.svelte';
+  import ProducerTable from './ProducerTable.svelte';
+
+  interface Props {
+    readonly partition: PartitionView & PartitionRef;
+  }
+
+  const { partition }: Props = $props();
+  const labWindow = useLabWindow();
+  const { offsetSummary } = labWindow;
+  const text = useText();
+  const result = $derived(offsetSummary.of(partition));
+  const failure = $derived(offsetSummary.failure?.says ?? null);
+  const fraction = $derived(
+    offsetSummary.totalBytes > 0 ? offsetSummary.doneBytes / offsetSummary.totalBytes : null,
+  );
+</script>
+
+{#if offsetSummary.isRunning(partition)}
+  <div class="running" role="status">
+    <p>
+      {offsetSummary.totalBytes > 0
+        ? text.t('census.reading', {
+            done: formatBytes(offsetSummary.doneBytes),
+            total: formatBytes(offsetSummary.totalBytes),
+          })
+        : text.t('census.begins')}
+    </p>
+    <Progress label={text.t('census.title')} value={fraction} />
+    <Button size="small" onclick={() => void labWindow.attempt(() => offsetSummary.cancel())}>
+      {text.t('action.cancel')}
+    </Button>
+  </div>
+{:else if result === null}
+  {#if failure !== null}
+    <ErrorBlock
+      title={text.t('census.failed')}
+      machineText={text.format(failure.message)}
+      text={failure.hint === null ? undefined : text.format(failure.hint)}
+    >
+      {#snippet actions()}
+        <Button onclick={() => void offsetSummary.scan(partition)}>{text.t('census.again')}</Button>
+      {/snippet}
+    </ErrorBlock>
+  {:else}
+    <EmptyState
+      title={text.t('census.title')}
+      text={offsetSummary.wasCancelled ? text.t('census.cancelled') : text.t('census.body')}
+      action={{ label: text.t('census.start'), onSelect: () => void offsetSummary.scan(partition) }}
+    />
+  {/if}
+{:else}
+  {@const summary = result.partition}
+  <div class="census">
+    <div class="top">
+      <OffsetSummaryBar census={summary} />
+      <div class="again">
+        <span>
+          {text.t('census.took', {
+            bytes: formatBytes(result.view.bytesRead),
+            seconds: (result.view.tookMs / 1000).toFixed(2),
+          })}
+        </span>
+        <Button size="small" kind="quiet" onclick={() => void offsetSummary.scan(partition)}>
+          {text.t('census.again')}
+        </Button>
+      </div>
+    </div>
+    <LsoExplanation census={summary} {partition} />
+    <div class="lists">
+      <section aria-label={text.t('census.holes')}>
+        <h3>{text.t('census.holes')}</h3>
+        <OffsetGapTable holes={summary.holes} leftOut={summary.holesLeftOut} {partition} />
+      </section>
+      <section aria-label={text.t('census.producers')}>
+        <h3>{text.t('census.producers')} <span class="faint">{text.t('census.batchesAre')}</span></h3>
+        <ProducerTable producers={summary.producers} leftOut={summary.producersLeftOut} {partition} />
+      </section>
+    </div>
+  </div>
+{/if}
+
+<style>
+  .running {
+    display: grid;
+    gap: 12px;
+    place-items: center;
+    padding: 32px 12px;
+    color: var(--text-2);
+  }
+  .census {
+    display: flex;
+    flex-direction: column;
+    height: 100%;
+    min-height: 0;
+  }
+  .top {
+    flex: none;
+    padding: 12px 12px 8px;
+  }
+  .again {
+    display: flex;
+    gap: 8px;
+    align-items: center;
+    justify-content: flex-end;
+    margin-top: -22px;
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+  }
+  .lists {
+    display: grid;
+    flex: 1;
+    grid-template-rows: minmax(0, 1fr);
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1.75fr);
+    min-height: 0;
+    border-top: 1px solid var(--line);
+  }
+  .faint {
+    margin-left: 6px;
+    color: var(--text-3);
+    font-size: var(--fs-micro);
+  }
+  section {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+  }
+  section + section {
+    border-left: 1px solid var(--line);
+  }
+  h3 {
+    flex: none;
+    padding: 6px 12px;
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+    font-weight: var(--fw-medium);
+  }
+</style>

@@ -1,0 +1,56 @@
+/** A category of offsets in the offset summary. */
+import type { OffsetCounts, OffsetGapCause } from '#core/lab-api/views/log-source-views.ts';
+import type { GlyphName } from '../../../drawings/glyphs/glyph-name.ts';
+
+export type OffsetKind = keyof OffsetCounts;
+
+interface OffsetKindStyle {
+  readonly glyph: GlyphName;
+  /** Token of the part's colour, without `--`. */
+  readonly colour: string;
+  /** Adds hatching, so that colour is not the only cue. */
+  readonly isHatched: boolean;
+}
+
+/** Styles in display order: delivered offsets, then open ones, then those never delivered. */
+export const OFFSET_KINDS: { readonly [K in OffsetKind]: OffsetKindStyle } = {
+  plain: { glyph: 'plain', colour: 'v-plain', isHatched: false },
+  committed: { glyph: 'committed', colour: 'v-committed', isHatched: false },
+  open: { glyph: 'open', colour: 'v-open', isHatched: false },
+  aborted: { glyph: 'aborted', colour: 'v-aborted', isHatched: true },
+  commitMarkers: { glyph: 'marker-commit', colour: 'post', isHatched: false },
+  abortMarkers: { glyph: 'marker-abort', colour: 'post-dim', isHatched: true },
+  otherControl: { glyph: 'hole', colour: 'text-3', isHatched: false },
+  compacted: { glyph: 'hole', colour: 'line-control', isHatched: true },
+  compactedAborted: { glyph: 'hole', colour: 'v-aborted', isHatched: true },
+  compactedMarkers: { glyph: 'hole', colour: 'post-dim', isHatched: true },
+  deleted: { glyph: 'hole', colour: 'line-strong', isHatched: true },
+  damaged: { glyph: 'fails', colour: 'v-aborted', isHatched: true },
+  missing: { glyph: 'fails', colour: 'v-refused', isHatched: true },
+};
+
+export interface OffsetKindCount {
+  readonly kind: OffsetKind;
+  readonly count: number;
+  readonly look: OffsetKindStyle;
+}
+
+/** Returns the kinds with a non-zero count, in display order. */
+export function listOffsetKinds(counts: OffsetCounts): readonly OffsetKindCount[] {
+  return (Object.keys(OFFSET_KINDS) as OffsetKind[])
+    .map((kind) => ({ kind, count: counts[kind], look: OFFSET_KINDS[kind] }))
+    .filter(({ count }) => count > 0);
+}
+
+/** The glyph for each cause of an offset gap. */
+export const GAP_GLYPHS: { readonly [C in OffsetGapCause]: GlyphName } = {
+  'commit-marker': 'marker-commit',
+  'abort-marker': 'marker-abort',
+  'other-control': 'hole',
+  compacted: 'hole',
+  'compacted-aborted': 'hole',
+  'compacted-marker': 'hole',
+  deleted: 'hole',
+  damaged: 'fails',
+  missing: 'fails',
+};

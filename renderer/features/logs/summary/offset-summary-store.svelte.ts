@@ -1,0 +1,122 @@
+import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
+import type {
+  OffsetGap,
+  OffsetSummaryView,
+  PartitionSummaryView,
+} from '#core/lab-api/views/log-source-views.ts';
+import {
+  type LabEventBatch,
+  type LabSession,
+  toLabFailure,
+} from '../../../app/connection/lab-session.svelte.ts';
+import { isSamePartition, type PartitionRef } from '../partition-reader.ts';
+
+interface OffsetSummaryResult {
+  readonly of: PartitionRef;
+  readonly view: OffsetSummaryView;
+}
+
+/** Runs the cancellable scan that classifies every offset of a partition, and holds its progress and result. */
+export class OffsetSummaryStore {
+  /** The partition being scanned, or null when idle. */
+  running: PartitionRef | null = $state.raw(null);
+  doneBytes = $state(0);
+  totalBytes = $state(0);
+  failure: LabFailure | null = $state.raw(null);
+  wasCancelled = $state(false);
+  #result: OffsetSummaryResult | null = $state.raw(null);
+  /** Offset gaps found by the background integrity check. */
+  #knownGaps: { readonly of: PartitionRef; readonly holes: readonly OffsetGap[] } | null = $state.raw(null);
+  #highlighted: { readonly of: PartitionRef; readonly offset: number } | null = $state.raw(null);
+  readonly #session: LabSession;
+
+  constructor(session: LabSession) {
+    this.#session = session;
+  }
+
+  /** Returns the latest summary if it is for this partition, otherwise null. */
+  of(
+    ref: PartitionRef,
+  ): { readonly view: OffsetSummaryView; readonly partition: PartitionSummaryView } | null {
+    const result = this.#result;
+    const [partition] = result?.view.partitions ?? [];
+    if (result === null || partition === undefined || !isSamePartition(result.of, ref)) return null;
+    return { view: result.view, partition };
+  }
+
+  /** Returns the known offset gaps of a partition and their causes. */
+  getGaps(ref: PartitionRef): readonly OffsetGap[] {
+    const scanned = this.of(ref)?.partition.holes;
+    if (scanned !== undefined) return scanned;
+    const knownGaps = this.#knownGaps;
+    return knownGaps !== null && isSamePartition(knownGaps.of, ref) ? knownGaps.holes : [];
+  }
+
+  /** Loads the gaps found by the background check, without scanning. Does nothing for the lab's own partitions. */
+  async loadKnownGaps(ref: PartitionRef): Promise<void> {
+    const { topic, partition, opened } = ref;
+    if (opened === undefined) return;
+    const target = { topic, partition, opened };
+    const { value } = await this.#session.call('opened.holes', { id: opened, topic, partition });
+    this.#knownGaps = value === null ? null : { of: target, holes: value.holes };
+  }
+
+  /** Returns the offset passed to `explainOffset` for this partition, or null. */
+  getHighlightedOffset(ref: PartitionRef): number | null {
+    const highlighted = this.#highlighted;
+    return highlighted !== null && isSamePartition(highlighted.of, ref) ? highlighted.offset : null;
+  }
+
+  /** Highlights the reason an offset is not delivered, scanning the partition if necessary. */
+  async explainOffset(ref: PartitionRef, offset: number): Promise<void> {
+    const { topic, partition, opened } = ref;
+    this.#highlighted = { of: { topic, partition, opened }, offset };
+    if (this.of(ref) === null && !this.isRunning(ref)) await this.scan(ref);
+  }
+
+  isRunning(ref: PartitionRef): boolean {
+    return this.running !== null && isSamePartition(this.running, ref);
+  }
+
+  /** Scans a partition, superseding any scan in progress. */
+  async scan(ref: PartitionRef): Promise<void> {
+    const { topic, partition, opened } = ref;
+    const target = { topic, partition, opened };
+    this.running = target;
+    this.doneBytes = 0;
+    this.totalBytes = 0;
+    this.failure = null;
+    this.wasCancelled = false;
+    try {
+      const { value } = await (opened === undefined
+        ? this.#session.call('census.read', { topic, partition })
+        : this.#session.call('opened.census', { id: opened, topic, partition }));
+      if (this.running === target) this.#result = { of: target, view: value };
+    } catch (error) {
+      if (this.running !== target) return;
+      const failure = toLabFailure(error);
+      this.wasCancelled = failure.code === 'CANCELLED';
+      this.failure = this.wasCancelled ? null : failure;
+    } finally {
+      if (this.running === target) this.running = null;
+    }
+  }
+
+  async cancel(): Promise<void> {
+    const { running } = this;
+    if (running === null) return;
+    if (running.opened === undefined) await this.#session.call('census.cancel', null);
+    else await this.#session.call('opened.cancel', { id: running.opened });
+  }
+
+  handleEvents(batch: LabEventBatch): void {
+    const { running } = this;
+    if (running === null) return;
+    for (const event of batch.events) {
+      if (event.type !== 'inspect.progress' || event.data.doing !== 'census') continue;
+      if (event.data.opened !== (running.opened ?? 'lab')) continue;
+      this.doneBytes = event.data.doneBytes;
+      this.totalBytes = event.data.totalBytes;
+    }
+  }
+}

@@ -1,0 +1,320 @@
+<script lang="ts" generics="T extends RecordRow | BatchRow">
+  /**
+   * A virtualised table for a log of any length, with a scrollbar that spans all offsets. It is a single tab stop:
+   * arrow and page keys move the selection, and Home and End go to the ends of the log.
+   */
+  import { type Snippet, tick, untrack } from 'svelte';
+  import FollowButton from '../../../ui/controls/FollowButton.svelte';
+  import TableRow from '../../../ui/table/TableRow.svelte';
+  import type { TableColumn } from '../../../ui/table/table-column.ts';
+  import { findRowForKey } from '../../../ui/table/table-keys.ts';
+  import type { BatchRow, GapRow, LogRow, RecordRow } from '../paging/log-rows.ts';
+  import type { LogScroll } from '../paging/log-scroll.svelte.ts';
+  import { ColumnWidths } from './column-widths.svelte.ts';
+  import LsoDivider from './LsoDivider.svelte';
+  import OffsetGapRow from './OffsetGapRow.svelte';
+  import PlaceholderRows from './PlaceholderRows.svelte';
+
+  interface Props {
+    readonly label: string;
+    readonly scroll: LogScroll;
+    readonly columns: readonly TableColumn<T>[];
+    /** Identifies the data rows that `columns` applies to. */
+    readonly isRow: (row: LogRow) => row is LogRow & T;
+    readonly isSelected: (row: T) => boolean;
+    /** Whether a row belongs to the same transaction as the selection. */
+    readonly isLinked: (row: T) => boolean;
+    /** The selected offset, or null if the selection is not in this log. */
+    readonly selectedOffset: number | null;
+    readonly onSelect: (row: T) => void;
+    /** Called on Enter or a double click on a data row. */
+    readonly onOpen: (row: T) => void;
+    /** Describes the cause of an offset gap. */
+    readonly causeOf: (gap: GapRow) => string;
+    /** Called on Enter or a double click on an offset gap. */
+    readonly onHole: (gap: GapRow) => void;
+    readonly empty: Snippet;
+  }
+
+  const {
+    label,
+    scroll,
+    columns,
+    isRow,
+    isSelected,
+    isLinked,
+    selectedOffset,
+    onSelect,
+    onOpen,
+    causeOf,
+    onHole,
+    empty,
+  }: Props = $props();
+
+  const HEAD_HEIGHT = 26;
+
+  const GRID = 'grid';
+
+  let container: HTMLElement | undefined = $state();
+  let grid: HTMLElement | undefined = $state();
+  let containerHeight = $state(0);
+  /** Offset of the keyboard cursor. It differs from the selection on a gap, which cannot be selected. */
+  let cursor = $state<number | null>(null);
+  /** The position last set by the scrollbar. It is not written back, so that the thumb stays under the pointer. */
+  let draggedPosition: unknown = null;
+  let barTop = 0;
+  const widths = new ColumnWidths<T>();
+
+  const rendered = $derived(scroll.rendered);
+  const shown = $derived(scroll.rows.slice(rendered.first, rendered.end));
+  const cursorIndex = $derived.by(() => {
+    const offset = cursor ?? selectedOffset;
+    const index = offset === null ? -1 : scroll.findRowIndex(offset);
+    return index >= rendered.first && index < rendered.end ? index : rendered.first;
+  });
+  const isEmpty = $derived(scroll.isLoaded && scroll.range.end <= scroll.range.start);
+
+  $effect(() => {
+    scroll.viewHeight = Math.max(0, containerHeight - HEAD_HEIGHT);
+    untrack(() => scroll.handleResize());
+  });
+  const isDrawn = $derived(shown.length > 0);
+  // Measuring a row forces a synchronous layout, so this must not run on every scroll.
+  $effect(() => {
+    if (!isDrawn || containerHeight === 0) return;
+    const row = container?.querySelector<HTMLElement>('tbody tr[aria-rowindex]');
+    if (row && row.offsetHeight > 0) scroll.rowHeight = row.offsetHeight;
+  });
+  $effect.pre(() => {
+    widths.grow(label, columns, shown.filter(isRow));
+  });
+  $effect(() => {
+    const { topPx } = scroll.scrollbar;
+    if (!container || scroll.position === draggedPosition || Math.abs(container.scrollTop - topPx) < 1)
+      return;
+    container.scrollTop = topPx;
+    barTop = container.scrollTop;
+  });
+  // Scroll to selections made elsewhere, but not to rows clicked in this table.
+  let lastHandledOffset: number | null = null;
+  $effect(() => {
+    const offset = selectedOffset;
+    if (offset === null || offset === lastHandledOffset) return;
+    untrack(() => {
+      lastHandledOffset = offset;
+      cursor = null;
+      void scroll.reveal(offset);
+    });
+  });
+
+  function onScroll(): void {
+    if (!container || Math.abs(container.scrollTop - barTop) < 1) return;
+    barTop = container.scrollTop;
+    scroll.moveToScrollbar(barTop);
+    draggedPosition = scroll.position;
+  }
+
+  /** Scrolls by row pixels, because the native scrollbar is scaled to the whole offset range. */
+  function onWheel(event: WheelEvent): void {
+    if (scroll.isFullyLoaded || event.ctrlKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) return;
+    event.preventDefault();
+    const unit = event.deltaMode === 0 ? 1 : event.deltaMode === 1 ? scroll.rowHeight : scroll.viewHeight;
+    scroll.moveBy(event.deltaY * unit);
+  }
+
+  function select(row: LogRow): void {
+    cursor = row.first;
+    if (!isRow(row)) return;
+    lastHandledOffset = row.offset;
+    onSelect(row);
+  }
+
+  function open(row: LogRow): void {
+    if (row.kind === 'hole') onHole(row);
+    else if (isRow(row)) onOpen(row);
+  }
+
+  async function moveTo(index: number, step: number): Promise<void> {
+    const at = scroll.rows[index]?.kind === 'lso' ? index + step : index;
+    const row = scroll.rows[at];
+    if (row === undefined) return;
+    select(row);
+    scroll.scrollRowIntoView(at);
+    await tick();
+    container?.querySelector<HTMLElement>('tr[tabindex="0"]')?.focus({ preventScroll: true });
+  }
+
+  async function navigate(key: string): Promise<void> {
+    const offset = cursor ?? selectedOffset;
+    if (key === 'Home' || key === 'End') await scroll.moveToEdge(key === 'Home' ? 'top' : 'bottom');
+    else if (offset !== null && scroll.findRowIndex(offset) < 0) await scroll.reveal(offset);
+    const current = offset === null ? rendered.first : Math.max(0, scroll.findRowIndex(offset));
+    const page = Math.max(1, Math.floor(scroll.viewHeight / scroll.rowHeight) - 1);
+    const next = findRowForKey(key, { current, count: scroll.rows.length, page });
+    if (next !== undefined) await moveTo(next, next > current ? 1 : -1);
+  }
+
+  /** Moves the focus to the table when the focused row is removed by scrolling. */
+  async function keepFocus({ target }: FocusEvent): Promise<void> {
+    await Promise.resolve();
+    const wasRemoved = target instanceof Element && !target.isConnected;
+    if (wasRemoved && document.activeElement === document.body) grid?.focus({ preventScroll: true });
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    const row = scroll.rows[cursorIndex];
+    if (findRowForKey(event.key, { current: 0, count: 1, page: 1 }) !== undefined) void navigate(event.key);
+    else if (event.key === ' ' && row) select(row);
+    else if (event.key === 'Enter' && row) open(row);
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+</script>
+
+<div class="frame">
+  {#if isEmpty}
+    {@render empty()}
+  {:else}
+    <div class="box" bind:this={container} bind:clientHeight={containerHeight} onscroll={onScroll}>
+      <div
+        class="space"
+        style:height="{scroll.scrollbar.heightPx + HEAD_HEIGHT}px"
+        style:min-width={widths.minWidth}
+      >
+        <div class="view" style:height="{containerHeight}px">
+          <table
+            bind:this={grid}
+            role={GRID}
+            tabindex="-1"
+            onwheel={onWheel}
+            onkeydown={onKeyDown}
+            onfocusout={keepFocus}
+            aria-label={label}
+            aria-rowcount={scroll.isFullyLoaded ? scroll.rows.length + 1 : -1}
+            aria-busy={rendered.blanksBefore + rendered.blanksAfter > 0 || undefined}
+          >
+            <thead>
+              <tr aria-rowindex={1}>
+                {#each columns as column (column.id)}
+                  <th scope="col" class={{ numeric: column.isNumeric }} style:width={widths.getWidth(column)}>
+                    {column.title}
+                  </th>
+                {/each}
+              </tr>
+            </thead>
+            <tbody style:transform="translateY({rendered.topPx}px)">
+              <PlaceholderRows count={rendered.blanksBefore} columnCount={columns.length} />
+              {#each shown as row, at (row.key)}
+                {#if row.kind === 'lso'}
+                  <tr class="line">
+                    <td colspan={columns.length}><LsoDivider offset={row.offset} /></td>
+                  </tr>
+                {:else if row.kind === 'hole'}
+                  <OffsetGapRow
+                    {row}
+                    cause={causeOf(row)}
+                    columnCount={columns.length}
+                    rowIndex={rendered.first + at + 2}
+                    hasCursor={rendered.first + at === cursorIndex}
+                    onSelect={() => select(row)}
+                    onOpen={() => open(row)}
+                  />
+                {:else if isRow(row)}
+                  <TableRow
+                    {row}
+                    {columns}
+                    rowIndex={rendered.first + at + 2}
+                    isSelected={isSelected(row)}
+                    isLinked={isLinked(row)}
+                    hasCursor={rendered.first + at === cursorIndex}
+                    onSelect={() => select(row)}
+                    onOpen={() => open(row)}
+                  />
+                {/if}
+              {/each}
+              <PlaceholderRows count={rendered.blanksAfter} columnCount={columns.length} />
+            </tbody>
+          </table>
+        </div>
+      </div>
+    </div>
+    {#if scroll.newCount > 0}
+      <div class={['follow', scroll.tail]}>
+        <FollowButton count={scroll.newCount} onFollow={() => scroll.follow()} />
+      </div>
+    {/if}
+  {/if}
+</div>
+
+<style>
+  .frame {
+    position: relative;
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+  }
+  .box {
+    flex: 1;
+    min-height: 0;
+    overflow: auto;
+    /* Rows are re-rendered on scroll, so scroll anchoring does not apply. */
+    overflow-anchor: none;
+  }
+  table:focus {
+    outline: none;
+  }
+  .view {
+    position: sticky;
+    top: 0;
+    overflow: clip;
+  }
+  table {
+    width: 100%;
+    border-spacing: 0;
+    font-size: var(--fs-dense);
+    table-layout: fixed;
+  }
+  th {
+    position: relative;
+    z-index: 1;
+    height: 26px;
+    padding: 0 10px;
+    background: var(--table-ground, var(--bg-2));
+    box-shadow: inset 0 -1px 0 var(--line);
+    color: var(--text-3);
+    font-size: var(--fs-micro);
+    font-weight: var(--fw-medium);
+    text-align: left;
+    white-space: nowrap;
+  }
+  .view :global(td) {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .line td {
+    height: var(--h-row);
+    padding: 0 10px;
+    border-bottom: 1.5px solid var(--f-lso);
+    background: var(--v-open-wash);
+    white-space: nowrap;
+  }
+  .numeric {
+    text-align: right;
+    font-variant-numeric: tabular-nums;
+  }
+  .follow {
+    position: absolute;
+    left: 50%;
+    translate: -50%;
+  }
+  .follow.top {
+    top: 34px;
+  }
+  .follow.bottom {
+    bottom: 8px;
+  }
+</style>

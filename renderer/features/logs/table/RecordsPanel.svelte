@@ -1,0 +1,185 @@
+<script lang="ts">
+  /** Switches between the record table, the batch table and the offset summary, and holds the filter. */
+  import ArrowDownUp from '@lucide/svelte/icons/arrow-down-up';
+  import FilterIcon from '@lucide/svelte/icons/funnel';
+  import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
+  import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import IconButton from '../../../ui/controls/IconButton.svelte';
+  import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
+  import TextField from '../../../ui/controls/TextField.svelte';
+  import EmptyState from '../../../ui/EmptyState.svelte';
+  import Panel from '../../../ui/Panel.svelte';
+  import type { PartitionRef } from '../partition-reader.ts';
+  import SaveMenu from '../SaveMenu.svelte';
+  import OffsetSummaryPanel from '../summary/OffsetSummaryPanel.svelte';
+  import BatchTable from './BatchTable.svelte';
+  import RecordTable from './RecordTable.svelte';
+  import { STATUS_FILTER_VALUES } from './record-filter.ts';
+
+  interface Props {
+    readonly partition: PartitionView & PartitionRef;
+  }
+
+  const { partition }: Props = $props();
+  const { snapshots, logs } = useLabWindow();
+  const text = useText();
+
+  /** A corrupt log must not be reported as empty. */
+  const hasCorruptLog = $derived(
+    logs.openedPartition?.damages.some(({ kind }) => kind !== 'side-file') ?? false,
+  );
+  function formatFilterError(term: string): string {
+    if (!term.startsWith('verdict:')) return text.t('logs.filterBad', { term });
+    return text.t('logs.filterBadVerdict', { term, verdicts: STATUS_FILTER_VALUES.join(', ') });
+  }
+
+  const isOffsetSummary = $derived(logs.mode === 'census');
+  const summary = $derived.by(() => {
+    const { lastStableOffset, logStartOffset, logEndOffset } = partition;
+    const { batches } = logs;
+    const markers = batches.filter((batch) => batch.marker !== null).length;
+    const records = batches.reduce((sum, batch) => sum + (batch.marker ? 0 : batch.recordCount), 0);
+    const held = lastStableOffset < logEndOffset ? `${lastStableOffset}..${logEndOffset - 1}` : 'none';
+    if (!logs.isFiltering && !logs.scroll.isFullyLoaded && logEndOffset > logStartOffset) {
+      return text.t('logs.summaryOffsets', { offsets: `${logStartOffset}..${logEndOffset - 1}`, held });
+    }
+    return text.t('logs.summary', { records, markers, held });
+  });
+</script>
+
+{#snippet empty()}
+  {#if logs.filterText.trim() !== ''}
+    <EmptyState
+      icon={FilterIcon}
+      title={text.t('logs.noMatch')}
+      code={logs.filterText}
+      action={{ label: text.t('logs.clearFilter'), onSelect: () => (logs.filterText = '') }}
+    />
+  {:else if partition.opened !== undefined && (partition.segments.length === 0 || hasCorruptLog)}
+    <EmptyState title={text.t('opened.nothing')} />
+  {:else if partition.opened !== undefined}
+    <EmptyState
+      title={text.t('opened.empty')}
+      text={text.t('opened.empty.body', { offset: partition.logEndOffset })}
+    />
+  {:else}
+    <EmptyState title={text.t('logs.empty')} text={text.t('logs.empty.body')} />
+  {/if}
+{/snippet}
+
+<div class={['records', { behind: logs.source?.kind === 'place' }]} data-log-rows>
+  <Panel
+    title={text.t(isOffsetSummary ? 'census.title' : 'logs.records')}
+    subtitle={isOffsetSummary ? undefined : summary}
+    isFilled
+  >
+    {#snippet tools()}
+      {#if logs.isFiltering && !logs.filtered.isAtEnd && !isOffsetSummary}
+        <Button size="small" kind="quiet" onclick={() => void logs.filtered.readNewest()}>
+          {text.t('jump.newest')}
+        </Button>
+      {/if}
+      {#if logs.isFiltering && logs.filtered.hasOlder && !isOffsetSummary}
+        <Button size="small" kind="quiet" onclick={() => void logs.filtered.readOlder()}
+          >{text.t('logs.older')}</Button
+        >
+      {/if}
+      {#if !isOffsetSummary}
+        <IconButton
+          size="small"
+          icon={ArrowDownUp}
+          label={text.t('logs.order')}
+          keyHint="O"
+          isPressed={!logs.isNewestFirst}
+          onclick={() => logs.toggleOrder()}
+        />
+      {/if}
+      {#if partition.segments.length > 0}
+        <SaveMenu {partition} />
+      {/if}
+      <SegmentedControl
+        label={text.t('logs.rowsOf')}
+        options={[
+          { value: 'records', label: text.t('logs.records') },
+          { value: 'batches', label: text.t('logs.batches') },
+          { value: 'census', label: text.t('census.mode') },
+        ]}
+        value={logs.mode}
+        onChange={(mode) => (logs.mode = mode)}
+      />
+      {#if !isOffsetSummary}
+        <div class="filter" data-filter>
+          <TextField
+            label={text.t('logs.filter')}
+            isLabelHidden
+            isMono
+            size="header"
+            type="search"
+            icon={FilterIcon}
+            placeholder={text.t('logs.filterHint')}
+            value={logs.filterText}
+            error={logs.filter.badTerm === null ? undefined : formatFilterError(logs.filter.badTerm)}
+            onInput={(value) => (logs.filterText = value)}
+          />
+        </div>
+      {/if}
+    {/snippet}
+    {#if snapshots.saving.isRunning}
+      <div class="saving">
+        <JobProgressBar
+          job={snapshots.saving}
+          label={text.t('save.saving', { name: snapshots.savingName })}
+          isLabelled
+        />
+      </div>
+    {/if}
+    {#if logs.mode === 'census'}
+      <OffsetSummaryPanel {partition} />
+    {:else if logs.mode === 'records'}
+      <RecordTable {partition} {empty} />
+    {:else}
+      <BatchTable {partition} {empty} />
+    {/if}
+  </Panel>
+</div>
+
+<style>
+  .records {
+    display: flex;
+    flex: 1 1 210px;
+    flex-direction: column;
+    min-height: 180px;
+  }
+  .records.behind {
+    flex-basis: 0;
+    min-height: 88px;
+  }
+  .saving {
+    padding: 6px 12px;
+    border-bottom: 1px solid var(--line);
+  }
+  .filter {
+    position: relative;
+    width: 236px;
+    height: 24px;
+  }
+  /* Float the error so that the header's height does not change during typing. */
+  .filter :global(.error) {
+    position: absolute;
+    top: 28px;
+    right: 0;
+    z-index: var(--z-popover);
+    width: 300px;
+    padding: 6px 9px;
+    border-radius: var(--r-2);
+    background: var(--bg-3);
+    box-shadow: var(--shadow-2);
+  }
+  .records :global(.panel),
+  .records :global(header) {
+    overflow: visible;
+  }
+</style>

@@ -1,0 +1,60 @@
+<script lang="ts">
+  /** The dialog that creates a topic. */
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import TextField from '../../ui/controls/TextField.svelte';
+  import Dialog from '../../ui/overlays/Dialog.svelte';
+
+  const labWindow = useLabWindow();
+  const { panels, session } = labWindow;
+  const text = useText();
+  const PARTITIONS_MAX = 50;
+  let name = $state('');
+  let partitions = $state('2');
+  const count = $derived(Number(partitions));
+  const isCountValid = $derived(Number.isInteger(count) && count >= 1 && count <= PARTITIONS_MAX);
+  const isNameValid = $derived(/^[a-zA-Z0-9._-]{1,249}$/.test(name));
+
+  async function create(): Promise<void> {
+    const isDone = await labWindow.attempt(() =>
+      session.call('topics.create', { topic: name, partitions: count }),
+    );
+    if (isDone) panels.isAddTopicOpen = false;
+  }
+</script>
+
+<Dialog bind:isOpen={panels.isAddTopicOpen} title={text.t('topic.title')} width={420}>
+  <div class="fields">
+    <TextField
+      clearsOnEscape={false}
+      label={text.t('topic.name')}
+      isMono
+      value={name}
+      error={name === '' || isNameValid ? undefined : text.t('producer.problem.topic')}
+      onInput={(value) => (name = value)}
+    />
+    <TextField
+      clearsOnEscape={false}
+      label={text.t('topic.partitions')}
+      isMono
+      type="number"
+      value={partitions}
+      error={isCountValid ? undefined : text.t('topic.problem.partitions')}
+      onInput={(value) => (partitions = value)}
+    />
+  </div>
+  {#snippet actions()}
+    <Button onclick={() => (panels.isAddTopicOpen = false)}>{text.t('action.cancel')}</Button>
+    <Button kind="primary" disabled={!isNameValid || !isCountValid} onclick={() => void create()}>
+      {text.t('topic.create')}
+    </Button>
+  {/snippet}
+</Dialog>
+
+<style>
+  .fields {
+    display: grid;
+    gap: 12px;
+  }
+</style>

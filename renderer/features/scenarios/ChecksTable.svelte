@@ -1,0 +1,134 @@
+<script lang="ts">
+  /** A run's checks, with expected and observed values and links to the underlying data. */
+  import type { ScenarioText } from '#core/lab-api/scenario-text/scenario-text.ts';
+  import type { ScenarioCheckView, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import Glyph from '../../drawings/glyphs/Glyph.svelte';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import { RESULT_GLYPHS } from './result-labels.ts';
+  import SourceLabels from './SourceLabels.svelte';
+
+  interface Props {
+    readonly run: ScenarioRunView;
+    readonly words: ScenarioText | undefined;
+  }
+
+  const { run, words }: Props = $props();
+  const labWindow = useLabWindow();
+  const text = useText();
+  /** Equal values longer than this are shown once, across both columns. */
+  const MERGE_LENGTH = 40;
+  const checks = $derived(run.steps.flatMap((step) => step.checks));
+
+  function getTitle(check: ScenarioCheckView): string {
+    return words?.checks[check.id] ?? check.id;
+  }
+</script>
+
+{#snippet observed(check: ScenarioCheckView)}
+  <span class="mono">{check.observed}</span>
+  <SourceLabels sources={check.sources.filter((source) => source !== 'measured')} />
+{/snippet}
+
+{#if checks.length === 0}
+  <p>{text.t('scenarios.noChecks')}</p>
+{:else}
+  <table>
+    <thead>
+      <tr>
+        <th scope="col">{text.t('scenarios.assertion')}</th>
+        <th scope="col">{text.t('scenarios.expected')}</th>
+        <th scope="col">{text.t('scenarios.observed')}</th>
+        <th scope="col"><span class="sr-only">{text.t('scenarios.verdict')}</span></th>
+        <th scope="col"><span class="sr-only">{text.t('scenarios.evidence')}</span></th>
+      </tr>
+    </thead>
+    <tbody>
+      {#each checks as check, i (i)}
+        <tr>
+          <th scope="row"><span class="claim mono">{check.claim}</span> {getTitle(check)}</th>
+          {#if check.expected === check.observed && check.observed.length > MERGE_LENGTH}
+            <td class="value" colspan="2">{@render observed(check)}</td>
+          {:else}
+            <td class="value mono">{check.expected || '–'}</td>
+            <td class="value">{@render observed(check)}</td>
+          {/if}
+          <td class="result">
+            <Glyph name={RESULT_GLYPHS[check.result]} size={12} />
+            <span class={{ 'sr-only': check.result === 'passed' }}
+              >{text.t(`scenarios.result.${check.result}`)}</span
+            >
+          </td>
+          <td>
+            {#if check.refs[0]}
+              {@const ref = check.refs[0]}
+              <button
+                type="button"
+                aria-label="{text.t('scenarios.open')}: {getTitle(check)}"
+                onclick={() => void labWindow.openReference(ref)}
+              >
+                {text.t('scenarios.open')}
+              </button>
+            {/if}
+          </td>
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+{/if}
+
+<style>
+  p {
+    padding: 12px;
+    color: var(--text-3);
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+  }
+  th,
+  td {
+    padding: 5px 10px;
+    border-bottom: 1px solid var(--line);
+    font-weight: var(--fw-normal, 400);
+    text-align: left;
+    vertical-align: top;
+    overflow-wrap: anywhere;
+  }
+  thead th {
+    position: sticky;
+    top: 0;
+    background: var(--bg-2);
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+  }
+  tbody th {
+    width: 36%;
+  }
+  .result {
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+    white-space: nowrap;
+  }
+  .value {
+    max-width: 24ch;
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+  }
+  .claim {
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+  }
+  button {
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--chalk);
+    cursor: pointer;
+    white-space: nowrap;
+  }
+  button:hover {
+    text-decoration: underline;
+    text-underline-offset: 2px;
+  }
+</style>

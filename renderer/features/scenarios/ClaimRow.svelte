@@ -1,0 +1,114 @@
+<script lang="ts">
+  /** A claim's ID, text and result. */
+  import { findClaimText } from '#core/lab-api/scenario-text/languages.ts';
+  import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import Glyph from '../../drawings/glyphs/Glyph.svelte';
+  import { GLYPH_COLOURS } from '../../drawings/glyphs/glyph-name.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Chip from '../../ui/Chip.svelte';
+  import { formatClaimResult } from './result-labels.ts';
+
+  interface Props {
+    readonly claim: ClaimId;
+    readonly isSelected: boolean;
+    /** Whether this row is the list's tab stop. */
+    readonly isStop: boolean;
+    readonly onSelect: () => void;
+    readonly onOpen: () => void;
+    readonly onKeyDown: (event: KeyboardEvent) => void;
+  }
+
+  const { claim, isSelected, isStop, onSelect, onOpen, onKeyDown }: Props = $props();
+  const { scenarios } = useLabWindow();
+  const text = useText();
+
+  const status = $derived(scenarios.getClaimStatus(claim));
+  const messages = $derived(findClaimText(text.language, claim));
+  /** A short label for a version-dependent or measured result. */
+  const note = $derived.by(() => {
+    const notableRun = scenarios
+      .getClaimRuns(claim)
+      .find(({ verdict }) => 'version' in verdict || 'value' in verdict);
+    if (notableRun === undefined) return '';
+    const label = formatClaimResult(notableRun.verdict, text);
+    const isEmulatedFigure = 'value' in notableRun.verdict && notableRun.sources.includes('emulated-brokers');
+    return isEmulatedFigure ? `${text.t('scenarios.source.emulated-brokers')}: ${label}` : label;
+  });
+  const running = $derived.by(() => {
+    const { current } = scenarios;
+    return current !== null && scenarios.find(current.scenario)?.claims.includes(claim) ? current : null;
+  });
+  const step = $derived(
+    running === null ? 0 : running.steps.filter(({ state }) => state !== 'waiting').length,
+  );
+</script>
+
+<div
+  class={['row', { selected: isSelected, quiet: status === 'notRun' }]}
+  role="option"
+  aria-selected={isSelected}
+  tabindex={isStop ? 0 : -1}
+  data-claim={claim}
+  title={messages?.says ?? claim}
+  onclick={onSelect}
+  ondblclick={onOpen}
+  onkeydown={onKeyDown}
+>
+  <span class="id mono">{claim}</span>
+  <span class="says">{messages?.short ?? messages?.says ?? ''}</span>
+  {#if running}
+    <Chip glyph="waiting" label={text.t('scenarios.step', { step, count: running.steps.length })} />
+  {:else}
+    {#if note}
+      <span class="note mono" title={note} style:color="var(--{GLYPH_COLOURS[status]})">{note}</span>
+    {/if}
+    <Glyph name={status} size={12} />
+    <span class="sr-only">{text.t(`glyph.${status}`)}</span>
+  {/if}
+</div>
+
+<style>
+  .row {
+    display: flex;
+    flex: 1 1 0;
+    max-height: 25px;
+    align-items: center;
+    gap: 10px;
+    min-height: 18px;
+    padding: 0 12px;
+    border-left: 2px solid transparent;
+    cursor: default;
+  }
+  .row:hover {
+    background: var(--bg-3);
+  }
+  .selected {
+    border-left-color: var(--chalk);
+    background: var(--chalk-wash);
+  }
+  .id {
+    flex: none;
+    width: 32px;
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+  }
+  .says {
+    flex: 1;
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .quiet .says {
+    color: var(--text-2);
+  }
+  .note {
+    flex: none;
+    max-width: 50%;
+    overflow: hidden;
+    font-size: var(--fs-dense);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+</style>

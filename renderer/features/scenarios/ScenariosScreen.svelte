@@ -1,0 +1,88 @@
+<script lang="ts">
+  import Play from '@lucide/svelte/icons/play';
+  import Square from '@lucide/svelte/icons/square';
+  /** The Scenarios area: all claims with their results, or the selected run. */
+  import { CHAPTERS, type Chapter, CLAIM_IDS, type ClaimId } from '#core/lab-api/views/scenario-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import ScreenHeader from '../../ui/ScreenHeader.svelte';
+  import ChapterPanel from './ChapterPanel.svelte';
+  import ScenarioRun from './ScenarioRun.svelte';
+  import type { ClaimFilter } from './scenarios-store.svelte.ts';
+  import TallyBar from './TallyBar.svelte';
+
+  const labWindow = useLabWindow();
+  const { scenarios } = labWindow;
+  const text = useText();
+  /** The first claim of each chapter. A chapter ends where the next begins. */
+  const FIRST_CLAIMS: { readonly [C in Chapter]: ClaimId } = {
+    partitioner: 'C01',
+    batching: 'C09',
+    delivery: 'C17',
+    transactions: 'C30',
+  };
+  const FILTERS: readonly ClaimFilter[] = ['all', 'fails', 'inconclusive', 'notRun'];
+
+  const chapters = $derived(
+    CHAPTERS.map((chapter, i) => {
+      const next = CHAPTERS[i + 1];
+      const until = next === undefined ? undefined : CLAIM_IDS.indexOf(FIRST_CLAIMS[next]);
+      return { chapter, claims: CLAIM_IDS.slice(CLAIM_IDS.indexOf(FIRST_CLAIMS[chapter]), until) };
+    }),
+  );
+  const isAnyShown = $derived(CLAIM_IDS.some((claim) => scenarios.isShown(claim)));
+</script>
+
+{#if scenarios.shown}
+  <ScenarioRun run={scenarios.shown} />
+{:else}
+  <ScreenHeader
+    title={text.t('area.scenarios')}
+    subtitle={text.t('scenarios.subtitle', { count: CLAIM_IDS.length })}
+  >
+    <SegmentedControl
+      label={text.t('scenarios.filter')}
+      options={FILTERS.map((value) => ({ value, label: text.t(`scenarios.filter.${value}`) }))}
+      value={scenarios.filter}
+      onChange={(filter) => (scenarios.filter = filter)}
+    />
+    {#if scenarios.isRunningAll}
+      <Button icon={Square} onclick={() => void labWindow.attempt(() => scenarios.cancel())}>
+        {text.t('action.cancel')}
+      </Button>
+    {:else if scenarios.current}
+      {@const run = scenarios.current}
+      <Button onclick={() => scenarios.show(run)}>{text.t('scenarios.resume')}</Button>
+    {:else}
+      <Button icon={Play} onclick={() => void labWindow.attempt(() => scenarios.runAll())}>
+        {text.t('scenarios.runAll')}
+      </Button>
+    {/if}
+  </ScreenHeader>
+  <TallyBar />
+  {#if isAnyShown}
+    <div class="chapters">
+      {#each chapters as { chapter, claims } (chapter)}
+        <ChapterPanel {chapter} {claims} />
+      {/each}
+    </div>
+  {:else}
+    <EmptyState
+      title={text.t('scenarios.none')}
+      action={{ label: text.t('scenarios.filter.all'), onSelect: () => (scenarios.filter = 'all') }}
+    />
+  {/if}
+{/if}
+
+<style>
+  .chapters {
+    display: grid;
+    flex: 1;
+    grid-template: minmax(0, 8fr) minmax(0, 14fr) / minmax(0, 1fr) minmax(0, 1fr);
+    gap: var(--gutter);
+    min-height: 0;
+  }
+</style>

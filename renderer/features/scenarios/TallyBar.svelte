@@ -1,0 +1,84 @@
+<script lang="ts">
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  /** The number of claims with each result, as a bar and as text. */
+  import Glyph from '../../drawings/glyphs/Glyph.svelte';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import { CLAIM_STATUSES } from './claim-status.ts';
+
+  const { scenarios } = useLabWindow();
+  const text = useText();
+</script>
+
+<div class="tally">
+  <div class="bar" aria-hidden="true">
+    {#each CLAIM_STATUSES as status (status)}
+      {#if scenarios.tally[status] > 0}
+        <i class={status} style:flex-grow={scenarios.tally[status]}></i>
+      {/if}
+    {/each}
+  </div>
+  <ul>
+    {#each CLAIM_STATUSES as status (status)}
+      <li>
+        <Glyph name={status} size={12} /> <b>{scenarios.tally[status]}</b> {text.t(`glyph.${status}`)}
+      </li>
+    {/each}
+  </ul>
+</div>
+
+<style>
+  .tally {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 20px;
+  }
+  .bar {
+    display: flex;
+    flex: 1;
+    gap: 2px;
+    height: 10px;
+    min-width: 120px;
+  }
+  i {
+    border-radius: 2px;
+    transition: flex-grow var(--ms-2);
+  }
+  .holds {
+    background: var(--o-holds);
+  }
+  .depends {
+    background: repeating-linear-gradient(90deg, var(--o-depends) 0 5px, transparent 5px 8px);
+  }
+  .fails {
+    background: var(--o-fails);
+  }
+  .observed {
+    background: var(--text-2);
+  }
+  .inconclusive {
+    border: 1px dashed var(--text-2);
+  }
+  .notRun {
+    border: 1px solid var(--line-strong);
+  }
+  ul {
+    display: flex;
+    margin: 0;
+    padding: 0;
+    flex-wrap: wrap;
+    gap: 0 16px;
+    list-style: none;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    color: var(--text-2);
+    white-space: nowrap;
+  }
+  b {
+    color: var(--text-1);
+    font-weight: var(--fw-strong);
+  }
+</style>

@@ -1,0 +1,119 @@
+<script lang="ts">
+  import Play from '@lucide/svelte/icons/play';
+  /**
+   * Inspector panel for a claim, its scenarios and their results. The explanation reveals the outcome, so it appears
+   * after the first run.
+   */
+  import { findClaimText, findScenarioText } from '#core/lab-api/scenario-text/languages.ts';
+  import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
+  import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
+  import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Chip from '../../../ui/Chip.svelte';
+  import CommandBlock from '../../../ui/CommandBlock.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import { combineOutcomes } from '../claim-status.ts';
+  import { formatClaimResult, formatVariant } from '../result-labels.ts';
+  import SourceLabels from '../SourceLabels.svelte';
+
+  interface Props {
+    readonly claim: ClaimId;
+  }
+
+  const { claim }: Props = $props();
+  const labWindow = useLabWindow();
+  const { scenarios } = labWindow;
+  const text = useText();
+  const messages = $derived(findClaimText(text.language, claim));
+  const status = $derived(scenarios.getClaimStatus(claim));
+  const runs = $derived(scenarios.getClaimRuns(claim));
+</script>
+
+<InspectorHeader glyph={scenarios.isPredicting ? 'waiting' : status} title={claim} isMono />
+{#if scenarios.isPredicting}
+  <InspectorSection>
+    <p>{text.t('scenarios.hiddenClaim')}</p>
+  </InspectorSection>
+{:else}
+  <InspectorSection>
+    <p class="says">{messages?.says ?? claim}</p>
+    <div><Chip glyph={status} /></div>
+  </InspectorSection>
+  {#if messages?.truth && runs.length > 0}
+    <InspectorSection title={text.t('scenarios.truth')}>
+      <p>{messages.truth}</p>
+    </InspectorSection>
+  {/if}
+  {#each scenarios.findByClaim(claim) as { id, variants }, position (id)}
+    <InspectorSection title={findScenarioText(text.language, id)?.title ?? id}>
+      {#each runs.filter(({ scenario }) => scenario === id) as { run, variant, ...outcome } (formatVariant(
+        variant,
+      ))}
+        <div class="run">
+          {#if run}
+            <button type="button" class="mono" onclick={() => scenarios.show(run)}>
+              {formatVariant(variant)}
+            </button>
+          {:else}
+            <span class="mono">{formatVariant(variant)}</span>
+          {/if}
+          <Chip
+            glyph={combineOutcomes([outcome])}
+            label={formatClaimResult(outcome.verdict, text)}
+            isFlat
+            wraps
+          />
+          <SourceLabels sources={outcome.sources} />
+        </div>
+      {/each}
+      {#each variants as variant, i (formatVariant(variant))}
+        {@const isDefault = position === 0 && i === 0 && scenarios.shown === null}
+        <Button
+          kind={isDefault ? 'primary' : 'normal'}
+          icon={Play}
+          keyHint={isDefault ? 'Enter' : undefined}
+          disabled={scenarios.current !== null}
+          onclick={() => void labWindow.runScenario(id, variant)}
+        >
+          {text.t('scenarios.runUnder', { claim, rules: formatVariant(variant) })}
+        </Button>
+      {/each}
+    </InspectorSection>
+  {/each}
+  <InspectorSection>
+    <CommandBlock command="fencepost scenario run {claim}" />
+  </InspectorSection>
+{/if}
+
+<style>
+  .says {
+    color: var(--text-1);
+    font-size: var(--fs-read);
+    line-height: var(--lh-read);
+  }
+  p {
+    color: var(--text-2);
+    line-height: var(--lh-read);
+  }
+  .run {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: 2px 8px;
+  }
+  button.mono {
+    flex: none;
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--chalk);
+    font-size: var(--fs-dense);
+    cursor: pointer;
+  }
+  button.mono:hover {
+    text-decoration: underline;
+    text-underline-offset: 2px;
+  }
+</style>

@@ -1,0 +1,34 @@
+import type { ClaimConclusion, ScenarioResult, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
+import type { GlyphName } from '../../drawings/glyphs/glyph-name.ts';
+import type { Translator } from '../../i18n/use-text.svelte.ts';
+
+/** Formats a variant as client release and transaction version: `4.3.1 TV2`. */
+export function formatVariant({ profile, release = profile, transactionVersion }: ScenarioVariant): string {
+  return `${release} TV${transactionVersion}`;
+}
+
+/** Returns a short label for a claim's result. */
+export function formatClaimResult(result: ClaimConclusion, text: Translator): string {
+  switch (result.kind) {
+    case 'holds':
+      return text.t('glyph.holds');
+    case 'doesNotHold':
+      return text.t('glyph.fails');
+    case 'inconclusive':
+      return text.t('glyph.inconclusive');
+    case 'since':
+      return text.t('scenarios.since', { version: result.version });
+    case 'until':
+      return text.t('scenarios.until', { version: result.version });
+    case 'measured':
+      return result.value;
+  }
+}
+
+/** The glyph of each check result. */
+export const RESULT_GLYPHS: { readonly [R in ScenarioResult]: GlyphName } = {
+  passed: 'holds',
+  failed: 'fails',
+  inconclusive: 'inconclusive',
+  observed: 'observed',
+};

@@ -1,0 +1,158 @@
+import type {
+  ClaimId,
+  ClaimOutcome,
+  ScenarioRunView,
+  ScenariosView,
+  ScenarioVariant,
+  ScenarioView,
+} from '#core/lab-api/views/scenario-views.ts';
+import { CLAIM_IDS } from '#core/lab-api/views/scenario-views.ts';
+import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
+import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import type { SelectionStore } from '../../app/selection/selection-store.svelte.ts';
+import { type ClaimStatus, combineOutcomes } from './claim-status.ts';
+
+/** The latest outcome of a claim in one scenario and variant. */
+interface ClaimRun extends ClaimOutcome {
+  readonly scenario: string;
+  readonly variant: ScenarioVariant;
+  /** Undefined if the outcome dates from before the lab started. */
+  readonly run: ScenarioRunView | undefined;
+}
+
+export type ClaimFilter = 'all' | 'fails' | 'inconclusive' | 'notRun';
+
+const EMPTY_VIEW: ScenariosView = { scenarios: [], current: null, waitingRuns: 0 };
+
+/** Holds the guided scenarios, the results for each claim, and the run on screen. */
+export class ScenariosStore {
+  readonly list: LiveView<ScenariosView>;
+  filter: ClaimFilter = $state('all');
+  /** The displayed run as of when it was selected. Null shows the list of claims. */
+  #chosen: ScenarioRunView | null = $state.raw(null);
+  readonly #session: LabSession;
+  readonly #selection: SelectionStore;
+
+  constructor(session: LabSession, selection: SelectionStore) {
+    this.#selection = selection;
+    this.#session = session;
+    this.list = new LiveView(EMPTY_VIEW, async () => (await session.call('scenarios.list', null)).value);
+  }
+
+  get current(): ScenarioRunView | null {
+    return this.list.value.current;
+  }
+
+  get isRunningAll(): boolean {
+    return this.list.value.waitingRuns > 0;
+  }
+
+  /** The current state of the displayed run, or the newer run of the same scenario and variant that replaced it. */
+  readonly shown: ScenarioRunView | null = $derived.by(() => {
+    const chosen = this.#chosen;
+    if (chosen === null) return null;
+    const { current, scenarios } = this.list.value;
+    const runs = [...(current === null ? [] : [current]), ...scenarios.flatMap(({ lastRuns }) => lastRuns)];
+    return (
+      runs.find(({ run }) => run === chosen.run) ??
+      runs.find((run) => run.scenario === chosen.scenario && isSameVariant(run, chosen)) ??
+      null
+    );
+  });
+
+  /** The shown run if it can be exported: it has ended and its data still exists. */
+  readonly exportableRun: ScenarioRunView | null = $derived(
+    this.shown?.hasData === true && this.shown.endedAtMs !== null ? this.shown : null,
+  );
+
+  /** True until the user has made a prediction for the shown run. Text that reveals the outcome is hidden meanwhile. */
+  readonly isPredicting: boolean = $derived.by(() => {
+    const run = this.shown;
+    if (run === null || run.endedAtMs !== null || this.find(run.scenario)?.hasQuestion !== true) return false;
+    return run.question === null || run.state === 'asking';
+  });
+
+  /** Returns every scenario that tests a claim, in course order. */
+  findByClaim(claim: ClaimId): readonly ScenarioView[] {
+    return this.list.value.scenarios.filter(({ claims }) => claims.includes(claim));
+  }
+
+  /** Returns the scenario that follows another in the course, or undefined after the last. */
+  findNext(scenario: string): ScenarioView | undefined {
+    const { scenarios } = this.list.value;
+    return scenarios[scenarios.findIndex(({ id }) => id === scenario) + 1];
+  }
+
+  find(scenario: string): ScenarioView | null {
+    return this.list.value.scenarios.find(({ id }) => id === scenario) ?? null;
+  }
+
+  /** Returns a claim's latest outcome in each scenario and variant that has been run. */
+  getClaimRuns(claim: ClaimId): readonly ClaimRun[] {
+    return this.findByClaim(claim).flatMap(({ id, progress, lastRuns }) =>
+      progress.flatMap(({ variant, outcomes }) => {
+        const outcome = outcomes.find((candidate) => candidate.claim === claim);
+        const run = lastRuns.find((candidate) => isSameVariant(candidate, variant));
+        return outcome === undefined ? [] : [{ ...outcome, scenario: id, variant, run }];
+      }),
+    );
+  }
+
+  getClaimStatus(claim: ClaimId): ClaimStatus {
+    return combineOutcomes(this.getClaimRuns(claim));
+  }
+
+  isShown(claim: ClaimId): boolean {
+    return this.filter === 'all' || this.getClaimStatus(claim) === this.filter;
+  }
+
+  /** Number of claims with each status. */
+  readonly tally: { readonly [S in ClaimStatus]: number } = $derived.by(() => {
+    const tally = { holds: 0, depends: 0, observed: 0, fails: 0, inconclusive: 0, notRun: 0 };
+    for (const claim of CLAIM_IDS) tally[this.getClaimStatus(claim)]++;
+    return tally;
+  });
+
+  /** Starts and shows a run. Selects its claim, because the selection may point into the previous run's deleted data. */
+  async run(scenario: string, variant: ScenarioVariant | null): Promise<void> {
+    const run = await this.#session.call('scenarios.run', { scenario, variant });
+    await this.list.reload();
+    this.#chosen = run;
+    const claims = this.find(scenario)?.claims ?? [];
+    const selected = this.#selection.current;
+    const claim =
+      claims.find((candidate) => selected?.kind === 'claim' && selected.claim === candidate) ?? claims[0];
+    if (claim !== undefined) this.#selection.select({ kind: 'claim', claim });
+  }
+
+  /** Displays a run for as long as the lab retains it. */
+  show(run: ScenarioRunView): void {
+    this.#chosen = run;
+  }
+
+  /** Returns to the list without stopping the run. */
+  showList(): void {
+    this.#chosen = null;
+  }
+
+  async runAll(): Promise<void> {
+    await this.#session.call('scenarios.runAll', null);
+    await this.list.reload();
+  }
+
+  async submitPrediction(option: string | null): Promise<void> {
+    await this.#session.call('scenarios.answer', { option });
+    await this.list.reload();
+  }
+
+  /** Cancels the current run and returns to the list, since a cancelled run has no results. */
+  async cancel(): Promise<void> {
+    await this.#session.call('scenarios.cancel', null);
+    this.showList();
+    await this.list.reload();
+  }
+}
+
+function isSameVariant(a: ScenarioVariant, b: ScenarioVariant): boolean {
+  return a.profile === b.profile && a.transactionVersion === b.transactionVersion;
+}

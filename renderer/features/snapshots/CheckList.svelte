@@ -1,0 +1,51 @@
+<script lang="ts">
+  import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
+  /** Lists the results of a snapshot archive's checks. */
+  import Glyph from '../../drawings/glyphs/Glyph.svelte';
+  import type { CheckOutcome } from '../../drawings/glyphs/glyph-name.ts';
+  import { formatSnapshotCheck } from '../../i18n/format-check.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+
+  interface Props {
+    readonly checks: readonly SnapshotCheck[];
+  }
+
+  const { checks }: Props = $props();
+  const text = useText();
+  const GLYPHS: { readonly [O in SnapshotCheck['outcome']]: CheckOutcome } = {
+    good: 'holds',
+    note: 'depends',
+    bad: 'fails',
+  };
+</script>
+
+<ul>
+  {#each checks as { check, outcome, params }, i (i)}
+    <li>
+      <Glyph name={GLYPHS[outcome]} size={12} />
+      <span>{formatSnapshotCheck({ check, params }, text)}</span>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    display: grid;
+    gap: 5px;
+  }
+  li {
+    display: flex;
+    gap: 8px;
+    align-items: baseline;
+    color: var(--text-2);
+    line-height: var(--lh-base);
+  }
+  li :global(svg) {
+    flex: none;
+    transform: translateY(1px);
+  }
+  span {
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+</style>

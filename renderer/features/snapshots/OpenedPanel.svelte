@@ -1,0 +1,121 @@
+<script lang="ts">
+  /** Lists the snapshot archives, log directories and files that are open read-only. */
+  import FolderOpen from '@lucide/svelte/icons/folder-open';
+  import X from '@lucide/svelte/icons/x';
+  import JobProgressBar from '../../app/connection/JobProgressBar.svelte';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { formatFailure } from '../../i18n/format-failure.ts';
+  import { formatBytes } from '../../i18n/format-units.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Chip from '../../ui/Chip.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import ErrorBlock from '../../ui/ErrorBlock.svelte';
+  import Panel from '../../ui/Panel.svelte';
+  import Table from '../../ui/table/Table.svelte';
+  import type { TableColumn } from '../../ui/table/table-column.ts';
+  import { buildOpenedRows, type OpenedRow } from './opened-rows.ts';
+
+  const labWindow = useLabWindow();
+  const { snapshots, opened, opener, selection } = labWindow;
+  const text = useText();
+  const rows = $derived(
+    buildOpenedRows({ packs: snapshots.archives.value, groups: opened.groups.value }, text),
+  );
+
+  const columns: readonly TableColumn<OpenedRow>[] = $derived([
+    { id: 'name', title: text.t('evidence.col.name'), text: (row) => row.name, isMono: true },
+    { id: 'kind', title: text.t('evidence.col.kind'), text: (row) => row.kind },
+    { id: 'from', title: text.t('evidence.col.from'), text: (row) => row.from, isDim: true },
+    {
+      id: 'partitions',
+      title: text.t('evidence.col.partitions'),
+      text: (row) => String(row.partitions),
+      isNumeric: true,
+      isMono: true,
+    },
+    {
+      id: 'size',
+      title: text.t('evidence.col.size'),
+      text: (row) => formatBytes(row.sizeBytes),
+      isNumeric: true,
+      isMono: true,
+    },
+    { id: 'state', title: text.t('evidence.col.state'), text: (row) => row.state.label, cell: state },
+    { id: 'close', title: '', text: () => '', cell: close, width: '36px' },
+  ]);
+
+  const isSelected = ({ pack }: OpenedRow) =>
+    selection.current?.kind === 'pack' && selection.current.pack === pack;
+
+  function select({ pack }: OpenedRow): void {
+    if (pack !== null) selection.select({ kind: 'pack', pack });
+  }
+
+  function open(row: OpenedRow): void {
+    const group = opened.find(row.id);
+    if (group !== null) void opener.open(group.view.path);
+    else if (row.pack !== null) void labWindow.attempt(() => opener.openArchiveLogs(row.pack ?? ''));
+  }
+
+  function closeSource({ id, pack }: OpenedRow): void {
+    void labWindow.attempt(() => (pack === null ? opener.close(id) : snapshots.close(pack)));
+  }
+</script>
+
+{#snippet state(row: OpenedRow)}
+  <Chip glyph={row.state.glyph} label={row.state.label} isFlat />
+{/snippet}
+{#snippet close(row: OpenedRow)}
+  <IconButton
+    size="small"
+    icon={X}
+    label={text.t('open.close', { name: row.name })}
+    onclick={() => closeSource(row)}
+  />
+{/snippet}
+{#snippet empty()}
+  <EmptyState title={text.t('evidence.none')} text={text.t('evidence.none.body')} />
+{/snippet}
+
+<div class="opened">
+  <Panel title={text.t('evidence.opened')} isFilled>
+    {#snippet tools()}
+      <Button size="small" kind="quiet" icon={FolderOpen} onclick={() => opener.showDialog()}>
+        {text.t('open.action')}
+      </Button>
+    {/snippet}
+    {#if snapshots.opening.isRunning}
+      <div class="job"><JobProgressBar job={snapshots.opening} label={text.t('evidence.openPack')} /></div>
+    {:else if snapshots.opening.failure}
+      <ErrorBlock
+        isBar
+        {...formatFailure(snapshots.opening.failure, text)}
+        onClose={() => snapshots.opening.clearResult()}
+      />
+    {/if}
+    <Table
+      label={text.t('evidence.opened')}
+      {columns}
+      {rows}
+      keyOf={(row) => row.id}
+      {isSelected}
+      onSelect={select}
+      onOpen={open}
+      {empty}
+    />
+  </Panel>
+</div>
+
+<style>
+  .opened {
+    display: flex;
+    flex: 0 0 168px;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .job {
+    padding: 8px 12px;
+  }
+</style>

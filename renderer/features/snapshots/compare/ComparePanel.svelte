@@ -1,0 +1,197 @@
+<script lang="ts">
+  /** Compares two log snapshots. Equal rows are hidden by default. */
+  import type { SnapshotRef } from '#core/lab-api/views/snapshot-views.ts';
+  import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import Select from '../../../ui/controls/Select.svelte';
+  import EmptyState from '../../../ui/EmptyState.svelte';
+  import ErrorBlock from '../../../ui/ErrorBlock.svelte';
+  import Panel from '../../../ui/Panel.svelte';
+  import { buildCompareRows } from './compare-rows.ts';
+  import { listSnapshotOptions, parseSnapshotKey, toSnapshotKey } from './snapshot-options.ts';
+
+  const { snapshots, opened } = useLabWindow();
+  const text = useText();
+  let showsEqual = $state(false);
+  const options = $derived(
+    listSnapshotOptions({ packs: snapshots.archives.value, groups: opened.groups.value }, text),
+  );
+  const comparison = $derived(snapshots.comparison);
+  const view = $derived(comparison?.view ?? null);
+  const getLabel = (side: SnapshotRef, label: string): string =>
+    options.find(({ value }) => value === toSnapshotKey(side))?.label ?? label;
+  /** The dropdown label of each side, or the lab's label if that source has been closed. */
+  const labels = $derived(
+    comparison === null
+      ? { a: '', b: '' }
+      : {
+          a: getLabel(comparison.a, comparison.view.a.label),
+          b: getLabel(comparison.b, comparison.view.b.label),
+        },
+  );
+  /** Allows a path to wrap after each slash. */
+  const addBreakPoints = (label: string): string => label.replaceAll('/', '/\u200b');
+  const lines = $derived(view === null ? [] : buildCompareRows(view, text));
+  const equalCount = $derived(lines.filter((line) => line.isSame).length);
+  const shown = $derived(showsEqual ? lines : lines.filter((line) => !line.isSame));
+  const canCompare = $derived(
+    snapshots.sideA !== null &&
+      snapshots.sideB !== null &&
+      toSnapshotKey(snapshots.sideA) !== toSnapshotKey(snapshots.sideB),
+  );
+</script>
+
+<Panel
+  title={text.t('evidence.compare')}
+  subtitle={view === null ? undefined : text.t('evidence.compareSub', labels)}
+  isFilled
+>
+  <div class="sides">
+    <Select
+      label={text.t('evidence.sideA')}
+      {options}
+      value={toSnapshotKey(snapshots.sideA)}
+      onChange={(key) => (snapshots.sideA = parseSnapshotKey(key))}
+    />
+    <Select
+      label={text.t('evidence.sideB')}
+      {options}
+      value={toSnapshotKey(snapshots.sideB)}
+      onChange={(key) => (snapshots.sideB = parseSnapshotKey(key))}
+    />
+    <Button
+      disabled={!canCompare}
+      isBusy={snapshots.comparing.isRunning}
+      onclick={() => void snapshots.compare()}
+    >
+      {text.t('evidence.compareGo')}
+    </Button>
+  </div>
+  {#if snapshots.comparing.isRunning}
+    <div class="padded"><JobProgressBar job={snapshots.comparing} label={text.t('evidence.compare')} /></div>
+  {:else if snapshots.comparing.failure}
+    <ErrorBlock
+      title={text.t('evidence.compareFails')}
+      text={snapshots.comparing.failure.says.hint === null
+        ? undefined
+        : text.format(snapshots.comparing.failure.says.hint)}
+      machineText={text.format(snapshots.comparing.failure.says.message)}
+      onClose={() => snapshots.comparing.clearResult()}
+    />
+  {:else if view === null}
+    <EmptyState title={text.t('evidence.compareNone')} text={text.t('evidence.compareNone.body')} />
+  {:else}
+    <p class="padded">
+      {#if view.cluster === 'different'}
+        {text.t('evidence.otherCluster')}
+      {:else if equalCount === lines.length}
+        {text.t('evidence.allEqual')}
+      {:else}
+        {text.t('evidence.totals', {
+          added: view.totals.recordsAdded,
+          verdicts: view.totals.verdictsChanged,
+          epochs: view.totals.epochsRaised,
+          segments: view.totals.segmentsRemoved,
+        })}
+      {/if}
+    </p>
+    {#if view.cluster === 'unknown'}
+      <p class="padded">{text.t('evidence.unknownCluster')}</p>
+    {/if}
+    {#if shown.length > 0}
+      <table aria-label={text.t('evidence.compare')}>
+        <thead>
+          <tr>
+            <th scope="col">{text.t('evidence.what')}</th>
+            <th scope="col" title={comparison?.view.a.label}>{addBreakPoints(labels.a)}</th>
+            <th scope="col" title={comparison?.view.b.label}>{addBreakPoints(labels.b)}</th>
+            <th scope="col"><span class="sr-only">{text.t('evidence.differs')}</span></th>
+          </tr>
+        </thead>
+        <tbody>
+          {#each shown as line (line.id)}
+            <tr class={{ differs: !line.isSame }}>
+              <th scope="row">{line.label}</th>
+              <td class="mono a">{line.a}</td>
+              <td class="mono b">{line.b}</td>
+              <td>
+                <span class="sign" aria-hidden="true">{line.isSame ? '=' : '≠'}</span>
+                <span class="sr-only">{text.t(line.isSame ? 'evidence.equal' : 'evidence.differs')}</span>
+              </td>
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    {/if}
+    {#if equalCount > 0}
+      <div class="padded">
+        <Button size="small" kind="quiet" isPressed={showsEqual} onclick={() => (showsEqual = !showsEqual)}>
+          {showsEqual ? text.t('evidence.hideEqual') : text.t('evidence.showEqual', { count: equalCount })}
+        </Button>
+      </div>
+    {/if}
+  {/if}
+</Panel>
+
+<style>
+  .sides {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) auto;
+    gap: 12px;
+    align-items: end;
+    padding: 12px;
+    border-bottom: 1px solid var(--line);
+  }
+  .padded {
+    padding: 8px 12px;
+    color: var(--text-2);
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+  }
+  th,
+  td {
+    padding: 5px 12px;
+    border-top: 1px solid var(--line);
+    font-weight: var(--fw-normal);
+    text-align: left;
+    vertical-align: top;
+    overflow-wrap: anywhere;
+  }
+  thead th {
+    position: sticky;
+    top: 0;
+    border-top: 0;
+    background: var(--bg-2);
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+  }
+  tbody th {
+    width: 46%;
+  }
+  td.mono {
+    font-size: var(--fs-dense);
+  }
+  tbody tr:not(.differs) {
+    color: var(--text-3);
+  }
+  .differs .a {
+    color: var(--text-2);
+  }
+  .differs .b {
+    color: var(--text-1);
+    font-weight: var(--fw-medium);
+  }
+  .sign {
+    display: inline-block;
+    min-width: 24px;
+    border-radius: 10px;
+    text-align: center;
+  }
+  .differs .sign {
+    background: var(--bg-4);
+  }
+</style>

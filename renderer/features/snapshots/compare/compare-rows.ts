@@ -1,0 +1,125 @@
+/** One row of the snapshot comparison table. */
+import type {
+  ComparisonView,
+  PartitionDifference,
+  TransactionalIdDifference,
+} from '#core/lab-api/views/snapshot-views.ts';
+import { formatCount } from '../../../i18n/format.ts';
+import { formatOffsets } from '../../../i18n/format-units.ts';
+import type { Translator } from '../../../i18n/use-text.svelte.ts';
+import { formatPartitionName } from '../../logs/partition-reader.ts';
+
+export interface CompareRow {
+  readonly id: string;
+  readonly label: string;
+  readonly a: string;
+  readonly b: string;
+  readonly isSame: boolean;
+}
+
+const ABSENT = '–';
+
+/** Converts a comparison to table rows, with differing rows first. */
+export function buildCompareRows(view: ComparisonView, text: Translator): readonly CompareRow[] {
+  const rows = [
+    ...view.partitions.flatMap((partition) => buildPartitionRows(partition, text)),
+    ...view.transactionalIds.map((difference) => buildTransactionRow(difference, text)),
+  ];
+  return [...rows.filter((row) => !row.isSame), ...rows.filter((row) => row.isSame)];
+}
+
+function row(id: string, label: string, sides: { readonly a: string; readonly b: string }): CompareRow {
+  return { id, label, ...sides, isSame: sides.a === sides.b };
+}
+
+function buildPartitionRows(difference: PartitionDifference, text: Translator): readonly CompareRow[] {
+  const partition = formatPartitionName(difference);
+  const { a, b } = difference;
+  const mapSides = (read: (side: NonNullable<typeof a>) => string) => ({
+    a: a === null ? ABSENT : read(a),
+    b: b === null ? ABSENT : read(b),
+  });
+  const id = (name: string) => `${partition} ${name}`;
+  return [
+    ...buildChangeRows(difference, text),
+    row(
+      id('records'),
+      text.t('evidence.row.records', { partition }),
+      mapSides(({ records, markers }) => text.t('evidence.row.recordsOf', { records, markers })),
+    ),
+    row(
+      id('end'),
+      text.t('evidence.row.end', { partition }),
+      mapSides((side) => String(side.logEndOffset)),
+    ),
+    row(
+      id('lso'),
+      text.t('evidence.row.lso', { partition }),
+      mapSides((side) => String(side.lastStableOffset)),
+    ),
+    row(
+      id('start'),
+      text.t('evidence.row.start', { partition }),
+      mapSides((side) => String(side.logStartOffset)),
+    ),
+    row(
+      id('segments'),
+      text.t('evidence.row.segments', { partition }),
+      mapSides((side) => formatSegmentList(side.segments)),
+    ),
+  ];
+}
+
+/** Returns rows for altered records, changed transaction statuses and epoch bumps. */
+function buildChangeRows(difference: PartitionDifference, text: Translator): readonly CompareRow[] {
+  const partition = formatPartitionName(difference);
+  const statuses = difference.verdicts.map(({ producerId: pid, epoch, firstOffset, lastOffset, from, to }) =>
+    row(
+      `${partition} verdict ${firstOffset} ${pid} ${epoch}`,
+      text.t('evidence.row.verdict', {
+        partition,
+        offsets: formatOffsets(firstOffset, lastOffset),
+        pid,
+        epoch,
+      }),
+      { a: from, b: to },
+    ),
+  );
+  const epochs = difference.epochs.map(({ producerId: pid, from, to }) =>
+    row(`${partition} epoch ${pid}`, text.t('evidence.row.epoch', { pid, partition }), {
+      a: from < 0 ? ABSENT : String(from),
+      b: to < 0 ? ABSENT : String(to),
+    }),
+  );
+  const altered = difference.recordsAltered;
+  const bytes =
+    altered === 0
+      ? []
+      : [
+          row(`${partition} altered`, text.t('evidence.row.altered', { partition }), {
+            a: ABSENT,
+            b: formatCount(altered),
+          }),
+        ];
+  return [...bytes, ...statuses, ...epochs];
+}
+
+const SEGMENTS_SHOWN = 4;
+
+/** Formats the first few segment base offsets and a count of the rest. */
+function formatSegmentList(segments: readonly number[]): string {
+  const shown = segments.slice(0, SEGMENTS_SHOWN).join(', ');
+  const more = segments.length - SEGMENTS_SHOWN;
+  return more > 0 ? `${shown} +${more}` : shown;
+}
+
+function buildTransactionRow(
+  { transactionalId: id, a, b }: TransactionalIdDifference,
+  text: Translator,
+): CompareRow {
+  const formatSide = (side: typeof a) =>
+    side === null
+      ? ABSENT
+      : text.t('evidence.transactionState', { state: side.state, pid: side.producerId, epoch: side.epoch });
+  return row(`id ${id}`, id, { a: formatSide(a), b: formatSide(b) });
+}

@@ -1,0 +1,241 @@
+<script lang="ts">
+  /** Selects the contents of a snapshot archive and shows their sizes, the checks, and the export's progress. */
+  import { findScenarioText } from '#core/lab-api/scenario-text/languages.ts';
+  import type { SnapshotArchivePart } from '#core/lab-api/views/snapshot-views.ts';
+  import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatBytes } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import MultiSelect from '../../../ui/controls/MultiSelect.svelte';
+  import Switch from '../../../ui/controls/Switch.svelte';
+  import ErrorBlock from '../../../ui/ErrorBlock.svelte';
+  import Panel from '../../../ui/Panel.svelte';
+  import CheckList from '../CheckList.svelte';
+  import TimeRangePicker from './TimeRangePicker.svelte';
+  import { isTimeRangeInvalid } from './time-range.ts';
+
+  const { snapshots, scenarios, logs, transactions, layout } = useLabWindow();
+  const text = useText();
+  const id = $props.id();
+  const plan = $derived(snapshots.plan.value);
+  const run = $derived(scenarios.exportableRun);
+  const written = $derived(snapshots.written);
+  const topics = $derived([
+    ...new Set(
+      logs.partitions.value.filter((partition) => !partition.isInternal).map((partition) => partition.topic),
+    ),
+  ]);
+  const ids = $derived(transactions.list.value.map(({ transactionalId }) => transactionalId));
+
+  const isRangeInvalid = $derived(isTimeRangeInvalid(snapshots));
+  const invalidRangeLabel = $derived(text.t('evidence.span.unclear'));
+
+  interface ArchivePartRow {
+    readonly id: SnapshotArchivePart;
+    readonly title: string;
+    readonly what: string;
+    readonly size: string;
+  }
+
+  const parts: readonly ArchivePartRow[] = $derived(
+    plan === null
+      ? []
+      : [
+          {
+            id: 'logs',
+            title: text.t('evidence.part.logs'),
+            what: text.t('evidence.part.logsWhat', {
+              partitions: plan.partitions.length,
+              files: plan.fileCount,
+            }),
+            size: formatBytes(plan.logBytes),
+          },
+          {
+            id: 'frames',
+            title: text.t('evidence.part.frames'),
+            what: isRangeInvalid
+              ? invalidRangeLabel
+              : text.t('evidence.part.framesWhat', { count: plan.frameCount }),
+            size: isRangeInvalid ? '' : formatBytes(plan.frameBytes),
+          },
+          {
+            id: 'timeline',
+            title: text.t('evidence.part.timeline'),
+            what: isRangeInvalid
+              ? invalidRangeLabel
+              : text.t('evidence.part.timelineWhat', { count: plan.timelineEvents }),
+            size: '',
+          },
+          {
+            id: 'scenario',
+            title: text.t('evidence.part.scenario'),
+            what:
+              run === null
+                ? text.t('evidence.part.scenarioNone')
+                : (findScenarioText(text.language, run.scenario)?.title ?? run.scenario),
+            size: '',
+          },
+        ],
+  );
+</script>
+
+<Panel title={text.t('evidence.goesIn')} isFilled isLoading={!snapshots.plan.isLoaded}>
+  <div class={['asked', { compact: layout.density === 'compact' }]}>
+    <div class="choices">
+      <MultiSelect
+        label={text.t('evidence.topics')}
+        emptyLabel={snapshots.transactionalIds.length === 0
+          ? text.t('evidence.everyTopic')
+          : text.t('evidence.topicsOfIds')}
+        names={topics}
+        chosen={snapshots.topics}
+        onChoose={(names) => snapshots.chooseTopics(names)}
+      />
+      <MultiSelect
+        label={text.t('evidence.ids')}
+        emptyLabel={text.t('evidence.anyId')}
+        names={ids}
+        chosen={snapshots.transactionalIds}
+        onChoose={(names) => snapshots.chooseTransactionalIds(names)}
+      />
+      <TimeRangePicker />
+    </div>
+    <ul class="parts">
+      {#each parts as part (part.id)}
+        {@const isIncluded = snapshots.parts.includes(part.id)}
+        <li>
+          <label class={{ out: !isIncluded }} for="{id}-{part.id}">
+            <Switch id="{id}-{part.id}" isOn={isIncluded} onTurn={() => snapshots.togglePart(part.id)} />
+            <span class="part">
+              <b>{part.title}</b>
+              <span class="what">{part.what}</span>
+            </span>
+            <span class="mono">{isIncluded ? part.size : text.t('evidence.leftOut')}</span>
+          </label>
+        </li>
+      {/each}
+    </ul>
+  </div>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (must be focusable for keyboard scrolling) -->
+  <!-- biome-ignore lint/a11y/noNoninteractiveTabindex: must be focusable for keyboard scrolling -->
+  <section class="checks" aria-label={text.t('evidence.checks')} tabindex="0">
+    {#if snapshots.writing.isRunning}
+      <JobProgressBar job={snapshots.writing} label={text.t('evidence.export')} />
+    {:else if snapshots.writing.failure}
+      <ErrorBlock
+        isBar
+        title={text.t('evidence.notWritten', { name: 'evidence.fence' })}
+        text={snapshots.writing.failure.says.hint === null
+          ? undefined
+          : text.format(snapshots.writing.failure.says.hint)}
+        machineText={text.format(snapshots.writing.failure.says.message)}
+        onClose={() => snapshots.writing.clearResult()}
+      />
+    {:else if snapshots.writing.wasCancelled}
+      <p role="status">{text.t('evidence.cancelled')}</p>
+    {/if}
+    {#if written && !snapshots.writing.isRunning}
+      <div class="written" role="status">
+        <b>{text.t('evidence.written', { name: written.name, size: formatBytes(written.sizeBytes) })}</b>
+        <span>
+          {written.path === null
+            ? text.t('evidence.downloaded')
+            : text.t('evidence.writtenTo', { path: written.path })}
+        </span>
+      </div>
+      {#if written.checks.length > 0}
+        <h3>{text.t('evidence.verified')}</h3>
+        <CheckList checks={written.checks} />
+      {/if}
+    {:else if plan}
+      <h3>{text.t('evidence.checks')}</h3>
+      <CheckList checks={plan.checks} />
+    {/if}
+  </section>
+</Panel>
+
+<style>
+  /* The options scroll when space is short, so that the checks and progress stay visible. */
+  .asked {
+    flex: 0 1 auto;
+    min-height: 120px;
+    overflow: auto;
+  }
+  .choices {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
+    gap: 10px 12px;
+    padding: 12px;
+  }
+  .parts {
+    padding: 0 12px;
+  }
+  label {
+    display: flex;
+    gap: 12px;
+    align-items: center;
+    padding: 7px 0;
+    border-top: 1px solid var(--line);
+    cursor: pointer;
+  }
+  .part {
+    display: grid;
+    flex: 1;
+    min-width: 0;
+  }
+  b {
+    font-weight: var(--fw-medium);
+  }
+  .what {
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+  }
+  .mono {
+    color: var(--text-2);
+  }
+  /* A long list of checks scrolls instead of displacing the options. */
+  .checks {
+    display: grid;
+    flex: 1 20 auto;
+    align-content: start;
+    gap: 8px;
+    min-height: 96px;
+    max-height: 60%;
+    overflow: auto;
+    margin-top: 6px;
+    padding: 12px;
+    border-top: 1px solid var(--line);
+    background: var(--bg-1);
+  }
+  h3 {
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+    font-weight: var(--fw-medium);
+  }
+  .written {
+    display: grid;
+    gap: 2px;
+  }
+  .written span,
+  p {
+    color: var(--text-2);
+    overflow-wrap: anywhere;
+  }
+  .out b,
+  .out .what {
+    color: var(--text-3);
+  }
+  .compact .choices {
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1.1fr) minmax(0, 1.2fr);
+    padding: 8px 12px;
+  }
+  .compact label {
+    padding: 4px 0;
+  }
+  .compact .part {
+    display: block;
+  }
+  .compact b {
+    margin-right: 6px;
+  }
+</style>

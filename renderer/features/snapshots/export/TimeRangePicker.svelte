@@ -1,0 +1,87 @@
+<script lang="ts">
+  /** Selects the time range of exported events and requests: the whole run, the last few minutes, or a custom range. */
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Select from '../../../ui/controls/Select.svelte';
+  import TextField from '../../../ui/controls/TextField.svelte';
+  import { parseTimeBound, validateTimeRange } from './time-range.ts';
+
+  const { snapshots, layout } = useLabWindow();
+  const text = useText();
+  const KINDS = ['all', '1', '5', '30', 'between'] as const;
+  type Kind = (typeof KINDS)[number];
+  const texts = $derived(snapshots.spanTexts);
+
+  const kind: Kind = $derived.by(() => {
+    const { span } = snapshots;
+    return span.kind === 'last' ? (String(span.minutes) as Kind) : span.kind;
+  });
+
+  function getLabel(option: Kind): string {
+    if (option === 'all' || option === 'between') return text.t(`evidence.span.${option}`);
+    return text.t('evidence.span.minutes', { minutes: Number(option) });
+  }
+
+  function choose(option: Kind): void {
+    if (option === 'all') snapshots.chooseSpan({ kind: 'all' });
+    else if (option === 'between') applyCustomRange();
+    else snapshots.chooseSpan({ kind: 'last', minutes: Number(option) });
+  }
+
+  function applyCustomRange(): void {
+    const [fromMs, toMs] = [parseTimeBound(texts.from), parseTimeBound(texts.to)];
+    // Do not reload the export plan while a bound is invalid.
+    if (fromMs === undefined || toMs === undefined)
+      snapshots.span = { kind: 'between', fromMs: null, toMs: null };
+    else snapshots.chooseSpan({ kind: 'between', fromMs, toMs });
+  }
+
+  const validateInput = (input: string) =>
+    parseTimeBound(input) === undefined ? text.t('evidence.span.bad', { text: input }) : undefined;
+  const endError = $derived(
+    validateTimeRange(texts) === 'reversed' ? text.t('evidence.span.reversed') : validateInput(texts.to),
+  );
+</script>
+
+<div class={['kind', { compact: layout.density === 'compact' }]}>
+  <Select
+    label={text.t('evidence.span')}
+    options={KINDS.map((value) => ({ value, label: getLabel(value) }))}
+    value={kind}
+    onChange={choose}
+  />
+</div>
+{#if kind === 'between'}
+  <div class="times">
+    <TextField
+      label={text.t('evidence.span.from')}
+      placeholder={text.t('evidence.span.hint')}
+      value={texts.from}
+      isMono
+      error={validateInput(texts.from)}
+      onInput={(from) => (snapshots.spanTexts = { ...texts, from })}
+      onCommit={applyCustomRange}
+    />
+    <TextField
+      label={text.t('evidence.span.to')}
+      placeholder={text.t('evidence.span.hint')}
+      value={texts.to}
+      isMono
+      error={endError}
+      onInput={(to) => (snapshots.spanTexts = { ...texts, to })}
+      onCommit={applyCustomRange}
+    />
+  </div>
+{/if}
+
+<style>
+  .kind:not(.compact) {
+    grid-column: 1 / -1;
+  }
+  .times {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
+    grid-column: 1 / -1;
+    gap: 12px;
+  }
+</style>

@@ -1,0 +1,28 @@
+/** Parses and validates a custom export time range. */
+
+import { parseJump } from '../../logs/jump-target.ts';
+import type { ExportTimeRange, TimeRangeInputs } from '../snapshots-store.svelte.ts';
+
+/**
+ * Parses a bound as Unix time in milliseconds. Returns null if it is empty (unbounded) and undefined if it is invalid.
+ */
+export function parseTimeBound(input: string): number | null | undefined {
+  if (input.trim() === '') return null;
+  const target = parseJump(input);
+  return target?.kind === 'time' ? target.timestampMs : undefined;
+}
+
+/** Returns `bad` if a bound is invalid, `reversed` if the end precedes the start, and otherwise undefined. */
+export function validateTimeRange({ from, to }: TimeRangeInputs): 'bad' | 'reversed' | undefined {
+  const [fromMs, toMs] = [parseTimeBound(from), parseTimeBound(to)];
+  if (fromMs === undefined || toMs === undefined) return 'bad';
+  return fromMs !== null && toMs !== null && fromMs > toMs ? 'reversed' : undefined;
+}
+
+/** Returns whether an invalid custom range prevents the export. */
+export function isTimeRangeInvalid(snapshots: {
+  readonly span: ExportTimeRange;
+  readonly spanTexts: TimeRangeInputs;
+}): boolean {
+  return snapshots.span.kind === 'between' && validateTimeRange(snapshots.spanTexts) !== undefined;
+}

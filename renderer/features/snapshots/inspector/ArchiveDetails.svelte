@@ -1,0 +1,143 @@
+<script lang="ts">
+  /** Inspector panel for an open snapshot archive: its contents, its checks, and how to read it with Kafka. */
+  import Logs from '@lucide/svelte/icons/logs';
+  import X from '@lucide/svelte/icons/x';
+  import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
+  import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
+  import MissingDetails from '../../../app/inspector/MissingDetails.svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatBytes } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import CommandBlock from '../../../ui/CommandBlock.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import { formatPartitionName } from '../../logs/partition-reader.ts';
+  import CheckList from '../CheckList.svelte';
+  import ArchivedRun from './ArchivedRun.svelte';
+
+  interface Props {
+    readonly pack: string;
+  }
+
+  const { pack: id }: Props = $props();
+  const labWindow = useLabWindow();
+  const { snapshots, opener, selection } = labWindow;
+  const text = useText();
+  const pack = $derived(snapshots.archives.value.find((partition) => partition.pack === id) ?? null);
+  const hasLogs = $derived(pack?.selection.parts?.includes('logs') ?? true);
+  /** The partition for the example command, preferably a non-internal one that starts at offset 0. */
+  const examplePartition = $derived.by(() => {
+    const userPartitions = pack?.partitions.filter((partition) => !partition.isInternal) ?? [];
+    return (
+      userPartitions.find((partition) => partition.logStartOffset === 0) ??
+      userPartitions[0] ??
+      pack?.partitions[0]
+    );
+  });
+
+  async function close(): Promise<void> {
+    selection.clear();
+    await snapshots.close(id);
+  }
+</script>
+
+{#if pack === null}
+  <MissingDetails title={id} />
+{:else}
+  <InspectorHeader
+    glyph={pack.checks.some(({ outcome }) => outcome === 'bad') ? 'fails' : 'holds'}
+    title={pack.name}
+    isMono
+  />
+  <InspectorSection title={text.t('evidence.pack.facts')}>
+    <KeyValueList
+      rows={[
+        { key: 'size', label: text.t('evidence.col.size'), value: formatBytes(pack.sizeBytes), isMono: true },
+        { key: 'by', label: text.t('evidence.pack.writtenBy'), value: pack.writtenBy, isMono: true },
+        {
+          key: 'point',
+          label: text.t('evidence.pack.point'),
+          value: text.t(`evidence.pack.point.${pack.point}`),
+        },
+        { key: 'cluster', label: text.t('evidence.pack.cluster'), value: pack.clusterId, isMono: true },
+        {
+          key: 'timeline',
+          label: text.t('evidence.pack.timeline'),
+          value: text.t('evidence.pack.events', { count: pack.timeline.events }),
+        },
+        {
+          key: 'frames',
+          label: text.t('evidence.pack.frames'),
+          value: String(pack.frames.count),
+          isMono: true,
+        },
+      ]}
+    />
+    <div class="buttons">
+      <Button
+        size="small"
+        icon={Logs}
+        onclick={() => void labWindow.attempt(() => opener.openArchiveLogs(id))}
+      >
+        {text.t('evidence.showLogs')}
+      </Button>
+      <Button size="small" icon={X} onclick={() => void labWindow.attempt(close)}>
+        {text.t('evidence.closeIt')}
+      </Button>
+    </div>
+  </InspectorSection>
+  {#if pack.scenario}
+    <ArchivedRun scenario={pack.scenario} />
+  {/if}
+  <InspectorSection title={text.t('evidence.verified')}>
+    <CheckList checks={pack.checks} />
+  </InspectorSection>
+  <InspectorSection title={text.t('evidence.pack.partitions')}>
+    <KeyValueList
+      rows={pack.partitions.map((partition) => ({
+        key: formatPartitionName(partition),
+        label: formatPartitionName(partition),
+        value: `LSO ${partition.lastStableOffset}  LEO ${partition.logEndOffset}`,
+        isMono: true,
+      }))}
+    />
+  </InspectorSection>
+  {#if examplePartition && hasLogs}
+    <InspectorSection title={text.t('evidence.pack.tool')}>
+      <CommandBlock
+        command={`kafka-dump-log.sh --deep-iteration --print-data-log --files "$(ls logs/${formatPartitionName(examplePartition)}/*.log | paste -sd, -)"`}
+      />
+    </InspectorSection>
+  {/if}
+  {#if hasLogs}
+    <InspectorSection title={text.t('evidence.pack.boot')}>
+      <p>{text.t('evidence.pack.bootHow')}</p>
+      <ol>
+        <li>{text.t('evidence.pack.boot.format')}</li>
+        <li>{text.t('evidence.pack.boot.topics')}</li>
+        <li>{text.t('evidence.pack.boot.retention')}</li>
+      </ol>
+      <p>{text.t('evidence.pack.boot.more')}</p>
+    </InspectorSection>
+  {/if}
+{/if}
+
+<style>
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+  }
+  ol {
+    margin: 6px 0;
+    padding-left: 18px;
+    list-style: decimal;
+  }
+  p,
+  li {
+    color: var(--text-2);
+    font-size: var(--fs-read);
+    line-height: var(--lh-read);
+    overflow-wrap: anywhere;
+  }
+</style>

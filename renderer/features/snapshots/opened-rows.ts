@@ -1,0 +1,88 @@
+/** A table row for an open snapshot archive or log source. */
+
+import type { CorruptionView } from '#core/lab-api/views/log-source-views.ts';
+import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
+import type { CheckOutcome } from '../../drawings/glyphs/glyph-name.ts';
+import type { Translator } from '../../i18n/use-text.svelte.ts';
+import type { OpenedGroup } from '../logs/opened/opened-logs-store.svelte.ts';
+import { assignDisplayNames, findArchive } from '../logs/opened/opened-names.ts';
+
+export interface OpenedRow {
+  readonly id: string;
+  /** The archive's ID, or null for a directory or file. */
+  readonly pack: string | null;
+  readonly name: string;
+  readonly kind: string;
+  readonly from: string;
+  readonly partitions: number;
+  readonly sizeBytes: number;
+  readonly state: { readonly glyph: CheckOutcome; readonly label: string };
+}
+
+function toArchiveRow(archive: SnapshotArchiveView, name: string, text: Translator): OpenedRow {
+  const outcomes = archive.checks.map(({ outcome }) => outcome);
+  const state = outcomes.includes('bad') ? 'bad' : outcomes.includes('note') ? 'noted' : 'whole';
+  const glyph = ({ bad: 'fails', noted: 'depends', whole: 'holds' } as const)[state];
+  return {
+    id: archive.pack,
+    pack: archive.pack,
+    name,
+    kind: text.t('evidence.kind.pack'),
+    from: archive.writtenBy,
+    partitions: archive.partitions.length,
+    sizeBytes: archive.sizeBytes,
+    state: { glyph, label: text.t(`evidence.state.${state}`) },
+  };
+}
+
+/** Corruption kinds that apply to a whole file rather than a position in a segment. */
+const FILE_LEVEL_KINDS: ReadonlySet<CorruptionView['kind']> = new Set(['side-file', 'unreadable', 'no-log']);
+
+function toSourceRow(
+  { view, partitions }: OpenedGroup,
+  { name, from }: { readonly name: string; readonly from: string },
+  text: Translator,
+): OpenedRow {
+  const corruption = partitions
+    .flatMap((partition) => partition.damages)
+    .find(({ kind }) => !FILE_LEVEL_KINDS.has(kind));
+  const hasCorruptFile =
+    view.files.some((file) => file.damage !== null) || partitions.some(({ damages }) => damages.length > 0);
+  const state: OpenedRow['state'] = !view.isThere
+    ? { glyph: 'notRun', label: text.t('evidence.state.gone') }
+    : corruption !== undefined
+      ? { glyph: 'fails', label: text.t('evidence.state.damaged', { byte: corruption.position }) }
+      : hasCorruptFile
+        ? { glyph: 'fails', label: text.t('evidence.state.damagedFile') }
+        : { glyph: 'holds', label: text.t('evidence.state.whole') };
+  return {
+    id: view.id,
+    pack: null,
+    name,
+    kind: text.t(`evidence.kind.${view.kind}`),
+    from,
+    partitions: view.partitionCount,
+    sizeBytes: view.sizeBytes,
+    state,
+  };
+}
+
+/** Returns rows for the open snapshot archives, followed by the open log sources. */
+export function buildOpenedRows(
+  {
+    packs,
+    groups,
+  }: { readonly packs: readonly SnapshotArchiveView[]; readonly groups: readonly OpenedGroup[] },
+  text: Translator,
+): readonly OpenedRow[] {
+  const names = assignDisplayNames({ packs, groups });
+  return [
+    ...packs.map((archive) => toArchiveRow(archive, names.packs.get(archive.pack) ?? archive.name, text)),
+    ...groups.map((group) => {
+      const { view } = group;
+      const isFromArchive = findArchive(packs, view) !== undefined;
+      const from = isFromArchive ? text.t('evidence.kind.pack') : view.path;
+      return toSourceRow(group, { name: names.groups.get(view.id) ?? view.name, from }, text);
+    }),
+  ];
+}

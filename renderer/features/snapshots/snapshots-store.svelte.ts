@@ -1,0 +1,236 @@
+import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
+import {
+  type ComparisonView,
+  type ExportedFileView,
+  type ExportScope,
+  SNAPSHOT_ARCHIVE_PARTS,
+  type SnapshotArchivePart,
+  type SnapshotArchiveView,
+  type SnapshotPlanView,
+  type SnapshotRef,
+  type SnapshotScenario,
+  type SnapshotSelection,
+} from '#core/lab-api/views/snapshot-views.ts';
+import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
+import { desktop } from '../../app/connection/desktop.ts';
+import type { LabEventBatch, LabSession } from '../../app/connection/lab-session.svelte.ts';
+import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { downloadFile, uploadFile } from './file-transfer.ts';
+
+const PLAN_INTERVAL_MS = 1000;
+
+/** A request to save a partition, a segment or records to a file. */
+export interface SavePartRequest {
+  readonly topic: string;
+  readonly partition: number;
+  /** ID of the opened log source. Undefined for the lab's broker. */
+  readonly opened?: string | undefined;
+  readonly part: ExportScope;
+  /** File name. */
+  readonly name: string;
+}
+
+/** Two snapshots and the result of comparing them. */
+export interface ComparedSnapshots {
+  readonly a: SnapshotRef;
+  readonly b: SnapshotRef;
+  readonly view: ComparisonView;
+}
+
+/** The time range to export. A null bound is open-ended. */
+export type ExportTimeRange =
+  | { readonly kind: 'all' }
+  | { readonly kind: 'last'; readonly minutes: number }
+  | { readonly kind: 'between'; readonly fromMs: number | null; readonly toMs: number | null };
+
+/** The unparsed inputs of a custom time range. */
+export interface TimeRangeInputs {
+  readonly from: string;
+  readonly to: string;
+}
+
+/** Plans, exports, opens and compares log snapshots. */
+export class SnapshotsStore {
+  readonly plan: LiveView<SnapshotPlanView | null>;
+  readonly archives: LiveView<readonly SnapshotArchiveView[]>;
+  readonly writing: BackgroundJob;
+  /** The job that saves a partition, a segment or records to a file. */
+  readonly saving: BackgroundJob;
+  readonly opening: BackgroundJob;
+  readonly comparing: BackgroundJob;
+  /** Topics to export. Empty means all topics. */
+  topics: readonly string[] = $state.raw([]);
+  /** Transactional IDs whose topics are also exported. */
+  transactionalIds: readonly string[] = $state.raw([]);
+  /** Limits the exported timeline events and requests. */
+  span: ExportTimeRange = $state.raw({ kind: 'all' });
+  spanTexts: TimeRangeInputs = $state.raw({ from: '', to: '' });
+  /** The parts to include in the archive. */
+  parts: readonly SnapshotArchivePart[] = $state.raw(SNAPSHOT_ARCHIVE_PARTS);
+  written: ExportedFileView | null = $state.raw(null);
+  /** Name of the file being saved. */
+  savingName = $state('');
+  comparison: ComparedSnapshots | null = $state.raw(null);
+  sideA: SnapshotRef | null = $state.raw(null);
+  sideB: SnapshotRef | null = $state.raw({ kind: 'lab' });
+  readonly #session: LabSession;
+  readonly #nowMs: () => number;
+
+  /** @param nowMs Reads the lab's clock, which may have been advanced. */
+  constructor(session: LabSession, nowMs: () => number) {
+    this.#session = session;
+    this.#nowMs = nowMs;
+    this.plan = new LiveView<SnapshotPlanView | null>(null, () => this.#readPlan(), PLAN_INTERVAL_MS);
+    this.archives = new LiveView<readonly SnapshotArchiveView[]>([], () =>
+      session.call('evidence.packs', null),
+    );
+    this.writing = new BackgroundJob(session);
+    this.saving = new BackgroundJob(session);
+    this.opening = new BackgroundJob(session);
+    this.comparing = new BackgroundJob(session);
+  }
+
+  handleEvents(batch: LabEventBatch): void {
+    for (const job of [this.writing, this.saving, this.opening, this.comparing]) job.handleEvents(batch);
+  }
+
+  chooseTopics(topics: readonly string[]): void {
+    this.topics = topics;
+    void this.plan.reload();
+  }
+
+  chooseTransactionalIds(ids: readonly string[]): void {
+    this.transactionalIds = ids;
+    void this.plan.reload();
+  }
+
+  chooseSpan(span: ExportTimeRange): void {
+    this.span = span;
+    void this.plan.reload();
+  }
+
+  /** Includes or excludes a part of the archive. */
+  togglePart(part: SnapshotArchivePart): void {
+    const isIncluded = this.parts.includes(part);
+    this.parts = SNAPSHOT_ARCHIVE_PARTS.filter((item) =>
+      item === part ? !isIncluded : this.parts.includes(item),
+    );
+    void this.plan.reload();
+  }
+
+  /**
+   * Exports the selection to a path chosen by the user, or as a browser download. Includes the results of `run`, if
+   * any.
+   */
+  async export(name: string, run: ScenarioRunView | null): Promise<void> {
+    const runResults = run === null ? null : await this.#session.call('scenarios.evidence', { run: run.run });
+    await this.#export(name, this.#buildSelection(), runResults?.scenario ?? null);
+  }
+
+  /** Exports a finished run's topics and time range, with its expected and actual results. */
+  async exportRun({ run, scenario: name }: ScenarioRunView): Promise<void> {
+    const { selection, scenario } = await this.#session.call('scenarios.evidence', { run });
+    await this.#export(`${name}.fence`, selection, scenario);
+  }
+
+  async #export(
+    name: string,
+    selection: SnapshotSelection,
+    scenario: SnapshotScenario | null,
+  ): Promise<void> {
+    const path = await this.#chooseTarget(name);
+    if (path === undefined) return;
+    this.written = null;
+    this.written = await this.#write(
+      this.writing,
+      (job) => this.#session.call('evidence.export', { ...selection, path, job, scenario }),
+      name,
+    );
+  }
+
+  /** Saves a partition, a segment or records. Returns null if cancelled or failed; see `saving.failure`. */
+  async save({ name, ...part }: SavePartRequest): Promise<ExportedFileView | null> {
+    const path = await this.#chooseTarget(name);
+    if (path === undefined || this.saving.isRunning) return null;
+    this.savingName = name;
+    return this.#write(this.saving, (job) => this.#session.call('evidence.save', { ...part, path, job }));
+  }
+
+  /** Runs a write job and downloads its result if needed. `fileName` overrides the download's default name. */
+  #write(
+    running: BackgroundJob,
+    call: (job: string) => Promise<ExportedFileView>,
+    fileName?: string,
+  ): Promise<ExportedFileView | null> {
+    return running.run(async (job) => {
+      const written = await call(job);
+      const { download, name } = written;
+      if (download !== null) {
+        const file = { download, name: fileName ?? name };
+        await downloadFile(this.#session, file, (progress) => running.report(progress));
+      }
+      return written;
+    });
+  }
+
+  /** Returns the chosen path, null for a browser download, or undefined if the user cancelled. */
+  async #chooseTarget(name: string): Promise<string | null | undefined> {
+    if (desktop === undefined) return null;
+    return (await desktop.chooseTarget(name)) ?? undefined;
+  }
+
+  /** Opens a snapshot archive. Returns null on failure or cancellation. */
+  openPath(path: string): Promise<SnapshotArchiveView | null> {
+    return this.#open((job) => this.#session.call('evidence.open', { job, path, upload: null }));
+  }
+
+  openUpload(file: File): Promise<SnapshotArchiveView | null> {
+    return this.#open(async (job) => {
+      const upload = await uploadFile(this.#session, file, (progress) => this.opening.report(progress));
+      return this.#session.call('evidence.open', { job, path: null, upload });
+    });
+  }
+
+  async #open(call: (job: string) => Promise<SnapshotArchiveView>): Promise<SnapshotArchiveView | null> {
+    const pack = await this.opening.run(call);
+    await this.archives.reload();
+    if (pack === null) return null;
+    this.sideA = { kind: 'pack', pack: pack.pack };
+    return pack;
+  }
+
+  async close(pack: string): Promise<void> {
+    await this.#session.call('evidence.close', { pack });
+    const isClosedArchive = (side: SnapshotRef | null) => side?.kind === 'pack' && side.pack === pack;
+    if (isClosedArchive(this.sideA)) this.sideA = null;
+    if (isClosedArchive(this.sideB)) this.sideB = { kind: 'lab' };
+    await this.archives.reload();
+  }
+
+  async compare(): Promise<void> {
+    const { sideA: a, sideB: b } = this;
+    if (a === null || b === null) return;
+    this.comparison = null;
+    this.comparison = await this.comparing.run(async (job) => ({
+      a,
+      b,
+      view: await this.#session.call('evidence.compare', { job, a, b }),
+    }));
+  }
+
+  #buildSelection(): SnapshotSelection {
+    const { span } = this;
+    const bounds = span.kind === 'between' ? span : { fromMs: null, toMs: null };
+    return {
+      topics: [...this.topics],
+      transactionalIds: [...this.transactionalIds],
+      fromMs: span.kind === 'last' ? this.#nowMs() - span.minutes * 60_000 : bounds.fromMs,
+      toMs: bounds.toMs,
+      parts: [...this.parts],
+    };
+  }
+
+  #readPlan(): Promise<SnapshotPlanView> {
+    return this.#session.call('evidence.plan', { ...this.#buildSelection(), path: null });
+  }
+}

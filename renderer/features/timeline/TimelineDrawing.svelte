@@ -1,0 +1,289 @@
+<script lang="ts">
+  /**
+   * Draws the timeline rows. The wheel zooms, dragging pans, Shift-drag selects a range and a double click fits the
+   * run. `TimelineList` is the keyboard-accessible equivalent.
+   */
+  import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
+  import Hatches from '../../drawings/marks/Hatches.svelte';
+  import MarkCanvas from '../../drawings/marks/MarkCanvas.svelte';
+  import Marks from '../../drawings/marks/Marks.svelte';
+  import { SVG_MARKS_MAX } from '../../drawings/marks/mark.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import { type AxisView, panView, zoomView } from './timeline-axis.ts';
+  import { formatTimelineItem } from './timeline-labels.ts';
+  import { AXIS_HEIGHT, findHit, LABEL_WIDTH, layoutTimeline, RIGHT_MARGIN } from './timeline-layout.ts';
+  import type { TimelineRow } from './timeline-rows.ts';
+  import type { HitArea } from './timeline-scene.ts';
+  import type { TimeSpan } from './timeline-types.ts';
+
+  interface Props {
+    readonly rows: readonly TimelineRow[];
+    readonly view: AxisView;
+    readonly startedAtMs: number;
+    readonly nowMs: number;
+    readonly selected: TimelineItem | undefined;
+    readonly selectedSpan: TimeSpan | null;
+    /** Called with the new visible range, or null to fit the whole run. */
+    readonly onView: (view: AxisView | null) => void;
+    readonly onSelect: (item: TimelineItem) => void;
+    readonly onOpen: ((item: TimelineItem) => void) | undefined;
+    readonly onSpan: ((span: TimeSpan | null) => void) | undefined;
+  }
+
+  const { rows, view, startedAtMs, nowMs, selected, selectedSpan, onView, onSelect, onOpen, onSpan }: Props =
+    $props();
+
+  const text = useText();
+  const hatchId = $props.id();
+  const DRAG_MIN = 4;
+  const WHEEL_RATE = 1.0016;
+
+  let width = $state(0);
+  let height = $state(0);
+  let isExpanded = $state(false);
+  let hovered = $state.raw<HitArea | undefined>(undefined);
+  let drag = $state.raw<{ fromX: number; view: AxisView; isSpan: boolean; hasMoved: boolean } | null>(null);
+  let dragX = $state(0);
+
+  const scene = $derived(
+    layoutTimeline(rows, { width, height, view, startedAtMs, nowMs, selected, isExpanded, t: text.t }),
+  );
+  const usesCanvas = $derived(scene.body.length > SVG_MARKS_MAX);
+  const selectedHit = $derived(
+    selected === undefined ? undefined : scene.hits.find((hit) => hit.item.id === selected.id),
+  );
+  const msPerPixel = $derived((view.to - view.from) / scene.bodyWidth);
+  const spanBox = $derived.by(() => {
+    if (drag?.isSpan && drag.hasMoved) return toBounds(drag.fromX, dragX);
+    if (selectedSpan === null) return null;
+    return toBounds(toX(selectedSpan.fromMs), toX(selectedSpan.toMs));
+  });
+
+  const toX = (atMs: number) => (atMs - startedAtMs - view.from) / msPerPixel;
+  const toTimeMs = (x: number) => startedAtMs + view.from + x * msPerPixel;
+  const toBounds = (a: number, b: number) => ({ x: Math.min(a, b), w: Math.abs(b - a) });
+
+  function getPointerPosition(event: MouseEvent & { currentTarget: HTMLElement }): { x: number; y: number } {
+    const box = event.currentTarget.getBoundingClientRect();
+    return { x: event.clientX - box.left, y: event.clientY - box.top };
+  }
+
+  function onWheel(event: WheelEvent & { currentTarget: HTMLElement }): void {
+    if (event.deltaY === 0) return;
+    event.preventDefault();
+    const { x } = getPointerPosition(event);
+    onView(zoomView(view, WHEEL_RATE ** event.deltaY, view.from + x * msPerPixel));
+  }
+
+  function onPointerDown(event: PointerEvent & { currentTarget: HTMLElement }): void {
+    if (event.button !== 0) return;
+    event.currentTarget.setPointerCapture(event.pointerId);
+    const { x } = getPointerPosition(event);
+    drag = { fromX: x, view, isSpan: event.shiftKey && onSpan !== undefined, hasMoved: false };
+    dragX = x;
+  }
+
+  function onPointerMove(event: PointerEvent & { currentTarget: HTMLElement }): void {
+    const { x, y } = getPointerPosition(event);
+    if (drag === null) {
+      hovered = findHit(scene.hits, x, y);
+      return;
+    }
+    dragX = x;
+    if (!drag.hasMoved && Math.abs(x - drag.fromX) < DRAG_MIN) return;
+    drag = { ...drag, hasMoved: true };
+    hovered = undefined;
+    if (!drag.isSpan) onView(panView(drag.view, (drag.fromX - x) * msPerPixel));
+  }
+
+  function onPointerUp(event: PointerEvent & { currentTarget: HTMLElement }): void {
+    const ended = drag;
+    drag = null;
+    if (ended === null) return;
+    const { x, y } = getPointerPosition(event);
+    if (ended.hasMoved) {
+      if (ended.isSpan)
+        onSpan?.({ fromMs: toTimeMs(Math.min(ended.fromX, x)), toMs: toTimeMs(Math.max(ended.fromX, x)) });
+      return;
+    }
+    if (ended.isSpan) onSpan?.(null);
+    const hit = findHit(scene.hits, x, y);
+    if (hit) onSelect(hit.item);
+  }
+
+  function onDoubleClick(event: MouseEvent & { currentTarget: HTMLElement }): void {
+    const { x, y } = getPointerPosition(event);
+    const hit = findHit(scene.hits, x, y);
+    if (hit) onOpen?.(hit.item);
+    else onView(null);
+  }
+</script>
+
+{#snippet outline(hit: HitArea, className: string)}
+  <div
+    class={className}
+    style:left="{hit.x - 2}px"
+    style:top="{hit.y - 1}px"
+    style:width="{hit.w + 4}px"
+    style:height="{hit.h + 2}px"
+  ></div>
+{/snippet}
+
+<div class="drawing" bind:clientWidth={width} bind:clientHeight={height}>
+  {#if width > LABEL_WIDTH && height > AXIS_HEIGHT}
+    <svg class="axis" {width} {height} aria-hidden="true"><Marks marks={scene.axis} {hatchId} /></svg>
+    <div class="rows" style:top="{AXIS_HEIGHT}px">
+      <svg class="labels" width={LABEL_WIDTH} height={scene.bodyHeight} aria-hidden="true">
+        <Marks marks={scene.labels} {hatchId} />
+      </svg>
+      {#if scene.hiddenCount > 0 || isExpanded}
+        <button
+          type="button"
+          class="more"
+          style:top="{scene.bodyHeight - (isExpanded ? 0 : scene.rowHeight)}px"
+          onclick={() => (isExpanded = !isExpanded)}
+        >
+          {isExpanded ? text.t('timeline.fewer') : text.t('timeline.more', { count: scene.hiddenCount })}
+        </button>
+      {/if}
+      <!-- svelte-ignore a11y_no_noninteractive_element_interactions (pointing only; the event list serves the keyboard) -->
+      <div
+        class={['body', { over: hovered, dragging: drag?.hasMoved }]}
+        role="img"
+        aria-label={text.t('timeline.drawing')}
+        title={hovered ? formatTimelineItem(hovered.item, text.t) : undefined}
+        style:margin-left="{LABEL_WIDTH}px"
+        style:width="{scene.bodyWidth}px"
+        style:height="{Math.max(scene.bodyHeight, height - AXIS_HEIGHT)}px"
+        onwheel={onWheel}
+        onpointerdown={onPointerDown}
+        onpointermove={onPointerMove}
+        onpointerup={onPointerUp}
+        onpointercancel={() => (drag = null)}
+        onpointerleave={() => (hovered = undefined)}
+        ondblclick={onDoubleClick}
+      >
+        {#if usesCanvas}
+          <MarkCanvas marks={scene.body} width={scene.bodyWidth} height={scene.bodyHeight} />
+        {:else}
+          <svg width={scene.bodyWidth} height={scene.bodyHeight} aria-hidden="true">
+            <Hatches {hatchId} />
+            <Marks marks={scene.body} {hatchId} />
+          </svg>
+        {/if}
+        {#if spanBox}
+          <div class="span" style:left="{spanBox.x}px" style:width="{spanBox.w}px"></div>
+        {/if}
+        {#if hovered}
+          {@render outline(hovered, 'hovered')}
+        {/if}
+        {#if selectedHit}
+          {@render outline(selectedHit, 'selected')}
+        {/if}
+      </div>
+    </div>
+    {#if scene.nowX !== null}
+      <svg class="now" {width} {height} aria-hidden="true">
+        <line x1={LABEL_WIDTH + scene.nowX} x2={LABEL_WIDTH + scene.nowX} y1={AXIS_HEIGHT - 3} y2={height} />
+        <path d="M{LABEL_WIDTH + scene.nowX - 4} {AXIS_HEIGHT - 5}h8l-4 5z" />
+      </svg>
+    {/if}
+    <div class="edge" style:width="{RIGHT_MARGIN}px"></div>
+  {/if}
+</div>
+
+<style>
+  .drawing {
+    position: relative;
+    flex: 1;
+    min-height: 0;
+    overflow: hidden;
+  }
+  svg {
+    display: block;
+  }
+  .axis,
+  .now {
+    position: absolute;
+    inset: 0;
+    pointer-events: none;
+  }
+  .rows {
+    position: absolute;
+    right: 0;
+    bottom: 0;
+    left: 0;
+    overflow: hidden auto;
+    scrollbar-width: thin;
+  }
+  .labels {
+    position: absolute;
+    left: 0;
+  }
+  .body {
+    position: relative;
+    overflow: hidden;
+    touch-action: none;
+  }
+  .over {
+    cursor: pointer;
+  }
+  .dragging {
+    cursor: grabbing;
+  }
+  .more {
+    position: absolute;
+    left: 6px;
+    z-index: 1;
+    height: 14px;
+    padding: 0 6px;
+    border: 0;
+    border-radius: var(--r-1);
+    background: none;
+    color: var(--chalk);
+    font: 11px / 1 var(--font-mono);
+    cursor: pointer;
+  }
+  .more::before {
+    position: absolute;
+    inset: -5px;
+    content: "";
+  }
+  .more:hover {
+    text-decoration: underline;
+  }
+  .hovered,
+  .selected {
+    position: absolute;
+    border-radius: 2px;
+    pointer-events: none;
+  }
+  .hovered {
+    outline: 1px solid var(--chalk);
+  }
+  .selected {
+    outline: 1.5px solid var(--chalk);
+  }
+  .span {
+    position: absolute;
+    top: 0;
+    bottom: 0;
+    border-inline: 1px solid var(--chalk);
+    background: var(--chalk-wash);
+    pointer-events: none;
+  }
+  line {
+    stroke: var(--chalk);
+    stroke-width: 1.5;
+  }
+  .now path {
+    fill: var(--chalk);
+  }
+  .edge {
+    position: absolute;
+    top: 0;
+    right: 0;
+    bottom: 0;
+    pointer-events: none;
+  }
+</style>

@@ -1,0 +1,119 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  /** Inspector panel for a request and its response, including their bytes. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import type { ByteField, FrameView } from '#core/lab-api/views/lab-views.ts';
+  import { createProducerRow, createTimeRow } from '../../../app/inspector/common-rows.ts';
+  import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
+  import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatErrorLabel, getErrorTone } from '../../../drawings/error-labels.ts';
+  import { formatFieldDescription } from '../../../drawings/hex-view/format-field.ts';
+  import HexView from '../../../drawings/hex-view/HexView.svelte';
+  import { formatErrorCode } from '../../../i18n/format-error-code.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
+  import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import { FrameBytesStore } from './frame-bytes-store.svelte.ts';
+
+  interface Props {
+    readonly frame: FrameView;
+  }
+
+  const { frame }: Props = $props();
+  const labWindow = useLabWindow();
+  const text = useText();
+  const errorDescription = $derived(formatErrorCode(frame.errorCode, text));
+  const hasResponse = $derived(frame.responseSize >= 0);
+  const tone = $derived(hasResponse ? getErrorTone(frame.errorCode) : 'notRun');
+  const bytes = new FrameBytesStore(labWindow.session);
+
+  $effect(() => {
+    const { frame: number } = frame;
+    if (!hasResponse) bytes.side = 'request';
+    const { side } = bytes;
+    untrack(() => void labWindow.attempt(() => bytes.read(number, side)));
+  });
+</script>
+
+<InspectorHeader glyph={tone === 'none' ? 'holds' : tone} title="{frame.api} v{frame.version}" isMono />
+<InspectorSection>
+  <KeyValueList
+    rows={[
+      {
+        key: 'answer',
+        label: text.t('inspector.answer'),
+        value: hasResponse ? formatErrorLabel(frame.errorCode) : text.t('inspector.noResponse'),
+        isMono: true,
+      },
+      { key: 'client', label: text.t('inspector.client'), value: frame.clientId, isMono: true },
+      ...(frame.process === null
+        ? []
+        : [
+            {
+              key: 'from',
+              label: text.t('inspector.from'),
+              value: toProcessLabel(frame.process),
+              isMono: true,
+            },
+          ]),
+      createTimeRow(frame.atMs, labWindow.runStartMs, text),
+      {
+        key: 'took',
+        label: text.t('inspector.took'),
+        value: text.t('inspector.tookMs', { ms: frame.tookMs.toFixed(1) }),
+        isMono: true,
+      },
+      ...(frame.transactionalId === null
+        ? []
+        : [{ key: 'id', label: 'transactional.id', value: frame.transactionalId, isMono: true }]),
+      ...(frame.producerId < 0 ? [] : [createProducerRow(frame.producerId, frame.producerEpoch, text)]),
+      ...(frame.partitions.length === 0
+        ? []
+        : [
+            {
+              key: 'partitions',
+              label: text.t('inspector.partitions'),
+              value: frame.partitions.join(', '),
+              isMono: true,
+            },
+          ]),
+    ]}
+  />
+  {#if errorDescription}
+    <p>{errorDescription}</p>
+  {/if}
+</InspectorSection>
+<InspectorSection title={text.t('inspector.bytes')}>
+  <SegmentedControl
+    label={text.t('inspector.bytes')}
+    options={[
+      { value: 'request', label: text.t('inspector.requestBytes', { size: frame.requestSize }) },
+      {
+        value: 'response',
+        label: hasResponse
+          ? text.t('inspector.responseBytes', { size: frame.responseSize })
+          : text.t('inspector.noResponse'),
+        disabled: !hasResponse,
+      },
+    ]}
+    value={bytes.side}
+    onChange={(side) => (bytes.side = side)}
+  />
+  {#if bytes.view}
+    <div class="ruler">
+      <HexView bytes={bytes.view} say={(field: ByteField) => formatFieldDescription(field, text)} />
+    </div>
+  {/if}
+</InspectorSection>
+
+<style>
+  .ruler {
+    display: flex;
+    flex-direction: column;
+    height: 420px;
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: var(--r-2);
+  }
+</style>

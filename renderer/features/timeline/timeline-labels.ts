@@ -1,0 +1,96 @@
+/** Returns the label of a timeline filter. */
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import { formatErrorLabel } from '../../drawings/error-labels.ts';
+import { formatOffsets } from '../../i18n/format-units.ts';
+import type { Translate } from '../../i18n/use-text.svelte.ts';
+import type { TimelineFilter } from './timeline-types.ts';
+
+export function formatFilterLabel(filter: TimelineFilter, t: Translate): string {
+  switch (filter.kind) {
+    case 'everything':
+      return t('timeline.everything');
+    case 'transactionalId':
+      return filter.transactionalId;
+    case 'producerId':
+      return t('timeline.pid', { producerId: filter.producerId });
+    case 'partition':
+      return filter.partition;
+    case 'connection':
+      return t('timeline.connection', { connection: filter.connection });
+    case 'process':
+      return t('timeline.process', { process: toProcessLabel(filter.process) });
+  }
+}
+
+/** Returns a string that uniquely identifies a filter. */
+export function getFilterKey(filter: TimelineFilter): string {
+  return JSON.stringify(filter);
+}
+
+/** Returns the localised name of an event's kind. */
+export function formatItemKind(item: TimelineItem, t: Translate): string {
+  switch (item.kind) {
+    case 'process':
+      return t('timeline.kindProcess');
+    case 'frame':
+      return t('timeline.kindFrame');
+    case 'state':
+      return t('timeline.kindState');
+    case 'append':
+      return t(item.mark === 'refused' ? 'glyph.refused' : 'timeline.kindAppend');
+  }
+}
+
+/** Returns the process, client, transactional ID or partition that an event belongs to. */
+export function formatItemSource(item: TimelineItem): string {
+  switch (item.kind) {
+    case 'process':
+      return toProcessLabel(item.process);
+    case 'frame':
+      return toProcessLabel(item.frame.process) ?? item.frame.clientId ?? '';
+    case 'state':
+      return item.transactionalId;
+    case 'append':
+      return `${item.topic}-${item.partition}`;
+  }
+}
+
+/** Returns a localised one-line description of an event. */
+export function formatTimelineItem(item: TimelineItem, t: Translate): string {
+  switch (item.kind) {
+    case 'process':
+      return t('timeline.saysProcess', {
+        process: toProcessLabel(item.process),
+        state: t(`glyph.${item.state}`),
+      });
+    case 'frame': {
+      const { frame } = item;
+      const code = frame.errorCode;
+      return t('timeline.saysFrame', {
+        api: frame.api,
+        version: frame.version,
+        client: toProcessLabel(frame.process) ?? frame.clientId ?? frame.connection,
+        code: code === 0 ? 'none' : formatErrorLabel(code),
+        took: frame.tookMs.toFixed(1),
+      });
+    }
+    case 'state':
+      return t('timeline.saysState', {
+        state: item.state,
+        producerId: item.producerId,
+        epoch: item.epoch,
+      });
+    case 'append': {
+      const mark = item.mark === 'transactional' ? t('timeline.transactional') : t(`glyph.${item.mark}`);
+      return t('timeline.saysAppend', {
+        mark,
+        hasOffsets: item.baseOffset >= 0 && item.mark !== 'refused' ? 'yes' : 'no',
+        offsets: formatOffsets(item.baseOffset, item.lastOffset),
+        hasProducer: item.producerId >= 0 ? 'yes' : 'no',
+        producerId: item.producerId,
+        epoch: item.producerEpoch,
+      });
+    }
+  }
+}

@@ -1,0 +1,250 @@
+import type { RecordStatus } from '#core/lab-api/views/lab-views.ts';
+import { getErrorColour } from '../../drawings/error-labels.ts';
+import { GLYPH_COLOURS } from '../../drawings/glyphs/glyph-name.ts';
+import { getStateStyle } from '../../drawings/glyphs/state-style.ts';
+import type { Mark } from '../../drawings/marks/mark.ts';
+import { measureText } from '../../drawings/marks/text-width.ts';
+import { formatSeconds } from '../../i18n/format-units.ts';
+import { drawMerged } from './timeline-merged.ts';
+import type {
+  FrameItem,
+  ProcessItem,
+  StateItem,
+  StateSpan,
+  TimelineAppend,
+  TimelineRow,
+} from './timeline-rows.ts';
+import type { HitArea, RowContext, RowDrawing } from './timeline-scene.ts';
+
+const SMALL = 10;
+
+/** Returns the marks and hit areas of one timeline row. */
+export function drawRow(row: TimelineRow, context: RowContext): RowDrawing {
+  switch (row.kind) {
+    case 'process':
+      return drawProcess(row.spans, context);
+    case 'frames':
+      return context.isMerged
+        ? drawMerged(sliceVisible(row.frames, context), context, (item) => item)
+        : drawFrames(row.frames, context);
+    case 'states':
+      return drawStates(row.spans, context);
+    case 'appends':
+      return drawAppends(row.appends, context);
+  }
+}
+
+/** Returns the items within a time range by binary search. The list must be sorted by time. */
+export function sliceVisible<T extends { readonly atMs: number }>(
+  items: readonly T[],
+  view: { readonly fromMs: number; readonly toMs: number },
+): readonly T[] {
+  return items.slice(findFirstAtOrAfter(items, view.fromMs), findFirstAtOrAfter(items, view.toMs + 1));
+}
+
+function findFirstAtOrAfter(items: readonly { readonly atMs: number }[], atMs: number): number {
+  let low = 0;
+  let high = items.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((items[middle]?.atMs ?? 0) < atMs) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Returns a span's ends in pixels, clipped to the body, or undefined if it is out of view. */
+function clipSpan<S, I>(span: StateSpan<S, I>, context: RowContext): { a: number; b: number } | undefined {
+  const toMs = span.toMs ?? context.nowMs;
+  if (toMs < context.fromMs || span.fromMs > context.toMs) return undefined;
+  return { a: Math.max(-4, context.x(span.fromMs)), b: Math.min(context.width + 4, context.x(toMs)) };
+}
+
+function drawProcess(spans: readonly StateSpan<string, ProcessItem>[], context: RowContext): RowDrawing {
+  const marks: Mark[] = [];
+  const hits: HitArea[] = [];
+  const { y } = context;
+  for (const span of spans) {
+    const bounds = clipSpan(span, context);
+    if (bounds === undefined) continue;
+    const { a, b } = bounds;
+    const w = Math.max(2, b - a);
+    hits.push({ x: a, y: y - 6, w, h: 12, item: span.item });
+    if (span.state === 'dead') {
+      marks.push({ kind: 'glyph', name: 'dead', x: a - 1, y: y - 5, size: 10 });
+    } else if (span.state === 'running') {
+      marks.push({ kind: 'rect', x: a, y: y - 3, w, h: 6, radius: 1.5, fill: 's-running' });
+    } else if (span.state === 'starting') {
+      marks.push({ kind: 'line', x1: a, x2: b, y1: y, y2: y, stroke: 's-dead', width: 2, dash: '3 3' });
+    } else if (span.state === 'frozen') {
+      marks.push(...drawPausedSpan(span, { a, w }, context));
+    } else if (span.state === 'fenced') {
+      marks.push(
+        {
+          kind: 'rect',
+          x: a,
+          y: y - 3,
+          w: Math.max(3, w),
+          h: 6,
+          radius: 1.5,
+          stroke: 's-fenced',
+          width: 1.3,
+        },
+        { kind: 'line', x1: a, x2: a, y1: y - 7, y2: y + 7, stroke: 's-fenced', width: 2 },
+      );
+    }
+  }
+  return { marks, hits };
+}
+
+function drawPausedSpan(
+  span: StateSpan<string, ProcessItem>,
+  bounds: { readonly a: number; readonly w: number },
+  context: RowContext,
+): Mark[] {
+  const { a, w } = bounds;
+  const { y } = context;
+  const marks: Mark[] = [{ kind: 'rect', x: a, y: y - 5, w, h: 10, radius: 1.5, fill: 'hatch-frozen' }];
+  for (const x of span.toMs === null ? [a] : [a, a + w]) {
+    marks.push({ kind: 'line', x1: x, x2: x, y1: y - 7, y2: y + 7, stroke: 's-frozen', width: 2 });
+  }
+  const seconds = formatSeconds((span.toMs ?? context.nowMs) - span.fromMs);
+  const text = context.t('timeline.frozen', { seconds });
+  const textW = measureText(text, { size: SMALL }) + 10;
+  if (w > textW + 10) {
+    const centre = a + w / 2;
+    marks.push(
+      { kind: 'rect', x: centre - textW / 2, y: y - 6, w: textW, h: 12, radius: 2, fill: 'bg-0' },
+      { kind: 'text', x: centre, y: y + 3.5, text, size: SMALL, fill: 's-frozen', anchor: 'middle' },
+    );
+  }
+  return marks;
+}
+
+/** Draws a tick per request. Errors are taller and show their code if it fits. */
+function drawFrames(frames: readonly FrameItem[], context: RowContext): RowDrawing {
+  const marks: Mark[] = [];
+  const hits: HitArea[] = [];
+  const codes: Mark[] = [];
+  const { y } = context;
+  const visible = sliceVisible(frames, context);
+  const errors = visible.filter((item) => item.frame.errorCode !== 0).map((item) => context.x(item.atMs));
+  let takenUntil = Number.NEGATIVE_INFINITY;
+  let errorIndex = -1;
+  for (const item of visible) {
+    const x = context.x(item.atMs);
+    const code = item.frame.errorCode;
+    const half = code === 0 ? 4 : 6;
+    const stroke = code === 0 ? 'text-2' : getErrorColour(code);
+    marks.push({
+      kind: 'line',
+      x1: x,
+      x2: x,
+      y1: y - half,
+      y2: y + half,
+      stroke,
+      width: code === 0 ? 1.4 : 2,
+    });
+    hits.push({ x: x - 3, y: y - 7, w: 6, h: 14, item });
+    if (code === 0) continue;
+    errorIndex++;
+    const text = String(code);
+    const w = measureText(text, { size: 10.5, weight: 600 });
+    const next = errors[errorIndex + 1] ?? Number.POSITIVE_INFINITY;
+    const goesRight = next > x + w + 8;
+    const left = goesRight ? x + 5 : x - 5 - w;
+    if (left < takenUntil + 2) continue;
+    takenUntil = Math.max(x, left + w);
+    codes.push(
+      { kind: 'rect', x: left - 2, y: y - 6, w: w + 4, h: 12, fill: 'bg-0' },
+      { kind: 'text', x: left, y: y + 3.5, text, size: 10.5, weight: 600, fill: stroke },
+    );
+  }
+  return { marks: [...marks, ...codes], hits };
+}
+
+function drawStates(spans: readonly StateSpan<string, StateItem>[], context: RowContext): RowDrawing {
+  const marks: Mark[] = [];
+  const hits: HitArea[] = [];
+  const { y } = context;
+  for (const span of spans) {
+    const bounds = clipSpan(span, context);
+    if (bounds === undefined) continue;
+    const { a, b } = bounds;
+    const width = b - a;
+    if (width < 0.6) continue;
+    const { colour, shape } = getStateStyle(span.state);
+    const isSettled = shape === 'ring' || shape === 'filled' || shape === 'slashed';
+    const box = { x: a + 0.5, y: y - 5.5, w: Math.max(1.5, width - 1), h: 11, radius: 2 };
+    marks.push(
+      { kind: 'rect', ...box, fill: colour, opacity: isSettled ? 0.13 : 0.22 },
+      { kind: 'rect', ...box, stroke: colour, width: 1, ...(shape === 'dashed' ? { dash: '3 2' } : {}) },
+    );
+    hits.push({ x: a, y: y - 6, w: Math.max(4, width), h: 12, item: span.item });
+    const labels = [`${span.state} e${span.item.epoch}`, span.state];
+    const start = Math.max(a, 0) + 6;
+    const text = labels.find((label) => measureText(label, { size: SMALL }) <= b - start - 4);
+    if (text) marks.push({ kind: 'text', x: start, y: y + 3.5, text, size: SMALL, fill: colour });
+  }
+  return { marks, hits };
+}
+
+const FILLED: ReadonlySet<RecordStatus> = new Set(['committed', 'plain', 'marker-commit']);
+
+function drawAppends(appends: readonly TimelineAppend[], context: RowContext): RowDrawing {
+  const baseline: Mark = {
+    kind: 'line',
+    x1: Math.max(0, context.x(0)),
+    x2: Math.min(context.width, context.x(context.nowMs)),
+    y1: context.y + 5,
+    y2: context.y + 5,
+    stroke: 'line-strong',
+  };
+  const visible = sliceVisible(appends, context);
+  if (context.isMerged) {
+    const merged = drawMerged(visible, context, (append) => append.item);
+    return { marks: [baseline, ...merged.marks], hits: merged.hits };
+  }
+  const marks: Mark[] = [baseline];
+  const hits: HitArea[] = [];
+  for (const append of visible) {
+    const x = context.x(append.atMs);
+    marks.push(...drawAppend(append.verdict, x, context.y));
+    hits.push({ x: x - 5, y: context.y - 8, w: 10, h: 15, item: append.item });
+  }
+  return { marks, hits };
+}
+
+/** Draws a small status symbol for an append. Markers are taller. */
+function drawAppend(status: RecordStatus, x: number, y: number): Mark[] {
+  const stroke = GLYPH_COLOURS[status];
+  const fill = FILLED.has(status) ? stroke : 'bg-0';
+  switch (status) {
+    case 'marker-commit':
+    case 'marker-abort':
+      return [
+        { kind: 'path', d: `M${x - 2.2} ${y + 5}V${y - 3}l2.2-4 2.2 4V${y + 5}z`, fill, stroke, width: 1.3 },
+      ];
+    case 'refused':
+    case 'duplicate':
+    case 'hole':
+      return [{ kind: 'glyph', name: status, x: x - 6, y: y - 6, size: 12 }];
+    default: {
+      const dash = status === 'open' ? { dash: '2 1.5' } : {};
+      const block: Mark = {
+        kind: 'rect',
+        x: x - 3,
+        y: y - 2,
+        w: 6,
+        h: 7,
+        radius: 1,
+        fill,
+        stroke,
+        width: 1.3,
+        ...dash,
+      };
+      if (status !== 'aborted') return [block];
+      return [block, { kind: 'line', x1: x - 4.5, x2: x + 4.5, y1: y + 6, y2: y - 3, stroke, width: 1.3 }];
+    }
+  }
+}

@@ -1,0 +1,66 @@
+/** Maps between timeline items and the selection. */
+import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { SelectedItem } from '../../app/selection/selection-store.svelte.ts';
+
+/** Returns the selection for a timeline item. */
+export function toSelection(item: TimelineItem): SelectedItem {
+  switch (item.kind) {
+    case 'process':
+      return { kind: 'process', process: item.process };
+    case 'frame':
+      return { kind: 'frame', frame: item.frame };
+    case 'state':
+      return { kind: 'state', state: item };
+    case 'append': {
+      const { topic, partition, baseOffset } = item;
+      if (item.mark === 'refused') return { kind: 'refusal', topic, partition, id: item.seq };
+      return { kind: 'batch', topic, partition, baseOffset, offset: baseOffset };
+    }
+  }
+}
+
+function matchesSelection(selected: SelectedItem, item: TimelineItem): boolean {
+  switch (selected.kind) {
+    case 'frame':
+      return item.kind === 'frame' && item.frame.frame === selected.frame.frame;
+    case 'state':
+      return item.id === selected.state.id;
+    case 'batch':
+      return (
+        item.kind === 'append' &&
+        item.mark !== 'refused' &&
+        item.topic === selected.topic &&
+        item.partition === selected.partition &&
+        item.baseOffset === selected.baseOffset
+      );
+    case 'refusal':
+      return item.seq === selected.id;
+    case 'process':
+    case 'transaction':
+    case 'rung':
+    case 'claim':
+    case 'pack':
+    case 'xrayNode':
+      return false;
+  }
+}
+
+/** Returns the timeline item for a selection, or null if there is none. */
+export function findSelectedItem(
+  items: readonly TimelineItem[],
+  selected: SelectedItem | null,
+): TimelineItem | null {
+  if (selected === null) return null;
+  return items.findLast((item) => matchesSelection(selected, item)) ?? null;
+}
+
+/** Returns the item before or after the selected one, or the newest item if none is selected. */
+export function findAdjacentItem(
+  items: readonly TimelineItem[],
+  selected: SelectedItem | null,
+  step: -1 | 1,
+): TimelineItem | null {
+  const current = findSelectedItem(items, selected);
+  if (current === null) return items.at(-1) ?? null;
+  return items[items.indexOf(current) + step] ?? null;
+}

@@ -1,0 +1,78 @@
+import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
+import { refreshFailures } from '../../app/connection/refresh-failures.ts';
+
+/** Maximum items per response. After a full page, another is requested. */
+const PAGE_SIZE = 5000;
+/** Maximum items retained in the renderer. */
+const ITEMS_MAX = 20_000;
+const REFRESH_INTERVAL_MS = 80;
+
+/** Holds the timeline items, oldest first, and loads new ones incrementally. */
+export class TimelineStore {
+  items: readonly TimelineItem[] = $state.raw([]);
+  /** Sequence number of the newest event loaded. */
+  seq = 0;
+
+  readonly #session: LabSession;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #isReading = false;
+  #isStale = false;
+
+  constructor(session: LabSession) {
+    this.#session = session;
+  }
+
+  /** Returns the last `count` matching requests up to `untilMs`, oldest first. */
+  findLastFrames(
+    count: number,
+    untilMs: number,
+    matches: (frame: FrameView) => boolean,
+  ): readonly FrameView[] {
+    const frames: FrameView[] = [];
+    for (let i = this.items.length - 1; i >= 0 && frames.length < count; i--) {
+      const item = this.items[i];
+      if (item?.kind === 'frame' && item.atMs <= untilMs && matches(item.frame)) frames.unshift(item.frame);
+    }
+    return frames;
+  }
+
+  invalidate(): void {
+    this.#isStale = true;
+    if (this.#timer !== undefined || this.#isReading) return;
+    this.#timer = setTimeout(() => {
+      this.#timer = undefined;
+      void this.#loadNewItems();
+    }, REFRESH_INTERVAL_MS);
+  }
+
+  /** Reloads all items and returns the newest event's sequence number. */
+  async reload(): Promise<number> {
+    this.seq = 0;
+    this.items = [];
+    await this.#loadNewItems();
+    return this.seq;
+  }
+
+  async #loadNewItems(): Promise<void> {
+    if (this.#isReading) return;
+    this.#isReading = true;
+    this.#isStale = false;
+    try {
+      let hasMore = true;
+      while (hasMore) {
+        const response = await this.#session.call('timeline.read', { sinceSeq: this.seq });
+        hasMore = response.value.length >= PAGE_SIZE;
+        // After a full page, continue from its last item.
+        this.seq = hasMore ? (response.value.at(-1)?.seq ?? response.seq) : response.seq;
+        if (response.value.length > 0) this.items = [...this.items, ...response.value].slice(-ITEMS_MAX);
+      }
+      refreshFailures.delete(this);
+    } catch (error) {
+      refreshFailures.set(this, { error, retry: () => this.#loadNewItems() });
+    } finally {
+      this.#isReading = false;
+    }
+    if (this.#isStale) this.invalidate();
+  }
+}

@@ -1,0 +1,311 @@
+<script lang="ts">
+  /**
+   * The trace's nodes and edges. It is a single tab stop: Up and Down move through time, Left to a cause and Right to
+   * an effect. A double click opens the node's bytes.
+   */
+  import { tick, untrack } from 'svelte';
+  import type { TraceNode, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import Glyph from '../../drawings/glyphs/Glyph.svelte';
+  import { formatDateTime, formatRelativeTime } from '../../i18n/format-units.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import { formatTraceNode, getNodeGlyph, splitHeading } from './trace-labels.ts';
+  import { findRelatedNodes, layoutTrace } from './trace-layout.ts';
+
+  interface Props {
+    readonly view: TransactionTraceView;
+  }
+
+  const { view }: Props = $props();
+  const labWindow = useLabWindow();
+  const { selection, trace } = labWindow;
+  const text = useText();
+  /** Total horizontal padding in pixels. */
+  const PADDING = 24;
+  let width = $state(0);
+  let root: HTMLElement | undefined = $state();
+
+  /** Allows long Kafka identifiers to wrap after an underscore. */
+  const BREAKABLE = '_\u200b';
+  const layout = $derived(layoutTrace(view.nodes, width - PADDING));
+  const selected = $derived(selection.current?.kind === 'xrayNode' ? selection.current.node : null);
+  /** The selected node or, by default, the node of the record that the trace was opened from. */
+  const highlighted = $derived(
+    [selected, view.origin].find((id) => view.nodes.some((node) => node.id === id)) ?? null,
+  );
+  const related = $derived(findRelatedNodes(view.nodes, highlighted));
+  const cursor = $derived(highlighted ?? view.nodes[0]?.id);
+  const isHighlighted = (line: { readonly from: string; readonly to: string }) =>
+    related.has(line.from) && related.has(line.to);
+
+  const isDrawn = $derived(width > 0);
+
+  // When a trace loads, scroll to its starting node and focus it.
+  $effect(() => {
+    if (!isDrawn || view.nodes.length === 0) return;
+    void untrack(async () => {
+      await tick();
+      const node = findCursorButton();
+      node?.scrollIntoView({ block: 'nearest' });
+      if (document.activeElement === null || document.activeElement === document.body) {
+        node?.focus({ preventScroll: true });
+      }
+    });
+  });
+
+  function findCursorButton(): HTMLElement | null | undefined {
+    return root?.querySelector<HTMLElement>('button[tabindex="0"]');
+  }
+
+  /** Formats a node's time relative to the run, or as a date for other sources and earlier events. */
+  function formatTime({ atMs }: TraceNode): string {
+    if (atMs === null) return '';
+    const isLive = trace.query?.source.kind === 'lab';
+    const formatted = isLive ? formatRelativeTime(atMs, labWindow.runStartMs) : formatDateTime(atMs);
+    return formatted.replace(' ', '\n');
+  }
+
+  function getColumnNote(column: string): string | null {
+    const found = view.columns.find((item) => item.column === column);
+    if (found === undefined || found.reason === null) return null;
+    return text.t(`xray.${found.reason.key}`, found.reason.params);
+  }
+
+  function select(id: string): void {
+    selection.select({ kind: 'xrayNode', node: id });
+  }
+
+  function findNodeForKey(node: TraceNode, key: string): string | undefined {
+    const index = view.nodes.indexOf(node);
+    switch (key) {
+      case 'ArrowDown':
+        return view.nodes[index + 1]?.id;
+      case 'ArrowUp':
+        return view.nodes[index - 1]?.id;
+      case 'ArrowLeft':
+        return node.causes[0];
+      case 'ArrowRight':
+        return view.nodes.find((item) => item.causes.includes(node.id))?.id;
+      case 'Home':
+        return view.nodes[0]?.id;
+      case 'End':
+        return view.nodes.at(-1)?.id;
+      default:
+        return undefined;
+    }
+  }
+
+  async function onKeyDown(event: KeyboardEvent, node: TraceNode): Promise<void> {
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    const next = findNodeForKey(node, event.key);
+    if (next === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    select(next);
+    await tick();
+    findCursorButton()?.focus();
+  }
+</script>
+
+<div class="graph" bind:this={root} bind:clientWidth={width}>
+  <div class="heads" style:width="{layout.width}px" style:--column="{layout.columns[0]?.width ?? 0}px">
+    {#each layout.columns as { column } (column)}
+      <div>
+        <h3>{text.t(`xrayView.column.${column}`)}</h3>
+        {#if getColumnNote(column)}
+          <p>{getColumnNote(column)}</p>
+        {/if}
+      </div>
+    {/each}
+  </div>
+  <fieldset
+    class="picture"
+    aria-label={text.t('xrayView.facts')}
+    style:width="{layout.width}px"
+    style:height="{layout.height}px"
+    style:--lines={layout.lineCount}
+  >
+    <svg width={layout.width} height={layout.height} aria-hidden="true">
+      {#each layout.columns as { column, x } (column)}
+        <path class="pole" d="M{x + 10.5} 0V{layout.height}" />
+      {/each}
+      {#each layout.chapters as { chapter, y } (chapter)}
+        <path class="chapter" d="M0 {y}.5H{layout.width}" />
+        <text x={layout.width - 6} y={y + 14} text-anchor="end">
+          {text.t(`xrayView.chapter.${chapter}`)}
+        </text>
+      {/each}
+      {#each layout.lines as line (line.id)}
+        <path class={['line', { lit: isHighlighted(line) }]} d={line.d} />
+      {/each}
+    </svg>
+    {#each layout.boxes as { node, x, y, width: boxWidth, height } (node.id)}
+      {@const description = formatTraceNode(node, text)}
+      {@const { head, rest } = splitHeading(description)}
+      <time
+        class="mono"
+        title={node.atMs === null ? undefined : formatDateTime(node.atMs)}
+        style:top="{y + 14}px"
+        >{formatTime(node)}</time
+      >
+      <button
+        type="button"
+        class={[
+          'node',
+          {
+            refused: getNodeGlyph(node, view.outcome) === 'refused',
+            origin: node.id === highlighted,
+            selected: node.id === selected,
+            related: related.has(node.id),
+          },
+        ]}
+        style:left="{x}px"
+        style:top="{y}px"
+        style:width="{boxWidth}px"
+        style:height="{height}px"
+        tabindex={node.id === cursor ? 0 : -1}
+        aria-label="{text.t(`xrayView.column.${node.column}`)}: {description}"
+        aria-pressed={node.id === selected}
+        title={description}
+        onclick={() => select(node.id)}
+        ondblclick={() => void labWindow.openSelection()}
+        onkeydown={(event) => void onKeyDown(event, node)}
+      >
+        <Glyph name={getNodeGlyph(node, view.outcome)} size={12} />
+        <span class="words">
+          <b>{head}{node.count > 1 ? ` ${text.t('xrayView.times', { count: node.count })}` : ''}</b>
+          <span>{rest.replaceAll(/(?<=[a-z])_/g, BREAKABLE)}</span>
+        </span>
+      </button>
+    {/each}
+  </fieldset>
+</div>
+
+<style>
+  .graph {
+    min-width: 100%;
+    padding: 0 12px 12px;
+  }
+  .heads {
+    position: sticky;
+    top: 0;
+    z-index: 2;
+    display: grid;
+    grid-template-columns: repeat(5, var(--column));
+    gap: 16px;
+    align-items: start;
+    justify-content: end;
+    padding: 6px 16px 6px 0;
+    border-bottom: 1px solid var(--line-strong);
+    background: var(--bg-2);
+  }
+  h3 {
+    font-size: var(--fs-base);
+    font-weight: var(--fw-strong);
+  }
+  .heads p {
+    color: var(--text-3);
+    font-size: var(--fs-micro);
+    line-height: var(--lh-base);
+    overflow-wrap: anywhere;
+  }
+  .picture {
+    position: relative;
+    margin: 0;
+    padding: 0;
+    border: 0;
+  }
+  svg {
+    position: absolute;
+    inset: 0;
+  }
+  path {
+    fill: none;
+  }
+  .pole {
+    stroke: var(--line);
+  }
+  .chapter {
+    stroke: var(--line-strong);
+  }
+  text {
+    fill: var(--text-3);
+    font-size: var(--fs-micro);
+  }
+  .line {
+    stroke: var(--line-control);
+  }
+  .lit {
+    stroke: var(--chalk);
+    stroke-width: 2;
+  }
+  time {
+    position: absolute;
+    left: 0;
+    color: var(--text-3);
+    font-size: var(--fs-micro);
+    line-height: var(--lh-base);
+    white-space: pre;
+  }
+  b {
+    display: block;
+    overflow: hidden;
+    font-weight: var(--fw-strong);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .node {
+    position: absolute;
+    display: flex;
+    gap: 7px;
+    padding: 3px 8px;
+    overflow: hidden;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-2);
+    background: var(--bg-3);
+    text-align: left;
+    cursor: pointer;
+    /* Leave space for the sticky column headers. */
+    scroll-margin: 96px 0 12px;
+  }
+  .node :global(svg) {
+    position: static;
+    flex: none;
+    margin-top: 2px;
+  }
+  .node:hover {
+    background: var(--bg-4);
+  }
+  .refused {
+    border-color: var(--v-refused);
+  }
+  .refused b {
+    color: var(--v-refused);
+  }
+  .related {
+    border-color: var(--chalk-line);
+  }
+  .origin {
+    border-color: var(--chalk);
+  }
+  .selected {
+    border-color: var(--chalk);
+    box-shadow: 0 0 0 1px var(--chalk);
+  }
+  .words {
+    min-width: 0;
+    font-family: var(--font-mono);
+    font-size: var(--fs-micro);
+    /* A smaller value clips descenders and underscores. */
+    line-height: 1.32;
+  }
+  .words span {
+    display: -webkit-box;
+    overflow: hidden;
+    color: var(--text-2);
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: var(--lines);
+    line-clamp: var(--lines);
+    overflow-wrap: anywhere;
+  }
+</style>

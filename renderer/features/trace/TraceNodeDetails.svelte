@@ -1,0 +1,188 @@
+<script lang="ts">
+  import Binary from '@lucide/svelte/icons/binary';
+  import { untrack } from 'svelte';
+  /** Inspector panel for a trace node: its description, time, causes, effects and bytes. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import type { ByteField, ByteView } from '#core/lab-api/views/lab-views.ts';
+  import type { TraceBytesRef, TraceNode } from '#core/lab-api/views/trace-views.ts';
+  import InspectorHeader from '../../app/inspector/InspectorHeader.svelte';
+  import InspectorSection from '../../app/inspector/InspectorSection.svelte';
+  import MissingDetails from '../../app/inspector/MissingDetails.svelte';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { formatFieldDescription } from '../../drawings/hex-view/format-field.ts';
+  import HexView from '../../drawings/hex-view/HexView.svelte';
+  import { formatDateTime, formatRelativeTime } from '../../i18n/format-units.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
+  import KeyValueList from '../../ui/KeyValueList.svelte';
+  import { formatPartitionName } from '../logs/partition-reader.ts';
+  import { formatTraceNode, getNodeGlyph, splitHeading } from './trace-labels.ts';
+
+  interface Props {
+    readonly id: string;
+  }
+
+  const { id }: Props = $props();
+  const labWindow = useLabWindow();
+  const { trace, selection } = labWindow;
+  const text = useText();
+  const node = $derived(trace.find(id));
+  let chosen = $derived<number>(id === '' ? -1 : 0);
+  const bytes = $derived<TraceBytesRef | undefined>(node?.bytes[chosen]);
+  let shown = $state.raw<ByteView | null>(null);
+  const effects = $derived(trace.view?.nodes.filter((item) => item.causes.includes(id)) ?? []);
+  const causes = $derived((node?.causes ?? []).flatMap((cause) => trace.find(cause) ?? []));
+
+  $effect(() => {
+    const requested = bytes;
+    shown = null;
+    if (requested === undefined) return;
+    untrack(
+      () =>
+        void labWindow.attempt(async () => {
+          const read = await trace.readBytes(requested);
+          if (bytes === requested) shown = read;
+        }),
+    );
+  });
+
+  const formatTime = (ms: number | null) =>
+    ms === null
+      ? null
+      : trace.query?.source.kind === 'lab'
+        ? formatRelativeTime(ms, labWindow.runStartMs)
+        : formatDateTime(ms);
+
+  function formatBytesLabel(item: TraceBytesRef): string {
+    if (item.kind === 'frame') return text.t('xrayView.bytes.frame', { frame: item.frame, side: item.side });
+    return text.t('xrayView.bytes.file', { file: `.${item.file}`, position: item.position });
+  }
+</script>
+
+{#snippet links(nodes: readonly TraceNode[])}
+  <ul>
+    {#each nodes as item (item.id)}
+      <li>
+        <button type="button" onclick={() => selection.select({ kind: 'xrayNode', node: item.id })}>
+          {formatTraceNode(item, text)}
+        </button>
+      </li>
+    {/each}
+  </ul>
+{/snippet}
+
+{#if node === null}
+  <MissingDetails title={text.t('xrayView.title')} />
+{:else}
+  <InspectorHeader
+    glyph={getNodeGlyph(node, trace.view?.outcome ?? 'plain')}
+    title={splitHeading(formatTraceNode(node, text)).head}
+    isMono
+  />
+  <InspectorSection>
+    <p>{formatTraceNode(node, text)}</p>
+    <KeyValueList
+      rows={[
+        {
+          key: 'time',
+          label: text.t('xrayView.when'),
+          value: formatTime(node.atMs),
+          reason: text.t('xrayView.noTime'),
+          isMono: true,
+        },
+        ...(node.count > 1
+          ? [
+              { key: 'count', label: text.t('xrayView.count'), value: String(node.count), isMono: true },
+              { key: 'last', label: text.t('xrayView.last'), value: formatTime(node.lastAtMs), isMono: true },
+            ]
+          : []),
+        ...(node.process === null
+          ? []
+          : [
+              {
+                key: 'process',
+                label: text.t('xrayView.process'),
+                value: toProcessLabel(node.process),
+                isMono: true,
+              },
+            ]),
+        ...(node.place === null
+          ? []
+          : [
+              {
+                key: 'place',
+                label: text.t('xrayView.place'),
+                value: formatPartitionName(node.place),
+                isMono: true,
+              },
+            ]),
+      ]}
+    />
+  </InspectorSection>
+  {#if causes.length > 0}
+    <InspectorSection title={text.t('xrayView.causes')}>{@render links(causes)}</InspectorSection>
+  {/if}
+  {#if effects.length > 0}
+    <InspectorSection title={text.t('xrayView.effects')}>{@render links(effects)}</InspectorSection>
+  {/if}
+  <InspectorSection title={text.t('xrayView.bytes')}>
+    {#if node.bytes.length === 0}
+      <p class="none">{text.t('xrayView.noBytes')}</p>
+    {:else}
+      <SegmentedControl
+        label={text.t('xrayView.bytes')}
+        isMono
+        options={node.bytes
+          .slice(0, 3)
+          .map((item, index) => ({ value: String(index), label: formatBytesLabel(item) }))}
+        value={String(chosen)}
+        onChange={(index) => (chosen = Number(index))}
+      />
+      {#if shown}
+        <div class="ruler">
+          <HexView bytes={shown} say={(field: ByteField) => formatFieldDescription(field, text)} />
+        </div>
+      {/if}
+      {#if bytes?.kind === 'file' && bytes.baseOffset !== null}
+        <Button size="small" icon={Binary} keyHint="B" onclick={() => void labWindow.openSelection()}>
+          {text.t('inspector.openBytes')}
+        </Button>
+      {/if}
+    {/if}
+  </InspectorSection>
+{/if}
+
+<style>
+  p {
+    font-size: var(--fs-read);
+    line-height: var(--lh-read);
+  }
+  .none {
+    color: var(--text-3);
+  }
+  li {
+    margin-bottom: 4px;
+  }
+  li button {
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--chalk);
+    line-height: var(--lh-base);
+    text-align: left;
+    cursor: pointer;
+  }
+  li button:hover {
+    text-decoration: underline;
+    text-underline-offset: 2px;
+  }
+  .ruler {
+    display: flex;
+    flex-direction: column;
+    height: 420px;
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: var(--r-2);
+  }
+</style>

@@ -1,0 +1,105 @@
+<script lang="ts">
+  /** The trace of one transaction, from the producer's calls to its outcome. */
+  import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+  import Package from '@lucide/svelte/icons/package';
+  import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
+  import { untrack } from 'svelte';
+  import JobProgressBar from '../../app/connection/JobProgressBar.svelte';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Chip from '../../ui/Chip.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import ErrorBlock from '../../ui/ErrorBlock.svelte';
+  import Panel from '../../ui/Panel.svelte';
+  import ScreenHeader from '../../ui/ScreenHeader.svelte';
+  import { formatPartitionName } from '../logs/partition-reader.ts';
+  import TraceGraph from './TraceGraph.svelte';
+
+  const labWindow = useLabWindow();
+  const { trace, snapshots, layout } = labWindow;
+  const text = useText();
+  const view = $derived(trace.view);
+  const subtitle = $derived.by(() => {
+    if (view === null) return '';
+    if (view.outcome === 'plain' && view.record !== null) {
+      return text.t('xrayView.ofPlain', {
+        partition: formatPartitionName(view.record),
+        offset: view.record.offset,
+      });
+    }
+    const { transactionalId, producerId: pid, epoch } = view;
+    return text.t('xrayView.of', { id: transactionalId ?? 'none', pid, epoch });
+  });
+
+  $effect(() => {
+    untrack(() => (layout.isTraceShown = true));
+    return () => (layout.isTraceShown = false);
+  });
+
+  /** Opens the Snapshots area with this transaction's topics and transactional ID selected. */
+  function prepareExport(): void {
+    const topics = new Set((view?.nodes ?? []).flatMap(({ place }) => (place === null ? [] : [place.topic])));
+    snapshots.chooseTopics([...topics].filter((topic) => !topic.startsWith('__')));
+    snapshots.chooseTransactionalIds(view?.transactionalId == null ? [] : [view.transactionalId]);
+    labWindow.goTo('evidence');
+  }
+</script>
+
+<ScreenHeader title={text.t('xrayView.title')} {subtitle} isMono>
+  {#snippet lead()}
+    <IconButton
+      icon={ChevronLeft}
+      label={text.t('xrayView.back')}
+      keyHint="Esc"
+      onclick={() => labWindow.closeTrace()}
+    />
+  {/snippet}
+  {#snippet beside()}
+    {#if view}
+      <Chip glyph={view.outcome} />
+    {/if}
+  {/snippet}
+  {#if trace.query?.source.kind === 'lab' && !trace.job.isRunning}
+    <IconButton icon={RotateCcw} label={text.t('xrayView.again')} onclick={() => void trace.reload()} />
+    <Button icon={Package} onclick={prepareExport}>{text.t('xrayView.evidence')}</Button>
+  {/if}
+</ScreenHeader>
+<Panel title={text.t('xrayView.facts')} isFilled>
+  {#if trace.job.isRunning}
+    <div class="reading">
+      <JobProgressBar job={trace.job} label={text.t('xrayView.reading')} />
+    </div>
+  {/if}
+  {#if trace.failure}
+    <ErrorBlock
+      title={text.t('xrayView.failed')}
+      text={trace.failure.says.hint === null ? undefined : text.format(trace.failure.says.hint)}
+      machineText={text.format(trace.failure.says.message)}
+    />
+  {:else if trace.job.wasCancelled && view === null}
+    <EmptyState
+      title={text.t('xrayView.cancelled')}
+      text={text.t('xrayView.cancelled.body')}
+      action={{ label: text.t('xrayView.again'), icon: RotateCcw, onSelect: () => void trace.reload() }}
+    />
+  {:else if view && view.nodes.length === 0}
+    <EmptyState title={text.t('xrayView.empty')} text={text.t('xrayView.empty.body')} />
+  {:else if view}
+    <TraceGraph {view} />
+  {/if}
+</Panel>
+
+<style>
+  .reading {
+    padding: 12px 16px;
+    /* Most traces load at once, so delay the progress bar to avoid a flash. */
+    animation: appear 0s 250ms both;
+  }
+  @keyframes appear {
+    from {
+      visibility: hidden;
+    }
+  }
+</style>

@@ -1,0 +1,54 @@
+/** Glyphs of trace nodes by message key. */
+import type { TraceNode, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
+import type { GlyphName } from '../../drawings/glyphs/glyph-name.ts';
+import type { Translator } from '../../i18n/use-text.svelte.ts';
+
+const GLYPHS: { readonly [key: string]: GlyphName } = {
+  'process.started': 'running',
+  'process.frozen': 'frozen',
+  'process.thawed': 'running',
+  'process.fenced': 'fenced',
+  'process.ended': 'dead',
+  'process.killed': 'dead',
+  'wire.refused': 'refused',
+  'wire.unanswered': 'waiting',
+  'coordinator.refused': 'refused',
+  'coordinator.offsets': 'open',
+  'partition.wrotePlain': 'plain',
+  'partition.commitMarker': 'marker-commit',
+  'partition.abortMarker': 'marker-abort',
+  'partition.refused': 'refused',
+  'partition.duplicate': 'duplicate',
+  'partition.abortedIndex': 'aborted',
+  'partition.noAbortedIndex': 'fails',
+  'reader.committedGets': 'holds',
+  'reader.committedSkips': 'hole',
+  'reader.committedGetsAborted': 'fails',
+  'reader.committedWaits': 'waiting',
+  'reader.uncommittedGets': 'holds',
+  'reader.belowLogStart': 'hole',
+  'reader.aboveHighWatermark': 'waiting',
+};
+
+/** Returns a node's glyph: by outcome for a write, by state for a coordinator record, and otherwise by message key. */
+export function getNodeGlyph({ say, tone }: TraceNode, outcome: TransactionTraceView['outcome']): GlyphName {
+  if (say.key === 'partition.wrote') return outcome;
+  if (say.key === 'coordinator.recorded') {
+    const state = String(say.params['state'] ?? '');
+    if (state.endsWith('Commit')) return 'committed';
+    if (state.endsWith('Abort')) return 'aborted';
+    return state === 'Ongoing' ? 'open' : 'notRun';
+  }
+  return GLYPHS[say.key] ?? (tone === 'refused' ? 'refused' : 'notRun');
+}
+
+/** Returns the localised description of a trace node. */
+export function formatTraceNode({ say }: TraceNode, text: Translator): string {
+  return text.t(`xray.${say.key}`, say.params);
+}
+
+/** Splits a description into a short heading and the remainder, at the first colon or comma. */
+export function splitHeading(description: string): { readonly head: string; readonly rest: string } {
+  const found = /^(.{2,36}?)[:,] (.+)$/.exec(description);
+  return { head: found?.[1] ?? description, rest: found?.[2] ?? '' };
+}

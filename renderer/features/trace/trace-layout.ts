@@ -1,0 +1,139 @@
+/** Layout of a transaction trace: five columns, one row per node in time order, and edges from cause to effect. */
+import type { TraceColumn, TraceNode, TracePhase } from '#core/lab-api/views/trace-views.ts';
+
+export const TRACE_COLUMNS: readonly TraceColumn[] = [
+  'process',
+  'wire',
+  'coordinator',
+  'partition',
+  'reader',
+];
+export const TRACE_TIME_WIDTH = 88;
+/** Height of a node without its description lines. */
+const NODE_HEIGHT = 23;
+const LINE_HEIGHT = 14.6;
+/** Minimum node widths for two and three description lines. Narrower nodes get four. */
+const TWO_LINES_FROM = 190;
+const THREE_LINES_FROM = 165;
+const ROW_GAP = 6;
+const GAP = 16;
+const NODE_WIDTH_MIN = 124;
+const TOP = 6;
+const CHAPTER_GAP = 22;
+
+export interface TraceBox {
+  readonly node: TraceNode;
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface TraceEdge {
+  readonly id: string;
+  readonly from: string;
+  readonly to: string;
+  /** SVG path. */
+  readonly d: string;
+}
+
+export interface TraceLayout {
+  readonly width: number;
+  readonly height: number;
+  /** Number of description lines below a node's title. */
+  readonly lineCount: number;
+  readonly boxes: readonly TraceBox[];
+  readonly lines: readonly TraceEdge[];
+  /** Position of the separator above each chapter's first node. */
+  readonly chapters: readonly { readonly chapter: TracePhase; readonly y: number }[];
+  readonly columns: readonly { readonly column: TraceColumn; readonly x: number; readonly width: number }[];
+}
+
+/** Lays out nodes from top to bottom. `width` is the available width in pixels. */
+export function layoutTrace(nodes: readonly TraceNode[], width: number): TraceLayout {
+  const count = TRACE_COLUMNS.length;
+  const space = width - TRACE_TIME_WIDTH - GAP * count;
+  const nodeWidth = Math.max(NODE_WIDTH_MIN, Math.floor(space / count));
+  const lineCount = nodeWidth >= TWO_LINES_FROM ? 2 : nodeWidth >= THREE_LINES_FROM ? 3 : 4;
+  const height = Math.ceil(NODE_HEIGHT + lineCount * LINE_HEIGHT);
+  const columns = TRACE_COLUMNS.map((column, index) => ({
+    column,
+    x: TRACE_TIME_WIDTH + index * (nodeWidth + GAP),
+    width: nodeWidth,
+  }));
+  const boxes: TraceBox[] = [];
+  const chapters: { chapter: TracePhase; y: number }[] = [];
+  const seen = new Set<TracePhase>();
+  let y = TOP;
+  for (const node of nodes) {
+    if (!seen.has(node.chapter)) {
+      if (seen.size > 0) y += CHAPTER_GAP;
+      chapters.push({ chapter: node.chapter, y: y - (seen.size > 0 ? CHAPTER_GAP / 2 : 0) });
+      seen.add(node.chapter);
+      if (chapters.length === 1) y += CHAPTER_GAP / 2;
+    }
+    const x = columns[TRACE_COLUMNS.indexOf(node.column)]?.x ?? 0;
+    boxes.push({ node, x, y, width: nodeWidth, height });
+    y += height + ROW_GAP;
+  }
+  return {
+    width: TRACE_TIME_WIDTH + count * (nodeWidth + GAP),
+    height: y + TOP,
+    lineCount,
+    boxes,
+    lines: layoutEdges(boxes),
+    chapters,
+    columns,
+  };
+}
+
+function layoutEdges(boxes: readonly TraceBox[]): readonly TraceEdge[] {
+  const byId = new Map(boxes.map((box) => [box.node.id, box]));
+  return boxes.flatMap((to) =>
+    to.node.causes.flatMap((cause) => {
+      const from = byId.get(cause);
+      if (from === undefined) return [];
+      return [{ id: `${cause} ${to.node.id}`, from: cause, to: to.node.id, d: routeEdge(from, to) }];
+    }),
+  );
+}
+
+/** Returns the right-angled SVG path from a cause to its effect. */
+function routeEdge(from: TraceBox, to: TraceBox): string {
+  const fromY = from.y + from.height / 2;
+  const toY = to.y + to.height / 2;
+  if (to.x === from.x) {
+    const x = from.x + 10.5;
+    return `M${x} ${from.y + from.height}V${to.y}`;
+  }
+  if (to.x > from.x) {
+    const x = to.x - GAP / 2 - 0.5;
+    return `M${from.x + from.width} ${fromY}H${x}V${toY}H${to.x}`;
+  }
+  const x = to.x + to.width + GAP / 2 - 0.5;
+  return `M${from.x} ${fromY}H${x}V${toY}H${to.x + to.width}`;
+}
+
+/** Returns the IDs of a node and of all its transitive causes and effects. */
+export function findRelatedNodes(nodes: readonly TraceNode[], id: string | null): ReadonlySet<string> {
+  const related = new Set<string>();
+  if (id === null) return related;
+  const effects = new Map<string, string[]>();
+  const causes = new Map(nodes.map((node) => [node.id, node.causes]));
+  for (const node of nodes) {
+    for (const cause of node.causes) effects.set(cause, [...(effects.get(cause) ?? []), node.id]);
+  }
+  const follow = (links: ReadonlyMap<string, readonly string[]>): void => {
+    const waiting = [id];
+    const reached = new Set<string>();
+    for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+      if (reached.has(next)) continue;
+      reached.add(next);
+      waiting.push(...(links.get(next) ?? []));
+    }
+    for (const nodeId of reached) related.add(nodeId);
+  };
+  follow(causes);
+  follow(effects);
+  return related;
+}

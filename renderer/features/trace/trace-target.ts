@@ -1,0 +1,46 @@
+/** The state needed to resolve a selection to a trace target. */
+import type { BatchView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import type { TraceTarget } from '#core/lab-api/views/trace-views.ts';
+import type { SelectedItem } from '../../app/selection/selection-store.svelte.ts';
+
+interface TraceTargetContext {
+  /** The selected batch, if any. */
+  readonly batch: BatchView | null;
+  readonly findTransaction: (transactionalId: string) => TransactionView | null;
+}
+
+/** Returns the record or transaction to trace for a selection, or null if it has neither. */
+export function toTraceTarget(
+  selected: SelectedItem | null,
+  { batch, findTransaction }: TraceTargetContext,
+): TraceTarget | null {
+  switch (selected?.kind) {
+    case 'batch': {
+      const { topic, partition, baseOffset, offset } = selected;
+      const isInside = batch !== null && offset >= batch.baseOffset && offset <= batch.lastOffset;
+      return { kind: 'record', topic, partition, offset: isInside ? offset : baseOffset };
+    }
+    case 'rung': {
+      const { transactionalId, producerId, epoch } = selected;
+      return { kind: 'transaction', transactionalId, producerId, epoch };
+    }
+    case 'state': {
+      const { transactionalId, producerId } = selected.state;
+      return { kind: 'transaction', transactionalId, producerId, epoch: selected.state.epoch };
+    }
+    case 'transaction': {
+      const transaction = findTransaction(selected.transactionalId);
+      return transaction === null ? null : toTransactionTarget(transaction);
+    }
+    default:
+      return null;
+  }
+}
+
+/** With transaction.version 2, ending a transaction bumps the epoch, so its records have the previous epoch. */
+function toTransactionTarget(transaction: TransactionView): TraceTarget {
+  const { transactionalId, producerId, producerEpoch, state, clientTransactionVersion } = transaction;
+  const wasBumped = clientTransactionVersion >= 2 && /^(Prepare|Complete)/.test(state);
+  const epoch = wasBumped ? Math.max(0, producerEpoch - 1) : producerEpoch;
+  return { kind: 'transaction', transactionalId, producerId, epoch };
+}

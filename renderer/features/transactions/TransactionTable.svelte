@@ -1,0 +1,153 @@
+<script lang="ts">
+  /** Lists transactional IDs: open transactions first, oldest on top, then the rest by most recent update. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import StateGlyph from '../../drawings/glyphs/StateGlyph.svelte';
+  import { toWholeSeconds } from '../../i18n/format-units.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Panel from '../../ui/Panel.svelte';
+  import Table from '../../ui/table/Table.svelte';
+  import type { TableColumn } from '../../ui/table/table-column.ts';
+  import AgeMeter from './AgeMeter.svelte';
+  import { formatTransactionNote } from './transaction-note.ts';
+
+  interface Props {
+    readonly list: readonly TransactionView[];
+  }
+
+  const { list }: Props = $props();
+  const labWindow = useLabWindow();
+  const { labStore, logs, selection, ticker } = labWindow;
+  const text = useText();
+
+  const isOpen = (transaction: TransactionView) =>
+    transaction.startedAtMs >= 0 && !transaction.state.startsWith('Complete');
+  const rows = $derived(
+    [...list].sort((a, b) =>
+      isOpen(a) === isOpen(b)
+        ? isOpen(a)
+          ? a.startedAtMs - b.startedAtMs
+          : b.lastUpdateMs - a.lastUpdateMs
+        : isOpen(a)
+          ? -1
+          : 1,
+    ),
+  );
+
+  function formatAge(transaction: TransactionView): string {
+    if (!isOpen(transaction)) return '–';
+    return text.t('transactions.openFor', {
+      age: toWholeSeconds(ticker.nowMs - transaction.startedAtMs),
+      timeout: toWholeSeconds(transaction.timeoutMs),
+    });
+  }
+
+  function formatProducers(transaction: TransactionView): string {
+    const known = transaction.processes
+      .flatMap((id) => labStore.findProcess(id) ?? [])
+      .map(({ id, workspace }) => `${toProcessLabel(id)} (${text.t(`workspace.${workspace}`)})`);
+    return known.length === 0 ? text.t('transactions.outside') : known.join(', ');
+  }
+
+  const columns: readonly TableColumn<TransactionView>[] = $derived([
+    {
+      id: 'id',
+      title: text.t('transactions.col.id'),
+      text: (transaction) => transaction.transactionalId,
+      cell: idCell,
+      isMono: true,
+    },
+    {
+      id: 'state',
+      title: text.t('transactions.col.state'),
+      text: (transaction) => transaction.state,
+      cell: stateCell,
+      width: '136px',
+    },
+    {
+      id: 'pid',
+      title: text.t('transactions.col.pid'),
+      text: (transaction) => String(transaction.producerId),
+      isNumeric: true,
+      isMono: true,
+      width: '60px',
+    },
+    {
+      id: 'epoch',
+      title: text.t('transactions.col.epoch'),
+      text: (transaction) => String(transaction.producerEpoch),
+      isNumeric: true,
+      isMono: true,
+      width: '56px',
+    },
+    { id: 'open', title: text.t('transactions.col.openFor'), text: formatAge, cell: ageCell, width: '148px' },
+    {
+      id: 'partitions',
+      title: text.t('transactions.col.partitions'),
+      text: (transaction) => transaction.partitions.join(', ') || '–',
+      isMono: true,
+    },
+    { id: 'producer', title: text.t('transactions.col.producer'), text: formatProducers, isMono: true },
+    {
+      id: 'note',
+      title: text.t('transactions.col.note'),
+      text: (transaction) =>
+        formatTransactionNote(transaction, logs.partitions.value, labStore.processes.value, text),
+      isDim: true,
+    },
+  ]);
+</script>
+
+{#snippet idCell(transaction: TransactionView)}
+  <b>{transaction.transactionalId}</b>
+{/snippet}
+{#snippet stateCell(transaction: TransactionView)}
+  <StateGlyph state={transaction.state} />
+{/snippet}
+{#snippet ageCell(transaction: TransactionView)}
+  {#if isOpen(transaction)}
+    <div class="age">
+      <span class="mono">{formatAge(transaction)}</span>
+      <AgeMeter share={(ticker.nowMs - transaction.startedAtMs) / transaction.timeoutMs} />
+    </div>
+  {:else}
+    <span class="faint">–</span>
+  {/if}
+{/snippet}
+
+<Panel title={text.t('transactions.list')}>
+  <div class="table">
+    <Table
+      label={text.t('transactions.list')}
+      {columns}
+      {rows}
+      keyOf={(transaction) => transaction.transactionalId}
+      isSelected={(transaction) =>
+        selection.current?.kind === 'transaction' &&
+        selection.current.transactionalId === transaction.transactionalId}
+      onSelect={(transaction) =>
+        selection.select({ kind: 'transaction', transactionalId: transaction.transactionalId })}
+      onOpen={(transaction) => void labWindow.openTransaction(transaction.transactionalId)}
+    />
+  </div>
+</Panel>
+
+<style>
+  .table {
+    max-height: 230px;
+    overflow: auto;
+  }
+  b {
+    font-weight: var(--fw-strong);
+  }
+  .age {
+    display: grid;
+    grid-template-columns: 76px 44px;
+    align-items: center;
+    gap: 8px;
+  }
+  .faint {
+    color: var(--text-3);
+  }
+</style>

@@ -1,0 +1,48 @@
+<script lang="ts">
+  /** The Transactions area: the coordinator's state diagram, transactional IDs and state records. */
+  import { untrack } from 'svelte';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import Panel from '../../ui/Panel.svelte';
+  import ScreenHeader from '../../ui/ScreenHeader.svelte';
+  import StateMap from './StateMap.svelte';
+  import StateRecordTable from './StateRecordTable.svelte';
+  import TransactionTable from './TransactionTable.svelte';
+
+  const labWindow = useLabWindow();
+  const { transactions, selection } = labWindow;
+  const text = useText();
+  const list = $derived(transactions.list.value);
+  const partitions = $derived(new Set(list.map((transaction) => transaction.coordinatorPartition)).size);
+
+  let hasChosen = false;
+
+  /** Loads the selected ID's records. Initially selects the most recently updated ID. */
+  $effect(() => {
+    const selected = selection.current;
+    if (selected?.kind === 'transaction') {
+      const { transactionalId } = selected;
+      untrack(() => void labWindow.attempt(() => transactions.show(transactionalId)));
+    } else if (!hasChosen && list.length > 0) {
+      const newest = [...list].sort((a, b) => b.lastUpdateMs - a.lastUpdateMs)[0];
+      if (newest === undefined) return;
+      hasChosen = true;
+      untrack(() => selection.select({ kind: 'transaction', transactionalId: newest.transactionalId }));
+    }
+  });
+</script>
+
+<ScreenHeader
+  title={text.t('transactions.title')}
+  subtitle={list.length > 0 ? text.t('transactions.summary', { ids: list.length, partitions }) : undefined}
+/>
+{#if list.length === 0}
+  <Panel title={text.t('transactions.list')} isFilled isLoading={!transactions.list.isLoaded}>
+    <EmptyState title={text.t('transactions.empty')} text={text.t('transactions.empty.body')} />
+  </Panel>
+{:else}
+  <StateMap {list} />
+  <TransactionTable {list} />
+  <StateRecordTable />
+{/if}

@@ -1,0 +1,53 @@
+<script lang="ts">
+  import { createProducerRow, createTimeRow } from '../../../app/inspector/common-rows.ts';
+  import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
+  import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
+  /** Inspector panel for a transaction state change on the timeline. */
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import type { StateChangeItem } from '../../../app/selection/selection-store.svelte.ts';
+  import StateGlyph from '../../../drawings/glyphs/StateGlyph.svelte';
+  import { hasMessage } from '../../../i18n/messages.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import { getStateGlyph } from './state-glyph.ts';
+
+  interface Props {
+    readonly state: StateChangeItem;
+  }
+
+  const { state }: Props = $props();
+  const labWindow = useLabWindow();
+  const text = useText();
+  const causeLabel = $derived.by(() => {
+    const key = `state.cause.${state.cause}`;
+    return hasMessage(key) ? text.t(key) : state.cause;
+  });
+</script>
+
+<InspectorHeader glyph={getStateGlyph(state.state)} title={state.state} isMono />
+<InspectorSection>
+  <StateGlyph state={state.state} />
+  <p>{causeLabel}</p>
+</InspectorSection>
+<InspectorSection>
+  <KeyValueList
+    rows={[
+      {
+        key: 'id',
+        label: 'transactional.id',
+        value: state.transactionalId,
+        isMono: true,
+        onOpen: () => void labWindow.openTransaction(state.transactionalId),
+      },
+      createProducerRow(state.producerId, state.epoch, text),
+      createTimeRow(state.atMs, labWindow.runStartMs, text),
+    ]}
+  />
+</InspectorSection>
+
+<style>
+  p {
+    font-size: var(--fs-read);
+    line-height: var(--lh-read);
+  }
+</style>

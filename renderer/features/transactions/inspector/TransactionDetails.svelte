@@ -1,0 +1,112 @@
+<script lang="ts">
+  import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
+  import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
+  import MissingDetails from '../../../app/inspector/MissingDetails.svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  /** Inspector panel for a transactional ID: its timeout, epoch history and coordinator state. */
+  import EpochHistory from '../../../drawings/epoch-history/EpochHistory.svelte';
+  import StateGlyph from '../../../drawings/glyphs/StateGlyph.svelte';
+  import { formatRelativeTime, toWholeSeconds } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import CommandBlock from '../../../ui/CommandBlock.svelte';
+  import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import { computeJavaHash, formatDescribeCommand } from './kafka-commands.ts';
+  import OpenTransactionTimer from './OpenTransactionTimer.svelte';
+  import { getStateGlyph } from './state-glyph.ts';
+
+  interface Props {
+    readonly transactionalId: string;
+  }
+
+  const { transactionalId }: Props = $props();
+  const labWindow = useLabWindow();
+  const { transactions, selection } = labWindow;
+  const text = useText();
+  const EPOCH_ROW_HEIGHT = 30;
+  const transaction = $derived(transactions.find(transactionalId));
+</script>
+
+{#if transaction === null}
+  <MissingDetails title={transactionalId} />
+{:else}
+  <InspectorHeader glyph={getStateGlyph(transaction.state)} title={transactionalId} isMono />
+  <InspectorSection>
+    {#if transaction.state === 'Ongoing'}
+      <OpenTransactionTimer {transaction} />
+    {:else}
+      <StateGlyph state={transaction.state} />
+    {/if}
+  </InspectorSection>
+  <InspectorSection title={text.t('demo.ladder')}>
+    <EpochHistory
+      rungs={transaction.ladder}
+      height={Math.max(2, Math.min(9, transaction.ladder.length)) * EPOCH_ROW_HEIGHT + 8}
+      onOpen={({ producerId, epoch }) =>
+        selection.select({ kind: 'rung', transactionalId, producerId, epoch })}
+    />
+  </InspectorSection>
+  <InspectorSection title={text.t('inspector.describe')}>
+    <KeyValueList
+      rows={[
+        {
+          key: 'coordinator',
+          label: text.t('inspector.coordinator'),
+          value: text.t('inspector.stateTail', { partition: transaction.coordinatorPartition }),
+          isMono: true,
+        },
+        {
+          key: 'hash',
+          label: 'hashCode',
+          value: `${computeJavaHash(transactionalId)} → ${transaction.coordinatorPartition}`,
+          isMono: true,
+        },
+        {
+          key: 'pid',
+          label: text.t('inspector.transaction.pidEpoch'),
+          value: `${transaction.producerId}, ${transaction.producerEpoch}`,
+          isMono: true,
+          isCopied: true,
+        },
+        {
+          key: 'started',
+          label: text.t('inspector.started'),
+          value:
+            transaction.startedAtMs < 0
+              ? text.t('word.none')
+              : formatRelativeTime(transaction.startedAtMs, labWindow.runStartMs),
+          isMono: true,
+        },
+        {
+          key: 'updated',
+          label: text.t('inspector.transaction.updatedAt'),
+          value: formatRelativeTime(transaction.lastUpdateMs, labWindow.runStartMs),
+          isMono: true,
+        },
+        {
+          key: 'timeout',
+          label: text.t('inspector.timeout'),
+          value: text.t('transactions.ageOf', { age: toWholeSeconds(transaction.timeoutMs) }),
+          isMono: true,
+        },
+        {
+          key: 'partitions',
+          label: text.t('inspector.partitions'),
+          value: transaction.partitions.join(', ') || text.t('word.none'),
+          isMono: true,
+        },
+        {
+          key: 'protocol',
+          label: text.t('inspector.transaction.protocol'),
+          value: text.t('inspector.transaction.rules', { version: transaction.clientTransactionVersion }),
+          isMono: true,
+        },
+      ]}
+    />
+  </InspectorSection>
+  <InspectorSection title={text.t('inspector.atWork')}>
+    <CommandBlock
+      command={formatDescribeCommand(labWindow.bootstrap, transactionalId)}
+      changeable={[labWindow.bootstrap]}
+    />
+  </InspectorSection>
+{/if}

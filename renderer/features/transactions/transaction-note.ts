@@ -1,0 +1,52 @@
+import type { PartitionView, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import type { Translator } from '../../i18n/use-text.svelte.ts';
+
+/** Returns the first partition whose last stable offset the transaction holds back, or null. */
+export function findBlockedPartition(
+  transaction: TransactionView,
+  partitions: readonly PartitionView[],
+): PartitionView | null {
+  return (
+    partitions.find((partition) =>
+      partition.openTransactions.some(
+        (open) =>
+          open.producerId === transaction.producerId && open.firstOffset === partition.lastStableOffset,
+      ),
+    ) ?? null
+  );
+}
+
+/** Returns a short note on a transaction's current situation, or an empty string. */
+export function formatTransactionNote(
+  transaction: TransactionView,
+  partitions: readonly PartitionView[],
+  processes: readonly ProcessView[],
+  text: Translator,
+): string {
+  const blocked = findBlockedPartition(transaction, partitions);
+  if (blocked !== null) {
+    return text.t('transactions.note.pins', {
+      partition: `${blocked.topic}-${blocked.partition}`,
+      offset: blocked.lastStableOffset,
+    });
+  }
+  const isPaused = processes.some(
+    (process) => process.state === 'frozen' && transaction.processes.includes(process.id),
+  );
+  if (isPaused) return text.t('transactions.note.frozen');
+  const cause = transaction.ladder.at(-1)?.cause;
+  switch (transaction.state) {
+    case 'Empty':
+      return text.t('transactions.note.empty');
+    case 'PrepareCommit':
+    case 'PrepareAbort':
+      return text.t('transactions.note.prepare');
+    case 'CompleteCommit':
+      return text.t('transactions.note.committed');
+    case 'CompleteAbort':
+      if (cause === 'timeout') return text.t('transactions.note.abortedByTimeout');
+      return text.t(cause === 'fence' ? 'transactions.note.abortedByFence' : 'transactions.note.aborted');
+    default:
+      return '';
+  }
+}

@@ -1,0 +1,40 @@
+/** Holds the coordinator's state for every transactional ID, and the state records of the selected one. */
+import type { TransactionRecordView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
+import { LiveView } from '../../app/connection/live-view.svelte.ts';
+
+export class TransactionsStore {
+  readonly list: LiveView<readonly TransactionView[]>;
+  /** The `__transaction_state` records for `shownId`, oldest first. */
+  readonly records: LiveView<readonly TransactionRecordView[]>;
+  shownId: string | null = $state(null);
+
+  constructor(session: LabSession) {
+    this.list = new LiveView<readonly TransactionView[]>(
+      [],
+      async () => (await session.call('transactions.list', null)).value,
+    );
+    this.records = new LiveView<readonly TransactionRecordView[]>([], async () => {
+      const transactionalId = this.shownId;
+      if (transactionalId === null) return [];
+      return (await session.call('transactions.records', { transactionalId })).value;
+    });
+  }
+
+  find(transactionalId: string): TransactionView | null {
+    return this.list.value.find((transaction) => transaction.transactionalId === transactionalId) ?? null;
+  }
+
+  /** Selects a transactional ID and loads its records. */
+  async show(transactionalId: string): Promise<void> {
+    if (this.shownId === transactionalId) return;
+    this.shownId = transactionalId;
+    this.records.value = [];
+    await this.records.reload();
+  }
+
+  invalidate(): void {
+    this.list.invalidate();
+    if (this.shownId !== null) this.records.invalidate();
+  }
+}

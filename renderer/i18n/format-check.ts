@@ -1,0 +1,49 @@
+import { parseMessage } from '#core/lab-api/message.ts';
+import { isStartUpEffect } from '#core/lab-api/views/log-source-views.ts';
+import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
+import { formatDecodeError } from './format-decode-error.ts';
+import type { Translator } from './use-text.svelte.ts';
+
+type Params = SnapshotCheck['params'];
+
+/** Localises the result of a snapshot archive check. Archives store their reasons in English. */
+export function formatSnapshotCheck(
+  { check, params }: Pick<SnapshotCheck, 'check' | 'params'>,
+  text: Translator,
+): string {
+  return text.t(
+    `evidence.check.${check}`,
+    check === 'damage' ? localiseCorruption(params, text) : localiseReason(params, text),
+  );
+}
+
+function localiseReason(params: Params, text: Translator): Params {
+  const { reason } = params;
+  return typeof reason === 'string'
+    ? { ...params, reason: text.format(parseMessage(reason, 'bytes')) }
+    : params;
+}
+
+function localiseCorruption(
+  { file = '', position = 0, expected = '', found = '', clean, unclean }: Params,
+  text: Translator,
+): Params {
+  const isInSegment = expected !== '';
+  const description = formatDecodeError(
+    {
+      expected: isInSegment ? parseMessage(String(expected), 'damage') : null,
+      found: parseMessage(String(found), isInSegment ? 'damage' : 'side'),
+    },
+    text,
+  );
+  const reason = isInSegment ? `${text.t('damage.block', { byte: position })}: ${description}` : description;
+  return { file, reason, starts: formatStartupEffects(clean, unclean, text) };
+}
+
+function formatStartupEffects(clean: unknown, unclean: unknown, text: Translator): string {
+  if (!isStartUpEffect(clean) || !isStartUpEffect(unclean)) return '';
+  const [cleanEffect, uncleanEffect] = [text.t(`damage.effect.${clean}`), text.t(`damage.effect.${unclean}`)];
+  return cleanEffect === uncleanEffect
+    ? text.t('damage.bothStarts', { effect: cleanEffect })
+    : text.t('damage.twoStarts', { clean: cleanEffect, unclean: uncleanEffect });
+}

@@ -1,0 +1,17 @@
+import type { CorruptionView } from '#core/lab-api/views/log-source-views.ts';
+import type { Translator } from './use-text.svelte.ts';
+
+/** Describes the kind of a corruption. `corruptions` lists all those in the same partition. */
+export function formatCorruptionKind(
+  corruption: CorruptionView,
+  corruptions: readonly CorruptionView[],
+  text: Translator,
+): string {
+  if (corruption.kind !== 'side-file') return text.t(`damage.kind.${corruption.kind}`);
+  const isInSameSegment = ({ kind, segment }: CorruptionView) =>
+    kind !== 'side-file' && segment === corruption.segment;
+  if (corruptions.some(isInSameSegment)) return text.t('damage.besideDamage');
+  // Either the auxiliary file or the segment could be wrong.
+  if (corruption.says.found.key === 'lab.side.pastLog') return text.t('damage.pastLog');
+  return text.t('damage.kind.side-file');
+}

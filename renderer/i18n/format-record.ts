@@ -1,0 +1,14 @@
+import type { RecordView } from '#core/lab-api/views/lab-views.ts';
+import type { StoredMessage } from '#core/lab-api/views/stored-messages.ts';
+import type { Translator } from './use-text.svelte.ts';
+
+/** Returns a record's key or value for a table cell, decoded for internal topics. Returns null if it is null. */
+export function formatRecordPart(record: RecordView, part: 'key' | 'value', text: Translator): string | null {
+  const summary = record.stored?.[part];
+  return summary ? formatInternalRecord(summary, text) : record[part];
+}
+
+/** Localises the summary of an internal topic record's key or value. */
+export function formatInternalRecord({ key, params }: StoredMessage, text: Translator): string {
+  return text.t(key, params);
+}

@@ -1,0 +1,41 @@
+/** A supported UI language. */
+import type { Message } from '#core/lab-api/message.ts';
+import { en, type MessageKey } from './en.ts';
+import { formatMessage } from './format.ts';
+import { ko } from './ko.ts';
+import type { MessageParams, Translator } from './use-text.svelte.ts';
+
+export type Language = 'en' | 'ko';
+
+const CATALOGUES: { readonly [L in Language]: { readonly [K in MessageKey]: string } } = { en, ko };
+
+/**
+ * Creates a translator for the language that `getLanguage` returns. Templates that use it update when the language
+ * changes.
+ */
+export function createTranslator(getLanguage: () => Language): Translator {
+  const t = (key: MessageKey, params?: MessageParams): string =>
+    formatMessage(CATALOGUES[getLanguage()][key], params);
+  const format = ({ key, params }: Message): string =>
+    t(
+      key,
+      Object.fromEntries(
+        Object.entries(params).map(([name, value]) => [
+          name,
+          typeof value === 'string' ? value : format(value),
+        ]),
+      ),
+    );
+  return {
+    get language() {
+      return getLanguage();
+    },
+    t,
+    format,
+  };
+}
+
+/** Returns whether a key built at run time exists in the message catalogue. */
+export function hasMessage(key: string): key is MessageKey {
+  return Object.hasOwn(en, key);
+}

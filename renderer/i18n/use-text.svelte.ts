@@ -1,0 +1,29 @@
+/** Provides the translator to components through the Svelte context. */
+import { getContext, setContext } from 'svelte';
+import type { Message } from '#core/lab-api/message.ts';
+import type { MessageKey } from './en.ts';
+
+/** Values put in the `{placeholders}` of a message. */
+export type MessageParams = { readonly [name: string]: string | number };
+
+/** Formats a message in the current language. Templates that call it update when the language changes. */
+export type Translate = (key: MessageKey, params?: MessageParams) => string;
+
+export interface Translator {
+  readonly language: 'en' | 'ko';
+  readonly t: Translate;
+  /** Localises a message received from the lab. */
+  readonly format: (message: Message) => string;
+}
+
+const KEY = Symbol('text');
+
+/** Provides a translator to descendant components. */
+export function setText(text: Translator): void {
+  setContext(KEY, text);
+}
+
+/** Returns the translator from the Svelte context. Call it during component initialisation. */
+export function useText(): Translator {
+  return getContext<Translator>(KEY);
+}

@@ -1,0 +1,58 @@
+<script lang="ts">
+  /** A screen's title, subtitle and toolbar. */
+  import type { Snippet } from 'svelte';
+
+  interface Props {
+    readonly title: string;
+    /** Truncated if it does not fit. */
+    readonly subtitle?: string | undefined;
+    readonly isMono?: boolean;
+    /** Tooltip of the subtitle. */
+    readonly hint?: string | undefined;
+    /** Content before the title, such as a back button. */
+    readonly lead?: Snippet | undefined;
+    /** Content directly after the subtitle. */
+    readonly beside?: Snippet | undefined;
+    /** Toolbar content, aligned right. */
+    readonly children?: Snippet | undefined;
+  }
+
+  const { title, subtitle, isMono = false, hint, lead, beside, children }: Props = $props();
+</script>
+
+<div class="head">
+  {@render lead?.()}
+  <h1>{title}</h1>
+  {#if subtitle}
+    <p class={{ mono: isMono }} title={hint}>{subtitle}</p>
+  {/if}
+  {@render beside?.()}
+  <span class="space"></span>
+  {@render children?.()}
+</div>
+
+<style>
+  .head {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 12px;
+    min-height: 32px;
+  }
+  h1 {
+    font-size: var(--fs-title);
+    font-weight: var(--fw-strong);
+    letter-spacing: -0.01em;
+    white-space: nowrap;
+  }
+  p {
+    min-width: 0;
+    overflow: hidden;
+    color: var(--text-2);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .space {
+    flex: 1;
+  }
+</style>

@@ -1,0 +1,164 @@
+<script lang="ts">
+  /** A labelled button. Use at most one `primary` button per screen. */
+  import type { Snippet } from 'svelte';
+  import type { HTMLButtonAttributes } from 'svelte/elements';
+  import type { Icon } from '../icon.ts';
+  import Spinner from '../Spinner.svelte';
+
+  interface Props extends Omit<HTMLButtonAttributes, 'children'> {
+    readonly kind?: 'normal' | 'primary' | 'quiet' | 'danger';
+    readonly size?: 'normal' | 'small';
+    readonly icon?: Icon | undefined;
+    /** Keyboard shortcut shown after the label. */
+    readonly keyHint?: string | undefined;
+    /** Shows a spinner and ignores clicks. */
+    readonly isBusy?: boolean;
+    /** Pressed state of a toggle button. */
+    readonly isPressed?: boolean | undefined;
+    readonly children: Snippet;
+  }
+
+  const {
+    kind = 'normal',
+    size = 'normal',
+    icon,
+    keyHint,
+    isBusy = false,
+    isPressed,
+    children,
+    onclick,
+    disabled = false,
+    ...rest
+  }: Props = $props();
+
+  const IconComponent = $derived(icon);
+</script>
+
+<button
+  type="button"
+  {...rest}
+  class={['button', kind, size]}
+  aria-pressed={isPressed}
+  aria-busy={isBusy || undefined}
+  aria-disabled={isBusy || undefined}
+  {disabled}
+  onclick={isBusy ? undefined : onclick}
+>
+  {#if isBusy && size === 'normal'}
+    <Spinner width={40} />
+  {:else if IconComponent}
+    <IconComponent size={16} strokeWidth={1.5} aria-hidden="true" />
+  {/if}
+  <span class="word">{@render children()}</span>
+  {#if isBusy && size === 'small'}
+    <span class="under"><Spinner width={28} /></span>
+  {/if}
+  {#if keyHint && !isBusy}
+    <kbd aria-hidden="true">{keyHint}</kbd>
+  {/if}
+</button>
+
+<style>
+  .button {
+    position: relative;
+    display: inline-flex;
+    align-items: center;
+    justify-content: center;
+    gap: 7px;
+    height: var(--h-control);
+    padding: 0 10px;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-2);
+    background: var(--bg-3);
+    color: var(--text-1);
+    font-size: var(--fs-base);
+    white-space: nowrap;
+    cursor: pointer;
+    transition: background var(--ms-1);
+  }
+  .button:hover {
+    background: var(--bg-4);
+  }
+  .button:active {
+    background: var(--bg-4);
+    border-color: var(--line-control);
+  }
+  .quiet {
+    border-color: transparent;
+    background: none;
+    color: var(--text-2);
+  }
+  .quiet:hover {
+    background: var(--bg-3);
+    color: var(--text-1);
+  }
+  .danger {
+    color: var(--v-aborted);
+  }
+  .primary {
+    height: var(--h-control-lg);
+    padding: 0 14px;
+    gap: 10px;
+    border-color: transparent;
+    background: var(--post);
+    color: var(--post-ink);
+    font-weight: var(--fw-strong);
+    font-size: var(--fs-read);
+  }
+  .primary:hover,
+  .primary:active {
+    background: var(--post-hover);
+    border-color: transparent;
+  }
+  .small {
+    height: 24px;
+    padding: 0 7px;
+    gap: 5px;
+    font-size: var(--fs-dense);
+  }
+  .button:disabled {
+    color: var(--text-off);
+    border-color: var(--line);
+    background: transparent;
+    cursor: default;
+  }
+  .quiet:disabled {
+    border-color: transparent;
+  }
+  .under {
+    position: absolute;
+    bottom: -4px;
+    left: 50%;
+    translate: -50%;
+    scale: 0.6;
+    line-height: 0;
+  }
+  .button[aria-busy="true"] {
+    cursor: progress;
+  }
+  .button[aria-pressed="true"] {
+    border-color: var(--chalk);
+    color: var(--chalk);
+    background: var(--chalk-wash);
+  }
+  kbd {
+    display: inline-flex;
+    align-items: center;
+    justify-content: center;
+    min-width: 18px;
+    height: 17px;
+    padding: 0 4px;
+    border: 1px solid var(--line-strong);
+    border-bottom-width: 2px;
+    border-radius: 3px;
+    background: var(--bg-2);
+    color: var(--text-2);
+    font-size: var(--fs-micro);
+    line-height: 1;
+  }
+  .primary kbd {
+    border-color: color-mix(in srgb, var(--post-ink) 40%, transparent);
+    background: transparent;
+    color: var(--post-ink);
+  }
+</style>

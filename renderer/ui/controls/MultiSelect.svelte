@@ -1,0 +1,92 @@
+<script lang="ts">
+  /** A dropdown for selecting any number of names. */
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import Popover from '../overlays/Popover.svelte';
+
+  interface Props {
+    readonly label: string;
+    /** Label shown when nothing is selected. */
+    readonly emptyLabel: string;
+    readonly names: readonly string[];
+    readonly chosen: readonly string[];
+    readonly onChoose: (names: readonly string[]) => void;
+  }
+
+  const { label, emptyLabel, names, chosen, onChoose }: Props = $props();
+  const id = $props.id();
+  const shown = $derived(chosen.length === 0 ? emptyLabel : chosen.join(', '));
+
+  function toggle(name: string): void {
+    onChoose(chosen.includes(name) ? chosen.filter((other) => other !== name) : [...chosen, name]);
+  }
+</script>
+
+<div class="choice">
+  <span class="label" id="{id}-label">{label}</span>
+  <Popover {label}>
+    {#snippet trigger(props)}
+      <button type="button" {...props} class="trigger" aria-labelledby="{id}-label {id}-value">
+        <span id="{id}-value">{shown}</span>
+        <ChevronDown size={14} strokeWidth={1.5} aria-hidden="true" />
+      </button>
+    {/snippet}
+    <div class="list">
+      <label>
+        <input type="checkbox" checked={chosen.length === 0} onchange={() => onChoose([])}>
+        {emptyLabel}
+      </label>
+      {#each names as name (name)}
+        <label class="mono">
+          <input type="checkbox" checked={chosen.includes(name)} onchange={() => toggle(name)}>
+          {name}
+        </label>
+      {/each}
+    </div>
+  </Popover>
+</div>
+
+<style>
+  .choice {
+    display: grid;
+    gap: 4px;
+    min-width: 0;
+  }
+  .label {
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+  }
+  .trigger {
+    display: flex;
+    gap: 6px;
+    align-items: center;
+    justify-content: space-between;
+    width: 100%;
+    height: var(--h-control);
+    padding: 0 8px;
+    border: 1px solid var(--line-control);
+    border-radius: var(--r-2);
+    background: var(--bg-1);
+    cursor: pointer;
+  }
+  .trigger span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .list {
+    display: grid;
+    gap: 2px;
+    max-height: 300px;
+    overflow: auto;
+  }
+  label {
+    display: flex;
+    gap: 8px;
+    align-items: center;
+    min-height: 26px;
+    cursor: pointer;
+  }
+  input {
+    accent-color: var(--post);
+  }
+</style>

@@ -1,0 +1,87 @@
+<script lang="ts" generics="O extends string">
+  /** Lettered multiple-choice options. Once the correct option is known, it and any wrong choice are marked. */
+  import Glyph from '../../drawings/glyphs/Glyph.svelte';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+
+  interface Props {
+    readonly options: readonly { readonly id: O; readonly label: string }[];
+    readonly chosen: O | null;
+    /** The correct option, or null until it is known. */
+    readonly right: O | null;
+    readonly disabled: boolean;
+    readonly onChoose: (option: O) => void;
+    readonly columns?: 1 | 2;
+  }
+
+  const { options, chosen, right, disabled, onChoose, columns = 1 }: Props = $props();
+  const text = useText();
+  const FIRST_LETTER = 65;
+</script>
+
+<div class="options" style:--columns={columns}>
+  {#each options as { id, label }, i (id)}
+    <button
+      type="button"
+      class={{ right: id === right, wrong: right !== null && id === chosen && id !== right }}
+      aria-pressed={id === chosen}
+      {disabled}
+      onclick={() => onChoose(id)}
+    >
+      <span class="key mono">{String.fromCharCode(FIRST_LETTER + i)}</span>
+      <span>{label}</span>
+      {#if id === right}
+        <Glyph name="holds" size={14} />
+        <span class="sr-only">{text.t('question.right')}</span>
+      {/if}
+    </button>
+  {/each}
+</div>
+
+<style>
+  .options {
+    display: grid;
+    grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
+    gap: 6px;
+  }
+  button {
+    display: grid;
+    grid-template-columns: 22px minmax(0, 1fr) auto;
+    gap: 8px;
+    align-items: center;
+    min-height: 36px;
+    padding: 6px 9px;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-2);
+    background: var(--bg-2);
+    text-align: left;
+    cursor: pointer;
+  }
+  button:hover:enabled {
+    background: var(--bg-3);
+  }
+  button:disabled {
+    color: var(--text-2);
+    cursor: default;
+  }
+  [aria-pressed="true"] {
+    border-color: var(--chalk);
+    background: var(--chalk-wash);
+  }
+  .key {
+    border: 1px solid var(--line-strong);
+    border-radius: 4px;
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+    font-weight: var(--fw-strong);
+    line-height: 20px;
+    text-align: center;
+  }
+  .right {
+    border-color: var(--v-committed);
+    background: var(--v-committed-wash);
+  }
+  .wrong {
+    border-color: var(--v-aborted);
+    background: var(--v-aborted-wash);
+  }
+</style>

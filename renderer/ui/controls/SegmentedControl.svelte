@@ -1,0 +1,48 @@
+<script lang="ts" generics="V extends string">
+  /** A radio group shown as adjoining buttons. */
+  import { RadioGroup } from 'bits-ui';
+  import './segments.css';
+
+  interface Props {
+    readonly label: string;
+    readonly options: readonly {
+      readonly value: V;
+      readonly label: string;
+      readonly title?: string;
+      readonly disabled?: boolean;
+    }[];
+    readonly value: V;
+    readonly onChange: (value: V) => void;
+    readonly isMono?: boolean;
+    readonly disabled?: boolean;
+  }
+
+  const { label, options, value, onChange, isMono = false, disabled = false }: Props = $props();
+
+  function choose(chosen: string): void {
+    const option = options.find((candidate) => candidate.value === chosen);
+    if (option && option.value !== value) {
+      onChange(option.value);
+    }
+  }
+</script>
+
+<RadioGroup.Root bind:value={() => value, choose} {disabled} orientation="horizontal" aria-label={label}>
+  {#snippet child({ props })}
+    <div {...props} class={['segments', 'segmented', { mono: isMono }]}>
+      {#each options as option (option.value)}
+        <RadioGroup.Item value={option.value} disabled={option.disabled ?? false}>
+          {#snippet child({ props: item })}
+            <button type="button" {...item} title={option.title}>{option.label}</button>
+          {/snippet}
+        </RadioGroup.Item>
+      {/each}
+    </div>
+  {/snippet}
+</RadioGroup.Root>
+
+<style>
+  .segmented {
+    flex: none;
+  }
+</style>

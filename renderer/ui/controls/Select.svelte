@@ -1,0 +1,169 @@
+<script lang="ts" generics="V extends string">
+  /** A single-choice dropdown. */
+  import Check from '@lucide/svelte/icons/check';
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import { Select } from 'bits-ui';
+
+  interface Props {
+    readonly label: string;
+    readonly options: readonly { readonly value: V; readonly label: string; readonly disabled?: boolean }[];
+    readonly value: V;
+    readonly onChange: (value: V) => void;
+    readonly isLabelHidden?: boolean;
+    readonly isMono?: boolean;
+    readonly disabled?: boolean;
+    /** Validation message shown below the control, which is then styled as invalid. */
+    readonly error?: string | undefined;
+  }
+
+  const {
+    label,
+    options,
+    value,
+    onChange,
+    isLabelHidden = false,
+    isMono = false,
+    disabled = false,
+    error,
+  }: Props = $props();
+  const id = $props.id();
+  const chosen = $derived(options.find((option) => option.value === value));
+
+  function choose(next: string): void {
+    const option = options.find((candidate) => candidate.value === next);
+    if (option) {
+      onChange(option.value);
+    }
+  }
+</script>
+
+<div class="select">
+  {#if !isLabelHidden}
+    <span class="label" id="{id}-label">{label}</span>
+  {/if}
+  <Select.Root type="single" {value} onValueChange={choose} {disabled}>
+    <Select.Trigger
+      aria-label={isLabelHidden ? label : undefined}
+      aria-labelledby={isLabelHidden ? undefined : `${id}-label`}
+      aria-describedby={error ? `${id}-error` : undefined}
+    >
+      {#snippet child({ props })}
+        <button type="button" {...props} class={['trigger', { mono: isMono, invalid: error }]}>
+          <span>{chosen?.label ?? value}</span>
+          <ChevronDown size={14} strokeWidth={1.5} aria-hidden="true" />
+        </button>
+      {/snippet}
+    </Select.Trigger>
+    <Select.Portal>
+      <Select.Content sideOffset={4} collisionPadding={8}>
+        {#snippet child({ props, wrapperProps })}
+          <div {...wrapperProps}>
+            <div {...props} class={['list', { mono: isMono }]}>
+              {#each options as option (option.value)}
+                <Select.Item value={option.value} label={option.label} disabled={option.disabled ?? false}>
+                  {#snippet child({ props: item, selected })}
+                    <div {...item} class="item">
+                      <span class="tick"
+                        >{#if selected}
+                          <Check size={14} strokeWidth={1.5} />
+                        {/if}</span
+                      >
+                      {option.label}
+                    </div>
+                  {/snippet}
+                </Select.Item>
+              {/each}
+            </div>
+          </div>
+        {/snippet}
+      </Select.Content>
+    </Select.Portal>
+  </Select.Root>
+  {#if error}
+    <p class="error" id="{id}-error">{error}</p>
+  {/if}
+</div>
+
+<style>
+  .select {
+    display: flex;
+    flex-direction: column;
+    gap: 4px;
+    min-width: 0;
+  }
+  .label {
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+  }
+  .trigger {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 8px;
+    height: var(--h-control);
+    padding: 0 7px 0 9px;
+    border: 1px solid var(--line-control);
+    border-radius: var(--r-2);
+    background: var(--bg-well);
+    color: var(--text-1);
+    font-size: var(--fs-base);
+    text-align: left;
+    cursor: pointer;
+  }
+  .trigger > span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .trigger:hover {
+    border-color: var(--text-3);
+  }
+  .trigger:disabled {
+    border-color: var(--line);
+    color: var(--text-off);
+    cursor: default;
+  }
+  .mono {
+    font-family: var(--font-mono);
+    font-size: var(--fs-dense);
+  }
+  .invalid {
+    border-color: var(--v-aborted);
+  }
+  .error {
+    color: var(--v-aborted);
+    font-size: var(--fs-dense);
+  }
+  .list {
+    z-index: var(--z-popover);
+    min-width: var(--bits-select-anchor-width);
+    max-height: min(320px, var(--bits-select-content-available-height));
+    overflow: auto;
+    padding: 4px;
+    border-radius: var(--r-2);
+    background: var(--bg-2);
+    box-shadow: var(--shadow-2);
+  }
+  .item {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    height: 28px;
+    padding: 0 10px 0 4px;
+    border-radius: var(--r-1);
+    white-space: nowrap;
+    cursor: pointer;
+  }
+  .tick {
+    width: 16px;
+    display: grid;
+    place-items: center;
+  }
+  .item[data-highlighted] {
+    background: var(--bg-3);
+  }
+  .item[data-disabled] {
+    color: var(--text-off);
+    cursor: default;
+  }
+</style>

@@ -1,0 +1,56 @@
+<script lang="ts">
+  /** An on/off switch. The caller provides its label. */
+  interface Props {
+    /** Element ID for the label's `for` attribute. */
+    readonly id: string;
+    readonly isOn: boolean;
+    readonly onTurn: () => void;
+    readonly disabled?: boolean;
+  }
+
+  const { id, isOn, onTurn, disabled = false }: Props = $props();
+</script>
+
+<input type="checkbox" role="switch" {id} aria-checked={isOn} checked={isOn} {disabled} onchange={onTurn}>
+
+<style>
+  input {
+    position: relative;
+    flex: none;
+    width: 32px;
+    height: 18px;
+    margin: 0;
+    appearance: none;
+    border: 1px solid var(--line-control);
+    border-radius: 9px;
+    background: var(--bg-1);
+    cursor: pointer;
+  }
+  input::after {
+    position: absolute;
+    top: 2px;
+    left: 2px;
+    width: 12px;
+    height: 12px;
+    border-radius: 50%;
+    background: var(--text-2);
+    content: "";
+  }
+  input:checked {
+    border-color: var(--post);
+    background: var(--post);
+  }
+  input:checked::after {
+    left: 16px;
+    background: var(--post-ink);
+  }
+  input:disabled {
+    opacity: 0.5;
+    cursor: default;
+  }
+  @media (forced-colors: active) {
+    input::after {
+      background: CanvasText;
+    }
+  }
+</style>

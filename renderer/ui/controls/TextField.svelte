@@ -1,0 +1,161 @@
+<script lang="ts">
+  /** A single-line input with an optional hint or error. By default Escape clears it. */
+  import type { FullAutoFill } from 'svelte/elements';
+  import type { Icon } from '../icon.ts';
+
+  interface Props {
+    readonly label: string;
+    readonly value: string;
+    readonly onInput: (value: string) => void;
+    /** Called on Enter, or on blur after a change. */
+    readonly onCommit?: (value: string) => void;
+    readonly placeholder?: string;
+    readonly isLabelHidden?: boolean;
+    readonly isMono?: boolean;
+    readonly size?: 'normal' | 'header';
+    readonly type?: 'text' | 'number' | 'search';
+    readonly icon?: Icon | undefined;
+    readonly disabled?: boolean;
+    readonly error?: string | undefined;
+    readonly hint?: string | undefined;
+    readonly autocomplete?: FullAutoFill;
+    /** Set to false in a dialog, so that Escape closes the dialog. */
+    readonly clearsOnEscape?: boolean;
+  }
+
+  const {
+    label,
+    value,
+    onInput,
+    onCommit,
+    placeholder,
+    isLabelHidden = false,
+    isMono = false,
+    size = 'normal',
+    type = 'text',
+    icon,
+    disabled = false,
+    error,
+    hint,
+    autocomplete = 'off',
+    clearsOnEscape = true,
+  }: Props = $props();
+
+  const id = $props.id();
+  const IconComponent = $derived(icon);
+  const describedBy = $derived(error ? `${id}-error` : hint ? `${id}-hint` : undefined);
+
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.key === 'Escape' && clearsOnEscape && value !== '') {
+      event.stopPropagation();
+      onInput('');
+      onCommit?.('');
+    } else if (event.key === 'Enter') {
+      onCommit?.(value);
+    }
+  }
+</script>
+
+<div class="text-field">
+  {#if !isLabelHidden}
+    <label for={id}>{label}</label>
+  {/if}
+  <div class={['box', size, { mono: isMono, invalid: error, disabled }]}>
+    {#if IconComponent}
+      <IconComponent size={14} strokeWidth={1.5} aria-hidden="true" />
+    {/if}
+    <input
+      {id}
+      {type}
+      {value}
+      {placeholder}
+      {disabled}
+      {autocomplete}
+      spellcheck="false"
+      aria-label={isLabelHidden ? label : undefined}
+      aria-invalid={error ? 'true' : undefined}
+      aria-describedby={describedBy}
+      oninput={(event) => onInput(event.currentTarget.value)}
+      onchange={(event) => onCommit?.(event.currentTarget.value)}
+      onkeydown={onKeyDown}
+    >
+  </div>
+  {#if error}
+    <p class="error" id="{id}-error">{error}</p>
+  {:else if hint}
+    <p class="hint" id="{id}-hint">{hint}</p>
+  {/if}
+</div>
+
+<style>
+  .text-field {
+    display: flex;
+    flex-direction: column;
+    gap: 4px;
+    min-width: 0;
+  }
+  label {
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+  }
+  .box {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    height: var(--h-control);
+    padding: 0 9px;
+    border: 1px solid var(--line-control);
+    border-radius: var(--r-2);
+    background: var(--bg-well);
+    color: var(--text-3);
+  }
+  .header {
+    height: 24px;
+    padding: 0 7px;
+  }
+  .box:hover {
+    border-color: var(--text-3);
+  }
+  .box:focus-within {
+    outline: 2px solid var(--chalk);
+    outline-offset: 1px;
+  }
+  input {
+    flex: 1;
+    min-width: 0;
+    padding: 0;
+    border: 0;
+    outline: 0;
+    background: none;
+    color: var(--text-1);
+    font-size: var(--fs-base);
+  }
+  .header input,
+  .mono input {
+    font-size: var(--fs-dense);
+  }
+  .mono input {
+    font-family: var(--font-mono);
+  }
+  input::placeholder {
+    color: var(--text-3);
+    opacity: 1;
+  }
+  .invalid {
+    border-color: var(--v-aborted);
+  }
+  .disabled {
+    border-color: var(--line);
+  }
+  .disabled input {
+    color: var(--text-off);
+  }
+  .error {
+    color: var(--v-aborted);
+    font-size: var(--fs-dense);
+  }
+  .hint {
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+  }
+</style>

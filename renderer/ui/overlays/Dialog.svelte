@@ -1,0 +1,142 @@
+<script lang="ts">
+  /** A modal dialog. */
+  import X from '@lucide/svelte/icons/x';
+  import { Dialog } from 'bits-ui';
+  import type { Snippet } from 'svelte';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+
+  interface Props {
+    isOpen: boolean;
+    readonly title: string;
+    readonly description?: string | undefined;
+    readonly children: Snippet;
+    /** Buttons, the primary one last. */
+    readonly actions?: Snippet | undefined;
+    readonly onClose?: (() => void) | undefined;
+    /** Pixels. */
+    readonly width?: number;
+  }
+
+  let { isOpen = $bindable(), title, description, children, actions, onClose, width = 520 }: Props = $props();
+  const text = useText();
+
+  function onOpenChange(open: boolean): void {
+    if (!open) {
+      onClose?.();
+    }
+  }
+</script>
+
+<Dialog.Root bind:open={isOpen} {onOpenChange}>
+  <Dialog.Portal>
+    <Dialog.Overlay>
+      {#snippet child({ props })}
+        <div {...props} class="scrim"></div>
+      {/snippet}
+    </Dialog.Overlay>
+    <Dialog.Content>
+      {#snippet child({ props })}
+        <div {...props} class="dialog" style:width="{width}px">
+          <div class="head">
+            <Dialog.Title level={2}>
+              {#snippet child({ props: heading })}
+                <h2 {...heading}>{title}</h2>
+              {/snippet}
+            </Dialog.Title>
+          </div>
+          {#if description}
+            <Dialog.Description>
+              {#snippet child({ props: paragraph })}
+                <p {...paragraph} class="description">{description}</p>
+              {/snippet}
+            </Dialog.Description>
+          {/if}
+          <div class="body">{@render children()}</div>
+          {#if actions}
+            <footer>{@render actions()}</footer>
+          {/if}
+          <Dialog.Close>
+            {#snippet child({ props: close })}
+              <button type="button" {...close} class="close" aria-label={text.t('ui.close')}>
+                <X size={16} strokeWidth={1.5} aria-hidden="true" />
+              </button>
+            {/snippet}
+          </Dialog.Close>
+        </div>
+      {/snippet}
+    </Dialog.Content>
+  </Dialog.Portal>
+</Dialog.Root>
+
+<style>
+  .scrim {
+    position: fixed;
+    inset: 0;
+    z-index: var(--z-dialog);
+    background: var(--scrim);
+  }
+  .dialog {
+    position: fixed;
+    top: 50%;
+    left: 50%;
+    translate: -50% -50%;
+    z-index: var(--z-dialog);
+    display: flex;
+    flex-direction: column;
+    max-width: calc(100vw - 32px);
+    max-height: calc(100vh - 32px);
+    border-radius: var(--r-3);
+    background: var(--bg-2);
+    box-shadow: var(--shadow-2);
+  }
+  .dialog:focus-visible {
+    outline: none;
+  }
+  .head {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    min-height: 40px;
+    padding: 10px 46px 0 16px;
+  }
+  h2 {
+    font-size: var(--fs-lead);
+    font-weight: var(--fw-strong);
+  }
+  .close {
+    position: absolute;
+    top: 10px;
+    right: 10px;
+    display: grid;
+    place-items: center;
+    width: 28px;
+    height: 28px;
+    padding: 0;
+    border: 0;
+    border-radius: var(--r-2);
+    background: none;
+    color: var(--text-2);
+    cursor: pointer;
+  }
+  .close:hover {
+    background: var(--bg-3);
+    color: var(--text-1);
+  }
+  .description {
+    padding: 2px 16px 0;
+    color: var(--text-2);
+  }
+  .body {
+    min-height: 0;
+    overflow: auto;
+    padding: 14px 16px 16px;
+  }
+  footer {
+    display: flex;
+    justify-content: flex-end;
+    align-items: center;
+    gap: 8px;
+    padding: 12px 16px;
+    border-top: 1px solid var(--line);
+  }
+</style>

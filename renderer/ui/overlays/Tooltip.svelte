@@ -1,0 +1,64 @@
+<script lang="ts">
+  /** Shows a control's name after 350 ms. It must not be the only source of any information. */
+  import { Tooltip } from 'bits-ui';
+  import type { Snippet } from 'svelte';
+  import { formatShortcut } from '../shortcuts.ts';
+
+  interface Props {
+    readonly text: string;
+    readonly keyHint?: string | undefined;
+    readonly side?: 'top' | 'right' | 'bottom' | 'left';
+    /** Renders the trigger element, which must spread the attributes passed in. */
+    readonly trigger: Snippet<[Record<string, unknown>]>;
+  }
+
+  const { text, keyHint, side = 'bottom', trigger }: Props = $props();
+</script>
+
+<Tooltip.Provider delayDuration={350} disableHoverableContent>
+  <Tooltip.Root>
+    <Tooltip.Trigger>
+      {#snippet child({ props })}
+        {@render trigger(props)}
+      {/snippet}
+    </Tooltip.Trigger>
+    <Tooltip.Portal>
+      <Tooltip.Content {side} sideOffset={6} collisionPadding={8}>
+        {#snippet child({ props, wrapperProps })}
+          <div {...wrapperProps}>
+            <div {...props} class="tooltip">
+              {text}
+              {#if keyHint}
+                <kbd>{formatShortcut(keyHint)}</kbd>
+              {/if}
+            </div>
+          </div>
+        {/snippet}
+      </Tooltip.Content>
+    </Tooltip.Portal>
+  </Tooltip.Root>
+</Tooltip.Provider>
+
+<style>
+  .tooltip {
+    z-index: var(--z-toast);
+    display: flex;
+    gap: 8px;
+    align-items: center;
+    max-width: 320px;
+    padding: 4px 8px;
+    border-radius: var(--r-2);
+    background: var(--bg-4);
+    box-shadow: var(--shadow-2);
+    color: var(--text-1);
+    font-size: var(--fs-dense);
+    pointer-events: none;
+  }
+  kbd {
+    padding: 0 4px;
+    border: 1px solid var(--line-control);
+    border-radius: 3px;
+    font-size: var(--fs-micro);
+    color: var(--text-2);
+  }
+</style>

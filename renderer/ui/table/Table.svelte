@@ -1,0 +1,289 @@
+<script lang="ts" generics="T">
+  /**
+   * A table with a sticky header, virtualised above 60 rows. It is a single tab stop: arrow keys, Home and End move the
+   * selection, and Enter opens the row.
+   */
+  import { type Snippet, tick, untrack } from 'svelte';
+  import FollowButton from '../controls/FollowButton.svelte';
+  import ErrorBlock from '../ErrorBlock.svelte';
+  import LoadingRows from './LoadingRows.svelte';
+  import { ListTail, type TailSide } from './list-tail.svelte.ts';
+  import TableRow from './TableRow.svelte';
+  import type { TableColumn } from './table-column.ts';
+  import { findRowForKey } from './table-keys.ts';
+  import { VirtualRows } from './virtual-rows.svelte.ts';
+
+  interface Props {
+    readonly label: string;
+    readonly columns: readonly TableColumn<T>[];
+    readonly rows: readonly T[];
+    readonly keyOf: (row: T) => string;
+    readonly isSelected?: (row: T) => boolean;
+    /** Whether a row belongs to the same transaction as the selection. */
+    readonly isLinked?: (row: T) => boolean;
+    readonly onSelect?: ((row: T) => void) | undefined;
+    /** Called on double click or Enter. */
+    readonly onOpen?: ((row: T) => void) | undefined;
+    /** A full-width divider above the row at `beforeIndex`. */
+    readonly pinned?: { readonly beforeIndex: number; readonly line: Snippet } | null;
+    /** The edge at which new rows appear. The table follows it until the user scrolls away. */
+    readonly tail?: TailSide | null;
+    readonly isLoading?: boolean;
+    readonly error?: { readonly title: string; readonly text?: string } | null;
+    readonly empty?: Snippet | undefined;
+  }
+
+  const {
+    label,
+    columns,
+    rows,
+    keyOf,
+    isSelected = () => false,
+    isLinked = () => false,
+    onSelect,
+    onOpen,
+    pinned = null,
+    tail = null,
+    isLoading = false,
+    error = null,
+    empty,
+  }: Props = $props();
+
+  const VIRTUAL_FROM = 60;
+  const HEAD_HEIGHT = 26;
+
+  let container: HTMLElement | undefined = $state();
+  let rowHeight = $state(28);
+  let cursorKey = $state<string | null>(null);
+  const follower = new ListTail();
+  const virtualRows = new VirtualRows(
+    () => rows.length,
+    () => rowHeight,
+  );
+  const shown = $derived.by(() => {
+    const isLong = rows.length > VIRTUAL_FROM;
+    const first = isLong ? virtualRows.first : 0;
+    return rows
+      .slice(first, isLong ? virtualRows.end : rows.length)
+      .map((row, at) => ({ row, index: first + at }));
+  });
+  const before = $derived(rows.length > VIRTUAL_FROM ? virtualRows.spaceBefore : 0);
+  const after = $derived(rows.length > VIRTUAL_FROM ? virtualRows.spaceAfter : 0);
+  const selectedIndex = $derived(rows.findIndex((row) => isSelected(row)));
+  const cursorIndex = $derived.by(() => {
+    const found = cursorKey === null ? -1 : rows.findIndex((row) => keyOf(row) === cursorKey);
+    return found >= 0 ? found : Math.max(0, selectedIndex);
+  });
+  const selectedKey = $derived.by(() => {
+    const row = rows[selectedIndex];
+    return row === undefined ? null : keyOf(row);
+  });
+
+  $effect(() => {
+    const firstRow =
+      shown.length > 0 ? container?.querySelector<HTMLElement>('tbody tr[aria-rowindex]') : null;
+    if (firstRow && firstRow.offsetHeight > 0) rowHeight = firstRow.offsetHeight;
+  });
+
+  // Scroll to selections made elsewhere, but not to rows clicked in this table.
+  let lastHandledKey: string | null = null;
+  $effect(() => {
+    if (selectedKey === null || selectedKey === lastHandledKey) return;
+    lastHandledKey = selectedKey;
+    reveal(selectedIndex);
+  });
+
+  $effect.pre(() => {
+    const first = rows[0];
+    const list = { firstKey: first === undefined ? null : keyOf(first), count: rows.length };
+    untrack(() => {
+      const added = follower.update(tail, list);
+      if (added === 0) return;
+      if (tail === 'top' && !follower.isFollowing) virtualRows.scrollTop += added * rowHeight;
+      void adjustScroll(added);
+    });
+  });
+
+  /** After rows are added, follows the tail or keeps the visible rows in place. */
+  async function adjustScroll(added: number): Promise<void> {
+    await tick();
+    if (!container) return;
+    if (follower.isFollowing) container.scrollTop = tail === 'bottom' ? container.scrollHeight : 0;
+    else if (tail === 'top') container.scrollTop += added * rowHeight;
+  }
+
+  function reveal(index: number): void {
+    const top = virtualRows.getScrollTarget(index);
+    if (top === undefined || index < 0) return;
+    container?.scrollTo({ top });
+    // The scroll event arrives a frame later, but the row must be rendered before it can be focused.
+    virtualRows.scrollTop = top;
+  }
+
+  function onScroll(event: Event & { currentTarget: HTMLElement }): void {
+    virtualRows.scrollTop = event.currentTarget.scrollTop;
+    follower.handleScroll(tail, event.currentTarget);
+  }
+
+  function follow(): void {
+    container?.scrollTo({ top: tail === 'bottom' ? container.scrollHeight : 0 });
+  }
+
+  function select(row: T): void {
+    cursorKey = keyOf(row);
+    lastHandledKey = cursorKey;
+    onSelect?.(row);
+  }
+
+  async function moveTo(index: number): Promise<void> {
+    const row = rows[index];
+    if (row === undefined) return;
+    select(row);
+    reveal(index);
+    await tick();
+    container?.querySelector<HTMLElement>('tr[tabindex="0"]')?.focus({ preventScroll: true });
+  }
+
+  function onKeyDown(event: KeyboardEvent, row: T): void {
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    const page = Math.max(1, Math.floor(virtualRows.viewHeight / rowHeight) - 1);
+    const next = findRowForKey(event.key, { current: cursorIndex, count: rows.length, page });
+    if (next !== undefined) void moveTo(next);
+    else if (event.key === ' ') select(row);
+    else if (event.key === 'Enter') onOpen?.(row);
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+</script>
+
+<div class="frame">
+  <div
+    class="box"
+    bind:this={container}
+    bind:clientHeight={virtualRows.viewHeight}
+    style:scroll-padding-top="{HEAD_HEIGHT}px"
+    onscroll={onScroll}
+  >
+    {#if error}
+      <ErrorBlock title={error.title} text={error.text} />
+    {:else if rows.length === 0 && !isLoading}
+      {#if empty}
+        {@render empty()}
+      {/if}
+    {:else}
+      <table
+        role={onSelect ? 'grid' : undefined}
+        aria-label={label}
+        aria-rowcount={rows.length + 1}
+        aria-busy={isLoading || undefined}
+      >
+        <thead>
+          <tr aria-rowindex={1}>
+            {#each columns as column (column.id)}
+              <th scope="col" class={{ numeric: column.isNumeric }} style:width={column.width}>
+                {column.title}
+              </th>
+            {/each}
+          </tr>
+        </thead>
+        <tbody>
+          {#if before > 0}
+            <tr aria-hidden="true" style:height="{before}px"></tr>
+          {/if}
+          {#each shown as { row, index } (keyOf(row))}
+            {#if pinned && pinned.beforeIndex === index}
+              <tr class="pinned">
+                <td colspan={columns.length}>{@render pinned.line()}</td>
+              </tr>
+            {/if}
+            <TableRow
+              {row}
+              {columns}
+              rowIndex={index + 2}
+              isSelected={isSelected(row)}
+              isLinked={isLinked(row)}
+              hasCursor={index === cursorIndex}
+              onSelect={onSelect ? () => select(row) : undefined}
+              onOpen={onOpen ? () => onOpen(row) : undefined}
+              onKeyDown={(event) => onKeyDown(event, row)}
+            />
+          {/each}
+          {#if pinned && pinned.beforeIndex >= rows.length && after === 0}
+            <tr class="pinned">
+              <td colspan={columns.length}>{@render pinned.line()}</td>
+            </tr>
+          {/if}
+          {#if after > 0}
+            <tr aria-hidden="true" style:height="{after}px"></tr>
+          {/if}
+          {#if isLoading && rows.length === 0}
+            <LoadingRows columnCount={columns.length} />
+          {/if}
+        </tbody>
+      </table>
+    {/if}
+  </div>
+  {#if follower.newCount > 0}
+    <div class={['follow', tail]}><FollowButton count={follower.newCount} onFollow={follow} /></div>
+  {/if}
+</div>
+
+<style>
+  .frame {
+    position: relative;
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+  }
+  .box {
+    flex: 1;
+    min-height: 0;
+    overflow: auto;
+    display: flex;
+    flex-direction: column;
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    font-size: var(--fs-dense);
+  }
+  th {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+    height: 26px;
+    padding: 0 10px;
+    background: var(--table-ground, var(--bg-2));
+    box-shadow: inset 0 -1px 0 var(--line);
+    color: var(--text-3);
+    font-size: var(--fs-micro);
+    font-weight: var(--fw-medium);
+    text-align: left;
+    white-space: nowrap;
+  }
+  .pinned td {
+    padding: 0 10px;
+    white-space: nowrap;
+    height: 22px;
+    border-bottom: 1.5px solid var(--f-lso);
+    background: var(--v-open-wash);
+  }
+  .numeric {
+    text-align: right;
+    font-variant-numeric: tabular-nums;
+  }
+  .follow {
+    position: absolute;
+    left: 50%;
+    translate: -50%;
+  }
+  .follow.top {
+    top: 34px;
+  }
+  .follow.bottom {
+    bottom: 8px;
+  }
+</style>

@@ -1,0 +1,81 @@
+<script lang="ts" generics="T">
+  /** One row of a table. */
+  import type { TableColumn } from './table-column.ts';
+
+  interface Props {
+    readonly row: T;
+    readonly columns: readonly TableColumn<T>[];
+    /** ARIA row index. The header is row 1. */
+    readonly rowIndex: number;
+    readonly isSelected: boolean;
+    readonly isLinked: boolean;
+    /** Whether this row is the table's tab stop. */
+    readonly hasCursor: boolean;
+    readonly onSelect: (() => void) | undefined;
+    readonly onOpen: (() => void) | undefined;
+    /** Omit it if the table handles key events itself. */
+    readonly onKeyDown?: (event: KeyboardEvent) => void;
+  }
+
+  const { row, columns, rowIndex, isSelected, isLinked, hasCursor, onSelect, onOpen, onKeyDown }: Props =
+    $props();
+</script>
+
+<tr
+  class={{ selected: isSelected, linked: isLinked && !isSelected, live: onSelect }}
+  aria-rowindex={rowIndex}
+  aria-selected={onSelect ? isSelected : undefined}
+  tabindex={onSelect ? (hasCursor ? 0 : -1) : undefined}
+  onclick={onSelect}
+  ondblclick={onOpen}
+  onkeydown={onSelect ? onKeyDown : undefined}
+>
+  {#each columns as column (column.id)}
+    <td class={{ numeric: column.isNumeric, mono: column.isMono, dim: column.isDim }}>
+      {#if column.cell}
+        {@render column.cell(row)}
+      {:else}
+        {column.text(row)}
+      {/if}
+    </td>
+  {/each}
+</tr>
+
+<style>
+  td {
+    height: var(--h-row);
+    padding: 0 10px;
+    border-bottom: 1px solid color-mix(in srgb, var(--line) 60%, transparent);
+    color: var(--text-1);
+    white-space: nowrap;
+  }
+  .numeric {
+    text-align: right;
+    font-variant-numeric: tabular-nums;
+  }
+  .mono {
+    font-family: var(--font-mono);
+  }
+  .dim {
+    color: var(--text-3);
+  }
+  .live {
+    cursor: pointer;
+  }
+  .linked td {
+    background: color-mix(in srgb, var(--chalk) 7%, transparent);
+  }
+  .live:hover td {
+    background: var(--bg-3);
+  }
+  .live.selected td {
+    background: var(--chalk-wash);
+  }
+  .selected td:first-child {
+    box-shadow: inset 2px 0 0 var(--chalk);
+  }
+  tr:focus-visible {
+    outline: 2px solid var(--chalk);
+    outline-offset: -2px;
+  }
+</style>

@@ -1,0 +1,163 @@
+import type { Locator, Page } from '@playwright/test';
+import { expect } from '@playwright/test';
+
+/** The labels of the demo's primary button, in order. */
+export const DEMO_BUTTONS = [
+  'Start producer A',
+  'Pause A',
+  'Start producer B',
+  'Let B write and commit',
+  'Resume A',
+  'Let A send',
+  'Inspect the rejection',
+] as const;
+
+/** Values for the "Add producer" form. Omitted fields keep their defaults. */
+export interface ProducerFormValues {
+  readonly name?: string;
+  readonly transactionalId?: string;
+  readonly topic?: string;
+  readonly recordCount?: number;
+  readonly timeoutMs?: number;
+}
+
+/** Page object for the card of a producer process. */
+export class ProcessCard {
+  /** The producer's label, such as `A` or `B`. */
+  readonly id: string;
+  readonly #page: Page;
+
+  constructor(page: Page, id: string) {
+    this.#page = page;
+    this.id = id;
+  }
+
+  get region(): Locator {
+    return this.#page.getByRole('region', { name: new RegExp(`^Producer ${this.id},`) });
+  }
+
+  button(name: string): Locator {
+    return this.region.getByRole('button', { name, exact: true });
+  }
+
+  /** Presses a button and waits until the command has been carried out. */
+  async press(name: string): Promise<void> {
+    await expect(this.button(name)).toBeEnabled();
+    await this.button(name).click();
+    await expect(this.region.locator('[aria-busy]')).toHaveCount(0);
+  }
+
+  async expectState(state: string): Promise<void> {
+    await expect(this.#page.getByRole('region', { name: `Producer ${this.id}, ${state}` })).toBeVisible();
+  }
+}
+
+/** Page object for the Lab area. Locates elements by ARIA role and accessible name. */
+export class LabPage {
+  readonly page: Page;
+
+  constructor(page: Page) {
+    this.page = page;
+  }
+
+  async open(url: string): Promise<void> {
+    await this.page.goto(url);
+    await expect(this.area('Lab')).toBeVisible();
+  }
+
+  area(name: string): Locator {
+    return this.page
+      .getByRole('navigation', { name: 'Areas' })
+      .getByRole('button', { name })
+      .or(this.page.getByRole('navigation', { name: 'Areas' }).getByRole('link', { name }));
+  }
+
+  button(name: string): Locator {
+    return this.page.getByRole('button', { name, exact: true });
+  }
+
+  /** Locates a demo step button. Its accessible name may include the shortcut ("Pause A Space"). */
+  step(name: string): Locator {
+    return this.page
+      .getByRole('group', { name: 'Next step' })
+      .getByRole('button', { name: new RegExp(`^${name}( Space)?$`) });
+  }
+
+  lane(partition: string): Locator {
+    return this.page.getByRole('grid', { name: partition });
+  }
+
+  /** Locates the cell for a rejected write, shown to the right of the log end. */
+  rejectedCell(partition: string): Locator {
+    return this.lane(partition).getByRole('gridcell', { name: /rejected with 47, not appended/ });
+  }
+
+  /** Selects the broker's transaction version. In the demo, this restarts the demo. */
+  async chooseTransactionVersion(version: 1 | 2): Promise<void> {
+    const choice = this.page.getByRole('radio', { name: `TV${version}` });
+    await expect(choice).toBeEnabled();
+    await choice.click();
+    await expect(choice).toBeChecked();
+  }
+
+  async openSandbox(): Promise<void> {
+    await this.button('Sandbox').click();
+    await expect(this.button('Add producer')).toBeVisible();
+  }
+
+  /** Fills in the form and waits for the new card. */
+  async addProducer(values: ProducerFormValues = {}): Promise<ProcessCard> {
+    const cards = this.page.getByRole('region', { name: /^Producer [A-Z]+,/ });
+    const before = await cards.count();
+    await this.button('Add producer').click();
+    const form = this.page.getByRole('dialog');
+    if (values.name !== undefined) await form.getByLabel('name', { exact: true }).fill(values.name);
+    if (values.transactionalId !== undefined) {
+      await form.getByLabel('transactional.id', { exact: true }).fill(values.transactionalId);
+    }
+    if (values.topic !== undefined) await form.getByLabel('topic', { exact: true }).fill(values.topic);
+    if (values.recordCount !== undefined) await form.getByLabel(/^records/i).fill(String(values.recordCount));
+    if (values.timeoutMs !== undefined)
+      await form.getByLabel('transaction.timeout.ms').fill(String(values.timeoutMs));
+    await form.getByRole('button', { name: 'Start the producer' }).click();
+    await expect(cards).toHaveCount(before + 1);
+    return this.#waitForNewestCard(cards);
+  }
+
+  /** Returns the last card once its producer is running. */
+  async #waitForNewestCard(cards: Locator): Promise<ProcessCard> {
+    const name = (await cards.last().getAttribute('aria-label')) ?? '';
+    const card = new ProcessCard(this.page, /^Producer ([A-Z]+),/.exec(name)?.[1] ?? '');
+    await card.expectState('running');
+    return card;
+  }
+
+  /** Starts a second instance with the same transactional.id and returns its card. */
+  async startSecondInstance(card: ProcessCard): Promise<ProcessCard> {
+    const cards = this.page.getByRole('region', { name: /^Producer [A-Z]+,/ });
+    const before = await cards.count();
+    await card.button('Second instance').click();
+    await expect(cards).toHaveCount(before + 1);
+    return this.#waitForNewestCard(cards);
+  }
+
+  get inspector(): Locator {
+    return this.page.getByRole('complementary', { name: 'Inspector' });
+  }
+
+  get timeline(): Locator {
+    return this.page.getByRole('region', { name: 'Timeline' });
+  }
+
+  /** Plays the demo by clicking each step button once it is enabled. */
+  async playDemo(onStep?: (step: number) => Promise<void>): Promise<void> {
+    for (const [i, name] of DEMO_BUTTONS.entries()) {
+      await expect(this.step(name)).toBeEnabled();
+      await this.step(name).click();
+      if (i + 1 < DEMO_BUTTONS.length) {
+        await expect(this.step(DEMO_BUTTONS[i + 1] as string)).toBeEnabled();
+      }
+      await onStep?.(i + 1);
+    }
+  }
+}

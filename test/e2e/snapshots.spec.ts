@@ -1,0 +1,91 @@
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { expect } from '@playwright/test';
+import { test } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
+
+test('exports a log snapshot of the demo, reopens it and compares it with the running lab', async ({
+  page,
+  lab,
+}) => {
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-pack-'));
+  const file = path.join(folder, 'zombie.fence');
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.step('Start producer A').click();
+  await expect(ui.step('Pause A')).toBeEnabled();
+
+  await test.step('export while a transaction is open', async () => {
+    await ui.area('Evidence').click();
+    await expect(page.getByText(/transactions? (is|are) open at this point/)).toBeVisible();
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Export this run' }).click();
+    await (await download).saveAs(file);
+    await expect(page.getByText(/^evidence\.fence was written/)).toBeVisible();
+    await expect(page.getByText(/agree with the checksums/)).toBeVisible();
+  });
+
+  await test.step('continue the demo after the export', async () => {
+    await ui.area('Lab').click();
+    await ui.step('Pause A').click();
+    await ui.step('Start producer B').click();
+    await expect(ui.step('Let B write and commit')).toBeEnabled();
+  });
+
+  await test.step('open the snapshot', async () => {
+    await ui.area('Evidence').click();
+    await page.locator('input[type="file"]').setInputFiles(file);
+    await expect(page.getByRole('row', { name: /zombie\.fence/ })).toBeVisible();
+    await expect(ui.inspector).toContainText('a running lab, in one step');
+    await expect(ui.inspector).toContainText('--files "$(ls logs/orders-0/*.log | paste -sd, -)"');
+    await expect(ui.inspector).toContainText('Kafka renames the folders to …-stray');
+  });
+
+  await test.step('compare the snapshot with the lab', async () => {
+    await page.getByRole('button', { name: 'Compare', exact: true }).click();
+    const table = page.getByRole('table', { name: 'Compare' });
+    await expect(table.getByRole('row', { name: /orders-0 @5\.\.6.*open.*aborted/ })).toBeVisible();
+    await page.getByRole('button', { name: /equal line/ }).click();
+    await expect(table.getByRole('row', { name: /log start, orders-0/ })).toBeVisible();
+  });
+
+  await test.step('browse the logs in the snapshot', async () => {
+    await page.getByRole('button', { name: 'Show its logs' }).click();
+    await expect(page.getByRole('row', { name: /open/ }).first()).toBeVisible();
+  });
+  fs.rmSync(folder, { recursive: true, force: true });
+});
+
+test('the transaction trace leads from an aborted record to the bytes of its ABORT marker', {
+  tag: '@long',
+}, async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.playDemo();
+  await ui.area('Logs').click();
+  await page
+    .getByRole('grid', { name: 'Records of orders-0' })
+    .getByRole('row', { name: /aborted/ })
+    .first()
+    .click();
+  await page.keyboard.press('x');
+  const marker = page.getByRole('button', { name: /orders-0: ABORT marker at offset 7/ });
+  await marker.click();
+  await expect(ui.inspector).toContainText('PrepareAbort');
+  await expect(ui.inspector.getByRole('listbox', { name: /^Fields of / })).toContainText('baseOffset');
+
+  await test.step('move from the marker to PrepareAbort with the keyboard', async () => {
+    await page.keyboard.press('ArrowLeft');
+    await expect(page.getByRole('button', { name: /PrepareAbort/, pressed: true })).toBeFocused();
+  });
+  await page.keyboard.press('Escape');
+  await expect(ui.inspector).toContainText('orders-0 @5..6');
+
+  await test.step('switching area clears the trace selection', async () => {
+    await page.keyboard.press('x');
+    await marker.click();
+    await ui.area('Evidence').click();
+    await expect(ui.inspector).toContainText('orders-0 @5..6');
+  });
+});

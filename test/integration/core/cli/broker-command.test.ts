@@ -1,0 +1,179 @@
+import type { ChildProcess } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import net from 'node:net';
+import os from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { CLI_ARGS } from '../../../support/system/cli.ts';
+import { requireFeature } from '../../../support/system/system-features.ts';
+
+const FIRST_LOG = '00000000000000000000.log';
+const TIMEOUT_MS = 60_000;
+
+let directory: string;
+const running: ChildProcess[] = [];
+beforeEach(() => {
+  directory = fs.mkdtempSync(path.join(os.tmpdir(), 'broker-command-'));
+});
+afterEach(async () => {
+  for (const child of running.splice(0)) if (child.kill('SIGKILL')) await once(child, 'exit');
+  fs.rmSync(directory, { recursive: true, force: true });
+});
+
+function start(...args: readonly string[]) {
+  const child = spawn(process.execPath, [...CLI_ARGS, 'broker', ...args]);
+  running.push(child);
+  const output = { out: '', err: '' };
+  child.stdout.on('data', (chunk) => {
+    output.out += chunk;
+  });
+  child.stderr.on('data', (chunk) => {
+    output.err += chunk;
+  });
+  const exit = new Promise<number | null>((resolve) => child.once('close', (code) => resolve(code)));
+  const ready = new Promise<number>((resolve, reject) => {
+    child.stdout.on('data', () => {
+      const port = /^ready 127\.0\.0\.1:([0-9]+)\n$/.exec(output.out)?.[1];
+      if (port !== undefined) resolve(Number(port));
+    });
+    void exit.then((code) => reject(new Error(`ended with ${code}: ${output.err}`)));
+  });
+  ready.catch(() => undefined);
+  return { child, output, exit, ready };
+}
+
+describe('fencepost broker', () => {
+  test.for(['SIGTERM', 'SIGINT', 'SIGHUP'] as const)(
+    'prints a ready line and shuts down cleanly on %s',
+    { timeout: TIMEOUT_MS },
+    async (signal, context) => {
+      requireFeature(context, 'signals');
+      const data = path.join(directory, 'data');
+      const { child, output, exit, ready } = start(
+        '--port',
+        '0',
+        '--data',
+        data,
+        '--set',
+        'num.partitions=2',
+      );
+      const port = await ready;
+      expect(port).toBeGreaterThan(0);
+      child.kill(signal);
+      expect(await exit).toBe(0);
+      expect(output).toEqual({ out: `ready 127.0.0.1:${port}\n`, err: '' });
+      expect(fs.existsSync(path.join(data, '.kafka_cleanshutdown'))).toBe(true);
+    },
+  );
+
+  test(
+    'exits with status 1 and changes nothing for a locked directory, a used port or a non-Kafka directory',
+    async (context) => {
+      const data = path.join(directory, 'data');
+      const first = start('--port', '0', '--data', data);
+      const port = await first.ready;
+      const other = path.join(directory, 'other');
+      const unrelated = path.join(directory, 'papers');
+      fs.mkdirSync(unrelated);
+      fs.writeFileSync(path.join(unrelated, 'thesis.txt'), 'precious');
+      const failed = [
+        start('--port', '0', '--data', data),
+        start('--port', String(port), '--data', other),
+        start('--port', '0', '--data', unrelated),
+      ];
+      for (const { exit, output } of failed) {
+        expect(await exit).toBe(1);
+        expect(output.out).toBe('');
+        expect(output.err).toMatch(/^broker: [^\n]+\n$/);
+      }
+      expect(failed[0]?.output.err).toMatch(/in use by process [0-9]+; stop it, or choose another --data/);
+      expect(failed[1]?.output.err).toContain(`port ${port} is taken`);
+      expect(failed[2]?.output.err).toContain('choose an empty --data directory');
+      expect(fs.existsSync(other)).toBe(false);
+      expect(fs.readdirSync(unrelated)).toEqual(['thesis.txt']);
+      requireFeature(context, 'signals');
+      first.child.kill('SIGTERM');
+      expect(await first.exit).toBe(0);
+    },
+    TIMEOUT_MS,
+  );
+
+  test(
+    'reports each partition that recovery truncated on stderr',
+    async (context) => {
+      requireFeature(context, 'signals');
+      const data = path.join(directory, 'data');
+      fs.cpSync('test/fixtures/log-dirs/plain/data', data, { recursive: true });
+      fs.rmSync(path.join(data, '.kafka_cleanshutdown'), { force: true });
+      const partition = fs
+        .readdirSync(data)
+        .find((name) => /^[a-z]+-0$/.test(name) && fs.existsSync(path.join(data, name, FIRST_LOG))) as string;
+      const log = path.join(data, partition, FIRST_LOG);
+      const { size } = fs.statSync(log);
+      fs.appendFileSync(log, 'half a batch');
+      const { child, output, exit, ready } = start('--port', '0', '--data', data);
+      await ready;
+      child.kill('SIGTERM');
+      expect(await exit).toBe(0);
+      expect(output.err).toMatch(
+        new RegExp(
+          `^broker: ${partition} was cut at byte ${size} of ${log}, 12 bytes were not a whole batch; log end is [0-9]+\\nbroker: warning: .*--set log.retention.ms.*\\nbroker: warning: topic settings are unknown for plain, .*\\n$`,
+        ),
+      );
+      expect(fs.statSync(log).size).toBe(size);
+    },
+    TIMEOUT_MS,
+  );
+
+  test(
+    'exits with status 2 for an invalid port, --set option or transaction version',
+    async () => {
+      const data = path.join(directory, 'data');
+      const wrong = [
+        start('--port', '70000', '--data', data),
+        start('--port', '0', '--data', data, '--set', 'num.partitions'),
+        start('--port', '0', '--data', data, '--set', 'num.partitions=many'),
+        start('--port', '0', '--data', data, '--transaction-version', '3'),
+      ];
+      for (const { exit, output } of wrong) {
+        expect(await exit).toBe(2);
+        expect(output.err).toMatch(/^[a-z]+: [^\n]+\n$/);
+      }
+      expect(fs.existsSync(data)).toBe(false);
+    },
+    TIMEOUT_MS,
+  );
+
+  test(
+    'warns about an unsupported config and listens on the specified port',
+    async (context) => {
+      requireFeature(context, 'signals');
+      const port = await findFreePort();
+      const data = path.join(directory, 'data');
+      const { child, output, exit, ready } = start(
+        '--port',
+        String(port),
+        '--data',
+        data,
+        '--set',
+        'num.io.threads=8',
+      );
+      expect(await ready).toBe(port);
+      child.kill('SIGTERM');
+      expect(await exit).toBe(0);
+      expect(output.err).toMatch(/^broker: --set num\.io\.threads has no effect[^\n]+\n$/);
+    },
+    TIMEOUT_MS,
+  );
+});
+
+function findFreePort(): Promise<number> {
+  return new Promise((resolve) => {
+    const server = net.createServer().listen(0, '127.0.0.1', () => {
+      const { port } = server.address() as net.AddressInfo;
+      server.close(() => resolve(port));
+    });
+  });
+}

@@ -1,0 +1,67 @@
+import { spawn } from 'node:child_process';
+import { describe, expect, it } from 'vitest';
+import { CLI_ARGS } from '../../../support/system/cli.ts';
+
+async function runDemo(
+  ...args: readonly string[]
+): Promise<{ readonly status: number | null; readonly out: string }> {
+  const child = spawn(process.execPath, [...CLI_ARGS, 'demo', ...args]);
+  let out = '';
+  child.stdout.on('data', (chunk) => {
+    out += chunk;
+  });
+  return new Promise((resolve) => child.once('close', (status) => resolve({ status, out })));
+}
+
+describe('fencepost demo', () => {
+  it('pauses A and reports the rejected write', async () => {
+    const { status, out } = await runDemo('--transaction-version', '1');
+    expect(status).toBe(0);
+    expect(out).toContain('A is paused. Its transaction stays open.');
+    expect(out).toContain('EndTxn v4 left the epoch at 2.');
+    expect(out).toContain('Produce: 47 INVALID_PRODUCER_EPOCH');
+    expect(out).toContain('EndTxn: 90 PRODUCER_FENCED');
+    expect(out).toContain('received by read_committed: 0 1 2 3 8 9.');
+    expect(out).not.toMatch(/[?…]/);
+  });
+
+  it('kills and restarts A with --kill', async () => {
+    const { status, out } = await runDemo('--kill');
+    expect(status).toBe(0);
+    expect(out).toContain('read_committed waits at 5');
+    expect(out).toContain('ABORT marker at offset 7 with epoch 2.');
+    expect(out).toContain('A holds PID 0, epoch 3.');
+    expect(out).toContain('received by read_committed: 0 1 2 3 8 9.');
+  });
+});
+
+it('demo --json prints one object per step', async () => {
+  const { status, out } = await runDemo('--json');
+  const steps = out
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+  expect(status).toBe(0);
+  expect(steps.map(({ step, ok }) => [step, ok])).toEqual([1, 2, 3, 4, 5, 6, 7].map((step) => [step, true]));
+  expect(steps[6].facts).toMatchObject({
+    commitOffset: 4,
+    openFirst: 5,
+    openLast: 6,
+    lso: 5,
+    partition: 'orders-0',
+    openEpoch: 1,
+    processState: process.platform === 'linux' ? 'T' : '?',
+    fenceEpoch: 2,
+    abortOffset: 7,
+    twinEpoch: 3,
+    twinFirst: 8,
+    twinLast: 9,
+    twinCommitOffset: 10,
+    finalEpoch: 4,
+    frozenMs: expect.any(Number),
+    produceCode: 47,
+    refusedRecords: 2,
+    endTxnCode: 90,
+    delivered: '0 1 2 3 8 9',
+  });
+});

@@ -1,0 +1,154 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import WebSocket from 'ws';
+import { getRendererDirectory } from '#core/host/entries.ts';
+import { requireFeature } from '../../../support/system/system-features.ts';
+import { createUserEnvironment } from '../../../support/system/user-environment.ts';
+
+const MAIN = fileURLToPath(new URL('../../../../dist/cli.cjs', import.meta.url));
+const LOG_DIRECTORY = fileURLToPath(new URL('../../../fixtures/log-dirs/txn-basic/data', import.meta.url));
+const isBuilt = existsSync(join(getRendererDirectory(), 'index.html'));
+
+let directory: string;
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), 'fencepost-cli-'));
+});
+afterEach(() => rmSync(directory, { recursive: true, force: true }));
+
+interface SpawnedLab {
+  readonly child: ChildProcess;
+  /** Standard output up to its second line. */
+  readonly lines: Promise<readonly string[]>;
+  readonly ended: Promise<{ readonly status: number | null; readonly out: string; readonly err: string }>;
+}
+
+function spawnLab(...args: readonly string[]): SpawnedLab {
+  const child = spawn(process.execPath, [MAIN, 'lab', '--no-open', ...args], {
+    env: { ...process.env, ...createUserEnvironment(directory) },
+  });
+  let out = '';
+  let err = '';
+  child.stderr.on('data', (chunk) => {
+    err += chunk;
+  });
+  const lines = new Promise<readonly string[]>((resolve) => {
+    child.stdout.on('data', (chunk) => {
+      out += chunk;
+      if (out.split('\n').length > 2) resolve(out.split('\n'));
+    });
+    child.once('close', () => resolve(out.split('\n')));
+  });
+  const ended = new Promise<{ status: number | null; out: string; err: string }>((resolve) => {
+    child.once('close', (status) => resolve({ status, out, err }));
+  });
+  return { child, lines, ended };
+}
+
+/** Makes one lab API call over a WebSocket and returns the result. */
+async function callLab(address: string, name: 'opened.list' | 'lab.describe'): Promise<unknown> {
+  const { host, hash } = new URL(address);
+  const socket = new WebSocket(`ws://${host}/socket?token=${encodeURIComponent(hash.slice(1))}`);
+  await once(socket, 'open');
+  const received = once(socket, 'message') as Promise<[Buffer]>;
+  socket.send(JSON.stringify({ kind: 'call', id: 1, name, input: null }));
+  const [response] = await received;
+  socket.close();
+  return (JSON.parse(response.toString()) as { readonly value: unknown }).value;
+}
+
+/** Returns the paths that the lab at this URL has opened. */
+async function listOpenedPaths(address: string): Promise<readonly string[]> {
+  const { value } = (await callLab(address, 'opened.list')) as {
+    readonly value: readonly { readonly path: string }[];
+  };
+  return value.map(({ path }) => path);
+}
+
+describe('fencepost lab', () => {
+  beforeEach((context) => context.skip(!isBuilt, 'needs a build: run npm run build'));
+
+  it('uses the per-user data folder, and warns that a second lab is temporary', async () => {
+    const first = spawnLab('--port', '0');
+    expect((await first.lines)[1]).toContain(`data ${directory}`);
+    const second = spawnLab('--port', '0');
+    expect((await second.lines)[0]).toMatch(/^open /);
+    for (const { child } of [first, second]) child.kill();
+    expect((await first.ended).err).toBe('');
+    expect((await second.ended).err).toMatch(/^lab: this lab is temporary .+ is in use .+ --data DIR\.\n$/);
+  });
+
+  it('prints its URL on a separate line and shuts down cleanly on repeated signals', async (context) => {
+    requireFeature(context, 'signals');
+    const { child, lines, ended } = spawnLab('--port', '0', '--data', directory);
+    const [first, second] = await lines;
+    expect(first).toMatch(/^open http:\/\/127\.0\.0\.1:\d+\/#[\w-]{32}$/);
+    expect(second).toMatch(/^broker 127\.0\.0\.1:\d+, data /);
+    const page = await fetch(first?.slice('open '.length) ?? '');
+    expect(page.status).toBe(200);
+    child.kill('SIGINT');
+    child.kill('SIGTERM');
+    child.kill('SIGINT');
+    expect(await ended).toMatchObject({ status: 0, err: '' });
+    expect(readdirSync(directory)).toContain('.kafka_cleanshutdown');
+  });
+
+  it('reports which process uses its port and does not create the data directory', async () => {
+    const server = createServer();
+    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+    const { port } = server.address() as { readonly port: number };
+    const ownerPattern =
+      process.platform === 'linux' ? new RegExp(`Process .+ \\(${process.pid}\\) listens there`) : /listens/;
+    for (const option of ['--port', '--ui-port']) {
+      const data = join(directory, option);
+      const args = option === '--port' ? ['--data', data] : ['--port', '0'];
+      const { status, out, err } = await spawnLab(option, String(port), ...args).ended;
+      expect(err).toMatch(new RegExp(`^lab: Port ${port} is taken\\. .+\\n$`));
+      expect(err).toMatch(ownerPattern);
+      expect([status, out, existsSync(data)]).toEqual([1, '', false]);
+    }
+    await new Promise((resolve) => server.close(resolve));
+  });
+
+  it('opens a path argument, and exits with an error if the path does not exist', async (context) => {
+    requireFeature(context, 'signals');
+    const { child, lines, ended } = spawnLab('--port', '0', '--data', join(directory, 'data'), LOG_DIRECTORY);
+    const [first = ''] = await lines;
+    const address = first.slice('open '.length);
+    expect(await listOpenedPaths(address)).toEqual([LOG_DIRECTORY]);
+    expect(await callLab(address, 'lab.describe')).toMatchObject({ given: { kind: 'opened', id: 'o1' } });
+    child.kill('SIGTERM');
+    expect(await ended).toMatchObject({ status: 0, err: '' });
+
+    const data = ['--data', join(directory, 'data')];
+    const missing = await spawnLab('--port', '0', ...data, join(directory, 'nothing')).ended;
+    expect(missing.err).toMatch(/^lab: .+nothing.+\n$/);
+    expect([missing.status, missing.out]).toEqual([1, '']);
+    expect(readdirSync(join(directory, 'data'))).toContain('.kafka_cleanshutdown');
+  });
+
+  it('does not touch a directory that is not a log directory', async () => {
+    writeFileSync(join(directory, 'letter.txt'), 'dear all');
+    mkdirSync(join(directory, 'photos'));
+    const { status, err } = await spawnLab('--port', '0', '--data', directory).ended;
+    expect(err).toMatch(/^lab: .+ Use an empty directory, or one that Kafka wrote\.\n$/);
+    expect(status).toBe(1);
+    expect(readdirSync(directory).sort()).toEqual(['letter.txt', 'photos']);
+  });
+
+  it('does not touch a directory that another lab uses', async (context) => {
+    requireFeature(context, 'signals');
+    const first = spawnLab('--port', '0', '--data', directory);
+    await first.lines;
+    const { status, err } = await spawnLab('--port', '0', '--data', directory).ended;
+    expect(err).toMatch(/^lab: .+ Stop it, or use another directory\.\n$/);
+    expect(status).toBe(1);
+    first.child.kill('SIGTERM');
+    expect(await first.ended).toMatchObject({ status: 0 });
+  });
+});

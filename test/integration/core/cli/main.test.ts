@@ -1,0 +1,138 @@
+import { spawn, spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { CLI_ARGS } from '../../../support/system/cli.ts';
+import { requireFeature } from '../../../support/system/system-features.ts';
+
+function fencepost(
+  ...args: readonly string[]
+): Promise<{ readonly status: number | null; readonly out: string; readonly err: string }> {
+  const child = spawn(process.execPath, [...CLI_ARGS, ...args]);
+  let out = '';
+  let err = '';
+  child.stdout.on('data', (chunk) => {
+    out += chunk;
+  });
+  child.stderr.on('data', (chunk) => {
+    err += chunk;
+  });
+  return new Promise((resolve) => child.once('close', (status) => resolve({ status, out, err })));
+}
+
+describe('usage errors', () => {
+  it.each([
+    ['an unknown verb', ['brokre'], 'brokre'],
+    ['an unknown verb with --help', ['brokre', '--help'], 'brokre'],
+    ['help of an unknown verb', ['help', 'brokre'], 'brokre'],
+    ['an unknown verb of scenario with -h', ['scenario', 'rnu', '-h'], 'rnu'],
+    ['an unknown option', ['demo', '--fast'], '--fast'],
+    ['a missing option', ['broker', '--port', '0'], '--data'],
+    ['a version that does not exist', ['demo', '--transaction-version', '3'], '1, 2'],
+    ['a port that is none', ['lab', '--port', '99999'], 'port'],
+    ['a missing argument', ['inspect'], 'path'],
+    ['an unknown scenario', ['scenario', 'run', 'no-such-scenario'], '"no-such-scenario"'],
+    ['no scenario at all', ['scenario', 'run'], '--all'],
+    ['no rounds', ['bench', 'start', '--rounds', '0'], '1 to 100'],
+    ['rounds that are no number', ['bench', 'start', '--rounds', 'many'], '1 to 100'],
+    ['an unknown experiment', ['bench', 'lab', '--only', 'luck'], 'partitioner'],
+    ['too many rounds', ['bench', 'start', '--rounds', '101'], '1 to 100'],
+  ])('prints a one-line error and exits with status 2 for %s', async (_, args, expectedText) => {
+    const { status, out, err } = await fencepost(...args);
+    expect(err).toContain(expectedText);
+    expect(err.trimEnd().split('\n')).toHaveLength(1);
+    expect(out).toBe('');
+    expect(status).toBe(2);
+  });
+});
+
+describe('--help', () => {
+  it('lists the commands and exits with status 0', async () => {
+    const { status, out } = await fencepost('--help');
+    expect(status).toBe(0);
+    for (const command of ['broker', 'lab', 'demo', 'inspect']) expect(out).toContain(command);
+  });
+});
+
+describe('unwritable standard output', { timeout: 60_000 }, () => {
+  const data = 'test/fixtures/log-dirs/txn-basic/data';
+  const archive = path.join(os.tmpdir(), `fencepost-full-${process.pid}.fence`);
+  afterAll(() => fs.rmSync(archive, { force: true }));
+
+  it.for([
+    ['version', ['--version']],
+    ['export', ['export', '--data', data, '--topic', 'orders', '--out', archive]],
+    ['export --json', ['export', '--data', data, '--topic', 'orders', '--out', archive, '--force', '--json']],
+    ['open', ['open', archive]],
+    ['open --json', ['open', archive, '--json']],
+    ['inspect', ['inspect', `${data}/orders-0`]],
+    ['scenario list', ['scenario', 'list']],
+  ] as const)('fails %s with a one-line error', async ([, args], context) => {
+    requireFeature(context, 'linux');
+    const full = fs.openSync('/dev/full', 'w');
+    const child = spawn(process.execPath, [...CLI_ARGS, ...args], {
+      stdio: ['ignore', full, 'pipe'],
+    });
+    fs.closeSync(full);
+    let err = '';
+    child.stderr?.on('data', (chunk) => {
+      err += chunk;
+    });
+    const status = await new Promise((resolve) => child.once('close', resolve));
+    expect([status, err]).toEqual([
+      1,
+      'fencepost: standard output cannot be written: its disk is full; make room\n',
+    ]);
+  });
+});
+
+describe('invocation through npm', { timeout: 60_000 }, () => {
+  const npmDirectory = path.resolve('test');
+  const target = 'fixtures/log-dirs/txn-basic/data/orders-0/leader-epoch-checkpoint';
+  const inspect = (env: { readonly [name: string]: string }) =>
+    spawnSync(process.execPath, [...CLI_ARGS, 'inspect', target], {
+      env: { ...process.env, INIT_CWD: npmDirectory, ...env },
+      encoding: 'utf8',
+    });
+
+  it('resolves paths against the directory where npm was run', () => {
+    const { status, stdout } = inspect({ npm_package_name: 'fencepost', npm_lifecycle_event: 'fencepost' });
+    expect([status, stdout.split('\n')[0]]).toEqual([0, 'leader-epoch-checkpoint: leader-epoch-checkpoint']);
+  });
+
+  it("resolves paths against the working directory when run by another package's script", () => {
+    const { status, stderr } = inspect({ npm_package_name: 'shop', npm_lifecycle_event: 'fencepost' });
+    expect([status, stderr]).toEqual([1, expect.stringContaining(path.resolve(target))]);
+  });
+});
+
+describe('--version', () => {
+  it('prints the version from package.json', async () => {
+    const { version } = JSON.parse(fs.readFileSync('package.json', 'utf8')) as { version: string };
+    expect(await fencepost('--version')).toEqual({ status: 0, out: `${version}\n`, err: '' });
+  });
+});
+
+describe('fencepost inspect on a single file', () => {
+  const partition = 'test/fixtures/log-dirs/txn-basic/data/orders-0';
+
+  it('prints one line per entry', async () => {
+    const { status, out } = await fencepost('inspect', `${partition}/00000000000000000000.txnindex`);
+    expect(status).toBe(0);
+    expect(out.split('\n').slice(0, 2)).toEqual([
+      '00000000000000000000.txnindex: txnindex',
+      '  producerId: 1 firstOffset: 4 lastOffset: 6 lastStableOffset: 7',
+    ]);
+  });
+
+  it('prints one JSON object with --json', async () => {
+    const { out } = await fencepost('inspect', `${partition}/leader-epoch-checkpoint`, '--json');
+    expect(JSON.parse(out)).toEqual({
+      file: 'leader-epoch-checkpoint',
+      kind: 'leader-epoch-checkpoint',
+      entries: [{ epoch: 0, startOffset: 0 }],
+      damage: null,
+    });
+  });
+});

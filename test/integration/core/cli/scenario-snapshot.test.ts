@@ -1,0 +1,37 @@
+import { spawn } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { CLI_ARGS } from '../../../support/system/cli.ts';
+
+function fencepost(
+  ...args: readonly string[]
+): Promise<{ readonly status: number | null; readonly out: string }> {
+  const child = spawn(process.execPath, [...CLI_ARGS, ...args]);
+  let out = '';
+  child.stdout.on('data', (chunk) => {
+    out += chunk;
+  });
+  return new Promise((resolve) => child.once('close', (status) => resolve({ status, out })));
+}
+
+describe('the log snapshot of a scenario run', { timeout: 60_000 }, () => {
+  const folder = mkdtempSync(join(tmpdir(), 'fencepost-scenario-'));
+  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+  it('shows the original results as text and as JSON when opened', async () => {
+    const run = await fencepost('scenario', 'run', 'next-sequence-only', '--evidence', folder);
+    expect(run.status).toBe(0);
+    const archive = join(folder, 'next-sequence-only-4.x-tv2.fence');
+    const opened = await fencepost('open', archive);
+    // The claim and the expected and observed values are reproduced verbatim.
+    for (const line of run.out.split('\n').slice(0, 3)) expect(opened.out).toContain(line);
+    expect(opened.out).toContain('scenario next-sequence-only: ');
+    expect(opened.out).not.toContain('{"');
+    expect((await fencepost('open', archive, '--language', 'ko')).out).toMatch(/PASSED C21 holds .*[가-힣]/);
+    const { scenario } = JSON.parse((await fencepost('open', archive, '--json')).out);
+    expect(scenario.definition).toMatchObject({ profile: '4.x', transactionVersion: 2 });
+    expect(scenario.verdicts).toMatchObject([{ claim: 'C21', ok: true, verdict: { kind: 'holds' } }]);
+  });
+});

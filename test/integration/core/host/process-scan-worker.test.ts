@@ -1,0 +1,81 @@
+import fs from 'node:fs';
+import os from 'node:os';
+import { fileURLToPath } from 'node:url';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { ProcessScanWorker } from '#core/host/process-scan-worker.ts';
+import { NotALogError } from '#core/inspect/read/partition-files.ts';
+import { ScanCancelled, ScanControl } from '#core/inspect/scan/scan-control.ts';
+import { InlineScanWorker, type ScanProgress, type ScanWorker } from '#core/inspect/scan/scan-worker.ts';
+import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { writeLargeSegment } from '../../../bench/large-segment.ts';
+
+const DATA = fileURLToPath(new URL('../../../fixtures/log-dirs/txn-basic/data', import.meta.url));
+const allPartitions = { topic: null, partition: 0, depth: 'contents' } as const;
+
+/** Large enough for a scan to span several time slices. */
+const SIZE = 128 * 1024 * 1024;
+
+let worker: ScanWorker;
+let directory: string;
+beforeEach(() => {
+  directory = fs.mkdtempSync(`${os.tmpdir()}/scan-worker-`);
+});
+afterEach(async () => {
+  await worker.close();
+  fs.rmSync(directory, { recursive: true, force: true });
+});
+
+describe.each([
+  ['in a process of its own', () => new ProcessScanWorker()],
+  ['in slices of this thread', () => new InlineScanWorker(createNodePlatform())],
+])('an offset summary computed %s', (_, createWorker) => {
+  beforeEach(() => {
+    worker = createWorker();
+  });
+
+  test('matches the result of a direct call', async () => {
+    const { disk, clock } = createNodePlatform();
+    const expected = await computeOffsetSummary(
+      { disk, clock },
+      { path: DATA, ...allPartitions },
+      new ScanControl({ clock }),
+    );
+    const { result } = worker.startSummary({ path: DATA, ...allPartitions }, () => undefined);
+    expect((await result).partitions).toEqual(expected.partitions);
+  });
+
+  test('fails if the path is not a Kafka log', async () => {
+    const { result } = worker.startSummary(
+      { path: `${directory}/nowhere`, ...allPartitions },
+      () => undefined,
+    );
+    await expect(result).rejects.toBeInstanceOf(NotALogError);
+  });
+
+  test('reports progress and can be cancelled', async () => {
+    writeLargeSegment(directory, SIZE);
+    const reports: ScanProgress[] = [];
+    const running = worker.startSummary(
+      { path: directory, ...allPartitions, depth: 'records' },
+      (progress) => {
+        reports.push(progress);
+        running.cancel();
+      },
+    );
+    await expect(running.result).rejects.toBeInstanceOf(ScanCancelled);
+    expect(reports[0]?.totalBytes).toBeGreaterThanOrEqual(SIZE);
+    expect(reports[0]?.doneBytes).toBeLessThan(reports[0]?.totalBytes ?? 0);
+  });
+
+  test('is cancelled when the worker is closed', async () => {
+    writeLargeSegment(directory, SIZE);
+    const { result } = worker.startSummary(
+      { path: directory, ...allPartitions, depth: 'records' },
+      () => undefined,
+    );
+    const failed = expect(result).rejects.toBeInstanceOf(ScanCancelled);
+    await worker.close();
+    await failed;
+  });
+});

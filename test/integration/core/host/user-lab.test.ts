@@ -1,0 +1,129 @@
+import childProcess, { spawnSync } from 'node:child_process';
+import { EventEmitter } from 'node:events';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { type RunningLab, type StartLabOptions, startLab } from '#core/host/start-lab.ts';
+import { getChosenDataDirectory, getDefaultDataDirectory, startUserLab } from '#core/host/user-lab.ts';
+import { createLabCalls } from '#core/lab/calls/lab-calls.ts';
+import { NodeNetwork } from '#core/platform/node/node-network.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
+import { stubBuiltin } from '../../../support/system/stub-builtin.ts';
+import { stubPlatform } from '../../../support/system/stub-platform.ts';
+import { createUserEnvironment } from '../../../support/system/user-environment.ts';
+
+let home: string;
+const labs: RunningLab[] = [];
+
+beforeEach(() => {
+  // These labs start no producers, so they need no watchdog process.
+  stubBuiltin(childProcess, 'spawn').mockImplementation(() =>
+    Object.assign(new EventEmitter(), { unref: vi.fn() }),
+  );
+  home = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-사용자-'));
+  const environment = { ...createUserEnvironment(home), TMPDIR: home, TEMP: home };
+  for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
+});
+afterEach(async () => {
+  for (const running of labs.splice(0)) await running.stop();
+  vi.unstubAllEnvs();
+  vi.restoreAllMocks();
+  removeRecursively(home);
+});
+
+async function start(options: StartLabOptions = {}): Promise<RunningLab> {
+  const running = await startUserLab({ port: 0, ...options });
+  labs.push(running);
+  return running;
+}
+
+describe('the per-user data directory', () => {
+  it.each([
+    ['win32', 'AppData/Local/Fencepost/data'],
+    ['darwin', 'Library/Application Support/Fencepost/data'],
+    ['linux', '.local/share/fencepost/data'],
+  ] as const)('on %s is ~/%s', (platform, relative) => {
+    stubPlatform(platform);
+    expect(getDefaultDataDirectory()).toBe(path.join(home, relative));
+  });
+
+  it('is overridden by FENCEPOST_DATA, which is overridden by --data', () => {
+    expect(getChosenDataDirectory(undefined)).toBeUndefined();
+    vi.stubEnv('FENCEPOST_DATA', 'variable');
+    expect(getChosenDataDirectory(undefined)).toBe('variable');
+    expect(getChosenDataDirectory('option')).toBe('option');
+  });
+
+  it('keeps topics, the transaction version and window settings across a restart', async () => {
+    const first = await start();
+    first.lab.broker.topics.create({ name: 'kept', partitions: 1, overrides: {} });
+    const calls = createLabCalls(first.lab);
+    await calls['lab.setTransactionVersion']({ transactionVersion: 1 });
+    await calls['lab.updateWindowSettings']({ language: 'ko' });
+    await calls['lab.updateWindowSettings']({ theme: 'dark' });
+    await first.stop();
+    const { lab } = await start();
+    expect(lab.topicNames()).toContain('kept');
+    expect(await createLabCalls(lab)['lab.describe'](null)).toMatchObject({
+      dataDirectory: getDefaultDataDirectory(),
+      dataFallback: null,
+      transactionVersion: 1,
+      windowSettings: { language: 'ko', theme: 'dark' },
+    });
+  });
+
+  it('is replaced by a temporary one while locked, unless the user chose it explicitly', async () => {
+    const { directory } = (await start()).lab;
+    const second = await start();
+    expect(second.lab.dataFallback).toMatchObject({ directory, reason: 'locked' });
+    await second.stop();
+    expect(fs.existsSync(second.lab.directory)).toBe(false);
+    await expect(start({ data: directory })).rejects.toThrow('in use');
+  });
+
+  it.each(['meta.properties', 'fencepost.json', 'recovery-point-offset-checkpoint'])(
+    'is preserved, and the lab still starts, if %s is corrupt',
+    async (name) => {
+      await (await start()).stop();
+      const file = path.join(getDefaultDataDirectory(), name);
+      fs.writeFileSync(file, 'version=corrupt');
+      const { lab } = await start();
+      expect(lab.dataFallback).toMatchObject({ reason: 'unusable', detail: expect.stringContaining(name) });
+      expect(fs.readFileSync(file, 'utf8')).toBe('version=corrupt');
+    },
+  );
+
+  it('is not used by a temporary lab', async () => {
+    await (await startLab({ port: 0 })).stop();
+    expect(fs.readdirSync(home)).toEqual([]);
+  });
+});
+
+it('removes only the temporary directories that an exited process left unused', async () => {
+  const exited = spawnSync(process.execPath, ['--version']).pid;
+  const live = createTemporaryDirectory('lab');
+  const stale = live.replace(`pid${process.pid}`, `pid${exited}`);
+  const reopened = stale.replace('-lab-pid', '-broker-pid');
+  const unrelated = `${stale}-copy`;
+  for (const directory of [stale, unrelated])
+    fs.mkdirSync(path.join(directory, '주문-0'), { recursive: true });
+  await start({ data: reopened });
+  expect([live, stale, reopened, unrelated].filter(fs.existsSync)).toEqual([live, reopened, unrelated]);
+});
+
+it.each(['EACCES', 'EADDRINUSE'])(
+  'falls back from the default port, but not a chosen one, on %s',
+  async (code) => {
+    const error = Object.assign(new Error(code), { code, syscall: 'listen' });
+    const listen = vi
+      .spyOn(NodeNetwork.prototype, 'listen')
+      .mockRejectedValueOnce(error)
+      .mockRejectedValueOnce(error);
+    await expect(start({ port: 9092 })).rejects.toBe(error);
+    const { lab } = await start({ port: undefined });
+    expect(listen.mock.calls.map(([port]) => port)).toEqual([9092, 9092, 0]);
+    expect(lab.dataFallback).toBeNull();
+  },
+);

@@ -1,0 +1,127 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import { type RunningLab, startLab } from '#core/host/start-lab.ts';
+import type { Lab } from '#core/lab/lab.ts';
+import { playDemo } from '../../../../support/lab/demo-driver.ts';
+
+const START = { kind: 'start', producer: 'A' } as const;
+const FRESH = { situation: 'ready', values: { topic: 'orders', transactionalId: 'order-service-1', lso: 2 } };
+let data: string;
+let running: RunningLab;
+let lab: Lab;
+
+async function start(): Promise<void> {
+  running = await startLab({ port: 0, data });
+  lab = running.lab;
+}
+
+beforeEach(async () => {
+  data = mkdtempSync(join(tmpdir(), 'fencepost-demo-'));
+  await start();
+});
+afterEach(async () => {
+  await running.stop();
+  rmSync(data, { recursive: true, force: true });
+});
+
+describe('a run of the demo', { timeout: 120_000 }, () => {
+  it('returns to its initial state when it is reset at any step', async () => {
+    for (const steps of [1, 2, 3, 0]) {
+      await playDemo(lab, 'pause', steps);
+      expect(await lab.demo.reset()).toMatchObject(FRESH);
+      expect([lab.processes.all(), lab.broker.transactions.transactions(), lab.topicNames()]).toEqual([
+        [],
+        [],
+        ['orders'],
+      ]);
+      await expect.poll(() => lab.delivery('orders', 0, 'read_committed')?.offsets).toEqual([0, 1]);
+    }
+  });
+
+  it('can be reset during a step and while its partitions are being read', async () => {
+    let isDone = false;
+    const reading = (async () => {
+      while (!isDone) {
+        for (const log of lab.getLogs('orders')) await lab.lanes.read(log, 100);
+        await new Promise((resolve) => setImmediate(resolve));
+      }
+    })();
+    const views = await Promise.all([lab.demo.act(START), lab.demo.reset()]);
+    isDone = true;
+    await reading;
+    expect(views).toMatchObject([FRESH, FRESH]);
+  });
+
+  it('starts clean when the whole lab is reset during a step', async () => {
+    await playDemo(lab, 'kill', 2);
+    await Promise.all([
+      lab.demo.act({ kind: 'restart', producer: 'A' }),
+      lab.reset({ includeProgress: false }),
+    ]);
+    expect(await lab.demo.describe()).toMatchObject(FRESH);
+    expect(lab.processes.all()).toEqual([]);
+  });
+
+  it('starts one process for a double click', async () => {
+    await Promise.all([lab.demo.act(START), lab.demo.act(START)]);
+    expect(lab.processes.all()).toHaveLength(1);
+  });
+
+  it('keeps a checkpoint of each step', async () => {
+    const { steps } = await playDemo(lab, 'kill');
+    expect(steps.map(({ situation }) => situation)).toEqual([
+      'ready',
+      'open',
+      'killed',
+      'restarted',
+      'recovered',
+    ]);
+    expect(steps.map((_, step) => lab.demo.findCheckpoint(step)?.lanes[0]?.lastStableOffset)).toEqual([
+      2, 5, 5, 8, 11,
+    ]);
+    expect(lab.demo.findCheckpoint(2)).toMatchObject({
+      processes: [{ state: 'dead' }],
+      transaction: { state: 'Ongoing' },
+    });
+  });
+
+  it('starts clean after the lab is restarted with a transaction open', async () => {
+    await playDemo(lab, 'kill', 2);
+    await running.stop();
+    await start();
+    expect(await lab.demo.describe()).toMatchObject(FRESH);
+    expect((await playDemo(lab, 'kill')).situation).toBe('recovered');
+  });
+
+  it("continues after another client's write and never deletes it", async () => {
+    await playDemo(lab, 'kill', 2);
+    await lab.writePlain('orders', [{ partition: 0, key: 'mine', value: 'kept' }]);
+    expect(await playDemo(lab, 'kill')).toMatchObject({ situation: 'recovered', values: { abortOffset: 8 } });
+    expect((await lab.demo.reset()).values.topic).toBe('orders-2');
+    await running.stop();
+    await start();
+    expect(lab.log('orders', 0).logEndOffset).toBe(12);
+  });
+
+  it('reports that its topic was deleted', async () => {
+    await playDemo(lab, 'kill', 1);
+    lab.broker.topics.delete(lab.broker.topics.get('orders') ?? expect.unreachable());
+    expect(await lab.demo.describe()).toMatchObject({ situation: 'topicDeleted', actions: [] });
+    await lab.demo.reset();
+    expect((await playDemo(lab, 'kill')).situation).toBe('recovered');
+  });
+
+  it('leaves its transactional ID to a client that takes it over', async () => {
+    await playDemo(lab, 'kill', 1);
+    const config = { 'bootstrap.servers': lab.bootstrap, 'transactional.id': 'order-service-1' };
+    const producer = new KafkaProducer({ platform: lab.platform, config });
+    await producer.initTransactions();
+    await producer.close();
+    expect((await lab.demo.describe()).situation).toBe('idTaken');
+    expect((await lab.demo.reset()).values.transactionalId).not.toBe('order-service-1');
+    expect(lab.transaction('order-service-1')).toBeDefined();
+  });
+});

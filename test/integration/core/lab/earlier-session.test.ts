@@ -1,0 +1,76 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { type RunningLab, startLab } from '#core/host/start-lab.ts';
+import { serveWindow } from '#core/lab/serve-window.ts';
+import { LabClient } from '#core/lab-api/client.ts';
+import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+import { createProducerSettings, waitForProcess } from '../../../support/lab/running-lab.ts';
+import { createTransportPair } from '../../../support/lab/transport-pair.ts';
+
+describe('a lab restarted on an existing data directory', () => {
+  const directory = mkdtempSync(join(tmpdir(), 'fencepost-earlier-'));
+  let running: RunningLab;
+  let client: LabClient;
+  let batches: readonly BatchView[];
+
+  async function startAndConnect(): Promise<void> {
+    running = await startLab({ port: 0, data: directory });
+    const [windowEnd, labEnd] = createTransportPair();
+    serveWindow(running.lab, labEnd);
+    client = new LabClient(windowEnd);
+  }
+
+  beforeAll(async () => {
+    await startAndConnect();
+    await client.call('topics.create', { topic: 'orders', partitions: 1 });
+    await client.call('producers.start', createProducerSettings());
+    await waitForProcess(client, 'A', (view) => view.state === 'running');
+    await client.call('producers.begin', { process: 'A' });
+    await client.call('producers.send', { process: 'A', count: 2 });
+    await client.call('producers.abort', { process: 'A' });
+    await running.stop();
+    await startAndConnect();
+    const request = {
+      topic: 'orders',
+      partition: 0,
+      fromOffset: 0,
+      direction: 'up',
+      recordsMax: 10,
+    } as const;
+    batches = (await client.call('log.batches', request)).value;
+  });
+  afterAll(async () => {
+    await running.stop();
+    rmSync(directory, { recursive: true, force: true });
+  });
+
+  it('resolves the transactional ID of batches from the earlier session', () => {
+    // Compared per offset, because the two records may or may not share a batch.
+    const offsets = batches.flatMap(({ verdict, transactionalId, recordCount }) =>
+      Array.from({ length: recordCount }, () => [verdict, transactionalId]),
+    );
+    expect(offsets).toEqual([
+      ['aborted', 'service-1'],
+      ['aborted', 'service-1'],
+      ['marker-abort', 'service-1'],
+    ]);
+  });
+
+  it("reports the earlier session's processes and requests as unavailable in a trace", async () => {
+    const view = await client.call('xray.read', {
+      job: 'x',
+      source: { kind: 'lab' },
+      target: { kind: 'record', topic: 'orders', partition: 0, offset: 0 },
+    });
+    const reasons = view.columns.map(({ column, reason }) => [column, reason?.key ?? null]);
+    expect(reasons).toEqual([
+      ['process', 'missing.earlierProcess'],
+      ['wire', 'missing.earlierWire'],
+      ['coordinator', null],
+      ['partition', null],
+      ['reader', null],
+    ]);
+  });
+});

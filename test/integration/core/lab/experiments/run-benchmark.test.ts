@@ -1,0 +1,82 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { RunningLab } from '#core/host/start-lab.ts';
+import { startLab } from '#core/host/start-lab.ts';
+import { ExperimentCancelled } from '#core/lab/experiments/experiment-control.ts';
+import { measureIdempotenceCost } from '#core/lab/experiments/idempotence-cost.ts';
+import { runBenchmark } from '#core/lab/experiments/run-benchmark.ts';
+import type { LoadPlan } from '#core/lab/producers/load-plan.ts';
+
+const LOAD: LoadPlan = {
+  count: 300,
+  warmupCount: 50,
+  keys: 'none',
+  valueSize: 100,
+  valueKind: 'json',
+  ratePerSecond: 0,
+  inFlightMax: 100,
+};
+const ROUND_ROBIN = { id: 'turns', config: { 'partitioner.class': 'RoundRobinPartitioner' } };
+const STICKY = { id: 'sticky', config: {} };
+const OPTIONS = {
+  experiment: 'test',
+  contenders: [ROUND_ROBIN, STICKY],
+  partitions: 3,
+  brokers: 3,
+  rounds: 2,
+  load: LOAD,
+};
+
+let running: RunningLab;
+beforeAll(async () => {
+  running = await startLab({ port: 0 });
+});
+afterAll(() => running.stop());
+
+describe('a producer benchmark', () => {
+  test('runs each variant once per round, excludes the warm-up, and cleans up', async () => {
+    const { lab } = running;
+    const labels: string[] = [];
+    const progress = ({ label }: { readonly label: string }): void => void labels.push(label);
+    const [roundRobin, sticky] = await runBenchmark(lab, OPTIONS, { progress });
+    for (const variant of [roundRobin, sticky]) {
+      expect(variant?.runs).toHaveLength(2);
+      expect(variant?.summary.acknowledged).toEqual({ median: 300, min: 300, max: 300 });
+      expect(variant?.summary.failed.max).toBe(0);
+      for (const { recordsByPartition } of variant?.runs ?? []) {
+        expect(recordsByPartition.reduce((sum, count) => sum + count, 0)).toBe(300);
+      }
+    }
+    expect(roundRobin?.runs[0]?.recordsByPartition).toEqual([100, 100, 100]);
+    expect(labels).toEqual(['turns', 'sticky', 'sticky', 'turns', '']);
+    expect(lab.processes.all()).toEqual([]);
+    expect(lab.topicNames()).toEqual([]);
+  });
+
+  test('removes its processes and topics when it is aborted', async () => {
+    const { lab } = running;
+    const abort = new AbortController();
+    const load = { ...LOAD, ratePerSecond: 1, count: 10_000, warmupCount: 0 };
+    const measured = runBenchmark(
+      lab,
+      { ...OPTIONS, load },
+      { signal: abort.signal, progress: () => setTimeout(() => abort.abort(), 100) },
+    );
+    await expect(measured).rejects.toThrow(ExperimentCancelled);
+    expect(lab.processes.all()).toEqual([]);
+    expect(lab.topicNames()).toEqual([]);
+  });
+});
+
+test('measures the cost of idempotence in paired runs that differ only in enable.idempotence', async () => {
+  const { lab } = running;
+  const load = { pairs: 3, runsPerPair: 2, warmupCount: 50, count: 300 };
+  const { idempotent, plain, pairs, costPercent, cpuPercent } = await measureIdempotenceCost(lab, load);
+  expect([idempotent.config, plain.config]).toEqual([
+    { acks: 'all', 'enable.idempotence': 'true' },
+    { acks: 'all', 'enable.idempotence': 'false' },
+  ]);
+  expect([idempotent.runs.length, plain.runs.length, pairs.length]).toEqual([6, 6, 3]);
+  const [, middle] = pairs.toSorted((a, b) => a - b);
+  expect(costPercent).toEqual({ median: middle, min: Math.min(...pairs), max: Math.max(...pairs) });
+  expect(Number.isFinite(cpuPercent.median)).toBe(true);
+});

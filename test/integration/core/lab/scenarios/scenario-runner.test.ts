@@ -1,0 +1,354 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { RunningLab } from '#core/host/start-lab.ts';
+import { startLab } from '#core/host/start-lab.ts';
+import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/scenarios/runner/scenario.ts';
+import type { ScenarioContext } from '#core/lab/scenarios/runner/scenario-context.ts';
+import { ScenarioCancelled, ScenarioFailure } from '#core/lab/scenarios/runner/scenario-errors.ts';
+import { ScenarioRunner } from '#core/lab/scenarios/runner/scenario-runner.ts';
+import { LabError } from '#core/lab-api/lab-error.ts';
+import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
+import { Produce } from '#core/protocol/messages/00-produce.ts';
+import type { ApiDefinition } from '#core/protocol/schema/api.ts';
+
+const NEVER = new Promise<never>(() => undefined);
+
+let running: RunningLab;
+beforeAll(async () => {
+  running = await startLab({ port: 0 });
+});
+afterAll(() => running.stop());
+
+/** Creates a scenario with a single step. */
+function createScenario(run: Scenario['run'], extra: Partial<Scenario> = {}): Scenario {
+  return {
+    id: 'made-up',
+    chapter: 'delivery',
+    claims: ['C17'],
+    variants: [KAFKA_4_TV2],
+    steps: ['only'],
+    run,
+    ...extra,
+  };
+}
+
+function runSingleStep(context: ScenarioContext, observed: string): Promise<void> {
+  return context.step(
+    'only',
+    () => void context.check({ claim: 'C17', id: 'x', expected: 'as told', observed }),
+  );
+}
+
+function catchErrorCode(action: () => unknown): string {
+  try {
+    action();
+  } catch (error) {
+    if (error instanceof LabError) return error.failure.code;
+    throw error;
+  }
+  return 'none';
+}
+
+/** Polls in real time until `condition` returns true. */
+async function waitUntil(condition: () => boolean): Promise<void> {
+  while (!condition()) await new Promise((resolve) => setTimeout(resolve, 5));
+}
+
+describe('the scenario runner', () => {
+  test('runs one scenario at a time and keeps the latest run of each variant', async () => {
+    const runner = new ScenarioRunner(running.lab, [
+      createScenario((context) => runSingleStep(context, 'as told')),
+    ]);
+    const { ended } = runner.start({ scenario: 'made-up', isInteractive: false });
+    expect(catchErrorCode(() => runner.start({ scenario: 'made-up', isInteractive: false }))).toBe(
+      'SCENARIO_BUSY',
+    );
+    expect(catchErrorCode(() => runner.assertIdle())).toBe('SCENARIO_BUSY');
+    const view = await ended;
+    expect(catchErrorCode(() => runner.assertIdle())).toBe('none');
+    expect(view).toMatchObject({ state: 'done', outcomes: [{ claim: 'C17', ok: true }] });
+    expect(runner.list()).toMatchObject({ current: null, scenarios: [{ lastRuns: [view] }] });
+    const second = await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
+    expect(runner.list().scenarios[0]?.lastRuns).toEqual([second]);
+  });
+
+  test('rejects an unknown scenario, an unknown variant and an unexpected prediction', () => {
+    const runner = new ScenarioRunner(running.lab, [createScenario(() => NEVER)]);
+    expect(catchErrorCode(() => runner.start({ scenario: 'nothing', isInteractive: false }))).toBe(
+      'NO_SUCH_SCENARIO',
+    );
+    const variant = KAFKA_4_TV1;
+    expect(catchErrorCode(() => runner.start({ scenario: 'made-up', variant, isInteractive: false }))).toBe(
+      'NO_SUCH_VARIANT',
+    );
+    expect(catchErrorCode(() => runner.answer('one'))).toBe('NOT_ASKED');
+  });
+
+  test('runs every variant of every scenario in sequence and restores the transaction version', async () => {
+    const versions: number[] = [];
+    const definition = createScenario(
+      async (context) => {
+        versions.push(context.lab.transactionVersion);
+        await runSingleStep(context, 'as told');
+      },
+      { variants: [KAFKA_4_TV2, KAFKA_4_TV1] },
+    );
+    const failing = createScenario(() => Promise.reject(new ScenarioFailure('it did not come')), {
+      id: 'failing',
+    });
+    const runner = new ScenarioRunner(running.lab, [definition, failing]);
+    runner.startAll();
+    expect(runner.list().waitingRuns).toBe(2);
+    await waitUntil(() => runner.list().current === null);
+    expect(versions).toEqual([2, 1]);
+    expect(running.lab.transactionVersion).toBe(2);
+    const states = runner.list().scenarios.map(({ lastRuns }) => lastRuns.map(({ state }) => state));
+    expect(states).toEqual([['done', 'done'], ['failed']]);
+  });
+
+  test('removes processes, hooks and queued runs on cancellation', async () => {
+    let process: LabProcess | undefined;
+    let isHeld = false;
+    const definition = createScenario(async (context) => {
+      const topic = context.createTopic('t');
+      process = await context.startReadyProducer({ name: 'held', topic });
+      context.onRequest(Produce as unknown as ApiDefinition, process.clientId, () => {
+        isHeld = true;
+        return NEVER;
+      });
+      await context.step('only', () => process?.command({ kind: 'send', count: 1, records: null }));
+    });
+    const runner = new ScenarioRunner(running.lab, [definition, createScenario(() => NEVER, { id: 'next' })]);
+    runner.startAll();
+    await waitUntil(() => isHeld);
+    const current = runner.list().current;
+    await runner.cancel();
+    expect(current).toMatchObject({ state: 'running' });
+    expect(runner.list()).toMatchObject({ current: null, waitingRuns: 0 });
+    expect(running.lab.broker.interceptor.hasHooks).toBe(false);
+    await waitUntil(() => process?.state === 'dead');
+    await waitUntil(() => running.lab.processes.all().length === 0);
+    expect(runner.list().scenarios[0]?.lastRuns).toEqual([]);
+  });
+
+  test("removes the previous run's processes when a new run replaces it", async () => {
+    const definition = createScenario(async (context) => {
+      await context.startReadyProducer({ name: 'one', topic: context.createTopic('t') });
+      await runSingleStep(context, 'as told');
+    });
+    const runner = new ScenarioRunner(running.lab, [definition]);
+    const first = await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
+    const ids = (): readonly string[] => running.lab.processes.all().map(({ id }) => id);
+    expect(ids()).toEqual(first.processes);
+    const second = await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
+    await waitUntil(() => ids().length === 1);
+    expect(ids()).toEqual(second.processes);
+  });
+
+  test('fails a run whose scenario throws synchronously', async () => {
+    const thrown = createScenario(() => {
+      throw new Error('at once');
+    });
+    const runner = new ScenarioRunner(running.lab, [
+      thrown,
+      createScenario((context) => runSingleStep(context, 'x'), { id: 'next' }),
+    ]);
+    const view = await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
+    expect(view).toMatchObject({ state: 'failed', failure: 'Error: at once' });
+    expect(runner.list().current).toBeNull();
+    runner.startAll();
+    await waitUntil(() => runner.list().current === null);
+    expect(runner.list().scenarios.map(({ lastRuns }) => lastRuns.length)).toEqual([1, 1]);
+  });
+
+  test('cancels a run in the tick in which it was started', async () => {
+    const runner = new ScenarioRunner(running.lab, [createScenario(() => NEVER)]);
+    const { ended } = runner.start({ scenario: 'made-up', isInteractive: false });
+    await runner.cancel();
+    expect(await ended).toMatchObject({ state: 'cancelled' });
+  });
+
+  test('prevents a cancelled run from creating topics, processes or hooks', async () => {
+    const contexts: ScenarioContext[] = [];
+    const definition = createScenario(async (context) => {
+      contexts.push(context);
+      const topic = context.createTopic('t');
+      if (contexts.length === 1) return NEVER;
+      await running.lab.writePlain(topic, [{ partition: 0, key: 'k', value: 'second' }]);
+      await context.step('only', async () => {
+        const cancelledContext = contexts[0] as ScenarioContext;
+        expect(() => cancelledContext.createTopic('t')).toThrow(ScenarioCancelled);
+        expect(() =>
+          cancelledContext.onRequest(Produce as unknown as ApiDefinition, 'late', () => NEVER),
+        ).toThrow(ScenarioCancelled);
+        await expect(cancelledContext.startReadyProducer({ name: 'late', topic })).rejects.toThrow(
+          ScenarioCancelled,
+        );
+        context.check({
+          claim: 'C17',
+          id: 'x',
+          expected: '1',
+          observed: String(context.log(topic, 0).logEndOffset),
+        });
+      });
+    });
+    const runner = new ScenarioRunner(running.lab, [definition]);
+    const first = runner.start({ scenario: 'made-up', isInteractive: false });
+    await waitUntil(() => contexts.length === 1);
+    await runner.cancel();
+    const { topics: cancelled } = await first.ended;
+    expect(running.lab.topicNames()).not.toContain(cancelled[0]);
+    const second = await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
+    expect(second).toMatchObject({ failure: null, outcomes: [{ ok: true }] });
+    expect(second.topics).not.toEqual(cancelled);
+    expect(running.lab.processes.all().filter(({ settings }) => settings.name === 'late')).toEqual([]);
+  });
+
+  test('removes a process that was still starting when the run was cancelled', async () => {
+    let launching: Promise<unknown> | undefined;
+    const definition = createScenario(async (context) => {
+      launching = context.startProducer({ name: 'late', topic: context.createTopic('t') });
+      void runner.cancel();
+      await launching;
+    });
+    const runner = new ScenarioRunner(running.lab, [definition]);
+    const { ended } = runner.start({ scenario: 'made-up', isInteractive: false });
+    expect(await ended).toMatchObject({ state: 'cancelled' });
+    await expect(launching).rejects.toThrow(ScenarioCancelled);
+    expect(running.lab.processes.all().filter(({ settings }) => settings.name === 'late')).toEqual([]);
+  });
+
+  test("deletes the previous run's data and links but keeps its result", async () => {
+    const definition = createScenario(
+      (context) =>
+        context.step('only', () => {
+          const refs = [
+            { kind: 'batch', topic: context.createTopic('t'), partition: 0, baseOffset: 0 },
+          ] as const;
+          context.check({ claim: 'C17', id: 'x', expected: '1', observed: '1', refs });
+        }),
+      { variants: [KAFKA_4_TV2, KAFKA_4_TV1] },
+    );
+    const runner = new ScenarioRunner(running.lab, [definition]);
+    const run = (variant: ScenarioVariant) =>
+      runner.start({ scenario: 'made-up', variant, isInteractive: false }).ended;
+    const old = await run(KAFKA_4_TV2);
+    const latest = await run(KAFKA_4_TV1);
+    expect(running.lab.topicNames().filter((name) => name.startsWith('c17'))).toEqual(latest.topics);
+    expect(runner.list().scenarios[0]?.lastRuns).toMatchObject([
+      { hasData: false, topics: [], steps: [{ checks: [{ refs: [] }] }], outcomes: old.outcomes },
+      latest,
+    ]);
+    expect(catchErrorCode(() => runner.getExport(old.run))).toBe('NO_SUCH_RUN');
+  });
+
+  test('stores the course progress until it is reset', async () => {
+    const load = () =>
+      new ScenarioRunner(running.lab, [createScenario((context) => runSingleStep(context, 'wrong'))]);
+    const { outcomes } = await load().start({ scenario: 'made-up', isInteractive: false }).ended;
+    expect(load().list().scenarios[0]?.progress).toEqual([{ variant: KAFKA_4_TV2, outcomes }]);
+    await load().reset({ includeProgress: true });
+    expect(load().list().scenarios[0]?.progress).toEqual([{ variant: KAFKA_4_TV2, outcomes: [] }]);
+  });
+
+  test('ignores records that an earlier lab session wrote under the same transactional ID', async () => {
+    for (let start = 0; start < 2; start++) {
+      const { ended } = new ScenarioRunner(running.lab).start({
+        scenario: 'begin-is-local',
+        isInteractive: false,
+      });
+      expect((await ended).outcomes).toMatchObject([{ result: 'passed' }]);
+    }
+  });
+
+  test('restores the transaction version after an interrupted run, which is inconclusive', async () => {
+    const interrupted = createScenario(
+      (context) => {
+        new ScenarioRunner(running.lab).restoreTransactionVersion();
+        return runSingleStep(context, 'wrong');
+      },
+      { variants: [KAFKA_4_TV1] },
+    );
+    const { ended } = new ScenarioRunner(running.lab, [interrupted]).start({
+      scenario: 'made-up',
+      isInteractive: false,
+    });
+    expect((await ended).outcomes).toMatchObject([{ result: 'inconclusive' }]);
+    expect(running.lab.transactionVersion).toBe(2);
+  });
+
+  test("applies faults and emulated brokers only to the run's client", async () => {
+    const definition = createScenario(async (context) => {
+      const topic = context.createTopic('t');
+      context.onRequest(Produce, 'scenario-client', () => NEVER);
+      context.emulateBrokers('scenario-client', 3);
+      await running.lab.writePlain(topic, [{ partition: 0, key: 'k', value: 'v' }]);
+      expect(await context.createAdmin().describeTopics([topic])).toMatchObject([
+        { partitions: [{ leader: running.lab.broker.nodeId }] },
+      ]);
+    });
+    const { ended } = new ScenarioRunner(running.lab, [definition]).start({
+      scenario: 'made-up',
+      isInteractive: false,
+    });
+    expect((await ended).failure).toBeNull();
+  });
+
+  test('cancels the current run when the lab stops', async () => {
+    const other = await startLab({ port: 0 });
+    const { ended } = other.lab.scenarios.start({ scenario: 'at-least-once', isInteractive: true });
+    await waitUntil(() => other.lab.scenarios.list().current?.state === 'asking');
+    await other.stop();
+    expect(await ended).toMatchObject({ state: 'cancelled' });
+  });
+});
+
+describe('exporting a scenario run', () => {
+  test('includes its topics, time range and results', async () => {
+    const runner = new ScenarioRunner(running.lab, [
+      createScenario(async (context) => {
+        context.createTopic('kept');
+        await runSingleStep(context, 'as told');
+      }),
+    ]);
+    const view = await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
+    const { selection, scenario: stored } = runner.getExport(view.run);
+    expect(selection).toEqual({
+      topics: ['c17-kept'],
+      transactionalIds: [],
+      fromMs: view.startedAtMs,
+      toMs: view.endedAtMs,
+    });
+    expect(stored.verdicts).toEqual([
+      {
+        claim: 'C17',
+        ok: true,
+        verdict: { kind: 'holds' },
+        result: 'passed',
+        sources: ['measured'],
+        checks: [
+          {
+            step: 'only',
+            claim: 'C17',
+            id: 'x',
+            expected: 'as told',
+            observed: 'as told',
+            ok: true,
+            refs: [],
+            result: 'passed',
+            sources: ['measured'],
+          },
+        ],
+      },
+    ]);
+  });
+
+  test('rejects a run that a newer run has replaced', async () => {
+    const runner = new ScenarioRunner(running.lab, [
+      createScenario((context) => runSingleStep(context, 'as told')),
+    ]);
+    const first = await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
+    await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
+    expect(catchErrorCode(() => runner.getExport(first.run))).toBe('NO_SUCH_RUN');
+  });
+});

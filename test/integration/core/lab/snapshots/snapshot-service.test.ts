@@ -1,0 +1,349 @@
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { RunningLab } from '#core/host/start-lab.ts';
+import type { LabClient } from '#core/lab-api/client.ts';
+import type {
+  ExportedFileView,
+  ExportScope,
+  SnapshotArchiveView,
+} from '#core/lab-api/views/snapshot-views.ts';
+import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
+import { fixturePath } from '../../../../support/log-harness.ts';
+
+const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
+
+describe('the snapshot service', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'fencepost-desk-'));
+  let running: RunningLab;
+  let client: LabClient;
+
+  beforeAll(async () => {
+    ({ running, client } = await startLabWithClient());
+    await client.call('topics.create', { topic: 'orders', partitions: 1 });
+    await client.call('topics.create', { topic: 'other', partitions: 1 });
+    const records = ['a', 'b', 'c'].map((key) => ({ partition: 0, key, value: `value, "${key}"` }));
+    await running.lab.writePlain('orders', records);
+    await running.lab.writePlain('other', records);
+  });
+  afterAll(async () => {
+    await running.stop();
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  function exportTo(
+    path: string | null,
+    job: string,
+    topics: readonly string[] = [],
+  ): Promise<ExportedFileView> {
+    return client.call('evidence.export', { ...EVERYTHING, topics, path, job, scenario: null });
+  }
+
+  async function withArchive<T>(path: string, use: (archive: SnapshotArchiveView) => Promise<T>): Promise<T> {
+    const archive = await client.call('evidence.open', { job: 'open', path, upload: null });
+    try {
+      return await use(archive);
+    } finally {
+      await client.call('evidence.close', { pack: archive.pack });
+    }
+  }
+
+  it('rejects an output path that is inside a log directory or would overwrite another kind of file', async () => {
+    const liveSegment = join(running.lab.directory, 'orders-0', '00000000000000000000.log');
+    const expectRejected = async (path: string, part: ExportScope, key: string): Promise<void> => {
+      const before = existsSync(path) ? readFileSync(path) : null;
+      const request = { topic: 'orders', partition: 0, part, path, job: 'save' };
+      await expect(client.call('evidence.save', request)).rejects.toMatchObject({
+        failure: {
+          code: 'TARGET_REFUSED',
+          says: {
+            message: { key: 'lab.fail.notWritten', params: { reason: { key } } },
+            hint: { key: 'lab.hint.otherPlace' },
+          },
+        },
+      });
+      expect(existsSync(path) ? readFileSync(path) : null).toEqual(before);
+    };
+    await expectRejected(liveSegment, { kind: 'segment', baseOffset: 0 }, 'lab.pack.kafkaPlace');
+    await expectRejected(
+      join(running.lab.directory, 'new.zip'),
+      { kind: 'partition' },
+      'lab.pack.kafkaPlace',
+    );
+    await expect(exportTo(liveSegment, 'into itself')).rejects.toMatchObject({
+      failure: { code: 'TARGET_REFUSED' },
+    });
+    const saved = join(folder, 'saved.log');
+    writeFileSync(saved, 'a log, perhaps');
+    await expectRejected(saved, { kind: 'segment', baseOffset: 0 }, 'lab.pack.logThere');
+    await expectRejected(saved, { kind: 'partition' }, 'lab.pack.otherThere');
+  });
+
+  it('lists the contents of a planned export', async () => {
+    const plan = await client.call('evidence.plan', { ...EVERYTHING, topics: ['orders'], path: null });
+    expect(plan.partitions.filter(({ isInternal }) => !isInternal)).toEqual([
+      expect.objectContaining({ topic: 'orders', partition: 0, logEndOffset: 3 }),
+    ]);
+    expect(plan.frameCount).toBeGreaterThan(0);
+    expect(plan.checks.map(({ check }) => check)).toEqual(['oneTurn', 'roomEnough']);
+  });
+
+  it('reports an unknown topic and writes no archive', async () => {
+    const plan = await client.call('evidence.plan', { ...EVERYTHING, topics: ['nowhere'], path: null });
+    expect(plan.checks[0]).toEqual({ check: 'unknownTopic', outcome: 'bad', params: { topic: 'nowhere' } });
+    const path = join(folder, 'nowhere.fence');
+    await expect(exportTo(path, 'nowhere', ['nowhere'])).rejects.toMatchObject({
+      failure: { code: 'UNKNOWN_SELECTION' },
+    });
+    expect(existsSync(path)).toBe(false);
+  });
+
+  it.each([
+    [['logs'], ['README.md', 'SHA256SUMS', 'logs', 'pack.json']],
+    [
+      ['timeline', 'frames'],
+      ['README.md', 'SHA256SUMS', 'frames.pcap', 'logs', 'pack.json', 'timeline.ndjson'],
+    ],
+    [['frames'], ['README.md', 'SHA256SUMS', 'frames.pcap', 'logs', 'pack.json']],
+    [['scenario'], ['README.md', 'SHA256SUMS', 'logs', 'pack.json', 'scenario.json', 'verdicts.ndjson']],
+  ] as const)(
+    'writes a valid archive that contains and lists only the selected parts %s',
+    async (parts, files) => {
+      const path = join(folder, `${parts.join('-')}.fence`);
+      const scenario = { id: 'a-run', definition: {}, verdicts: [{ ok: true }] };
+      const request = { ...EVERYTHING, parts, path, job: `parts ${parts}`, scenario };
+      await client.call('evidence.export', request);
+      await withArchive(path, async (archive) => {
+        expect(archive.selection.parts).toEqual(parts);
+        expect(readdirSync(join(archive.directory, '..')).sort()).toEqual(files);
+        const has = (part: string): boolean => (parts as readonly string[]).includes(part);
+        expect(archive.partitions.length > 0).toBe(has('logs'));
+        expect(archive.timeline.events > 0).toBe(has('timeline'));
+        expect(archive.frames.count > 0).toBe(has('frames'));
+        expect(archive.scenario?.id ?? null).toBe(has('scenario') ? 'a-run' : null);
+        const readme = readFileSync(join(archive.directory, '../README.md'), 'utf8');
+        expect(readme.includes('`timeline.ndjson` |')).toBe(has('timeline'));
+        expect(readme.includes('tshark')).toBe(has('frames'));
+        expect(readme.includes('kafka-dump-log.sh')).toBe(has('logs'));
+      });
+    },
+  );
+
+  it('rejects an export with no parts selected', async () => {
+    const path = join(folder, 'nothing.fence');
+    const request = { ...EVERYTHING, parts: [], path, job: 'nothing', scenario: null };
+    await expect(client.call('evidence.export', request)).rejects.toMatchObject({
+      failure: { says: { message: { key: 'lab.fail.nothingChosen' } } },
+    });
+    expect(existsSync(path)).toBe(false);
+  });
+
+  it('writes an archive that reopens with the same records, timeline and frames', async () => {
+    const path = join(folder, 'orders.fence');
+    const written = await exportTo(path, 'export');
+    expect(written.checks.at(-1)).toMatchObject({ check: 'checksumsAgree', outcome: 'good' });
+    await withArchive(path, async (archive) => {
+      expect(archive.partitions.find(({ topic }) => topic === 'orders')).toMatchObject({
+        logEndOffset: 3,
+        verdicts: { plain: 3 },
+      });
+      const { value: items } = await client.call('evidence.timeline', { pack: archive.pack, sinceSeq: 0 });
+      const { value: live } = await client.call('timeline.read', { sinceSeq: 0 });
+      expect(live.slice(0, items.length)).toEqual(items);
+      const [frame] = items.flatMap((item) =>
+        item.kind === 'frame' && item.frame.api === 'Produce' ? [item.frame.frame] : [],
+      );
+      for (const side of ['request', 'response'] as const) {
+        const request = { frame: frame ?? 0, side };
+        expect(await client.call('evidence.frameBytes', { pack: archive.pack, ...request })).toEqual(
+          await client.call('wire.frameBytes', request),
+        );
+      }
+      expect(existsSync(archive.directory)).toBe(true);
+    });
+    expect(await client.call('evidence.packs', null)).toEqual([]);
+  });
+
+  it('omits frames and events of unselected topics', async () => {
+    const path = join(folder, 'chosen.fence');
+    await exportTo(path, 'chosen', ['orders']);
+    await withArchive(path, async ({ pack: archive, partitions }) => {
+      expect(partitions.some(({ topic }) => topic === 'other')).toBe(false);
+      const { value: items } = await client.call('evidence.timeline', { pack: archive, sinceSeq: 0 });
+      expect(JSON.stringify(items)).not.toContain('"other');
+      expect(JSON.stringify(items)).toContain('"orders');
+    });
+  });
+
+  it('downloads and uploads an archive in chunks', async () => {
+    const { download, sizeBytes } = await exportTo(null, 'download');
+    const chunks: Buffer[] = [];
+    for (let position = 0, isLast = false; !isLast; ) {
+      const chunk = await client.call('evidence.fetch', { download: download ?? '', position });
+      const bytes = Buffer.from(chunk.base64, 'base64');
+      chunks.push(bytes);
+      position += bytes.length;
+      isLast = chunk.isLast;
+    }
+    const downloaded = Buffer.concat(chunks);
+    expect(downloaded).toHaveLength(sizeBytes);
+    await client.call('evidence.fetched', { download: download ?? '' });
+    await expect(client.call('evidence.fetch', { download: download ?? '', position: 0 })).rejects.toThrow(
+      'no file',
+    );
+
+    const { upload } = await client.call('evidence.receive', {
+      name: 'a.fence',
+      sizeBytes: downloaded.length,
+    });
+    const half = Math.floor(downloaded.length / 2);
+    for (const [position, end] of [
+      [0, half],
+      [half, downloaded.length],
+    ] as const) {
+      const base64 = downloaded.subarray(position, end).toString('base64');
+      await client.call('evidence.receivePiece', { upload, position, base64 });
+    }
+    const archive = await client.call('evidence.open', { job: 'upload', path: null, upload });
+    expect(archive.partitions.some(({ topic }) => topic === 'orders')).toBe(true);
+    await client.call('evidence.close', { pack: archive.pack });
+    expect(existsSync(archive.directory)).toBe(false);
+  });
+
+  it('rejects out-of-order chunks and incomplete uploads', async () => {
+    const { upload } = await client.call('evidence.receive', { name: 'a.fence', sizeBytes: 4 });
+    const chunk = { upload, position: 2, base64: 'AAAA' };
+    await expect(client.call('evidence.receivePiece', chunk)).rejects.toMatchObject({
+      failure: { code: 'BAD_PIECE' },
+    });
+    await expect(client.call('evidence.open', { job: 'early', path: null, upload })).rejects.toMatchObject({
+      failure: { code: 'NOT_ALL_THERE' },
+    });
+  });
+
+  it('leaves no file when an export is cancelled', async () => {
+    const path = join(folder, 'cancelled.fence');
+    const exporting = exportTo(path, 'long');
+    await client.call('evidence.cancel', { job: 'long' });
+    await expect(exporting).rejects.toMatchObject({ failure: { code: 'CANCELLED' } });
+    expect(readdirSync(folder).filter((name) => name.startsWith('cancelled'))).toEqual([]);
+    expect(await client.call('evidence.cancel', { job: 'long' })).toEqual({ wasRunning: false });
+  });
+
+  it('reports progress for each phase', () => {
+    const events = running.lab.journal.since(0).filter(({ type }) => type === 'evidence.progressed');
+    const phases = new Set(events.map(({ data }) => (data as { readonly phase: string }).phase));
+    expect(phases).toEqual(new Set(['logs', 'timeline', 'frames', 'verify', 'read']));
+  });
+
+  it('exports records as CSV and JSON, a segment as a file, and a partition as a ZIP', async () => {
+    const save = async (part: ExportScope, name: string): Promise<Buffer> => {
+      await client.call('evidence.save', {
+        topic: 'orders',
+        partition: 0,
+        part,
+        path: join(folder, name),
+        job: name,
+      });
+      return readFileSync(join(folder, name));
+    };
+    const records = { kind: 'records', fromOffset: 1, toOffset: 2 } as const;
+    expect((await save({ ...records, format: 'csv' }, 'a.csv')).toString()).toMatch(
+      /^\ufeffoffset,timestamp,verdict,.*\r\n1,[0-9]+,plain,-1,-1,-1,,,b,utf8,"value, ""b""",utf8,\[\]\r\n$/,
+    );
+    const json = JSON.parse((await save({ ...records, format: 'json' }, 'a.json')).toString());
+    expect(json).toEqual([
+      expect.objectContaining({ offset: 1, key: 'b', value: 'value, "b"', verdict: 'plain' }),
+    ]);
+    const segment = await save({ kind: 'segment', baseOffset: 0 }, '00000000000000000000.log');
+    const onDisk = readFileSync(join(running.lab.directory, 'orders-0', '00000000000000000000.log'));
+    expect(segment).toEqual(onDisk);
+    expect((await save({ kind: 'partition' }, 'orders-0.zip')).subarray(0, 2).toString()).toBe('PK');
+  });
+
+  it('exports from an opened directory and reports where corruption ends the records', async () => {
+    const data = join(folder, 'cut');
+    cpSync(join(fixturePath('log-dirs/rolled'), 'data/rolled-0'), join(data, 'rolled-0'), {
+      recursive: true,
+    });
+    const log = join(data, 'rolled-0', '00000000000000000007.log');
+    truncateSync(log, 30);
+    const { id } = await client.call('opened.open', { path: data });
+    const save = async (part: ExportScope, name: string): Promise<ExportedFileView> =>
+      client.call('evidence.save', {
+        topic: 'rolled',
+        partition: 0,
+        opened: id,
+        part,
+        path: join(folder, name),
+        job: `opened ${name}`,
+      });
+    const records = { kind: 'records', format: 'csv', fromOffset: 0, toOffset: null } as const;
+    expect((await save(records, 'cut.csv')).checks).toEqual([
+      {
+        check: 'recordsEnd',
+        outcome: 'bad',
+        params: expect.objectContaining({ file: '00000000000000000007.log', position: 0 }),
+      },
+    ]);
+    expect(readFileSync(join(folder, 'cut.csv'), 'utf8').trimEnd().split('\r\n')).toHaveLength(8);
+    await save({ kind: 'segment', baseOffset: 7 }, 'cut.log');
+    expect(readFileSync(join(folder, 'cut.log'))).toEqual(readFileSync(log));
+    await save({ kind: 'partition' }, 'cut.zip');
+    expect(readFileSync(join(folder, 'cut.zip')).subarray(0, 2).toString()).toBe('PK');
+    await client.call('opened.close', { id });
+  });
+
+  it('includes the total size in the progress of a record export', () => {
+    const events = running.lab.journal
+      .since(0)
+      .flatMap((event) =>
+        event.type === 'evidence.progressed' && event.data.job === 'a.csv' ? [event.data] : [],
+      );
+    const bytes = statSync(join(running.lab.directory, 'orders-0', '00000000000000000000.log')).size;
+    expect(events.map(({ phase, totalBytes }) => [phase, totalBytes])).toEqual(
+      expect.arrayContaining([
+        ['read', bytes],
+        ['records', bytes],
+      ]),
+    );
+  });
+
+  it('rejects a file that is not a snapshot archive, with the reason', async () => {
+    const path = join(folder, 'text.fence');
+    writeFileSync(path, 'this is not a pack, and has more than a few bytes');
+    await expect(client.call('evidence.open', { job: 'no pack', path, upload: null })).rejects.toMatchObject({
+      failure: {
+        code: 'PACK_REFUSED',
+        message: 'text.fence was not opened: it is not a ZIP file, or its end is missing.',
+      },
+    });
+  });
+
+  it('uses only the file name of a Windows path in error messages', async () => {
+    const path = 'C:\\packs\\gone.fence';
+    await expect(client.call('evidence.open', { job: 'gone', path, upload: null })).rejects.toMatchObject({
+      failure: { message: 'gone.fence was not opened: there is no such file or folder.' },
+    });
+    await expect(exportTo(path, 'gone')).rejects.toMatchObject({
+      failure: { message: 'gone.fence was not written: there is no such file or folder.' },
+    });
+  });
+
+  it('returns a hint when the output directory does not exist', async () => {
+    await expect(exportTo(join(folder, 'no', 'where.fence'), 'where')).rejects.toMatchObject({
+      failure: { code: 'NO_SUCH_FILE', hint: 'Choose another place.' },
+    });
+  });
+});

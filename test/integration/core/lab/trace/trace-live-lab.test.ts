@@ -1,0 +1,146 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { RunningLab } from '#core/host/start-lab.ts';
+import type { LabClient } from '#core/lab-api/client.ts';
+import type { DemoView } from '#core/lab-api/views/demo-views.ts';
+import type { SnapshotRef } from '#core/lab-api/views/snapshot-views.ts';
+import type { TraceNode, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
+import { playDemo } from '../../../../support/lab/demo-driver.ts';
+import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
+
+const LIVE_LAB: SnapshotRef = { kind: 'lab' };
+
+describe('tracing in a running lab', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'fencepost-xray-'));
+  let running: RunningLab;
+  let client: LabClient;
+  let demo: DemoView;
+  /** Trace of an aborted record whose producer was paused and then fenced. */
+  let zombie: TransactionTraceView;
+
+  beforeAll(async () => {
+    ({ running, client } = await startLabWithClient(2));
+    demo = await playDemo(running.lab, 'pause');
+    const offset = await findOffsetByStatus('aborted');
+    zombie = await traceRecord(LIVE_LAB, offset);
+  });
+  afterAll(async () => {
+    await running.stop();
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  async function findOffsetByStatus(
+    status: string,
+  ): Promise<{ readonly partition: number; readonly offset: number }> {
+    for (const partition of [0, 1]) {
+      const position = {
+        topic: demo.values.topic,
+        partition,
+        fromOffset: 0,
+        direction: 'up',
+        recordsMax: 1000,
+      } as const;
+      const { value: batches } = await client.call('log.batches', position);
+      const found = batches.find((batch) => batch.verdict === status);
+      if (found !== undefined) return { partition, offset: found.baseOffset };
+    }
+    throw new Error(`no record is ${status}`);
+  }
+
+  function traceRecord(
+    source: SnapshotRef,
+    position: { readonly partition: number; readonly offset: number },
+  ): Promise<TransactionTraceView> {
+    const target = { kind: 'record', topic: demo.values.topic, ...position } as const;
+    return client.call('xray.read', { job: 'x', source, target });
+  }
+
+  function findNodes(view: TransactionTraceView, key: string): readonly TraceNode[] {
+    return view.nodes.filter(({ say }) => say.key === key);
+  }
+
+  it('has complete data in every column', () => {
+    expect(zombie.outcome).toBe('aborted');
+    expect(zombie.columns.map(({ column, known }) => [column, known])).toEqual([
+      ['process', 'all'],
+      ['wire', 'all'],
+      ['coordinator', 'all'],
+      ['partition', 'all'],
+      ['reader', 'all'],
+    ]);
+  });
+
+  it('shows that the producer was started and paused', () => {
+    expect(findNodes(zombie, 'process.started').map(({ process }) => process)).toContain(demo.processes.A);
+    expect(findNodes(zombie, 'process.frozen').map(({ process }) => process)).toContain(demo.processes.A);
+  });
+
+  it('shows that the producer was resumed and then rejected by the partition and the coordinator', () => {
+    const byId = new Map(zombie.nodes.map((node) => [node.id, node]));
+    const rejectedRequests = findNodes(zombie, 'wire.refused');
+    expect(rejectedRequests.map(({ say }) => [say.params['api'], say.params['code']])).toEqual(
+      expect.arrayContaining([
+        ['Produce', 47],
+        ['EndTxn', 90],
+      ]),
+    );
+    const rejectedWrites = findNodes(zombie, 'partition.refused');
+    expect(rejectedWrites.length).toBeGreaterThan(0);
+    for (const { causes } of rejectedWrites) {
+      expect(causes.map((id) => byId.get(id)?.say.params['api'])).toEqual(['Produce']);
+    }
+    expect(findNodes(zombie, 'process.thawed').map(({ process }) => process)).toContain(demo.processes.A);
+  });
+
+  it('links the request, records, coordinator decision, marker and consumers in causal order', () => {
+    const byId = new Map(zombie.nodes.map((node) => [node.id, node]));
+    const listCauses = (node: TraceNode | undefined): readonly string[] =>
+      (node?.causes ?? []).map((id) => byId.get(id)?.say.key ?? '?');
+    const [wrote] = findNodes(zombie, 'partition.wrote');
+    expect(listCauses(wrote)).toEqual(expect.arrayContaining(['wire.exchange', 'coordinator.recorded']));
+    const [marker] = findNodes(zombie, 'partition.abortMarker');
+    expect(listCauses(marker)).toEqual(expect.arrayContaining(['coordinator.recorded', 'partition.wrote']));
+    const [skips] = findNodes(zombie, 'reader.committedSkips');
+    expect(listCauses(skips)).toEqual(['partition.abortMarker']);
+    const position = new Map(zombie.nodes.map(({ id }, index) => [id, index]));
+    for (const { id, causes } of zombie.nodes) {
+      for (const cause of causes) expect(position.get(cause)).toBeLessThan(position.get(id) ?? -1);
+    }
+  });
+
+  it('references request frames that wire.frameBytes can read', async () => {
+    const [produce] = findNodes(zombie, 'wire.exchange').filter(({ say }) => say.params['api'] === 'Produce');
+    const [request] = produce?.bytes ?? [];
+    if (request?.kind !== 'frame') throw new Error('no frame');
+    const { frame, side } = request;
+    expect((await client.call('wire.frameBytes', { frame, side })).fields[0]?.name).toBe('apiKey');
+  });
+
+  it('has the same nodes in a snapshot archive, but no processes or requests in its log directory alone', async () => {
+    const path = join(folder, 'demo.fence');
+    const everything = { topics: [], transactionalIds: [], fromMs: null, toMs: null, scenario: null };
+    await client.call('evidence.export', { ...everything, path, job: 'export' });
+    const archive = await client.call('evidence.open', { job: 'open', path, upload: null });
+    const { record } = zombie;
+    const position = { partition: record?.partition ?? 0, offset: record?.offset ?? 0 };
+    const fromArchive = await traceRecord({ kind: 'pack', pack: archive.pack }, position);
+    expect(fromArchive.nodes.map(({ id }) => id).filter((id) => !id.startsWith('snapshot'))).toEqual(
+      zombie.nodes.map(({ id }) => id).filter((id) => !id.startsWith('snapshot')),
+    );
+    const fromFiles = await traceRecord({ kind: 'path', path: archive.directory }, position);
+    expect(fromFiles.outcome).toBe('aborted');
+    expect(fromFiles.columns.filter(({ known }) => known === 'nothing').map(({ column }) => column)).toEqual([
+      'process',
+      'wire',
+    ]);
+  });
+
+  it('shows the records of a committed transaction as delivered', async () => {
+    const view = await traceRecord(LIVE_LAB, await findOffsetByStatus('committed'));
+    expect(view.outcome).toBe('committed');
+    expect(findNodes(view, 'reader.committedGets').length).toBeGreaterThan(0);
+    expect(findNodes(view, 'wire.exchange').some(({ say }) => say.params['api'] === 'EndTxn')).toBe(true);
+  });
+});

@@ -1,0 +1,124 @@
+import fs from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import { createProducerSettings } from '../../../support/lab/running-lab.ts';
+import { SandboxLab } from '../../../support/lab/sandbox-lab.ts';
+
+const TOPIC = { name: 'temporary', partitions: 1, overrides: {} };
+
+describe('workspaces', () => {
+  it('never takes over or deletes a topic or transactional ID of the user', async () => {
+    const sandbox = await SandboxLab.start();
+    const { lab } = sandbox;
+    await sandbox.openTransaction('sandbox', 'Temporary', 'shared');
+    const topic = lab.workspaces.createTopic('scenario', TOPIC);
+    const id = lab.workspaces.reserveTransactionalId('scenario', 'shared');
+    expect([topic, id]).toEqual(['temporary-2', 'shared-2']);
+    await sandbox.openTransaction('scenario', topic, id);
+
+    await lab.workspaces.clear('scenario');
+
+    expect(lab.workspaces.describe()).toEqual({
+      topics: [{ name: 'Temporary', workspace: 'sandbox' }],
+      transactionalIds: [{ name: 'shared', workspace: 'sandbox' }],
+    });
+    expect(lab.transaction('shared')?.state).toBe('Ongoing');
+    expect(lab.processes.all().map(({ workspace, state }) => [workspace, state])).toEqual([
+      ['sandbox', 'running'],
+    ]);
+  });
+
+  it('keeps a topic that the user recreated under a claimed name', async () => {
+    const { lab } = await SandboxLab.start();
+    lab.workspaces.createTopic('scenario', TOPIC);
+    lab.broker.topics.deleteAll([...lab.broker.topics.all()]);
+    await lab.createTopic(TOPIC.name, 1);
+    await lab.workspaces.clear('scenario');
+    expect(lab.topicNames()).toEqual([TOPIC.name]);
+  });
+
+  it('rejects a sandbox producer that uses the topic or ID of another workspace', async () => {
+    const { lab, calls } = await SandboxLab.start();
+    const topic = lab.workspaces.createTopic('demo', TOPIC);
+    const transactionalId = lab.workspaces.reserveTransactionalId('demo', 'reserved');
+    for (const foreign of [{ topic }, { transactionalId }]) {
+      await expect(calls['producers.start'](createProducerSettings(foreign))).rejects.toMatchObject({
+        failure: { code: 'OTHER_WORKSPACE' },
+      });
+    }
+    expect(lab.topicNames()).toEqual([topic]);
+  });
+
+  it('restarts labels at A without reusing IDs, and removes a process that is still spawning', async () => {
+    const { lab } = await SandboxLab.start();
+    const plain = createProducerSettings({ transactionalId: null });
+    const spawning = lab.processes.start(plain, { workspace: 'demo' });
+    await lab.workspaces.clear('demo');
+    const started = [
+      await spawning,
+      await lab.processes.start(plain, { workspace: 'demo' }),
+      await lab.processes.start(plain, { workspace: 'sandbox' }),
+    ];
+    const ids = started.map(({ process }) => process.id);
+    expect(started[0]?.process.state).toBe('dead');
+    expect(ids.map(toProcessLabel)).toEqual(['A', 'A', 'A']);
+    expect(new Set(ids).size).toBe(3);
+  });
+
+  it('removes temporary data at start and keeps the open transaction of the user', async () => {
+    const first = await SandboxLab.start();
+    await first.openTransaction('sandbox', 'payments', 'mine');
+    await first.openTransaction('scenario', first.lab.workspaces.createTopic('scenario', TOPIC), 'leftover');
+
+    const second = await first.restart();
+
+    expect(second.lab.topicNames()).toEqual(['payments']);
+    expect(second.lab.transaction('leftover')).toBeUndefined();
+    second.lab.skipToTimeout('mine');
+    expect(await second.waitForMarkerCauses('payments', 1)).toEqual(['timeout']);
+  });
+
+  it('deletes only reserved groups on clear, and all groups on reset', async () => {
+    const { lab } = await SandboxLab.start();
+    const listGroups = (): string[] => lab.broker.groups.list().groups.map(({ groupId }) => groupId);
+    const commitOffset = async (groupId: string): Promise<void> => {
+      if (!lab.topicNames().includes('payments')) await lab.createTopic('payments', 1);
+      const config = { 'bootstrap.servers': lab.bootstrap, 'group.id': groupId };
+      const consumer = new KafkaConsumer({ platform: lab.platform, config });
+      await consumer.commitSync([{ topic: 'payments', partition: 0, offset: 0 }]);
+      await consumer.close();
+    };
+    await commitOffset('billing');
+    await commitOffset(lab.workspaces.reserveGroupId('scenario', 'billing'));
+
+    await lab.workspaces.clear('scenario');
+    expect(listGroups()).toEqual(['billing']);
+    await lab.reset({ includeProgress: false });
+    await commitOffset('after-reset');
+    expect(listGroups()).toEqual(['after-reset']);
+  });
+
+  it('deletes all data and history on reset and stays usable', async () => {
+    const sandbox = await SandboxLab.start();
+    const { lab } = sandbox;
+    const before = await sandbox.openTransaction('sandbox', 'payments', 'mine');
+
+    await lab.reset({ includeProgress: false });
+
+    expect(before.state).toBe('dead');
+    expect(lab.processes.all()).toEqual([]);
+    expect(lab.broker.transactions.transactions()).toEqual([]);
+    expect(
+      fs.readdirSync(lab.directory).filter((name) => /^(payments|__transaction_state)-\d+$/.test(name)),
+    ).toEqual([]);
+    expect(lab.journal.since(0).filter(({ type }) => /^(process|txn)\./.test(type))).toEqual([]);
+    const after = await sandbox.openTransaction('sandbox', 'payments', 'mine');
+    expect([after.label, lab.epochHistory.list('mine').length, lab.log('payments', 0).logEndOffset]).toEqual([
+      'A',
+      1,
+      1,
+    ]);
+    expect((await sandbox.restart()).lab.transaction('mine')?.state).toBe('Ongoing');
+  });
+});

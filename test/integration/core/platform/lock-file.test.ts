@@ -1,0 +1,82 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { acquireLock, findLockHolder } from '#core/platform/node/lock-file.ts';
+import { readProcessStartTime, readProcessState } from '#core/platform/node/process-info.ts';
+import { stubBuiltin } from '../../../support/system/stub-builtin.ts';
+import { stubPlatform } from '../../../support/system/stub-platform.ts';
+import { requireFeature } from '../../../support/system/system-features.ts';
+
+let file: string;
+beforeEach(() => {
+  file = path.join(fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-자료-')), '.lock');
+});
+afterEach(() => fs.promises.rm(path.dirname(file), { recursive: true }));
+
+function leaveGuard(ageMs: number): void {
+  const modified = new Date(Date.now() - ageMs);
+  fs.writeFileSync(`${file}.guard`, '');
+  fs.utimesSync(`${file}.guard`, modified, modified);
+}
+
+test('the lock is held while another process runs and free after it is killed', async () => {
+  const script = `const { takeLock } = await import('#core/platform/node/lock-file.ts');
+    takeLock(process.argv[1]); console.log('locked'); process.stdin.resume();`;
+  const child = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script, file]);
+  await once(child.stdout, 'data');
+  expect(() => acquireLock(file)).toThrow(expect.objectContaining({ code: 'ELOCKED', holder: child.pid }));
+  child.kill('SIGKILL');
+  await once(child, 'exit');
+  acquireLock(file).release();
+});
+
+test("a process that reuses a crashed holder's ID does not hold the lock", () => {
+  for (const osPid of [process.ppid, process.pid]) {
+    fs.writeFileSync(file, `${osPid} ${process.platform === 'win32' ? '-' : '-1'}\n`);
+    acquireLock(file).release();
+  }
+});
+
+test('without /proc, the holder is identified by the start time from ps', (context) => {
+  context.skip(process.platform === 'win32' || !fs.existsSync('/bin/ps'), 'needs /bin/ps');
+  stubPlatform('darwin');
+  const startTime = readProcessStartTime(process.ppid);
+  expect(startTime).toMatch(/^\w+_\d\d:\d\d:\d\d_\d{4}$/);
+  fs.writeFileSync(file, `${process.ppid} ${startTime}\n`);
+  expect(findLockHolder(file)).toBe(process.ppid);
+  fs.writeFileSync(file, `${process.ppid} Thu_Jan_1_00:00:00_1970\n`);
+  expect(findLockHolder(file)).toBeUndefined();
+});
+
+test('a killed process that has not been reaped does not hold the lock', async (context) => {
+  requireFeature(context, 'linux');
+  // The shell is replaced by a program that never reaps its child.
+  const parent = spawn('sh', ['-c', 'sleep 600 & echo $!; exec cat']);
+  onTestFinished(() => void parent.kill('SIGKILL'));
+  const osPid = Number(await once(parent.stdout, 'data'));
+  parent.stdin.write('echoed once cat is running');
+  await once(parent.stdout, 'data');
+  fs.writeFileSync(file, `${osPid} ${readProcessStartTime(osPid)}\n`);
+  expect(findLockHolder(file)).toBe(osPid);
+  process.kill(osPid, 'SIGKILL');
+  await expect.poll(() => readProcessState(osPid)).toBe('Z');
+  acquireLock(file).release();
+});
+
+test.each([
+  ['past', 3_600_000],
+  ['future', -3_600_000],
+])('a guard left by a crash and dated in the %s is removed', (_, ageMs) => {
+  leaveGuard(ageMs);
+  acquireLock(file).release();
+  expect(fs.readdirSync(path.dirname(file))).toEqual(['.lock']);
+});
+
+test('a guard that cannot be removed causes an error that names it', () => {
+  leaveGuard(3_600_000);
+  stubBuiltin(fs, 'unlinkSync');
+  expect(() => acquireLock(file)).toThrow('.lock.guard; delete that file');
+});

@@ -1,0 +1,39 @@
+import { execFileSync } from 'node:child_process';
+import { describe, expect, it } from 'vitest';
+import { CODEC, compress } from '#core/protocol/compression/compression.ts';
+import { crc32, crc32c } from '#core/protocol/records/checksum.ts';
+
+const BYTES = Buffer.from(Array.from({ length: 5_000 }, (_, index) => index * 7));
+
+/** Runs a script that sets `result` in a process that cannot load addons. The script receives `input` as Buffers. */
+function runWithoutAddons(script: string, ...input: readonly Buffer[]): unknown {
+  const source = `const input = process.argv.slice(1).map((hex) => Buffer.from(hex, 'hex'));
+    ${script}; console.log(JSON.stringify(result));`;
+  const args = ['--no-addons', '--import=tsx', '--input-type=module', '-e', source];
+  return JSON.parse(
+    execFileSync(process.execPath, [...args, ...input.map((bytes) => bytes.toString('hex'))]).toString(),
+  );
+}
+
+describe('when no native addon loads', () => {
+  it('checksums match their check values and the addon, whole and in chunks', () => {
+    const script = `import { crc32, crc32c } from '#core/protocol/records/checksum.ts';
+      const result = [crc32, crc32c].map((crc) => [crc(Buffer.alloc(0)), crc(input[0]), crc(input[2], crc(input[1]))])`;
+    expect(
+      runWithoutAddons(script, Buffer.from('123456789'), BYTES.subarray(0, 777), BYTES.subarray(777)),
+    ).toEqual([
+      [0, 0xcbf43926, crc32(BYTES)],
+      [0, 0xe3069283, crc32c(BYTES)],
+    ]);
+  });
+
+  it('codecs report the missing addon, not corruption', () => {
+    const script = `import { CODEC, decompress, decompressAsync } from '#core/protocol/compression/compression.ts';
+      const attempts = [decompress, decompressAsync].flatMap((run) =>
+        [CODEC.lz4, CODEC.snappy].map(async (codec, index) => run(codec, input[index])));
+      const result = await Promise.all(attempts.map((attempt) => attempt.catch(String)))`;
+    expect(runWithoutAddons(script, compress(CODEC.lz4, BYTES), compress(CODEC.snappy, BYTES))).toEqual(
+      Array(4).fill(expect.stringMatching(/^Error: The native addon \S+ failed to load\. Reinstall/)),
+    );
+  });
+});

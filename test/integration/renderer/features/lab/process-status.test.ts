@@ -1,0 +1,41 @@
+import { expect, it } from 'vitest';
+import { classifyProcess } from '../../../../../renderer/features/lab/inspector/process-status.ts';
+import { createProducerSettings } from '../../../../support/lab/running-lab.ts';
+import { SandboxLab } from '../../../../support/lab/sandbox-lab.ts';
+
+async function classifyAll({ calls }: SandboxLab): Promise<readonly string[]> {
+  const transactions = (await calls['transactions.list'](null)).value;
+  return (await calls['producers.list'](null)).value.map((process) =>
+    classifyProcess(
+      process,
+      transactions.find(({ processes }) => processes.includes(process.id))?.ladder.at(-1),
+    ),
+  );
+}
+
+it.each([1, 2] as const)(
+  'classifies only a live, superseded producer as a zombie under TV%i',
+  async (version) => {
+    const sandbox = await SandboxLab.start(version);
+    const { lab } = sandbox;
+    const first = await sandbox.openTransaction('sandbox', 'payments', 'mine');
+    await first.command({ kind: 'commit' });
+    expect(await classifyAll(sandbox)).toEqual(['idle']);
+    await sandbox.beginAndSend(first);
+    lab.skipToTimeout('mine');
+    expect(await classifyAll(sandbox)).toEqual(['timedOut']);
+
+    const second = await sandbox.openTransaction('sandbox', 'payments', 'mine');
+    expect(await classifyAll(sandbox)).toEqual(['zombie', 'inTransaction']);
+    await second.kill();
+    expect(await classifyAll(sandbox)).toEqual(['zombie', 'deadWithTransaction']);
+    lab.skipToTimeout('mine');
+    expect(await classifyAll(sandbox)).toEqual(['zombie', 'dead']);
+
+    await expect(first.command({ kind: 'commit' })).rejects.toThrow();
+    await (
+      await lab.processes.start(createProducerSettings({ transactionalId: null }), { workspace: 'sandbox' })
+    ).ready;
+    expect(await classifyAll(sandbox)).toEqual(['fatal', 'dead', 'nonTransactional']);
+  },
+);

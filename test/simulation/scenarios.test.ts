@@ -1,0 +1,75 @@
+/** A fast sample of the scenarios on simulated time. `catalogue.long.test.ts` runs all of them with real processes. */
+import { expect, test } from 'vitest';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2 } from '#core/lab/scenarios/runner/scenario.ts';
+import { expectSuccessfulRun, SCENARIO_RUNS } from '../support/lab/scenario-runs.ts';
+import { SimLab } from '../support/lab/sim-lab.ts';
+
+const SAMPLE = [
+  'keyless-in-turn',
+  'at-most-once',
+  'order-kept',
+  'killed-mid-transaction',
+  'what-produce-carries',
+];
+
+test.each(SCENARIO_RUNS.filter(([, { id }]) => SAMPLE.includes(id)))(
+  '%s produces the expected result',
+  async (_, scenario, variant) => {
+    const sim = await SimLab.start();
+    expectSuccessfulRun(scenario, await sim.run(scenario.id, variant));
+  },
+);
+
+test('a simulated run is reproducible', async () => {
+  const [first, second] = [await SimLab.start(), await SimLab.start()];
+  expect(await first.run('order-lost', KAFKA_4_TV2)).toEqual(await second.run('order-lost', KAFKA_4_TV2));
+});
+
+test.each(CATALOGUE.filter(({ id }) => ['known-retry', 'markers-take-offsets'].includes(id)))(
+  '$id passes when the user pauses for longer than its timeouts',
+  async (scenario) => {
+    const sim = await SimLab.start();
+    expectSuccessfulRun(scenario, await sim.runSlowly(scenario.id, 75_000));
+  },
+);
+
+test('a scenario producer reports each stage of its batches', async () => {
+  const sim = await SimLab.start();
+  await sim.run('buffer-memory', KAFKA_4_TV2);
+  expect(sim.lab.journal.since(0).map(({ type }) => type)).toEqual(
+    expect.arrayContaining([
+      'producer.batchCreated',
+      'producer.batchClosed',
+      'producer.batchSent',
+      'producer.batchCompleted',
+      'producer.memoryWaited',
+    ]),
+  );
+});
+
+test("scenarios clean up their resources and do not affect the user's transaction, topic or clock", async () => {
+  const sim = await SimLab.start();
+  const { lab } = sim;
+  const topic = 'c34-orders';
+  const config = { 'bootstrap.servers': lab.bootstrap, 'transactional.id': 'my-transactional-id' };
+  const producer = new KafkaProducer({ platform: lab.platform, config });
+  await sim.settle(producer.initTransactions());
+  producer.beginTransaction();
+  await sim.settle(producer.send({ topic, partition: 0, value: 'mine' }));
+
+  for (const id of ['coordinator-of-an-id', 'transaction-times-out', 'consume-process-produce']) {
+    expect((await sim.run(id, KAFKA_4_TV1)).outcomes).toMatchObject([{ result: 'passed' }]);
+  }
+  await sim.settle(lab.scenarios.close());
+
+  expect(lab.transaction('my-transactional-id')?.state).toBe('Ongoing');
+  expect(lab.log(topic, 0).logEndOffset).toBe(1);
+  expect([lab.clock.shiftMs, lab.transactionVersion]).toEqual([0, 2]);
+  expect(lab.topicNames()).toEqual([topic]);
+  expect(lab.processes.all()).toEqual([]);
+  expect(lab.transaction('polygenelubricants')).toBeUndefined();
+  expect(lab.broker.groups.list().groups).toEqual([]);
+  await producer.close(0);
+});

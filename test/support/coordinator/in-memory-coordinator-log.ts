@@ -1,0 +1,61 @@
+import type { TopicPartition } from '#core/base/topic-partition.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import type {
+  CoordinatorAppendOptions,
+  CoordinatorAppendResult,
+  CoordinatorLog,
+} from '#core/coordinator/runtime/coordinator-log.ts';
+import type { ErrorName } from '#core/protocol/errors.ts';
+import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
+import { RecordBatch } from '#core/protocol/records/record-batch.ts';
+
+/** In-memory partitions of an internal topic. They survive coordinator restarts, and appends can be made to fail. */
+export class InMemoryCoordinatorLog implements CoordinatorLog {
+  readonly #batches = new Map<string, RecordBatch[]>();
+  /** Queue of errors for the next appends. NONE lets an append succeed. */
+  readonly refusals: ErrorName[] = [];
+  /** Options of every successful append, in order. */
+  readonly options: (CoordinatorAppendOptions | undefined)[] = [];
+
+  append(
+    partition: TopicPartition,
+    bytes: Buffer,
+    options?: CoordinatorAppendOptions,
+  ): CoordinatorAppendResult {
+    const error = this.refusals.shift() ?? 'NONE';
+    if (error !== 'NONE') return { error, baseOffset: -1, lastOffset: -1 };
+    this.options.push(options);
+    const batch = new RecordBatch(bytes);
+    batch.baseOffset = this.endOffset(partition);
+    batch.partitionLeaderEpoch = 0;
+    this.#getBatches(partition).push(batch);
+    return { error: 'NONE', baseOffset: batch.baseOffset, lastOffset: batch.lastOffset };
+  }
+
+  *readAll(partition: TopicPartition): Generator<RecordBatch> {
+    yield* this.#getBatches(partition);
+  }
+
+  coordinatorEpoch(): number {
+    return 0;
+  }
+
+  endOffset(partition: TopicPartition): number {
+    return this.#getBatches(partition).at(-1)?.nextOffset ?? 0;
+  }
+
+  /** Appends the batches of a segment file. */
+  load(partition: TopicPartition, file: Buffer): void {
+    this.#getBatches(partition).push(...iterateBatches(file));
+  }
+
+  #getBatches(partition: TopicPartition): RecordBatch[] {
+    const name = partitionName(partition);
+    let batches = this.#batches.get(name);
+    if (batches === undefined) {
+      batches = [];
+      this.#batches.set(name, batches);
+    }
+    return batches;
+  }
+}

@@ -1,0 +1,84 @@
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { onTestFinished, vi } from 'vitest';
+import { describeMachine } from '#core/host/machine.ts';
+import { createLabHandlers } from '#core/lab/calls/handlers.ts';
+import { Lab } from '#core/lab/lab.ts';
+import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import type { LabHandlers } from '#core/lab-api/contract.ts';
+import type { MarkerCause, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import type { Workspace } from '#core/lab-api/workspace.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { createProducerSettings } from './running-lab.ts';
+import { WorkerLauncher } from './worker-launcher.ts';
+
+/** A restartable lab whose producers run inside the test process. It is stopped and deleted when the test ends. */
+export class SandboxLab {
+  readonly lab: Lab;
+  readonly calls: LabHandlers;
+
+  static start(transactionVersion: TransactionVersion = 2): Promise<SandboxLab> {
+    const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'sandbox-lab-'));
+    onTestFinished(() => fs.rmSync(directory, { recursive: true, force: true }));
+    return SandboxLab.#open(directory, transactionVersion);
+  }
+
+  static async #open(directory: string, transactionVersion: TransactionVersion): Promise<SandboxLab> {
+    const platform = createNodePlatform();
+    const lab = await Lab.start({
+      platform,
+      launcher: new WorkerLauncher(platform),
+      brokers: {
+        createDirectory: () => {
+          throw new Error('Additional brokers are not supported.');
+        },
+      },
+      machine: describeMachine(),
+      directory,
+      port: 0,
+      transactionVersion,
+    });
+    onTestFinished(() => lab.stop());
+    return new SandboxLab(lab);
+  }
+
+  private constructor(lab: Lab) {
+    this.lab = lab;
+    this.calls = createLabHandlers(lab);
+  }
+
+  /** Stops this lab and starts another on the same data directory. */
+  async restart(): Promise<SandboxLab> {
+    await this.lab.stop();
+    return SandboxLab.#open(this.lab.directory, this.lab.transactionVersion);
+  }
+
+  /** Starts a producer and leaves a transaction with one record open. Creates the topic if necessary. */
+  async openTransaction(workspace: Workspace, topic: string, transactionalId: string): Promise<LabProcess> {
+    if (!this.lab.topicNames().includes(topic)) await this.lab.createTopic(topic, 1);
+    const { process, ready } = await this.lab.processes.start(
+      createProducerSettings({ topic, transactionalId }),
+      {
+        workspace,
+      },
+    );
+    await ready;
+    await this.beginAndSend(process);
+    return process;
+  }
+
+  async beginAndSend(process: LabProcess): Promise<void> {
+    await process.command({ kind: 'begin' });
+    await process.command({ kind: 'send', count: 1, records: null });
+  }
+
+  /** Returns the causes of the markers in partition 0 once there are at least `count`. */
+  waitForMarkerCauses(topic: string, count: number): Promise<readonly (MarkerCause | null)[]> {
+    return vi.waitUntil(async () => {
+      const { batches } = await this.lab.lanes.read(this.lab.log(topic, 0), 100);
+      const causes = batches.flatMap(({ marker }) => (marker === null ? [] : [marker.cause]));
+      return causes.length >= count && causes;
+    }, 30_000);
+  }
+}

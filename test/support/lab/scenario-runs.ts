@@ -1,0 +1,60 @@
+import { expect } from 'vitest';
+import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
+import type { Scenario } from '#core/lab/scenarios/runner/scenario.ts';
+import { findMissingCheckTexts } from '#core/lab-api/scenario-text/missing-texts.ts';
+import type { ClaimId, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
+
+/** Every variant of every scenario, with a test title. */
+export const SCENARIO_RUNS = CATALOGUE.flatMap((scenario) =>
+  scenario.variants.map(
+    (variant) =>
+      [`${scenario.id} (${variant.release}, TV${variant.transactionVersion})`, scenario, variant] as const,
+  ),
+);
+
+/** Claims with an expected range for a timing. They alone may be inconclusive on a busy machine. */
+const TIMED: readonly ClaimId[] = ['C07', 'C08', 'C14', 'C15', 'C16', 'C25'];
+
+const MEASURED = { result: 'observed', verdict: { kind: 'measured' } };
+const FALSE_IN_KAFKA = { verdict: { kind: 'doesNotHold' } };
+
+/** The outcomes that differ from "passed, holds". */
+const OUTCOMES: { readonly [C in ClaimId]?: object } = {
+  C02: { sources: ['measured', 'recorded'] },
+  C04: { verdict: { kind: 'until', version: '2.4' } },
+  C05: { verdict: { kind: 'measured' } },
+  C06: { verdict: { kind: 'since', version: '2.4' } },
+  C07: { ...MEASURED, sources: ['emulated-client', 'emulated-brokers'] },
+  C08: MEASURED,
+  C14: { verdict: { kind: 'until', version: '4.0' } },
+  C15: MEASURED,
+  C16: MEASURED,
+  C25: MEASURED,
+  C27: { verdict: { kind: 'since', version: '3.0.1' } },
+  C41: FALSE_IN_KAFKA,
+};
+
+/**
+ * Asserts that a run finished without failed checks, and has the expected results, its texts and a correct quiz option.
+ */
+export function expectSuccessfulRun({ claims, question }: Scenario, run: ScenarioRunView): void {
+  const failed = run.steps.flatMap(({ checks }) => checks).filter(({ result }) => result === 'failed');
+  expect({ state: run.state, failure: run.failure, failed }).toEqual({
+    state: 'done',
+    failure: null,
+    failed: [],
+  });
+  expect(findMissingCheckTexts(run)).toEqual([]);
+  expect(run.outcomes).toMatchObject(claims.map((claim) => ({ claim, ok: true })));
+  const bumpsEpoch = run.profile === '4.x' && run.transactionVersion === 2;
+  const conclusive = run.outcomes.filter(
+    ({ claim, result }) => result !== 'inconclusive' || !TIMED.includes(claim),
+  );
+  for (const outcome of conclusive) {
+    const special = outcome.claim === 'C40' && bumpsEpoch ? FALSE_IN_KAFKA : OUTCOMES[outcome.claim];
+    expect(outcome).toMatchObject({ result: 'passed', verdict: { kind: 'holds' }, ...special });
+    if (run.profile !== '4.x') expect(outcome.sources).toContain('emulated-client');
+  }
+  if (question === undefined) expect(run.question).toBeNull();
+  else if (conclusive.length > 0) expect(question).toContain(run.question?.right);
+}

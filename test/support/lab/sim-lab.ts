@@ -1,0 +1,72 @@
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { onTestFinished } from 'vitest';
+import { describeMachine } from '#core/host/machine.ts';
+import { Lab } from '#core/lab/lab.ts';
+import type { ScenarioRunView, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
+import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { SimClock } from '#core/platform/sim/sim-clock.ts';
+import { SimNetwork } from '#core/platform/sim/sim-network.ts';
+import { SeededRandom } from '../fakes/seeded-random.ts';
+import { advanceUntilSettled } from '../fakes/simulated-time.ts';
+import { WorkerLauncher } from './worker-launcher.ts';
+
+const TEMP_ROOT = fs.existsSync('/dev/shm') ? '/dev/shm' : os.tmpdir();
+const STEP_MS = 5;
+
+/** Runs a complete lab (broker, consumers and producers) in one process with a simulated clock and network. */
+export class SimLab {
+  readonly lab: Lab;
+  readonly #clock: SimClock;
+
+  /** Starts a lab that is stopped when the current test ends. */
+  static async start(): Promise<SimLab> {
+    const directory = fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-lab-'));
+    const clock = new SimClock();
+    const random = new SeededRandom(1);
+    const platform = { clock, disk: new NodeDisk(), network: new SimNetwork(clock), random };
+    const starting = Lab.start({
+      platform,
+      launcher: new WorkerLauncher(platform),
+      brokers: {
+        createDirectory: () => {
+          throw new Error('There are no broker processes here.');
+        },
+      },
+      machine: describeMachine(),
+      directory,
+      port: 0,
+    });
+    const lab = await advanceUntilSettled(clock, starting, STEP_MS);
+    onTestFinished(async () => {
+      await advanceUntilSettled(clock, lab.stop(), STEP_MS);
+      fs.rmSync(directory, { recursive: true, force: true });
+    });
+    return new SimLab(lab, clock);
+  }
+
+  private constructor(lab: Lab, clock: SimClock) {
+    this.lab = lab;
+    this.#clock = clock;
+  }
+
+  /** Advances simulated time until the promise settles. */
+  settle<T>(promise: Promise<T>): Promise<T> {
+    return advanceUntilSettled(this.#clock, promise, STEP_MS);
+  }
+
+  /** Runs a scenario as a user who waits `delayMs` before skipping the question. */
+  async runSlowly(scenario: string, delayMs: number): Promise<ScenarioRunView> {
+    const { scenarioRun: run, ended } = this.lab.scenarios.start({ scenario, isInteractive: true });
+    while (run.view().state === 'running') await this.#clock.advance(STEP_MS);
+    await this.#clock.advance(delayMs);
+    run.answer(null);
+    return this.settle(ended);
+  }
+
+  /** Runs a scenario to completion without user interaction. */
+  run(scenario: string, variant: ScenarioVariant): Promise<ScenarioRunView> {
+    return this.settle(this.lab.scenarios.start({ scenario, variant, isInteractive: false }).ended);
+  }
+}

@@ -1,0 +1,115 @@
+/**
+ * Runs producer workers inside the test process, to avoid the startup time of an OS process. Killing a worker closes
+ * its connections, as a process exit would. Workers cannot be paused.
+ */
+
+import type { NetworkSocket } from '#core/base/network.ts';
+import type { Platform } from '#core/base/platform.ts';
+import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import type { Json } from '#core/events/events.ts';
+import type { LaunchedProcess, ProcessLauncher, ProcessListener } from '#core/lab/producers/launcher.ts';
+import type { ProducerCommand, ProducerReport } from '#core/lab/producers/producer-messages.ts';
+import { ProducerWorker } from '#core/lab/producers/producer-worker.ts';
+import { NodeCpuMeter } from '#core/platform/node/node-cpu-meter.ts';
+
+export class WorkerLauncher implements ProcessLauncher {
+  readonly pauseMethod = 'pipe';
+  readonly #platform: Platform;
+  readonly #running = new Set<LaunchedWorker>();
+
+  constructor(platform: Platform) {
+    this.#platform = platform;
+  }
+
+  async launch(listener: ProcessListener): Promise<LaunchedProcess> {
+    const worker = new LaunchedWorker(this.#platform, listener, () => this.#running.delete(worker));
+    this.#running.add(worker);
+    return worker;
+  }
+
+  async close(): Promise<void> {
+    for (const worker of this.#running) worker.kill();
+  }
+}
+
+class LaunchedWorker implements LaunchedProcess {
+  readonly osPid = process.pid;
+  readonly #sockets = new Set<NetworkSocket>();
+  readonly #worker: ProducerWorker;
+  readonly #listener: ProcessListener;
+  readonly #onEnd: () => void;
+  #printedLines = 0;
+  #isDead = false;
+
+  constructor(platform: Platform, listener: ProcessListener, onEnd: () => void) {
+    this.#listener = listener;
+    this.#onEnd = onEnd;
+    const workerPlatform = {
+      ...platform,
+      network: { ...platform.network, connect: this.#createTrackedConnect(platform) },
+    };
+    this.#worker = new ProducerWorker({
+      clock: platform.clock,
+      random: platform.random,
+      cpu: new NodeCpuMeter(),
+      connect: (config, observer, clientVersion) => {
+        const producer = new KafkaProducer({ platform: workerPlatform, config, observer, clientVersion });
+        for (const note of producer.configNotes) this.#print(`note: ${note}`);
+        return producer;
+      },
+      createConsumer: (config) => new KafkaConsumer({ platform: workerPlatform, config }),
+      print: (line) => this.#print(line),
+      report: (report) => this.#report(report),
+      exit: (code) => this.#end(code, null),
+    });
+  }
+
+  /** Delivers a copy of the message asynchronously, as IPC does. */
+  send(message: Json): void {
+    const copy = structuredClone(message) as ProducerCommand;
+    setImmediate(() => {
+      if (!this.#isDead) this.#worker.receive(copy);
+    });
+  }
+
+  pause(): Promise<string | null> {
+    return Promise.reject(new Error('A worker in the test’s own process cannot be frozen.'));
+  }
+
+  resume(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  kill(): void {
+    this.#end(null, 'SIGKILL');
+  }
+
+  #createTrackedConnect({ network }: Platform): Platform['network']['connect'] {
+    return async (host, port) => {
+      if (this.#isDead) throw Object.assign(new Error('The worker is gone.'), { code: 'ECONNREFUSED' });
+      const socket = await network.connect(host, port);
+      this.#sockets.add(socket);
+      return socket;
+    };
+  }
+
+  #print(line: string): void {
+    if (this.#isDead) return;
+    this.#printedLines++;
+    this.#listener.onLine(line, 'stdout');
+  }
+
+  #report(report: ProducerReport): void {
+    if (this.#isDead) return;
+    this.#listener.onMessage(structuredClone({ report, printedLines: this.#printedLines }) as Json);
+  }
+
+  #end(code: number | null, signal: string | null): void {
+    if (this.#isDead) return;
+    this.#isDead = true;
+    for (const socket of this.#sockets) socket.destroy();
+    this.#onEnd();
+    setImmediate(() => this.#listener.onExit({ code, signal }));
+  }
+}

@@ -1,0 +1,104 @@
+import { createHash } from 'node:crypto';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { NodeClock } from '#core/platform/node/node-clock.ts';
+import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { NodePacking } from '#core/platform/node/node-packing.ts';
+import type { SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
+import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
+import { type ArchiveContents, writeArchive } from '#core/snapshot/archive/write-archive.ts';
+import { CancellableTask } from '#core/snapshot/cancellable-task.ts';
+import type { LogSnapshot } from '#core/snapshot/source/log-snapshot.ts';
+import { buildZip, type ForgedEntry } from './build-zip.ts';
+
+/** Writes and extracts snapshot archives in a temporary directory. */
+export class ArchiveHarness {
+  readonly folder = mkdtempSync(join(tmpdir(), 'fencepost-evidence-'));
+  readonly disk = new NodeDisk();
+  readonly packing = new NodePacking();
+  readonly clock = new NodeClock();
+
+  path(name: string): string {
+    return join(this.folder, name);
+  }
+
+  createTask(): CancellableTask {
+    return new CancellableTask(this.clock);
+  }
+
+  write(name: string, contents: Partial<ArchiveContents> & { readonly snapshot: LogSnapshot }) {
+    const { disk, clock, packing } = this;
+    return writeArchive(
+      { disk, clock, packing, path: this.path(name), work: this.createTask() },
+      {
+        selection: { topics: [], transactionalIds: [], fromMs: null, toMs: null },
+        history: null,
+        scenario: null,
+        checks: [],
+        writtenBy: 'a test',
+        ...contents,
+      },
+    );
+  }
+
+  extract(name: string, into = 'out', unpackedMax?: number): Promise<SnapshotManifest> {
+    const { disk, packing } = this;
+    return extractArchive(
+      { disk, packing, path: this.path(name), work: this.createTask(), unpackedMax },
+      this.path(into),
+    );
+  }
+
+  /** Writes a hand-built archive with these entries and, unless overridden, a valid manifest and checksums. */
+  forge(
+    name: string,
+    entries: readonly (ForgedEntry & { readonly sha256?: string })[],
+    manifest: Partial<SnapshotManifest> = {},
+  ): void {
+    const all: (ForgedEntry & { readonly sha256?: string })[] = [
+      { name: 'pack.json', data: Buffer.from(JSON.stringify({ ...DEFAULT_MANIFEST, ...manifest })) },
+      ...entries,
+    ];
+    const sums = all.map((entry) => {
+      const data = entry.data ?? Buffer.from('contents');
+      return `${entry.sha256 ?? createHash('sha256').update(data).digest('hex')}  ${entry.name}\n`;
+    });
+    writeFileSync(
+      this.path(name),
+      buildZip([...all, { name: 'SHA256SUMS', data: Buffer.from(sums.join('')) }]),
+    );
+  }
+
+  /** Reads all files under a directory, keyed by relative path. */
+  readFiles(name: string): ReadonlyMap<string, Buffer> {
+    const root = this.path(name);
+    const files = new Map<string, Buffer>();
+    if (!existsSync(root)) return files;
+    for (const path of readdirSync(root, { recursive: true, encoding: 'utf8' })) {
+      if (statSync(join(root, path)).isFile())
+        files.set(path.replaceAll('\\', '/'), readFileSync(join(root, path)));
+    }
+    return files;
+  }
+
+  close(): void {
+    rmSync(this.folder, { recursive: true, force: true });
+  }
+}
+
+const DEFAULT_MANIFEST: SnapshotManifest = {
+  format: 'fencepost-evidence',
+  version: 1,
+  writtenBy: 'a test',
+  createdAtMs: 0,
+  point: 'closed',
+  clusterId: '',
+  selection: { topics: [], transactionalIds: [], fromMs: null, toMs: null },
+  partitions: [],
+  checks: [],
+  decided: [],
+  timeline: { events: 0, firstMs: null, lastMs: null, byType: {} },
+  frames: { count: 0, packets: 0, brokerPort: 0, byApi: {} },
+  scenario: null,
+};

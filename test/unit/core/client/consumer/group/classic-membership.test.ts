@@ -1,0 +1,305 @@
+import { beforeEach, describe, expect, test } from 'vitest';
+import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
+import { errorCode } from '#core/protocol/errors.ts';
+import { decodeStored, encodeStored } from '#core/protocol/schema/codec.ts';
+import {
+  ConsumerProtocolAssignment,
+  ConsumerProtocolSubscription,
+} from '#core/protocol/stored/consumer-protocol.ts';
+import { ClientHarness, trackPromise } from '../../../../../support/client/client-harness.ts';
+import type { AnyMessage } from '../../../../../support/client/scripted-broker.ts';
+import type { ScriptedGroup } from '../../../../../support/client/scripted-group.ts';
+import { scriptGroup } from '../../../../../support/client/scripted-group.ts';
+
+const PACKAGE = 'org.apache.kafka.clients.consumer';
+const COOPERATIVE = { 'partition.assignment.strategy': `${PACKAGE}.CooperativeStickyAssignor` };
+const EAGER = { 'partition.assignment.strategy': `${PACKAGE}.RangeAssignor` };
+
+let harness: ClientHarness;
+let group: ScriptedGroup;
+let generation: number;
+/** Assignments returned by successive SyncGroup responses. The last one repeats. */
+let assignments: (readonly number[])[];
+let calls: string[];
+
+beforeEach(() => {
+  harness = new ClientHarness({ topics: { t: 4, u: 1 } });
+  group = scriptGroup(harness);
+  generation = 0;
+  assignments = [[0, 1]];
+  calls = [];
+  harness.broker.on('JoinGroup', ({ memberId, protocols }) => {
+    const rejected = memberId === '';
+    if (!rejected) generation++;
+    return {
+      errorCode: rejected ? errorCode('MEMBER_ID_REQUIRED') : 0,
+      generationId: rejected ? -1 : generation,
+      protocolName: protocols[0].name,
+      leader: 'somebody else',
+      memberId: rejected ? 'm' : memberId,
+      members: [],
+    };
+  });
+  harness.broker.on('SyncGroup', () => {
+    const partitions = (assignments.length > 1 ? assignments.shift() : assignments[0]) ?? [];
+    return {
+      errorCode: 0,
+      assignment: encodeStored(ConsumerProtocolAssignment, 1, {
+        assignedPartitions: [{ topic: 't', partitions: [...partitions] }],
+      }),
+    };
+  });
+  harness.broker.on('Heartbeat', () => ({ errorCode: 0 }));
+  harness.broker.on('LeaveGroup', () => ({ errorCode: 0, members: [] }));
+});
+
+function createMember(config: { readonly [key: string]: string }): KafkaConsumer {
+  const consumer = harness.consumer({
+    'group.id': 'g',
+    'auto.offset.reset': 'earliest',
+    'enable.auto.commit': 'false',
+    ...config,
+  });
+  const note =
+    (label: string) =>
+    (partitions: readonly { readonly partition: number }[]): void =>
+      void calls.push(`${label} ${partitions.map(({ partition }) => partition)}`);
+  consumer.subscribe(['t'], {
+    onPartitionsAssigned: note('assigned'),
+    onPartitionsRevoked: note('revoked'),
+    onPartitionsLost: note('lost'),
+  });
+  return consumer;
+}
+
+async function pollFor(consumer: KafkaConsumer, ms: number): Promise<number> {
+  let records = 0;
+  const until = harness.clock.monotonicMs() + ms;
+  while (harness.clock.monotonicMs() < until) records += (await harness.settle(consumer.poll(100))).length;
+  return records;
+}
+
+function failNextHeartbeat(
+  error: 'REBALANCE_IN_PROGRESS' | 'ILLEGAL_GENERATION' | 'UNKNOWN_MEMBER_ID',
+): void {
+  harness.broker.next('Heartbeat', () => ({ errorCode: errorCode(error) }));
+}
+
+/** Returns the subscription sent in each JoinGroup request. */
+const getSubscriptions = (): readonly AnyMessage[] =>
+  harness.broker
+    .listRequests('JoinGroup')
+    .map(({ body }) => decodeStored(ConsumerProtocolSubscription, body.protocols[0].metadata).value);
+
+describe('a member with a cooperative assignor', () => {
+  test('revokes only reassigned partitions and then rejoins', async () => {
+    assignments = [
+      [0, 1, 2],
+      [0, 1],
+      [0, 1],
+    ];
+    const consumer = createMember(COOPERATIVE);
+    await pollFor(consumer, 1000);
+    failNextHeartbeat('REBALANCE_IN_PROGRESS');
+    await pollFor(consumer, 5000);
+    expect(calls).toEqual(['assigned 0,1,2', 'revoked 2', 'assigned ', 'assigned ']);
+    expect(generation).toBe(3);
+    const sent = getSubscriptions().map(({ ownedPartitions, generationId, userData }) => [
+      ownedPartitions.flatMap(({ partitions }: AnyMessage) => partitions),
+      generationId,
+      userData?.readInt32BE(0),
+    ]);
+    expect(sent).toEqual([
+      [[], -1, -1],
+      [[], -1, -1],
+      [[0, 1, 2], 1, 1],
+      [[0, 1], 2, 2],
+    ]);
+    expect(harness.broker.listRequests('JoinGroup').at(-1)?.body.reason).toBe(
+      'need to revoke partitions and re-join',
+    );
+  });
+
+  test('keeps reading while the group rebalances', async () => {
+    const consumer = createMember(COOPERATIVE);
+    expect(await pollFor(consumer, 1000)).toBe(20);
+    failNextHeartbeat('REBALANCE_IN_PROGRESS');
+    harness.broker.next('JoinGroup', () => 'silence');
+    await pollFor(consumer, 5000);
+    consumer.seek({ topic: 't', partition: 0 }, 0);
+    expect(await pollFor(consumer, 1000)).toBe(10);
+    await expect(harness.settle(consumer.commitSync())).rejects.toMatchObject({
+      exception: 'RebalanceInProgressException',
+      message: expect.stringContaining('the consumer is undergoing a rebalance'),
+    });
+  });
+
+  test.each([
+    ['ILLEGAL_GENERATION', 'm'],
+    ['UNKNOWN_MEMBER_ID', ''],
+  ] as const)('loses all partitions after %s and rejoins with member ID "%s"', async (error, memberId) => {
+    const consumer = createMember(COOPERATIVE);
+    await pollFor(consumer, 1000);
+    const before = harness.broker.listRequests('JoinGroup').length;
+    failNextHeartbeat(error);
+    await pollFor(consumer, 5000);
+    expect(calls).toEqual(['assigned 0,1', 'lost 0,1', 'assigned 0,1']);
+    expect(harness.broker.listRequests('JoinGroup')[before]?.body.memberId).toBe(memberId);
+    expect(getSubscriptions()[before]).toMatchObject({ ownedPartitions: [], generationId: -1 });
+  });
+});
+
+describe('a member with an eager assignor', () => {
+  test('auto-commits and revokes all partitions before rejoining', async () => {
+    const consumer = createMember({ ...EAGER, 'enable.auto.commit': 'true' });
+    await pollFor(consumer, 1000);
+    failNextHeartbeat('REBALANCE_IN_PROGRESS');
+    await pollFor(consumer, 3000);
+    expect(calls).toEqual(['assigned 0,1', 'revoked 0,1', 'assigned 0,1']);
+    expect(group.committed.get(1)?.offset).toBe(10);
+    const order = harness.broker.calls.filter((api) => api === 'OffsetCommit' || api === 'JoinGroup');
+    expect(order).toEqual(['JoinGroup', 'JoinGroup', 'OffsetCommit', 'JoinGroup']);
+  });
+
+  test('returns no records while the commit before revocation is pending', async () => {
+    const consumer = createMember({ ...EAGER, 'enable.auto.commit': 'true', 'max.poll.records': '5' });
+    expect(await pollFor(consumer, 100)).toBeLessThan(20);
+    harness.broker.next('OffsetCommit', () => 'silence');
+    consumer.enforceRebalance();
+    expect(await pollFor(consumer, 1000)).toBe(0);
+    expect(calls).toEqual(['assigned 0,1']);
+  });
+
+  test('offers all its assignors and rebalances eagerly unless all are cooperative', async () => {
+    const both = `${PACKAGE}.CooperativeStickyAssignor,${PACKAGE}.StickyAssignor`;
+    const consumer = createMember({ 'partition.assignment.strategy': both });
+    await pollFor(consumer, 1000);
+    expect(
+      harness.broker.listRequests('JoinGroup')[0]?.body.protocols.map(({ name }: AnyMessage) => name),
+    ).toEqual(['cooperative-sticky', 'sticky']);
+    failNextHeartbeat('REBALANCE_IN_PROGRESS');
+    await pollFor(consumer, 3000);
+    expect(calls).toEqual(['assigned 0,1', 'revoked 0,1', 'assigned 0,1']);
+  });
+
+  test('rejoins when its subscription changes', async () => {
+    const consumer = createMember(EAGER);
+    await pollFor(consumer, 1000);
+    consumer.subscribe(['t', 'u']);
+    await pollFor(consumer, 1000);
+    expect(getSubscriptions().at(-1).topics).toEqual(['t', 'u']);
+  });
+
+  test('subscribes only to topics that match its pattern, and rejects RE2 patterns', async () => {
+    const consumer = harness.consumer({ 'group.id': 'g', ...EAGER });
+    consumer.subscribe(/t|x/);
+    await pollFor(consumer, 1000);
+    expect(getSubscriptions()[0].topics).toEqual(['t']);
+    expect(consumer.subscription()).toEqual(['t']);
+    expect(() => harness.consumer({ 'group.id': 'g' }).subscribe({ re2: 't' })).toThrow(
+      /not supported when using the CLASSIC/,
+    );
+  });
+
+  test('fails to commit after exceeding max.poll.interval.ms', async () => {
+    const consumer = createMember({ ...EAGER, 'max.poll.interval.ms': '10000' });
+    await pollFor(consumer, 1000);
+    await harness.advance(15_000);
+    await expect(harness.settle(consumer.commitSync())).rejects.toMatchObject({
+      exception: 'CommitFailedException',
+      message: expect.stringContaining('kicked out of the group'),
+    });
+    expect(harness.broker.listRequests('OffsetCommit')).toHaveLength(0);
+  });
+
+  test("completes the rebalance and then throws a listener's error", async () => {
+    const consumer = harness.consumer({ 'group.id': 'g', ...EAGER });
+    let isFirst = true;
+    consumer.subscribe(['t'], {
+      onPartitionsAssigned: () => {
+        if (isFirst) throw new Error('mine');
+      },
+    });
+    await expect(pollFor(consumer, 1000)).rejects.toMatchObject({
+      message: 'User rebalance callback throws an error',
+    });
+    isFirst = false;
+    expect(consumer.assignment()).toHaveLength(2);
+    await pollFor(consumer, 1000);
+    expect(generation).toBe(1);
+  });
+
+  test('waits for a running listener before rejoining, even after wakeup()', async () => {
+    const consumer = harness.consumer({ 'group.id': 'g', ...EAGER });
+    let finish: () => void = () => undefined;
+    consumer.subscribe(['t'], {
+      onPartitionsRevoked: () => {
+        calls.push('revoked');
+        return new Promise<void>((resolve) => {
+          finish = resolve;
+        });
+      },
+    });
+    await pollFor(consumer, 1000);
+    consumer.enforceRebalance();
+    const woken = trackPromise(consumer.poll(60_000));
+    await harness.advance(1000);
+    consumer.wakeup();
+    await harness.advance(0);
+    expect(woken.error).toMatchObject({ exception: 'WakeupException' });
+    const next = trackPromise(consumer.poll(1000));
+    await harness.advance(500);
+    expect([calls, generation]).toEqual([['revoked'], 1]);
+    finish();
+    await harness.advance(2000);
+    expect(next.error).toBeUndefined();
+    expect([calls, generation]).toEqual([['revoked'], 2]);
+  });
+
+  test('unsubscribes without a commit', async () => {
+    const consumer = createMember({ ...EAGER, 'enable.auto.commit': 'true' });
+    await pollFor(consumer, 1000);
+    await harness.settle(consumer.unsubscribe());
+    expect(calls).toEqual(['assigned 0,1', 'revoked 0,1']);
+    expect(harness.broker.listRequests('OffsetCommit')).toHaveLength(0);
+    expect(harness.broker.listRequests('LeaveGroup')).toHaveLength(1);
+  });
+});
+
+describe('commitAsync()', () => {
+  test('does not retry, and invokes its callback during a later consumer call', async () => {
+    const consumer = createMember(EAGER);
+    await pollFor(consumer, 1000);
+    const outcomes: string[] = [];
+    const callback = (_offsets: unknown, error: Error | undefined): void =>
+      void outcomes.push((error as { exception?: string } | undefined)?.exception ?? 'done');
+    consumer.commitAsync(undefined, callback);
+    harness.broker.next(
+      'OffsetCommit',
+      (request, version) =>
+        harness.broker.runDefaultHandler('OffsetCommit', request, version) ?? acceptCommit(request),
+      () => rejectCommit('COORDINATOR_LOAD_IN_PROGRESS'),
+    );
+    consumer.commitAsync(undefined, callback);
+    await harness.advance(100);
+    expect(outcomes).toEqual([]);
+    await pollFor(consumer, 100);
+    expect(outcomes).toEqual(['done', 'RetriableCommitFailedException']);
+    expect(harness.broker.listRequests('OffsetCommit')).toHaveLength(2);
+  });
+});
+
+function createCommitResponse(request: AnyMessage, error: number): AnyMessage {
+  return {
+    topics: request.topics.map(({ name, partitions }: AnyMessage) => ({
+      name,
+      partitions: partitions.map(({ partitionIndex }: AnyMessage) => ({ partitionIndex, errorCode: error })),
+    })),
+  };
+}
+
+const acceptCommit = (request: AnyMessage): AnyMessage => createCommitResponse(request, 0);
+
+function rejectCommit(error: 'COORDINATOR_LOAD_IN_PROGRESS'): AnyMessage {
+  return { topics: [{ name: 't', partitions: [{ partitionIndex: 0, errorCode: errorCode(error) }] }] };
+}

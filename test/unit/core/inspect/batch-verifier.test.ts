@@ -1,0 +1,53 @@
+import { describe, expect, test } from 'vitest';
+import { annotateBatch, annotateBatchAsync } from '#core/inspect/annotate/annotate-batch.ts';
+import { BatchVerifier } from '#core/inspect/scan/batch-verifier.ts';
+import { ByteWindow } from '#core/inspect/scan/byte-window.ts';
+import { MutableBatchHeader } from '#core/inspect/scan/mutable-batch-header.ts';
+import { crc32c } from '#core/protocol/records/checksum.ts';
+import { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { BufferFile } from '../../../support/fakes/buffer-file.ts';
+import { buildTestBatch } from '../../../support/log-harness.ts';
+
+const MB = 1024 * 1024;
+
+function createVerifier(bytes: Buffer): BatchVerifier {
+  const file = new BufferFile(bytes);
+  const check = new BatchVerifier(new ByteWindow(file, 1 << 16), new MutableBatchHeader(), bytes.length);
+  expect(check.checkStructure(0)).toBe(true);
+  return check;
+}
+
+describe('verification of a large batch', () => {
+  const large = new RecordBatch(buildTestBatch({ count: 40, valueSize: MB })).batchBytes;
+
+  test('verifies in chunks and yields between them', async () => {
+    let yieldCount = 0;
+    const yieldIfDue = async () => {
+      yieldCount++;
+    };
+    expect(await createVerifier(large).checkContentsAsync(yieldIfDue)).toBe(true);
+    expect(yieldCount).toBeGreaterThanOrEqual(40);
+  });
+
+  test('reports a CRC mismatch with the stored and computed values', async () => {
+    const changed = Buffer.from(large);
+    changed[30 * MB] = (changed[30 * MB] as number) ^ 1;
+    const verifier = createVerifier(changed);
+    expect(await verifier.checkContentsAsync(() => undefined)).toBe(false);
+    const hex = (value: number): string => `0x${value.toString(16).padStart(8, '0')}`;
+    const computed = hex(crc32c(changed.subarray(21)));
+    expect(verifier.corruption).toMatchObject({ kind: 'crc', position: 0, at: 17 });
+    expect(verifier.corruption?.found).toBe(
+      `${hex(changed.readUInt32BE(17))} in the header, ${computed} from the contents`,
+    );
+  });
+});
+
+test('incremental and synchronous annotation agree for every prefix of a batch', async () => {
+  const batchBytes = new RecordBatch(buildTestBatch({ count: 5, valueSize: 20 })).batchBytes;
+  for (let size = 0; size <= batchBytes.length; size++) {
+    const bytes = batchBytes.subarray(0, size);
+    const options = { shownMax: 65_536, topic: null, yieldIfDue: async () => undefined };
+    expect(await annotateBatchAsync(bytes, options)).toEqual(annotateBatch(bytes, 65_536));
+  }
+});

@@ -1,0 +1,69 @@
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { ScanControl } from '#core/inspect/scan/scan-control.ts';
+import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { fixturePath } from '../../../support/log-harness.ts';
+
+const LOG = '00000000000000000000.log';
+let data: string;
+
+beforeEach(() => {
+  data = fs.mkdtempSync(path.join(os.tmpdir(), 'beside-missing-'));
+  fs.cpSync(path.join(fixturePath('log-dirs/txn-basic'), 'data'), data, { recursive: true });
+});
+afterEach(() => fs.rmSync(data, { recursive: true, force: true }));
+
+const resolveFile = (name: string): string => path.join(data, 'orders-0', name);
+
+async function findCorruptions() {
+  const { clock, disk } = createNodePlatform();
+  const request = { path: data, topic: 'orders', partition: 0, depth: 'contents' } as const;
+  const { partitions } = await computeOffsetSummary({ disk, clock }, request, new ScanControl({ clock }));
+  return (partitions[0]?.damages ?? []).map(({ file, reason, cleanStart, uncleanStart }) => ({
+    file,
+    reason,
+    starts: [cleanStart, uncleanStart],
+  }));
+}
+
+function removeLastBatch(): void {
+  const bytes = fs.readFileSync(resolveFile(LOG));
+  let last = 0;
+  for (let position = 0; position < bytes.length; position += 12 + bytes.readInt32BE(position + 8))
+    last = position;
+  fs.truncateSync(resolveFile(LOG), last);
+}
+
+test('reports a missing partition.metadata in a KRaft log directory', async () => {
+  expect(await findCorruptions()).toEqual([]);
+  fs.rmSync(resolveFile('partition.metadata'));
+  expect(await findCorruptions()).toEqual([
+    { file: 'partition.metadata', reason: 'it is missing', starts: ['set-aside', 'set-aside'] },
+  ]);
+});
+
+test('accepts a missing partition.metadata in a ZooKeeper log directory', async () => {
+  fs.rmSync(resolveFile('partition.metadata'));
+  fs.writeFileSync(path.join(data, 'meta.properties'), 'version=0\nbroker.id=1\n');
+  expect(await findCorruptions()).toEqual([]);
+});
+
+test('reports a log that ends below its producer snapshot after a clean shutdown', async () => {
+  removeLastBatch();
+  expect(await findCorruptions()).toEqual([
+    {
+      file: '00000000000000000024.snapshot',
+      reason: 'it was taken at offset 24, and the log ends at 23: the log has lost its end',
+      starts: ['end-falls', 'end-falls'],
+    },
+  ]);
+});
+
+test('accepts a log that ends below its producer snapshot after a crash', async () => {
+  removeLastBatch();
+  fs.rmSync(path.join(data, '.kafka_cleanshutdown'));
+  expect(await findCorruptions()).toEqual([]);
+});

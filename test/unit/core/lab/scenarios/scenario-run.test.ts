@@ -1,0 +1,201 @@
+import { beforeEach, describe, expect, test } from 'vitest';
+import { ScenarioCancelled, ScenarioFailure } from '#core/lab/scenarios/runner/scenario-errors.ts';
+import { ScenarioRun } from '#core/lab/scenarios/runner/scenario-run.ts';
+import type { ScenarioCheckView } from '#core/lab-api/views/scenario-views.ts';
+import { SimClock } from '#core/platform/sim/sim-clock.ts';
+
+const SCENARIO = {
+  id: 'told',
+  chapter: 'delivery',
+  claims: ['C17', 'C18'],
+  variants: [{ profile: '4.x', transactionVersion: 2 }],
+  steps: ['first', 'second'],
+  question: ['one', 'two'],
+} as const;
+
+const NEVER = new Promise<void>(() => undefined);
+
+function createCheck(extra: Partial<ScenarioCheckView> = {}): ScenarioCheckView {
+  return {
+    claim: 'C17',
+    id: 'count',
+    expected: '1',
+    observed: '1',
+    result: 'passed',
+    sources: ['measured'],
+    refs: [],
+    ...extra,
+  };
+}
+
+let clock: SimClock;
+let changes: number;
+
+beforeEach(() => {
+  clock = new SimClock(1000);
+  changes = 0;
+});
+
+function createRun(isInteractive = true): ScenarioRun {
+  const [variant] = SCENARIO.variants;
+  return new ScenarioRun({
+    clock,
+    scenario: SCENARIO,
+    run: 1,
+    variant,
+    isInteractive,
+    onChange: () => changes++,
+  });
+}
+
+describe('scenario steps', () => {
+  test('go from waiting to running to done and record their start and end times', async () => {
+    const run = createRun();
+    const step = run.step('first', async () => {
+      await clock.advance(20);
+      return 'value';
+    });
+    expect(run.view().steps.map(({ state }) => state)).toEqual(['running', 'waiting']);
+    expect(await step).toBe('value');
+    expect(run.view().steps[0]).toMatchObject({ state: 'done', startedAtMs: 1000, endedAtMs: 1020 });
+    expect(changes).toBe(2);
+  });
+
+  test('fail when one of their checks fails', async () => {
+    const run = createRun();
+    await run.step('first', () => void run.check(createCheck({ observed: '2', result: 'failed' })));
+    expect(run.view().steps[0]?.state).toBe('failed');
+  });
+
+  test('are inconclusive when they throw, and rethrow the error', async () => {
+    const run = createRun();
+    const failure = new ScenarioFailure('it did not come');
+    await expect(run.step('first', () => Promise.reject(failure))).rejects.toBe(failure);
+    expect(run.view().steps[0]?.state).toBe('inconclusive');
+  });
+
+  test('must be declared in the outline, and must be running to record a check', async () => {
+    const run = createRun();
+    await expect(run.step('third', () => undefined)).rejects.toThrow('Scenario told has no step third.');
+    expect(() => run.check(createCheck())).toThrow('Check count belongs to no step.');
+  });
+});
+
+describe('the prediction question', () => {
+  test('pauses the run and records the chosen and correct options', async () => {
+    const run = createRun();
+    const pending = run.askQuestion();
+    expect(run.view()).toMatchObject({ state: 'asking', question: { chosen: null, isSkipped: false } });
+    expect(run.answer('three')).toBe(false);
+    expect(run.answer('one')).toBe(true);
+    await pending;
+    run.setCorrectAnswer('two');
+    expect(run.view()).toMatchObject({ state: 'running', question: { chosen: 'one', right: 'two' } });
+  });
+
+  test('can be skipped, and is skipped automatically in a non-interactive run', async () => {
+    const run = createRun();
+    const pending = run.askQuestion();
+    expect(run.answer(null)).toBe(true);
+    await pending;
+    expect(run.view().question).toMatchObject({ chosen: null, isSkipped: true });
+    const nonInteractive = createRun(false);
+    await nonInteractive.askQuestion();
+    expect(nonInteractive.view()).toMatchObject({ state: 'running', question: { isSkipped: true } });
+  });
+
+  test('rejects a choice before it is shown', () => {
+    expect(createRun().answer('one')).toBe(false);
+    expect(() => createRun().setCorrectAnswer('one')).toThrow('Scenario told asks nothing.');
+  });
+});
+
+describe('claim outcomes', () => {
+  test.each([
+    [['passed'], { ok: true, result: 'passed', verdict: { kind: 'measured' } }],
+    [['passed', 'observed'], { ok: true, result: 'observed', verdict: { kind: 'measured' } }],
+    [['passed', 'inconclusive'], { ok: true, result: 'inconclusive', verdict: { kind: 'inconclusive' } }],
+    [['failed', 'inconclusive'], { ok: false, result: 'failed', verdict: { kind: 'doesNotHold' } }],
+    [[], { ok: false, result: 'inconclusive', verdict: { kind: 'inconclusive' } }],
+  ] as const)('combine the checks %j into %j, independently of other claims', async (results, outcome) => {
+    const run = createRun();
+    await run.step('first', () => {
+      for (const result of results) run.check(createCheck({ result }));
+      run.check(createCheck({ claim: 'C18' }));
+    });
+    run.setConclusion('C17', { kind: 'measured', value: '3 %' });
+    expect(run.view().outcomes).toEqual([]);
+    run.end();
+    expect(run.view().outcomes).toMatchObject([outcome, { result: 'passed', verdict: { kind: 'holds' } }]);
+  });
+
+  test.each([new ScenarioFailure('timed out'), new TypeError('crashed'), new ScenarioCancelled()])(
+    'are inconclusive after %s',
+    async (error) => {
+      const run = createRun();
+      await run.step('first', () => run.check(createCheck()));
+      if (error instanceof ScenarioCancelled) run.cancel();
+      run.end(error);
+      expect(run.view().outcomes[0]).toMatchObject({
+        ok: false,
+        result: 'inconclusive',
+        verdict: { kind: 'inconclusive' },
+      });
+    },
+  );
+
+  test('are accompanied by the unexpected error that ended the run', () => {
+    const run = createRun();
+    run.end(new TypeError('x is not a function'));
+    expect(run.view().failure).toBe('TypeError: x is not a function');
+  });
+});
+
+describe('cancelling a scenario run', () => {
+  test('does not wait for the current step and starts no further step', async () => {
+    const run = createRun();
+    const cancelled = run.rejectOnCancel();
+    void run.step('first', () => NEVER);
+    expect(run.signal.aborted).toBe(false);
+    run.cancel();
+    expect(run.signal.aborted).toBe(true);
+    await expect(cancelled).rejects.toBeInstanceOf(ScenarioCancelled);
+    await expect(run.step('second', () => undefined)).rejects.toBeInstanceOf(ScenarioCancelled);
+    run.end(new ScenarioCancelled());
+    const view = run.view();
+    expect(view).toMatchObject({ state: 'cancelled', failure: null });
+    expect(view.steps.map(({ state }) => state)).toEqual(['inconclusive', 'waiting']);
+  });
+
+  test('ignores later updates from the interrupted step', async () => {
+    const run = createRun();
+    let resume: () => void = () => undefined;
+    const step = run.step('first', async () => {
+      await new Promise<void>((resolve) => {
+        resume = resolve;
+      });
+      run.check(createCheck());
+    });
+    run.cancel();
+    run.end(new ScenarioCancelled());
+    const before = JSON.stringify(run.view());
+    await clock.advance(50);
+    resume();
+    await expect(step).rejects.toBeInstanceOf(ScenarioCancelled);
+    expect(JSON.stringify(run.view())).toBe(before);
+  });
+
+  test('rejects the pending prediction question', async () => {
+    const run = createRun();
+    const pending = run.askQuestion();
+    run.cancel();
+    await expect(pending).rejects.toBeInstanceOf(ScenarioCancelled);
+  });
+
+  test('has no effect on a finished run', () => {
+    const run = createRun();
+    run.end();
+    run.cancel();
+    expect(run.view().state).toBe('done');
+  });
+});

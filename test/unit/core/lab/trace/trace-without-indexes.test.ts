@@ -1,0 +1,110 @@
+import { cpSync, mkdtempSync, readdirSync, rmSync, truncateSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { listPath } from '#core/inspect/pages/listing.ts';
+import { readBatchPage } from '#core/inspect/pages/read-page.ts';
+import { ScanControl } from '#core/inspect/scan/scan-control.ts';
+import { readTrace } from '#core/lab/trace/read-trace.ts';
+import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+import type { TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { openDirectorySource } from '#core/snapshot/compare/log-source.ts';
+import { fixturePath } from '../../../../support/log-harness.ts';
+
+const { disk, clock } = createNodePlatform();
+/** A partition that contains an aborted transaction. */
+const ORDERS_0 = { topic: 'orders', partition: 0 } as const;
+
+let copy: string;
+
+beforeEach(() => {
+  copy = mkdtempSync(join(tmpdir(), 'fencepost-beside-'));
+});
+afterEach(() => rmSync(copy, { recursive: true, force: true }));
+
+function copyWithout(...endings: readonly string[]): void {
+  const filter = (path: string): boolean => !endings.some((ending) => path.endsWith(ending));
+  const folder = join(fixturePath('log-dirs/txn-basic'), 'data', 'orders-0');
+  cpSync(folder, join(copy, 'orders-0'), { recursive: true, filter });
+}
+
+async function readAllBatches(): Promise<readonly BatchView[]> {
+  const control = (): ScanControl => new ScanControl({ clock });
+  const { partitions } = await listPath(disk, copy, control());
+  const found = partitions.find(({ files }) => files.topic === ORDERS_0.topic && files.partition === 0);
+  if (found === undefined) throw new Error('orders-0 is not there');
+  const partition = {
+    disk,
+    files: found.files,
+    logStartOffset: 0,
+    openTransactions: () => Promise.resolve([]),
+  };
+  return readBatchPage(partition, { fromOffset: 0, direction: 'up', recordsMax: 1_000 }, control());
+}
+
+async function findAbortedBatch(): Promise<BatchView> {
+  const found = (await readAllBatches()).find(({ verdict }) => verdict === 'aborted');
+  if (found === undefined) throw new Error('no record is aborted');
+  return found;
+}
+
+async function traceAbortedBatch(): Promise<TransactionTraceView> {
+  const { baseOffset: offset } = await findAbortedBatch();
+  const logs = await openDirectorySource(disk, { directory: copy, label: 'files' });
+  const pace = { expect: () => undefined, yieldIfDue: () => undefined };
+  return readTrace({ disk, logs, lab: null, pace }, { kind: 'record', ...ORDERS_0, offset });
+}
+
+function findReadCommittedKey({ nodes }: TransactionTraceView): string | undefined {
+  return nodes.find(({ say, place }) => say.key.startsWith('reader.committed') && place?.topic === 'orders')
+    ?.say.key;
+}
+
+function findPartitionColumn({
+  columns,
+}: TransactionTraceView): TransactionTraceView['columns'][number] | undefined {
+  return columns.find(({ column }) => column === 'partition');
+}
+
+describe('tracing an aborted transaction', () => {
+  it('shows that read_committed skips it when it is in the transaction index', async () => {
+    copyWithout();
+    expect((await findAbortedBatch()).isAbortUnindexed).toBeUndefined();
+    expect(findReadCommittedKey(await traceAbortedBatch())).toBe('reader.committedSkips');
+    expect(findPartitionColumn(await traceAbortedBatch())).toMatchObject({ known: 'all' });
+  });
+
+  it('shows that read_committed receives it when the index is missing, and reports the file', async () => {
+    copyWithout('.txnindex');
+    expect((await findAbortedBatch()).isAbortUnindexed).toBe(true);
+    const view = await traceAbortedBatch();
+    expect(findReadCommittedKey(view)).toBe('reader.committedGetsAborted');
+    const node = view.nodes.find(({ say }) => say.key === 'partition.noAbortedIndex');
+    expect(node?.say.params).toMatchObject({ why: 'gone' });
+    expect(findPartitionColumn(view)).toMatchObject({
+      known: 'part',
+      reason: { key: 'missing.beside', params: { files: '.txnindex' } },
+    });
+  });
+
+  it('shows that read_committed receives it when the index is truncated', async () => {
+    copyWithout();
+    const folder = join(copy, 'orders-0');
+    for (const name of readdirSync(folder)) {
+      if (name.endsWith('.txnindex')) truncateSync(join(folder, name), 20);
+    }
+    expect((await findAbortedBatch()).isAbortUnindexed).toBe(true);
+    const view = await traceAbortedBatch();
+    expect(findReadCommittedKey(view)).toBe('reader.committedGetsAborted');
+    const node = view.nodes.find(({ say }) => say.key === 'partition.noAbortedIndex');
+    expect(node?.say.params).toMatchObject({ why: 'cut' });
+  });
+
+  it('reports both files when the index and the producer snapshot are missing', async () => {
+    copyWithout('.txnindex', '.snapshot');
+    expect(findPartitionColumn(await traceAbortedBatch())?.reason?.params).toMatchObject({
+      files: '.txnindex, .snapshot',
+    });
+  });
+});

@@ -1,0 +1,131 @@
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { formatSnapshotCheck } from '#core/cli/format-snapshot-check.ts';
+import type { LogSnapshot } from '#core/snapshot/source/log-snapshot.ts';
+import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
+import { fixturePath } from '../../../support/log-harness.ts';
+import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
+
+const LOG = '00000000000000000000.log';
+
+describe('corruption checks during export', () => {
+  let harness: ArchiveHarness;
+  let directory: string;
+
+  beforeEach(() => {
+    harness = new ArchiveHarness();
+    directory = harness.path('data');
+  });
+  afterEach(() => harness.close());
+
+  function copy(): void {
+    cpSync(join(fixturePath('log-dirs/txn-basic'), 'data'), directory, { recursive: true });
+  }
+
+  /** Copies a corrupt partition fixture and adds a clean shutdown marker. */
+  function copyCorruptFixture(name: string): void {
+    cpSync(join(fixturePath(`damaged/${name}`), 'data'), directory, { recursive: true });
+    writeFileSync(join(directory, '.kafka_cleanshutdown'), '{"version":0,"brokerEpoch":-1}');
+  }
+
+  function read(): Promise<LogSnapshot> {
+    const { disk, packing } = harness;
+    return snapshotDirectory({
+      disk,
+      packing,
+      directory,
+      selects: () => true,
+      nowMs: 0,
+      work: harness.createTask(),
+    });
+  }
+
+  function listCorruptions({ checks }: LogSnapshot) {
+    return checks
+      .filter(({ check }) => check === 'damage')
+      .map(({ outcome, params: { file, clean, unclean } }) => [file, outcome, clean, unclean]);
+  }
+
+  it('reports nothing for an intact directory', async () => {
+    copy();
+    expect(listCorruptions(await read())).toEqual([]);
+  });
+
+  it('reports that a missing transaction index exposes aborted records', async () => {
+    copy();
+    rmSync(join(directory, 'orders-0/00000000000000000000.txnindex'));
+    const snapshot = await read();
+    expect(listCorruptions(snapshot)).toEqual([
+      ['orders-0/00000000000000000000.txnindex', 'bad', 'aborted-delivered', 'rebuilt'],
+    ]);
+    const { facts } = await harness.write('pack.fence', { snapshot });
+    const reported = facts.checks.find(({ check }) => check === 'damage');
+    expect(reported === undefined ? '' : formatSnapshotCheck(reported)).toMatch(
+      /^damage, left as it was found: orders-0\/0{20}\.txnindex: it is missing, and the log has the ABORT marker of producer id \d+ at offset \d+\. Kafka, when it starts after an orderly stop: hands aborted records to read_committed consumers; after a crash: makes the file anew$/,
+    );
+    await harness.extract('pack.fence');
+    const readme = harness.readFiles('out').get('README.md')?.toString() ?? '';
+    expect(readme).toContain('## Damage\n');
+    expect(readme).toContain('hands aborted records to read');
+  });
+
+  it('reports a CRC mismatch and exports the segment unchanged', async () => {
+    copy();
+    const path = join(directory, 'orders-0', LOG);
+    const bytes = readFileSync(path);
+    bytes.writeUInt8(bytes.readUInt8(17) ^ 1, 17);
+    writeFileSync(path, bytes);
+    const snapshot = await read();
+    expect(listCorruptions(snapshot)).toEqual([[`orders-0/${LOG}`, 'bad', 'readers-fail', 'truncates']]);
+    await harness.write('pack.fence', { snapshot });
+    await harness.extract('pack.fence');
+    expect(harness.readFiles('out').get(`logs/orders-0/${LOG}`)).toEqual(bytes);
+  });
+
+  it('reports that all producer snapshots are missing', async () => {
+    copy();
+    const folder = join(directory, 'orders-0');
+    for (const name of readdirSync(folder)) if (name.endsWith('.snapshot')) rmSync(join(folder, name));
+    expect(listCorruptions(await read())).toEqual([
+      ['orders-0/*.snapshot', 'bad', 'producers-forgotten', 'rebuilt'],
+    ]);
+  });
+
+  it.each([
+    ['zero-tail', 'does-not-start', 'truncates'],
+    ['bit-in-crc', 'readers-fail', 'truncates'],
+    ['magic-3', 'readers-fail', 'readers-fail'],
+    ['index-past-end', 'end-falls', 'rebuilt'],
+  ])('reports the effect of %s on Kafka as %s', async (name, clean, unclean) => {
+    copyCorruptFixture(name);
+    expect(listCorruptions(await read())).toContainEqual([expect.any(String), 'bad', clean, unclean]);
+  });
+
+  it('lists at most 50 problems and counts the rest', async () => {
+    copy();
+    const original = readFileSync(join(directory, 'orders-0', LOG));
+    mkdirSync(join(directory, 'many-0'));
+    // None of these segments has an index.
+    for (let i = 0; i < 60; i++)
+      writeFileSync(join(directory, 'many-0', `${String(i * 24).padStart(20, '0')}.log`), original);
+    const { checks } = await read();
+    const listed = checks.filter(
+      ({ check, params }) => check === 'damage' && String(params['file']).startsWith('many-0'),
+    );
+    expect(listed).toHaveLength(50);
+    const rest = checks.find(({ check }) => check === 'damageNotListed');
+    expect(rest?.params).toMatchObject({ partition: 'many-0', count: expect.any(Number) });
+  });
+
+  it('after an unclean shutdown, reports only corruption that recovery would miss', async () => {
+    copy();
+    rmSync(join(directory, '.kafka_cleanshutdown'));
+    rmSync(join(directory, 'orders-0/00000000000000000000.txnindex'));
+    expect(listCorruptions(await read())).toEqual([]);
+    const path = join(directory, 'orders-0', LOG);
+    const original = readFileSync(path);
+    writeFileSync(path, Buffer.concat([original, original.subarray(0, 12 + original.readUInt32BE(8))]));
+    expect(listCorruptions(await read())).toEqual([[`orders-0/${LOG}`, 'bad', 'unnoticed', 'unnoticed']]);
+  });
+});

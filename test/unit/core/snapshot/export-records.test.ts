@@ -1,0 +1,103 @@
+import { appendFileSync, cpSync, mkdirSync, truncateSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import type { Disk } from '#core/base/disk.ts';
+import type { SegmentReadFailure } from '#core/inspect/read/inspected-batch.ts';
+import { findPartitions } from '#core/inspect/read/partition-files.ts';
+import { buildBatch } from '#core/protocol/records/batch-builder.ts';
+import { buildMarkerBatch } from '#core/protocol/records/control-record.ts';
+import { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { exportRecords } from '#core/snapshot/save/export-records.ts';
+import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
+import { fixturePath } from '../../../support/log-harness.ts';
+import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
+
+describe('export of records as CSV or JSON', () => {
+  let harness: ArchiveHarness;
+  beforeEach(() => {
+    harness = new ArchiveHarness();
+    cpSync(join(fixturePath('log-dirs/rolled'), 'data/rolled-0'), harness.path('rolled-0'), {
+      recursive: true,
+    });
+  });
+  afterEach(() => harness.close());
+
+  async function exportCsvLines(
+    disk: Disk,
+    onCorruption: (corruption: SegmentReadFailure) => void,
+  ): Promise<readonly string[]> {
+    const [files] = findPartitions(harness.disk, harness.path('rolled-0'));
+    if (files === undefined) throw new Error('no partition');
+    const range = { fromOffset: 0, toOffset: null };
+    let text = '';
+    const options = {
+      disk,
+      files,
+      format: 'csv',
+      ...range,
+      work: harness.createTask(),
+      onCorruption,
+    } as const;
+    for await (const chunk of exportRecords(options)) text += chunk.toString();
+    return text.trimEnd().split('\r\n').slice(1);
+  }
+
+  it('stops at corruption and reports its position', async () => {
+    const corruptions: SegmentReadFailure[] = [];
+    const log = harness.path('rolled-0/00000000000000000007.log');
+    truncateSync(log, 30);
+    expect(await exportCsvLines(harness.disk, (corruption) => corruptions.push(corruption))).toHaveLength(7);
+    expect(corruptions).toEqual([expect.objectContaining({ file: log, position: 0 })]);
+  });
+
+  it('labels markers by type and encodes binary data as base64', async () => {
+    const folder = harness.path('marked-0');
+    mkdirSync(folder);
+    const log = join(folder, '00000000000000000000.log');
+    const record = { timestamp: 1, key: Buffer.from([0, 0, 0, 7]), value: Buffer.from('a\tb\n한글 \ufffd') };
+    const producerState = { producerId: 7, producerEpoch: 0, baseSequence: 0, isTransactional: true };
+    const data = new RecordBatch(buildBatch({ records: [record], producerState }));
+    const markerFields = { producerId: 7, producerEpoch: 0, coordinatorEpoch: 0, timestamp: 2 } as const;
+    const batches = [
+      data,
+      ...(['COMMIT', 'ABORT'] as const).map(
+        (type) => new RecordBatch(buildMarkerBatch({ ...markerFields, type })),
+      ),
+    ];
+    batches.forEach((batch, i) => {
+      batch.baseOffset = i;
+      appendFileSync(log, batch.batchBytes);
+    });
+    const [files] = findPartitions(harness.disk, folder);
+    if (files === undefined) throw new Error('no partition');
+    let json = '';
+    const options = {
+      disk: harness.disk,
+      files,
+      format: 'json',
+      fromOffset: 0,
+      toOffset: null,
+      work: harness.createTask(),
+    } as const;
+    for await (const chunk of exportRecords(options)) json += chunk.toString();
+    expect(JSON.parse(json)).toEqual([
+      expect.objectContaining({
+        verdict: 'committed',
+        markerOffset: 1,
+        key: 'AAAABw==',
+        keyEncoding: 'base64',
+        value: 'a\tb\n한글 \ufffd',
+        valueEncoding: 'utf8',
+      }),
+      expect.objectContaining({ transactionFirstOffset: 0, key: 'COMMIT', keyEncoding: 'marker' }),
+      expect.objectContaining({ transactionFirstOffset: null, key: 'ABORT', keyEncoding: 'marker' }),
+    ]);
+  });
+
+  it('fails on a disk read error', async () => {
+    const disk = new FailingDisk(harness.disk);
+    disk.fails = (operation, path) =>
+      operation === 'read' && path.endsWith('00000000000000000007.log') ? 'EIO' : undefined;
+    await expect(exportCsvLines(disk, () => undefined)).rejects.toMatchObject({ code: 'EIO' });
+  });
+});

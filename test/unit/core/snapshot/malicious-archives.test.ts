@@ -1,0 +1,366 @@
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
+import { endRecords, readExtra } from '#core/snapshot/zip/zip-format.ts';
+import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
+import { buildZip } from '../../../support/snapshot/build-zip.ts';
+
+const PARTITION = {
+  topic: 'orders',
+  partition: 0,
+  isInternal: false,
+  logStartOffset: 0,
+  lastStableOffset: 0,
+  highWatermark: 0,
+  logEndOffset: 0,
+  sizeBytes: 0,
+};
+
+describe('extraction of an untrusted snapshot archive', () => {
+  let harness: ArchiveHarness;
+
+  beforeEach(() => {
+    harness = new ArchiveHarness();
+  });
+  afterEach(() => harness.close());
+
+  /** Asserts that extraction fails and leaves no files, and returns the error message. */
+  async function expectRejection(name: string): Promise<string> {
+    const before = readdirSync(harness.folder, { recursive: true }).length;
+    const error = await harness.extract(name).then(
+      () => undefined,
+      (thrown: Error) => thrown,
+    );
+    expect(error?.name).toBe('InvalidSnapshotError');
+    expect(existsSync(harness.path('out'))).toBe(false);
+    expect(readdirSync(harness.folder, { recursive: true })).toHaveLength(before);
+    return error?.message ?? '';
+  }
+
+  it('extracts a valid archive', async () => {
+    harness.forge('good.fence', [{ name: 'logs/orders-0/00000000000000000000.log' }]);
+    await harness.extract('good.fence');
+    expect([...harness.readFiles('out').keys()].sort()).toEqual([
+      'SHA256SUMS',
+      'logs/orders-0/00000000000000000000.log',
+      'pack.json',
+    ]);
+  });
+
+  it.each([
+    ['../outside', 'would lie outside of the pack'],
+    ['logs/../../outside', 'would lie outside of the pack'],
+    ['logs/..', 'would lie outside of the pack'],
+    ['/etc/passwd', 'has an absolute name'],
+    ['C:/windows', 'has a name with a drive letter'],
+    ['logs\\..\\..\\outside', 'has a backslash in its name'],
+    ['logs//a', 'has an empty part in its name'],
+    ['./a', 'has an empty part in its name'],
+    ['logs/a\0.log', 'has a control character in its name'],
+    ['logs/a\u202egol.exe', 'has an invisible or directing character in its name'],
+    ['logs/a\u2066b', 'has an invisible or directing character in its name'],
+    ['logs/a\u200bb', 'has an invisible or directing character in its name'],
+    ['logs/\ufeffa', 'has an invisible or directing character in its name'],
+    ['logs/a\u00adb', 'has an invisible or directing character in its name'],
+    ['logs/a\u2028b', 'has an invisible or directing character in its name'],
+    ['logs/a\u0085b', 'has a control character in its name'],
+    ['logs/a\u{e0041}b', 'has an invisible or directing character in its name'],
+    ['logs/nul', 'has the name of a device'],
+    ['logs/NUL .log', 'has the name of a device'],
+    ['logs/com\u00b9.log', 'has the name of a device'],
+    ['logs/CONIN$', 'has the name of a device'],
+    ['logs/what?', 'has a character in its name that Windows does not take'],
+    ['logs/a|b', 'has a character in its name that Windows does not take'],
+    ['logs/a ', 'has a name that ends with a dot or a space'],
+    ['//server/share', 'has an absolute name'],
+    ['\\\\server\\share', 'has a backslash in its name'],
+    ['logs/a:b', 'has a colon in its name'],
+    ['logs/a.', 'has a name that ends with a dot or a space'],
+    [`logs/${'a'.repeat(300)}`, 'has a part of more than 255 bytes'],
+    ['', 'has no name'],
+  ])('rejects the entry name %j', async (name, reason) => {
+    harness.forge('bad.fence', [{ name }]);
+    expect(await expectRejection('bad.fence')).toContain(reason);
+  });
+
+  it.each([
+    { createdAtMs: 1e300 },
+    { timeline: { events: 0, firstMs: -1e300, lastMs: null, byType: {} } },
+    { partitions: [{ ...PARTITION, logEndOffset: -5 }] },
+    { partitions: [{ ...PARTITION, lastStableOffset: 0.5 }] },
+    { partitions: [{ ...PARTITION, topic: '../../etc' }] },
+  ])('rejects invalid manifest values: %j', async (manifest) => {
+    harness.forge('facts.fence', [], manifest);
+    expect(await expectRejection('facts.fence')).toMatch(/^pack\.json is not what a pack says of itself: /);
+  });
+
+  it('rejects a Unix symbolic link', async () => {
+    harness.forge('link.fence', [{ name: 'logs/link', data: Buffer.from('/etc/passwd'), mode: 0o120777 }]);
+    expect(await expectRejection('link.fence')).toBe('"logs/link" is a link');
+  });
+
+  it('rejects links created on other systems', async () => {
+    // Symbolic links marked as made by macOS (19) or DOS (0), and a Windows reparse point.
+    const symlinks = [19, 0].map((system) => (header: Buffer) => {
+      header.writeUInt8(system, 5);
+      header.writeUInt32LE((0o120777 * 65536) >>> 0, 38);
+    });
+    const reparse = (header: Buffer): void => {
+      header.writeUInt8(10, 5);
+      header.writeUInt32LE(0x400, 38);
+    };
+    for (const central of [...symlinks, reparse]) {
+      harness.forge('link.fence', [{ name: 'logs/link', central }]);
+      expect(await expectRejection('link.fence')).toBe('"logs/link" is a link');
+    }
+  });
+
+  it('rejects an entry whose local and central headers differ', async () => {
+    const mutations: readonly ((header: Buffer) => void)[] = [
+      (header) => header.writeUInt16LE(0, 8),
+
+      (header) => header.writeUInt32LE(7, 14),
+      (header) => header.writeUInt32LE(7, 18),
+      (header) => header.writeUInt32LE(7, 22),
+      (header) => header.writeUInt32LE(7, header.length - 9 - 16),
+    ];
+    for (const local of mutations) {
+      harness.forge('two.fence', [{ name: 'logs/a', local }]);
+      expect(await expectRejection('two.fence')).toMatch(
+        /^"logs\/a" has two headers that differ$|directory is damaged/,
+      );
+    }
+  });
+
+  it('accepts a streamed entry whose local header omits the sizes', async () => {
+    const streamed = (header: Buffer): void => {
+      header.writeUInt16LE(0x0808, 6);
+      header.fill(0, 14, 26);
+    };
+    const flagged = (header: Buffer): void => {
+      header.writeUInt16LE(0x0808, 8);
+    };
+    harness.forge('streamed.fence', [{ name: 'logs/a', local: streamed, central: flagged }]);
+    await harness.extract('streamed.fence');
+    expect(harness.readFiles('out').get('logs/a')?.toString()).toBe('contents');
+  });
+
+  it('rejects a second end record in the comment, and extra bytes before or after the end record', async () => {
+    harness.forge('whole.fence', [{ name: 'logs/a' }]);
+    const original = readFileSync(harness.path('whole.fence'));
+    const end = Buffer.from(original.subarray(original.length - 22));
+    const commented = Buffer.from(original);
+    commented.writeUInt16LE(22, original.length - 2);
+    writeFileSync(harness.path('ends.fence'), Buffer.concat([commented, end]));
+    expect(await expectRejection('ends.fence')).toBe('it has two ends: one of them is in a comment');
+    writeFileSync(harness.path('behind.fence'), Buffer.concat([original, Buffer.from('PK\x03\x04 more')]));
+    expect(await expectRejection('behind.fence')).toBe('it is not a ZIP file, or its end is missing');
+    // An unlisted entry between the central directory and the end record, which some ZIP tools would find.
+    const gap = Buffer.concat([
+      original.subarray(0, original.length - 22),
+      Buffer.from('PK\x03\x04 hidden'),
+      end,
+    ]);
+    writeFileSync(harness.path('gap.fence'), gap);
+    expect(await expectRejection('gap.fence')).toBe('there are bytes between its directory and its end');
+  });
+
+  it('rejects inconsistent entry counts in the end records', async () => {
+    harness.forge('whole.fence', [{ name: 'logs/a' }]);
+    const original = readFileSync(harness.path('whole.fence'));
+    const end = original.subarray(original.length - 22);
+    const one = Buffer.from(original);
+    one.writeUInt16LE(1, original.length - 22 + 8);
+    writeFileSync(harness.path('disk.fence'), one);
+    expect(await expectRejection('disk.fence')).toBe('it is one of several volumes');
+    // The entry count in the ZIP64 end record differs from the one in the standard end record.
+    const [position, sizeBytes] = [end.readUInt32LE(16), end.readUInt32LE(12)];
+    const long = endRecords({ position, sizeBytes, entries: 70_000 });
+    const inconsistent = Buffer.concat([
+      original.subarray(0, position + sizeBytes),
+      long.subarray(0, -22),
+      end,
+    ]);
+    writeFileSync(harness.path('lie.fence'), inconsistent);
+    expect(await expectRejection('lie.fence')).toBe('its two ends differ');
+  });
+
+  it('rejects a duplicate ZIP64 extra field', async () => {
+    const zip64 = (bytes: number): Buffer => {
+      const field = Buffer.alloc(12);
+      field.writeUInt16LE(1, 0);
+      field.writeUInt16LE(8, 2);
+      field.writeUInt32LE(bytes, 4);
+      return field;
+    };
+    expect(() =>
+      readExtra(Buffer.concat([zip64(8), zip64(9)]), { sizeBytes: 0xffffffff, packedBytes: 1, position: 0 }),
+    ).toThrow('a second ZIP64 field');
+  });
+
+  it('rejects two checksums for the same file', async () => {
+    const manifest = { name: 'pack.json', data: Buffer.from('{}') };
+    const lines = Buffer.from(`${'0'.repeat(64)}  pack.json\n${'1'.repeat(64)}  pack.json\n`);
+    writeFileSync(harness.path('sums.fence'), buildZip([manifest, { name: 'SHA256SUMS', data: lines }]));
+    expect(await expectRejection('sums.fence')).toBe('pack.json has two checksums');
+  });
+
+  it('rejects an archive whose contents exceed the free disk space', async () => {
+    const { totalBytes } = harness.disk.statVolume(harness.folder);
+    harness.forge('large.fence', [{ name: 'logs/zeros', claimedSize: totalBytes * 2 }]);
+    const extraction = harness.extract('large.fence', 'out', Number.MAX_SAFE_INTEGER);
+    await expect(extraction).rejects.toThrow(/^unpacked it takes [0-9]+ bytes, and [0-9]+ are free$/);
+    expect(existsSync(harness.path('out'))).toBe(false);
+  });
+
+  it('can cancel the extraction of 20,000 entries', async () => {
+    const names = Array.from({ length: 20_000 }, (_, i) => ({
+      name: `logs/orders-${i}/a`,
+      data: Buffer.alloc(0),
+    }));
+    harness.forge('many.fence', names);
+    const work = harness.createTask();
+    const opening = extractArchive(
+      { disk: harness.disk, packing: harness.packing, path: harness.path('many.fence'), work },
+      harness.path('out'),
+    );
+    work.cancel();
+    await expect(opening).rejects.toThrow('it was cancelled');
+    expect(existsSync(harness.path('out'))).toBe(false);
+  });
+
+  it('rejects a named pipe entry', async () => {
+    harness.forge('fifo.fence', [{ name: 'logs/pipe', mode: 0o010644 }]);
+    expect(await expectRejection('fifo.fence')).toBe('"logs/pipe" is no plain file');
+  });
+
+  it('rejects duplicate entry names', async () => {
+    harness.forge('twice.fence', [{ name: 'logs/a' }, { name: 'logs/a', data: Buffer.from('another') }]);
+    expect(await expectRejection('twice.fence')).toBe('"logs/a" is in it twice');
+  });
+
+  it.each([
+    ['README.md', 'readme.MD'],
+    ['logs/caf\u00e9', 'logs/cafe\u0301'],
+    ['logs/orders-0/a.log', 'logs/orders-0/A.log'],
+    ['logs/\u017f', 'logs/s'],
+  ])('rejects %j and %j, which collide on some file systems', async (one, other) => {
+    harness.forge('fold.fence', [{ name: one }, { name: other, data: Buffer.from('another') }]);
+    expect(await expectRejection('fold.fence')).toContain('are one name on some disks');
+  });
+
+  it('accepts topic names that differ only in case, as Kafka does', async () => {
+    harness.forge('case.fence', [{ name: 'logs/Orders-0/a' }, { name: 'logs/orders-0/a' }]);
+    await harness.extract('case.fence');
+    expect(harness.readFiles('out').has('logs/Orders-0/a')).toBe(true);
+  });
+
+  it('rejects a name used for both a file and a directory', async () => {
+    harness.forge('both.fence', [{ name: 'logs/a' }, { name: 'logs/a/b' }]);
+    expect(await expectRejection('both.fence')).toBe('"logs/a" is both a file and a folder');
+  });
+
+  it('rejects overlapping entries', async () => {
+    harness.forge('over.fence', [{ name: 'logs/a' }, { name: 'logs/a', position: 0 }]);
+    expect(await expectRejection('over.fence')).toBe('"logs/a" is in it twice');
+    writeFileSync(
+      harness.path('over2.fence'),
+      buildZip([{ name: 'a' }, { name: 'b' }, { name: 'c', position: 0 }]),
+    );
+    expect(await expectRejection('over2.fence')).toMatch(/lies over|is not where the directory says/);
+  });
+
+  it('rejects a ZIP bomb by its declared size', async () => {
+    harness.forge('bomb.fence', [
+      { name: 'logs/zeros', data: Buffer.alloc(1000), claimedSize: 10 * 1024 ** 3 },
+    ]);
+    expect(await expectRejection('bomb.fence')).toMatch(
+      /^unpacked it would be more than the 1073741824 bytes/,
+    );
+  });
+
+  it('rejects an entry larger than its declared size', async () => {
+    const zeros = Buffer.alloc(64 * 1024 * 1024);
+    harness.forge('liar.fence', [{ name: 'logs/zeros', data: zeros, claimedSize: 1000 }]);
+    expect(statSync(harness.path('liar.fence')).size).toBeLessThan(100_000);
+    expect(await expectRejection('liar.fence')).toBe('logs/zeros has more bytes than it announces');
+  });
+
+  it('rejects an entry smaller than its declared size', async () => {
+    harness.forge('short.fence', [{ name: 'logs/a', claimedSize: 1000 }]);
+    expect(await expectRejection('short.fence')).toBe('logs/a has fewer bytes than it announces');
+  });
+
+  it('rejects a CRC mismatch', async () => {
+    harness.forge('crc.fence', [{ name: 'logs/a', crc: 1 }]);
+    expect(await expectRejection('crc.fence')).toBe('logs/a does not match its checksum');
+  });
+
+  it('rejects a SHA-256 mismatch', async () => {
+    harness.forge('sha.fence', [{ name: 'logs/a', sha256: '0'.repeat(64) }]);
+    expect(await expectRejection('sha.fence')).toBe('logs/a does not match its SHA-256 checksum');
+  });
+
+  it('rejects a file without a checksum and a checksum without a file', async () => {
+    const manifest = { name: 'pack.json', data: Buffer.from('{}') };
+    writeFileSync(
+      harness.path('a.fence'),
+      buildZip([manifest, { name: 'SHA256SUMS', data: Buffer.from('') }]),
+    );
+    expect(await expectRejection('a.fence')).toBe('pack.json has no checksum');
+    const line = Buffer.from(`${'0'.repeat(64)}  pack.json\n${'0'.repeat(64)}  logs/gone\n`);
+    writeFileSync(harness.path('b.fence'), buildZip([manifest, { name: 'SHA256SUMS', data: line }]));
+    expect(await expectRejection('b.fence')).toBe('logs/gone has a checksum, but is missing');
+  });
+
+  it('rejects encrypted entries and unsupported compression methods', async () => {
+    harness.forge('hidden.fence', [{ name: 'logs/a', local: (header) => header.writeUInt16LE(0x0801, 6) }]);
+    expect(await expectRejection('hidden.fence')).toBe('"logs/a" is encrypted');
+    harness.forge('locked.fence', [{ name: 'logs/a', flags: 1 }]);
+    expect(await expectRejection('locked.fence')).toBe('"logs/a" is encrypted');
+    harness.forge('bzip.fence', [{ name: 'logs/a', method: 12 }]);
+    expect(await expectRejection('bzip.fence')).toContain('is packed by method 12');
+  });
+
+  it('rejects a ZIP file without a manifest and a file that is not a ZIP', async () => {
+    writeFileSync(harness.path('other.zip'), buildZip([{ name: 'letter.txt' }]));
+    expect(await expectRejection('other.zip')).toBe(
+      'it is a ZIP file, but no evidence pack: it has no pack.json',
+    );
+    writeFileSync(harness.path('text'), 'hello');
+    expect(await expectRejection('text')).toBe('it is not a ZIP file: it is too short');
+    writeFileSync(harness.path('zeros'), Buffer.alloc(100_000));
+    expect(await expectRejection('zeros')).toBe('it is not a ZIP file, or its end is missing');
+  });
+
+  it('rejects a newer format version', async () => {
+    harness.forge('later.fence', [], { version: 2 as 1 });
+    expect(await expectRejection('later.fence')).toBe('it is of version 2; this Fencepost reads version 1');
+  });
+
+  it('rejects a truncated archive', async () => {
+    harness.forge('whole.fence', [{ name: 'logs/a' }]);
+    const original = readFileSync(harness.path('whole.fence'));
+    for (let size = 0; size < original.length; size += 13) {
+      writeFileSync(harness.path('cut.fence'), original.subarray(0, size));
+      expect(await expectRejection('cut.fence')).not.toBe('');
+    }
+  });
+
+  it('either rejects an archive with a flipped bit or extracts the original contents', async () => {
+    harness.forge('whole.fence', [{ name: 'logs/a' }]);
+    const original = readFileSync(harness.path('whole.fence'));
+    for (let bit = 0; bit < original.length * 8; bit += 37) {
+      const flipped = Buffer.from(original);
+      flipped.writeUInt8(flipped.readUInt8(bit >> 3) ^ (1 << (bit & 7)), bit >> 3);
+      writeFileSync(harness.path('flip.fence'), flipped);
+      try {
+        await harness.extract('flip.fence');
+        expect(harness.readFiles('out').get('logs/a')?.toString()).toBe('contents');
+        harness.disk.removeDirectory(harness.path('out'));
+      } catch (error) {
+        expect((error as Error).name).toBe('InvalidSnapshotError');
+      }
+    }
+  });
+});

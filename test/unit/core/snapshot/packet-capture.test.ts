@@ -1,0 +1,45 @@
+import { describe, expect, it } from 'vitest';
+import { type CapturedFrame, extractFrame, PacketCapture } from '#core/snapshot/capture/packet-capture.ts';
+
+function frame(number: number, connection: number, bytes: number): CapturedFrame {
+  const fill = (value: number): Buffer => Buffer.alloc(bytes, value);
+  return {
+    frame: number,
+    connection,
+    atMs: 1000 + number,
+    tookMs: 1,
+    request: fill(number),
+    response: fill(number + 100),
+  };
+}
+
+function buildCapture(frames: readonly CapturedFrame[], portOf: (connection: number) => number | undefined) {
+  const capture = new PacketCapture(frames, { brokerPort: 9092, getClientPort: portOf });
+  return { capture, bytes: Buffer.concat([...capture.contents()]) };
+}
+
+describe('packet capture', () => {
+  it('assigns distinct ports to connections that reused a port', () => {
+    const frames = [frame(1, 1, 40), frame(2, 2, 40), frame(3, 1, 40), frame(4, 3, 40)];
+    const { capture, bytes } = buildCapture(frames, (connection) => (connection === 3 ? 9092 : 40_000));
+    const ports = new Set<number>();
+    for (let at = 24; at < bytes.length; at += 16 + bytes.readUInt32LE(at + 8)) {
+      const from = bytes.readUInt16BE(at + 16 + 34);
+      if (from !== 9092) ports.add(from);
+    }
+    expect([...ports]).toEqual([40_000, 40_001, 9093]);
+    for (const { frame: number, request, response } of frames) {
+      const packets = capture.packets.get(number);
+      expect(extractFrame(bytes, packets?.request ?? 0)).toEqual(request);
+      expect(extractFrame(bytes, packets?.response ?? 0)).toEqual(response);
+    }
+  });
+
+  it('reassembles a frame that spans many packets', () => {
+    const large = frame(7, 1, 1_000_003);
+    const { capture, bytes } = buildCapture([large], () => undefined);
+    const packets = capture.packets.get(7);
+    expect(packets).toEqual({ request: 3 + 16, response: 3 + 32 });
+    expect(extractFrame(bytes, packets?.response ?? 0)?.equals(large.response ?? Buffer.alloc(0))).toBe(true);
+  });
+});

@@ -1,0 +1,130 @@
+import { cpSync, existsSync, readdirSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { NotALogError } from '#core/inspect/read/partition-files.ts';
+import type { SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
+import { type VerifiedLogs, verifyExtractedLogs } from '#core/snapshot/archive/verify-logs.ts';
+import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
+import { fixturePath } from '../../../support/log-harness.ts';
+import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
+
+const LOG = 'logs/orders-0/00000000000000000000.log';
+
+/** The intact and corrupt log directory fixtures. */
+const SETS = ['log-dirs', 'damaged'].flatMap((kind) =>
+  readdirSync(fixturePath(kind))
+    .map((name) => `${kind}/${name}`)
+    .filter((name) => existsSync(join(fixturePath(name), 'data'))),
+);
+
+describe('verification of the logs in a snapshot archive', () => {
+  let harness: ArchiveHarness;
+
+  beforeEach(() => {
+    harness = new ArchiveHarness();
+  });
+  afterEach(() => harness.close());
+
+  /** Exports a directory and extracts the archive. Returns undefined if the directory has no logs to export. */
+  async function exportAndExtract(directory: string): Promise<SnapshotManifest | undefined> {
+    const { disk, packing } = harness;
+    const source = { disk, packing, directory, selects: () => true, nowMs: 0, work: harness.createTask() };
+    try {
+      await harness.write('pack.fence', { snapshot: await snapshotDirectory(source) });
+    } catch (error) {
+      if (error instanceof NotALogError) return undefined;
+      throw error;
+    }
+    return harness.extract('pack.fence');
+  }
+
+  function verify(manifest: SnapshotManifest): Promise<VerifiedLogs> {
+    return verifyExtractedLogs(harness.disk, harness.path('out'), {
+      facts: manifest,
+      work: harness.createTask(),
+    });
+  }
+
+  const copyFixture = (set: string): string => {
+    cpSync(join(fixturePath(set), 'data'), harness.path('data'), { recursive: true });
+    return harness.path('data');
+  };
+
+  const exportOrdersPartition = (): Promise<SnapshotManifest | undefined> => {
+    const data = copyFixture('log-dirs/txn-basic');
+    for (const name of readdirSync(data)) {
+      if (/-[0-9]+$/.test(name) && name !== 'orders-0') rmSync(join(data, name), { recursive: true });
+    }
+    return exportAndExtract(data);
+  };
+
+  it.each(SETS.flatMap((set) => [true, false].map((isClean) => [set, isClean] as const)))(
+    'finds no undeclared corruption in an export of %s (clean shutdown: %s)',
+    async (set, isClean) => {
+      const data = copyFixture(set);
+      const markerFile = join(data, '.kafka_cleanshutdown');
+      if (isClean) writeFileSync(markerFile, '{"version":0,"brokerEpoch":-1}');
+      else rmSync(markerFile, { force: true });
+      const manifest = await exportAndExtract(data);
+      if (manifest === undefined) return;
+      const { verdicts, damages } = await verify(manifest);
+      expect(damages).toEqual([]);
+      expect(verdicts.size).toBe(manifest.partitions.length);
+    },
+  );
+
+  it('accepts an archive without logs', async () => {
+    harness.forge('pack.fence', []);
+    const { verdicts, damages } = await verify(await harness.extract('pack.fence'));
+    expect([verdicts.size, damages]).toEqual([0, []]);
+  });
+
+  it.each([
+    ['logStartOffset', 'starts at 3, its log starts at 0'],
+    ['logEndOffset', 'ends at 3, its log ends at 24'],
+    ['lastStableOffset', 'the last stable offset of orders-0 is 3, by its log it is 24'],
+    ['highWatermark', 'the high watermark of orders-0 is 3, by its files it is 24'],
+    ['sizeBytes', 'orders-0 has 3 bytes, its log has 1961'],
+  ] as const)('rejects a manifest with a wrong %s', async (key, message) => {
+    const manifest = await exportOrdersPartition();
+    if (manifest === undefined) throw new Error('nothing was exported');
+    const partitions = manifest.partitions.map((entry) => ({ ...entry, [key]: 3 }));
+    await expect(verify({ ...manifest, partitions })).rejects.toThrow(message);
+  });
+
+  it('rejects a manifest that omits a partition or lists a missing one', async () => {
+    const manifest = await exportOrdersPartition();
+    if (manifest === undefined) throw new Error('nothing was exported');
+    await expect(verify({ ...manifest, partitions: [] })).rejects.toThrow(
+      'it has a log of orders-0, of which pack.json does not tell',
+    );
+    const more = manifest.partitions.map((entry) => ({ ...entry, partition: 77 }));
+    await expect(verify({ ...manifest, partitions: [...manifest.partitions, ...more] })).rejects.toThrow(
+      'pack.json tells of orders-77, of which it has no log',
+    );
+  });
+
+  it('rejects a truncated or deleted segment', async () => {
+    const manifest = await exportOrdersPartition();
+    if (manifest === undefined) throw new Error('nothing was exported');
+    const log = harness.path(`out/${LOG}`);
+    truncateSync(log, (harness.disk.stat(log)?.size ?? 0) - 30);
+    await expect(verify(manifest)).rejects.toThrow('ends at 24, its log ends at 23');
+    rmSync(log);
+    await expect(verify(manifest)).rejects.toThrow('ends at 24, its log ends at 0');
+  });
+
+  it('reports corruption unless the manifest already lists it', async () => {
+    const manifest = await exportOrdersPartition();
+    if (manifest === undefined) throw new Error('nothing was exported');
+    const log = harness.path(`out/${LOG}`);
+    const file = harness.disk.open(log, 'write');
+    file.write(17, Buffer.from([0xff]));
+    file.close();
+    const { damages } = await verify(manifest);
+    expect(damages).toMatchObject([
+      { check: 'damage', outcome: 'bad', params: { file: 'orders-0/00000000000000000000.log', position: 0 } },
+    ]);
+    expect((await verify({ ...manifest, checks: [...manifest.checks, ...damages] })).damages).toEqual([]);
+  });
+});

@@ -1,0 +1,94 @@
+import { describe, expect, it } from 'vitest';
+import type { EpochHistoryEntry } from '#core/lab-api/views/lab-views.ts';
+import {
+  getEpochRowHeight,
+  layoutEpochHistory,
+} from '../../../../renderer/drawings/epoch-history/epoch-history-layout.ts';
+
+function createEntry(epoch: number, options: Partial<EpochHistoryEntry> = {}): EpochHistoryEntry {
+  return {
+    producerId: 1000,
+    epoch,
+    atMs: 0,
+    cause: 'endTxnCommit',
+    process: 'A',
+    standing: [],
+    ...options,
+  };
+}
+
+describe('the epoch history layout', () => {
+  it('lists epochs newest first, below placeholders for future epochs', () => {
+    const rows = layoutEpochHistory([createEntry(0), createEntry(1)], 4);
+    expect(rows.map((row) => (row.kind === 'rung' ? row.entry.epoch : row.kind))).toEqual([
+      'toCome',
+      'toCome',
+      1,
+      0,
+    ]);
+  });
+
+  it('marks a process that holds an older epoch as stale', () => {
+    const rows = layoutEpochHistory(
+      [createEntry(0, { standing: ['A'] }), createEntry(1, { standing: ['B'] })],
+      1,
+    );
+    expect(rows.flatMap((row) => (row.kind === 'rung' ? row.standing : []))).toEqual([
+      { process: 'B', isStale: false },
+      { process: 'A', isStale: true },
+    ]);
+  });
+
+  it('shows up to nine epochs and collapses the middle of a longer history', () => {
+    const createRows = (count: number) =>
+      layoutEpochHistory(
+        Array.from({ length: count }, (_, epoch) => createEntry(epoch)),
+        1,
+      );
+    expect(createRows(9).every((row) => row.kind === 'rung')).toBe(true);
+    expect(createRows(33).map((row) => (row.kind === 'fold' ? `fold ${row.count}` : row.kind))).toEqual([
+      'rung',
+      'rung',
+      'rung',
+      'rung',
+      'fold 27',
+      'rung',
+      'rung',
+    ]);
+  });
+
+  it('does not collapse an epoch that a process still holds', () => {
+    const entries = Array.from({ length: 20 }, (_, epoch) =>
+      createEntry(epoch, epoch === 8 ? { standing: ['A'] } : {}),
+    );
+    const rows = layoutEpochHistory(entries, 1);
+    expect(rows.filter((row) => row.kind === 'fold').map((row) => row.kind === 'fold' && row.count)).toEqual([
+      7, 6,
+    ]);
+    expect(rows.some((row) => row.kind === 'rung' && row.entry.epoch === 8)).toBe(true);
+  });
+
+  it('collapses an earlier producer ID into one row with the processes that still use it', () => {
+    const rows = layoutEpochHistory(
+      [createEntry(0), createEntry(1, { standing: ['A'] }), createEntry(0, { producerId: 1001 })],
+      1,
+    );
+    expect(rows.at(-1)).toEqual({
+      kind: 'earlier',
+      key: 'earlier1000',
+      producerId: 1000,
+      count: 2,
+      standing: [{ process: 'A', isStale: true }],
+    });
+  });
+
+  it('has no rows for an empty history', () => {
+    expect(layoutEpochHistory([], 0)).toEqual([]);
+  });
+
+  it('keeps the row height between 18 and 30 pixels', () => {
+    expect([getEpochRowHeight(2, 138), getEpochRowHeight(5, 138), getEpochRowHeight(40, 138)]).toEqual([
+      30, 26, 18,
+    ]);
+  });
+});

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { assignDisplayNames } from '../../../../../renderer/features/logs/opened/opened-names.ts';
+
+const createArchive = (id: string, name: string) => ({
+  pack: id,
+  name,
+  directory: `/tmp/fencepost-pack-${id}/logs`,
+});
+const createGroup = (id: string, path: string) => ({
+  view: { id, path, name: path.slice(path.lastIndexOf('/') + 1) },
+});
+
+it('distinguishes directories with the same name by their parent directories', () => {
+  const groups = [
+    createGroup('o1', '/lab/one/data'),
+    createGroup('o2', '/lab/two/data'),
+    createGroup('o3', '/lab/logs'),
+  ];
+  expect([...assignDisplayNames({ packs: [], groups }).groups.values()]).toEqual([
+    'one/data',
+    'two/data',
+    'logs',
+  ]);
+});
+
+it("names an archive's logs after the archive and numbers archives with the same name", () => {
+  const packs = [createArchive('p1', 'evidence.fence'), createArchive('p2', 'evidence.fence')];
+  const groups = [createGroup('o1', '/tmp/fencepost-pack-p2/logs'), createGroup('o2', '/lab/logs')];
+  const names = assignDisplayNames({ packs, groups });
+  expect([...names.packs.values()]).toEqual(['evidence.fence', 'evidence.fence (2)']);
+  expect([...names.groups.values()]).toEqual(['evidence.fence (2)', 'logs']);
+});

@@ -1,0 +1,82 @@
+import { describe, expect, it } from 'vitest';
+import {
+  type FilterSubject,
+  getSearchableKeys,
+  parseRecordFilter,
+} from '../../../../../renderer/features/logs/table/record-filter.ts';
+
+const RECORD: FilterSubject = {
+  offset: 17,
+  producerId: 1000,
+  producerEpoch: 3,
+  verdict: 'aborted',
+  keys: ['o-20'],
+  transactionalId: 'order-service-1',
+};
+
+const matches = (text: string) => parseRecordFilter(text).filter?.(RECORD);
+
+describe('the record filter', () => {
+  it('matches every record when empty', () => {
+    expect(matches('  ')).toBe(true);
+  });
+
+  it('requires all terms to match', () => {
+    expect(matches('pid:1000 verdict:aborted')).toBe(true);
+    expect(matches('pid:1000 verdict:committed')).toBe(false);
+  });
+
+  it('supports numeric comparisons and inclusive ranges', () => {
+    expect(['epoch:>2', 'epoch:>=3', 'epoch:<3', 'offset:17..17', 'offset:18..20'].map(matches)).toEqual([
+      true,
+      true,
+      false,
+      true,
+      false,
+    ]);
+  });
+
+  it('treats * as the only wildcard', () => {
+    expect(['key:o-*', 'key:o.20', 'txn:*-1', 'txn:order'].map(matches)).toEqual([true, false, true, false]);
+  });
+
+  it('matches a record of an internal topic by its decoded key', () => {
+    const stored = {
+      key: { key: 'stored.key.offset', params: { group: 'g1', topic: 'orders', partition: '0' } },
+      value: null,
+    } as const;
+    const keys = getSearchableKeys({
+      offset: 17,
+      timestampMs: 0,
+      key: '0x0001',
+      value: null,
+      stored,
+      keySize: 2,
+      valueSize: -1,
+      headers: [],
+      sequence: -1,
+    });
+    const matchesStored = (text: string) => parseRecordFilter(text).filter?.({ ...RECORD, keys });
+    expect(['key:g1', 'key:orders-0', 'key:orders', 'key:0x*', 'key:g2'].map(matchesStored)).toEqual([
+      true,
+      true,
+      true,
+      true,
+      false,
+    ]);
+  });
+
+  it('matches markers by status but not by key', () => {
+    const marker = { ...RECORD, verdict: 'marker-abort', keys: [] } as const;
+    expect(parseRecordFilter('verdict:marker').filter?.(marker)).toBe(true);
+    expect(parseRecordFilter('key:*').filter?.(marker)).toBe(false);
+  });
+
+  it('reports an invalid term', () => {
+    expect(
+      ['pid:x', 'colour:red', 'verdict:nice', 'orders', 'pid:'].map(
+        (text) => parseRecordFilter(text).badTerm,
+      ),
+    ).toEqual(['pid:x', 'colour:red', 'verdict:nice', 'orders', 'pid:']);
+  });
+});

@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import {
+  isTimeRangeInvalid,
+  validateTimeRange,
+} from '../../../../../renderer/features/snapshots/export/time-range.ts';
+
+it('accepts empty bounds and rejects invalid times and reversed ranges', () => {
+  expect(validateTimeRange({ from: '', to: '' })).toBeUndefined();
+  expect(validateTimeRange({ from: '@1000', to: '@1000' })).toBeUndefined();
+  expect(validateTimeRange({ from: '@1000', to: '' })).toBeUndefined();
+  expect(validateTimeRange({ from: 'yesterday', to: '' })).toBe('bad');
+  expect(validateTimeRange({ from: '', to: '1042' })).toBe('bad');
+  expect(validateTimeRange({ from: '@1001', to: '@1000' })).toBe('reversed');
+});
+
+it('validates the entered times only when a time range is selected', () => {
+  const spanTexts = { from: 'yesterday', to: '' };
+  expect(isTimeRangeInvalid({ span: { kind: 'all' }, spanTexts })).toBe(false);
+  expect(isTimeRangeInvalid({ span: { kind: 'between', fromMs: null, toMs: null }, spanTexts })).toBe(true);
+});

@@ -1,0 +1,86 @@
+import { describe, expect, it } from 'vitest';
+import type { TraceNode } from '#core/lab-api/views/trace-views.ts';
+import {
+  findRelatedNodes,
+  layoutTrace,
+  TRACE_COLUMNS,
+} from '../../../../../renderer/features/trace/trace-layout.ts';
+
+function createNode(id: string, overrides: Partial<TraceNode> = {}): TraceNode {
+  return {
+    id,
+    column: 'process',
+    chapter: 'start',
+    atMs: 0,
+    lastAtMs: null,
+    count: 1,
+    say: { key: 'process.frozen', params: { process: 'A' } },
+    tone: 'normal',
+    causes: [],
+    bytes: [],
+    process: null,
+    place: null,
+    ...overrides,
+  };
+}
+
+const NODES = [
+  createNode('call'),
+  createNode('frame', { column: 'wire', chapter: 'write', causes: ['call'] }),
+  createNode('batch', { column: 'partition', chapter: 'write', causes: ['frame'] }),
+  createNode('state', { column: 'coordinator', chapter: 'write', causes: ['frame'] }),
+  createNode('marker', { column: 'partition', chapter: 'end', causes: ['batch', 'state'] }),
+  createNode('other'),
+];
+
+describe('the trace layout', () => {
+  it('places each node on its own row, in order', () => {
+    const { boxes } = layoutTrace(NODES, 1000);
+    const tops = boxes.map(({ y }) => y);
+    expect(tops).toEqual([...tops].sort((a, b) => a - b));
+    expect(new Set(tops).size).toBe(NODES.length);
+  });
+
+  it('keeps the columns in order and within the width', () => {
+    const { columns, width } = layoutTrace(NODES, 1000);
+    expect(columns.map(({ column }) => column)).toEqual(TRACE_COLUMNS);
+    expect(width).toBeLessThanOrEqual(1000);
+  });
+
+  it('overflows a container that is too narrow', () => {
+    expect(layoutTrace(NODES, 300).width).toBeGreaterThan(300);
+  });
+
+  it('allows more text lines in narrow columns without overlapping nodes', () => {
+    const [wide, narrow] = [layoutTrace(NODES, 1200), layoutTrace(NODES, 860)];
+    expect([wide.lineCount, narrow.lineCount]).toEqual([2, 4]);
+    for (const { boxes } of [wide, narrow])
+      for (const [i, box] of boxes.entries())
+        expect(box.y).toBeGreaterThan(i === 0 ? 0 : (boxes[i - 1]?.y ?? 0) + (boxes[i - 1]?.height ?? 0));
+  });
+
+  it('draws an edge from each cause that is in the trace', () => {
+    const { lines } = layoutTrace([...NODES, createNode('late', { causes: ['gone', 'call'] })], 1000);
+    expect(lines.map(({ from, to }) => `${from} ${to}`)).toEqual([
+      'call frame',
+      'frame batch',
+      'frame state',
+      'batch marker',
+      'state marker',
+      'call late',
+    ]);
+  });
+
+  it('starts each chapter once', () => {
+    expect(layoutTrace(NODES, 1000).chapters.map(({ chapter }) => chapter)).toEqual([
+      'start',
+      'write',
+      'end',
+    ]);
+  });
+
+  it('relates a node only to its transitive causes and effects', () => {
+    expect([...findRelatedNodes(NODES, 'batch')].sort()).toEqual(['batch', 'call', 'frame', 'marker']);
+    expect(findRelatedNodes(NODES, null).size).toBe(0);
+  });
+});

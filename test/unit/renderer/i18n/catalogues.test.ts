@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest';
+import { en, type MessageKey } from '../../../../renderer/i18n/en.ts';
+import { formatMessage } from '../../../../renderer/i18n/format.ts';
+import { ko } from '../../../../renderer/i18n/ko.ts';
+
+const KEYS = Object.keys(en) as MessageKey[];
+
+/** Returns the names of the parameters that a message uses. */
+function listPlaceholders(message: string): readonly string[] {
+  const names = new Set<string>();
+  const params = new Proxy<{ [name: string]: number }>(
+    {},
+    {
+      get: (_, name) => {
+        names.add(String(name));
+        return 2;
+      },
+    },
+  );
+  formatMessage(message, params);
+  return [...names].sort();
+}
+
+/** Kafka terms, units and program output that stay untranslated. */
+const UNTRANSLATED_TERMS = new Set(
+  (
+    'fencepost pid PID epoch e seq exit LSO HW LEO ms s v initTransactions acks log txnindex ' +
+    'transactional.id transaction.version transaction.timeout.ms enable.idempotence __transaction_state ' +
+    'verdict aborted MB p50 p90 p99 CPU'
+  ).split(' '),
+);
+
+/** Returns the Latin-script words of a message, excluding placeholders. */
+function extractWords(message: string): readonly string[] {
+  return message
+    .replace(/\{[^{}]*\}/g, ' ')
+    .split(/[\s,:;@/+%–-]+/)
+    .map((word) => word.replace(/^\.+|\.+$/g, ''))
+    .filter((word) => /[A-Za-z]/.test(word));
+}
+
+describe('the message catalogues', () => {
+  it('translate every message into Korean, except for technical terms', () => {
+    const same = KEYS.filter((key) => en[key] === ko[key]);
+    const english = same.filter((key) => extractWords(en[key]).some((word) => !UNTRANSLATED_TERMS.has(word)));
+    expect(english).toEqual([]);
+  });
+
+  it('have the same keys in both languages', () => {
+    expect(Object.keys(ko).sort()).toEqual([...KEYS].sort());
+  });
+
+  it('use the same parameters in both languages', () => {
+    const different = KEYS.filter(
+      (key) => listPlaceholders(en[key]).join() !== listPlaceholders(ko[key]).join(),
+    );
+    expect(different).toEqual([]);
+  });
+
+  it('have balanced braces', () => {
+    const unbalanced = KEYS.filter((key) =>
+      [en[key], ko[key]].some((message) => message.split('{').length !== message.split('}').length),
+    );
+    expect(unbalanced).toEqual([]);
+  });
+
+  it('have no exclamation marks', () => {
+    expect(KEYS.filter((key) => en[key].includes('!') || ko[key].includes('!'))).toEqual([]);
+  });
+});

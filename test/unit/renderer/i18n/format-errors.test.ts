@@ -1,0 +1,110 @@
+import { describe, expect, it } from 'vitest';
+import { describeFailure } from '#core/lab/describe-failure.ts';
+import { createLabFailure } from '#core/lab-api/lab-error.ts';
+import { parseMessage } from '#core/lab-api/message.ts';
+import type { ByteField } from '#core/lab-api/views/lab-views.ts';
+import { KafkaError } from '#core/protocol/kafka-error.ts';
+import { formatFieldDescription } from '../../../../renderer/drawings/hex-view/format-field.ts';
+import { formatSnapshotCheck } from '../../../../renderer/i18n/format-check.ts';
+import { formatDecodeError } from '../../../../renderer/i18n/format-decode-error.ts';
+import { formatErrorCode } from '../../../../renderer/i18n/format-error-code.ts';
+import { formatFailure } from '../../../../renderer/i18n/format-failure.ts';
+import { createTranslator } from '../../../../renderer/i18n/messages.svelte.ts';
+
+const english = createTranslator(() => 'en');
+const korean = createTranslator(() => 'ko');
+
+describe('localised error messages', () => {
+  it('translates a failure and its nested reason', () => {
+    const message = 'x.fence was not opened: a is a link.';
+    const failure = createLabFailure({
+      code: 'PACK_REFUSED',
+      exception: null,
+      message,
+      hint: 'Nothing of it was kept.',
+    });
+    expect(formatFailure(failure, english)).toEqual({
+      title: 'x.fence was not opened: a is a link',
+      text: 'Nothing of it was kept.',
+    });
+    expect(formatFailure(failure, korean)).toEqual({
+      title: 'x.fence를 열지 않았습니다: a는 링크입니다.',
+      text: '아무것도 남기지 않았습니다.',
+    });
+  });
+
+  it('describes corruption in an archive with its effect on Kafka, and omits unknown effects', () => {
+    const params = {
+      file: 'orders-0/00000000000000000000.txnindex',
+      position: 0,
+      expected: '',
+      found: 'it is missing, and the log has the ABORT marker of producer id 1 at offset 4',
+      clean: 'aborted-delivered',
+      unclean: 'rebuilt',
+    };
+    expect(formatSnapshotCheck({ check: 'damage', params }, english)).toBe(
+      'Damage, left as it was found: orders-0/00000000000000000000.txnindex: it is missing, and the log has the ABORT marker of producer id 1 at offset 4. Kafka, when it starts after an orderly stop: hands aborted records to read_committed consumers. After a crash: makes the file anew.',
+    );
+    expect(formatSnapshotCheck({ check: 'damage', params }, korean)).toContain(
+      '정상 종료 뒤에 Kafka를 시작하면 read_committed 컨슈머가 중단된 레코드를 받습니다.',
+    );
+    const forged = {
+      ...params,
+      position: 350,
+      expected: 'a batch',
+      found: 'zeros',
+      clean: 'x',
+      unclean: '__proto__',
+    };
+    expect(formatSnapshotCheck({ check: 'damage', params: forged }, korean)).toBe(
+      '손상된 그대로 남은 파일: orders-0/00000000000000000000.txnindex: 350번 바이트부터 손상됨: 예상 배치, 실제 0으로 채워진 바이트. ',
+    );
+  });
+
+  it('keeps the name of a Kafka error and translates its description', () => {
+    const failure = describeFailure(new KafkaError('PRODUCER_FENCED'));
+    expect(formatFailure(failure, english)).toEqual({
+      title:
+        '90 PRODUCER_FENCED: A newer producer with the same transactional.id took over, or the transaction timed out.',
+      text: 'Close this producer; its epoch can never be used again.',
+    });
+    expect(formatFailure(failure, korean)).toEqual({
+      title:
+        '90 PRODUCER_FENCED: 같은 transactional.id를 쓰는 새 프로듀서가 시작되었거나 트랜잭션이 타임아웃되었습니다.',
+      text: '이 프로듀서를 닫으세요. 그 에포크는 다시 쓸 수 없습니다.',
+    });
+    expect(formatErrorCode(47, korean)).toBe(
+      '프로듀서의 에포크가 파티션 또는 코디네이터의 현재 에포크와 다릅니다.',
+    );
+    expect([0, 9999].map((code) => formatErrorCode(code, korean))).toEqual([undefined, undefined]);
+  });
+
+  it('describes an error code field by name and meaning', () => {
+    const field: ByteField = {
+      at: 0,
+      size: 2,
+      depth: 0,
+      name: 'errorCode',
+      type: 'int16',
+      value: '47 INVALID_PRODUCER_EPOCH',
+      isDeciding: true,
+      say: { key: 'bytes.frame.errorCode', params: { value: 47, name: 'INVALID_PRODUCER_EPOCH' } },
+    };
+    expect(formatFieldDescription(field, english)).toBe(
+      "Error 47, INVALID_PRODUCER_EPOCH. The producer's epoch is not the current one at the partition or the coordinator.",
+    );
+  });
+
+  it('translates a decode error into Korean, except for field names', () => {
+    const stop = {
+      expected: parseMessage('a batch header of 61 bytes', 'damage'),
+      found: parseMessage(
+        '30 bytes: baseTimestamp has 3 of 8 bytes; without maxTimestamp, producerId',
+        'damage',
+      ),
+    };
+    expect(formatDecodeError(stop, korean)).toBe(
+      '예상 61바이트의 배치 헤더, 실제 30바이트, baseTimestamp의 8바이트 가운데 3바이트만 있음, 없는 필드: maxTimestamp, producerId',
+    );
+  });
+});
