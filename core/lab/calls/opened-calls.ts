@@ -53,8 +53,8 @@ export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened' | 'censu
       readWithSequence(bus, () =>
         withPartition(
           input,
-          async (source, { listed: { files }, view: { logStartOffset }, loadFullState: surveyed }) => {
-            const openTransactions = async () => (await surveyed()).openTransactions;
+          async (source, { listed: { files }, view: { logStartOffset }, loadFullState }) => {
+            const openTransactions = async () => (await loadFullState()).openTransactions;
             const partition = { disk, files, logStartOffset, openTransactions };
             const views = await source.run((control) => readBatchPage(partition, input, control));
             return views.map((view) => ({
@@ -74,13 +74,8 @@ export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened' | 'censu
     'opened.batchBytes': (input) =>
       withPartition(input, (source, { listed }) => {
         const { segment: baseOffset, position, topic } = input;
-        const location = {
-          path: getSegmentPath(listed, baseOffset),
-          kind: 'log',
-          baseOffset,
-          position,
-          topic,
-        } as const;
+        const path = getSegmentPath(listed, baseOffset);
+        const location = { path, kind: 'log', baseOffset, position, topic } as const;
         return source.run((control) => readBatchHexView(disk, location, control));
       }),
     'opened.record': (input) =>

@@ -90,8 +90,9 @@ function listProducerActions(
   const isRunning = state === 'running';
   const isTransactional = transactionalId !== null;
   const isOpen = transaction === 'empty' || transaction === 'written';
-  // Whether a zombie notices anything when it ends an empty transaction depends on its protocol, which the ledger does not track.
-  const endWeight = transaction === 'empty' ? !isStale && 1 : 4;
+  // Two outcomes of a zombie's EndTxn depend on its own protocol version, which the ledger does not track: an empty
+  // transaction may end without a request, and under TV2 a request with the previous epoch can count as a retry (KIP-890).
+  const endWeight = transaction === 'empty' ? !isStale && 1 : producer.epochLag !== 1 && 4;
   return [
     press(
       'Begin',

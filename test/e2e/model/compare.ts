@@ -17,7 +17,10 @@ export async function expectAgreement({ ledger, client, ui }: ModelContext): Pro
   const hasTransactions = ledger.producers.some(({ transactionalId }) => transactionalId !== null);
   const coordinator = hasTransactions ? await client.readCoordinator() : undefined;
   const findIdentity = ({ transactionalId }: LedgerProducer) => coordinator?.get(transactionalId ?? '');
-  for (const producer of ledger.producers) if (!producer.isStale) producer.identity = findIdentity(producer);
+  for (const producer of ledger.producers) {
+    if (!producer.isStale) producer.identity = findIdentity(producer);
+    producer.epochLag = (findIdentity(producer)?.epoch ?? 0) - (producer.identity?.epoch ?? 0);
+  }
 
   await expect
     .poll(() => readPage(ui.page), { ...POLLING, message: 'the page matches kafkajs and the ledger' })

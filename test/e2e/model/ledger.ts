@@ -34,6 +34,8 @@ export interface LedgerProducer {
   sentCount: number;
   /** The coordinator's PID and epoch when this producer was last current. */
   identity: ProducerIdentity | undefined;
+  /** The coordinator's epoch minus the producer's. */
+  epochLag: number;
 }
 
 const partitioner = kafkajs.Partitioners.DefaultPartitioner();
@@ -71,6 +73,7 @@ export class Ledger {
       isStale: false,
       sentCount: 0,
       identity: undefined,
+      epochLag: 0,
     };
   }
 

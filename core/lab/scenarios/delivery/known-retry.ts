@@ -35,12 +35,8 @@ async function run(context: ScenarioContext): Promise<void> {
       topic,
       config: { ...SHORT_TIMEOUTS, 'retry.backoff.ms': '20' },
     });
-    context.check({
-      claim: 'C20',
-      id: 'before',
-      expected: 'none',
-      observed: formatProducerStates(await describeProducers()),
-    });
+    const observed = formatProducerStates(await describeProducers());
+    context.check({ claim: 'C20', id: 'before', expected: 'none', observed });
     return started;
   });
   await context.askQuestion();

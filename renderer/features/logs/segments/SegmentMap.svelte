@@ -129,7 +129,7 @@
         style:width="{block.width}px"
         style:height="{SEGMENT_BLOCK_BOX.height}px"
         aria-label={block.name}
-        onclick={() => onDamage?.(block.corruption)}
+        onclick={() => onCorruption?.(block.corruption)}
       ></button>
     {/each}
     {#each drawings.flatMap((drawing) => drawing.files) as file (`${file.segment.baseOffset} ${file.name}`)}

@@ -55,7 +55,7 @@
     segments={partition.segments}
     batches={oldestFirst}
     {damages}
-    onDamage={showCorruption}
+    onCorruption={showCorruption}
     {selectedOffset}
     isLinked={(batch) => inspected.isLinked(partition, batch)}
     onSelect={select}
