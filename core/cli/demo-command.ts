@@ -93,7 +93,7 @@ function formatNarration({ situation, sentences, values }: DemoView): readonly s
   return templates.map((template) => fillPlaceholders(template, toTextParams(values)));
 }
 
-/** Returns the lines that the processes have printed since the last step, as `A 4711  acked orders-0 @5..6`. */
+/** Returns the lines that the processes have printed since the last step, as `A 4711  acked demo-orders-0 @5..6`. */
 function takeOutput(lab: Lab, printed: Map<string, number>): readonly string[] {
   return lab.processes
     .all()

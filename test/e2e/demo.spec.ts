@@ -25,7 +25,7 @@ test('kill: the transaction stays open until the restart aborts it', async ({ pa
   await expect(new ProcessCard(page, 'A').region.getByRole('timer')).toBeVisible();
 
   await ui.step('Restart A').click();
-  await expect(ui.lane('orders-0').getByRole('gridcell', { name: /ABORT/ })).toBeVisible();
+  await expect(ui.lane('demo-orders-0').getByRole('gridcell', { name: /ABORT/ })).toBeVisible();
   await expect(narration).toContainText('A holds PID 0, epoch 3. read_committed moved on to offset 8.');
 
   await page.reload();
@@ -43,10 +43,10 @@ test("pause: the zombie's write is rejected", async ({ page, lab }) => {
   const { theatre: ui } = await openDemo(page, lab.url);
   await pressThrough(ui, 'Space', DEMO_BUTTONS);
 
-  const lane = ui.lane('orders-0');
+  const lane = ui.lane('demo-orders-0');
   await expect(lane.getByRole('gridcell', { name: /offset 8, committed/ })).toBeVisible();
   await expect(lane.getByRole('gridcell', { name: /offset 5, aborted/ })).toBeVisible();
-  await expect(ui.rejectedCell('orders-0')).toHaveAttribute('aria-selected', 'true');
+  await expect(ui.rejectedCell('demo-orders-0')).toHaveAttribute('aria-selected', 'true');
   await expect(ui.inspector).toContainText(/EndTxn.*90 PRODUCER_FENCED/);
   await expect(page.getByText('ProducerFencedException').first()).toBeVisible();
   await expect(ui.timeline).toBeVisible();
@@ -89,12 +89,12 @@ test('can be presented at 1280x720 with a remote, under a protocol chosen in the
   await ui.button('Demo').click();
   await pressThrough(ui, 'ArrowRight', DEMO_BUTTONS.slice(0, 4));
   await expect(narration).toContainText('EndTxn v4 left the epoch at 2.');
-  await expect(ui.lane('orders-1')).toBeInViewport({ ratio: 0.99 });
+  await expect(ui.lane('demo-orders-1')).toBeInViewport({ ratio: 0.99 });
 
   await ui.button('Present').click();
   await pressThrough(ui, 'PageDown', DEMO_BUTTONS.slice(4));
   await expect(ui.inspector).toContainText('INVALID_PRODUCER_EPOCH');
-  await expect(ui.lane('orders-1')).toBeInViewport({ ratio: 0.99 });
+  await expect(ui.lane('demo-orders-1')).toBeInViewport({ ratio: 0.99 });
 });
 
 test('plays automatically and then offers the other path', { tag: '@long' }, async ({ page, lab }) => {

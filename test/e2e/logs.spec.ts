@@ -10,8 +10,8 @@ test('the Logs area shows the records, markers and index entries written by the 
   await ui.open(lab.url);
   await ui.playDemo();
   await ui.area('Logs').click();
-  await page.getByRole('button', { name: 'orders-0', exact: true }).click();
-  const records = page.getByRole('grid', { name: 'Records of orders-0' });
+  await page.getByRole('button', { name: 'demo-orders-0', exact: true }).click();
+  const records = page.getByRole('grid', { name: 'Records of demo-orders-0' });
   const rows = records.getByRole('row');
   await expect(rows).toHaveCount(1 + 11);
 
@@ -68,11 +68,11 @@ test('a record in a lane links to the record table and the hex view', {
 }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
-  const lane = ui.lane('orders-1');
-  const record = lane.getByRole('gridcell', { name: /orders-1, offset 0, plain, key o-14/ });
+  const lane = ui.lane('demo-orders-1');
+  const record = lane.getByRole('gridcell', { name: /demo-orders-1, offset 0, plain, key o-14/ });
   await record.click();
   await page.keyboard.press('l');
-  await expect(page.getByRole('grid', { name: 'Records of orders-1' })).toContainText('o-14');
+  await expect(page.getByRole('grid', { name: 'Records of demo-orders-1' })).toContainText('o-14');
   await ui.area('Lab').click();
   await record.dblclick();
   await expect(page.getByRole('listbox', { name: /^Fields of / })).toContainText('baseOffset');

@@ -38,16 +38,16 @@ test('exports a log snapshot of the demo, reopens it and compares it with the ru
     await page.locator('input[type="file"]').setInputFiles(file);
     await expect(page.getByRole('row', { name: /zombie\.fence/ })).toBeVisible();
     await expect(ui.inspector).toContainText('a running lab, in one step');
-    await expect(ui.inspector).toContainText('--files "$(ls logs/orders-0/*.log | paste -sd, -)"');
+    await expect(ui.inspector).toContainText('--files "$(ls logs/demo-orders-0/*.log | paste -sd, -)"');
     await expect(ui.inspector).toContainText('Kafka renames the folders to …-stray');
   });
 
   await test.step('compare the snapshot with the lab', async () => {
     await page.getByRole('button', { name: 'Compare', exact: true }).click();
     const table = page.getByRole('table', { name: 'Compare' });
-    await expect(table.getByRole('row', { name: /orders-0 @5\.\.6.*open.*aborted/ })).toBeVisible();
+    await expect(table.getByRole('row', { name: /demo-orders-0 @5\.\.6.*open.*aborted/ })).toBeVisible();
     await page.getByRole('button', { name: /equal line/ }).click();
-    await expect(table.getByRole('row', { name: /log start, orders-0/ })).toBeVisible();
+    await expect(table.getByRole('row', { name: /log start, demo-orders-0/ })).toBeVisible();
   });
 
   await test.step('browse the logs in the snapshot', async () => {
@@ -65,12 +65,12 @@ test('the transaction trace leads from an aborted record to the bytes of its ABO
   await ui.playDemo();
   await ui.area('Logs').click();
   await page
-    .getByRole('grid', { name: 'Records of orders-0' })
+    .getByRole('grid', { name: 'Records of demo-orders-0' })
     .getByRole('row', { name: /aborted/ })
     .first()
     .click();
   await page.keyboard.press('x');
-  const marker = page.getByRole('button', { name: /orders-0: ABORT marker at offset 7/ });
+  const marker = page.getByRole('button', { name: /demo-orders-0: ABORT marker at offset 7/ });
   await marker.click();
   await expect(ui.inspector).toContainText('PrepareAbort');
   await expect(ui.inspector.getByRole('listbox', { name: /^Fields of / })).toContainText('baseOffset');
@@ -80,12 +80,12 @@ test('the transaction trace leads from an aborted record to the bytes of its ABO
     await expect(page.getByRole('button', { name: /PrepareAbort/, pressed: true })).toBeFocused();
   });
   await page.keyboard.press('Escape');
-  await expect(ui.inspector).toContainText('orders-0 @5..6');
+  await expect(ui.inspector).toContainText('demo-orders-0 @5..6');
 
   await test.step('switching area clears the trace selection', async () => {
     await page.keyboard.press('x');
     await marker.click();
     await ui.area('Evidence').click();
-    await expect(ui.inspector).toContainText('orders-0 @5..6');
+    await expect(ui.inspector).toContainText('demo-orders-0 @5..6');
   });
 });

@@ -13,7 +13,7 @@ test('the Transactions area shows the state of a transactional ID and its __tran
 
   const id = page
     .getByRole('grid', { name: 'Transactional ids' })
-    .getByRole('row', { name: /order-service-1/ });
+    .getByRole('row', { name: /demo-order-service/ });
   await expect(id).toContainText('CompleteCommit');
   await id.click();
   await expect(ui.inspector).toContainText('fence, abort');
@@ -31,7 +31,7 @@ test('the Transactions area shows the state of a transactional ID and its __tran
     'Ongoing',
   ];
   for (const [i, state] of newestFirst.entries()) await expect(records.nth(i + 1)).toContainText(state);
-  await expect(records.nth(2)).toContainText('orders-0, orders-1');
+  await expect(records.nth(2)).toContainText('demo-orders-0, demo-orders-1');
 
   await records.nth(1).dblclick();
   await expect(page.getByRole('heading', { level: 1, name: 'Logs' })).toBeVisible();

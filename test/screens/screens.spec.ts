@@ -85,14 +85,14 @@ test('the logs and the transactions after the demo', async ({ page, lab }) => {
     await setAppearance(page, appearance);
     await expect(page.locator('[data-primary]')).toBeEnabled();
     await page
-      .getByRole('gridcell', { name: /orders-0.*(COMMIT)/ })
+      .getByRole('gridcell', { name: /demo-orders-0.*(COMMIT)/ })
       .last()
       .dblclick();
     await expect(page.getByRole('row', { name: /COMMIT/ }).first()).toBeVisible();
     await takeScreenshot(page, 'logs-marker', appearance);
     await goTo(page, 3);
     await page
-      .getByRole('row', { name: /order-service-1/ })
+      .getByRole('row', { name: /demo-order-service/ })
       .first()
       .click();
     await takeScreenshot(page, 'transactions', appearance);
@@ -121,10 +121,10 @@ test('corruption, offset summary, transaction trace and snapshots', async ({ pag
     await openPath(page, corrupt);
     await page.getByRole('alert').getByRole('button').first().click();
     await takeScreenshot(page, 'logs-damaged', appearance);
-    await page.getByRole('button', { name: 'orders-0', exact: true }).first().click();
+    await page.getByRole('button', { name: 'demo-orders-0', exact: true }).first().click();
     await page.getByRole('row', { name: ABORTED }).first().click();
     await page.keyboard.press('x');
-    const marker = page.getByRole('button', { name: /orders-0.*ABORT/ }).first();
+    const marker = page.getByRole('button', { name: /demo-orders-0.*ABORT/ }).first();
     await marker.click();
     await takeScreenshot(page, 'xray', appearance);
     await goTo(page, 7);

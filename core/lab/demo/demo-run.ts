@@ -42,8 +42,8 @@ export class DemoRun {
   constructor(lab: DemoContext) {
     this.#lab = lab;
     this.startedAtMs = lab.clock.nowMs();
-    this.topic = lab.workspaces.createTopic('demo', { name: 'orders', partitions: 2, overrides: {} });
-    this.transactionalId = lab.workspaces.reserveTransactionalId('demo', `${SERVICE}-1`);
+    this.topic = lab.workspaces.createTopic('demo', { name: 'demo-orders', partitions: 2, overrides: {} });
+    this.transactionalId = lab.workspaces.reserveTransactionalId('demo', `demo-${SERVICE}`);
     this.#recorder = new DemoRecorder(this.topic, this.transactionalId, (clientId) =>
       this.#producers.find(({ process }) => process.clientId === clientId),
     );

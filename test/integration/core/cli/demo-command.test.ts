@@ -48,7 +48,7 @@ it('demo --json prints one object per step', async () => {
     openFirst: 5,
     openLast: 6,
     lso: 5,
-    partition: 'orders-0',
+    partition: 'demo-orders-0',
     openEpoch: 1,
     processState: process.platform === 'linux' ? 'T' : '?',
     fenceEpoch: 2,

@@ -8,7 +8,10 @@ import type { Lab } from '#core/lab/lab.ts';
 import { playDemo } from '../../../../support/lab/demo-driver.ts';
 
 const START = { kind: 'start', producer: 'A' } as const;
-const FRESH = { situation: 'ready', values: { topic: 'orders', transactionalId: 'order-service-1', lso: 2 } };
+const FRESH = {
+  situation: 'ready',
+  values: { topic: 'demo-orders', transactionalId: 'demo-order-service', lso: 2 },
+};
 let data: string;
 let running: RunningLab;
 let lab: Lab;
@@ -35,9 +38,9 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
       expect([lab.processes.all(), lab.broker.transactions.transactions(), lab.topicNames()]).toEqual([
         [],
         [],
-        ['orders'],
+        ['demo-orders'],
       ]);
-      await expect.poll(() => lab.delivery('orders', 0, 'read_committed')?.offsets).toEqual([0, 1]);
+      await expect.poll(() => lab.delivery('demo-orders', 0, 'read_committed')?.offsets).toEqual([0, 1]);
     }
   });
 
@@ -45,7 +48,7 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
     let isDone = false;
     const reading = (async () => {
       while (!isDone) {
-        for (const log of lab.getLogs('orders')) await lab.lanes.read(log, 100);
+        for (const log of lab.getLogs('demo-orders')) await lab.lanes.read(log, 100);
         await new Promise((resolve) => setImmediate(resolve));
       }
     })();
@@ -98,17 +101,17 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
 
   it("continues after another client's write and never deletes it", async () => {
     await playDemo(lab, 'kill', 2);
-    await lab.writePlain('orders', [{ partition: 0, key: 'mine', value: 'kept' }]);
+    await lab.writePlain('demo-orders', [{ partition: 0, key: 'mine', value: 'kept' }]);
     expect(await playDemo(lab, 'kill')).toMatchObject({ situation: 'recovered', values: { abortOffset: 8 } });
-    expect((await lab.demo.reset()).values.topic).toBe('orders-2');
+    expect((await lab.demo.reset()).values.topic).toBe('demo-orders-2');
     await running.stop();
     await start();
-    expect(lab.log('orders', 0).logEndOffset).toBe(12);
+    expect(lab.log('demo-orders', 0).logEndOffset).toBe(12);
   });
 
   it('reports that its topic was deleted', async () => {
     await playDemo(lab, 'kill', 1);
-    lab.broker.topics.delete(lab.broker.topics.get('orders') ?? expect.unreachable());
+    lab.broker.topics.delete(lab.broker.topics.get('demo-orders') ?? expect.unreachable());
     expect(await lab.demo.describe()).toMatchObject({ situation: 'topicDeleted', actions: [] });
     await lab.demo.reset();
     expect((await playDemo(lab, 'kill')).situation).toBe('recovered');
@@ -116,12 +119,12 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
 
   it('leaves its transactional ID to a client that takes it over', async () => {
     await playDemo(lab, 'kill', 1);
-    const config = { 'bootstrap.servers': lab.bootstrap, 'transactional.id': 'order-service-1' };
+    const config = { 'bootstrap.servers': lab.bootstrap, 'transactional.id': 'demo-order-service' };
     const producer = new KafkaProducer({ platform: lab.platform, config });
     await producer.initTransactions();
     await producer.close();
     expect((await lab.demo.describe()).situation).toBe('idTaken');
-    expect((await lab.demo.reset()).values.transactionalId).not.toBe('order-service-1');
-    expect(lab.transaction('order-service-1')).toBeDefined();
+    expect((await lab.demo.reset()).values.transactionalId).not.toBe('demo-order-service');
+    expect(lab.transaction('demo-order-service')).toBeDefined();
   });
 });

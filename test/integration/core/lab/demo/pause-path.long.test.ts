@@ -48,7 +48,7 @@ describe.each<TransactionVersion>([1, 2])(
     });
 
     it('shows transaction statuses, the rejected write and both consumers', async () => {
-      const { value: lanes } = await client.call('log.lanes', { topics: ['orders'], recordsMax: 100 });
+      const { value: lanes } = await client.call('log.lanes', { topics: ['demo-orders'], recordsMax: 100 });
       const [first] = lanes as readonly [LaneView, LaneView];
       const row = ({ baseOffset, verdict, process }: BatchView): string =>
         `${baseOffset} ${verdict} ${toProcessLabel(process) ?? '-'}`;
@@ -78,7 +78,7 @@ describe.each<TransactionVersion>([1, 2])(
     });
 
     it('explains the rejected write with the checks that the broker recorded', async () => {
-      const { value: lanes } = await client.call('log.lanes', { topics: ['orders'], recordsMax: 1 });
+      const { value: lanes } = await client.call('log.lanes', { topics: ['demo-orders'], recordsMax: 1 });
       const write = await client.call('log.rejectedWrite', { id: lanes[0]?.refused[0]?.id ?? 0 });
       expect(write).toMatchObject({ recordCount: 2, process: view.processes.A, returnedErrorCode: 47 });
       expect(write?.checks.at(-1)).toMatchObject({ check: 'epochBeforeVerification', outcome: 'failed' });
@@ -107,7 +107,7 @@ describe.each<TransactionVersion>([1, 2])(
       const rejectionLine = a?.output.find((line) => line.text.startsWith('Produce: 47'));
       expect(rejectionLine).toMatchObject({ tone: 'refused', frame: expect.any(Number) });
       expect(b).toMatchObject({ id: view.processes.B, state: 'running' });
-      const first = { topic: 'orders', partition: 0 };
+      const first = { topic: 'demo-orders', partition: 0 };
       expect(a?.brokerKnows?.lastMarker).toEqual({ type: 'ABORT', cause: 'fence', ...first, offset: 7 });
       expect(b?.brokerKnows?.lastMarker).toEqual({ type: 'COMMIT', cause: 'commit', ...first, offset: 10 });
     });
@@ -129,7 +129,7 @@ describe.each<TransactionVersion>([1, 2])(
           : ['0 initTransactions A', '1 fence B', '2 initTransactions B'],
       );
       const { value: records } = await client.call('transactions.records', {
-        transactionalId: 'order-service-1',
+        transactionalId: 'demo-order-service',
       });
       expect(records.at(-1)?.value).toMatchObject({ state: 'CompleteCommit' });
       expect(records[0]?.value).toMatchObject({ state: 'Empty', producerEpoch: 0 });
@@ -144,14 +144,14 @@ describe.each<TransactionVersion>([1, 2])(
     it('shows no data from the first run during the second', async () => {
       const { value: lanes } = await client.call('log.lanes', { topics: [], recordsMax: 100 });
       expect(lanes.map(({ topic, partition, logEndOffset }) => [topic, partition, logEndOffset])).toEqual([
-        ['orders', 0, 11],
-        ['orders', 1, 7],
+        ['demo-orders', 0, 11],
+        ['demo-orders', 1, 7],
       ]);
       expect(lanes[0]?.refused).toHaveLength(1);
       expect(lanes[0]?.readers.map(({ deliveredCount }) => deliveredCount)).toEqual([6, 8]);
       const { value: transactions } = await client.call('transactions.list', null);
       const epochHistory = transactions.find(
-        (transaction) => transaction.transactionalId === 'order-service-1',
+        (transaction) => transaction.transactionalId === 'demo-order-service',
       )?.ladder;
       expect(new Set(epochHistory?.map(({ process }) => process))).toEqual(
         new Set(Object.values((await running.lab.demo.describe()).processes)),
@@ -160,11 +160,11 @@ describe.each<TransactionVersion>([1, 2])(
       const { value: items } = await client.call('timeline.read', { sinceSeq: 0 });
       const shown = items.filter((item) => item.atMs >= startedAtMs);
       const plain = shown.filter(
-        (item) => item.kind === 'append' && item.mark === 'plain' && item.topic === 'orders',
+        (item) => item.kind === 'append' && item.mark === 'plain' && item.topic === 'demo-orders',
       );
       expect(plain).toHaveLength(2);
       const ids = shown.flatMap((item) => (item.kind === 'state' ? [item.transactionalId] : []));
-      expect(new Set(ids)).toEqual(new Set(['order-service-1']));
+      expect(new Set(ids)).toEqual(new Set(['demo-order-service']));
     });
   },
 );
