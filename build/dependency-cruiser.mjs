@@ -1,11 +1,17 @@
-import { LAYERS, NODE_FOLDERS } from './layers.mjs';
+import { LAYERS, NODE_FOLDERS, RENDERER_SHARED_FILES } from './layers.mjs';
 
 const layerRules = Object.entries(LAYERS).map(([folder, allowed]) => ({
   name: `layer-${folder.replace('/', '-')}`,
   comment: `${folder} may import ${allowed.length === 0 ? 'nothing of ours' : allowed.join(', ')}`,
   severity: 'error',
   from: { path: `^${folder}/` },
-  to: { path: '^(core|electron|renderer)/', pathNot: `^(${[folder, ...allowed].join('|')})/` },
+  to: {
+    path: '^(core|electron|renderer)/',
+    pathNot: [
+      `^(${[folder, ...allowed].join('|')})/`,
+      ...(folder === 'renderer' ? [RENDERER_SHARED_FILES.source] : []),
+    ],
+  },
 }));
 
 export default {

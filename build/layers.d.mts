@@ -1,3 +1,4 @@
 /** Types for `layers.mjs`. */
 export declare const LAYERS: { readonly [folder: string]: readonly string[] };
 export declare const NODE_FOLDERS: readonly string[];
+export declare const RENDERER_SHARED_FILES: RegExp;

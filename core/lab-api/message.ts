@@ -5,6 +5,7 @@
  * against these templates to find its key, as in gettext. A test scans the sources to check that every thrown message
  * has a template.
  */
+import { type Message, verbatim } from '#core/base/message.ts';
 import {
   DAMAGE_SENTENCES,
   DECODE_SENTENCES,
@@ -44,12 +45,6 @@ export const LAB_MESSAGES = {
 
 export type LabMessageKey = keyof typeof LAB_MESSAGES;
 
-/** Placeholder values, which may themselves be messages. */
-export type LabMessageParams = { readonly [name: string]: string | Message };
-
-/** A translatable message. */
-export type Message = { readonly key: LabMessageKey; readonly params: LabMessageParams };
-
 interface CompiledTemplate {
   readonly key: LabMessageKey;
   readonly pattern: RegExp;
@@ -87,13 +82,17 @@ export function parseMessage(english: string, category: MessageCategory): Messag
     const groups = pattern.exec(text)?.groups;
     if (groups === undefined && !pattern.test(text)) continue;
     const { [REASON]: reason, ...params } = groups ?? {};
-    return { key, params: reason === undefined ? params : { ...params, [REASON]: parseReason(reason) } };
+    return {
+      key,
+      text,
+      params: reason === undefined ? params : { ...params, [REASON]: parseReason(reason) },
+    };
   }
-  return { key: 'lab.words', params: { words: text } };
+  return verbatim(text);
 }
 
 /** Parses a nested message, retrying without a trailing period that may belong to the outer message. */
 function parseReason(reason: string): Message {
   const message = parseMessage(reason, 'pack');
-  return message.key === 'lab.words' ? parseMessage(reason.replace(/\.$/, ''), 'pack') : message;
+  return message.key === 'verbatim' ? parseMessage(reason.replace(/\.$/, ''), 'pack') : message;
 }

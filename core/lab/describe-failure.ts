@@ -19,7 +19,7 @@ function describeKafkaError({ error, exception, message }: KafkaError): LabFailu
   const { code, description, hint } = ERRORS[error];
   const hasDefaultMessage = message === error;
   const reason = hasDefaultMessage
-    ? ({ key: `lab.kafka.${error}`, params: {} } as const)
+    ? ({ key: `lab.kafka.${error}`, params: {}, text: description } as const)
     : parseMessage(message, 'failure');
   return {
     code: error,
@@ -27,8 +27,12 @@ function describeKafkaError({ error, exception, message }: KafkaError): LabFailu
     message: `${code} ${error}: ${hasDefaultMessage ? description : message}`,
     hint,
     says: {
-      message: { key: 'lab.kafka', params: { code: String(code), name: error, reason } },
-      hint: { key: `lab.kafka.${error}.hint`, params: {} },
+      message: {
+        key: 'lab.kafka',
+        params: { code: String(code), name: error, reason },
+        text: `${code} ${error}: ${reason.text}`,
+      },
+      hint: { key: `lab.kafka.${error}.hint`, params: {}, text: hint },
     },
   };
 }

@@ -1,6 +1,7 @@
 /** A supported UI language. */
-import type { Message } from '#core/lab-api/message.ts';
+import type { Message } from '#core/base/message.ts';
 import { en, type MessageKey } from './en.ts';
+import { errorsKo } from './errors/ko.ts';
 import { formatMessage } from './format.ts';
 import { ko } from './ko.ts';
 import type { MessageParams, Translator } from './use-text.svelte.ts';
@@ -16,16 +17,15 @@ const CATALOGUES: { readonly [L in Language]: { readonly [K in MessageKey]: stri
 export function createTranslator(getLanguage: () => Language): Translator {
   const t = (key: MessageKey, params?: MessageParams): string =>
     formatMessage(CATALOGUES[getLanguage()][key], params);
-  const format = ({ key, params }: Message): string =>
-    t(
-      key,
-      Object.fromEntries(
-        Object.entries(params).map(([name, value]) => [
-          name,
-          typeof value === 'string' ? value : format(value),
-        ]),
-      ),
-    );
+  const format = ({ key, params, text }: Message): string => {
+    const template = getLanguage() === 'ko' ? errorsKo[key] : undefined;
+    if (template === undefined) return text;
+    const values = Object.entries(params).map(([name, value]) => [
+      name,
+      typeof value === 'object' ? format(value) : value,
+    ]);
+    return formatMessage(template, Object.fromEntries(values));
+  };
   return {
     get language() {
       return getLanguage();

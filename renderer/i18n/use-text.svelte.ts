@@ -1,6 +1,6 @@
 /** Provides the translator to components through the Svelte context. */
 import { getContext, setContext } from 'svelte';
-import type { Message } from '#core/lab-api/message.ts';
+import type { Message } from '#core/base/message.ts';
 import type { MessageKey } from './en.ts';
 
 /** Values put in the `{placeholders}` of a message. */

@@ -1,5 +1,5 @@
 /** View types for varints and decoding errors in the hex view. */
-import type { Message } from '../message.ts';
+import type { Message } from '#core/base/message.ts';
 
 /**
  * The encoding of a varint: seven bits per byte, least significant group first. The top bit is the continuation flag.

@@ -5,8 +5,8 @@
  * Times are milliseconds since the Unix epoch. The renderer shows them relative to `LabView.startedAtMs`.
  */
 
+import type { Message } from '#core/base/message.ts';
 import type { EventPayload } from '#core/events/events.ts';
-import type { Message } from '../message.ts';
 import type { WindowSettings } from '../window-settings.ts';
 import type { Workspace } from '../workspace.ts';
 import type { ByteMessageKey } from './byte-messages.ts';

@@ -2,7 +2,7 @@
  * View types for log sources: external Kafka files opened read-only. Records use `BatchView`, like the lab's own logs,
  * so the same components display both.
  */
-import type { Message } from '../message.ts';
+import type { Message } from '#core/base/message.ts';
 import type { FileKind, PartitionView } from './lab-views.ts';
 
 /** The file types that the hex view can annotate. */

@@ -1,5 +1,6 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
+import type { Message } from '#core/base/message.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { findCorruptAuxiliaryFiles } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { type ListedPartition, listPath, type PathListing } from '#core/inspect/pages/listing.ts';
@@ -11,7 +12,7 @@ import type { RunningScan, ScanProgress, ScanWorker } from '#core/inspect/scan/s
 import { isTransactionStateLog, readTransactionalIds } from '#core/inspect/summary/transactional-ids.ts';
 import { validateAuxiliaryFile } from '#core/inspect/summary/validate-auxiliary-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { type Message, parseMessage } from '#core/lab-api/message.ts';
+import { parseMessage } from '#core/lab-api/message.ts';
 import type {
   KnownGapsView,
   LogSourceView,

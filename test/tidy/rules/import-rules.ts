@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { LAYERS } from '../../../build/layers.mjs';
+import { LAYERS, RENDERER_SHARED_FILES } from '../../../build/layers.mjs';
 import type { TextRule } from './text-rules.ts';
 
 const IMPORT = /(?:from|import)\s+['"](\.[^'"]+|#core\/[^'"]+)['"]/g;
@@ -22,7 +22,9 @@ export const importsRespectLayers: TextRule = (file) => {
   if (from === undefined) return [];
   const allowed: readonly string[] = [from, ...(LAYERS[from as keyof typeof LAYERS] as readonly string[])];
   return [...file.text.matchAll(IMPORT)].flatMap(([, specifier]) => {
-    const to = findLayer(resolveImport(file.path, specifier as string));
+    const target = resolveImport(file.path, specifier as string);
+    if (from === 'renderer' && RENDERER_SHARED_FILES.test(target)) return [];
+    const to = findLayer(target);
     return to === undefined || allowed.includes(to)
       ? []
       : [`${file.path}: ${from} may not import ${to} (${specifier})`];

@@ -95,7 +95,7 @@ describe('annotateBatch', () => {
         to: size,
         isTiled: true,
       });
-      expect({ size, key: stop?.found.key }).not.toEqual({ size, key: 'lab.words' });
+      expect({ size, key: stop?.found.key }).not.toEqual({ size, key: 'verbatim' });
       expect(stop?.at).toBeLessThanOrEqual(size);
       expect(fields.filter(({ say }) => bytesEn[say.key] === undefined)).toEqual([]);
     }

@@ -1,0 +1,15 @@
+import { kafkaErrorsKo } from '../kafka-errors-ko.ts';
+import { labDamageKo } from '../lab-damage-ko.ts';
+import { labFailuresKo } from '../lab-failures-ko.ts';
+import { labPacksKo } from '../lab-packs-ko.ts';
+import { laterKafkaErrorsKo } from '../later-kafka-errors-ko.ts';
+
+/** Korean templates for the messages that core creates, by key. See core/base/message.ts. */
+export const errorsKo: { readonly [key: string]: string } = {
+  'lab.kafka': '{code} {name}: {reason}',
+  ...labDamageKo,
+  ...labFailuresKo,
+  ...labPacksKo,
+  ...kafkaErrorsKo,
+  ...laterKafkaErrorsKo,
+};
