@@ -54,5 +54,5 @@ export const LAYERS = {
 /** Folders that may import Node's built-in modules. */
 export const NODE_FOLDERS = ['core/platform', 'core/host', 'core/cli', 'electron'];
 
-/** Files outside core/lab-api that the renderer may import: message catalogues and Kafka's error table. */
-export const RENDERER_SHARED_FILES = /^core\/(base\/message|protocol\/errors|.+-messages)\.ts$/;
+/** Files outside core/lab-api that the renderer may import: message catalogues, tasks and Kafka's error table. */
+export const RENDERER_SHARED_FILES = /^core\/(base\/(message|task)|protocol\/errors|.+-messages)\.ts$/;

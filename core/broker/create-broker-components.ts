@@ -1,5 +1,6 @@
 /** Composition root of the broker: creates its components in dependency order. */
 
+import { Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { TopicConfig } from '#core/config/broker/topic-config.ts';
 import type { GroupCoordinator } from '#core/coordinator/group/group-coordinator.ts';
@@ -9,7 +10,6 @@ import { ClusterFile, readClusterState } from '#core/log/directory/cluster-file.
 import { toLogDirectoryError } from '#core/log/directory/log-directory.ts';
 import { type ImportedState, importClusterState } from '#core/log/kraft/import-state.ts';
 import { LogManager } from '#core/log/log-manager.ts';
-import { LogLoadTask } from '#core/log/recovery/log-load-task.ts';
 import type { BrokerOptions } from './broker-options.ts';
 import { createGroupCoordinator } from './groups/create-group-coordinator.ts';
 import type { ServedApi } from './handler.ts';
@@ -121,12 +121,12 @@ export async function createBrokerComponents(
   };
 }
 
-async function loadClusterState({ platform, bus, directory }: BrokerOptions): Promise<ImportedState> {
+async function loadClusterState({ platform, directory }: BrokerOptions): Promise<ImportedState> {
   const { clock, disk } = platform;
   try {
     return await importClusterState(disk, directory, {
       stored: readClusterState(disk, directory),
-      task: new LogLoadTask(clock, bus),
+      task: new Task({ clock }),
     });
   } catch (error) {
     throw toLogDirectoryError(directory, error);

@@ -2,9 +2,9 @@
  * `fencepost bench lab [--only NAME] [--json]`: runs the lab's experiments headless. Metrics are printed as the median
  * of the runs, followed by the minimum and maximum.
  */
+import { TaskCancelledError } from '#core/base/task.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
 import { type RunningLab, startLab } from '#core/host/start-lab.ts';
-import { ExperimentCancelled } from '#core/lab/experiments/experiment-control.ts';
 import { runExperiment } from '#core/lab/experiments/run-experiment.ts';
 import {
   type BenchmarkVariantView,
@@ -50,7 +50,7 @@ export async function runBenchLab({ only, json }: BenchLabOptions): Promise<numb
     }
     return 0;
   } catch (error) {
-    if (!(error instanceof ExperimentCancelled)) throw error;
+    if (!(error instanceof TaskCancelledError)) throw error;
     line.clear();
     process.stderr.write('bench lab: cancelled\n');
     return 1;

@@ -7,16 +7,15 @@ import path from 'node:path';
 import { isDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { pluralize } from '#core/base/pluralize.ts';
+import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import { findOffsetByTimestamp } from '#core/inspect/pages/index-lookup.ts';
 import { describeIoError } from '#core/inspect/read/file-access.ts';
 import { findPartitions, NotALogError, statUserPath } from '#core/inspect/read/partition-files.ts';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import type { SnapshotArchivePart } from '#core/lab-api/views/snapshot-views.ts';
 import { NodePacking } from '#core/platform/node/node-packing.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { type WrittenArchive, writeArchive } from '#core/snapshot/archive/write-archive.ts';
-import { CancellableTask, TaskCancelledError } from '#core/snapshot/cancellable-task.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
 import { assertSafeOutputPath, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { writeFile } from '#core/snapshot/save/write-file.ts';
@@ -68,11 +67,11 @@ export async function runExport(args: ExportArguments): Promise<number> {
   const out = path.resolve(args.out).replaceAll(path.sep, '/');
   const { clock } = createNodePlatform();
   const progress = new ReadProgress('export', { stream: process.stderr, nowMs: () => clock.monotonicMs() });
-  const work = new CancellableTask(clock, progress.show);
   try {
     assertOutputOutsideSource(args, out);
     checkOutputFile(args, out);
-    return await runInterruptibly(work, () => {
+    return await runInterruptibly((signal) => {
+      const work = new Task({ clock, signal, onProgress: progress.show });
       const context = { directory, out, work, progress };
       return args.partition === undefined ? exportSnapshot(args, context) : exportPartition(args, context);
     });
@@ -148,7 +147,7 @@ function findUsageError({
 interface ExportContext {
   readonly directory: string;
   readonly out: string;
-  readonly work: CancellableTask;
+  readonly work: Task;
   readonly progress: ReadProgress;
 }
 
@@ -206,7 +205,7 @@ async function createTimeRangeFilter(
 ): Promise<(topic: string) => boolean> {
   if (from === undefined && to === undefined) return () => true;
   const { disk, clock } = createNodePlatform();
-  const control = new ScanControl({ clock });
+  const control = new Task({ clock });
   const topics = new Set<string>();
   for (const files of findPartitions(disk, directory)) {
     if (topics.has(files.topic) || isInternalTopic(files.topic)) continue;

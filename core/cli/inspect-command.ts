@@ -7,6 +7,7 @@
 import path from 'node:path';
 import { isDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { AuxiliaryEntries } from '#core/inspect/auxiliary/auxiliary-entry.ts';
 import {
@@ -21,7 +22,6 @@ import { describeIoError, tryStat } from '#core/inspect/read/file-access.ts';
 import { baseName, NotALogError, statUserPath } from '#core/inspect/read/partition-files.ts';
 import { renderPartitionSummary, renderSummaryTotals } from '#core/inspect/render-offset-summary.ts';
 import { renderAuxiliaryFileCorruption, renderEntry, renderPartition } from '#core/inspect/render-text.ts';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { ReadProgress } from './read-progress.ts';
@@ -41,7 +41,7 @@ export interface InspectOptions {
 interface PrintContext extends InspectOptions {
   readonly output: StandardOutput;
   readonly progress: ReadProgress;
-  readonly control: ScanControl;
+  readonly control: Task;
 }
 
 /**
@@ -52,7 +52,7 @@ export async function runInspect(target: string, options: InspectOptions): Promi
   const { disk, clock } = createNodePlatform();
   const output = new StandardOutput();
   const progress = new ReadProgress('inspect', { stream: process.stderr, nowMs: () => clock.monotonicMs() });
-  const control = new ScanControl({ clock, sliceMs: SLICE_MS, onProgress: progress.show });
+  const control = new Task({ clock, sliceMs: SLICE_MS, onProgress: progress.show });
   const context = { ...options, output, progress, control };
   if (target === '') {
     output.printError(

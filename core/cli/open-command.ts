@@ -7,6 +7,7 @@ import path from 'node:path';
 import { isDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { pluralize } from '#core/base/pluralize.ts';
+import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { identifyAuxiliaryFile } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { describeIoError, tryStat } from '#core/inspect/read/file-access.ts';
@@ -23,7 +24,6 @@ import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { readScenario } from '#core/snapshot/archive/read-scenario.ts';
 import { verifyHistory } from '#core/snapshot/archive/verify-history.ts';
 import { verifyExtractedLogs } from '#core/snapshot/archive/verify-logs.ts';
-import { CancellableTask, TaskCancelledError } from '#core/snapshot/cancellable-task.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import {
   assertOutsideKafkaDirectory,
@@ -56,7 +56,6 @@ interface VerifiedSnapshot {
 /** Verifies and prints a log snapshot. Returns the exit status, which is 1 if the snapshot is rejected. */
 export async function runOpen(file: string, args: OpenArguments): Promise<number> {
   const { disk, clock } = createNodePlatform();
-  const work = new CancellableTask(clock);
   if (file === '') return reportError('the path is empty; name a .fence file', EXIT_USAGE);
   if (args.maxSize !== undefined && !/^[0-9]{1,15}$/.test(args.maxSize)) {
     return reportError(`--max-size ${args.maxSize}: it is a number of bytes`, EXIT_USAGE);
@@ -76,7 +75,9 @@ export async function runOpen(file: string, args: OpenArguments): Promise<number
     return reportError(`${args.extract} was not made: ${problem}; choose another --extract`, EXIT_FAILED);
   const folder = (extractDirectory ?? createTemporaryDirectory('pack')).replaceAll(path.sep, '/');
   try {
-    const opened = await runInterruptibly(work, () => extractAndVerify(file, folder, { ...args, work }));
+    const opened = await runInterruptibly((signal) =>
+      extractAndVerify(file, folder, { ...args, work: new Task({ clock, signal }) }),
+    );
     process.stdout.write(args.json ? formatJson(file, opened) : formatText(file, opened, args.language));
     return EXIT_OK;
   } catch (error) {
@@ -141,7 +142,7 @@ function formatOpenError(error: Error & { readonly code: string }): string {
 async function extractAndVerify(
   file: string,
   folder: string,
-  { maxSize, work }: OpenArguments & { readonly work: CancellableTask },
+  { maxSize, work }: OpenArguments & { readonly work: Task },
 ): Promise<VerifiedSnapshot> {
   const { disk } = createNodePlatform();
   const facts = await extractArchive(

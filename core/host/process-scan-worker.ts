@@ -1,7 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
+import { TaskCancelledError, type TaskProgress } from '#core/base/task.ts';
 import { NotALogError } from '#core/inspect/read/partition-files.ts';
-import { ScanCancelled } from '#core/inspect/scan/scan-control.ts';
-import type { RunningScan, ScanProgress, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
+import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import type { OffsetSummaryOptions } from '#core/inspect/summary/offset-summary.ts';
 import type { OffsetSummaryView } from '#core/lab-api/views/log-source-views.ts';
 import { resolveChildProgram } from './entries.ts';
@@ -14,7 +14,7 @@ const IDLE_TIMEOUT_MS = 20_000;
 interface PendingScan {
   readonly resolve: (summary: OffsetSummaryView) => void;
   readonly reject: (error: Error) => void;
-  readonly onProgress: (progress: ScanProgress) => void;
+  readonly onProgress: (progress: TaskProgress) => void;
 }
 
 /**
@@ -30,12 +30,12 @@ export class ProcessScanWorker implements ScanWorker {
 
   startSummary(
     options: OffsetSummaryOptions,
-    onProgress: (progress: ScanProgress) => void,
+    onProgress: (progress: TaskProgress) => void,
   ): RunningScan<OffsetSummaryView> {
     const id = this.#nextId++;
     const result = new Promise<OffsetSummaryView>((resolve, reject) => {
       if (this.#isClosed) {
-        reject(new ScanCancelled());
+        reject(new TaskCancelledError());
         return;
       }
       this.#pending.set(id, { resolve, reject, onProgress });
@@ -46,7 +46,7 @@ export class ProcessScanWorker implements ScanWorker {
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    this.#failAll(new ScanCancelled());
+    this.#failAll(new TaskCancelledError());
     this.#stopChild();
   }
 
@@ -54,7 +54,7 @@ export class ProcessScanWorker implements ScanWorker {
     const pending = this.#pending.get(id);
     if (pending === undefined) return;
     // Rejected here, because the scan may finish before the process receives the cancellation.
-    pending.reject(new ScanCancelled());
+    pending.reject(new TaskCancelledError());
     this.#send({ kind: 'cancel', id });
   }
 
@@ -121,7 +121,7 @@ export class ProcessScanWorker implements ScanWorker {
 
 /** Reconstructs an error thrown in the scan process. */
 function deserializeError({ name, message }: Extract<ScanReport, { kind: 'failed' }>): Error {
-  if (name === 'ScanCancelled') return new ScanCancelled();
+  if (name === 'TaskCancelledError') return new TaskCancelledError();
   if (name === 'NotALogError') return new NotALogError(message);
   return new Error(message);
 }

@@ -1,4 +1,4 @@
-import type { ScanProgress } from '#core/inspect/scan/scan-worker.ts';
+import type { TaskProgress } from '#core/base/task.ts';
 import type { OffsetSummaryOptions } from '#core/inspect/summary/offset-summary.ts';
 import type { OffsetSummaryView } from '#core/lab-api/views/log-source-views.ts';
 
@@ -9,6 +9,6 @@ export type ScanProcessRequest =
 
 /** An IPC message from the scan process. */
 export type ScanReport =
-  | { readonly kind: 'progress'; readonly id: number; readonly progress: ScanProgress }
+  | { readonly kind: 'progress'; readonly id: number; readonly progress: TaskProgress }
   | { readonly kind: 'done'; readonly id: number; readonly census: OffsetSummaryView }
   | { readonly kind: 'failed'; readonly id: number; readonly name: string; readonly message: string };

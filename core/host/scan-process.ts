@@ -1,6 +1,6 @@
 /** Entry point of the log scan process. Handles requests from `ProcessScanWorker` and exits when the lab does. */
 
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
+import { Task } from '#core/base/task.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
@@ -10,21 +10,23 @@ import type { ScanProcessRequest, ScanReport } from './scan-messages.ts';
 const SLICE_MS = 20;
 
 const platform = { clock: new NodeClock(), disk: new NodeDisk() };
-const running = new Map<number, ScanControl>();
+const running = new Map<number, AbortController>();
 
 function report(message: ScanReport): void {
   process.send?.(message);
 }
 
 async function run({ id, options }: Extract<ScanProcessRequest, { kind: 'census' }>): Promise<void> {
-  const control = new ScanControl({
+  const abort = new AbortController();
+  const task = new Task({
+    signal: abort.signal,
     clock: platform.clock,
     sliceMs: SLICE_MS,
     onProgress: (progress) => report({ kind: 'progress', id, progress }),
   });
-  running.set(id, control);
+  running.set(id, abort);
   try {
-    report({ kind: 'done', id, census: await computeOffsetSummary(platform, options, control) });
+    report({ kind: 'done', id, census: await computeOffsetSummary(platform, options, task) });
   } catch (error) {
     const { name, message } = error instanceof Error ? error : new Error(String(error));
     report({ kind: 'failed', id, name, message });
@@ -35,7 +37,7 @@ async function run({ id, options }: Extract<ScanProcessRequest, { kind: 'census'
 
 process.on('message', (message) => {
   const request = message as ScanProcessRequest;
-  if (request.kind === 'cancel') running.get(request.id)?.cancel();
+  if (request.kind === 'cancel') running.get(request.id)?.abort();
   else void run(request);
 });
 process.on('disconnect', () => process.exit(0));

@@ -1,36 +1,31 @@
 /**
  * Inspects a Kafka log directory, partition directory or segment, reporting each record with its transaction status.
  */
+
 import type { Disk } from '#core/base/disk.ts';
+import type { Task } from '#core/base/task.ts';
 import { type AuxiliaryFileCorruption, findCorruptAuxiliaryFiles } from './auxiliary/auxiliary-file.ts';
 import { baseName, findPartitions, type PartitionFiles } from './read/partition-files.ts';
-import type { ScanControl } from './scan/scan-control.ts';
 import type { PartitionReport } from './transactions/partition-report.ts';
 import { reportPartition } from './transactions/partition-report.ts';
 
-/** The progress and cancellation hooks of `ScanControl` that `inspect` uses. */
-export interface ReadControl extends Pick<ScanControl, 'yieldIfDue'> {
-  /** Set as soon as it is known. */
-  totalBytes: number;
-}
-
-const NO_OP_CONTROL: ReadControl = { yieldIfDue: () => undefined, totalBytes: 0 };
+const NO_OP_TASK = { yieldIfDue: () => undefined, setRemaining: () => undefined };
 
 /**
  * Yields a report for each partition at `path`, without writing or locking anything. For a directory, auxiliary files
  * are validated too. An unreadable file is noted in its partition's report.
  * @throws {NotALogError} If the path is unreadable or contains no Kafka files.
- * @throws {ScanCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function* inspect(
   disk: Disk,
   path: string,
-  control: ReadControl = NO_OP_CONTROL,
+  control: Pick<Task, 'yieldIfDue' | 'setRemaining'> = NO_OP_TASK,
 ): AsyncGenerator<PartitionReport, void> {
   const partitions = findPartitions(disk, path);
-  control.totalBytes = partitions
-    .flatMap(({ segments }) => segments)
-    .reduce((bytes, { size }) => bytes + size, 0);
+  control.setRemaining(
+    partitions.flatMap(({ segments }) => segments).reduce((bytes, { size }) => bytes + size, 0),
+  );
   const checksAuxiliaryFiles = disk.stat(path)?.isDirectory === true;
   for (const files of partitions) {
     const report = await reportPartition(disk, files, control);

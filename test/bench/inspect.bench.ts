@@ -1,11 +1,11 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import { afterAll, bench, describe } from 'vitest';
+import { Task } from '#core/base/task.ts';
 import { findOffsetByTimestamp } from '#core/inspect/pages/index-lookup.ts';
 import { listPath } from '#core/inspect/pages/listing.ts';
 import { readLogEnd, readPartitionState } from '#core/inspect/pages/partition-state.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -22,7 +22,7 @@ afterAll(() => fs.rmSync(parent, { recursive: true, force: true }));
 
 const { disk, clock } = createNodePlatform();
 const random = new SeededRandom(7);
-const createControl = (): ScanControl => new ScanControl({ clock });
+const createControl = (): Task => new Task({ clock });
 
 async function loadFirstPage() {
   const [listed] = (await listPath(disk, segment.directory, createControl())).partitions;

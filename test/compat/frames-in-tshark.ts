@@ -6,16 +6,17 @@
  *
  * Without SNAPSHOT, one is exported from a small lab. Skipped if tshark is not installed.
  */
+
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Task } from '#core/base/task.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import { NodePacking } from '#core/platform/node/node-packing.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { readTimeline } from '#core/snapshot/archive/timeline.ts';
-import { CancellableTask } from '#core/snapshot/cancellable-task.ts';
 import { WireProducer } from '../support/protocol/wire-producer.ts';
 import {
   attachToBroker,
@@ -101,7 +102,7 @@ async function run(): Promise<number> {
   if (process.argv[2] === undefined) await createSnapshot(archivePath);
   const out = join(folder, 'out');
   const metadata = await extractArchive(
-    { disk, packing: new NodePacking(), path: archivePath, work: new CancellableTask(clock) },
+    { disk, packing: new NodePacking(), path: archivePath, work: new Task({ clock }) },
     out,
   );
   const capture = join(out, 'frames.pcap');

@@ -11,12 +11,14 @@
  * Apache Kafka on a copy of DIR, consume every partition, and exit with 0 if the result matches FILE (in the format of
  * `inspect --json`). Skipped without KAFKA_BOOTS.
  */
+
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs, promisify } from 'node:util';
+import { Task } from '#core/base/task.ts';
 import { type RunningLab, startLab } from '#core/host/start-lab.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
@@ -25,7 +27,6 @@ import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import type { SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { writeArchive } from '#core/snapshot/archive/write-archive.ts';
-import { CancellableTask } from '#core/snapshot/cancellable-task.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { CLIENT_VERSIONS, WireProducer } from '../support/protocol/wire-producer.ts';
 import { prepareOpenTransactions } from './snapshots/prepare-transactions.ts';
@@ -151,7 +152,7 @@ const CASES: { readonly [name: string]: SnapshotCase } = {
 
 /** Writes a snapshot archive of a log directory. */
 async function exportDirectory(data: string, path: string): Promise<void> {
-  const work = new CancellableTask(clock);
+  const work = new Task({ clock });
   const snapshot = await snapshotDirectory({
     disk,
     packing,
@@ -240,10 +241,7 @@ async function runCase(name: string, createSnapshot: SnapshotCase, kafkaCommand:
   const archivePath = join(folder, `${name}.fence`);
   const out = join(folder, `${name}-out`);
   await createSnapshot(archivePath);
-  const metadata = await extractArchive(
-    { disk, packing, path: archivePath, work: new CancellableTask(clock) },
-    out,
-  );
+  const metadata = await extractArchive({ disk, packing, path: archivePath, work: new Task({ clock }) }, out);
   const reports: PartitionReport[] = [];
   for await (const report of inspect(disk, `${out}/logs`)) reports.push(report);
   const records = reports.reduce((sum, report) => sum + report.records.length, 0);

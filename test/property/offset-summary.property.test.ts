@@ -2,8 +2,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
+import { Task } from '#core/base/task.ts';
 import { explainBatch } from '#core/inspect/annotate/explain-batch.ts';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import type { PartitionSummaryView } from '#core/lab-api/views/log-source-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -57,7 +57,7 @@ async function summarizeLog(log: Buffer): Promise<PartitionSummaryView> {
   fs.writeFileSync(`${partition}/00000000000000000000.log`, log);
   const { disk, clock } = createNodePlatform();
   const options = { path: partition, topic: null, partition: 0, depth: 'records' } as const;
-  return (await computeOffsetSummary({ disk, clock }, options, new ScanControl({ clock })))
+  return (await computeOffsetSummary({ disk, clock }, options, new Task({ clock })))
     .partitions[0] as PartitionSummaryView;
 }
 

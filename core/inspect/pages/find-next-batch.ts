@@ -1,8 +1,8 @@
 import type { Disk, DiskFile } from '#core/base/disk.ts';
+import type { Task } from '#core/base/task.ts';
 import type { BatchPositionView } from '#core/lab-api/views/log-source-views.ts';
 import { openSegmentFile } from '../read/file-access.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
-import type { ScanControl } from '../scan/scan-control.ts';
 import { SegmentScanner, SMALL_CHUNK_SIZE } from '../scan/segment-scanner.ts';
 
 /** The position in a segment after which to search. */
@@ -10,13 +10,13 @@ export interface NextBatchSearch {
   /** Base offset of the segment. */
   readonly segment: number;
   readonly position: number;
-  readonly control: ScanControl;
+  readonly control: Task;
 }
 
 /**
  * Returns the first batch after a byte position that has a valid CRC and offsets that fit its segment, continuing into
  * later segments. Returns null if there is none.
- * @throws {ScanCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function findNextBatch(
   disk: Disk,
@@ -41,7 +41,7 @@ async function searchSegment(
     baseOffset: segment,
     from,
     control,
-  }: { readonly baseOffset: number; readonly from: number; readonly control: ScanControl },
+  }: { readonly baseOffset: number; readonly from: number; readonly control: Task },
 ): Promise<BatchPositionView | null> {
   try {
     const options = { segment, depth: 'contents', from, chunkSize: SMALL_CHUNK_SIZE } as const;

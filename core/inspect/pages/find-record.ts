@@ -1,5 +1,7 @@
 /** Extracts a single record from a batch without materialising the others, yielding to the event loop periodically. */
+
 import type { Disk } from '#core/base/disk.ts';
+import type { Task } from '#core/base/task.ts';
 import type { RecordContentsView } from '#core/lab-api/views/record-views.ts';
 import { openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import { readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
@@ -7,7 +9,6 @@ import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
 import { type FoundRecord, type RecordContentsRequest, toRecordContentsView } from '../record-contents.ts';
 import { LOADABLE_BATCH_SIZE_MAX } from '../scan/batch-verifier.ts';
-import type { ScanControl } from '../scan/scan-control.ts';
 import { loadBatch } from './load-batch.ts';
 import { type LogPosition, walkBatches } from './walk-batches.ts';
 
@@ -41,7 +42,7 @@ export async function findRecord(
 /**
  * Returns the contents of a record in the batch at a log position. Returns null if no valid batch starts there or it
  * lacks the record.
- * @throws {ScanCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function readRecordAt(
   disk: Disk,
@@ -53,7 +54,7 @@ export async function readRecordAt(
   }: {
     readonly location: LogPosition;
     readonly request: RecordContentsRequest;
-    readonly control: ScanControl;
+    readonly control: Task;
   },
 ): Promise<RecordContentsView | null> {
   for await (const walked of walkBatches(disk, files, {

@@ -1,5 +1,7 @@
 /** Reads and annotates a range of a file, or a single batch, for the hex view. */
+
 import type { Disk, DiskFile } from '#core/base/disk.ts';
+import type { Task } from '#core/base/task.ts';
 import type { DecodeFailureView } from '#core/lab-api/views/byte-views.ts';
 import type { ByteView } from '#core/lab-api/views/lab-views.ts';
 import type { SourceFileKind } from '#core/lab-api/views/log-source-views.ts';
@@ -11,7 +13,6 @@ import { BatchVerifier } from '../scan/batch-verifier.ts';
 import { ByteWindow } from '../scan/byte-window.ts';
 import type { SegmentCorruption } from '../scan/corruption.ts';
 import { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
-import type { ScanControl } from '../scan/scan-control.ts';
 
 /** Maximum bytes displayed in one hex view. */
 const HEX_VIEW_BYTES_MAX = 64 * 1024;
@@ -42,11 +43,7 @@ export interface HexViewTarget {
 }
 
 /** Returns the hex view of a file from a position. For a `.log`, it covers the batch that starts there. */
-export async function readFileHexView(
-  disk: Disk,
-  target: HexViewTarget,
-  control: ScanControl,
-): Promise<ByteView> {
+export async function readFileHexView(disk: Disk, target: HexViewTarget, control: Task): Promise<ByteView> {
   if (target.kind === 'log') return readBatchHexView(disk, target, control);
   const file = disk.open(target.path, 'read');
   try {
@@ -65,11 +62,7 @@ export async function readFileHexView(
 }
 
 /** Returns the hex view of the batch at a position in a `.log`. Any corruption is reported in `stop`. */
-export async function readBatchHexView(
-  disk: Disk,
-  target: HexViewTarget,
-  control: ScanControl,
-): Promise<ByteView> {
+export async function readBatchHexView(disk: Disk, target: HexViewTarget, control: Task): Promise<ByteView> {
   const yieldIfDue = () => control.yieldIfDue(0);
   const file = disk.open(target.path, 'read');
   try {

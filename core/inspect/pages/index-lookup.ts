@@ -2,8 +2,10 @@
  * Looks up offsets and timestamps through a segment's indexes, as Kafka does. An index entry is used only if it points
  * to a valid batch at or before the target; otherwise the segment is scanned from the start.
  */
+
 import type { Disk, DiskFile } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
+import type { YieldingTask } from '#core/base/task.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { recordTimestamp } from '#core/protocol/records/batch-reader.ts';
 import { readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
@@ -11,7 +13,6 @@ import { DumpFailure } from '../dump/dump-options.ts';
 import { OffsetIndexFile, TimeIndexFile } from '../dump/index-file.ts';
 import type { SegmentFile } from '../read/partition-directory.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
-import type { ScanControl } from '../scan/scan-control.ts';
 import { SegmentScanner } from '../scan/segment-scanner.ts';
 import { type LogPosition, walkBatches } from './walk-batches.ts';
 
@@ -136,12 +137,12 @@ export interface TimestampLookupResult {
 
 /**
  * Returns the first record at or after `fromOffset` whose timestamp is at least `timestamp`.
- * @throws {ScanCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function findOffsetByTimestamp(
   { disk, files }: { readonly disk: Disk; readonly files: PartitionFiles },
   { timestamp, fromOffset }: { readonly timestamp: number; readonly fromOffset: number },
-  control: Pick<ScanControl, 'yieldIfDue'>,
+  control: YieldingTask,
 ): Promise<TimestampLookupResult | undefined> {
   for (const [i, segment] of files.segments.entries()) {
     const isNewest = i === files.segments.length - 1;

@@ -1,5 +1,7 @@
 /** Lists the partitions and files at an opened path. Reads only file metadata and small text files. */
+
 import type { Disk } from '#core/base/disk.ts';
+import type { Task } from '#core/base/task.ts';
 import { comparePartitions, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import type { SegmentView } from '#core/lab-api/views/lab-views.ts';
 import type { CorruptionView, SourceFileKind, SourceFileView } from '#core/lab-api/views/log-source-views.ts';
@@ -18,7 +20,6 @@ import {
   toSingleSegmentPartition,
 } from '../read/partition-files.ts';
 import { reportUnreadableSegments } from '../scan/corruption.ts';
-import type { ScanControl } from '../scan/scan-control.ts';
 import { createInvalidEntryCorruption } from '../summary/validate-auxiliary-files.ts';
 
 const TEXT_SIZE_MAX = 1 << 16;
@@ -66,9 +67,9 @@ export function detectFileKind(name: string): SourceFileKind | undefined {
 /**
  * Lists the log directory, partition directory or file at an absolute path.
  * @throws {NotALogError} If it contains no Kafka files.
- * @throws {ScanCancelled}
+ * @throws {TaskCancelledError}
  */
-export async function listPath(disk: Disk, path: string, control: ScanControl): Promise<PathListing> {
+export async function listPath(disk: Disk, path: string, control: Task): Promise<PathListing> {
   const trimmed = path.length > 1 && path.endsWith('/') ? path.slice(0, -1) : path;
   const stat = statUserPath(disk, trimmed);
   if (!stat.isDirectory) return listFile(disk, trimmed, stat.size);
@@ -91,7 +92,7 @@ export async function listPath(disk: Disk, path: string, control: ScanControl): 
 
 const EMPTY_LISTING = { files: [], isCleanlyStopped: null, clusterId: null };
 
-async function listLogDirectory(disk: Disk, path: string, control: ScanControl): Promise<PathListing> {
+async function listLogDirectory(disk: Disk, path: string, control: Task): Promise<PathListing> {
   const checkpoints = readCheckpoints(disk, path);
   const partitions: ListedPartition[] = [];
   const files: SourceFileView[] = [];

@@ -4,6 +4,7 @@
  */
 
 import type { Disk } from '#core/base/disk.ts';
+import type { Task, YieldingTask } from '#core/base/task.ts';
 import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
 import type { CorruptionView, SourcePartitionView } from '#core/lab-api/views/log-source-views.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
@@ -13,7 +14,6 @@ import { tryListDirectory as entriesOf } from '../auxiliary/auxiliary-file.ts';
 import { openSegmentFile, tryReadText } from '../read/file-access.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
 import { toCorruptionView } from '../scan/corruption.ts';
-import type { ScanControl } from '../scan/scan-control.ts';
 import { SegmentScanner, SMALL_CHUNK_SIZE } from '../scan/segment-scanner.ts';
 import { tryReadProducerSnapshot } from '../summary/auxiliary-state.ts';
 import { findLogPosition, findSegmentPosition } from './index-lookup.ts';
@@ -35,12 +35,12 @@ export function toPreliminaryView(listed: PartitionListing): SourcePartitionView
 
 /**
  * Returns a partition view with the log end offset, but without open transactions.
- * @throws {ScanCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function readLogEnd(
   disk: Disk,
   listed: PartitionListing,
-  control: ScanControl,
+  control: Task,
 ): Promise<SourcePartitionView> {
   const { files } = listed;
   const end = await findEnd(disk, files, control);
@@ -56,12 +56,12 @@ export async function readLogEnd(
 /**
  * Adds the open transactions and the LSO to a view from `readLogEnd`. Without a producer snapshot, this scans the whole
  * log.
- * @throws {ScanCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function readPartitionState(
   disk: Disk,
   { files, end }: { readonly files: PartitionFiles; readonly end: SourcePartitionView },
-  control: ScanControl,
+  control: Task,
 ): Promise<SourcePartitionView> {
   const { logEndOffset, logStartOffset } = end;
   const openTransactions = await findOpenTransactions(disk, files, { logEndOffset, control });
@@ -76,12 +76,12 @@ export async function readPartitionState(
 
 /**
  * Returns the last stable offset according to the log alone, ignoring the high watermark.
- * @throws {ScanCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function findLastStableOffset(
   disk: Disk,
   files: PartitionFiles,
-  control: Pick<ScanControl, 'yieldIfDue'>,
+  control: YieldingTask,
 ): Promise<number> {
   const { logEndOffset } = await findEnd(disk, files, control);
   const [oldest] = await findOpenTransactions(disk, files, { logEndOffset, control });
@@ -129,7 +129,7 @@ function toView(
 async function findEnd(
   disk: Disk,
   files: PartitionFiles,
-  control: Pick<ScanControl, 'yieldIfDue'>,
+  control: YieldingTask,
 ): Promise<{
   readonly logEndOffset: number;
   readonly leaderEpoch: number;
@@ -177,10 +177,7 @@ async function findEnd(
 async function findOpenTransactions(
   disk: Disk,
   files: PartitionFiles,
-  {
-    logEndOffset,
-    control,
-  }: { readonly logEndOffset: number; readonly control: Pick<ScanControl, 'yieldIfDue'> },
+  { logEndOffset, control }: { readonly logEndOffset: number; readonly control: YieldingTask },
 ): Promise<readonly OpenTransaction[]> {
   const open = new Map<number, OpenTransaction>();
   const start = loadLatestProducerSnapshot(disk, files, logEndOffset);

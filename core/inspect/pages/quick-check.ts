@@ -1,10 +1,10 @@
 import type { Disk } from '#core/base/disk.ts';
+import type { Task } from '#core/base/task.ts';
 import type { CorruptionView } from '#core/lab-api/views/log-source-views.ts';
 import { openSegmentFile } from '../read/file-access.ts';
 import type { SegmentFile } from '../read/partition-directory.ts';
 import { baseName, type PartitionFiles } from '../read/partition-files.ts';
 import { toCorruptionView } from '../scan/corruption.ts';
-import type { ScanControl } from '../scan/scan-control.ts';
 import { SegmentScanner, SMALL_CHUNK_SIZE } from '../scan/segment-scanner.ts';
 import { validateAuxiliaryFiles } from '../summary/validate-auxiliary-files.ts';
 import { findSegmentPosition } from './index-lookup.ts';
@@ -15,12 +15,12 @@ const TAIL_MAX = 1 << 20;
 /**
  * Checks a partition for corruption without a full scan: the first batch of each segment, the tail of each inactive
  * segment, and the presence and structure of auxiliary files. `readLogEnd` checks the active segment's tail.
- * @throws {ScanCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function runQuickCheck(
   disk: Disk,
   files: PartitionFiles,
-  control: ScanControl,
+  control: Task,
 ): Promise<readonly CorruptionView[]> {
   const corruptions: CorruptionView[] = [];
   const newest = files.segments.at(-1);

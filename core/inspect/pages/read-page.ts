@@ -4,6 +4,7 @@
  */
 
 import type { Disk } from '#core/base/disk.ts';
+import type { Task, YieldingTask } from '#core/base/task.ts';
 import type { BatchView, PartitionView } from '#core/lab-api/views/lab-views.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
@@ -15,7 +16,6 @@ import {
   type ShownRecords,
 } from '../record-views.ts';
 import { LOADABLE_BATCH_SIZE_MAX } from '../scan/batch-verifier.ts';
-import type { ScanControl } from '../scan/scan-control.ts';
 import type { SegmentScanner } from '../scan/segment-scanner.ts';
 import { readAbortedRanges } from '../summary/auxiliary-state.ts';
 import { findLogPosition } from './index-lookup.ts';
@@ -60,12 +60,12 @@ export interface PagedPartition {
 
 /**
  * Returns one page of batches with their transaction status.
- * @throws {ScanCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function readBatchPage(
   partition: PagedPartition,
   { fromOffset, direction, recordsMax: sizeMax, unit = 'records' }: BatchPageRequest,
-  control: ScanControl,
+  control: Task,
 ): Promise<readonly BatchView[]> {
   const isDown = direction === 'down';
   if (!isDown)
@@ -85,7 +85,7 @@ export async function readBatchPage(
 async function readRange(
   partition: PagedPartition,
   { fromOffset, untilOffset, sizeMax, isDown, unit }: ScanRange,
-  control: ScanControl,
+  control: Task,
 ): Promise<readonly BatchView[]> {
   const { disk, files, logStartOffset } = partition;
   const from = findLogPosition(disk, files, Math.max(logStartOffset, fromOffset - LOOK_AROUND_OFFSETS));
@@ -151,7 +151,7 @@ async function readPageRecords(
   }: {
     readonly range: RecordSliceRequest;
     readonly topic: string;
-    readonly control: Pick<ScanControl, 'yieldIfDue'>;
+    readonly control: YieldingTask;
   },
 ): Promise<ShownRecords> {
   const { scanner } = current;

@@ -2,12 +2,13 @@
  * Flags aborted batches that are missing from the transaction index, the broker's only source for reporting aborts to
  * consumers.
  */
+
 import type { Disk } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
+import type { YieldingTask } from '#core/base/task.ts';
 import type { BatchView } from '#core/lab-api/views/lab-views.ts';
 import { iterateTransactionIndex, TXN_INDEX_ENTRY_SIZE } from '../dump/auxiliary-dump.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
-import type { ScanControl } from '../scan/scan-control.ts';
 
 const ENTRIES_PER_YIELD = 1_024;
 
@@ -19,7 +20,7 @@ type FlaggableBatch = { isAbortUnindexed?: BatchView['isAbortUnindexed'] } & Pic
 /**
  * Sets `isAbortUnindexed` on aborted batches that have no `.txnindex` entry. `markers` maps ABORT marker offsets to
  * segment base offsets. Unreadable indexes are skipped; `validateAuxiliaryFiles` reports them.
- * @throws {ScanCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function flagUnindexedAborts(
   { disk, files }: { readonly disk: Disk; readonly files: PartitionFiles },
@@ -27,7 +28,7 @@ export async function flagUnindexedAborts(
     batches,
     markers,
   }: { readonly batches: readonly FlaggableBatch[]; readonly markers: ReadonlyMap<number, number> },
-  control: Pick<ScanControl, 'yieldIfDue'>,
+  control: YieldingTask,
 ): Promise<void> {
   const indexedBySegment = new Map<number, ReadonlySet<number> | undefined>();
   for (const batch of batches) {
@@ -44,7 +45,7 @@ export async function flagUnindexedAborts(
 async function readIndexedAborts(
   { disk, files }: { readonly disk: Disk; readonly files: PartitionFiles },
   segment: number,
-  control: Pick<ScanControl, 'yieldIfDue'>,
+  control: YieldingTask,
 ): Promise<ReadonlySet<number> | undefined> {
   const log = files.segments.find(({ baseOffset }) => baseOffset === segment)?.path;
   const path = log?.replace(/\.log$/, '.txnindex');

@@ -1,7 +1,7 @@
 import type { Disk, DiskFile } from '#core/base/disk.ts';
+import type { YieldingTask } from '#core/base/task.ts';
 import { openSegmentFile } from '../read/file-access.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
-import type { ScanControl } from '../scan/scan-control.ts';
 import { SegmentScanner, SMALL_CHUNK_SIZE } from '../scan/segment-scanner.ts';
 
 /** The segment and byte position at which a batch starts. */
@@ -15,7 +15,7 @@ export interface WalkOptions {
   readonly from: LogPosition;
   /** `headers` reads only batch headers; `contents` also verifies CRCs. */
   readonly depth: 'headers' | 'contents';
-  readonly control: Pick<ScanControl, 'yieldIfDue'>;
+  readonly control: YieldingTask;
   /** If true, each segment is read only up to its listed size, ignoring later appends. */
   readonly isCut?: boolean;
   /** Called for each corrupt region that is skipped. */
@@ -32,7 +32,7 @@ export interface WalkedBatch {
 
 /**
  * Yields a partition's batches from a position onwards, across segments, skipping corrupt regions.
- * @throws {ScanCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function* walkBatches(
   disk: Disk,

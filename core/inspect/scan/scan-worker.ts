@@ -1,16 +1,11 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
+import { Task, type TaskProgress } from '#core/base/task.ts';
 import type { OffsetSummaryView } from '#core/lab-api/views/log-source-views.ts';
 import { computeOffsetSummary, type OffsetSummaryOptions } from '../summary/offset-summary.ts';
-import { ScanControl } from './scan-control.ts';
-
-export interface ScanProgress {
-  readonly doneBytes: number;
-  readonly totalBytes: number;
-}
 
 export interface RunningScan<T> {
-  /** Rejects with `ScanCancelled` or `NotALogError`. */
+  /** Rejects with `TaskCancelledError` or `NotALogError`. */
   readonly result: Promise<T>;
   /** Requests cancellation. Has no effect once the scan has finished. */
   cancel(): void;
@@ -21,7 +16,7 @@ export interface ScanWorker {
   /** Starts an offset summary. `onProgress` is called a few times per second. */
   startSummary(
     options: OffsetSummaryOptions,
-    onProgress: (progress: ScanProgress) => void,
+    onProgress: (progress: TaskProgress) => void,
   ): RunningScan<OffsetSummaryView>;
   /** Cancels all running scans. */
   close(): Promise<void>;
@@ -38,14 +33,15 @@ export class InlineScanWorker implements ScanWorker {
 
   startSummary(
     options: OffsetSummaryOptions,
-    onProgress: (progress: ScanProgress) => void,
+    onProgress: (progress: TaskProgress) => void,
   ): RunningScan<OffsetSummaryView> {
-    const control = new ScanControl({ clock: this.#platform.clock, onProgress });
+    const abort = new AbortController();
+    const task = new Task({ clock: this.#platform.clock, signal: abort.signal, onProgress });
     const running = {
-      result: computeOffsetSummary(this.#platform, options, control).finally(() =>
+      result: computeOffsetSummary(this.#platform, options, task).finally(() =>
         this.#running.delete(running),
       ),
-      cancel: () => control.cancel(),
+      cancel: () => abort.abort(),
     };
     this.#running.add(running);
     return running;

@@ -1,10 +1,10 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
+import type { Task, YieldingTask } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { OffsetSummaryView, PartitionSummaryView } from '#core/lab-api/views/log-source-views.ts';
 import { readOffsetCheckpoint } from '../read/offset-checkpoint.ts';
 import { dirName, findPartitions, type PartitionFiles } from '../read/partition-files.ts';
-import type { ScanControl, ScanYielder } from '../scan/scan-control.ts';
 import { addCounts, ZERO_COUNTS } from './offset-counter.ts';
 import { PartitionSummarizer } from './partition-summarizer.ts';
 import { isTransactionStateLog, readTransactionalIds } from './transactional-ids.ts';
@@ -61,18 +61,18 @@ function applyLiveSizes(files: PartitionFiles, known: LivePartitionOffsets | und
 /**
  * Scans the partitions at a path and classifies every offset by transaction status or gap cause.
  * @throws {NotALogError} If the path contains no Kafka files.
- * @throws {ScanCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function computeOffsetSummary(
   { disk, clock }: { readonly disk: Disk; readonly clock: Clock },
   options: OffsetSummaryOptions,
-  control: ScanControl,
+  control: Task,
 ): Promise<OffsetSummaryView> {
   const startedAtMs = clock.monotonicMs();
   const all = findPartitions(disk, options.path);
   const found = selectPartitions(all, options);
   const stateLogs = all.filter(isTransactionStateLog);
-  control.totalBytes = sumSegmentBytes(found) + sumSegmentBytes(stateLogs);
+  control.setRemaining(sumSegmentBytes(found) + sumSegmentBytes(stateLogs));
   const transactionalIds = await readTransactionalIds(disk, stateLogs, control);
   const partitions: PartitionSummaryView[] = [];
   const checkpoints = new CheckpointCache(disk);
@@ -91,7 +91,7 @@ export async function computeOffsetSummary(
   return {
     atMs: clock.nowMs(),
     tookMs: clock.monotonicMs() - startedAtMs,
-    bytesRead: control.doneBytes,
+    bytesRead: control.progress.doneBytes,
     partitions,
     counts: partitions.reduce((sum, { counts }) => addCounts(sum, counts), ZERO_COUNTS),
   };
@@ -103,7 +103,7 @@ export async function computeOffsetSummary(
  */
 export function createOffsetSummarizer(
   disk: Disk,
-): (files: PartitionFiles, control: ScanYielder) => Promise<PartitionSummaryView> {
+): (files: PartitionFiles, control: YieldingTask) => Promise<PartitionSummaryView> {
   const checkpoints = new CheckpointCache(disk);
   return (files, control) =>
     new PartitionSummarizer(disk, files, {

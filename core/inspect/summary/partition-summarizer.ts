@@ -1,4 +1,5 @@
 import type { Disk } from '#core/base/disk.ts';
+import type { YieldingTask } from '#core/base/task.ts';
 import type {
   CorruptionView,
   PartitionSummaryView,
@@ -14,7 +15,6 @@ import { baseName, type PartitionFiles } from '../read/partition-files.ts';
 import { isTooLarge } from '../scan/batch-too-large-error.ts';
 import { reportUnreadableSegments, toCorruptionView } from '../scan/corruption.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
-import type { ScanYielder } from '../scan/scan-control.ts';
 import { SegmentScanner } from '../scan/segment-scanner.ts';
 import { readAbortedRanges, readProducerSnapshotAt } from './auxiliary-state.ts';
 import { CorruptionList } from './corruption-list.ts';
@@ -79,7 +79,7 @@ export class PartitionSummarizer {
     this.#gaps = new GapClassifier(this.#offsets, { cleanedTo: context.cleanedTo, aborted });
   }
 
-  async summarize(control: ScanYielder): Promise<PartitionSummaryView> {
+  async summarize(control: YieldingTask): Promise<PartitionSummaryView> {
     const { segments } = this.#files;
     if (segments.length === 0)
       for (const corruption of reportUnreadableSegments(this.#files)) this.#corruptions.add(corruption);
@@ -129,7 +129,7 @@ export class PartitionSummarizer {
     }
   }
 
-  async #scanSegment(segment: SegmentFile, isNewest: boolean, control: ScanYielder): Promise<void> {
+  async #scanSegment(segment: SegmentFile, isNewest: boolean, control: YieldingTask): Promise<void> {
     // A running broker may have deleted the segment since it was listed.
     const file = openSegmentFile(this.#disk, segment);
     this.#gaps.isSegmentDeleted = file === undefined;

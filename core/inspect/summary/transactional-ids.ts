@@ -1,4 +1,5 @@
 import type { Disk } from '#core/base/disk.ts';
+import type { Task } from '#core/base/task.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import { decodeStored } from '#core/protocol/schema/codec.ts';
@@ -6,7 +7,6 @@ import { TransactionLogKey, TransactionLogValue } from '#core/protocol/stored/tr
 import { openSegmentFile } from '../read/file-access.ts';
 import type { SegmentFile } from '../read/partition-directory.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
-import type { ScanControl } from '../scan/scan-control.ts';
 import { SegmentScanner } from '../scan/segment-scanner.ts';
 
 const STATE_TOPIC = '__transaction_state';
@@ -26,7 +26,7 @@ export function isTransactionStateLog({ topic }: PartitionFiles): boolean {
 export async function readTransactionalIds(
   disk: Disk,
   stateLogs: readonly PartitionFiles[],
-  control: ScanControl,
+  control: Task,
 ): Promise<ReadonlyMap<number, string>> {
   const ids = new Map<number, string>();
   const segments = stateLogs.flatMap((files) => files.segments);
@@ -39,7 +39,7 @@ async function readSegment(
   disk: Disk,
   log: SegmentFile,
   ids: Map<number, string>,
-  control: ScanControl,
+  control: Task,
 ): Promise<void> {
   const file = log.size === 0 ? undefined : openSegmentFile(disk, log);
   if (file === undefined) return;

@@ -2,7 +2,9 @@
  * Validates a partition's index, producer snapshot, checkpoint and metadata files, and predicts how each problem
  * affects Kafka's startup.
  */
+
 import type { Disk } from '#core/base/disk.ts';
+import { TaskCancelledError, type YieldingTask } from '#core/base/task.ts';
 import { parseMessage } from '#core/lab-api/message.ts';
 import type { CorruptionView, StartUpEffect } from '#core/lab-api/views/log-source-views.ts';
 import {
@@ -15,7 +17,6 @@ import {
 } from '../auxiliary/auxiliary-file.ts';
 import { tryReadText } from '../read/file-access.ts';
 import { baseName, dirName, type PartitionFiles } from '../read/partition-files.ts';
-import { ScanCancelled, type ScanYielder } from '../scan/scan-control.ts';
 
 const ENTRIES_PER_YIELD = 256;
 const SEGMENT_NAME = /^[0-9]{20}\./;
@@ -40,12 +41,12 @@ const CLEAN_START_EFFECTS: { readonly [kind: string]: StartUpEffect } = {
  * - `corruptSegments`: base offsets of the segments whose `.log` is itself corrupt.
  * - `hasProducers`: the log contains producer IDs, so a missing producer snapshot matters.
  *
- * @throws {ScanCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function validateAuxiliaryFiles(
   disk: Disk,
   files: PartitionFiles,
-  control: ScanYielder,
+  control: YieldingTask,
   {
     shapeOnly = false,
     corruptSegments = new Set(),
@@ -192,12 +193,12 @@ export function detectLostTail(
 
 /**
  * Returns the reason why an auxiliary file is corrupt, or null if it is valid or not an auxiliary file.
- * @throws {ScanCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function validateAuxiliaryFile(
   disk: Disk,
   path: string,
-  control: ScanYielder,
+  control: YieldingTask,
 ): Promise<string | null> {
   const file = identifyAuxiliaryFile(path);
   return file === undefined ? null : findCorruption(disk, file, { control, shapeOnly: false });
@@ -206,7 +207,7 @@ export async function validateAuxiliaryFile(
 async function findCorruption(
   disk: Disk,
   file: AuxiliaryFile,
-  { control, shapeOnly }: { readonly control: ScanYielder; readonly shapeOnly: boolean },
+  { control, shapeOnly }: { readonly control: YieldingTask; readonly shapeOnly: boolean },
 ): Promise<string | null> {
   try {
     const entries = readAuxiliaryEntries(disk, file, { shapeOnly });
@@ -216,7 +217,7 @@ async function findCorruption(
       if (i % ENTRIES_PER_YIELD === 0) await control.yieldIfDue(0);
     }
   } catch (error) {
-    if (error instanceof ScanCancelled) throw error;
+    if (error instanceof TaskCancelledError) throw error;
     return describeAuxiliaryReadError(error);
   }
 }

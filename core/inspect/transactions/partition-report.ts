@@ -1,6 +1,8 @@
 /** Builds the partition report that `inspect --json` prints. */
+
 import type { Disk } from '#core/base/disk.ts';
 import { preview } from '#core/base/preview.ts';
+import type { YieldingTask } from '#core/base/task.ts';
 import type { RecordStatus } from '#core/lab-api/views/lab-views.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import type { AuxiliaryFileCorruption } from '../auxiliary/auxiliary-file.ts';
@@ -11,7 +13,6 @@ import type { SegmentFile } from '../read/partition-directory.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
 import { readBatch } from '../read/read-batch.ts';
 import { SegmentReader } from '../read/segment-reader.ts';
-import type { ScanControl } from '../scan/scan-control.ts';
 import type { InspectedTransaction } from './transaction-resolver.ts';
 import { readControlStatus, TransactionResolver } from './transaction-resolver.ts';
 
@@ -74,8 +75,6 @@ export interface RecordsAfterCorruption {
   readonly records: readonly RecordReport[];
 }
 
-type YieldControl = Pick<ScanControl, 'yieldIfDue'>;
-
 /** A partition's batches in file order, and where reading stopped. */
 interface PartitionContents {
   readonly batches: readonly InspectedBatch[];
@@ -89,7 +88,7 @@ interface PartitionContents {
 async function readContents(
   disk: Disk,
   files: PartitionFiles,
-  control: YieldControl,
+  control: YieldingTask,
 ): Promise<PartitionContents> {
   const batches: InspectedBatch[] = [];
   for (const [i, segment] of files.segments.entries()) {
@@ -115,7 +114,7 @@ async function readContents(
 async function readInto(
   batches: InspectedBatch[],
   disk: Disk,
-  { segment, control }: { readonly segment: SegmentFile; readonly control: YieldControl },
+  { segment, control }: { readonly segment: SegmentFile; readonly control: YieldingTask },
 ): Promise<SegmentReadFailure | null> {
   const file = openSegmentFile(disk, segment);
   if (file === undefined) return null;
@@ -134,7 +133,7 @@ async function readInto(
 async function readAfterCorruption(
   disk: Disk,
   files: PartitionFiles,
-  { from, control }: { readonly from: LogPosition; readonly control: YieldControl },
+  { from, control }: { readonly from: LogPosition; readonly control: YieldingTask },
 ): Promise<RecordsAfterCorruption | undefined> {
   const batches: InspectedBatch[] = [];
   for await (const { segment, scanner } of walkBatches(disk, files, { from, depth: 'contents', control })) {
@@ -166,12 +165,12 @@ async function ignoreDecodeError(batch: Promise<InspectedBatch>): Promise<Inspec
 
 /**
  * Reads a partition and determines the transaction status of every record.
- * @throws {ScanCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function reportPartition(
   disk: Disk,
   files: PartitionFiles,
-  control: YieldControl,
+  control: YieldingTask,
 ): Promise<PartitionReport> {
   const {
     batches,

@@ -1,10 +1,10 @@
+import { Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { isInternalTopic } from '#core/broker/topics/topic-names.ts';
 import { annotateFile } from '#core/inspect/annotate/annotate-file.ts';
 import { explainBatch } from '#core/inspect/annotate/explain-batch.ts';
 import { findRecord } from '#core/inspect/pages/find-record.ts';
 import { type RecordContentsRequest, toRecordContentsView } from '#core/inspect/record-contents.ts';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import type { ByteView, FileKind, PartitionView } from '#core/lab-api/views/lab-views.ts';
 import type { RecordContentsView } from '#core/lab-api/views/record-views.ts';
@@ -43,7 +43,7 @@ export function createLogCalls(lab: Lab): NamespaceHandlers<'log' | 'topics'> {
     'log.batches': ({ topic, partition, direction, ...request }) =>
       readWithSequence(bus, () => {
         const read = direction === 'up' ? readBatchWindow : readBatchWindowBefore;
-        const control = new ScanControl({ clock: lab.platform.clock });
+        const control = new Task({ clock: lab.platform.clock });
         return read(
           { log: lab.log(topic, partition), history, yieldIfDue: () => control.yieldIfDue(0) },
           request,
@@ -73,7 +73,7 @@ export function createLogCalls(lab: Lab): NamespaceHandlers<'log' | 'topics'> {
  */
 async function listPartitionViews(lab: Lab): Promise<readonly PartitionView[]> {
   const { disk, clock } = lab.platform;
-  const control = new ScanControl({ clock });
+  const control = new Task({ clock });
   const views: PartitionView[] = [];
   for (const log of [...lab.broker.topics.all()].flatMap((topic) => lab.getLogs(topic.name))) {
     // The topic may have been deleted meanwhile.
@@ -91,7 +91,7 @@ async function readRecordContents(
   request: RecordContentsRequest,
 ): Promise<RecordContentsView> {
   const { offset } = request;
-  const control = new ScanControl({ clock: lab.platform.clock });
+  const control = new Task({ clock: lab.platform.clock });
   const [batch] = log.batchesFrom(offset);
   const name = partitionName(log.topicPartition);
   const record = batch === undefined ? null : await findRecord(batch, offset, () => control.yieldIfDue(0));
@@ -113,7 +113,7 @@ async function readBatchBytes(
   log: PartitionLog,
   { topic, baseOffset }: { readonly topic: string; readonly baseOffset: number },
 ): Promise<ByteView> {
-  const control = new ScanControl({ clock: lab.platform.clock });
+  const control = new Task({ clock: lab.platform.clock });
 
   const location = log.locate(baseOffset);
   const [batch] = log.batchesFrom(baseOffset);

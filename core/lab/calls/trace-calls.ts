@@ -1,12 +1,12 @@
+import { Task } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import type { SnapshotRef } from '#core/lab-api/views/snapshot-views.ts';
 import type { TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
-import { CancellableTask } from '#core/snapshot/cancellable-task.ts';
 import type { Lab } from '../lab.ts';
 import { toSnapshotError } from '../snapshots/snapshot-errors.ts';
 import { resolveLogSource } from '../snapshots/snapshot-refs.ts';
 import { readTrace } from '../trace/read-trace.ts';
-import type { TraceEvents, TraceProgress } from '../trace/trace-source.ts';
+import type { TraceEvents } from '../trace/trace-source.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handler that builds transaction traces. */
@@ -14,32 +14,21 @@ export function createTraceCalls(lab: Lab): NamespaceHandlers<'xray'> {
   const { disk, clock } = lab.platform;
   return {
     'xray.read': async ({ job, source, target }) => {
-      const read = async (task: CancellableTask): Promise<TransactionTraceView> => {
-        const progress = createTraceProgress(task);
-        const logs = await resolveLogSource(lab, source, () => progress.yieldIfDue(0));
+      const read = async (task: Task): Promise<TransactionTraceView> => {
+        const logs = await resolveLogSource(lab, source, task.yieldIfDue);
         try {
-          return await readTrace({ disk, logs, lab: findTraceEvents(lab, source), pace: progress }, target);
+          return await readTrace({ disk, logs, lab: findTraceEvents(lab, source), task }, target);
         } finally {
           logs.release();
         }
       };
       try {
         return await (lab.snapshots === undefined
-          ? read(new CancellableTask(clock))
+          ? read(new Task({ clock }))
           : lab.snapshots.jobs.run(job, read));
       } catch (error) {
         throw toSnapshotError(error, 'The X-ray was not made');
       }
-    },
-  };
-}
-
-function createTraceProgress(task: CancellableTask): TraceProgress {
-  return {
-    expect: (bytes) => task.setRemaining(bytes),
-    yieldIfDue: (bytes) => {
-      if (bytes > 0) task.advance(bytes);
-      return task.yieldIfDue();
     },
   };
 }

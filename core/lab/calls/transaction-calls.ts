@@ -1,4 +1,4 @@
-import { TimeSlices } from '#core/log/scheduling/time-slices.ts';
+import { Task } from '#core/base/task.ts';
 import type { Lab } from '../lab.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import { toTransactionView } from '../views/transaction-views.ts';
@@ -29,7 +29,7 @@ export function createTransactionCalls(lab: Lab): NamespaceHandlers<'transaction
       if (log === undefined) return withSequence(bus, []);
       return withSequence(
         bus,
-        await readTransactionRecords(log, transactionalId, new TimeSlices(lab.platform.clock)),
+        await readTransactionRecords(log, transactionalId, new Task({ clock: lab.platform.clock })),
       );
     },
   };

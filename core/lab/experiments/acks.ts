@@ -39,7 +39,7 @@ const VARIANTS: readonly BenchmarkVariantPlan[] = ['0', '1', 'all'].map((acks) =
 
 /**
  * Measures throughput and latency for each acks setting.
- * @throws {ExperimentCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function measureAcks(
   context: ExperimentContext,

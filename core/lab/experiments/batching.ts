@@ -34,7 +34,7 @@ export const BATCHING_DEFAULTS: BatchingOptions = {
 
 /**
  * Measures throughput and latency for each cell of the batch.size × linger.ms grid.
- * @throws {ExperimentCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function measureBatching(
   context: ExperimentContext,

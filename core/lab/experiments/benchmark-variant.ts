@@ -1,4 +1,5 @@
 import { sleep } from '#core/base/clock.ts';
+import { TaskCancelledError } from '#core/base/task.ts';
 import type { Json } from '#core/events/events.ts';
 import type { RunMetrics } from '#core/lab-api/views/experiment-views.ts';
 import type { ClientMajorVersion } from '#core/lab-api/views/scenario-views.ts';
@@ -6,7 +7,6 @@ import type { LabProcess } from '../producers/lab-process.ts';
 import type { LoadPlan, LoadResult } from '../producers/load-plan.ts';
 import { AppendCounter } from './append-counter.ts';
 import type { ExperimentContext } from './experiment-context.ts';
-import { ExperimentCancelled } from './experiment-control.ts';
 
 /** Maximum wait for the broker to append records sent with acks=0. */
 const WRITE_WAIT_MS = 5_000;
@@ -83,10 +83,10 @@ export class BenchmarkVariant {
 
   /**
    * Runs the load once.
-   * @throws {ExperimentCancelled} If `signal` is aborted; the variant is then unusable.
+   * @throws {TaskCancelledError} If `signal` is aborted; the variant is then unusable.
    */
   async run(load: LoadPlan, signal?: AbortSignal): Promise<RunMetrics> {
-    if (isAborted(signal)) throw new ExperimentCancelled();
+    if (isAborted(signal)) throw new TaskCancelledError();
     const stop = (): void => void this.#process.kill();
     signal?.addEventListener('abort', stop);
     const { warmupCount = 0, ...measured } = load;
@@ -102,7 +102,7 @@ export class BenchmarkVariant {
         written.close();
       }
     } catch (error) {
-      throw isAborted(signal) ? new ExperimentCancelled() : error;
+      throw isAborted(signal) ? new TaskCancelledError() : error;
     } finally {
       signal?.removeEventListener('abort', stop);
     }

@@ -2,8 +2,10 @@
  * Claim C16: compares the compression codecs on the same data. Ratio and speed are measured in the lab process by
  * repeatedly compressing one block. Record latency is measured end to end, with one producer process per codec.
  */
+
 import { type Clock, sleep } from '#core/base/clock.ts';
 import type { Random } from '#core/base/random.ts';
+import { TaskCancelledError } from '#core/base/task.ts';
 import type { CodecRow, CodecsResult } from '#core/lab-api/views/experiment-views.ts';
 import type { CodecName } from '#core/protocol/compression/compression.ts';
 import {
@@ -17,7 +19,7 @@ import {
 } from '#core/protocol/compression/compression.ts';
 import { LoadValues } from '../producers/load-values.ts';
 import type { ExperimentContext } from './experiment-context.ts';
-import { ExperimentCancelled, type ExperimentControl } from './experiment-control.ts';
+import type { ExperimentControl } from './experiment-control.ts';
 import { runBenchmark } from './run-benchmark.ts';
 import { computeSummaryStats } from './summary-stats.ts';
 
@@ -48,7 +50,7 @@ type BlockMetrics = Pick<CodecRow, 'ratio' | 'compressMicros' | 'decompressMicro
 
 /**
  * Measures compression ratio, speed and producer latency for each codec.
- * @throws {ExperimentCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function measureCodecs(
   context: ExperimentContext & { readonly platform: { readonly random: Random } },
@@ -118,7 +120,7 @@ async function measureBlock(
     compressMicros.push(await measureMicros(clock, compressBlock));
     decompressMicros.push(await measureMicros(clock, decompressBlock));
     if (clock.monotonicMs() - sliceMs < SLICE_MS) continue;
-    if (signal?.aborted === true) throw new ExperimentCancelled();
+    if (signal?.aborted === true) throw new TaskCancelledError();
     await sleep(clock, 0);
     sliceMs = clock.monotonicMs();
   }

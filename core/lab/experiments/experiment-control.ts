@@ -7,8 +7,3 @@ export interface ExperimentControl {
   /** Called before each run and once after the last. */
   readonly progress?: ((progress: ExperimentProgress) => void) | undefined;
 }
-
-/** Thrown when an experiment is cancelled. */
-export class ExperimentCancelled extends Error {
-  override readonly name = 'ExperimentCancelled';
-}

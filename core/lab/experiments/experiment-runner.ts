@@ -1,3 +1,4 @@
+import { TaskCancelledError } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import type {
   ExperimentName,
@@ -6,7 +7,6 @@ import type {
   ExperimentsView,
   MachineView,
 } from '#core/lab-api/views/experiment-views.ts';
-import { ExperimentCancelled } from './experiment-control.ts';
 import { type ExperimentRunnerContext, runExperiment } from './run-experiment.ts';
 
 interface RunningExperiment {
@@ -96,7 +96,7 @@ export class ExperimentRunner {
       const atMs = this.#context.clock.nowMs();
       this.#results.set(experiment, { ...measured, atMs, tookMs: atMs - startedAtMs });
     } catch (error) {
-      if (!(error instanceof ExperimentCancelled)) {
+      if (!(error instanceof TaskCancelledError)) {
         this.#failure = { experiment, reason: error instanceof Error ? error.message : String(error) };
       }
     }

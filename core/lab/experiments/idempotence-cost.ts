@@ -48,7 +48,7 @@ export const IDEMPOTENCE_DEFAULTS: IdempotenceOptions = {
 
 /**
  * Measures the throughput and CPU cost of idempotence, in percent.
- * @throws {ExperimentCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function measureIdempotenceCost(
   context: ExperimentContext,

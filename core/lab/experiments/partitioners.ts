@@ -56,7 +56,7 @@ export function createPartitionerVariants(config: {
 
 /**
  * Measures batching, latency and CPU time for each partitioner.
- * @throws {ExperimentCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function measurePartitioners(
   context: ExperimentContext,

@@ -35,7 +35,7 @@ export interface BenchmarkOptions {
 /**
  * Runs each variant once per round and returns the results in input order. The run order is reversed in every other
  * round, so that a drift in machine speed does not bias the comparison.
- * @throws {ExperimentCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function runBenchmark(
   context: ExperimentContext,

@@ -18,7 +18,7 @@ export type ExperimentRunnerContext = ExperimentContext & { readonly platform: {
 
 /**
  * Runs the named experiment with its default options.
- * @throws {ExperimentCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function runExperiment(
   experiment: ExperimentName,

@@ -49,7 +49,7 @@ const SLOW_PARTITION = 0;
 
 /**
  * Measures the share of records that each partitioner sends to the slow broker.
- * @throws {ExperimentCancelled}
+ * @throws {TaskCancelledError}
  */
 export async function measureSlowBroker(
   context: ExperimentContext,

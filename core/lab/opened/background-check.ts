@@ -1,8 +1,8 @@
 import type { Cancel, Clock } from '#core/base/clock.ts';
+import { TaskCancelledError, type TaskProgress } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { ListedPartition, PathListing } from '#core/inspect/pages/listing.ts';
-import { ScanCancelled } from '#core/inspect/scan/scan-control.ts';
-import type { RunningScan, ScanProgress, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
+import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import type {
   CorruptionView,
   IntegrityCheckView,
@@ -40,7 +40,7 @@ interface PartitionCheckResult {
 export interface BackgroundCheckOptions {
   readonly clock: Clock;
   readonly scans: ScanWorker;
-  readonly onProgress: (progress: ScanProgress) => void;
+  readonly onProgress: (progress: TaskProgress) => void;
   /** Called after each partition is checked. */
   readonly onChange: () => void;
 }
@@ -235,7 +235,7 @@ export class BackgroundCheck {
       }
     } catch (error) {
       // Cancelled by `close`, or by `suspend`, whose caller resumes the check.
-      if (!(error instanceof ScanCancelled)) throw error;
+      if (!(error instanceof TaskCancelledError)) throw error;
     } finally {
       this.#isLooping = false;
       this.#running = undefined;
@@ -260,7 +260,7 @@ export class BackgroundCheck {
         return { damages, holes: fromSegment > 0 ? null : { holes, holesLeftOut }, hasFailed: false };
       },
       (error: unknown) => {
-        if (error instanceof ScanCancelled) throw error;
+        if (error instanceof TaskCancelledError) throw error;
         return { damages: [], holes: null, hasFailed: true };
       },
     );
@@ -290,7 +290,7 @@ export class BackgroundCheck {
       if (isQuiet) return;
       this.#scanBytes = doneBytes;
       const { state, ...progress } = this.view();
-      if (state === 'running') onProgress(progress);
+      if (state === 'running') onProgress({ phase: 'verify', ...progress });
     });
   }
 }

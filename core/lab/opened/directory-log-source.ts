@@ -1,14 +1,14 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import type { Message } from '#core/base/message.ts';
+import { Task, type TaskProgress } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { findCorruptAuxiliaryFiles } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { type ListedPartition, listPath, type PathListing } from '#core/inspect/pages/listing.ts';
 import { readLogEnd, readPartitionState, toPreliminaryView } from '#core/inspect/pages/partition-state.ts';
 import { runQuickCheck } from '#core/inspect/pages/quick-check.ts';
 import { baseName, NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
-import { ScanCancelled, ScanControl } from '#core/inspect/scan/scan-control.ts';
-import type { RunningScan, ScanProgress, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
+import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { isTransactionStateLog, readTransactionalIds } from '#core/inspect/summary/transactional-ids.ts';
 import { validateAuxiliaryFile } from '#core/inspect/summary/validate-auxiliary-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
@@ -43,7 +43,7 @@ export interface DirectoryLogSourceOptions {
   /** Reports a change, with the same values as the `opened.changed` event. */
   readonly onChange: (change: 'files' | 'survey' | 'gone') => void;
   /** Reports progress of the background integrity check. */
-  readonly onProgress: (progress: ScanProgress) => void;
+  readonly onProgress: (progress: TaskProgress) => void;
 }
 
 /**
@@ -54,14 +54,13 @@ export class DirectoryLogSource {
   readonly id: string;
   readonly openedAtMs: number;
   readonly #options: DirectoryLogSourceOptions;
-  readonly #controls = new Set<ScanControl>();
+  readonly #abort = new AbortController();
   readonly #cache = new Map<string, CachedPartition>();
   readonly #check: BackgroundCheck;
   #listing: PathListing;
   #fileCorruptions: ReadonlyMap<string, Message> = new Map();
   #loading: Promise<void> = Promise.resolve();
   #exists = true;
-  #isClosed = false;
   /** The transactional IDs loaded so far, by producer ID. */
   #transactionalIds: ReadonlyMap<number, string> = new Map();
   revision = 1;
@@ -88,7 +87,7 @@ export class DirectoryLogSource {
    */
   static async open(options: DirectoryLogSourceOptions, path: string): Promise<DirectoryLogSource> {
     const { disk, clock } = options;
-    return new DirectoryLogSource(options, await listPath(disk, path, new ScanControl({ clock })));
+    return new DirectoryLogSource(options, await listPath(disk, path, new Task({ clock })));
   }
 
   get path(): string {
@@ -135,17 +134,12 @@ export class DirectoryLogSource {
 
   /**
    * Runs a scan that is cancelled when this source is closed.
-   * @throws {ScanCancelled}
+   * @throws {TaskCancelledError}
    */
-  async run<T>(scan: (control: ScanControl) => Promise<T>): Promise<T> {
-    if (this.#isClosed) throw new ScanCancelled();
-    const control = new ScanControl({ clock: this.#options.clock });
-    this.#controls.add(control);
-    try {
-      return await scan(control);
-    } finally {
-      this.#controls.delete(control);
-    }
+  async run<T>(scan: (control: Task) => Promise<T>): Promise<T> {
+    const task = new Task({ clock: this.#options.clock, signal: this.#abort.signal });
+    task.throwIfCancelled();
+    return scan(task);
   }
 
   /** Returns all partitions. Those that have not loaded in time contain only data derived from the file listing. */
@@ -248,11 +242,11 @@ export class DirectoryLogSource {
         this.#loadFullState.bind(this),
       ]) {
         for (const listed of partitions) {
-          if (this.#isClosed || partitions !== this.#listing.partitions) return;
+          if (this.#abort.signal.aborted || partitions !== this.#listing.partitions) return;
           await step(listed);
         }
       }
-      if (this.#isClosed) return;
+      if (this.#abort.signal.aborted) return;
       this.#options.onChange('survey');
     };
     // A partition that fails to load is retried when it is requested.
@@ -271,7 +265,7 @@ export class DirectoryLogSource {
 
   /**
    * Runs the offset summary that `start` begins. Cancels the previous summary and suspends the background check.
-   * @throws {ScanCancelled}
+   * @throws {TaskCancelledError}
    * @throws {NotALogError}
    */
   async runSummary(start: () => RunningScan<OffsetSummaryView>): Promise<OffsetSummaryView> {
@@ -311,11 +305,11 @@ export class DirectoryLogSource {
 
   /**
    * Lists the files again and returns true if any were added, changed or removed.
-   * @throws {ScanCancelled}
+   * @throws {TaskCancelledError}
    */
   async refresh(): Promise<boolean> {
     const listing = await this.#listAgain();
-    if (this.#isClosed) return false;
+    if (this.#abort.signal.aborted) return false;
     if (listing === undefined) {
       if (!this.#exists) return false;
       this.#exists = false;
@@ -348,10 +342,9 @@ export class DirectoryLogSource {
   }
 
   close(): void {
-    this.#isClosed = true;
+    this.#abort.abort();
     this.#summaryScan?.cancel();
     this.#check.close();
-    for (const control of this.#controls) control.cancel();
   }
 }
 

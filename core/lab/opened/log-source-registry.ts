@@ -2,11 +2,11 @@ import type { Cancel, Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
+import { TaskCancelledError, type TaskProgress } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import { describeIoError } from '#core/inspect/read/file-access.ts';
 import { NotALogError, UnreadableError } from '#core/inspect/read/partition-files.ts';
-import { ScanCancelled } from '#core/inspect/scan/scan-control.ts';
-import type { RunningScan, ScanProgress, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
+import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import type { OffsetSummaryOptions } from '#core/inspect/summary/offset-summary.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import type { LogSourceView, OffsetSummaryView } from '#core/lab-api/views/log-source-views.ts';
@@ -68,8 +68,8 @@ export class LogSourceRegistry {
     const { disk, clock, scans, bus } = this.#options;
     const id = `o${this.#nextId++}`;
     const onChange = (what: string): void => this.#publish(id, what);
-    const onProgress = (progress: ScanProgress): void =>
-      bus.publish('inspect.progress', { opened: id, doing: 'check', ...progress });
+    const onProgress = ({ doneBytes, totalBytes }: TaskProgress): void =>
+      bus.publish('inspect.progress', { opened: id, doing: 'check', doneBytes, totalBytes });
     const source = await DirectoryLogSource.open({ id, disk, clock, scans, onChange, onProgress }, path);
     this.#sources.set(id, source);
     this.#publish(id, 'opened');
@@ -123,8 +123,8 @@ export class LogSourceRegistry {
 
   #scan(opened: string, options: OffsetSummaryOptions): RunningScan<OffsetSummaryView> {
     const { scans, bus } = this.#options;
-    return scans.startSummary(options, (progress) =>
-      bus.publish('inspect.progress', { opened, doing: 'census', ...progress }),
+    return scans.startSummary(options, ({ doneBytes, totalBytes }) =>
+      bus.publish('inspect.progress', { opened, doing: 'census', doneBytes, totalBytes }),
     );
   }
 
@@ -176,7 +176,7 @@ export async function withUserErrors<T>(path: string, read: () => Promise<T>): P
   try {
     return await read();
   } catch (error) {
-    if (error instanceof ScanCancelled) throw labError('CANCELLED', 'The scan was cancelled.');
+    if (error instanceof TaskCancelledError) throw labError('CANCELLED', 'The scan was cancelled.');
     if (error instanceof UnreadableError) throw labError('CANNOT_READ', error.message);
     if (error instanceof NotALogError) {
       const [what = '', hint] = error.message.split(/ (?=Expected |Give )/);

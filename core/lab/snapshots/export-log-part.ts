@@ -1,10 +1,10 @@
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
+import type { Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import type { ExportScope, SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { segmentFileName } from '#core/log/file-names.ts';
-import type { CancellableTask } from '#core/snapshot/cancellable-task.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
 import { writeFile } from '#core/snapshot/save/write-file.ts';
 import { writeZip } from '#core/snapshot/save/write-zip.ts';
@@ -24,7 +24,7 @@ export interface LogPartSelection {
 
 interface LogPartExport extends LogPartSelection {
   readonly path: string;
-  readonly work: CancellableTask;
+  readonly work: Task;
 }
 
 /**
@@ -143,7 +143,7 @@ async function exportFromFiles(
   return checks;
 }
 
-function* trackProgress(chunks: Iterable<Buffer>, task: CancellableTask): Generator<Buffer, void> {
+function* trackProgress(chunks: Iterable<Buffer>, task: Task): Generator<Buffer, void> {
   for (const chunk of chunks) {
     yield chunk;
     task.advance(chunk.length);

@@ -1,13 +1,17 @@
 /** Tracks long-running jobs by caller-chosen name, publishes their progress and supports cancellation. */
+
 import type { Clock } from '#core/base/clock.ts';
+import { Task, TaskCancelledError } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { CancellableTask, TaskCancelledError } from '#core/snapshot/cancellable-task.ts';
 
 export class JobRegistry {
   readonly #clock: Clock;
   readonly #bus: EventBus;
-  readonly #running = new Map<string, { readonly task: CancellableTask; readonly ended: Promise<unknown> }>();
+  readonly #running = new Map<
+    string,
+    { readonly abort: AbortController; readonly ended: Promise<unknown> }
+  >();
   #isClosed = false;
 
   constructor(clock: Clock, bus: EventBus) {
@@ -19,14 +23,17 @@ export class JobRegistry {
    * Runs `action` under the name `job`.
    * @throws {LabError} JOB_EXISTS if a running job has that name.
    */
-  async run<T>(job: string, action: (task: CancellableTask) => Promise<T>): Promise<T> {
-    if (this.#isClosed) throw new TaskCancelledError('the lab ends');
+  async run<T>(job: string, action: (task: Task) => Promise<T>): Promise<T> {
+    if (this.#isClosed) throw new TaskCancelledError();
     if (this.#running.has(job)) throw labError('JOB_EXISTS', `A job named ${job} is running.`);
-    const task = new CancellableTask(this.#clock, (progress) =>
-      this.#bus.publish('evidence.progressed', { job, ...progress }),
-    );
+    const abort = new AbortController();
+    const task = new Task({
+      clock: this.#clock,
+      signal: abort.signal,
+      onProgress: (progress) => this.#bus.publish('evidence.progressed', { job, ...progress }),
+    });
     const running = action(task);
-    this.#running.set(job, { task, ended: running.catch(() => undefined) });
+    this.#running.set(job, { abort, ended: running.catch(() => undefined) });
     try {
       return await running;
     } finally {
@@ -37,7 +44,7 @@ export class JobRegistry {
   /** Cancels a job. Returns false if it is not running. */
   cancel(job: string): boolean {
     const running = this.#running.get(job);
-    running?.task.cancel();
+    running?.abort.abort();
     return running !== undefined;
   }
 
@@ -45,7 +52,7 @@ export class JobRegistry {
   async close(): Promise<void> {
     this.#isClosed = true;
     const running = [...this.#running.values()];
-    for (const { task } of running) task.cancel();
+    for (const { abort } of running) abort.abort();
     await Promise.all(running.map(({ ended }) => ended));
   }
 }

@@ -1,7 +1,7 @@
 import { isDiskError } from '#core/base/disk-error.ts';
+import { TaskCancelledError } from '#core/base/task.ts';
 import { NotALogError } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { TaskCancelledError } from '#core/snapshot/cancellable-task.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import { UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';

@@ -1,5 +1,6 @@
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
+import { Task } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import type {
@@ -10,7 +11,6 @@ import type {
   SnapshotScenario,
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
-import { TimeSlices } from '#core/log/scheduling/time-slices.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { isEventSelected } from '#core/snapshot/archive/timeline.ts';
 import { verifyHistory } from '#core/snapshot/archive/verify-history.ts';
@@ -253,8 +253,8 @@ export class SnapshotService {
       findTopics: async (transactionalId) => {
         const partition = broker.transactions.partitionFor(transactionalId);
         const log = broker.topics.log({ topic: STATE_TOPIC, partition });
-        const slices = new TimeSlices(platform.clock);
-        const records = log === undefined ? [] : await readTransactionRecords(log, transactionalId, slices);
+        const task = new Task({ clock: platform.clock });
+        const records = log === undefined ? [] : await readTransactionRecords(log, transactionalId, task);
         if (records.length === 0) return undefined;
         const partitions = records.flatMap(({ value }) => value?.partitions ?? []);
         return new Set(partitions.map((name) => parsePartitionName(name)?.topic ?? name));

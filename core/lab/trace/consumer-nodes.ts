@@ -5,7 +5,7 @@ import { readOffsetCheckpoint } from '#core/inspect/read/offset-checkpoint.ts';
 import type { TraceMessageId } from '#core/lab-api/views/trace-messages.ts';
 import type { TraceNode } from '#core/lab-api/views/trace-views.ts';
 import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
-import { createSearchControl, type TraceScanSource } from './scan-batches.ts';
+import { beginPartitionSearch, type TraceScanSource } from './scan-batches.ts';
 import { createTraceMessage, type TraceGraph, toRangeParams } from './trace-graph.ts';
 
 /** The records of one transaction in one partition, or a single non-transactional record. */
@@ -57,7 +57,7 @@ export async function addConsumers(
 
   const lastStableOffset =
     files.lastStableOffset ??
-    (await findLastStableOffset(source.disk, files, createSearchControl(source, files)));
+    (await findLastStableOffset(source.disk, files, beginPartitionSearch(source, files)));
   if (outcome === 'abortedUnindexed') addBelow(lastStableOffset, 'reader.committedGetsAborted', 'signal');
   else if (outcome !== 'open') addBelow(lastStableOffset, 'reader.committedGets', 'good');
   if (lastOffset >= lastStableOffset) add('reader.committedWaits', 'signal', { lastStableOffset });

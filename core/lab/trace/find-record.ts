@@ -103,7 +103,7 @@ function createCorruptionError({ topic, partition, offset }: RecordTarget): Erro
 
 /** Verifies the checksum of the scanner's current batch, yielding periodically. */
 async function isIntact(
-  { disk, pace: progress }: TraceSource,
+  { disk, task }: TraceSource,
   {
     path,
     segment,
@@ -125,7 +125,7 @@ async function isIntact(
       const step = check.next();
       if (step === 'batch') return true;
       if (step !== 'checking') return false;
-      const pause = progress.yieldIfDue(0);
+      const pause = task.yieldIfDue(0);
       if (pause !== undefined) await pause;
     }
   } finally {
@@ -143,7 +143,7 @@ interface RecordPreview {
 async function readRecordPreview(
   scanner: SegmentScanner,
   { topic, offset }: RecordTarget,
-  { pace: progress }: TraceSource,
+  { task }: TraceSource,
 ): Promise<RecordPreview | undefined> {
   const { head } = scanner;
   try {
@@ -159,7 +159,7 @@ async function readRecordPreview(
         const transactionalId = topic === STATE_TOPIC ? decodeTransactionalId(cursor.key) : null;
         return { key: preview(cursor.key), value: preview(cursor.value), transactionalId };
       }
-      const pause = cursor.index % YIELD_CHECK_INTERVAL === 0 ? progress.yieldIfDue(0) : undefined;
+      const pause = cursor.index % YIELD_CHECK_INTERVAL === 0 ? task.yieldIfDue(0) : undefined;
       if (pause !== undefined) await pause;
     }
     return undefined;

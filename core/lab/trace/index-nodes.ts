@@ -29,7 +29,7 @@ type MissingEntryReason = 'gone' | 'cut' | 'other';
  */
 export async function addAbortedIndex(
   graph: TraceGraph,
-  { disk, pace: progress }: TraceSource,
+  { disk, task }: TraceSource,
   { files, marker, transaction }: PartitionTransaction,
   markerNodeId: string | undefined,
 ): Promise<'has' | MissingEntryReason> {
@@ -45,7 +45,7 @@ export async function addAbortedIndex(
   } as const;
   const path = `${files.directory}/${segmentFileName(marker.segment, 'txnindex')}`;
   const target = { producerId: transaction.producerId, markerOffset: marker.baseOffset };
-  const entry = await findIndexEntry({ disk, pace: progress }, path, target);
+  const entry = await findIndexEntry({ disk, task }, path, target);
   if (entry === undefined) {
     // A transaction without records needs no index entry.
     if (transaction.records === 0) return 'has';
@@ -89,7 +89,7 @@ function explainMissingEntry(disk: TraceScanSource['disk'], path: string): Missi
 }
 
 async function findIndexEntry(
-  { disk, pace: progress }: TraceScanSource,
+  { disk, task }: TraceScanSource,
   path: string,
   { producerId, markerOffset }: { readonly producerId: number; readonly markerOffset: number },
 ): Promise<
@@ -108,7 +108,7 @@ async function findIndexEntry(
         return { position, firstOffset, lastStableOffset: Number(entry.readBigInt64BE(26)) };
       }
       position += TXN_INDEX_ENTRY_SIZE;
-      const pause = position % (1024 * TXN_INDEX_ENTRY_SIZE) === 0 ? progress.yieldIfDue(0) : undefined;
+      const pause = position % (1024 * TXN_INDEX_ENTRY_SIZE) === 0 ? task.yieldIfDue(0) : undefined;
       if (pause !== undefined) await pause;
     }
     return undefined;

@@ -8,7 +8,7 @@ import type { LogPosition } from '#core/inspect/pages/walk-batches.ts';
 import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
 import { findOpenTransactionStart, scanTransactions, type TransactionCandidate } from './find-transaction.ts';
 import { type PartitionTransaction, readPartitionTransaction } from './partition-transaction.ts';
-import { createSearchControl, findScanStart } from './scan-batches.ts';
+import { beginPartitionSearch, findScanStart } from './scan-batches.ts';
 import { STATE_TOPIC } from './state-topic.ts';
 import type { TraceSource } from './trace-source.ts';
 import { matchesMarkerTime, type TransactionHistory } from './transaction-history.ts';
@@ -180,7 +180,7 @@ async function findPositionByTime(
   const found = await findOffsetByTimestamp(
     { disk, files },
     { timestamp: beganMs - TIMESTAMP_SKEW_MS, fromOffset: 0 },
-    createSearchControl(source, files),
+    beginPartitionSearch(source, files),
   );
   return found === undefined ? undefined : findScanStart(source, files, found.offset);
 }

@@ -1,34 +1,34 @@
 /** Batch scanning with progress reporting, for transaction traces. */
 
+import type { YieldingTask } from '#core/base/task.ts';
 import { findLogPosition } from '#core/inspect/pages/index-lookup.ts';
 import { type LogPosition, type WalkedBatch, walkBatches } from '#core/inspect/pages/walk-batches.ts';
-import type { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import type { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
 import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
 import type { TraceSource } from './trace-source.ts';
 
-export type TraceScanSource = Pick<TraceSource, 'disk' | 'pace'>;
+export type TraceScanSource = Pick<TraceSource, 'disk' | 'task'>;
 
 /**
  * Yields batch headers from a position to the captured end of the log, skipping corrupt regions. Each value is valid
  * only until the next iteration.
  */
 export async function* scanBatchesFrom(
-  { disk, pace: progress }: TraceScanSource,
+  { disk, task }: TraceScanSource,
   files: PartitionSource,
   from: LogPosition | undefined,
   onCorruption: () => void = () => undefined,
 ): AsyncGenerator<WalkedBatch, void> {
   if (from === undefined) return;
-  progress.expect(countBytesFrom(files, from));
-  const control = { yieldIfDue: () => progress.yieldIfDue(0) };
+  task.setRemaining(countBytesFrom(files, from));
+  const control = { yieldIfDue: () => task.yieldIfDue(0) };
   const options = { from, depth: 'headers', control, isCut: true, onCorruption } as const;
   for await (const batch of walkBatches(disk, files, options)) {
     const { size } = batch.scanner.head;
     yield batch;
-    const pause = progress.yieldIfDue(size);
+    const pause = task.yieldIfDue(size);
     if (pause !== undefined) await pause;
   }
 }
@@ -42,13 +42,10 @@ export function findScanStart(
   return findLogPosition(disk, files, offset);
 }
 
-/** Creates a scan control that reports progress against the total size of a partition. */
-export function createSearchControl(
-  { pace: progress }: TraceScanSource,
-  { segments }: PartitionSource,
-): Pick<ScanControl, 'yieldIfDue'> {
-  progress.expect(segments.reduce((sum, { size }) => sum + size, 0));
-  return { yieldIfDue: (bytes) => progress.yieldIfDue(bytes) };
+/** Adds the size of a partition to the expected bytes and returns the task. */
+export function beginPartitionSearch({ task }: TraceScanSource, { segments }: PartitionSource): YieldingTask {
+  task.setRemaining(segments.reduce((sum, { size }) => sum + size, 0));
+  return task;
 }
 
 function countBytesFrom({ segments }: PartitionSource, { segment, position }: LogPosition): number {

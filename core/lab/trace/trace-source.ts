@@ -1,5 +1,7 @@
 /** The inputs of a transaction trace: logs and, where available, recorded events and frames. */
+
 import type { Disk } from '#core/base/disk.ts';
+import type { Task } from '#core/base/task.ts';
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { LogSource, PartitionSource } from '#core/snapshot/compare/log-source.ts';
@@ -15,22 +17,12 @@ export interface TraceEvents {
   readonly hasFrame: (frame: number) => boolean;
 }
 
-/** Progress reporting, yielding and cancellation for a trace. */
-export interface TraceProgress {
-  /** Declares the maximum number of bytes that the next scan will read. */
-  expect(bytes: number): void;
-  /**
-   * Reports bytes read. If it returns a promise, the caller must await it to yield. Throws if the trace was cancelled.
-   */
-  yieldIfDue(bytes: number): Promise<void> | undefined;
-}
-
 export interface TraceSource {
   readonly disk: Disk;
   readonly logs: LogSource;
   /** The recorded events; null if the source has only log files. */
   readonly lab: TraceEvents | null;
-  readonly pace: TraceProgress;
+  readonly task: Pick<Task, 'setRemaining' | 'yieldIfDue'>;
 }
 
 /** Returns true if a partition can contain transactional records, which excludes `__transaction_state`. */

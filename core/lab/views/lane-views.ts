@@ -1,5 +1,5 @@
 import type { Clock } from '#core/base/clock.ts';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
+import { Task } from '#core/base/task.ts';
 import type { BatchView, LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { ConsumerPool } from '../consumers/consumer-pool.ts';
@@ -68,7 +68,7 @@ export class LaneViews {
     ].join(' ');
     const cached = this.#cache.get(log);
     if (cached?.key === key) return cached.batches;
-    const control = new ScanControl({ clock });
+    const control = new Task({ clock });
     const batches = readBatchWindow(
       { log, history, yieldIfDue: () => control.yieldIfDue(0) },
       { fromOffset, untilOffset: logEndOffset - 1 },

@@ -1,3 +1,4 @@
+import type { YieldingTask } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import {
   decodeTransactionRecord,
@@ -21,12 +22,6 @@ const RECORDS_MAX = 1_000;
 /** Number of offsets at the end of a partition that the synchronous read covers. */
 const NEWEST_OFFSETS = 1_000;
 
-/** The part of `TimeSlices` that a long read uses to yield to the event loop. */
-export interface TimeSliceControl {
-  readonly shouldYield: boolean;
-  yieldNow(): Promise<void>;
-}
-
 /**
  * Returns the records of one transactional ID in a __transaction_state partition, oldest first. Yields periodically, so
  * concurrent appends, compaction and deletion may or may not be reflected.
@@ -34,23 +29,25 @@ export interface TimeSliceControl {
 export async function readTransactionRecords(
   log: PartitionLog,
   transactionalId: string,
-  slices: TimeSliceControl,
+  task: YieldingTask,
 ): Promise<readonly TransactionRecordView[]> {
   const views: TransactionRecordView[] = [];
   const end = log.logEndOffset;
   for (let from = log.logStartOffset; from < end; ) {
     // Seek again after each yield, because segments may have been deleted.
     let next = end;
+    let pause: Promise<void> | undefined;
     for (const batch of log.batchesFrom(from)) {
       const records = canReadSync(batch) ? readRecords(batch) : await readRecordsAsync(batch);
       if (!batch.isControl) addViews(views, { log, transactionalId, batch, records });
       if (views.length >= 2 * RECORDS_MAX) views.splice(0, views.length - RECORDS_MAX);
-      if (!slices.shouldYield) continue;
+      pause = getLastOffset(batch) + 1 < end ? task.yieldIfDue() : undefined;
+      if (pause === undefined) continue;
       next = getLastOffset(batch) + 1;
       break;
     }
     from = next;
-    if (from < end) await slices.yieldNow();
+    await pause;
   }
   return views.slice(-RECORDS_MAX);
 }

@@ -9,12 +9,12 @@
  *
  * @see Kafka's `Cleaner.cleanInto`, `MemoryRecords.filterTo`
  */
+import type { Task } from '#core/base/task.ts';
 import { BatchBuilder, NO_PRODUCER } from '#core/protocol/records/batch-builder.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { BATCH_HEADER_SIZE, NONE, writeBatchHeader } from '#core/protocol/records/record-batch.ts';
 import type { LastRecord } from '../producer-state/producer-state-manager.ts';
-import type { TimeSlices } from '../scheduling/time-slices.ts';
 import { getLastOffset, getLeaderEpoch, getMaxTimestamp, isLegacyFormat } from '../segment/stored-batch.ts';
 import type { CleanedTransactionMetadata } from './cleaned-transaction-metadata.ts';
 import type { OffsetMap } from './offset-map.ts';
@@ -32,7 +32,7 @@ export interface FilterContext {
   readonly deleteRetentionMs: number;
   /** True if the segment is recent enough to retain legacy tombstones, which have no delete horizon. */
   readonly keepsOldTombstones: boolean;
-  readonly slices: TimeSlices;
+  readonly task: Task;
   readonly counts: RecordCounts;
 }
 
@@ -62,7 +62,7 @@ export async function filterBatch(batch: RecordBatch, context: FilterContext): P
   const retained: StoredRecord[] = [];
   let count = 0;
   let hasTombstones = false;
-  await visitRecords(batch, context.slices, (record) => {
+  await visitRecords(batch, context.task, (record) => {
     count++;
     if (!retention.discardsRecords && shouldRetainRecord(batch, record, context)) {
       retained.push(record);
@@ -80,7 +80,7 @@ export async function filterBatch(batch: RecordBatch, context: FilterContext): P
   return buildRetainedRecords(batch, {
     records: retained,
     deleteHorizonMs: needsHorizon || hasHorizon ? horizonMs : undefined,
-    slices: context.slices,
+    task: context.task,
   });
 }
 
@@ -153,18 +153,16 @@ async function buildRetainedRecords(batch: RecordBatch, options: RewriteOptions)
     : createBuilder(batch, deleteHorizonMs);
   for (const [index, record] of options.records.entries()) {
     builder.append({ ...record, offsetDelta: record.offset - baseOffset });
-    if (index % RECORDS_PER_YIELD_CHECK === 0 && options.slices.shouldYield) await options.slices.yieldNow();
+    if (index % RECORDS_PER_YIELD_CHECK === 0) await options.task.yieldIfDue();
   }
   if (builder.canCloseSync) return builder.close(isLegacy ? NO_PRODUCER : batch);
-  const bytes = await builder.closeAsync(isLegacy ? NO_PRODUCER : batch);
-  options.slices.restart();
-  return bytes;
+  return builder.closeAsync(isLegacy ? NO_PRODUCER : batch);
 }
 
 interface RewriteOptions {
   readonly records: readonly StoredRecord[];
   readonly deleteHorizonMs: number | undefined;
-  readonly slices: TimeSlices;
+  readonly task: Task;
 }
 
 function createBuilder(batch: RecordBatch, deleteHorizonMs: number | undefined): BatchBuilder {

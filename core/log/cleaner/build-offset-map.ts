@@ -2,10 +2,10 @@
  * Scans the dirty range of a log for the latest offset of each key.
  * @see Kafka's `Cleaner.buildOffsetMap`
  */
+import type { Task } from '#core/base/task.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { AbortedTxn } from '../indexes/transaction-index.ts';
 import type { LogState } from '../log-state.ts';
-import type { TimeSlices } from '../scheduling/time-slices.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 import { getLastOffset, isLegacyFormat } from '../segment/stored-batch.ts';
 import type { CleanableRange } from './cleanable-range.ts';
@@ -17,7 +17,7 @@ export interface OffsetMapOptions {
   readonly range: CleanableRange;
   readonly aborted: readonly AbortedTxn[];
   readonly offsetMap: OffsetMap;
-  readonly slices: TimeSlices;
+  readonly task: Task;
   /** Returns true once cleaning is cancelled. */
   readonly isCancelled: () => boolean;
 }
@@ -46,7 +46,7 @@ async function buildOffsetMapForSegment(
   transactions: CleanedTransactionMetadata,
   options: OffsetMapOptions,
 ): Promise<boolean> {
-  const { offsetMap, slices, isCancelled } = options;
+  const { offsetMap, task, isCancelled } = options;
   const { firstDirtyOffset } = options.range;
   const { position } = segment.indexes.offsets.lookup(firstDirtyOffset);
   const walker = segment.walk({ position, mode: 'contents', reusesBuffer: true });
@@ -56,7 +56,8 @@ async function buildOffsetMapForSegment(
       if (!(await addBatchKeys(batch, options))) return false;
     }
     if (getLastOffset(batch) >= firstDirtyOffset) offsetMap.updateLatestOffset(getLastOffset(batch));
-    if (slices.shouldYield) await slices.yieldNow();
+    const pause = task.yieldIfDue();
+    if (pause !== undefined) await pause;
     if (isCancelled()) return false;
   }
   return true;
@@ -65,10 +66,10 @@ async function buildOffsetMapForSegment(
 /** Adds a batch's keys to the map. Resolves to false if the map is full. */
 async function addBatchKeys(
   batch: RecordBatch,
-  { range, offsetMap, slices }: OffsetMapOptions,
+  { range, offsetMap, task }: OffsetMapOptions,
 ): Promise<boolean> {
   let hasRoom = true;
-  await visitRecords(batch, slices, ({ key, offset }) => {
+  await visitRecords(batch, task, ({ key, offset }) => {
     if (key === null || offset < range.firstDirtyOffset) return true;
     hasRoom = !offsetMap.isFull;
     if (hasRoom) offsetMap.put(key, offset);

@@ -6,10 +6,11 @@
  * closing or deleting the log cancels the round.
  * @see Kafka's `Cleaner`
  */
+
 import { assert } from '#core/base/assert.ts';
+import { Task } from '#core/base/task.ts';
 import type { AbortedTxn } from '../indexes/transaction-index.ts';
 import type { LogState } from '../log-state.ts';
-import { TimeSlices } from '../scheduling/time-slices.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 import type { FilterContext, RecordCounts } from './batch-filter.ts';
 import { filterBatch } from './batch-filter.ts';
@@ -33,8 +34,8 @@ export interface CleaningOptions {
   readonly range: CleanableRange;
   /** Overrides the maximum number of keys in the offset map. */
   readonly keysMax?: number | undefined;
-  /** Returns true once the cleaner is shutting down. */
-  readonly isCancelled: () => boolean;
+  /** Aborted when the cleaner shuts down. */
+  readonly signal?: AbortSignal;
 }
 
 /**
@@ -59,19 +60,19 @@ class CleaningRound {
   readonly #state: LogState;
   readonly #range: CleanableRange;
   readonly #offsetMap: OffsetMap;
-  readonly #slices: TimeSlices;
+  readonly #task: Task;
   readonly #isCancelled: () => boolean;
   readonly #nowMs: number;
   readonly #counts = { recordsBefore: 0, recordsAfter: 0, bytesBefore: 0, bytesAfter: 0 };
   /** The segment being written, which receives the retained transaction index entries. */
   #output: CleanedSegment | undefined;
 
-  constructor(state: LogState, { range, keysMax, isCancelled }: CleaningOptions) {
+  constructor(state: LogState, { range, keysMax, signal }: CleaningOptions) {
     this.#state = state;
     this.#range = range;
     this.#offsetMap = new OffsetMap(keysMax);
-    this.#slices = new TimeSlices(state.environment.clock);
-    this.#isCancelled = () => state.isClosed || isCancelled();
+    this.#task = new Task({ clock: state.environment.clock });
+    this.#isCancelled = () => state.isClosed || signal?.aborted === true;
     this.#nowMs = state.environment.clock.nowMs();
   }
 
@@ -84,7 +85,7 @@ class CleaningRound {
       range: this.#range,
       aborted,
       offsetMap: this.#offsetMap,
-      slices: this.#slices,
+      task: this.#task,
       isCancelled: this.#isCancelled,
     });
     if (this.#isCancelled()) return undefined;
@@ -149,7 +150,6 @@ class CleaningRound {
       await output.finish(group.at(-1)?.modifiedMs ?? this.#nowMs);
       // A pending flush of a rolled segment opens files by name, so it must finish before they are renamed.
       await this.#state.flushing;
-      this.#slices.restart();
       if (this.#isCancelled()) return false;
       isFinished = true;
       this.#countBytes(group, output);
@@ -172,7 +172,7 @@ class CleaningRound {
       roundEndOffset: this.#range.firstUncleanableOffset,
       nowMs: this.#nowMs,
       deleteRetentionMs: this.#state.config['delete.retention.ms'],
-      slices: this.#slices,
+      task: this.#task,
       counts: this.#counts,
     };
   }
@@ -182,7 +182,8 @@ class CleaningRound {
     const walker = segment.walk({ position: 0, mode: 'contents', reusesBuffer: true });
     for (let batch = walker.next(); batch !== undefined; batch = walker.next()) {
       const bytes = await filterBatch(batch, context);
-      if (this.#slices.shouldYield) await this.#slices.yieldNow();
+      const pause = this.#task.yieldIfDue();
+      if (pause !== undefined) await pause;
       if (this.#isCancelled()) return false;
       if (bytes !== undefined) output.append(bytes);
     }

@@ -33,7 +33,7 @@ export class LogCleaner {
   /** Logs that could not be cleaned. */
   readonly #uncleanable = new WeakSet<PartitionLog>();
   #cancelNext: Cancel = () => undefined;
-  #isClosed = false;
+  readonly #abort = new AbortController();
   /** True while waiting for the next run. False if the cleaner is disabled. */
   #isBackingOff = false;
   #currentRun: Promise<void> = Promise.resolve();
@@ -53,7 +53,7 @@ export class LogCleaner {
         this.#currentRun = this.#cleanDueLogs();
         this.#currentRun.then(
           () => {
-            if (!this.#isClosed) this.start();
+            if (!this.#abort.signal.aborted) this.start();
           },
           (error: unknown) => {
             // Expected errors are handled in `#cleanDueLogs`, so surface this one as an unhandled rejection.
@@ -84,7 +84,7 @@ export class LogCleaner {
    * startup.
    */
   close(): void {
-    this.#isClosed = true;
+    this.#abort.abort();
     this.#isBackingOff = false;
     this.#cancelNext();
   }
@@ -99,7 +99,7 @@ export class LogCleaner {
   async #cleanDueLogs(): Promise<void> {
     for (let due = this.#findDirtiestLog(); due !== undefined; due = this.#findDirtiestLog()) {
       const canContinue = await this.#clean(due);
-      if (this.#isClosed) return;
+      if (this.#abort.signal.aborted) return;
       if (!canContinue) break;
     }
     for (const log of this.#listCompactedLogs()) ignoreDiskErrors(() => log.applyRetention());
@@ -129,7 +129,7 @@ export class LogCleaner {
    */
   async #clean({ log, range }: LogToClean): Promise<boolean> {
     try {
-      const result = await log.clean({ range, isCancelled: () => this.#isClosed });
+      const result = await log.clean({ range, signal: this.#abort.signal });
       if (result === undefined) return true;
       const { firstDirtyOffset } = range;
       this.#options.environment.bus.publish('log.cleaned', {

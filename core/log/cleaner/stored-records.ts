@@ -1,5 +1,6 @@
 /** Record iteration for the log cleaner, for every message format. */
 
+import type { Task } from '#core/base/task.ts';
 import type { AppendableRecord } from '#core/protocol/records/batch-builder.ts';
 import {
   canReadSync,
@@ -10,7 +11,6 @@ import {
 import { LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
-import type { TimeSlices } from '../scheduling/time-slices.ts';
 import { isLegacyFormat } from '../segment/stored-batch.ts';
 
 /** Number of records to process between checks of the time slice. */
@@ -29,23 +29,21 @@ export interface StoredRecord extends AppendableRecord {
  */
 export async function visitRecords(
   batch: RecordBatch,
-  slices: TimeSlices,
+  task: Task,
   visit: (record: StoredRecord) => boolean,
 ): Promise<void> {
   let count = 0;
-  for (const record of await readStoredRecords(batch, slices)) {
+  for (const record of await readStoredRecords(batch)) {
     if (!visit(record)) return;
     count++;
-    if (count % RECORDS_PER_YIELD_CHECK === 0 && slices.shouldYield) await slices.yieldNow();
+    if (count % RECORDS_PER_YIELD_CHECK === 0) await task.yieldIfDue();
   }
 }
 
-async function readStoredRecords(batch: RecordBatch, slices: TimeSlices): Promise<Iterable<StoredRecord>> {
+async function readStoredRecords(batch: RecordBatch): Promise<Iterable<StoredRecord>> {
   if (isLegacyFormat(batch)) return readLegacyRecords(new LegacyMessage(batch.bytes, batch.start));
   if (canReadSync(batch)) return iterateRecords(batch, openRecords(batch));
-  const cursor = await openRecordsAsync(batch);
-  slices.restart();
-  return iterateRecords(batch, cursor);
+  return iterateRecords(batch, await openRecordsAsync(batch));
 }
 
 function* iterateRecords(batch: RecordBatch, cursor: RecordCursor): Generator<StoredRecord, void> {

@@ -1,7 +1,9 @@
 /** Derives the cluster state of a log directory that Kafka wrote, so that no default of this broker overrides what it records. */
+
 import type { Disk } from '#core/base/disk.ts';
 import { getOwn } from '#core/base/get-own.ts';
 import { groupBy } from '#core/base/group-by.ts';
+import type { YieldingTask } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { BROKER_CONFIG } from '#core/config/broker/broker-config.ts';
 import { GROUP_CONFIG } from '#core/config/broker/group-config.ts';
@@ -16,7 +18,6 @@ import {
 } from '../directory/cluster-file.ts';
 import { readMetaProperties } from '../directory/meta-properties.ts';
 import { readTopicId } from '../directory/partition-metadata.ts';
-import type { YieldingTask } from '../recovery/log-load-task.ts';
 import type { MetadataImage } from './metadata-image.ts';
 import { readKraftMetadata } from './metadata-log.ts';
 

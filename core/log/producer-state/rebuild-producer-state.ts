@@ -1,5 +1,5 @@
+import type { YieldingTask } from '#core/base/task.ts';
 import { CHECKSUM_CHUNK_BYTES } from '../recovery/batch-checksum.ts';
-import type { YieldingTask } from '../recovery/log-load-task.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 import type { LogSegments } from '../segment/log-segments.ts';
 import { getLastOffset, isLegacyFormat } from '../segment/stored-batch.ts';

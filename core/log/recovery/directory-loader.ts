@@ -1,3 +1,4 @@
+import { Task } from '#core/base/task.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import { uuidFromBytes } from '#core/protocol/uuid.ts';
@@ -8,8 +9,10 @@ import { isDeletedDirectoryName } from '../file-names.ts';
 import type { LogConfig } from '../log-config.ts';
 import type { LogEnvironment } from '../log-state.ts';
 import { PartitionLog } from '../partition-log.ts';
-import { LogLoadTask } from './log-load-task.ts';
 import { loadLog } from './log-loader.ts';
+
+/** Recovery that finishes sooner publishes no progress. */
+const PROGRESS_DELAY_MS = 250;
 
 const CLUSTER_METADATA_TOPIC = '__cluster_metadata';
 
@@ -33,7 +36,16 @@ export interface LoadLogsOptions {
 export async function loadLogs(options: LoadLogsOptions): Promise<void> {
   const { environment, directory } = options;
   const { disk } = environment;
-  const task = new LogLoadTask(environment.clock, environment.bus);
+  const { clock, bus } = environment;
+  const reportFromMs = clock.monotonicMs() + PROGRESS_DELAY_MS;
+  let current: { topic: string; partition: number; number: number; count: number } | undefined;
+  const task = new Task({
+    clock,
+    onProgress: ({ doneBytes, totalBytes }) => {
+      if (current === undefined || totalBytes <= 0 || clock.monotonicMs() < reportFromMs) return;
+      bus.publish('log.recovering', { ...current, doneBytes, totalBytes });
+    },
+  });
   let currentPath = directory;
   try {
     const folders = disk.list(directory).filter(({ isDirectory }) => isDirectory);
@@ -42,7 +54,8 @@ export async function loadLogs(options: LoadLogsOptions): Promise<void> {
       if (isDeletedDirectoryName(name)) disk.removeDirectory(currentPath);
       const partition = parsePartitionName(name);
       if (partition === undefined || partition.topic === CLUSTER_METADATA_TOPIC) continue;
-      task.beginPartition(partition, i + 1, folders.length);
+      current = { ...partition, number: i + 1, count: folders.length };
+      task.beginPhase('read');
       options.onLoaded(
         await loadPartition(options, { topicPartition: partition, directory: currentPath, task }),
       );
@@ -59,7 +72,7 @@ async function loadPartition(
     topicPartition,
     directory,
     task,
-  }: { readonly topicPartition: TopicPartition; readonly directory: string; readonly task: LogLoadTask },
+  }: { readonly topicPartition: TopicPartition; readonly directory: string; readonly task: Task },
 ): Promise<PartitionLog> {
   const { environment, checkpoints } = options;
   const name = partitionName(topicPartition);

@@ -11,6 +11,7 @@
  *
  * @see Kafka's `LogLoader`
  */
+import type { Task } from '#core/base/task.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { LeaderEpochCache } from '../leader-epoch-cache.ts';
 import type { LogConfig } from '../log-config.ts';
@@ -20,7 +21,6 @@ import { ProducerSnapshotFiles } from '../producer-state/producer-snapshot-files
 import { ProducerStateManager } from '../producer-state/producer-state-manager.ts';
 import { rebuildProducerState } from '../producer-state/rebuild-producer-state.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
-import type { LogLoadTask } from './log-load-task.ts';
 import { readSegmentEnd, recoverSegment, type SegmentEnd } from './segment-recovery.ts';
 import { loadSegmentBaseOffsets, recoverTemporaryFiles } from './temporary-files.ts';
 
@@ -39,7 +39,7 @@ export interface LoadLogOptions extends CreateLogOptions {
   readonly logStartOffset: number;
   readonly recoveryPoint: number;
   readonly highWatermark: number;
-  readonly task: LogLoadTask;
+  readonly task: Task;
 }
 
 /** The number of bytes that recovery truncated, and the reason. */
@@ -126,7 +126,7 @@ async function loadSegments(state: LogState, options: LoadLogOptions, truncation
     const hasIndex = disk.exists(offsets.path);
     if (!hasIndex) offsets.create();
     if (!hasIndex || !transactions.passesSanityCheck(baseOffset)) {
-      options.task.addTotalBytes(segment.size);
+      options.task.setRemaining(segment.size);
       await recover(state, { segment, options, truncation });
     }
     state.segments.add(segment);
@@ -143,7 +143,7 @@ async function recoverUnflushed(
   if (state.segments.count === 0) return;
   let isTruncated = false;
   const unflushed = state.segments.from(options.recoveryPoint);
-  options.task.addTotalBytes(unflushed.reduce((bytes, { size }) => bytes + size, 0));
+  options.task.setRemaining(unflushed.reduce((bytes, { size }) => bytes + size, 0));
   for (const segment of unflushed) {
     if (isTruncated) deleteSegment(state, segment, truncation);
     else isTruncated = (await recover(state, { segment, options, truncation })) > 0;
@@ -216,7 +216,7 @@ async function findLastSegmentEnd(
   const end = await readSegmentEnd(segment, options.task);
   if (end !== undefined) return end;
   state.segments.remove(segment);
-  options.task.addTotalBytes(segment.size);
+  options.task.setRemaining(segment.size);
   await recover(state, { segment, options, truncation });
   state.segments.add(segment);
   const recovered = await readSegmentEnd(segment, options.task);

@@ -2,6 +2,7 @@
  * Segment validation and recovery.
  * @see Kafka's `LogSegment.recover`, `LogSegment.readNextOffset`
  */
+import type { Task, YieldingTask } from '#core/base/task.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { LogDirectoryError } from '../directory/log-directory-error.ts';
@@ -12,14 +13,13 @@ import { CorruptBatchError } from '../segment/batch-walker.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 import { getLastOffset, getLeaderEpoch, isLegacyFormat } from '../segment/stored-batch.ts';
 import { CHECKSUM_CHUNK_BYTES, isIntactChunked } from './batch-checksum.ts';
-import type { LogLoadTask, YieldingTask } from './log-load-task.ts';
 
 export interface SegmentRecoveryContext {
   /** The producer state as of the segment's base offset. */
   readonly producers: ProducerStateManager;
   readonly epochs: LeaderEpochCache;
   readonly intervalBytes: number;
-  readonly task: LogLoadTask;
+  readonly task: Task;
 }
 
 export interface SegmentRecoveryResult {
@@ -60,7 +60,7 @@ export async function recoverSegment(
       }
       replayBatch(segment, { batch, position, context });
       position = walker.nextPosition;
-      const pause = task.advance(batch.size);
+      const pause = task.yieldIfDue(batch.size);
       if (pause !== undefined) await pause;
     }
     if (position < segment.size) corruption = `incomplete batch at position ${position}`;

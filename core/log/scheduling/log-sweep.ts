@@ -1,7 +1,7 @@
 import type { Clock } from '#core/base/clock.ts';
+import { Task } from '#core/base/task.ts';
 import type { PartitionLog } from '../partition-log.ts';
 import { ignoreDiskErrors } from './delayed-tasks.ts';
-import { TimeSlices } from './time-slices.ts';
 
 export interface LogSweepOptions {
   readonly logs: () => Iterable<PartitionLog>;
@@ -22,10 +22,11 @@ export function createLogSweep(
 ): () => void {
   let isRunning = false;
   const sweep = async (): Promise<void> => {
-    const slices = new TimeSlices(clock);
+    const task = new Task({ clock });
     for (const log of [...logs()]) {
       if (isOpen(log)) ignoreDiskErrors(() => visit(log));
-      if (slices.shouldYield) await slices.yieldNow();
+      const pause = task.yieldIfDue();
+      if (pause !== undefined) await pause;
     }
     ignoreDiskErrors(onComplete);
   };

@@ -6,7 +6,7 @@
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Disk, DiskFile } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
-import type { CancellableTask } from '../cancellable-task.ts';
+import type { Task } from '#core/base/task.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
 import type { ZipEntry } from '../zip/zip-format.ts';
 import { ZipReader } from '../zip/zip-reader.ts';
@@ -26,7 +26,7 @@ export interface ArchiveSource {
   readonly disk: Disk;
   readonly packing: ArchiveCodecs;
   readonly path: string;
-  readonly work: CancellableTask;
+  readonly work: Task;
   /** Maximum extracted size in bytes. The default depends on the archive size. */
   readonly unpackedMax?: number | undefined;
 }

@@ -1,5 +1,5 @@
 import type { Disk } from '#core/base/disk.ts';
-import type { CancellableTask } from '../cancellable-task.ts';
+import type { Task } from '#core/base/task.ts';
 import { countPackets } from '../capture/count-packets.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
 import { readPrefix } from '../source/log-snapshot.ts';
@@ -15,7 +15,7 @@ const NEWLINE = 0x0a;
 export async function verifyHistory(
   disk: Disk,
   folder: string,
-  { facts, work }: { readonly facts: SnapshotManifest; readonly work: CancellableTask },
+  { facts, work }: { readonly facts: SnapshotManifest; readonly work: Task },
 ): Promise<void> {
   const events = await countIfExists(disk, `${folder}/${ARCHIVE_FILES.timeline}`, (path) =>
     countLines(disk, path, work),
@@ -43,7 +43,7 @@ async function countIfExists(
   return disk.exists(path) ? count(path) : 0;
 }
 
-async function countLines(disk: Disk, path: string, work: CancellableTask): Promise<number> {
+async function countLines(disk: Disk, path: string, work: Task): Promise<number> {
   let lines = 0;
   for (const chunk of readPrefix(disk, path, disk.stat(path)?.size ?? 0)) {
     for (let at = chunk.indexOf(NEWLINE); at >= 0; at = chunk.indexOf(NEWLINE, at + 1)) lines++;

@@ -2,7 +2,9 @@
  * Verifies the logs of an extracted snapshot against its manifest. The archive's checksums detect corruption in
  * transit, but do not prove that the manifest is accurate.
  */
+
 import type { Disk } from '#core/base/disk.ts';
+import type { Task } from '#core/base/task.ts';
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import { findLastStableOffset } from '#core/inspect/pages/partition-state.ts';
 import { readOffsetCheckpoint } from '#core/inspect/read/offset-checkpoint.ts';
@@ -14,7 +16,6 @@ import type {
   SnapshotPartitionView,
 } from '#core/lab-api/views/snapshot-views.ts';
 import { HIGH_WATERMARK_CHECKPOINT, RECOVERY_POINT_CHECKPOINT } from '#core/log/directory/checkpoint-file.ts';
-import type { CancellableTask } from '../cancellable-task.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
 import { createCorruptionChecks, createCorruptionChecksAfterCrash } from '../summary/corruption-checks.ts';
 import { summarizePartition } from '../summary/summarize-partition.ts';
@@ -42,7 +43,7 @@ type Offsets = Pick<
 export async function verifyExtractedLogs(
   disk: Disk,
   folder: string,
-  { facts, work }: { readonly facts: SnapshotManifest; readonly work: CancellableTask },
+  { facts, work }: { readonly facts: SnapshotManifest; readonly work: Task },
 ): Promise<VerifiedLogs> {
   const directory = `${folder}/${ARCHIVE_FILES.logs}`;
   const partitions = findPartitionsOrEmpty(disk, directory);
@@ -109,17 +110,14 @@ function createPartitionScanner(
   }: {
     readonly directory: string;
     readonly point: SnapshotManifest['point'];
-    readonly work: CancellableTask;
+    readonly work: Task;
   },
 ): (files: PartitionFiles) => Promise<PartitionScan> {
   const summarizeOffsets = createOffsetSummarizer(disk);
   const highWatermarks = readOffsetCheckpoint(disk, `${directory}/${HIGH_WATERMARK_CHECKPOINT}`);
   const recoveryPoints = readOffsetCheckpoint(disk, `${directory}/${RECOVERY_POINT_CHECKPOINT}`);
   const isCrashed = point === 'crashed';
-  const yieldIfDue = (bytes: number): Promise<void> | undefined => {
-    work.advance(bytes);
-    return work.yieldIfDue();
-  };
+  const { yieldIfDue } = work;
   return async (files) => {
     const summary = await summarizePartition(disk, files, {
       checksCrc: isCrashed,

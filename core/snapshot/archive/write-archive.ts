@@ -1,13 +1,13 @@
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
+import type { Task } from '#core/base/task.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type {
   SnapshotCheck,
   SnapshotScenario,
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
-import type { CancellableTask } from '../cancellable-task.ts';
 import { type CapturedFrame, PacketCapture } from '../capture/packet-capture.ts';
 import { assertSafeOutputPath, openPartial } from '../save/output-path.ts';
 import type { LogSnapshot } from '../source/log-snapshot.ts';
@@ -45,7 +45,7 @@ export interface ArchiveTarget {
   readonly clock: Clock;
   readonly packing: ArchiveCodecs;
   readonly path: string;
-  readonly work: CancellableTask;
+  readonly work: Task;
 }
 
 export interface WrittenArchive {
@@ -251,7 +251,7 @@ function checkEvictedFrames({
   return count <= 0 ? [] : [{ check: 'framesForgotten', outcome: 'note', params: { count } }];
 }
 
-function* trackProgress(chunks: Iterable<Buffer>, work: CancellableTask): Generator<Buffer, void> {
+function* trackProgress(chunks: Iterable<Buffer>, work: Task): Generator<Buffer, void> {
   for (const chunk of chunks) {
     work.advance(chunk.length);
     yield chunk;

@@ -2,7 +2,9 @@
  * Compares two versions of a partition in two passes: the first resolves each log's transactions, the second reads both
  * logs in step. Keeps one entry per transaction and producer ID in memory, but no records.
  */
+
 import type { Disk } from '#core/base/disk.ts';
+import type { Task } from '#core/base/task.ts';
 import type {
   ComparedPartition,
   EpochChange,
@@ -11,7 +13,6 @@ import type {
 } from '#core/lab-api/views/snapshot-views.ts';
 import { isLegacyFormat } from '#core/log/segment/stored-batch.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import type { CancellableTask } from '../cancellable-task.ts';
 import { isInternalTopic } from '../source/log-snapshot.ts';
 import { iterateBatches } from '../summary/iterate-batches.ts';
 import { type ScannedBatch, summarizePartition } from '../summary/summarize-partition.ts';
@@ -43,7 +44,7 @@ export interface PartitionComparison {
 export async function comparePartition(
   disk: Disk,
   sides: { readonly a: PartitionSource | undefined; readonly b: PartitionSource | undefined },
-  work: CancellableTask,
+  work: Task,
 ): Promise<PartitionComparison> {
   const a = sides.a === undefined ? undefined : await scanPartition(disk, sides.a, work);
   const b = sides.b === undefined ? undefined : await scanPartition(disk, sides.b, work);
@@ -86,11 +87,7 @@ function classifyChange(difference: Omit<PartitionDifference, 'change'>): Partit
   return isSame ? 'same' : 'changed';
 }
 
-async function scanPartition(
-  disk: Disk,
-  files: PartitionSource,
-  work: CancellableTask,
-): Promise<ScannedPartition> {
+async function scanPartition(disk: Disk, files: PartitionSource, work: Task): Promise<ScannedPartition> {
   const outcomes = new TransactionOutcomes();
   const epochs = new Map<number, number>();
   const summary = await summarizePartition(disk, files, {
@@ -128,7 +125,7 @@ type ChangeCounts = { added: number; removed: number; altered: number };
 async function compareRecords(
   disk: Disk,
   { a, b }: { readonly a: ScannedPartition | undefined; readonly b: ScannedPartition | undefined },
-  work: CancellableTask,
+  work: Task,
 ): Promise<RecordChanges> {
   const before = a === undefined ? [].values() : iterateBatches(disk, a.files);
   const after = b === undefined ? [].values() : iterateBatches(disk, b.files);

@@ -1,11 +1,11 @@
 import type { Disk } from '#core/base/disk.ts';
+import type { Task } from '#core/base/task.ts';
 import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
 import type {
   ComparisonView,
   PartitionDifference,
   TransactionalIdDifference,
 } from '#core/lab-api/views/snapshot-views.ts';
-import type { CancellableTask } from '../cancellable-task.ts';
 import { comparePartition } from './compare-partition.ts';
 import type { LogSource } from './log-source.ts';
 import { readTransactionStates } from './transaction-states.ts';
@@ -17,7 +17,7 @@ import { readTransactionStates } from './transaction-states.ts';
 export async function compareSnapshots(
   disk: Disk,
   sources: { readonly a: LogSource; readonly b: LogSource },
-  work: CancellableTask,
+  work: Task,
 ): Promise<ComparisonView> {
   const { a, b } = sources;
   const sizes = [...a.partitions, ...b.partitions].flatMap(({ segments }) =>
@@ -88,7 +88,7 @@ function compareChangedFirst(a: PartitionDifference, b: PartitionDifference): nu
 async function compareTransactionalIds(
   disk: Disk,
   { a, b }: { readonly a: LogSource; readonly b: LogSource },
-  work: CancellableTask,
+  work: Task,
 ): Promise<readonly TransactionalIdDifference[]> {
   const before = await readTransactionStates(disk, a, work);
   const after = await readTransactionStates(disk, b, work);

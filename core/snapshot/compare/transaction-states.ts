@@ -1,5 +1,5 @@
 import type { Disk } from '#core/base/disk.ts';
-import type { CancellableTask } from '../cancellable-task.ts';
+import type { Task } from '#core/base/task.ts';
 import { readTransactionMetadata } from '../summary/transaction-metadata.ts';
 import type { LogSource } from './log-source.ts';
 
@@ -17,7 +17,7 @@ export interface TransactionalIdState {
 export async function readTransactionStates(
   disk: Disk,
   source: LogSource,
-  work: CancellableTask,
+  work: Task,
 ): Promise<ReadonlyMap<string, TransactionalIdState>> {
   const states = await readTransactionMetadata(disk, source.partitions, work.yieldIfDue);
   return new Map(

@@ -3,12 +3,13 @@
  * are written as text if they are UTF-8 with no control characters except tabs and line breaks, and otherwise as
  * base64; `keyEncoding` and `valueEncoding` indicate which. A marker's key is written as COMMIT or ABORT.
  */
+
 import type { Disk } from '#core/base/disk.ts';
+import type { Task } from '#core/base/task.ts';
 import { isUtf8 } from '#core/base/utf8.ts';
 import type { InspectedRecord, LazyBatch, SegmentReadFailure } from '#core/inspect/read/inspected-batch.ts';
 import { SegmentReader } from '#core/inspect/read/segment-reader.ts';
 import { readControlStatus } from '#core/inspect/transactions/transaction-resolver.ts';
-import type { CancellableTask } from '../cancellable-task.ts';
 import { type PartitionSegments, summarizePartition } from '../summary/summarize-partition.ts';
 import { TransactionOutcomes } from '../summary/transaction-outcomes.ts';
 
@@ -22,7 +23,7 @@ export interface RecordExportOptions {
   /** Inclusive timestamp range. Null or undefined means unbounded. */
   readonly fromMs?: number | null;
   readonly toMs?: number | null;
-  readonly work: CancellableTask;
+  readonly work: Task;
   /** Called if the export stops at corruption. Later records are not exported. */
   readonly onCorruption?: (corruption: SegmentReadFailure) => void;
 }

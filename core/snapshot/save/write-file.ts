@@ -1,5 +1,5 @@
 import type { Disk } from '#core/base/disk.ts';
-import type { CancellableTask } from '../cancellable-task.ts';
+import type { Task } from '#core/base/task.ts';
 import { assertSafeOutputPath, type OutputKind, openPartial } from './output-path.ts';
 
 /**
@@ -12,7 +12,7 @@ export async function writeFile(
   contents: {
     readonly pieces: Iterable<Buffer> | AsyncIterable<Buffer>;
     readonly kind: OutputKind;
-    readonly work: CancellableTask;
+    readonly work: Task;
   },
 ): Promise<number> {
   assertSafeOutputPath(disk, path, contents.kind);

@@ -1,6 +1,6 @@
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Disk } from '#core/base/disk.ts';
-import type { CancellableTask } from '../cancellable-task.ts';
+import type { Task } from '#core/base/task.ts';
 import type { SnapshotFile } from '../source/log-snapshot.ts';
 import { ZipWriter } from '../zip/zip-writer.ts';
 import { assertSafeOutputPath, openPartial } from './output-path.ts';
@@ -11,7 +11,7 @@ export async function writeZip(
     readonly disk: Disk;
     readonly packing: ArchiveCodecs;
     readonly path: string;
-    readonly work: CancellableTask;
+    readonly work: Task;
   },
   files: readonly SnapshotFile[],
 ): Promise<void> {

@@ -1,4 +1,5 @@
 import type { Disk } from '#core/base/disk.ts';
+import type { Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { findLastStableOffset } from '#core/inspect/pages/partition-state.ts';
 import { readOffsetCheckpoint } from '#core/inspect/read/offset-checkpoint.ts';
@@ -7,7 +8,6 @@ import { createOffsetSummarizer } from '#core/inspect/summary/offset-summary.ts'
 import type { PartitionSummaryView } from '#core/lab-api/views/log-source-views.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { RECOVERY_POINT_CHECKPOINT } from '#core/log/directory/checkpoint-file.ts';
-import type { CancellableTask } from '../cancellable-task.ts';
 import { createCorruptionChecks, createCorruptionChecksAfterCrash } from '../summary/corruption-checks.ts';
 import { type PartitionScanSummary, summarizePartition } from '../summary/summarize-partition.ts';
 import { countTrustedSegments } from '../summary/trusted-segments.ts';
@@ -49,19 +49,12 @@ interface PartitionScan {
  * transactions, and for corruption in segments and auxiliary files.
  */
 export function createExportPlanner(
-  {
-    disk,
-    directory,
-    work,
-  }: { readonly disk: Disk; readonly directory: string; readonly work: CancellableTask },
+  { disk, directory, work }: { readonly disk: Disk; readonly directory: string; readonly work: Task },
   isClean: boolean,
 ): (files: PartitionFiles) => Promise<ExportRange> {
   const summarizeOffsets = createOffsetSummarizer(disk);
   const recoveryPoints = readOffsetCheckpoint(disk, `${directory}/${RECOVERY_POINT_CHECKPOINT}`);
-  const onBytesRead = (bytes: number): Promise<void> | undefined => {
-    work.advance(bytes);
-    return work.yieldIfDue();
-  };
+  const onBytesRead = work.yieldIfDue;
   return async (files) => {
     const summary = await summarizePartition(disk, files, {
       checksCrc: !isClean,
@@ -106,7 +99,7 @@ async function planAfterCleanShutdown({
 async function planAfterCrash(
   { disk, files, survey: summary, census: offsetSummary, yieldIfDue: onBytesRead }: PartitionScan,
   recoveryPoint: number,
-  { yieldIfDue }: CancellableTask,
+  { yieldIfDue }: Task,
 ): Promise<ExportRange> {
   const { segments } = files;
   const trusted = countTrustedSegments(segments, recoveryPoint);

@@ -6,6 +6,7 @@
 
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Disk } from '#core/base/disk.ts';
+import type { Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { baseName, findPartitions, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import type { SnapshotCheck, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
@@ -31,7 +32,6 @@ import {
 import { importClusterState } from '#core/log/kraft/import-state.ts';
 import { decodeProducerSnapshot } from '#core/log/producer-state/producer-snapshot.ts';
 import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';
-import type { CancellableTask } from '../cancellable-task.ts';
 import { assertDirectoryReadable, assertPartitionReadable, checkExcludedFiles } from './assert-readable.ts';
 import {
   type CheckpointedPartition,
@@ -66,7 +66,7 @@ export interface DirectorySnapshotOptions {
   readonly directory: string;
   readonly selects: PartitionFilter;
   readonly nowMs: number;
-  readonly work: CancellableTask;
+  readonly work: Task;
 }
 
 /**

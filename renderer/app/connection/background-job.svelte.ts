@@ -1,3 +1,4 @@
+import { TaskCancelledError } from '#core/base/task.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import { type LabEventBatch, type LabSession, toLabFailure } from './lab-session.svelte.ts';
 
@@ -11,11 +12,6 @@ export interface JobProgress {
 }
 
 const INITIAL_PROGRESS: JobProgress = { phase: 'begun', doneBytes: 0, totalBytes: null };
-
-/** Thrown to stop work in the renderer after the user cancels the job. */
-class JobCancelled extends Error {
-  override readonly name = 'JobCancelled';
-}
 
 /** Tracks the progress, cancellation and failure of a long-running lab call. */
 export class BackgroundJob {
@@ -49,7 +45,7 @@ export class BackgroundJob {
     try {
       return await work(this.#jobId);
     } catch (error) {
-      const failure = error instanceof JobCancelled ? null : toLabFailure(error);
+      const failure = error instanceof TaskCancelledError ? null : toLabFailure(error);
       this.wasCancelled = failure === null || failure.code === 'CANCELLED';
       this.failure = this.wasCancelled ? null : failure;
       return null;
@@ -66,10 +62,10 @@ export class BackgroundJob {
 
   /**
    * Reports the progress of work done in the renderer.
-   * @throws {JobCancelled} If the job has been cancelled.
+   * @throws {TaskCancelledError} If the job has been cancelled.
    */
   report(progress: JobProgress): void {
-    if (this.#isCancelling) throw new JobCancelled();
+    if (this.#isCancelling) throw new TaskCancelledError();
     if (this.isRunning) this.progress = progress;
   }
 

@@ -2,13 +2,13 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Task } from '#core/base/task.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { NodePacking } from '#core/platform/node/node-packing.ts';
 import type { SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { type ArchiveContents, writeArchive } from '#core/snapshot/archive/write-archive.ts';
-import { CancellableTask } from '#core/snapshot/cancellable-task.ts';
 import type { LogSnapshot } from '#core/snapshot/source/log-snapshot.ts';
 import { buildZip, type ForgedEntry } from './build-zip.ts';
 
@@ -23,8 +23,8 @@ export class ArchiveHarness {
     return join(this.folder, name);
   }
 
-  createTask(): CancellableTask {
-    return new CancellableTask(this.clock);
+  createTask(): Task {
+    return new Task({ clock: this.clock });
   }
 
   write(name: string, contents: Partial<ArchiveContents> & { readonly snapshot: LogSnapshot }) {

@@ -1,5 +1,6 @@
 import { type Cancel, sleep } from '#core/base/clock.ts';
 import type { Scope } from '#core/base/scope.ts';
+import { TaskCancelledError } from '#core/base/task.ts';
 import { PASS, type RequestHook, type ResponseHook } from '#core/broker/network/interceptor.ts';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import type { ClientObserver } from '#core/client/client-observer.ts';
@@ -21,7 +22,7 @@ import type { BrokerDirectory } from '../../brokers/broker-launcher.ts';
 import { emulateBrokers } from '../../experiments/emulate-brokers.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
 import type { LabContext } from './lab-context.ts';
-import { ScenarioCancelled, ScenarioFailure } from './scenario-errors.ts';
+import { ScenarioFailure } from './scenario-errors.ts';
 import type { ScenarioRun } from './scenario-run.ts';
 
 const POLL_MS = 5;
@@ -69,7 +70,7 @@ export class ScenarioContext {
 
   /**
    * The options, for operations that modify the lab.
-   * @throws {ScenarioCancelled} If the run has stopped.
+   * @throws {TaskCancelledError} If the run has stopped.
    */
   get #activeOptions(): ScenarioContextOptions {
     this.#options.scenarioRun.throwIfStopped();
@@ -88,7 +89,7 @@ export class ScenarioContext {
 
   /**
    * Runs one step.
-   * @throws {ScenarioCancelled} If the run was cancelled.
+   * @throws {TaskCancelledError} If the run was cancelled.
    */
   step<T>(id: string, action: () => Promise<T> | T): Promise<T> {
     return this.#options.scenarioRun.step(id, action);
@@ -205,7 +206,7 @@ export class ScenarioContext {
     if (scenarioRun.isStopped) {
       started.ready.catch(() => undefined);
       await lab.processes.remove(started.process);
-      throw new ScenarioCancelled();
+      throw new TaskCancelledError();
     }
     scenarioRun.showProcess(started.process.id);
     scope.add(() => {

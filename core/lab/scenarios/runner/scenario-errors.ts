@@ -2,8 +2,3 @@
 export class ScenarioFailure extends Error {
   override readonly name = 'ScenarioFailure';
 }
-
-/** Thrown to stop scenario code after its run was cancelled or has ended. */
-export class ScenarioCancelled extends Error {
-  override readonly name = 'ScenarioCancelled';
-}

@@ -1,4 +1,5 @@
 import type { Clock } from '#core/base/clock.ts';
+import { TaskCancelledError } from '#core/base/task.ts';
 import type {
   ClaimConclusion,
   ClaimId,
@@ -10,7 +11,7 @@ import type {
   StepView,
 } from '#core/lab-api/views/scenario-views.ts';
 import { decideOutcome } from './claim-outcome.ts';
-import { ScenarioCancelled, ScenarioFailure } from './scenario-errors.ts';
+import { ScenarioFailure } from './scenario-errors.ts';
 import type { ScenarioOutline } from './scenario-outline.ts';
 
 export interface ScenarioRunOptions {
@@ -67,11 +68,11 @@ export class ScenarioRun {
     return this.#abort.signal;
   }
 
-  /** Returns a promise that never resolves, and rejects with `ScenarioCancelled` once the run is cancelled. */
+  /** Returns a promise that never resolves, and rejects with `TaskCancelledError` once the run is cancelled. */
   rejectOnCancel(): Promise<never> {
-    if (this.signal.aborted) return Promise.reject(new ScenarioCancelled());
+    if (this.signal.aborted) return Promise.reject(new TaskCancelledError());
     return new Promise((_, reject) => {
-      this.signal.addEventListener('abort', () => reject(new ScenarioCancelled()));
+      this.signal.addEventListener('abort', () => reject(new TaskCancelledError()));
     });
   }
 
@@ -167,10 +168,10 @@ export class ScenarioRun {
   /**
    * Stops scenario code that outlives its run. Cancellation does not await that code, because a hook or process could
    * block it indefinitely.
-   * @throws {ScenarioCancelled} If the run has ended or was cancelled.
+   * @throws {TaskCancelledError} If the run has ended or was cancelled.
    */
   throwIfStopped(): void {
-    if (this.isStopped) throw new ScenarioCancelled();
+    if (this.isStopped) throw new TaskCancelledError();
   }
 
   /** Ends the run. `error` is the cause if it ended early. */

@@ -79,10 +79,10 @@ describe.each([
       for (const files of source.partitions) {
         for (const { batch } of iterateBatches(disk, files)) note(batch.producerId, batch.producerEpoch);
       }
-      const pace = { expect: () => undefined, yieldIfDue: () => undefined };
+      const task = { setRemaining: () => undefined, yieldIfDue: () => undefined };
       const search = { matches: () => true, endedMs: null };
       const read = source.partitions.map((files) =>
-        readStates({ disk, pace }, { ...source, partitions: [files] }, search),
+        readStates({ disk, task }, { ...source, partitions: [files] }, search),
       );
       const states = (await Promise.all(read)).flat();
       for (const { producerId, epoch } of states) note(producerId, epoch);

@@ -2,10 +2,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { Task, TaskCancelledError, type TaskProgress } from '#core/base/task.ts';
 import { ProcessScanWorker } from '#core/host/process-scan-worker.ts';
 import { NotALogError } from '#core/inspect/read/partition-files.ts';
-import { ScanCancelled, ScanControl } from '#core/inspect/scan/scan-control.ts';
-import { InlineScanWorker, type ScanProgress, type ScanWorker } from '#core/inspect/scan/scan-worker.ts';
+import { InlineScanWorker, type ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { writeLargeSegment } from '../../../bench/large-segment.ts';
@@ -39,7 +39,7 @@ describe.each([
     const expected = await computeOffsetSummary(
       { disk, clock },
       { path: DATA, ...allPartitions },
-      new ScanControl({ clock }),
+      new Task({ clock }),
     );
     const { result } = worker.startSummary({ path: DATA, ...allPartitions }, () => undefined);
     expect((await result).partitions).toEqual(expected.partitions);
@@ -55,7 +55,7 @@ describe.each([
 
   test('reports progress and can be cancelled', async () => {
     writeLargeSegment(directory, SIZE);
-    const reports: ScanProgress[] = [];
+    const reports: TaskProgress[] = [];
     const running = worker.startSummary(
       { path: directory, ...allPartitions, depth: 'records' },
       (progress) => {
@@ -63,7 +63,7 @@ describe.each([
         running.cancel();
       },
     );
-    await expect(running.result).rejects.toBeInstanceOf(ScanCancelled);
+    await expect(running.result).rejects.toBeInstanceOf(TaskCancelledError);
     expect(reports[0]?.totalBytes).toBeGreaterThanOrEqual(SIZE);
     expect(reports[0]?.doneBytes).toBeLessThan(reports[0]?.totalBytes ?? 0);
   });
@@ -74,7 +74,7 @@ describe.each([
       { path: directory, ...allPartitions, depth: 'records' },
       () => undefined,
     );
-    const failed = expect(result).rejects.toBeInstanceOf(ScanCancelled);
+    const failed = expect(result).rejects.toBeInstanceOf(TaskCancelledError);
     await worker.close();
     await failed;
   });

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { runInterruptibly } from '#core/cli/run-interruptibly.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
-import { CancellableTask } from '#core/snapshot/cancellable-task.ts';
 
 describe('interruptible CLI tasks', () => {
   it('cancels the task on SIGINT and lets it clean up', async () => {
-    const task = new CancellableTask(new NodeClock());
     let isCleanedUp = false;
-    const running = runInterruptibly(task, async () => {
+    const running = runInterruptibly(async (signal) => {
+      const task = new Task({ clock: new NodeClock(), signal });
       try {
         for (;;) {
           task.throwIfCancelled();
@@ -18,13 +18,13 @@ describe('interruptible CLI tasks', () => {
       }
     });
     process.emit('SIGINT');
-    await expect(running).rejects.toThrow('it was cancelled');
+    await expect(running).rejects.toThrow(TaskCancelledError);
     expect(isCleanedUp).toBe(true);
   });
 
   it('removes its signal handler when the task completes', async () => {
     const before = process.listenerCount('SIGINT');
-    expect(await runInterruptibly(new CancellableTask(new NodeClock()), async () => 7)).toBe(7);
+    expect(await runInterruptibly(async () => 7)).toBe(7);
     expect(process.listenerCount('SIGINT')).toBe(before);
   });
 });

@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { Task } from '#core/base/task.ts';
 import { findCorruptAuxiliaryFiles } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { inspect } from '#core/inspect/inspect.ts';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { fixturePath } from '../../../support/log-harness.ts';
@@ -26,7 +26,7 @@ async function findProblems(): Promise<unknown[]> {
   const summary = await computeOffsetSummary(
     archives,
     { path: directory, topic: null, partition: 0, depth: 'records' },
-    new ScanControl({ clock }),
+    new Task({ clock }),
   );
   const { checks } = await snapshotDirectory({
     disk,

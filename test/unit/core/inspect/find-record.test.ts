@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { Task } from '#core/base/task.ts';
 import { findRecord, readRecordAt } from '#core/inspect/pages/find-record.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
@@ -34,7 +34,7 @@ function write(...batches: readonly Buffer[]): void {
 function read(position: number, offset: number) {
   const [files] = findPartitions(disk, folder);
   if (files === undefined) throw new Error('nothing was written');
-  const control = new ScanControl({ clock: new SimClock(0) });
+  const control = new Task({ clock: new SimClock(0) });
   const request = { topic: 'wide', offset, bytesMax: 100 };
   return readRecordAt(disk, files, { location: { segment: 0, position }, request, control });
 }

@@ -1,9 +1,10 @@
 /** Checks that the index entry fields that a broker relies on are validated against the log. */
+
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
+import { Task } from '#core/base/task.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import type { CorruptionView } from '#core/lab-api/views/log-source-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -27,7 +28,7 @@ const resolveFile = (name: string): string => {
 
 async function findCorruptions(): Promise<readonly CorruptionView[]> {
   const request = { path: directory, topic: null, partition: 0, depth: 'contents' } as const;
-  const { partitions } = await computeOffsetSummary({ disk, clock }, request, new ScanControl({ clock }));
+  const { partitions } = await computeOffsetSummary({ disk, clock }, request, new Task({ clock }));
   return partitions[0]?.damages ?? [];
 }
 

@@ -1,10 +1,10 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { Task } from '#core/base/task.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import { type ScanStep, SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import type { BatchView } from '#core/lab-api/views/lab-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
@@ -45,15 +45,7 @@ function scanSteps(path: string): readonly ScanStep[] {
 }
 
 /** Counts the points at which the scan could yield. */
-class CountingControl extends ScanControl {
-  looks = 0;
-  override yieldIfDue(bytes: number): Promise<void> | undefined {
-    this.looks++;
-    return super.yieldIfDue(bytes);
-  }
-}
-
-async function readFirstPage(control: ScanControl, recordsMax = 10): Promise<readonly BatchView[]> {
+async function readFirstPage(control: Task, recordsMax = 10): Promise<readonly BatchView[]> {
   const [files] = findPartitions(disk, folder);
   if (files === undefined) throw new Error('nothing was written');
   const openTransactions = () => Promise.resolve([]);
@@ -93,15 +85,16 @@ describe('scanning large batches', () => {
 
   it('checks whether to yield while decoding records', async () => {
     write(buildBatchAt(0, { count: 20_000 }));
-    const control = new CountingControl({ clock: new SimClock(0) });
+    const control = new Task({ clock: new SimClock(0) });
+    const yieldIfDue = vi.spyOn(control, 'yieldIfDue');
     const [batch] = await readFirstPage(control, 5000);
     expect(batch?.records).toHaveLength(5000);
-    expect(control.looks).toBeGreaterThan(70);
+    expect(yieldIfDue.mock.calls.length).toBeGreaterThan(70);
   });
 
   it('lists an oversized batch without its records and still reads its neighbours', async () => {
     write(buildBatchAt(0, {}), buildBatchAt(1, { valueSize: 33 * MB }), buildBatchAt(2, {}));
-    const page = await readFirstPage(new ScanControl({ clock: new SimClock(0) }));
+    const page = await readFirstPage(new Task({ clock: new SimClock(0) }));
     expect(page.map(({ recordCount, records }) => [recordCount, records.length])).toEqual([
       [1, 1],
       [1, 0],

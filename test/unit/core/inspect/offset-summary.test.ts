@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
+import { Task } from '#core/base/task.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import type {
@@ -22,11 +22,7 @@ function summarize(
 ): Promise<OffsetSummaryView> {
   const { clock, disk } = createNodePlatform();
   const { topic = null, depth = 'contents' } = options;
-  return computeOffsetSummary(
-    { disk, clock },
-    { path, topic, partition: 0, depth },
-    new ScanControl({ clock }),
-  );
+  return computeOffsetSummary({ disk, clock }, { path, topic, partition: 0, depth }, new Task({ clock }));
 }
 
 async function summarizeOnlyPartition(path: string): Promise<PartitionSummaryView> {

@@ -2,11 +2,11 @@ import fs from 'node:fs';
 import os from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { Task } from '#core/base/task.ts';
 import { findOffsetByTimestamp, findSegmentPosition } from '#core/inspect/pages/index-lookup.ts';
 import { type ListedPartition, listPath } from '#core/inspect/pages/listing.ts';
 import { readLogEnd, readPartitionState } from '#core/inspect/pages/partition-state.ts';
 import { type BatchPageRequest, readBatchPage } from '#core/inspect/pages/read-page.ts';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import type { BatchView } from '#core/lab-api/views/lab-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -15,7 +15,7 @@ import { type LargeSegment, writeLargeSegment } from '../../../bench/large-segme
 import { buildTestBatch, buildTestMarker } from '../../../support/log-harness.ts';
 
 const { disk, clock } = createNodePlatform();
-const createControl = (): ScanControl => new ScanControl({ clock });
+const createControl = (): Task => new Task({ clock });
 /** Somewhat larger than the range scanned around a page. */
 const SIZE = 12 * 1024 * 1024;
 

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { Task } from '#core/base/task.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import { ProducerHistory } from '#core/lab/history/producer-history.ts';
 import { readBatchWindow, readBatchWindowBefore } from '#core/lab/logs/batch-window.ts';
 import type { BatchView } from '#core/lab-api/views/lab-views.ts';
@@ -67,7 +67,7 @@ async function createExternalLog(codec: number): Promise<PagedLog> {
   if (files === undefined) throw new Error('nothing was written');
   const partition = { disk, files, logStartOffset: 0, openTransactions: () => Promise.resolve([]) };
   return {
-    read: (request) => readBatchPage(partition, request, new ScanControl({ clock: new SimClock(0) })),
+    read: (request) => readBatchPage(partition, request, new Task({ clock: new SimClock(0) })),
     close: () => rmSync(folder, { recursive: true, force: true }),
   };
 }

@@ -1,15 +1,16 @@
 /** Tests that inspection reports each unreadable or misnamed file by name and still reads the rest of the directory. */
+
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { Task } from '#core/base/task.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import { type ListedPartition, listPath } from '#core/inspect/pages/listing.ts';
 import { readLogEnd, readPartitionState, toPreliminaryView } from '#core/inspect/pages/partition-state.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { renderPartitionSummary } from '#core/inspect/render-offset-summary.ts';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
@@ -60,19 +61,19 @@ async function inspectTopic(topic: string): Promise<PartitionReport> {
 
 async function readSummaryCorruptions(): Promise<readonly CorruptionView[]> {
   const options = { path: directory, topic: 'rolled', partition: 0, depth: 'records' } as const;
-  const { partitions } = await computeOffsetSummary({ disk, clock }, options, new ScanControl({ clock }));
+  const { partitions } = await computeOffsetSummary({ disk, clock }, options, new Task({ clock }));
   return partitions[0]?.damages ?? [];
 }
 
 async function listRolledPartition(path = directory): Promise<ListedPartition> {
-  const { partitions } = await listPath(disk, path, new ScanControl({ clock }));
+  const { partitions } = await listPath(disk, path, new Task({ clock }));
   return partitions.find(({ files }) => files.topic === 'rolled') as ListedPartition;
 }
 
 async function readRolledState(): Promise<SourcePartitionView> {
   const entry = await listRolledPartition();
-  const end = await readLogEnd(disk, entry, new ScanControl({ clock }));
-  return readPartitionState(disk, { files: entry.files, end }, new ScanControl({ clock }));
+  const end = await readLogEnd(disk, entry, new Task({ clock }));
+  return readPartitionState(disk, { files: entry.files, end }, new Task({ clock }));
 }
 
 const toPartitionNames = (all: readonly PartitionReport[]): readonly string[] =>
@@ -99,7 +100,7 @@ describe('a segment without read permission', () => {
 
   test('counts as corrupt offsets, not missing offsets, in the offset summary', async () => {
     const options = { path: directory, topic: 'rolled', partition: 0, depth: 'records' } as const;
-    const { partitions } = await computeOffsetSummary({ disk, clock }, options, new ScanControl({ clock }));
+    const { partitions } = await computeOffsetSummary({ disk, clock }, options, new Task({ clock }));
     const [summary] = partitions;
     expect(summary?.damages[0]).toMatchObject({
       file: middle,
@@ -121,7 +122,7 @@ describe('a segment without read permission', () => {
     expect((await readRolledState()).damages).toHaveLength(1);
     const partition = { disk, files: entry.files, logStartOffset: 0, openTransactions: async () => [] };
     const request = { fromOffset: 0, direction: 'up', recordsMax: 1000 } as const;
-    const batches = await readBatchPage(partition, request, new ScanControl({ clock }));
+    const batches = await readBatchPage(partition, request, new Task({ clock }));
     expect(batches[0]?.baseOffset).toBe(0);
     expect(batches.map(({ segment }) => segment)).toContain(Number(logs.at(-1)?.slice(0, 20)));
   });
@@ -293,7 +294,7 @@ test("describes the effect of corruption on Kafka's startup in the offset summar
   injectError('EACCES', 'open', `rolled-0/${middle}`);
   fs.truncateSync(`${directory}/rolled-0/${logs.at(-1)}`, 100);
   const options = { path: directory, topic: 'rolled', partition: 0, depth: 'records' } as const;
-  const { partitions } = await computeOffsetSummary({ disk, clock }, options, new ScanControl({ clock }));
+  const { partitions } = await computeOffsetSummary({ disk, clock }, options, new Task({ clock }));
   const lines = renderPartitionSummary(partitions[0] as (typeof partitions)[number]).split('\n');
   expect(lines).toContain(
     `  damage: ${middle}: ${DENIED}. Kafka, when it starts: ends with an error and does not start`,

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
+import { Task } from '#core/base/task.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { fixturePath } from '../../../support/log-harness.ts';
@@ -21,7 +21,7 @@ const resolveFile = (name: string): string => path.join(data, 'orders-0', name);
 async function findCorruptions() {
   const { clock, disk } = createNodePlatform();
   const request = { path: data, topic: 'orders', partition: 0, depth: 'contents' } as const;
-  const { partitions } = await computeOffsetSummary({ disk, clock }, request, new ScanControl({ clock }));
+  const { partitions } = await computeOffsetSummary({ disk, clock }, request, new Task({ clock }));
   return (partitions[0]?.damages ?? []).map(({ file, reason, cleanStart, uncleanStart }) => ({
     file,
     reason,

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { endRecords, readExtra } from '#core/snapshot/zip/zip-format.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
@@ -219,13 +220,14 @@ describe('extraction of an untrusted snapshot archive', () => {
       data: Buffer.alloc(0),
     }));
     harness.forge('many.fence', names);
-    const work = harness.createTask();
+    const abort = new AbortController();
+    const work = new Task({ clock: harness.clock, signal: abort.signal });
     const opening = extractArchive(
       { disk: harness.disk, packing: harness.packing, path: harness.path('many.fence'), work },
       harness.path('out'),
     );
-    work.cancel();
-    await expect(opening).rejects.toThrow('it was cancelled');
+    abort.abort();
+    await expect(opening).rejects.toThrow(TaskCancelledError);
     expect(existsSync(harness.path('out'))).toBe(false);
   });
 

@@ -13,8 +13,8 @@ import {
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Disk } from '#core/base/disk.ts';
+import { Task } from '#core/base/task.ts';
 import { verifyExtractedLogs } from '#core/snapshot/archive/verify-logs.ts';
-import { CancellableTask } from '#core/snapshot/cancellable-task.ts';
 import { writeFile } from '#core/snapshot/save/write-file.ts';
 import type { LogSnapshot } from '#core/snapshot/source/log-snapshot.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
@@ -314,8 +314,11 @@ describe('log snapshot of a directory', () => {
     const logs = [...harness.readFiles('data').keys()].filter((name) => name.endsWith('.log')).sort();
     const { disk, packing } = harness;
     for (const removed of [logs.at(-1) ?? '', (logs.at(-1) ?? '').split('/')[0] ?? '']) {
-      const work = new CancellableTask(harness.clock, () => {
-        rmSync(join(directory, removed), { recursive: true, force: true });
+      const work = new Task({
+        clock: harness.clock,
+        onProgress: () => {
+          rmSync(join(directory, removed), { recursive: true, force: true });
+        },
       });
       const source = { disk, packing, directory, selects: () => true, nowMs: 0, work };
       await expect(snapshotDirectory(source).then(() => undefined)).rejects.toMatchObject({

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { TaskCancelledError } from '#core/base/task.ts';
 import type { RunningLab } from '#core/host/start-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
-import { ExperimentCancelled } from '#core/lab/experiments/experiment-control.ts';
 import { measureIdempotenceCost } from '#core/lab/experiments/idempotence-cost.ts';
 import { runBenchmark } from '#core/lab/experiments/run-benchmark.ts';
 import type { LoadPlan } from '#core/lab/producers/load-plan.ts';
@@ -61,7 +61,7 @@ describe('a producer benchmark', () => {
       { ...OPTIONS, load },
       { signal: abort.signal, progress: () => setTimeout(() => abort.abort(), 100) },
     );
-    await expect(measured).rejects.toThrow(ExperimentCancelled);
+    await expect(measured).rejects.toThrow(TaskCancelledError);
     expect(lab.processes.all()).toEqual([]);
     expect(lab.topicNames()).toEqual([]);
   });

@@ -1,10 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { TaskCancelledError } from '#core/base/task.ts';
 import type { RunningLab } from '#core/host/start-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import type { LabProcess } from '#core/lab/producers/lab-process.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/scenarios/runner/scenario.ts';
 import type { ScenarioContext } from '#core/lab/scenarios/runner/scenario-context.ts';
-import { ScenarioCancelled, ScenarioFailure } from '#core/lab/scenarios/runner/scenario-errors.ts';
+import { ScenarioFailure } from '#core/lab/scenarios/runner/scenario-errors.ts';
 import { ScenarioRunner } from '#core/lab/scenarios/runner/scenario-runner.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
@@ -177,12 +178,12 @@ describe('the scenario runner', () => {
       await running.lab.writePlain(topic, [{ partition: 0, key: 'k', value: 'second' }]);
       await context.step('only', async () => {
         const cancelledContext = contexts[0] as ScenarioContext;
-        expect(() => cancelledContext.createTopic('t')).toThrow(ScenarioCancelled);
+        expect(() => cancelledContext.createTopic('t')).toThrow(TaskCancelledError);
         expect(() =>
           cancelledContext.onRequest(Produce as unknown as ApiDefinition, 'late', () => NEVER),
-        ).toThrow(ScenarioCancelled);
+        ).toThrow(TaskCancelledError);
         await expect(cancelledContext.startReadyProducer({ name: 'late', topic })).rejects.toThrow(
-          ScenarioCancelled,
+          TaskCancelledError,
         );
         context.check({
           claim: 'C17',
@@ -214,7 +215,7 @@ describe('the scenario runner', () => {
     const runner = new ScenarioRunner(running.lab, [definition]);
     const { ended } = runner.start({ scenario: 'made-up', isInteractive: false });
     expect(await ended).toMatchObject({ state: 'cancelled' });
-    await expect(launching).rejects.toThrow(ScenarioCancelled);
+    await expect(launching).rejects.toThrow(TaskCancelledError);
     expect(running.lab.processes.all().filter(({ settings }) => settings.name === 'late')).toEqual([]);
   });
 

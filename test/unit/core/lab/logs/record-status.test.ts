@@ -1,11 +1,11 @@
 import fs from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
+import { Task } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { listPath } from '#core/inspect/pages/listing.ts';
 import { readLogEnd, readPartitionState } from '#core/inspect/pages/partition-state.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import { ProducerHistory } from '#core/lab/history/producer-history.ts';
 import { readBatchWindow } from '#core/lab/logs/batch-window.ts';
 import { readTrace } from '#core/lab/trace/read-trace.ts';
@@ -33,7 +33,7 @@ interface RecordedPartition extends TopicPartition {
 const SETS = fs.readdirSync(fixturePath('log-dirs')).filter((name) => !name.includes('.'));
 const ORDERS_0 = { topic: 'orders', partition: 0 };
 const disk = new NodeDisk();
-const control = new ScanControl({ clock: new SimClock() });
+const control = new Task({ clock: new SimClock() });
 
 function loadRecorded(set: string): readonly RecordedPartition[] {
   return JSON.parse(fs.readFileSync(fixturePath(`log-dirs/${set}/verdicts.json`), 'utf8')).partitions;
@@ -106,7 +106,12 @@ function describeOffsets(
 
 async function createTracer(directory: string) {
   const logs = await openDirectorySource(disk, { directory, label: 'files' });
-  const source = { disk, logs, lab: null, pace: { expect: () => undefined, yieldIfDue: () => undefined } };
+  const source = {
+    disk,
+    logs,
+    lab: null,
+    task: { setRemaining: () => undefined, yieldIfDue: () => undefined },
+  };
   return async ({ topic, partition }: TopicPartition, offset: number) => {
     const { nodes } = await readTrace(source, { kind: 'record', topic, partition, offset });
     return nodes

@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { ScenarioCancelled, ScenarioFailure } from '#core/lab/scenarios/runner/scenario-errors.ts';
+import { TaskCancelledError } from '#core/base/task.ts';
+import { ScenarioFailure } from '#core/lab/scenarios/runner/scenario-errors.ts';
 import { ScenarioRun } from '#core/lab/scenarios/runner/scenario-run.ts';
 import type { ScenarioCheckView } from '#core/lab-api/views/scenario-views.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
@@ -129,12 +130,12 @@ describe('claim outcomes', () => {
     expect(run.view().outcomes).toMatchObject([outcome, { result: 'passed', verdict: { kind: 'holds' } }]);
   });
 
-  test.each([new ScenarioFailure('timed out'), new TypeError('crashed'), new ScenarioCancelled()])(
+  test.each([new ScenarioFailure('timed out'), new TypeError('crashed'), new TaskCancelledError()])(
     'are inconclusive after %s',
     async (error) => {
       const run = createRun();
       await run.step('first', () => run.check(createCheck()));
-      if (error instanceof ScenarioCancelled) run.cancel();
+      if (error instanceof TaskCancelledError) run.cancel();
       run.end(error);
       expect(run.view().outcomes[0]).toMatchObject({
         ok: false,
@@ -159,9 +160,9 @@ describe('cancelling a scenario run', () => {
     expect(run.signal.aborted).toBe(false);
     run.cancel();
     expect(run.signal.aborted).toBe(true);
-    await expect(cancelled).rejects.toBeInstanceOf(ScenarioCancelled);
-    await expect(run.step('second', () => undefined)).rejects.toBeInstanceOf(ScenarioCancelled);
-    run.end(new ScenarioCancelled());
+    await expect(cancelled).rejects.toBeInstanceOf(TaskCancelledError);
+    await expect(run.step('second', () => undefined)).rejects.toBeInstanceOf(TaskCancelledError);
+    run.end(new TaskCancelledError());
     const view = run.view();
     expect(view).toMatchObject({ state: 'cancelled', failure: null });
     expect(view.steps.map(({ state }) => state)).toEqual(['inconclusive', 'waiting']);
@@ -177,11 +178,11 @@ describe('cancelling a scenario run', () => {
       run.check(createCheck());
     });
     run.cancel();
-    run.end(new ScenarioCancelled());
+    run.end(new TaskCancelledError());
     const before = JSON.stringify(run.view());
     await clock.advance(50);
     resume();
-    await expect(step).rejects.toBeInstanceOf(ScenarioCancelled);
+    await expect(step).rejects.toBeInstanceOf(TaskCancelledError);
     expect(JSON.stringify(run.view())).toBe(before);
   });
 
@@ -189,7 +190,7 @@ describe('cancelling a scenario run', () => {
     const run = createRun();
     const pending = run.askQuestion();
     run.cancel();
-    await expect(pending).rejects.toBeInstanceOf(ScenarioCancelled);
+    await expect(pending).rejects.toBeInstanceOf(TaskCancelledError);
   });
 
   test('has no effect on a finished run', () => {

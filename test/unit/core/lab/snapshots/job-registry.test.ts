@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { TaskCancelledError } from '#core/base/task.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { JobRegistry } from '#core/lab/snapshots/job-registry.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
-import { TaskCancelledError } from '#core/snapshot/cancellable-task.ts';
 
 function createRegistry(): JobRegistry {
   const clock = new SimClock();

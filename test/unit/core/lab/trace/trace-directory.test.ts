@@ -15,8 +15,8 @@ const disk = new NodeDisk();
 
 async function openDirectory(directory: string): Promise<TraceSource> {
   const logs = await openDirectorySource(disk, { directory, label: 'files' });
-  const pace = { expect: () => undefined, yieldIfDue: () => undefined };
-  return { disk, logs, lab: null, pace };
+  const task = { setRemaining: () => undefined, yieldIfDue: () => undefined };
+  return { disk, logs, lab: null, task };
 }
 
 function openFixture(set: string): Promise<TraceSource> {

@@ -2,12 +2,12 @@ import { cpSync, mkdtempSync, openSync, readdirSync, rmSync, statSync, writeSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { TaskCancelledError } from '#core/base/task.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import { readTrace } from '#core/lab/trace/read-trace.ts';
 import type { TraceNode, TraceTarget, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { TaskCancelledError } from '#core/snapshot/cancellable-task.ts';
 import { openDirectorySource } from '#core/snapshot/compare/log-source.ts';
 import {
   append,
@@ -32,13 +32,13 @@ class CountingProgress {
     this.#maxUpdates = maxUpdates;
   }
 
-  expect(bytes: number): void {
+  setRemaining(bytes: number): void {
     this.expected = Math.max(this.expected, bytes);
   }
 
-  yieldIfDue(bytes: number): Promise<void> | undefined {
+  yieldIfDue(bytes = 0): Promise<void> | undefined {
     this.bytes += bytes;
-    if (++this.updates > this.#maxUpdates) throw new TaskCancelledError('it was cancelled');
+    if (++this.updates > this.#maxUpdates) throw new TaskCancelledError();
     return undefined;
   }
 }
@@ -49,7 +49,7 @@ async function traceDirectory(
   progress = new CountingProgress(),
 ): Promise<TransactionTraceView> {
   const logs = await openDirectorySource(disk, { directory, label: 'files' });
-  return readTrace({ disk, logs, lab: null, pace: progress }, target);
+  return readTrace({ disk, logs, lab: null, task: progress }, target);
 }
 
 function findNodes(view: TransactionTraceView, key: string): readonly TraceNode[] {

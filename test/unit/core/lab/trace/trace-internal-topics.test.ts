@@ -14,8 +14,8 @@ const data = join(fixturePath('log-dirs/txn-basic'), 'data');
 
 async function traceDirectory(directory: string, target: TraceTarget): Promise<TransactionTraceView> {
   const logs = await openDirectorySource(disk, { directory, label: 'files' });
-  const pace = { expect: () => undefined, yieldIfDue: () => undefined };
-  return readTrace({ disk, logs, lab: null, pace }, target);
+  const task = { setRemaining: () => undefined, yieldIfDue: () => undefined };
+  return readTrace({ disk, logs, lab: null, task }, target);
 }
 
 function listMessageKeys({ nodes }: TransactionTraceView, column: string): readonly string[] {

@@ -2,7 +2,6 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { readTrace } from '#core/lab/trace/read-trace.ts';
-import type { TraceProgress } from '#core/lab/trace/trace-source.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { openDirectorySource } from '#core/snapshot/compare/log-source.ts';
@@ -24,17 +23,17 @@ beforeEach(() => {
 afterEach(() => harness.remove());
 
 /** Tracks the bytes scanned against the estimated total. */
-class RecordingProgress implements TraceProgress {
+class RecordingProgress {
   done = 0;
   total = 0;
   /** Largest amount by which the bytes scanned exceeded the estimate. */
   excess = 0;
 
-  expect(bytes: number): void {
+  setRemaining(bytes: number): void {
     this.total = this.done + bytes;
   }
 
-  yieldIfDue(bytes: number): undefined {
+  yieldIfDue(bytes = 0): undefined {
     this.done += bytes;
     this.excess = Math.max(this.excess, this.done - this.total);
   }
@@ -62,7 +61,7 @@ describe('trace progress', () => {
     const progress = new RecordingProgress();
     const logs = await openDirectorySource(disk, { directory, label: 'files' });
     const target = { kind: 'record', topic: 'orders', partition: 0, offset: 20_000 } as const;
-    await readTrace({ disk, logs, lab: null, pace: progress }, target);
+    await readTrace({ disk, logs, lab: null, task: progress }, target);
     expect(progress.done).toBeGreaterThan(1_000_000);
     // Reads are chunked, so the scan may exceed the estimate by one chunk.
     expect(progress.excess).toBeLessThan(70_000);

@@ -2,9 +2,9 @@ import { cpSync, mkdtempSync, readdirSync, rmSync, truncateSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { Task } from '#core/base/task.ts';
 import { listPath } from '#core/inspect/pages/listing.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
-import { ScanControl } from '#core/inspect/scan/scan-control.ts';
 import { readTrace } from '#core/lab/trace/read-trace.ts';
 import type { BatchView } from '#core/lab-api/views/lab-views.ts';
 import type { TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
@@ -30,7 +30,7 @@ function copyWithout(...endings: readonly string[]): void {
 }
 
 async function readAllBatches(): Promise<readonly BatchView[]> {
-  const control = (): ScanControl => new ScanControl({ clock });
+  const control = (): Task => new Task({ clock });
   const { partitions } = await listPath(disk, copy, control());
   const found = partitions.find(({ files }) => files.topic === ORDERS_0.topic && files.partition === 0);
   if (found === undefined) throw new Error('orders-0 is not there');
@@ -52,8 +52,8 @@ async function findAbortedBatch(): Promise<BatchView> {
 async function traceAbortedBatch(): Promise<TransactionTraceView> {
   const { baseOffset: offset } = await findAbortedBatch();
   const logs = await openDirectorySource(disk, { directory: copy, label: 'files' });
-  const pace = { expect: () => undefined, yieldIfDue: () => undefined };
-  return readTrace({ disk, logs, lab: null, pace }, { kind: 'record', ...ORDERS_0, offset });
+  const task = { setRemaining: () => undefined, yieldIfDue: () => undefined };
+  return readTrace({ disk, logs, lab: null, task }, { kind: 'record', ...ORDERS_0, offset });
 }
 
 function findReadCommittedKey({ nodes }: TransactionTraceView): string | undefined {

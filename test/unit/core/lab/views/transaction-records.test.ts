@@ -36,7 +36,7 @@ function createStateLog(ids: readonly string[], segmentBytes = 1_000_000): Parti
 }
 
 /** A fake time slice that expires after a fixed number of batches and counts the yields. */
-class FakeTimeSlice {
+class FakeTask {
   readonly #batches: number;
   readonly #onYield: () => void;
   #left: number;
@@ -48,11 +48,11 @@ class FakeTimeSlice {
     this.#onYield = onYield;
   }
 
-  get shouldYield(): boolean {
-    return --this.#left <= 0;
+  yieldIfDue(): Promise<void> | undefined {
+    return --this.#left <= 0 ? this.#yield() : undefined;
   }
 
-  async yieldNow(): Promise<void> {
+  async #yield(): Promise<void> {
     this.yieldCount++;
     this.#left = this.#batches;
     this.#onYield();
@@ -63,19 +63,19 @@ const twoIds = Array.from({ length: 100 }, (_, i) => (i % 2 === 0 ? 'a' : 'b'));
 
 describe('reading the state records of a transactional ID', () => {
   it('yields whenever the time slice expires', async () => {
-    const timeSlice = new FakeTimeSlice(10);
-    const views = await readTransactionRecords(createStateLog(twoIds), 'a', timeSlice);
-    expect(timeSlice.yieldCount).toBe(9);
+    const task = new FakeTask(10);
+    const views = await readTransactionRecords(createStateLog(twoIds), 'a', task);
+    expect(task.yieldCount).toBe(9);
     expect(views.map(({ offset }) => offset)).toEqual(Array.from({ length: 50 }, (_, i) => 2 * i));
   });
 
   it('continues when segments are deleted during a yield', async () => {
     const log = createStateLog(twoIds, 500);
-    const timeSlice = new FakeTimeSlice(10, () => {
+    const task = new FakeTask(10, () => {
       log.deleteRecordsBefore(60);
       log.applyRetention();
     });
-    const views = await readTransactionRecords(log, 'a', timeSlice);
+    const views = await readTransactionRecords(log, 'a', task);
     expect(log.segments()[0]?.baseOffset).toBeGreaterThan(20);
     expect(views.map(({ offset }) => offset)).toEqual(
       expect.arrayContaining(Array.from({ length: 20 }, (_, i) => 60 + 2 * i)),
@@ -84,18 +84,18 @@ describe('reading the state records of a transactional ID', () => {
 
   it('returns at most the latest 1,000 records', async () => {
     const log = createStateLog(Array.from({ length: 2_600 }, () => 'a'));
-    const views = await readTransactionRecords(log, 'a', new FakeTimeSlice(100));
+    const views = await readTransactionRecords(log, 'a', new FakeTask(100));
     expect(views.map(({ offset }) => offset)).toEqual(Array.from({ length: 1_000 }, (_, i) => 1_600 + i));
   });
 
   it('excludes records appended after the read started', async () => {
     const log = createStateLog(twoIds);
     const { key, value } = encodeTransactionRecord({ transactionalId: 'a', metadata: null, version: 1 });
-    const timeSlice = new FakeTimeSlice(1, () => {
+    const task = new FakeTask(1, () => {
       const records = [{ timestamp: START_MS, key, value, headers: [] }];
       append(log, buildBatch({ records }), { origin: 'coordinator' });
     });
-    expect(await readTransactionRecords(log, 'a', timeSlice)).toHaveLength(50);
+    expect(await readTransactionRecords(log, 'a', task)).toHaveLength(50);
   });
 
   it('scans only the last 1,000 offsets when reading synchronously', () => {

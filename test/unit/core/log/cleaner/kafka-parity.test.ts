@@ -47,7 +47,7 @@ describe.each([1, 2, 3])('compaction round %i', (round) => {
     const log = manager.get({ topic, partition: 0 });
     log?.becomeLeader(log.leaderEpoch);
     const range = log?.cleanableRange(checkpoint.get(`${topic}-0`));
-    if (range?.isDue === true) await log?.clean({ range, isCancelled: () => false });
+    if (range?.isDue === true) await log?.clean({ range });
     await manager.close();
     const expectedDirectory = join(fixturePath(set), 'after', `${topic}-0`);
     expect(readSegmentFiles(join(harness.directory, `${topic}-0`))).toEqual(

@@ -301,7 +301,7 @@ describe('log cleaner failures', () => {
   test('aborts a round when its topic is deleted', async () => {
     const log = createOrders(manager, COMPACT);
     fill(log);
-    const round = log.clean({ range: log.cleanableRange(undefined), isCancelled: () => false });
+    const round = log.clean({ range: log.cleanableRange(undefined) });
     await manager.delete({ topic: 'orders', partition: 0 });
     expect(await round).toBeUndefined();
     expect(existsSync(join(harness.directory, 'orders-0'))).toBe(false);
@@ -314,12 +314,11 @@ test('ends a round when the offset map is full and continues in the next', async
   const first = await log.clean({
     range: log.cleanableRange(undefined),
     keysMax: 1,
-    isCancelled: () => false,
   });
   expect(first?.endOffset).toBe(1);
   expect(readContents(log)).toHaveLength(5);
   const range = log.cleanableRange(first?.endOffset);
-  expect((await log.clean({ range, isCancelled: () => false }))?.endOffset).toBe(4);
+  expect((await log.clean({ range }))?.endOffset).toBe(4);
   expect(readContents(log)).toEqual(['2 a=2', '3 b=2', '4 c=1']);
 });
 

@@ -29,7 +29,7 @@ let harness: LogHarness;
 afterEach(() => harness.remove());
 
 async function clean(log: PartitionLog): Promise<void> {
-  await log.clean({ range: log.cleanableRange(undefined), isCancelled: () => false });
+  await log.clean({ range: log.cleanableRange(undefined) });
 }
 
 /** Reads the records of all batches that start below offset `end`. */

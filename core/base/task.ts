@@ -1,0 +1,109 @@
+import { type Clock, sleep } from './clock.ts';
+
+const DEFAULT_SLICE_MS = 3;
+const PROGRESS_INTERVAL_MS = 100;
+
+/** Thrown by any operation that is cancelled before it completes. */
+export class TaskCancelledError extends Error {
+  override readonly name = 'TaskCancelledError';
+
+  constructor() {
+    super('The operation was cancelled.');
+  }
+}
+
+/** Progress within one phase of a task. */
+export interface TaskProgress {
+  readonly phase: 'logs' | 'timeline' | 'frames' | 'verify' | 'read' | 'records' | 'compare';
+  readonly doneBytes: number;
+  /** At least `doneBytes`, or −1 if unknown. */
+  readonly totalBytes: number;
+}
+
+export interface TaskOptions {
+  readonly clock: Clock;
+  /** Aborting it makes the task's next step throw `TaskCancelledError`. */
+  readonly signal?: AbortSignal | undefined;
+  /** Time between yields to the event loop. Defaults to 3 ms. */
+  readonly sliceMs?: number;
+  /** Called when a phase begins, and otherwise at most every 100 ms. */
+  readonly onProgress?: (progress: TaskProgress) => void;
+}
+
+/** The part of `Task` that a read loop needs. */
+export type YieldingTask = Pick<Task, 'yieldIfDue'>;
+
+/** Cancellation, progress reporting and cooperative yielding for a long operation that shares the event loop. */
+export class Task {
+  readonly #options: TaskOptions;
+  #phase: TaskProgress['phase'] = 'read';
+  #doneBytes = 0;
+  #totalBytes = -1;
+  #sliceStartMs: number;
+  #reportedMs = Number.NEGATIVE_INFINITY;
+
+  constructor(options: TaskOptions) {
+    this.#options = options;
+    this.#sliceStartMs = options.clock.monotonicMs();
+  }
+
+  get progress(): TaskProgress {
+    const totalBytes = this.#totalBytes < 0 ? -1 : Math.max(this.#totalBytes, this.#doneBytes);
+    return { phase: this.#phase, doneBytes: this.#doneBytes, totalBytes };
+  }
+
+  /** Starts a phase and resets the progress. */
+  beginPhase(phase: TaskProgress['phase'], totalBytes = -1): void {
+    this.#phase = phase;
+    this.#doneBytes = 0;
+    this.#totalBytes = totalBytes;
+    this.#options.onProgress?.(this.progress);
+  }
+
+  /** Sets an estimate of the bytes remaining in this phase. */
+  setRemaining(bytes: number): void {
+    this.#totalBytes = this.#doneBytes + bytes;
+  }
+
+  /**
+   * Counts processed bytes without yielding.
+   * @throws {TaskCancelledError}
+   */
+  advance(bytes: number): void {
+    this.throwIfCancelled();
+    this.#doneBytes += bytes;
+    this.#reportIfDue();
+  }
+
+  /** @throws {TaskCancelledError} If the signal is aborted. */
+  throwIfCancelled(): void {
+    if (this.#options.signal?.aborted) throw new TaskCancelledError();
+  }
+
+  /**
+   * Counts processed bytes and yields to the event loop if the time slice has expired.
+   * @returns A promise that the caller must await, or undefined within a slice so that hot loops allocate nothing.
+   * @throws {TaskCancelledError}
+   */
+  readonly yieldIfDue = (bytes = 0): Promise<void> | undefined => {
+    this.throwIfCancelled();
+    this.#doneBytes += bytes;
+    const { clock, sliceMs = DEFAULT_SLICE_MS } = this.#options;
+    return clock.monotonicMs() - this.#sliceStartMs < sliceMs ? undefined : this.#yield();
+  };
+
+  async #yield(): Promise<void> {
+    const { clock } = this.#options;
+    this.#reportIfDue();
+    await sleep(clock, 0);
+    this.#sliceStartMs = clock.monotonicMs();
+    this.throwIfCancelled();
+  }
+
+  #reportIfDue(): void {
+    const nowMs = this.#options.clock.monotonicMs();
+    if (nowMs - this.#reportedMs < PROGRESS_INTERVAL_MS) return;
+    this.#reportedMs = nowMs;
+    this.#options.onProgress?.(this.progress);
+  }
+}
