@@ -42,7 +42,7 @@ export const demoEn = {
   'demo.waitA': 'A real OS process. It starts in step 1.',
   'demo.waitB': 'A second instance. It can take over if A is paused.',
   'demo.protocol': 'protocol',
-  'demo.ladder': 'Epoch ladder',
+  'demo.ladder': 'Epoch history',
   'demo.lanes': '{partitions, plural, one {# partition} other {# partitions}}, leader epoch {epoch}',
   'demo.row.state': 'Transaction',
   'demo.row.abort': 'ABORT marker',

@@ -114,7 +114,7 @@ export const demoKo: { readonly [K in keyof typeof demoEn]: string } = {
   'demo.waitA': '실제 OS 프로세스입니다. 1단계에서 시작합니다.',
   'demo.waitB': '같은 ID의 새 프로듀서입니다. A가 일시 정지되면 이어받을 수 있습니다.',
   'demo.protocol': '프로토콜',
-  'demo.ladder': '에포크 사다리',
+  'demo.ladder': '에포크 이력',
   'demo.lanes': '파티션 {partitions, number}개, 리더 에포크 {epoch}',
   'demo.row.state': '트랜잭션',
   'demo.row.abort': 'ABORT 마커',

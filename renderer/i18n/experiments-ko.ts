@@ -8,7 +8,7 @@ export const experimentsKo: { readonly [K in keyof typeof experimentsEn]: string
   'experiments.name.idempotence': '멱등성',
   'experiments.name.keys': '키',
   'experiments.about.acks':
-    '같은 부하를 acks 0, 1, all로 보냅니다. 한 번은 낼 수 있는 최고 속도로, 한 번은 모두가 따라오는 속도로 보냅니다. 브로커가 하나이므로 all이 1보다 더 기다릴 상대는 없습니다.',
+    '같은 부하를 acks=0, 1, all로 최고 속도와 일정한 속도에서 각각 전송합니다. 브로커가 한 대이므로 acks=all은 acks=1처럼 동작합니다.',
   'experiments.about.idempotence':
     'enable.idempotence만 다르고 둘 다 acks=all인 두 프로듀서를 짝지어 짧게 번갈아 실행하고, 매번 순서를 바꿉니다.',
   'experiments.takes.acks': '1분쯤 걸립니다.',
@@ -17,19 +17,19 @@ export const experimentsKo: { readonly [K in keyof typeof experimentsEn]: string
   'experiments.otherRunning': '다른 실험이 진행 중입니다.',
   'experiments.run': '실행',
   'experiments.runs': '{total}번 중 {done}번 실행함',
-  'experiments.failed': '측정을 멈추고 수치를 버렸습니다',
+  'experiments.failed': '측정이 중단되어 결과를 폐기했습니다',
   'experiments.copyCsv': 'CSV 복사',
   'experiments.copyJson': 'JSON 복사',
   'experiments.cores': '코어 {cores}개',
-  'experiments.numbers': '수치',
+  'experiments.numbers': '측정값',
   'experiments.contender': '대상',
   'experiments.round': '회차',
   'experiments.section.throughput': '최고 속도',
   'experiments.section.latency': '일정한 속도',
-  'experiments.section.cost': '프로듀서가 치르는 비용',
+  'experiments.section.cost': '프로듀서 오버헤드',
   'experiments.idempotenceCost':
-    '멱등성은 처리량을 {median} % 줄였습니다. 짝 {pairs}개의 중앙값이며 {min} %에서 {max} % 사이입니다. 레코드 하나에 드는 프로듀서의 프로세서 시간은 {cpu} % 늘었습니다.',
-  'experiments.figure.acknowledged': '확인된 레코드',
+    '멱등성을 켜면 처리량이 {median} % 줄었습니다({pairs}쌍의 중앙값, 범위 {min}~{max} %). 레코드당 프로듀서 CPU 시간은 {cpu} % 늘었습니다.',
+  'experiments.figure.acknowledged': 'ACK를 받은 레코드',
   'experiments.short.acknowledged': '레코드',
   'experiments.figure.failed': '실패한 레코드',
   'experiments.short.failed': '실패',
@@ -63,7 +63,7 @@ export const experimentsKo: { readonly [K in keyof typeof experimentsEn]: string
   'experiments.name.batching': '배치',
   'experiments.name.codecs': '압축',
   'experiments.about.partitioner':
-    '키 없는 레코드를 한 묶음씩 여러 파티션에 세 파티셔너로 보냅니다. 한 묶음이 모두 응답을 받아야 다음 묶음을 보냅니다. 그다음 브로커 하나가 20 ms 늦게 응답하는 동안 일정한 속도로 보냅니다. 프로듀서에게는 브로커가 여럿으로 보이지만 뒤에는 이 랩의 브로커 하나가 있습니다.',
+    '키 없는 레코드로 파티셔너 세 가지를 비교합니다. 먼저 한 묶음씩 ACK를 기다리며 보내고, 다음에는 브로커 하나가 20 ms 늦게 응답하는 상태에서 일정한 속도로 보냅니다. 클러스터는 브로커 한 대로 에뮬레이션합니다.',
   'experiments.about.batching':
     'batch.size마다 linger.ms를 바꾸어 최고 속도로, 그리고 일정한 속도로 보냅니다.',
   'experiments.about.codecs':
@@ -71,16 +71,16 @@ export const experimentsKo: { readonly [K in keyof typeof experimentsEn]: string
   'experiments.takes.partitioner': '1분쯤 걸립니다.',
   'experiments.takes.batching': '2분쯤 걸립니다.',
   'experiments.takes.codecs': '1분쯤 걸립니다.',
-  'experiments.section.race': '파티셔너 경주',
-  'experiments.section.slowBroker': '느린 브로커 하나',
+  'experiments.section.race': '파티셔너 비교',
+  'experiments.section.slowBroker': '브로커 하나가 느릴 때',
   'experiments.section.ratio': '압축',
   'experiments.section.compress': '블록 하나를 압축하는 시간',
   'experiments.section.decompress': '블록 하나를 푸는 시간',
   'experiments.figure.slowShare': '느린 브로커로 간 레코드의 비율, %',
-  'experiments.figure.blockRatio': '압축 뒤 1바이트당 압축 전 바이트',
+  'experiments.figure.blockRatio': '압축비(원본 ÷ 압축 후)',
   'experiments.figure.micros': '마이크로초',
   'experiments.emulated':
     '에뮬레이션: 브로커 {brokers}대의 요청을 한 대가 순서대로 처리하며, sticky는 3.2 클라이언트의 규칙을 따릅니다.',
   'experiments.raceVerdict':
-    '에뮬레이션한 브로커 기준, 라운드 로빈과 비교한 p50 중앙값은 sticky가 {sticky} %, 내장 파티셔너가 {builtIn} % 낮습니다. 프로세서 시간은 각각 {stickyCpu} %, {builtInCpu} % 낮습니다.',
+    '에뮬레이션한 브로커 기준, 라운드 로빈과 비교한 p50 중앙값은 sticky가 {sticky} %, 내장 파티셔너가 {builtIn} % 낮습니다. CPU 시간은 각각 {stickyCpu} %, {builtInCpu} % 낮습니다.',
 };

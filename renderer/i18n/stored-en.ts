@@ -8,8 +8,8 @@ export const storedEn = {
   'stored.key.groupRecord': 'group {group}, {record}',
   'stored.key.memberRecord': 'group {group}, member {member}, {record}',
   'stored.key.pattern': 'group {group}, pattern {pattern}',
-  'stored.key.unknownType': 'record type {type}, which is not known here',
-  'stored.key.unreadable': 'a key that cannot be read',
+  'stored.key.unknownType': 'unknown record type {type}',
+  'stored.key.unreadable': 'unreadable key',
   'stored.value.transaction':
     '{state}, producer {pid} epoch {epoch}, {partitions, plural, one {one partition} other {# partitions}}',
   'stored.value.offset': 'offset {offset}',
@@ -19,6 +19,6 @@ export const storedEn = {
   'stored.value.emptyGroup': 'generation {generation}, no member',
   'stored.value.fields': '{fields}',
   'stored.value.tombstone': 'null: deleted',
-  'stored.value.unknownVersion': 'version {version}, which is not known here',
-  'stored.value.unreadable': 'a value that cannot be read',
+  'stored.value.unknownVersion': 'unknown version {version}',
+  'stored.value.unreadable': 'unreadable value',
 } as const satisfies { readonly [K in StoredMessageKey]: string };

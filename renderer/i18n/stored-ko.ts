@@ -13,7 +13,7 @@ export const storedKo = {
   'stored.value.transaction': '{state}, 프로듀서 {pid} 에포크 {epoch}, 파티션 {partitions, number}개',
   'stored.value.offset': '오프셋 {offset}',
   'stored.value.offsetMetadata': '오프셋 {offset}, 메타데이터 “{metadata}”',
-  'stored.value.group': '세대 {generation}, 멤버 {members, number}명, {protocol}',
+  'stored.value.group': '세대 {generation}, 멤버 {members, number}개, {protocol}',
   'stored.value.emptyGroup': '세대 {generation}, 멤버 없음',
   'stored.value.fields': '{fields}',
   'stored.value.tombstone': 'null: 삭제됨',

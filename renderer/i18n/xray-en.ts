@@ -5,22 +5,22 @@ export const xrayEn = {
   'xray.process.started': 'Producer {process} starts as OS process {osPid}.',
   'xray.process.said': '{process} prints: {text}',
   'xray.process.frozen': '{process} is paused.',
-  'xray.process.thawed': '{process} runs.',
+  'xray.process.thawed': '{process} is running.',
   'xray.process.fenced': '{process} is fenced.',
-  'xray.process.ended': '{process} has ended.',
-  'xray.process.killed': '{process} is ended by {signal}.',
+  'xray.process.ended': '{process} has exited.',
+  'xray.process.killed': '{process} is killed by {signal}.',
   'xray.wire.exchange':
-    '{api} v{version}, correlation id {correlationId}{epoch, plural, =-1 {} other {, epoch {epoch}}}: answered after {tookMs} ms.',
+    '{api} v{version}, correlation ID {correlationId}{epoch, plural, =-1 {} other {, epoch {epoch}}}: completed in {tookMs} ms.',
   'xray.wire.refused':
-    '{api} v{version}, correlation id {correlationId}{epoch, plural, =-1 {} other {, epoch {epoch}}}: answered {code} {error}.',
+    '{api} v{version}, correlation ID {correlationId}{epoch, plural, =-1 {} other {, epoch {epoch}}}: returned {code} {error}.',
   'xray.wire.unanswered':
-    '{api} v{version}, correlation id {correlationId}{epoch, plural, =-1 {} other {, epoch {epoch}}}: never answered.',
+    '{api} v{version}, correlation ID {correlationId}{epoch, plural, =-1 {} other {, epoch {epoch}}}: no response.',
   'xray.coordinator.recorded':
-    '{state}: producer id {producerId}, epoch {epoch}, {partitions, plural, =0 {no partition} one {# partition} other {# partitions}}. Written to {place} at offset {offset}.',
+    '{state}: producer ID {producerId}, epoch {epoch}, {partitions, plural, =0 {no partition} one {# partition} other {# partitions}}. Written to {place} at offset {offset}.',
   'xray.coordinator.refused':
     'The coordinator rejects {api}{epoch, plural, =-1 {} other { with epoch {epoch}}}{currentEpoch, plural, =-1 {} other { (state {state}, current epoch {currentEpoch})}}: {code} {error}.{code, plural, =90 { Produce and older request versions return this as INVALID_PRODUCER_EPOCH.} other {}}',
   'xray.coordinator.offsets':
-    'Group {group} commits offset {offset} of {place}; {outcome, select, committed {it counts since the marker is there} aborted {it never counts, as the marker is ABORT} other {it counts once a COMMIT marker is there}}.',
+    'Group {group} commits offset {offset} of {place}; {outcome, select, committed {the COMMIT marker made it effective} aborted {the ABORT marker discarded it} other {it takes effect with a COMMIT marker}}.',
   'xray.partition.wrote':
     '{place}: {records, plural, one {# record} other {# records}}, {span, plural, =0 {offset {firstOffset}} other {offsets {firstOffset} to {lastOffset}}}, epoch {epoch}.',
   'xray.partition.wrotePlain':
@@ -33,11 +33,11 @@ export const xrayEn = {
   'xray.partition.duplicate':
     '{place} has the batch with epoch {epoch} and sequence {sequence} already. Nothing is written.',
   'xray.partition.abortedIndex':
-    '{place}: the transaction index says aborted from offset {firstOffset} to {lastOffset}; the last stable offset is then {lastStableOffset}.',
+    '{place}: the transaction index lists offsets {firstOffset} to {lastOffset} as aborted, with last stable offset {lastStableOffset}.',
   'xray.partition.noAbortedIndex':
-    '{place}: the transaction index {why, select, gone {is missing} cut {is cut, and does not have it} other {does not have it}}. From that entry alone a broker tells read_committed consumers of the abort.',
+    '{place}: the transaction index {why, select, gone {is missing} cut {is truncated and has no entry for this abort} other {has no entry for this abort}}. Without the entry, read_committed consumers cannot skip the records.',
   'xray.partition.producerState':
-    '{place}: the snapshot at offset {snapshot} remembers epoch {epoch} and sequence {lastSequence}{openSince, plural, =-1 {, nothing open} other {, open since offset {openSince}}}.',
+    '{place}: the producer snapshot at offset {snapshot} stores epoch {epoch} and sequence {lastSequence}{openSince, plural, =-1 {, no open transaction} other {, transaction open since offset {openSince}}}.',
   'xray.reader.committedGets':
     '{place}: read_committed receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}}.',
   'xray.reader.committedSkips':
@@ -53,22 +53,22 @@ export const xrayEn = {
   'xray.reader.aboveHighWatermark':
     '{place}: the checkpointed high watermark is {highWatermark}. Records and markers from that offset on take effect for consumers only once it advances.',
   'xray.missing.notInSnapshot': 'Not in this snapshot.',
-  'xray.missing.noProcess': 'No process of this lab wrote it.',
-  'xray.missing.earlierProcess': 'Not known: a process of an earlier session of the lab wrote it.',
-  'xray.missing.earlierWire': 'Not kept: frames of an earlier session of the lab.',
-  'xray.missing.forgotten': 'Too long ago: the lab no longer keeps these events.',
+  'xray.missing.noProcess': 'Not written by a producer process of this lab.',
+  'xray.missing.earlierProcess': 'Unknown: written before Fencepost was restarted.',
+  'xray.missing.earlierWire': 'Requests from before Fencepost was restarted are not retained.',
+  'xray.missing.forgotten': 'These events are too old and are no longer retained.',
   'xray.missing.framesForgotten':
-    'Some frames are known by name only: the lab keeps the newest 32 MB of bytes.',
+    'The bytes of some requests are unavailable: only the latest 32 MB are retained.',
   'xray.missing.noTransactionState': '__transaction_state is not in this snapshot.',
   'xray.missing.transactionStateCompacted':
-    'The records of __transaction_state about this transaction are compacted away, in part or all.',
-  'xray.missing.startDeleted': 'The first records of this transaction lie below the log start offset.',
+    'Compaction removed some or all of this transaction’s __transaction_state records.',
+  'xray.missing.startDeleted': 'The first records of this transaction are below the log start offset.',
   'xray.missing.recordsGone':
-    'A marker ended a transaction of which no record is left here: deleted, compacted away, or never written.',
-  'xray.missing.damaged': 'Some bytes between its first record and its marker are damaged.',
-  'xray.missing.beside': '{place}: {files} is not there, and tells nothing of it.',
+    'Only the marker remains. The transaction’s records were deleted, compacted or never written.',
+  'xray.missing.damaged': 'The log is corrupt between the transaction’s first record and its marker.',
+  'xray.missing.beside': '{place}: missing {files}, so the trace is incomplete.',
   'xray.missing.partitions':
-    '{place}{count, plural, =1 {} other { and # more}}: the coordinator names it, but nothing of the transaction is there.',
-  'xray.missing.plain': 'No transaction, so no coordinator.',
-  'xray.missing.noTransactionYet': 'No transaction belongs to this record of the coordinator.',
+    '{place}{count, plural, =1 {} other { (# partitions in all)}}: listed by the coordinator, but no record or marker of this transaction was found.',
+  'xray.missing.plain': 'Non-transactional writes do not involve the coordinator.',
+  'xray.missing.noTransactionYet': 'This coordinator record is not part of a transaction.',
 } as const satisfies { readonly [K in TraceMessageKey]: string };

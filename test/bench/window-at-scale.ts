@@ -130,13 +130,13 @@ async function measureSeeks(page: Page, { nextOffset, firstTimestamp }: LargeSeg
 }
 
 async function measureOffsetSummary(page: Page): Promise<void> {
-  await page.getByRole('radio', { name: 'Census' }).click();
+  await page.getByRole('radio', { name: 'Offset summary' }).click();
   const start = performance.now();
   const seen = await measurePage(page, async () => {
-    await page.getByRole('button', { name: 'Count every offset' }).click();
-    await page.getByText(/each counted once/).waitFor({ timeout: 600_000 });
+    await page.getByRole('button', { name: 'Scan all offsets' }).click();
+    await page.getByText(/offsets from \d+ to/).waitFor({ timeout: 600_000 });
   });
-  report(`census in the window, ${((performance.now() - start) / 1000).toFixed(1)} s`, seen);
+  report(`offset summary in the window, ${((performance.now() - start) / 1000).toFixed(1)} s`, seen);
 }
 
 const parent = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-scale-'));

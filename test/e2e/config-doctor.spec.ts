@@ -35,7 +35,7 @@ test('the config doctor checks a consumer config and keeps both inputs when swit
     page.getByText(/ConfigException: session\.timeout\.ms cannot be set when group\.protocol=CONSUMER/),
   ).toBeVisible();
   await properties.fill('bootstrap.servers=localhost:9092\ngroup.id=g\n');
-  await expect(page.getByText('kafka-clients 4.3.1 starts with this')).toBeVisible();
+  await expect(page.getByText('kafka-clients 4.3.1 starts with these settings')).toBeVisible();
   await expect(page.getByText('Every 5000 ms poll() commits')).toBeVisible();
 
   await page.getByRole('radio', { name: 'Producer' }).click();

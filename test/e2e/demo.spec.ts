@@ -5,7 +5,7 @@ import { DEMO_BUTTONS, LabPage, ProcessCard } from './pages/lab-page.ts';
 async function openDemo(page: Page, url: string) {
   const ui = new LabPage(page);
   await ui.open(url);
-  return { theatre: ui, narration: page.getByRole('region', { name: 'Fencing demo' }) };
+  return { ui, narration: page.getByRole('region', { name: 'Fencing demo' }) };
 }
 
 /** Presses `key` once for each of the named steps, as soon as that step is offered. */
@@ -17,7 +17,7 @@ async function pressThrough(ui: LabPage, key: string, steps: readonly string[]):
 }
 
 test('kill: the transaction stays open until the restart aborts it', async ({ page, lab }) => {
-  const { theatre: ui, narration } = await openDemo(page, lab.url);
+  const { ui, narration } = await openDemo(page, lab.url);
   await ui.step('Start producer A').click();
   await ui.step('Kill A').click();
   await expect(narration).toContainText('A is dead. Its transaction stays open.');
@@ -40,7 +40,7 @@ test('kill: the transaction stays open until the restart aborts it', async ({ pa
 test("pause: the zombie's write is rejected", async ({ page, lab }) => {
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(error.message));
-  const { theatre: ui } = await openDemo(page, lab.url);
+  const { ui } = await openDemo(page, lab.url);
   await pressThrough(ui, 'Space', DEMO_BUTTONS);
 
   const lane = ui.lane('demo-orders-0');
@@ -57,7 +57,7 @@ test('follows the buttons on the process card and confirms a protocol switch', {
   page,
   lab,
 }) => {
-  const { theatre: ui, narration } = await openDemo(page, lab.url);
+  const { ui, narration } = await openDemo(page, lab.url);
   const a = new ProcessCard(page, 'A');
   await ui.step('Start producer A').click();
   await expect(ui.step('Kill A')).toBeEnabled();
@@ -83,7 +83,7 @@ test('can be presented at 1280x720 with a remote, under a protocol chosen in the
   tag: '@long',
 }, async ({ page, lab }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  const { theatre: ui, narration } = await openDemo(page, lab.url);
+  const { ui, narration } = await openDemo(page, lab.url);
   await ui.button('Sandbox').click();
   await ui.chooseTransactionVersion(1);
   await ui.button('Demo').click();
@@ -98,7 +98,7 @@ test('can be presented at 1280x720 with a remote, under a protocol chosen in the
 });
 
 test('plays automatically and then offers the other path', { tag: '@long' }, async ({ page, lab }) => {
-  const { theatre: ui, narration } = await openDemo(page, lab.url);
+  const { ui, narration } = await openDemo(page, lab.url);
   await ui.button('Play the demo').click();
   await ui.step('Now try Kill').click({ timeout: 60_000 });
   await pressThrough(ui, 'Space', ['Kill A']);

@@ -18,7 +18,7 @@ async function dropFile(page: Page, name: string): Promise<void> {
     return transfer;
   }, name);
   await page.dispatchEvent('main', 'dragenter', { dataTransfer: data });
-  await expect(page.getByText('Opened read only. Nothing is written to it.')).toBeVisible();
+  await expect(page.getByText('Drop to open read-only. Files are not modified.')).toBeVisible();
   await page.dispatchEvent('main', 'drop', { dataTransfer: data });
 }
 
@@ -45,7 +45,7 @@ test('opens and inspects a corrupt .log file without modifying it (INV-16)', {
 
   await test.step('prompt for the path of the dropped file', async () => {
     await dropFile(page, '00000000000000000027.log');
-    await expect(page.getByText(/A browser does not say where 00000000000000000027\.log lies/)).toBeVisible();
+    await expect(page.getByText(/The browser does not provide the path of 00000000000000000027\.log/)).toBeVisible();
     await openPath(page, path.join(folder, 'invoices.txt'));
     await expect(page.getByText(/does not exist on this machine/)).toBeVisible();
     await openPath(page, file);
@@ -53,10 +53,10 @@ test('opens and inspects a corrupt .log file without modifying it (INV-16)', {
 
   await test.step('show where parsing stopped and how a broker would recover', async () => {
     const banner = page.getByRole('alert').filter({ hasText: 'Parsing stopped at byte 175' });
-    await expect(banner).toContainText('The last good byte is 174.');
-    await expect(banner).toContainText('After a crash: cuts the log here');
+    await expect(banner).toContainText('The last valid byte is 174.');
+    await expect(banner).toContainText('After a crash, it truncates the log here');
     await page.getByRole('button', { name: 'Search for the next batch' }).click();
-    await expect(banner).toContainText('No batch that can be trusted follows');
+    await expect(banner).toContainText('No valid batch follows');
   });
 
   await test.step('navigate from record to field to byte with the keyboard', async () => {
@@ -106,11 +106,11 @@ test('opens an Apache Kafka log directory and shows its offset summary and a tra
   await tree.getByRole('button', { name: 'orders-0', exact: true }).last().click();
 
   await test.step('compute the offset summary', async () => {
-    await page.getByRole('radio', { name: 'Census' }).click();
-    await page.getByRole('button', { name: 'Count every offset' }).click();
-    await expect(page.getByText('24 offsets from 0 to 23, each counted once')).toBeVisible();
-    await expect(page.getByText('Nothing. The LSO is at the end of the log, 24.')).toBeVisible();
-    await expect(page.getByRole('grid', { name: 'Offsets nobody receives' }).getByRole('row')).toHaveCount(
+    await page.getByRole('radio', { name: 'Offset summary' }).click();
+    await page.getByRole('button', { name: 'Scan all offsets' }).click();
+    await expect(page.getByText('24 offsets from 0 to 23')).toBeVisible();
+    await expect(page.getByText('None. The LSO equals the log end offset, 24.')).toBeVisible();
+    await expect(page.getByRole('grid', { name: 'Offset gaps' }).getByRole('row')).toHaveCount(
       1 + 8,
     );
   });
@@ -127,7 +127,7 @@ test('opens an Apache Kafka log directory and shows its offset summary and a tra
       .first()
       .click();
     await page.keyboard.press('x');
-    await expect(page.getByRole('heading', { name: 'X-ray' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Transaction trace' })).toBeVisible();
     await expect(page.getByText('Not in this snapshot.').first()).toBeVisible();
     await expect(page.getByRole('button', { name: /ABORT marker at offset/ }).first()).toBeVisible();
     await expect(page.locator(':focus')).toHaveAccessibleName(/^Partitions: orders-0: .* records?, offset/);
@@ -169,9 +169,9 @@ test.describe('paths on the command line', () => {
     fs.rmSync(path.join(first, 'orders-0', '00000000000000000018.txnindex'));
     const banner = page.getByRole('alert').filter({ hasText: 'Parsing stopped at byte 343' });
     await expect(banner).toContainText('00000000000000000009.log');
-    await expect(tree.getByRole('button', { name: 'orders-0, damaged' })).toBeVisible();
+    await expect(tree.getByRole('button', { name: 'orders-0, corrupt' })).toBeVisible();
     await expect(page.getByText('.txnindex missing')).toBeVisible();
-    await banner.getByRole('button', { name: '1 more damaged place' }).click();
-    await expect(page.getByRole('alert')).toContainText('hands aborted records to read_committed consumers');
+    await banner.getByRole('button', { name: '1 more corrupt region' }).click();
+    await expect(page.getByRole('alert')).toContainText('delivers aborted records to read_committed consumers');
   });
 });

@@ -10,6 +10,6 @@ test('the key tester shows the partition that the Java client chooses for a key'
   const row = page.getByRole('row', { name: /^Java / });
   await expect(row.getByRole('cell').first()).toContainText('1');
   await page.getByRole('spinbutton', { name: 'Partitions' }).fill('12');
-  await page.getByRole('spinbutton', { name: 'Afterwards' }).fill('');
+  await page.getByRole('spinbutton', { name: 'New count' }).fill('');
   await expect(row.getByRole('cell').first()).toHaveText('4');
 });

@@ -42,7 +42,7 @@ async function navigateToByteAndBack(
   { grid, offset, codec, element }: { grid: Locator; offset: number; codec: string; element: string },
 ): Promise<void> {
   const row = locateRow(grid, offset);
-  const unpacked = page.getByRole('button', { name: 'Unpacked' });
+  const unpacked = page.getByRole('button', { name: 'Decompressed' });
   const within = new RegExp(element.replaceAll(/[[\].]/g, '\\$&'));
   const jump = page.getByRole('searchbox', { name: 'Jump to an offset or a time' });
   await jump.fill(String(offset));
@@ -119,8 +119,8 @@ test('navigates into legacy wrapper messages and shows their absolute offsets', 
       navigateToByteAndBack(page, { grid, offset, codec, element: 'messages[1].' }));
   }
   for (const key of ['Enter', 'End', 'Enter', 'ArrowDown', 'ArrowUp']) await page.keyboard.press(key);
-  const explanation = page.getByText(/Number 1 inside of the wrapper\./);
-  await expect(explanation).toContainText('they count from 6: this one has offset 7.');
+  const explanation = page.getByText(/Relative offset 1 in a wrapper/);
+  await expect(explanation).toContainText('starts at 6: absolute offset 7.');
 });
 
 test('decodes, summarises and filters records of the internal topics', {
@@ -149,7 +149,7 @@ test('decodes, summarises and filters records of the internal topics', {
     await locateFields(page)
       .getByRole('option', { name: /value\.offset / })
       .click();
-    await expect(page.getByText(/^The group goes on reading at offset 5/)).toBeVisible();
+    await expect(page.getByText(/^The committed offset: the group resumes consuming at 5/)).toBeVisible();
     const filter = page.getByRole('searchbox', { name: 'filter' });
     await filter.fill('key:orders-0');
     await expect(grid.getByRole('row')).toHaveCount(1 + 3);
@@ -273,10 +273,10 @@ test('an offset gap shows its cause after the background check, and Enter opens 
   await new LabPage(page).open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'compacted/data'));
   const grid = await openPartition(page, 'compact-0');
-  const gap = grid.getByRole('row', { name: /hole/ }).first();
+  const gap = grid.getByRole('row', { name: /offset gap/ }).first();
   await expect(gap).toContainText('compacted');
   await gap.click();
   await page.keyboard.press('Enter');
-  const gaps = page.getByRole('grid', { name: 'Offsets nobody receives' });
+  const gaps = page.getByRole('grid', { name: 'Offset gaps' });
   await expect(gaps.locator('[aria-selected="true"]')).toHaveCount(1);
 });

@@ -23,7 +23,7 @@ test('the Logs area shows the records, markers and index entries written by the 
     const field = page.getByRole('option', { name: /producerEpoch/ });
     await field.click();
     await expect(field).toContainText('51–52');
-    await expect(page.getByText(/^The marker carries epoch 4\./)).toBeVisible();
+    await expect(page.getByText(/^The marker has epoch 4\./)).toBeVisible();
     // Only visible fields are rendered. The stationary pointer must not scroll the list.
     await field.press('End');
     await expect(page.getByRole('option', { selected: true, name: /^77/ })).toBeInViewport({ ratio: 1 });
@@ -35,7 +35,7 @@ test('the Logs area shows the records, markers and index entries written by the 
   await test.step('inspect the aborted transaction in .txnindex', async () => {
     await page.getByRole('tab', { name: '.txnindex' }).click();
     await page.getByRole('option', { name: /lastOffset/ }).click();
-    await expect(page.getByText('Its ABORT marker lies at offset 7.')).toBeVisible();
+    await expect(page.getByText('The transaction’s ABORT marker is at offset 7.')).toBeVisible();
   });
 
   await test.step('filter for aborted records', async () => {
@@ -44,10 +44,10 @@ test('the Logs area shows the records, markers and index entries written by the 
     await page.keyboard.press('/');
     const filter = page.getByRole('searchbox', { name: 'filter' });
     await expect(filter).toBeFocused();
-    await filter.fill('verdict:aborted');
+    await filter.fill('status:aborted');
     await expect(rows).toHaveCount(1 + 2);
     await expect(rows.nth(1)).toContainText('aborted');
-    await filter.fill('verdict:nonsense');
+    await filter.fill('status:nonsense');
     await expect(page.getByText(/is not a filter/)).toBeVisible();
     await filter.press('Escape');
     await expect(rows).toHaveCount(1 + 11);

@@ -62,7 +62,7 @@ test.describe('the sandbox', () => {
 
     await card.press('Kill');
     await card.expectState('dead');
-    await expect(card.region).toContainText('ended by SIGKILL');
+    await expect(card.region).toContainText('killed by SIGKILL');
     expect(isAlive(osPid)).toBe(false);
     const lane = ui.lane('payments-0');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ }).first()).toBeVisible();

@@ -20,14 +20,14 @@ test('runs a scenario with a prediction, reruns it under TV1 and exports the res
   await page.keyboard.press('Enter');
 
   // The decisive step waits for the prediction.
-  const question = page.getByRole('region', { name: 'Question before the decisive step' });
+  const question = page.getByRole('region', { name: 'Prediction question' });
   await expect(question).toContainText('How many requests does beginTransaction send?');
-  await expect(page.getByText('Nothing has been compared yet.')).toBeVisible();
+  await expect(page.getByText('No checks have run yet.')).toBeVisible();
   await expect(page.getByText('A producer calls beginTransaction, and')).toBeVisible();
   await expect(page.getByText(/is local|sends nothing/)).toHaveCount(0);
   await page.keyboard.press('b');
   await expect(question.getByRole('button', { name: /BeginTxn/ })).toHaveAttribute('aria-pressed', 'true');
-  await expect(question.getByRole('button', { name: /None.*came true/ })).toBeVisible();
+  await expect(question.getByRole('button', { name: /None.*actual result/ })).toBeVisible();
   await expect(question).toContainText('Kafka has no such request');
 
   const checks = page.getByRole('table').filter({ hasText: 'expected' });
@@ -40,7 +40,7 @@ test('runs a scenario with a prediction, reruns it under TV1 and exports the res
   await expect(page.getByRole('list', { name: 'Result' })).toContainText('holds');
 
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Keep as evidence' }).click();
+  await page.getByRole('button', { name: 'Export snapshot' }).click();
   const archive = await download;
   expect(archive.suggestedFilename()).toBe('begin-is-local.fence');
 
@@ -55,7 +55,7 @@ test('runs a scenario with a prediction, reruns it under TV1 and exports the res
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-kept-'));
   const file = path.join(folder, 'begin-is-local.fence');
   await archive.saveAs(file);
-  await ui.area('Evidence').click();
+  await ui.area('Snapshots').click();
   await page.locator('input[type="file"]').setInputFiles(file);
   await expect(ui.inspector).toContainText('(4.3.1 TV1)');
   await expect(ui.inspector).toContainText('AddPartitionsToTxn Produce');

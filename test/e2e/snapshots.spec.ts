@@ -17,13 +17,13 @@ test('exports a log snapshot of the demo, reopens it and compares it with the ru
   await expect(ui.step('Pause A')).toBeEnabled();
 
   await test.step('export while a transaction is open', async () => {
-    await ui.area('Evidence').click();
+    await ui.area('Snapshots').click();
     await expect(page.getByText(/transactions? (is|are) open at this point/)).toBeVisible();
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Export this run' }).click();
     await (await download).saveAs(file);
     await expect(page.getByText(/^evidence\.fence was written/)).toBeVisible();
-    await expect(page.getByText(/agree with the checksums/)).toBeVisible();
+    await expect(page.getByText(/Archive verified/)).toBeVisible();
   });
 
   await test.step('continue the demo after the export', async () => {
@@ -34,10 +34,10 @@ test('exports a log snapshot of the demo, reopens it and compares it with the ru
   });
 
   await test.step('open the snapshot', async () => {
-    await ui.area('Evidence').click();
+    await ui.area('Snapshots').click();
     await page.locator('input[type="file"]').setInputFiles(file);
     await expect(page.getByRole('row', { name: /zombie\.fence/ })).toBeVisible();
-    await expect(ui.inspector).toContainText('a running lab, in one step');
+    await expect(ui.inspector).toContainText('a running lab');
     await expect(ui.inspector).toContainText('--files "$(ls logs/demo-orders-0/*.log | paste -sd, -)"');
     await expect(ui.inspector).toContainText('Kafka renames the folders to …-stray');
   });
@@ -46,12 +46,12 @@ test('exports a log snapshot of the demo, reopens it and compares it with the ru
     await page.getByRole('button', { name: 'Compare', exact: true }).click();
     const table = page.getByRole('table', { name: 'Compare' });
     await expect(table.getByRole('row', { name: /demo-orders-0 @5\.\.6.*open.*aborted/ })).toBeVisible();
-    await page.getByRole('button', { name: /equal line/ }).click();
+    await page.getByRole('button', { name: /unchanged row/ }).click();
     await expect(table.getByRole('row', { name: /log start, demo-orders-0/ })).toBeVisible();
   });
 
   await test.step('browse the logs in the snapshot', async () => {
-    await page.getByRole('button', { name: 'Show its logs' }).click();
+    await page.getByRole('button', { name: 'Show logs' }).click();
     await expect(page.getByRole('row', { name: /open/ }).first()).toBeVisible();
   });
   fs.rmSync(folder, { recursive: true, force: true });
@@ -85,7 +85,7 @@ test('the transaction trace leads from an aborted record to the bytes of its ABO
   await test.step('switching area clears the trace selection', async () => {
     await page.keyboard.press('x');
     await marker.click();
-    await ui.area('Evidence').click();
+    await ui.area('Snapshots').click();
     await expect(ui.inspector).toContainText('demo-orders-0 @5..6');
   });
 });

@@ -58,14 +58,14 @@ test('the trace of a long transaction shows progress and can be cancelled', {
   await field.press('Enter');
   const locateRow = (offset: number) => page.getByRole('row', { name: new RegExp(`^${offset} `) });
   const cancel = page.getByRole('button', { name: 'Cancel', exact: true });
-  const retry = page.getByRole('button', { name: 'Read again' });
+  const retry = page.getByRole('button', { name: 'Refresh' });
 
   await test.step('show progress and cancel with the button', async () => {
     await locateRow(end - 2).click();
     await page.keyboard.press('x');
     await expect(page.getByRole('status').filter({ hasText: /Reading the logs.* of .*MB/ })).toBeVisible();
     await cancel.click();
-    await expect(page.getByText('The X-ray was cancelled')).toBeVisible();
+    await expect(page.getByText('The trace was cancelled')).toBeVisible();
     expect(countCancels()).toBe(1);
   });
 

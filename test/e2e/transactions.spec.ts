@@ -12,7 +12,7 @@ test('the Transactions area shows the state of a transactional ID and its __tran
   await ui.area('Transactions').click();
 
   const id = page
-    .getByRole('grid', { name: 'Transactional ids' })
+    .getByRole('grid', { name: 'Transactional IDs' })
     .getByRole('row', { name: /demo-order-service/ });
   await expect(id).toContainText('CompleteCommit');
   await id.click();

@@ -62,11 +62,11 @@ test('the top bar shows a broker address that accepts connections', async ({ pag
 test('shows instructions if the access token is missing or wrong (INV-13)', async ({ page, lab }) => {
   const [address = ''] = lab.url.split('#');
   await page.goto(address);
-  await expect(page.getByText('The address has no key')).toBeVisible();
-  await expect(page.getByText(/Open the address that the lab printed/)).toBeVisible();
+  await expect(page.getByText('The address has no access key')).toBeVisible();
+  await expect(page.getByText(/Open the full address/)).toBeVisible();
   await page.goto('about:blank');
   await page.goto(`${address}#of-another-run`);
-  await expect(page.getByText('The key is not accepted')).toBeVisible();
+  await expect(page.getByText('Invalid access key')).toBeVisible();
 });
 
 test('a second window shows the same demo', { tag: '@long' }, async ({ page, context, lab }) => {
@@ -132,7 +132,7 @@ const PANELS: readonly {
     },
   },
   {
-    name: 'Census',
+    name: 'Offset summary',
     area: '2',
     go: async (page) => {
       await page.getByRole('radio', { name: OFFSET_SUMMARY }).click();
@@ -141,7 +141,7 @@ const PANELS: readonly {
     },
   },
   {
-    name: 'X-ray',
+    name: 'Transaction trace',
     area: '2',
     go: async (page) => {
       const records = page.getByRole('radio', { name: RECORDS, exact: true });
@@ -151,7 +151,7 @@ const PANELS: readonly {
         .first()
         .click();
       await page.keyboard.press('x');
-      await expect(page.getByRole('heading', { level: 1 })).toContainText(/X-ray|엑스레이/);
+      await expect(page.getByRole('heading', { level: 1 })).toContainText(/Transaction trace|트랜잭션 추적/);
     },
   },
 ];

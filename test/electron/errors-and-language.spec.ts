@@ -13,17 +13,17 @@ const LANGUAGES = [
   {
     language: 'EN',
     cancel: 'Cancel',
-    dialog: 'Open, read only',
+    dialog: 'Open read-only',
     missing: (file: string) => `${file} does not exist on this machine.`,
     notALog: 'letter.txt is not a Kafka log file. Expected a name of 20 digits',
-    noPartition: 'empty holds no partition. Expected folders like orders-0',
+    noPartition: 'empty contains no partitions. Expected folders such as orders-0',
     unreadable: (file: string) => `${file} cannot be read: it is a link that leads back to itself`,
     packMissing: 'gone.fence was not opened: there is no such file or folder',
     packRefused: 'letter.fence was not opened:',
   },
   {
     language: '한국어',
-    cancel: '취소하기',
+    cancel: '취소',
     dialog: '읽기 전용으로 열기',
     missing: () => /nothing\S+ 이 컴퓨터에 없습니다\./,
     notALog: /letter\.txt\S+ Kafka 로그 파일이 아닙니다\./,
@@ -87,7 +87,7 @@ test('shows a localised error for a path that cannot be opened and stays usable'
     await window.drop(letter, good);
     const dialog = page.getByRole('dialog', { name: '읽기 전용으로 열기' });
     await expect(dialog).toContainText('letter.txt');
-    await dialog.getByRole('button', { name: '취소하기' }).click();
+    await dialog.getByRole('button', { name: '취소' }).click();
     await expect(page.getByRole('button', { name: 'data 닫기' })).toBeVisible();
   });
 });
@@ -119,15 +119,15 @@ test("the menu and native dialogs follow the window's language", { tag: '@long' 
   await window.pressKeys('O', ['control']);
   await expect
     .poll(async () => (await window.asked())?.['title'])
-    .toBe('Kafka 파일이나 증거 파일을 읽기 전용으로 열기');
-  await page.getByRole('navigation').getByRole('button', { name: '증거' }).click();
+    .toBe('Kafka 파일이나 로그 스냅샷을 읽기 전용으로 열기');
+  await page.getByRole('navigation').getByRole('button', { name: '스냅샷' }).click();
   await window.stubSaveDialog(null);
   await page.getByRole('button', { name: '이 실행 내보내기' }).click();
   await expect
     .poll(() => window.asked())
     .toMatchObject({
       title: '다른 이름으로 저장',
-      filters: [{ name: '증거 파일', extensions: ['fence'] }],
+      filters: [{ name: '로그 스냅샷', extensions: ['fence'] }],
     });
 
   await test.step('keeps the language after a restart', async () => {

@@ -98,7 +98,7 @@ test('quitting during a snapshot export removes the partial file and shuts the b
   const window = await desktop.start();
   const archivePath = desktop.path('out', 'large.fence');
   fs.mkdirSync(desktop.path('out'));
-  await window.labPage.area('Evidence').click();
+  await window.labPage.area('Snapshots').click();
   await window.stubSaveDialog(archivePath);
   // The main process quits as soon as it opens the file, so the export cannot finish first.
   await window.app.evaluate(({ app }, partial) => {
@@ -139,8 +139,8 @@ test('quitting during an offset summary kills the scan process', { tag: '@long' 
   });
   await window.drop(desktop.path('opened'));
   await expect(page.getByRole('grid', { name: 'Records of orders-0' })).toBeVisible();
-  await page.getByRole('radio', { name: 'Census' }).click();
-  await page.getByRole('button', { name: 'Count every offset' }).click();
+  await page.getByRole('radio', { name: 'Offset summary' }).click();
+  await page.getByRole('button', { name: 'Scan all offsets' }).click();
   const findScanProcesses = (): readonly number[] =>
     findChildProcesses(app.process().pid as number, 'scan.cjs');
   await expect.poll(() => findScanProcesses().length).toBe(1);

@@ -24,13 +24,13 @@ test('exports a snapshot to the chosen path and reopens it', {
   };
   await labPage.step('Start producer A').click();
   await expect(labPage.step('Pause A')).toBeEnabled();
-  await labPage.area('Evidence').click();
+  await labPage.area('Snapshots').click();
 
   await test.step('writes nothing if the dialog is cancelled', async () => {
     const before = fs.readdirSync(desktop.folder);
     await exportTo(null);
     expect(await window.asked()).toMatchObject({
-      filters: [{ name: 'Evidence pack', extensions: ['fence'] }],
+      filters: [{ name: 'Log snapshot', extensions: ['fence'] }],
       properties: ['createDirectory', 'showOverwriteConfirmation'],
     });
     await expect(page.getByText(/was written/)).toHaveCount(0);
@@ -72,13 +72,13 @@ test('exports a snapshot to the chosen path and reopens it', {
   await test.step('opens the archive from a second instance and with the button', async () => {
     await desktop.run({ args: [archivePath] });
     await expect(page.getByRole('row', { name: /zombie\.fence/ })).toHaveCount(1);
-    await expect(labPage.inspector).toContainText('a running lab, in one step');
+    await expect(labPage.inspector).toContainText('a running lab');
     await window.stubOpenDialog(archivePath);
-    await page.getByRole('button', { name: 'Open a pack' }).click();
+    await page.getByRole('button', { name: 'Open snapshot' }).click();
     await expect(page.getByRole('row', { name: /zombie\.fence/ })).toHaveCount(2);
     await page.getByRole('button', { name: 'Compare', exact: true }).click();
-    await expect(page.getByText('Nothing differs.')).toBeVisible();
-    await page.getByRole('button', { name: /equal lines?$/ }).click();
+    await expect(page.getByText('No differences.')).toBeVisible();
+    await page.getByRole('button', { name: /unchanged rows?$/ }).click();
     await expect(page.getByRole('table', { name: 'Compare' })).toBeVisible();
   });
 });
@@ -113,7 +113,7 @@ test('saves records, a segment and a partition to the chosen paths', { tag: '@lo
   const json = JSON.parse((await saveAndRead('Records as JSON', 'r.json')).toString());
   expect(json).toHaveLength(24);
   expect((await saveAndRead(/^Segment /, 's.log')).equals(before)).toBe(true);
-  expect((await saveAndRead('The partition, as its folder', 'p.zip')).subarray(0, 2).toString()).toBe('PK');
+  expect((await saveAndRead('Partition directory as ZIP', 'p.zip')).subarray(0, 2).toString()).toBe('PK');
 
   await test.step('shows no error if the dialog is cancelled', async () => {
     await save('Records as CSV', null);

@@ -10,8 +10,8 @@ import { DEMO_BUTTONS, LabPage } from '../e2e/pages/lab-page.ts';
 const DIRECTORY = fileURLToPath(new URL('../../docs/screens', import.meta.url));
 const FIXTURES = fileURLToPath(new URL('../fixtures', import.meta.url));
 /** Patterns that match the labels in both languages. */
-const SUMMARY_TAB = /^(Census|전수 조사)$/;
-const SUMMARY_BUTTON = /^(Count every offset|모든 오프셋 세기)$/;
+const SUMMARY_TAB = /^(Offset summary|오프셋 요약)$/;
+const SUMMARY_BUTTON = /^(Scan all offsets|전체 오프셋 스캔)$/;
 const ABORTED = /aborted|중단됨/;
 /** Time for the record and marker animations to finish. */
 const ANIMATION_MS = 1100;

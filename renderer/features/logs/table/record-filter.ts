@@ -90,7 +90,7 @@ function parseTerm(term: string): RecordFilter | undefined {
       return parseNumberTerm(value, (subject) => subject.producerEpoch);
     case 'offset':
       return parseNumberTerm(value, (subject) => subject.offset);
-    case 'verdict': {
+    case 'status': {
       const statuses = STATUSES_BY_NAME[value.toLowerCase()];
       return statuses && ((subject) => statuses.includes(subject.verdict));
     }
@@ -108,7 +108,7 @@ function parseTerm(term: string): RecordFilter | undefined {
 }
 
 /**
- * Parses a filter such as `pid:1000 epoch:>1 verdict:aborted key:o-2* offset:5..9 txn:order-service-1`. An empty filter
+ * Parses a filter such as `pid:1000 epoch:>1 status:aborted key:o-2* offset:5..9 txn:order-service-1`. An empty filter
  * matches every record.
  */
 export function parseRecordFilter(text: string): ParsedFilter {

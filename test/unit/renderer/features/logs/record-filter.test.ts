@@ -22,8 +22,8 @@ describe('the record filter', () => {
   });
 
   it('requires all terms to match', () => {
-    expect(matches('pid:1000 verdict:aborted')).toBe(true);
-    expect(matches('pid:1000 verdict:committed')).toBe(false);
+    expect(matches('pid:1000 status:aborted')).toBe(true);
+    expect(matches('pid:1000 status:committed')).toBe(false);
   });
 
   it('supports numeric comparisons and inclusive ranges', () => {
@@ -68,15 +68,15 @@ describe('the record filter', () => {
 
   it('matches markers by status but not by key', () => {
     const marker = { ...RECORD, verdict: 'marker-abort', keys: [] } as const;
-    expect(parseRecordFilter('verdict:marker').filter?.(marker)).toBe(true);
+    expect(parseRecordFilter('status:marker').filter?.(marker)).toBe(true);
     expect(parseRecordFilter('key:*').filter?.(marker)).toBe(false);
   });
 
   it('reports an invalid term', () => {
     expect(
-      ['pid:x', 'colour:red', 'verdict:nice', 'orders', 'pid:'].map(
+      ['pid:x', 'colour:red', 'status:nice', 'orders', 'pid:'].map(
         (text) => parseRecordFilter(text).badTerm,
       ),
-    ).toEqual(['pid:x', 'colour:red', 'verdict:nice', 'orders', 'pid:']);
+    ).toEqual(['pid:x', 'colour:red', 'status:nice', 'orders', 'pid:']);
   });
 });
