@@ -43,7 +43,7 @@ describe('localised error messages', () => {
       unclean: 'rebuilt',
     };
     expect(formatSnapshotCheck({ check: 'damage', params }, english)).toBe(
-      'Damage, left as it was found: orders-0/00000000000000000000.txnindex: it is missing, and the log has the ABORT marker of producer id 1 at offset 4. Kafka, when it starts after an orderly stop: hands aborted records to read_committed consumers. After a crash: makes the file anew.',
+      'Corrupt file, included unchanged: orders-0/00000000000000000000.txnindex: it is missing, and the log has the ABORT marker of producer id 1 at offset 4. On startup after a clean shutdown, Kafka delivers aborted records to read_committed consumers. After a crash, it rebuilds the file.',
     );
     expect(formatSnapshotCheck({ check: 'damage', params }, korean)).toContain(
       '정상 종료 뒤에 Kafka를 시작하면 read_committed 컨슈머가 중단된 레코드를 받습니다.',
@@ -57,7 +57,7 @@ describe('localised error messages', () => {
       unclean: '__proto__',
     };
     expect(formatSnapshotCheck({ check: 'damage', params: forged }, korean)).toBe(
-      '손상된 그대로 남은 파일: orders-0/00000000000000000000.txnindex: 350번 바이트부터 손상됨: 예상 배치, 실제 0으로 채워진 바이트. ',
+      '손상된 상태로 포함된 파일: orders-0/00000000000000000000.txnindex: 350번 바이트부터 손상됨: 예상 배치, 실제 0으로 채워진 바이트. ',
     );
   });
 

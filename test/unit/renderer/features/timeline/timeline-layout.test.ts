@@ -301,7 +301,7 @@ describe('the timeline layout', () => {
 
 describe('text alternatives for timeline items', () => {
   it.each([
-    [frameItem(1, { errorCode: 47 }), 'Produce v12 from A answered 47 INVALID_PRODUCER_EPOCH, 1.3 ms'],
+    [frameItem(1, { errorCode: 47 }), 'Produce v12 from A returned 47 INVALID_PRODUCER_EPOCH, 1.3 ms'],
     [frameItem(1), 'Produce v12 from A, 1.3 ms'],
     [stateItem(1, 'PrepareAbort', 2), 'PrepareAbort, PID 1000, epoch 2'],
     [processItem(1, 'A', 'frozen'), 'A paused'],
