@@ -41,7 +41,6 @@ import { OffsetDelete } from './messages/47-offset-delete.ts';
 import { DescribeClientQuotas } from './messages/48-describe-client-quotas.ts';
 import { AlterClientQuotas } from './messages/49-alter-client-quotas.ts';
 import { DescribeUserScramCredentials } from './messages/50-describe-user-scram-credentials.ts';
-import { DescribeQuorum } from './messages/55-describe-quorum.ts';
 import { UpdateFeatures } from './messages/57-update-features.ts';
 import { DescribeCluster } from './messages/60-describe-cluster.ts';
 import { DescribeProducers } from './messages/61-describe-producers.ts';
@@ -98,7 +97,6 @@ export const APIS: readonly ApiDefinition[] = [
   DescribeClientQuotas,
   AlterClientQuotas,
   DescribeUserScramCredentials,
-  DescribeQuorum,
   UpdateFeatures,
   DescribeCluster,
   DescribeProducers,

@@ -17,13 +17,7 @@ const SHORT_TIMEOUTS = { 'heartbeat.interval.ms': '300', 'session.timeout.ms': '
 const STRATEGIES: { readonly [strategy: string]: { readonly [key: string]: string } } = {
   range: { ...SHORT_TIMEOUTS, 'partition.assignment.strategy': `${PACKAGE}.RangeAssignor` },
   roundrobin: { ...SHORT_TIMEOUTS, 'partition.assignment.strategy': `${PACKAGE}.RoundRobinAssignor` },
-  sticky: { ...SHORT_TIMEOUTS, 'partition.assignment.strategy': `${PACKAGE}.StickyAssignor` },
-  'cooperative-sticky': {
-    ...SHORT_TIMEOUTS,
-    'partition.assignment.strategy': `${PACKAGE}.CooperativeStickyAssignor`,
-  },
   'the default assignors': SHORT_TIMEOUTS,
-  'consumer protocol': { 'group.protocol': 'consumer' },
 };
 
 async function checkMixedGroup(

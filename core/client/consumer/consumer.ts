@@ -25,11 +25,8 @@ export interface RebalanceListener {
 /** Receives the result of `commitAsync()` during a later consumer call. `error` is `undefined` on success. */
 export type OffsetCommitCallback = (offsets: readonly PartitionOffset[], error: Error | undefined) => void;
 
-/**
- * A list of topics, a `RegExp` that the client matches against whole topic names, or an RE2 pattern that the
- * coordinator evaluates (consumer protocol only).
- */
-export type Subscription = readonly string[] | RegExp | { readonly re2: string };
+/** A list of topics, or a `RegExp` that is matched against whole topic names. */
+export type Subscription = readonly string[] | RegExp;
 
 /** The offset and timestamp of the first record at or after a target timestamp. */
 export interface OffsetAndTimestamp {
@@ -83,7 +80,7 @@ export interface Consumer {
    */
   committed(partitions: readonly TopicPartition[]): Promise<readonly (OffsetAndMetadata | undefined)[]>;
   groupMetadata(): ConsumerGroupMetadata;
-  /** Makes the next poll rejoin the group. Has no effect under the consumer protocol. */
+  /** Makes the next poll rejoin the group. */
   enforceRebalance(reason?: string): void;
 
   /** Returns the log start offsets, in the order of `partitions`. */

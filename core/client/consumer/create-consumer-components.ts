@@ -1,14 +1,14 @@
 import type { ConsumerConfig } from '#core/config/client/consumer-config.ts';
 import type { GivenConfig } from '#core/config/client/read-client-config.ts';
 import { readConsumerConfig } from '#core/config/client/read-client-config.ts';
-import { randomUuid } from '#core/protocol/uuid.ts';
+import { ConfigException } from '#core/config/definition/config-exception.ts';
 import type { ClientObserver } from '../client-observer.ts';
 import type { ClientPlatform } from '../client-platform.ts';
 import type { ReleaseNumber } from '../client-release.ts';
 import { parseClientRelease, toClientProfile } from '../client-release.ts';
 import type { ClientCore } from '../network/client-core.ts';
 import { createClientCore } from '../network/client-core.ts';
-import type { PartitionOffset } from '../offsets.ts';
+import type { ConsumerGroupMetadata, PartitionOffset } from '../offsets.ts';
 import { FetchCollector } from './fetch/fetch-collector.ts';
 import { Fetcher } from './fetch/fetcher.ts';
 import { OffsetFetcher } from './fetch/offset-fetcher.ts';
@@ -19,9 +19,7 @@ import { AsyncCommitter } from './group/async-committer.ts';
 import { AutoCommitter } from './group/auto-committer.ts';
 import { ClassicMembership } from './group/classic-membership.ts';
 import { CommitManager } from './group/commit-manager.ts';
-import { ConsumerMembership } from './group/consumer-membership.ts';
 import { GroupCoordinatorClient } from './group/group-coordinator-client.ts';
-import type { GroupMembership } from './group/group-membership.ts';
 import { OwnedPartitions } from './group/owned-partitions.ts';
 import { PollSignal } from './poll-signal.ts';
 import { SubscriptionState } from './subscription-state.ts';
@@ -47,7 +45,7 @@ export interface KafkaConsumerOptions {
 export interface GroupComponents {
   readonly commits: CommitManager;
   readonly asyncCommits: AsyncCommitter;
-  readonly membership: GroupMembership;
+  readonly membership: ClassicMembership;
   readonly autoCommit: AutoCommitter | undefined;
 }
 
@@ -86,6 +84,13 @@ export function createConsumerComponents(options: KafkaConsumerOptions): Consume
   const { platform, config: rawConfig, observer = {}, clientVersion } = options;
   const release = parseClientRelease(clientVersion);
   const { values: config } = readConsumerConfig(rawConfig, toClientProfile(release));
+  if (config['group.protocol'].toUpperCase() !== 'CLASSIC') {
+    throw ConfigException.invalidValue(
+      'group.protocol',
+      config['group.protocol'],
+      "Fencepost's consumer supports only the classic group protocol. Set group.protocol=classic.",
+    );
+  }
   const subscription = new SubscriptionState();
   const requestedTopics = new Set<string>();
   const core = createClientCore(platform, config, {
@@ -174,16 +179,14 @@ function createGroupComponents(
   fetcher: () => Fetcher,
 ): GroupComponents {
   const { platform, config, core, subscription, progress } = context;
-  const { clock, random } = platform;
+  const { clock } = platform;
   const { client, metadata, backoff } = core;
   const coordinator = new GroupCoordinatorClient(groupId, client, metadata, backoff);
-  const isConsumerProtocol = config['group.protocol'].toUpperCase() === 'CONSUMER';
   const commits = new CommitManager({
     coordinator,
     backoff,
     group: () => getGroupMetadata(subscription, membership),
     commitBlocker: () => (subscription.isGroupManaged ? membership.commitBlocker : undefined),
-    isConsumerProtocol,
     onRejected: (error) => membership.onCommitRejected(error),
   });
   const autoCommit = config['enable.auto.commit']
@@ -198,18 +201,19 @@ function createGroupComponents(
     },
     onAssigned: () => autoCommit?.resetTimer(),
   });
-  const components = {
-    coordinator,
-    metadata,
-    subscription,
-    owned,
-    backoff,
-    isAutoCommit: autoCommit !== undefined,
-    onProgress: () => progress.notify(),
-  };
-  const membership: GroupMembership = isConsumerProtocol
-    ? new ConsumerMembership(clock, components, config, randomUuid(random))
-    : new ClassicMembership(clock, components, config);
+  const membership: ClassicMembership = new ClassicMembership(
+    clock,
+    {
+      coordinator,
+      metadata,
+      subscription,
+      owned,
+      backoff,
+      isAutoCommit: autoCommit !== undefined,
+      onProgress: () => progress.notify(),
+    },
+    config,
+  );
   const asyncCommits = new AsyncCommitter(clock, commits, config['default.api.timeout.ms']);
   return { commits, asyncCommits, membership, autoCommit };
 }
@@ -220,8 +224,8 @@ function createGroupComponents(
  */
 export function getGroupMetadata(
   subscription: SubscriptionState,
-  membership: GroupMembership,
-): GroupMembership['metadata'] {
+  membership: ClassicMembership,
+): ConsumerGroupMetadata {
   if (subscription.isGroupManaged) return membership.metadata;
   return { ...membership.metadata, generationId: -1, memberId: '' };
 }

@@ -28,13 +28,11 @@ import { PollLoop } from './poll-loop.ts';
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from './subscription-state.ts';
 
 const CLOSE_TIMEOUT_MS = 30000;
-const RE2_NOT_SUPPORTED_MESSAGE =
-  'Subscribe to RE2/J pattern is not supported when using the CLASSIC protocol defined in config group.protocol';
 
 /**
  * A Kafka consumer. `poll()` updates group membership and positions, collects buffered records and sends the next
  * fetches before returning.
- * @see Kafka's `ClassicKafkaConsumer`, `AsyncKafkaConsumer`
+ * @see Kafka's `ClassicKafkaConsumer`
  */
 export class KafkaConsumer implements Consumer {
   readonly #clock: Clock;
@@ -63,13 +61,9 @@ export class KafkaConsumer implements Consumer {
   subscribe(topics: Subscription, listener: RebalanceListener = {}): void {
     this.#ensureOpen();
     const { membership } = this.#requireGroup();
-    const { subscription, config } = this.#components;
+    const { subscription } = this.#components;
     if (topics instanceof RegExp) {
       subscription.subscribeToPattern(topics);
-    } else if ('re2' in topics) {
-      if (config['group.protocol'].toUpperCase() !== 'CONSUMER')
-        throw new IllegalStateError(RE2_NOT_SUPPORTED_MESSAGE);
-      subscription.subscribeToRemotePattern(topics.re2);
     } else {
       subscription.subscribe(topics);
     }

@@ -31,10 +31,8 @@ export interface TopicPartitionState extends TopicPartition {
   lastStableOffset: number | undefined;
 }
 
-/**
- * How partitions are selected: by topic name, client-side pattern, broker-side pattern (KIP-848) or manual assignment.
- */
-type SubscriptionType = 'none' | 'topics' | 'pattern' | 'remote-pattern' | 'assigned';
+/** How partitions are selected: by topic name, pattern or manual assignment. */
+type SubscriptionType = 'none' | 'topics' | 'pattern' | 'assigned';
 
 /**
  * Tracks a consumer's subscription, assigned partitions and positions. A partition is not fetched until a committed
@@ -45,7 +43,6 @@ export class SubscriptionState {
   #kind: SubscriptionType = 'none';
   #topics: readonly string[] = [];
   #pattern: RegExp | undefined;
-  #remotePattern: string | undefined;
   #partitions = new Map<string, TopicPartitionState>();
   /** Incremented on every assignment change, to detect stale responses. */
   #assignmentId = 0;
@@ -66,14 +63,10 @@ export class SubscriptionState {
   get isGroupManaged(): boolean {
     return this.#kind !== 'none' && this.#kind !== 'assigned';
   }
-  /** The RE2 topic pattern that the coordinator evaluates, if any. */
-  get remotePattern(): string | undefined {
-    return this.#remotePattern;
-  }
   /** Topics whose metadata is needed; null for all. */
   get metadataTopics(): readonly string[] | null {
     if (this.#kind === 'topics') return this.#topics;
-    if (this.#kind === 'pattern' || this.#kind === 'remote-pattern') return null;
+    if (this.#kind === 'pattern') return null;
     return [...new Set(this.partitions.map(({ topic }) => topic))];
   }
 
@@ -92,12 +85,6 @@ export class SubscriptionState {
     this.#pattern = new RegExp(`^(?:${pattern.source})$`, pattern.flags.replace(/[gy]/g, ''));
   }
 
-  /** @throws {IllegalStateError} If another subscription type is active. */
-  subscribeToRemotePattern(pattern: string): void {
-    this.#setKind('remote-pattern');
-    this.#remotePattern = pattern;
-  }
-
   /** Updates a pattern subscription from the cluster's topic names. */
   updatePattern(topics: readonly string[]): void {
     const pattern = this.#pattern;
@@ -106,17 +93,12 @@ export class SubscriptionState {
 
   /** Returns true if the subscription includes the partition's topic. */
   isSubscribedTo({ topic }: TopicPartition): boolean {
-    return (
-      this.#kind === 'remote-pattern' || this.#topics.includes(topic) || this.#pattern?.test(topic) === true
-    );
+    return this.#topics.includes(topic) || this.#pattern?.test(topic) === true;
   }
 
-  /** Stops fetching partitions that are about to be revoked. */
-  markPendingRevocation(partitions: readonly TopicPartition[]): void {
-    for (const partition of partitions) {
-      const state = this.find(partition);
-      if (state !== undefined) state.isPendingRevocation = true;
-    }
+  /** Stops fetching the assigned partitions, which are about to be revoked. */
+  markPendingRevocation(): void {
+    for (const state of this.#partitions.values()) state.isPendingRevocation = true;
   }
 
   /** @throws {IllegalStateError} If a topic or pattern subscription is active. */
@@ -125,7 +107,7 @@ export class SubscriptionState {
     this.#replace(partitions);
   }
 
-  /** Applies a group assignment. Retained partitions keep their positions. */
+  /** Applies a group assignment. */
   assignFromGroup(partitions: readonly TopicPartition[]): void {
     this.#replace(partitions);
   }
@@ -134,7 +116,6 @@ export class SubscriptionState {
     this.#kind = 'none';
     this.#topics = [];
     this.#pattern = undefined;
-    this.#remotePattern = undefined;
     this.#replace([]);
   }
 
@@ -185,7 +166,6 @@ export class SubscriptionState {
     for (const { topic, partition } of partitions) {
       const key = partitionName({ topic, partition });
       const existing = this.#partitions.get(key);
-      if (existing !== undefined) existing.isPendingRevocation = false;
       next.set(key, existing ?? createPartitionState(topic, partition, key));
     }
     this.#partitions = next;

@@ -51,7 +51,6 @@ export const IMPLEMENTED_CONSUMER_KEYS: ReadonlySet<string> = new Set([
   'group.id',
   'group.instance.id',
   'group.protocol',
-  'group.remote.assignor',
   'heartbeat.interval.ms',
   'isolation.level',
   'max.partition.fetch.bytes',

@@ -1,7 +1,7 @@
 /** Generates reproducible sequences of consumer group rebalances from a seed. */
 import { createRandom } from '../producer-parity/setting-cases.ts';
 
-const ASSIGNORS = ['range', 'roundrobin', 'sticky', 'cooperative-sticky'] as const;
+const ASSIGNORS = ['range', 'roundrobin'] as const;
 
 /** A member's identity and subscription in one rebalance. */
 interface CaseMember {

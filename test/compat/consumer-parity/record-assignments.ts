@@ -4,7 +4,7 @@ import type { CaseRound } from './group-cases.ts';
 import { generateGroupCases } from './group-cases.ts';
 
 const SEED = 20261201;
-const COUNT = 240;
+const COUNT = 120;
 
 function formatRound({ topics, members }: CaseRound): string {
   const counts = Object.entries(topics).map(([topic, count]) => `${topic}:${count}`);

@@ -23,7 +23,6 @@ interface ProcessingCounts {
 }
 
 interface PipelineConfig {
-  readonly protocol: string;
   readonly input: string;
   readonly output: string;
   readonly group: string;
@@ -32,7 +31,7 @@ interface PipelineConfig {
 
 async function startProcessor(
   harness: CompatHarness,
-  { protocol, input, group, transactionalId }: PipelineConfig,
+  { input, group, transactionalId }: PipelineConfig,
 ): Promise<Processor> {
   const producer = harness.producer({ 'transactional.id': transactionalId });
   await producer.initTransactions();
@@ -40,8 +39,8 @@ async function startProcessor(
     'group.id': group,
     'isolation.level': 'read_committed',
     'max.poll.records': '40',
-    'group.protocol': protocol,
-    ...(protocol === 'classic' ? { 'session.timeout.ms': '6000', 'heartbeat.interval.ms': '1000' } : {}),
+    'session.timeout.ms': '6000',
+    'heartbeat.interval.ms': '1000',
   });
   consumer.subscribe([input]);
   return { consumer, producer };
@@ -74,7 +73,7 @@ async function processInput(harness: CompatHarness, pipeline: PipelineConfig): P
       await producer.flush();
       counts.aborted += records.length;
       // Close without ending the transaction; the next instance fences this one.
-      await Promise.all([producer.close(0), consumer.close(pipeline.protocol === 'classic' ? 0 : 5000)]);
+      await Promise.all([producer.close(0), consumer.close(0)]);
       counts.instances++;
       ({ consumer, producer } = await startProcessor(harness, pipeline));
       continue;
@@ -95,10 +94,9 @@ async function processInput(harness: CompatHarness, pipeline: PipelineConfig): P
   return counts;
 }
 
-function createCheck(protocol: string): Checks[string] {
-  return async (harness) => {
+export const EXACTLY_ONCE_CHECKS: Checks = {
+  async 'consume-process-produce delivers each record once despite aborts and crashes'(harness) {
     const pipeline = {
-      protocol,
       input: await harness.newTopic(PARTITIONS),
       output: await harness.newTopic(PARTITIONS),
       group: harness.uniqueName('g'),
@@ -137,12 +135,5 @@ function createCheck(protocol: string): Checks[string] {
       'where the group stands',
     );
     return `${counts.instances} lives, ${counts.committed} committed, ${counts.aborted} aborted`;
-  };
-}
-
-export const EXACTLY_ONCE_CHECKS: Checks = Object.fromEntries(
-  ['classic', 'consumer'].map((protocol) => [
-    `consume, process, produce: through aborts and deaths every record counts once, ${protocol} protocol`,
-    createCheck(protocol),
-  ]),
-);
+  },
+};

@@ -1,11 +1,10 @@
 /**
- * Checks that each record is consumed once while members join, leave or crash, for each rebalance strategy. Under the
- * consumer protocol, detecting a crash takes the broker's `group.consumer.session.timeout.ms`.
+ * Checks that each record is consumed once while members join, leave or crash, for each rebalance strategy.
  */
 import type { RebalanceListener } from '#core/client/consumer/consumer.ts';
 import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import type { Checks, CompatHarness } from './compat-harness.ts';
-import { assertEqual, catchExceptionName, expect } from './compat-harness.ts';
+import { assertEqual } from './compat-harness.ts';
 import { buildMemberCommand, spawnMember } from './member-processes.ts';
 
 const PARTITIONS = 6;
@@ -15,20 +14,16 @@ const PACKAGE = 'org.apache.kafka.clients.consumer';
 const STRATEGIES: { readonly [strategy: string]: { readonly [key: string]: string } } = {
   'classic, range': { 'partition.assignment.strategy': `${PACKAGE}.RangeAssignor` },
   'classic, roundrobin': { 'partition.assignment.strategy': `${PACKAGE}.RoundRobinAssignor` },
-  'classic, sticky': { 'partition.assignment.strategy': `${PACKAGE}.StickyAssignor` },
-  'classic, cooperative-sticky': { 'partition.assignment.strategy': `${PACKAGE}.CooperativeStickyAssignor` },
-  consumer: { 'group.protocol': 'consumer' },
-  'consumer, range at the coordinator': { 'group.protocol': 'consumer', 'group.remote.assignor': 'range' },
 };
 
-const isConsumerProtocol = (strategy: string): boolean => strategy.startsWith('consumer');
-
-/** Returns a member's configuration, with short timeouts under the classic protocol. */
+/** Returns a member's configuration, with short timeouts. */
 function createMemberConfig(strategy: string, group: string): { readonly [key: string]: string } {
-  const timing = isConsumerProtocol(strategy)
-    ? {}
-    : { 'session.timeout.ms': '6000', 'heartbeat.interval.ms': '300' };
-  return { 'group.id': group, ...timing, ...STRATEGIES[strategy] };
+  return {
+    'group.id': group,
+    'session.timeout.ms': '6000',
+    'heartbeat.interval.ms': '300',
+    ...STRATEGIES[strategy],
+  };
 }
 
 /** Creates a rebalance listener that records its callbacks in order. */
@@ -89,12 +84,7 @@ function createRebalanceCheck(strategy: string): Checks[string] {
       await collector.poll(a, b);
       return sizes(a, b) === '3 + 3';
     }, 30000);
-    const isEager = strategy.startsWith('classic') && !strategy.includes('cooperative');
-    assertEqual(
-      calls,
-      isEager ? ['assigned 6', 'revoked 6', 'assigned 3'] : ['assigned 6', 'revoked 3'],
-      'told',
-    );
+    assertEqual(calls, ['assigned 6', 'revoked 6', 'assigned 3'], 'told');
     await write(harness, topic, 60, 60);
     await harness.waitUntil(async () => {
       await collector.poll(a, b);
@@ -199,104 +189,37 @@ export const GROUP_CHECKS: Checks = {
     ]),
   ),
 
-  async 'a static member comes back to its partitions without a rebalance (consumer protocol)'(harness) {
-    const topic = await harness.newTopic(4);
-    const group = harness.uniqueName('g');
-    const config = { 'group.id': group, 'group.protocol': 'consumer' };
-    const other = harness.consumer(config);
-    const { calls, listener } = createRecordingListener();
-    other.subscribe([topic], listener);
-    const first = harness.consumer({ ...config, 'group.instance.id': 'i' });
-    first.subscribe([topic]);
-    await harness.waitUntil(async () => {
-      await Promise.all([other.poll(100), first.poll(100)]);
-      return sizes(other, first) === '2 + 2';
-    }, 30000);
-    const before = JSON.stringify(first.assignment());
-    const callsBefore = calls.length;
-    await first.close();
-    const second = harness.consumer({ ...config, 'group.instance.id': 'i' });
-    second.subscribe([topic]);
-    await harness.waitUntil(async () => {
-      await Promise.all([other.poll(100), second.poll(100)]);
-      return second.assignment().length === 2;
-    }, 30000);
-    assertEqual(JSON.stringify(second.assignment()), before, 'the same partitions');
-    assertEqual(calls.length, callsBefore, 'the other was told of nothing');
-    return undefined;
-  },
-
-  async 'patterns: here, and at the coordinator'(harness) {
+  async 'a pattern subscription is assigned every matching topic'(harness) {
     const prefix = harness.uniqueName('p');
     const a = harness.admin();
     for (const name of ['x', 'y'])
       await a.createTopics([{ name: `${prefix}-${name}`, partitions: 2, replicationFactor: 1 }]);
-    const cases = [
-      { config: {}, to: new RegExp(`${prefix}-.`) },
-      { config: { 'group.protocol': 'consumer' }, to: new RegExp(`${prefix}-.`) },
-      { config: { 'group.protocol': 'consumer' }, to: { re2: `${prefix}-.` } },
-    ];
-    for (const { config, to } of cases) {
-      const consumer = harness.consumer({ 'group.id': harness.uniqueName('g'), ...config });
-      consumer.subscribe(to);
-      await harness.waitUntil(async () => {
-        await consumer.poll(100);
-        return consumer.assignment().length === 4;
-      }, 30000);
-      await consumer.close();
-    }
-    const bad = harness.consumer({ 'group.id': harness.uniqueName('g'), 'group.protocol': 'consumer' });
-    bad.subscribe({ re2: '(' });
-    assertEqual(
-      await catchExceptionName(
-        harness.waitUntil(async () => {
-          await bad.poll(100);
-          return false;
-        }, 5000),
-      ),
-      'InvalidRegularExpression',
-      'a bad pattern',
-    );
-    return undefined;
-  },
-
-  async 'consumer protocol: an assignor that the coordinator does not have'(harness) {
-    const topic = await harness.newTopic();
-    const consumer = harness.consumer({
-      'group.id': harness.uniqueName('g'),
-      'group.protocol': 'consumer',
-      'group.remote.assignor': 'nobody',
-    });
-    consumer.subscribe([topic]);
-    const exception = await catchExceptionName(
-      harness.waitUntil(async () => {
-        await consumer.poll(100);
-        return false;
-      }, 5000),
-    );
-    assertEqual(exception, 'UnsupportedAssignorException', 'refused');
-    expect(consumer.assignment().length === 0, 'nothing is assigned');
+    const consumer = harness.consumer({ 'group.id': harness.uniqueName('g') });
+    consumer.subscribe(new RegExp(`${prefix}-.`));
+    await harness.waitUntil(async () => {
+      await consumer.poll(100);
+      return consumer.assignment().length === 4;
+    }, 30000);
+    await consumer.close();
     return undefined;
   },
 
   async 'commits that nobody waits for are told of in order'(harness) {
     const topic = await harness.newTopic();
     await write(harness, topic, 0, 1);
-    for (const protocol of ['classic', 'consumer']) {
-      const consumer = harness.consumer({ 'group.id': harness.uniqueName('g'), 'group.protocol': protocol });
-      consumer.subscribe([topic]);
-      await harness.waitUntil(async () => (await consumer.poll(100)).length > 0, 20000);
-      const calls: string[] = [];
-      consumer.commitAsync(undefined, (offsets, error) =>
-        calls.push(`${offsets[0]?.offset} ${error?.message ?? 'done'}`),
-      );
-      consumer.commitAsync([{ topic, partition: 0, offset: 0 }], (offsets) =>
-        calls.push(`${offsets[0]?.offset}`),
-      );
-      await consumer.commitSync([{ topic, partition: 0, offset: 1 }]);
-      assertEqual(calls, ['1 done', '0'], 'told');
-      assertEqual((await consumer.committed([{ topic, partition: 0 }]))[0]?.offset, 1, 'the last one counts');
-    }
+    const consumer = harness.consumer({ 'group.id': harness.uniqueName('g') });
+    consumer.subscribe([topic]);
+    await harness.waitUntil(async () => (await consumer.poll(100)).length > 0, 20000);
+    const calls: string[] = [];
+    consumer.commitAsync(undefined, (offsets, error) =>
+      calls.push(`${offsets[0]?.offset} ${error?.message ?? 'done'}`),
+    );
+    consumer.commitAsync([{ topic, partition: 0, offset: 0 }], (offsets) =>
+      calls.push(`${offsets[0]?.offset}`),
+    );
+    await consumer.commitSync([{ topic, partition: 0, offset: 1 }]);
+    assertEqual(calls, ['1 done', '0'], 'told');
+    assertEqual((await consumer.committed([{ topic, partition: 0 }]))[0]?.offset, 1, 'the last one counts');
     return undefined;
   },
 };

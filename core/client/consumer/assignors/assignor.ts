@@ -5,12 +5,6 @@ export interface GroupMember {
   readonly memberId: string;
   readonly groupInstanceId: string | null;
   readonly topics: readonly string[];
-  /** The partitions that the member reported owning when it joined. */
-  readonly ownedPartitions: readonly TopicPartition[];
-  /** The generation in which `ownedPartitions` were assigned, or -1 if not reported. */
-  readonly generationId: number;
-  /** Assignor-specific data in the subscription. */
-  readonly userData: Buffer | null;
 }
 
 /** Partition counts by topic. Topics without metadata are omitted. */
@@ -20,27 +14,12 @@ export type PartitionCounts = ReadonlyMap<string, number>;
 export type Assignment = Map<string, TopicPartition[]>;
 
 /**
- * How a classic group member revokes partitions: all before rejoining (`eager`), or only reassigned ones
- * (`cooperative`).
- */
-export type RebalanceProtocol = 'eager' | 'cooperative';
-
-/** A member's most recent assignment. */
-export interface LastAssignment {
-  readonly partitions: readonly TopicPartition[];
-  readonly generationId: number;
-}
-
-/**
  * A client-side partition assignment strategy for the classic group protocol.
  * @see Kafka's `ConsumerPartitionAssignor`, `AbstractPartitionAssignor`
  */
 export interface Assignor {
   /** The protocol name sent in JoinGroup. */
   readonly name: string;
-  readonly protocols: readonly RebalanceProtocol[];
-  /** Returns the user data to include in the subscription, or null. */
-  userData(last: LastAssignment | undefined): Buffer | null;
   assign(members: readonly GroupMember[], partitionCounts: PartitionCounts): Assignment;
 }
 

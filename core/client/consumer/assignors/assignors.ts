@@ -1,8 +1,7 @@
 import { ConfigException } from '#core/config/definition/config-exception.ts';
-import type { Assignor, RebalanceProtocol } from './assignor.ts';
+import type { Assignor } from './assignor.ts';
 import { rangeAssignor } from './range-assignor.ts';
 import { roundRobinAssignor } from './round-robin-assignor.ts';
-import { cooperativeStickyAssignor, stickyAssignor } from './sticky-assignor.ts';
 
 const PACKAGE = 'org.apache.kafka.clients.consumer';
 
@@ -10,39 +9,29 @@ const PACKAGE = 'org.apache.kafka.clients.consumer';
 const ASSIGNORS: ReadonlyMap<string, Assignor> = new Map([
   ['range', rangeAssignor],
   ['roundrobin', roundRobinAssignor],
-  ['sticky', stickyAssignor],
-  ['cooperative-sticky', cooperativeStickyAssignor],
   [`${PACKAGE}.RangeAssignor`, rangeAssignor],
   [`${PACKAGE}.RoundRobinAssignor`, roundRobinAssignor],
-  [`${PACKAGE}.StickyAssignor`, stickyAssignor],
-  [`${PACKAGE}.CooperativeStickyAssignor`, cooperativeStickyAssignor],
 ]);
 
-/**
- * Returns the named assignors in order, without duplicates.
- * @throws {ConfigException} If a name is unknown.
- */
-export function resolveAssignors(names: readonly string[]): readonly Assignor[] {
-  return [
-    ...new Set(
-      names.map((name) => {
-        const assignor = ASSIGNORS.get(name);
-        if (assignor !== undefined) return assignor;
-        throw ConfigException.invalidValue(
-          'partition.assignment.strategy',
-          names.join(','),
-          `there is no assignor ${name}; give some of: ${[...ASSIGNORS.keys()].join(', ')}`,
-        );
-      }),
-    ),
-  ];
-}
+/** Not implemented, but Kafka's default strategy list names it after the range assignor. */
+const COOPERATIVE_STICKY = `${PACKAGE}.CooperativeStickyAssignor`;
 
 /**
- * Returns `cooperative` if every assignor supports it, otherwise `eager`.
- * @see Kafka's `ConsumerCoordinator`
+ * Returns the named assignors in order, without duplicates. Skips the cooperative sticky assignor unless it is the
+ * first choice.
+ * @throws {ConfigException} If an assignor is not supported.
  */
-export function selectRebalanceProtocol(assignors: readonly Assignor[]): RebalanceProtocol {
-  const isCooperative = assignors.every(({ protocols }) => protocols.includes('cooperative'));
-  return assignors.length > 0 && isCooperative ? 'cooperative' : 'eager';
+export function resolveAssignors(names: readonly string[]): readonly Assignor[] {
+  const assignors = names
+    .filter((name, index) => index === 0 || name !== COOPERATIVE_STICKY)
+    .map((name) => {
+      const assignor = ASSIGNORS.get(name);
+      if (assignor !== undefined) return assignor;
+      throw ConfigException.invalidValue(
+        'partition.assignment.strategy',
+        names.join(','),
+        `Fencepost's consumer does not support ${name}. Use one of: ${[...ASSIGNORS.keys()].join(', ')}`,
+      );
+    });
+  return [...new Set(assignors)];
 }

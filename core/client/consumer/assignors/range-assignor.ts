@@ -8,8 +8,6 @@ import { compareMembers, compareStrings } from './assignor.ts';
  */
 export const rangeAssignor: Assignor = {
   name: 'range',
-  protocols: ['eager'],
-  userData: () => null,
   assign(members, partitionCounts) {
     const assignment: Assignment = new Map(members.map(({ memberId }) => [memberId, []]));
     for (const [topic, count] of [...partitionCounts].sort(([a], [b]) => compareStrings(a, b))) {

@@ -8,8 +8,6 @@ import { compareMembers, compareStrings } from './assignor.ts';
  */
 export const roundRobinAssignor: Assignor = {
   name: 'roundrobin',
-  protocols: ['eager'],
-  userData: () => null,
   assign(members, partitionCounts) {
     const assignment: Assignment = new Map(members.map(({ memberId }) => [memberId, []]));
     const sorted = members.toSorted(compareMembers);

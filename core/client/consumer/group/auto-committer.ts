@@ -53,7 +53,7 @@ export class AutoCommitter {
   /** Ignores Kafka errors: either the next interval commits again, or the partitions have been reassigned. */
   async #commit(deadline: Deadline): Promise<void> {
     try {
-      await this.#commits.commit(this.#positions(), deadline, { retryOnStaleEpoch: true });
+      await this.#commits.commit(this.#positions(), deadline);
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error;
     }

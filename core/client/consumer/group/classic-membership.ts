@@ -1,6 +1,4 @@
-/** Dependencies shared by both `GroupMembership` implementations. */
 import type { Clock } from '#core/base/clock.ts';
-import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { ConsumerConfig } from '#core/config/client/consumer-config.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
@@ -14,13 +12,13 @@ import type { ConsumerGroupMetadata } from '../../offsets.ts';
 import type { RebalanceListener } from '../consumer.ts';
 import type { SubscriptionState } from '../subscription-state.ts';
 import { ClassicHeartbeat } from './classic-heartbeat.ts';
+import type { CommitBlocker } from './commit-manager.ts';
 import type { GroupCoordinatorClient } from './group-coordinator-client.ts';
 import type { Generation, SyncedAssignment } from './group-join.ts';
 import { GroupJoin, NO_GENERATION, NO_GENERATION_ID } from './group-join.ts';
-import type { GroupMembership } from './group-membership.ts';
 import type { OwnedPartitions } from './owned-partitions.ts';
 
-export interface MembershipDeps {
+interface MembershipDeps {
   readonly coordinator: GroupCoordinatorClient;
   readonly metadata: Metadata;
   readonly subscription: SubscriptionState;
@@ -35,10 +33,10 @@ export interface MembershipDeps {
  * Manages group membership under the classic protocol: joining, heartbeats, rebalances and leaving.
  *
  * Rebalance callbacks and assignment changes never run in the background. Between polls, only heartbeats and a pending
- * JoinGroup or SyncGroup make progress. An eager assignor revokes all partitions before each rebalance.
+ * JoinGroup or SyncGroup make progress. Rebalances are eager: all partitions are revoked first.
  * @see Kafka's `AbstractCoordinator`, `ConsumerCoordinator`
  */
-export class ClassicMembership implements GroupMembership {
+export class ClassicMembership {
   readonly #clock: Clock;
   readonly #deps: MembershipDeps;
   readonly #config: ConsumerConfig;
@@ -75,16 +73,18 @@ export class ClassicMembership implements GroupMembership {
     );
   }
 
+  /** Topics whose metadata is needed in addition to this consumer's subscription. */
   get groupTopics(): readonly string[] {
     return this.#join.groupTopics;
   }
+  /** The member identity sent with offset commits. */
   get metadata(): ConsumerGroupMetadata {
     const { generationId, memberId } = this.#generation;
     const groupInstanceId = this.#config['group.instance.id'];
     return { groupId: this.#deps.coordinator.groupId, generationId, memberId, groupInstanceId };
   }
 
-  get commitBlocker(): GroupMembership['commitBlocker'] {
+  get commitBlocker(): CommitBlocker | undefined {
     if (this.#pendingJoin !== undefined && this.#joined === undefined) return 'rebalancing';
     return this.#generation.generationId === NO_GENERATION_ID ? 'outside' : undefined;
   }
@@ -94,12 +94,14 @@ export class ClassicMembership implements GroupMembership {
     this.requestRejoin('subscription has changed');
   }
 
+  /** Makes the next poll rejoin the group. */
   requestRejoin(reason: string): void {
     this.#isRejoinNeeded = true;
     this.#rejoinReason = reason;
     this.#deps.onProgress();
   }
 
+  /** Handles a commit that failed because of a rebalance, a stale generation or an unknown member ID. */
   onCommitRejected(error: ErrorName): void {
     if (error === 'REBALANCE_IN_PROGRESS')
       this.requestRejoin('offset commit failed since group is already rebalancing');
@@ -114,6 +116,7 @@ export class ClassicMembership implements GroupMembership {
     this.requestRejoin(reason);
   }
 
+  /** Advances any pending rebalance. Work unfinished at the deadline resumes on the next call. */
   async poll(deadline: Deadline): Promise<void> {
     this.#heartbeat.resetPollTimer();
     this.#throwIfFatal();
@@ -147,22 +150,17 @@ export class ClassicMembership implements GroupMembership {
 
   /** Auto-commits and revokes partitions before a rebalance. Returns false if the deadline expires first. */
   async #onJoinPrepare(deadline: Deadline): Promise<boolean> {
-    const { owned, isAutoCommit, subscription } = this.#deps;
-    const isEager = this.#join.protocol === 'eager';
+    const { owned, isAutoCommit } = this.#deps;
     this.#prepareDeadline ??= new Deadline(this.#clock, this.#config['max.poll.interval.ms']);
     if (isAutoCommit) {
-      const deadlines = { until: deadline, commitDeadline: this.#prepareDeadline };
-      if (!(await owned.commit(isEager ? owned.all : [], deadlines))) return false;
+      if (!(await owned.commit(deadline, this.#prepareDeadline))) return false;
     }
     this.#prepareDeadline = undefined;
     this.#needsJoinPrepare = false;
     if (this.#generation.generationId === NO_GENERATION_ID || this.#generation.memberId === '') {
       await owned.markAllLost();
-    } else if (isEager) {
-      await owned.revoke(owned.all);
     } else {
-      const unsubscribed = owned.all.filter((partition) => !subscription.isSubscribedTo(partition));
-      if (unsubscribed.length > 0) await owned.revoke(unsubscribed);
+      await owned.revokeAll();
     }
     owned.throwIfFailed();
     return true;
@@ -177,7 +175,7 @@ export class ClassicMembership implements GroupMembership {
     this.#joined = undefined;
     const leaveCount = this.#leaveCount;
     try {
-      const result = await this.#join.joinAndSync(this.#generation, this.#deps.owned.all, reason);
+      const result = await this.#join.joinAndSync(this.#generation, reason);
       // The consumer left during the join. The coordinator removes the new member when its session times out.
       if (leaveCount !== this.#leaveCount) return;
       if (result.joined === undefined) {
@@ -208,19 +206,8 @@ export class ClassicMembership implements GroupMembership {
       this.requestRejoin('received assignment does not match the current subscription');
       return;
     }
-    if (this.#join.protocol === 'cooperative') await this.#revokeUnassigned(partitions);
-    this.#join.onAssignment(joined);
     await owned.assign(partitions);
     owned.throwIfFailed();
-  }
-
-  /** Revokes partitions missing from the new assignment and rejoins so that they can be reassigned (KIP-429). */
-  async #revokeUnassigned(partitions: readonly TopicPartition[]): Promise<void> {
-    const { owned } = this.#deps;
-    const revoked = owned.without(partitions);
-    if (revoked.length === 0) return;
-    await owned.revoke(revoked);
-    this.requestRejoin('need to revoke partitions and re-join');
   }
 
   #handleHeartbeatError(error: ErrorName): void {
@@ -255,7 +242,7 @@ export class ClassicMembership implements GroupMembership {
     this.#heartbeat.stop();
     const isMember = this.#generation.generationId !== NO_GENERATION_ID && this.#pendingJoin === undefined;
     if (!isMember) await owned.markAllLost();
-    else if (owned.all.length > 0) await owned.revoke(owned.all);
+    else if (owned.all.length > 0) await owned.revokeAll();
     this.#leaveCount++;
     await deadline.waitFor(this.#sendLeave(reason));
     this.#generation = NO_GENERATION;

@@ -12,14 +12,11 @@ import { groupByTopic } from '../../group-by-topic.ts';
 import type { Backoff } from '../../network/backoff.ts';
 import type { ConsumerGroupMetadata, OffsetAndMetadata, PartitionOffset } from '../../offsets.ts';
 import type { GroupCoordinatorClient } from './group-coordinator-client.ts';
-import type { GroupMembership } from './group-membership.ts';
 
 /** Last OffsetCommit and OffsetFetch version that identifies topics by name. */
 const LAST_VERSION_WITH_TOPIC_NAMES = 9;
 /** First OffsetFetch version that accepts multiple groups. */
 const MIN_BATCHED_VERSION = 8;
-/** First OffsetFetch version with a member epoch. */
-const MIN_MEMBER_EPOCH_VERSION = 9;
 /** First OffsetFetch version with `requireStable`. */
 const MIN_REQUIRE_STABLE_VERSION = 7;
 
@@ -42,22 +39,18 @@ const STALE_GENERATION_MESSAGE =
   'participated another rebalance and got a new generation. You can try completing the rebalance by calling poll() and then ' +
   'retry commit again';
 
+/** Why offsets cannot be committed: a rebalance is in progress, or the consumer is not a group member. */
+export type CommitBlocker = 'rebalancing' | 'outside';
+
 export interface CommitManagerDeps {
   readonly coordinator: GroupCoordinatorClient;
   readonly backoff: Backoff;
   /** Returns the current member identity. */
   readonly group: () => ConsumerGroupMetadata;
   /** Returns the reason why offsets cannot be committed now, if any. */
-  readonly commitBlocker: () => GroupMembership['commitBlocker'];
-  /** True under the consumer protocol, which uses member epochs instead of generations. */
-  readonly isConsumerProtocol: boolean;
+  readonly commitBlocker: () => CommitBlocker | undefined;
   /** Called when a commit fails because of a rebalance, a stale generation or an unknown member ID. */
   readonly onRejected: (error: ErrorName) => void;
-}
-
-/** Options for `commit`. Auto-commit sets `retryOnStaleEpoch` to retry after STALE_MEMBER_EPOCH. */
-export interface CommitOptions {
-  readonly retryOnStaleEpoch?: boolean;
 }
 
 /**
@@ -75,21 +68,10 @@ export class CommitManager {
    * Commits offsets with retries. Rejects with CommitFailedException if group membership was lost, or TimeoutException
    * at the deadline.
    */
-  async commit(
-    offsets: readonly PartitionOffset[],
-    deadline: Deadline,
-    { retryOnStaleEpoch = false }: CommitOptions = {},
-  ): Promise<void> {
+  async commit(offsets: readonly PartitionOffset[], deadline: Deadline): Promise<void> {
     validateOffsets(offsets);
     if (offsets.length === 0) return;
-    await this.#withRetries(deadline, 'committing offsets', async () => {
-      const error = await this.#commitOnce(offsets);
-      if (error !== 'STALE_MEMBER_EPOCH' || retryOnStaleEpoch) return error;
-      throw new ClientError(
-        'CommitFailedException',
-        `OffsetCommit failed with stale member epoch. ${ERRORS.STALE_MEMBER_EPOCH.description}`,
-      );
-    });
+    await this.#withRetries(deadline, 'committing offsets', () => this.#commitOnce(offsets));
   }
 
   /** Commits offsets in a single attempt. Rejects on any error, including retriable ones. */
@@ -140,19 +122,15 @@ export class CommitManager {
 
   /** Returns the error code if it is retriable, and throws otherwise. */
   #handleCommitError(error: ErrorName, topic: string, sentBy: ConsumerGroupMetadata): ErrorName {
-    const { coordinator, isConsumerProtocol, commitBlocker, group, onRejected } = this.#deps;
+    const { coordinator, commitBlocker, group, onRejected } = this.#deps;
     if (error === 'REQUEST_TIMED_OUT') coordinator.markUnknown();
-    if (ERRORS[error].retriable || (isConsumerProtocol && error === 'STALE_MEMBER_EPOCH')) return error;
+    if (ERRORS[error].retriable) return error;
     switch (error) {
       case 'REBALANCE_IN_PROGRESS':
         onRejected(error);
         throw createKafkaError(error, GROUP_REBALANCING_MESSAGE);
       case 'UNKNOWN_MEMBER_ID':
       case 'ILLEGAL_GENERATION':
-        if (isConsumerProtocol) {
-          const message = `OffsetCommit failed with unknown member ID. ${ERRORS[error].description}`;
-          throw new ClientError('CommitFailedException', message);
-        }
         // The response belongs to an earlier generation.
         if (commitBlocker() === 'rebalancing' && group().generationId !== sentBy.generationId)
           throw createKafkaError('REBALANCE_IN_PROGRESS', STALE_GENERATION_MESSAGE);
@@ -205,18 +183,11 @@ export class CommitManager {
       body: (version) => {
         const stable = version >= MIN_REQUIRE_STABLE_VERSION ? { requireStable: true } : {};
         return version >= MIN_BATCHED_VERSION
-          ? { groups: [{ groupId, topics, ...this.#buildMemberFields(version) }], ...stable }
+          ? { groups: [{ groupId, topics }], ...stable }
           : { groupId, topics, ...stable };
       },
     });
     return this.#handleFetchResponse(body, found);
-  }
-
-  /** Returns the member ID and epoch fields of OffsetFetch, which apply only under the consumer protocol. */
-  #buildMemberFields(version: number): { readonly memberId?: string; readonly memberEpoch?: number } {
-    const { generationId, memberId } = this.#deps.group();
-    if (!this.#deps.isConsumerProtocol || version < MIN_MEMBER_EPOCH_VERSION || generationId < 0) return {};
-    return { memberId, memberEpoch: generationId };
   }
 
   #handleFetchResponse(
@@ -226,7 +197,7 @@ export class CommitManager {
     const group = body.groups[0] ?? body;
     const groupError = errorName(group.errorCode);
     if (groupError !== 'NONE') {
-      if (ERRORS[groupError].retriable || groupError === 'STALE_MEMBER_EPOCH') return groupError;
+      if (ERRORS[groupError].retriable) return groupError;
       throw createKafkaError(
         groupError,
         `${ERRORS[groupError].description} (group ${this.#deps.coordinator.groupId})`,

@@ -12,8 +12,8 @@ import {
 import { createKafkaError } from '../../client-error.ts';
 import { groupByTopic } from '../../group-by-topic.ts';
 import type { Metadata } from '../../network/metadata.ts';
-import type { Assignor, GroupMember, LastAssignment, RebalanceProtocol } from '../assignors/assignor.ts';
-import { resolveAssignors, selectRebalanceProtocol } from '../assignors/assignors.ts';
+import type { Assignor, GroupMember } from '../assignors/assignor.ts';
+import { resolveAssignors } from '../assignors/assignors.ts';
 import type { SubscriptionState } from '../subscription-state.ts';
 import type { GroupCoordinatorClient } from './group-coordinator-client.ts';
 
@@ -39,22 +39,15 @@ export const NO_GENERATION_ID = -1;
 export const NO_GENERATION: Generation = { generationId: NO_GENERATION_ID, memberId: '' };
 
 /** The assignment received in a SyncGroup response. */
-export interface SyncedAssignment extends LastAssignment {
-  /** The assignor that the coordinator selected. */
-  readonly assignor: Assignor;
+export interface SyncedAssignment {
+  readonly partitions: readonly TopicPartition[];
+  readonly generationId: number;
 }
 
 /** The result of a join attempt. If `joined` is absent, retry with `generation`. */
 export interface JoinAttemptResult {
   readonly generation: Generation;
   readonly joined?: SyncedAssignment | undefined;
-}
-
-/** The member state sent in JoinGroup. */
-interface JoinInput {
-  readonly generation: Generation;
-  readonly owned: readonly TopicPartition[];
-  readonly reason: string;
 }
 
 /**
@@ -68,8 +61,6 @@ export class GroupJoin {
   readonly #subscription: SubscriptionState;
   readonly #config: ConsumerConfig;
   readonly #assignors: readonly Assignor[];
-  /** This member's most recent assignment from each assignor. */
-  readonly #lastAssignments = new Map<Assignor, LastAssignment>();
   #groupTopics: readonly string[] = [];
   #joinedTopics: readonly string[] | undefined;
   /** Partition counts by topic at the time of the assignment. Set only on the leader. */
@@ -88,10 +79,6 @@ export class GroupJoin {
     this.#assignors = resolveAssignors(config['partition.assignment.strategy']);
   }
 
-  /** The rebalance protocol that all configured assignors support. */
-  get protocol(): RebalanceProtocol {
-    return selectRebalanceProtocol(this.#assignors);
-  }
   /** The topics subscribed to by any member. Empty unless this member is the leader. */
   get groupTopics(): readonly string[] {
     return this.#groupTopics;
@@ -107,24 +94,14 @@ export class GroupJoin {
     return [...counts].some(([topic, count]) => this.#assignmentSnapshot?.get(topic) !== count);
   }
 
-  /** Records the assignment that this member is applying. */
-  onAssignment({ assignor, partitions, generationId }: SyncedAssignment): void {
-    this.#lastAssignments.set(assignor, { partitions, generationId });
-  }
-
   /**
    * Runs JoinGroup and SyncGroup once. Rejects with a fatal error, or with a retriable error if the coordinator is
    * unavailable.
-   * @param owned The partitions that the member still owns.
    */
-  async joinAndSync(
-    generation: Generation,
-    owned: readonly TopicPartition[],
-    reason: string,
-  ): Promise<JoinAttemptResult> {
+  async joinAndSync(generation: Generation, reason: string): Promise<JoinAttemptResult> {
     this.#groupTopics = [];
     this.#assignmentSnapshot = undefined;
-    const body = await this.#join({ generation, owned, reason });
+    const body = await this.#join(generation, reason);
     const error = errorName(body.errorCode);
     switch (error) {
       case 'NONE':
@@ -132,7 +109,6 @@ export class GroupJoin {
       case 'MEMBER_ID_REQUIRED':
         return this.joinAndSync(
           { generationId: NO_GENERATION_ID, memberId: body.memberId },
-          owned,
           `need to re-join with the given member-id: ${body.memberId}`,
         );
       case 'UNKNOWN_MEMBER_ID':
@@ -145,17 +121,16 @@ export class GroupJoin {
     }
   }
 
-  async #join({ generation, owned, reason }: JoinInput): Promise<ResponseData<typeof JoinGroup>> {
+  async #join(generation: Generation, reason: string): Promise<ResponseData<typeof JoinGroup>> {
     const { topics } = this.#subscription;
     this.#joinedTopics = topics;
-    const encodeSubscription = (assignor: Assignor): Buffer =>
-      encodeStored(ConsumerProtocolSubscription, SUBSCRIPTION_VERSION, {
-        topics: [...topics],
-        userData: assignor.userData(this.#lastAssignments.get(assignor)),
-        ownedPartitions: groupPartitionsByTopic(owned),
-        generationId: generation.generationId,
-        rackId: this.#config['client.rack'] === '' ? null : this.#config['client.rack'],
-      });
+    const metadata = encodeStored(ConsumerProtocolSubscription, SUBSCRIPTION_VERSION, {
+      topics: [...topics],
+      userData: null,
+      ownedPartitions: [],
+      generationId: generation.generationId,
+      rackId: this.#config['client.rack'] === '' ? null : this.#config['client.rack'],
+    });
     const rebalanceTimeoutMs = this.#config['max.poll.interval.ms'];
     const { body } = await this.#coordinator.request({
       api: JoinGroup,
@@ -167,10 +142,7 @@ export class GroupJoin {
         memberId: generation.memberId,
         groupInstanceId: this.#config['group.instance.id'],
         protocolType: PROTOCOL_TYPE,
-        protocols: this.#assignors.map((assignor) => ({
-          name: assignor.name,
-          metadata: encodeSubscription(assignor),
-        })),
+        protocols: this.#assignors.map(({ name }) => ({ name, metadata })),
         reason,
       },
     });
@@ -207,7 +179,7 @@ export class GroupJoin {
     switch (error) {
       case 'NONE': {
         const partitions = readAssignment(body.assignment);
-        return { generation, joined: { assignor, partitions, generationId: generation.generationId } };
+        return { generation, joined: { partitions, generationId: generation.generationId } };
       }
       case 'REBALANCE_IN_PROGRESS':
         return { generation };
@@ -262,9 +234,7 @@ function decodeMember({
   metadata,
 }: ResponseData<typeof JoinGroup>['members'][number]): GroupMember {
   const { value } = decodeStored(ConsumerProtocolSubscription, clampVersion(metadata, SUBSCRIPTION_VERSION));
-  const { topics, userData, generationId } = value;
-  const ownedPartitions = flattenPartitions(value.ownedPartitions);
-  return { memberId, groupInstanceId, topics, userData, generationId, ownedPartitions };
+  return { memberId, groupInstanceId, topics: value.topics };
 }
 
 function groupPartitionsByTopic(

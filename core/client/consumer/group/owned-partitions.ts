@@ -1,5 +1,5 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
+import { comparePartitions } from '#core/base/topic-partition.ts';
 import { ClientError } from '../../client-error.ts';
 import type { Deadline } from '../../deadline.ts';
 import type { RebalanceListener } from '../consumer.ts';
@@ -41,20 +41,12 @@ export class OwnedPartitions {
       .sort(comparePartitions);
   }
 
-  /** Returns the owned partitions that are not in `others`. */
-  without(others: readonly TopicPartition[]): readonly TopicPartition[] {
-    return difference(this.all, others);
-  }
-
   /**
-   * Stops fetching `revoking` and auto-commits within `commitDeadline`. Returns false if `until` expires first; the
+   * Stops fetching and auto-commits within `commitDeadline`. Returns false if `until` expires first; the
    * next call then waits for the same commit.
    */
-  async commit(
-    revoking: readonly TopicPartition[],
-    { until, commitDeadline }: { readonly until: Deadline; readonly commitDeadline: Deadline },
-  ): Promise<boolean> {
-    this.#deps.subscription.markPendingRevocation(revoking);
+  async commit(until: Deadline, commitDeadline: Deadline): Promise<boolean> {
+    this.#deps.subscription.markPendingRevocation();
     this.#pendingCommit ??= this.#deps.commit(commitDeadline);
     if (!(await until.waitFor(this.#pendingCommit))) return false;
     this.#pendingCommit = undefined;
@@ -62,9 +54,9 @@ export class OwnedPartitions {
   }
 
   /** Invokes `onPartitionsRevoked`, then removes the partitions. They remain assigned during the callback. */
-  async revoke(partitions: readonly TopicPartition[]): Promise<void> {
-    await this.#invokeListener('onPartitionsRevoked', partitions);
-    this.#replace(this.without(partitions));
+  async revokeAll(): Promise<void> {
+    await this.#invokeListener('onPartitionsRevoked', this.all);
+    this.#replace([]);
   }
 
   /** Invokes `onPartitionsLost`, falling back to `onPartitionsRevoked`, and clears the assignment. */
@@ -76,17 +68,11 @@ export class OwnedPartitions {
     this.#replace([]);
   }
 
-  /** Replaces the assignment and invokes `onPartitionsAssigned` with the added partitions. */
+  /** Replaces the assignment and invokes `onPartitionsAssigned`. */
   async assign(partitions: readonly TopicPartition[]): Promise<void> {
-    const added = difference(partitions, this.all);
     this.#replace(partitions);
     this.#deps.onAssigned();
-    await this.#invokeListener('onPartitionsAssigned', added.toSorted(comparePartitions));
-  }
-
-  /** True if a callback has thrown since the last `throwIfFailed()`. */
-  get hasFailed(): boolean {
-    return this.#listenerError !== undefined;
+    await this.#invokeListener('onPartitionsAssigned', partitions.toSorted(comparePartitions));
   }
 
   /** Throws and clears the stored callback error, wrapped in KafkaException unless it is a WakeupException. */
@@ -110,12 +96,4 @@ export class OwnedPartitions {
       this.#listenerError ??= error ?? new Error('thrown without an error');
     }
   }
-}
-
-function difference(
-  partitions: readonly TopicPartition[],
-  others: readonly TopicPartition[],
-): readonly TopicPartition[] {
-  const names = new Set(others.map(partitionName));
-  return partitions.filter((partition) => !names.has(partitionName(partition)));
 }

@@ -10,8 +10,6 @@ beforeEach(async () => {
   open = [];
   harness = await startTemporaryBroker({
     'group.initial.rebalance.delay.ms': '0',
-    'group.consumer.min.heartbeat.interval.ms': '50',
-    'group.consumer.heartbeat.interval.ms': '50',
     'offsets.topic.num.partitions': '1',
   });
 });
@@ -20,14 +18,14 @@ afterEach(async () => {
   await harness.stop();
 });
 
-function createMember(config: { readonly [key: string]: string }): KafkaConsumer {
+function createMember(): KafkaConsumer {
   const consumer = new KafkaConsumer({
     platform: harness.platform,
     config: {
       'bootstrap.servers': harness.bootstrap,
       'group.id': 'g',
       'auto.offset.reset': 'earliest',
-      ...config,
+      'heartbeat.interval.ms': '50',
     },
   });
   open.push(consumer);
@@ -48,12 +46,7 @@ async function pollUntil(
   return values;
 }
 
-const COOPERATIVE = 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor';
-
-describe.each([
-  ['classic', { 'partition.assignment.strategy': COOPERATIVE, 'heartbeat.interval.ms': '50' }],
-  ['consumer', { 'group.protocol': 'consumer' }],
-])('a group using the %s protocol on the built-in broker', (_name, config) => {
+describe('a group with the default assignors on the built-in broker', () => {
   test('rebalances as members join and leave without losing or repeating records', async () => {
     const admin = new KafkaAdmin({
       platform: harness.platform,
@@ -67,7 +60,7 @@ describe.each([
       for (let i = from; i < from + 20; i++) void p.send({ topic: 't', partition: i % 4, value: `${i}` });
       await p.flush();
     };
-    const [a, b] = [createMember(config), createMember(config)];
+    const [a, b] = [createMember(), createMember()];
     a.subscribe(['t']);
     await write(0);
     const first = await pollUntil([a], (values) => values.length === 20);

@@ -63,8 +63,8 @@ function createHarnessWithMarker(): ClientHarness {
 describe('a consumer emulating a client version', () => {
   test.each([
     ['2.x', 10000, ['range']],
-    ['3.x', 45000, ['range', 'cooperative-sticky']],
-    ['4.x', 45000, ['range', 'cooperative-sticky']],
+    ['3.x', 45000, ['range']],
+    ['4.x', 45000, ['range']],
   ])('joins with the defaults of %s', async (version, sessionTimeoutMs, assignors) => {
     const harness = new ClientHarness({ topics: { t: 1 } });
     scriptGroup(harness);

@@ -1,15 +1,13 @@
 import fs from 'node:fs';
-import { describe, expect, test } from 'vitest';
-import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { comparePartitions } from '#core/base/topic-partition.ts';
-import type { LastAssignment } from '#core/client/consumer/assignors/assignor.ts';
+import { expect, test } from 'vitest';
+import { type Assignment, compareStrings } from '#core/client/consumer/assignors/assignor.ts';
 import { resolveAssignors } from '#core/client/consumer/assignors/assignors.ts';
 
 /** Inputs and Java's results for successive rebalances of a group. See test/compat/java/GroupAssignments.java. */
 interface RecordedGroup {
   readonly assignor: string;
   readonly rounds: readonly string[];
-  readonly answers: readonly string[];
+  readonly expected: readonly string[];
 }
 
 function readRecorded(): readonly RecordedGroup[] {
@@ -19,7 +17,7 @@ function readRecorded(): readonly RecordedGroup[] {
     .split('\n');
   return Array.from({ length: lines.length / 2 }, (_, index) => {
     const [assignor = '', ...rounds] = (lines[index * 2] as string).split('\t');
-    return { assignor, rounds, answers: (lines[index * 2 + 1] as string).split('\t') };
+    return { assignor, rounds, expected: (lines[index * 2 + 1] as string).split('\t') };
   });
 }
 
@@ -37,73 +35,27 @@ function parseRound(text: string) {
   return { topics, members };
 }
 
-interface RecordedAssignment {
-  readonly partitions: readonly TopicPartition[];
-  readonly userData: string;
+/** Formats an assignment as the recorder does. */
+function formatAssignment(assignment: Assignment): string {
+  return [...assignment]
+    .sort(([a], [b]) => compareStrings(a, b))
+    .map(
+      ([memberId, partitions]) =>
+        `${memberId}=${partitions.map(({ topic, partition }) => `${topic}:${partition}`).sort()}`,
+    )
+    .join(';');
 }
 
-/** Parses Java's assignments for a rebalance, preserving their order. */
-function parseAssignments(text: string): ReadonlyMap<string, RecordedAssignment> {
-  return new Map(
-    text.split(';').map((each) => {
-      const [memberId = '', rest = ''] = each.split('=', 2) as [string, string];
-      const slash = rest.indexOf('/');
-      const partitions = rest
-        .slice(0, slash)
-        .split(',')
-        .filter((name) => name !== '')
-        .map((name) => {
-          const [topic = '', partition] = name.split(':');
-          return { topic, partition: Number(partition) };
-        });
-      // Slice the original text, because base64 padding also uses '='.
-      return [memberId, { partitions, userData: each.slice(memberId.length + 1 + slash + 1) }];
-    }),
-  );
-}
-
-const formatSorted = (partitions: readonly TopicPartition[]): string =>
-  partitions
-    .toSorted(comparePartitions)
-    .map(({ topic, partition }) => `${topic}:${partition}`)
-    .join(',');
-
-/** Returns the member assignments that differ from Java's. */
-function findDifferences({ assignor: name, rounds, answers }: RecordedGroup): readonly object[] {
-  const [assignor] = resolveAssignors([name]);
-  const last = new Map<string, LastAssignment>();
-  return rounds.flatMap((round, index) => {
-    const { topics, members } = parseRound(round);
-    const java = parseAssignments(answers[index] as string);
-    const joined = members.map((member) => {
-      const before = last.get(member.memberId);
-      return {
-        ...member,
-        ownedPartitions: name === 'cooperative-sticky' ? (before?.partitions ?? []) : [],
-        generationId: before?.generationId ?? -1,
-        userData: assignor?.userData(before) ?? null,
-      };
-    });
-    const subscribed = new Set(members.flatMap((member) => member.topics));
-    const counts = new Map(topics.filter(([topic]) => subscribed.has(topic)));
-    const ours = assignor?.assign(joined, counts);
-    const found = joined.flatMap(({ memberId, userData }) => {
-      const expected = java.get(memberId);
-      const mine = { is: formatSorted(ours?.get(memberId) ?? []), says: userData?.toString('base64') ?? '-' };
-      const theirs = { is: formatSorted(expected?.partitions ?? []), says: expected?.userData };
-      return JSON.stringify(mine) === JSON.stringify(theirs) ? [] : [{ index, memberId, mine, theirs }];
-    });
-    for (const [memberId, { partitions }] of java)
-      last.set(memberId, { partitions, generationId: index + 1 });
-    return found;
-  });
-}
-
-describe.each(['range', 'roundrobin', 'sticky', 'cooperative-sticky'])('the %s assignor', (name) => {
-  const cases = readRecorded().filter(({ assignor }) => assignor === name);
-
-  test('matches Java over successive rebalances of 60 groups', () => {
-    expect(cases).toHaveLength(60);
-    expect(cases.flatMap(findDifferences)).toEqual([]);
-  });
-});
+test.each(resolveAssignors(['range', 'roundrobin']))(
+  'the $name assignor matches Java in 60 groups',
+  (assignor) => {
+    const groups = readRecorded().filter((group) => group.assignor === assignor.name);
+    expect(groups).toHaveLength(60);
+    for (const { rounds, expected } of groups) {
+      const assignments = rounds
+        .map(parseRound)
+        .map(({ topics, members }) => assignor.assign(members, new Map(topics)));
+      expect(assignments.map(formatAssignment)).toEqual(expected);
+    }
+  },
+);

@@ -8,7 +8,7 @@ function createMember(
   topics: readonly string[],
   groupInstanceId: string | null = null,
 ): GroupMember {
-  return { memberId, topics, groupInstanceId, ownedPartitions: [], generationId: -1, userData: null };
+  return { memberId, topics, groupInstanceId };
 }
 
 function formatAssignment(assignment: ReadonlyMap<string, readonly { topic: string; partition: number }[]>): {

@@ -12,21 +12,17 @@ import type { ScriptedGroup } from '../../../../../support/client/scripted-group
 import { scriptGroup } from '../../../../../support/client/scripted-group.ts';
 
 const PACKAGE = 'org.apache.kafka.clients.consumer';
-const COOPERATIVE = { 'partition.assignment.strategy': `${PACKAGE}.CooperativeStickyAssignor` };
-const EAGER = { 'partition.assignment.strategy': `${PACKAGE}.RangeAssignor` };
+const RANGE = { 'partition.assignment.strategy': `${PACKAGE}.RangeAssignor` };
 
 let harness: ClientHarness;
 let group: ScriptedGroup;
 let generation: number;
-/** Assignments returned by successive SyncGroup responses. The last one repeats. */
-let assignments: (readonly number[])[];
 let calls: string[];
 
 beforeEach(() => {
   harness = new ClientHarness({ topics: { t: 4, u: 1 } });
   group = scriptGroup(harness);
   generation = 0;
-  assignments = [[0, 1]];
   calls = [];
   harness.broker.on('JoinGroup', ({ memberId, protocols }) => {
     const rejected = memberId === '';
@@ -41,11 +37,10 @@ beforeEach(() => {
     };
   });
   harness.broker.on('SyncGroup', () => {
-    const partitions = (assignments.length > 1 ? assignments.shift() : assignments[0]) ?? [];
     return {
       errorCode: 0,
       assignment: encodeStored(ConsumerProtocolAssignment, 1, {
-        assignedPartitions: [{ topic: 't', partitions: [...partitions] }],
+        assignedPartitions: [{ topic: 't', partitions: [0, 1] }],
       }),
     };
   });
@@ -91,44 +86,24 @@ const getSubscriptions = (): readonly AnyMessage[] =>
     .listRequests('JoinGroup')
     .map(({ body }) => decodeStored(ConsumerProtocolSubscription, body.protocols[0].metadata).value);
 
-describe('a member with a cooperative assignor', () => {
-  test('revokes only reassigned partitions and then rejoins', async () => {
-    assignments = [
-      [0, 1, 2],
-      [0, 1],
-      [0, 1],
-    ];
-    const consumer = createMember(COOPERATIVE);
-    await pollFor(consumer, 1000);
-    failNextHeartbeat('REBALANCE_IN_PROGRESS');
-    await pollFor(consumer, 5000);
-    expect(calls).toEqual(['assigned 0,1,2', 'revoked 2', 'assigned ', 'assigned ']);
-    expect(generation).toBe(3);
-    const sent = getSubscriptions().map(({ ownedPartitions, generationId, userData }) => [
-      ownedPartitions.flatMap(({ partitions }: AnyMessage) => partitions),
-      generationId,
-      userData?.readInt32BE(0),
-    ]);
-    expect(sent).toEqual([
-      [[], -1, -1],
-      [[], -1, -1],
-      [[0, 1, 2], 1, 1],
-      [[0, 1], 2, 2],
-    ]);
-    expect(harness.broker.listRequests('JoinGroup').at(-1)?.body.reason).toBe(
-      'need to revoke partitions and re-join',
-    );
+describe('a classic group member', () => {
+  test.each([
+    ['group.protocol', 'consumer', 'Set group.protocol=classic'],
+    ['partition.assignment.strategy', `${PACKAGE}.StickyAssignor`, 'does not support'],
+    ['partition.assignment.strategy', `${PACKAGE}.CooperativeStickyAssignor`, 'does not support'],
+  ])('rejects %s=%s', (key, value, message) => {
+    expect(() => createMember({ [key]: value })).toThrow(message);
   });
 
-  test('keeps reading while the group rebalances', async () => {
-    const consumer = createMember(COOPERATIVE);
-    expect(await pollFor(consumer, 1000)).toBe(20);
+  test('fails to commit while the group rebalances', async () => {
+    const consumer = createMember(RANGE);
+    await pollFor(consumer, 1000);
     failNextHeartbeat('REBALANCE_IN_PROGRESS');
     harness.broker.next('JoinGroup', () => 'silence');
     await pollFor(consumer, 5000);
-    consumer.seek({ topic: 't', partition: 0 }, 0);
-    expect(await pollFor(consumer, 1000)).toBe(10);
-    await expect(harness.settle(consumer.commitSync())).rejects.toMatchObject({
+    await expect(
+      harness.settle(consumer.commitSync([{ topic: 't', partition: 0, offset: 1 }])),
+    ).rejects.toMatchObject({
       exception: 'RebalanceInProgressException',
       message: expect.stringContaining('the consumer is undergoing a rebalance'),
     });
@@ -138,7 +113,7 @@ describe('a member with a cooperative assignor', () => {
     ['ILLEGAL_GENERATION', 'm'],
     ['UNKNOWN_MEMBER_ID', ''],
   ] as const)('loses all partitions after %s and rejoins with member ID "%s"', async (error, memberId) => {
-    const consumer = createMember(COOPERATIVE);
+    const consumer = createMember(RANGE);
     await pollFor(consumer, 1000);
     const before = harness.broker.listRequests('JoinGroup').length;
     failNextHeartbeat(error);
@@ -147,11 +122,9 @@ describe('a member with a cooperative assignor', () => {
     expect(harness.broker.listRequests('JoinGroup')[before]?.body.memberId).toBe(memberId);
     expect(getSubscriptions()[before]).toMatchObject({ ownedPartitions: [], generationId: -1 });
   });
-});
 
-describe('a member with an eager assignor', () => {
   test('auto-commits and revokes all partitions before rejoining', async () => {
-    const consumer = createMember({ ...EAGER, 'enable.auto.commit': 'true' });
+    const consumer = createMember({ ...RANGE, 'enable.auto.commit': 'true' });
     await pollFor(consumer, 1000);
     failNextHeartbeat('REBALANCE_IN_PROGRESS');
     await pollFor(consumer, 3000);
@@ -162,7 +135,7 @@ describe('a member with an eager assignor', () => {
   });
 
   test('returns no records while the commit before revocation is pending', async () => {
-    const consumer = createMember({ ...EAGER, 'enable.auto.commit': 'true', 'max.poll.records': '5' });
+    const consumer = createMember({ ...RANGE, 'enable.auto.commit': 'true', 'max.poll.records': '5' });
     expect(await pollFor(consumer, 100)).toBeLessThan(20);
     harness.broker.next('OffsetCommit', () => 'silence');
     consumer.enforceRebalance();
@@ -170,39 +143,36 @@ describe('a member with an eager assignor', () => {
     expect(calls).toEqual(['assigned 0,1']);
   });
 
-  test('offers all its assignors and rebalances eagerly unless all are cooperative', async () => {
-    const both = `${PACKAGE}.CooperativeStickyAssignor,${PACKAGE}.StickyAssignor`;
+  test('offers all its assignors and rebalances eagerly', async () => {
+    const both = `${PACKAGE}.RoundRobinAssignor,${PACKAGE}.RangeAssignor`;
     const consumer = createMember({ 'partition.assignment.strategy': both });
     await pollFor(consumer, 1000);
     expect(
       harness.broker.listRequests('JoinGroup')[0]?.body.protocols.map(({ name }: AnyMessage) => name),
-    ).toEqual(['cooperative-sticky', 'sticky']);
+    ).toEqual(['roundrobin', 'range']);
     failNextHeartbeat('REBALANCE_IN_PROGRESS');
     await pollFor(consumer, 3000);
     expect(calls).toEqual(['assigned 0,1', 'revoked 0,1', 'assigned 0,1']);
   });
 
   test('rejoins when its subscription changes', async () => {
-    const consumer = createMember(EAGER);
+    const consumer = createMember(RANGE);
     await pollFor(consumer, 1000);
     consumer.subscribe(['t', 'u']);
     await pollFor(consumer, 1000);
     expect(getSubscriptions().at(-1).topics).toEqual(['t', 'u']);
   });
 
-  test('subscribes only to topics that match its pattern, and rejects RE2 patterns', async () => {
-    const consumer = harness.consumer({ 'group.id': 'g', ...EAGER });
+  test('subscribes only to topics that match its pattern', async () => {
+    const consumer = harness.consumer({ 'group.id': 'g', ...RANGE });
     consumer.subscribe(/t|x/);
     await pollFor(consumer, 1000);
     expect(getSubscriptions()[0].topics).toEqual(['t']);
     expect(consumer.subscription()).toEqual(['t']);
-    expect(() => harness.consumer({ 'group.id': 'g' }).subscribe({ re2: 't' })).toThrow(
-      /not supported when using the CLASSIC/,
-    );
   });
 
   test('fails to commit after exceeding max.poll.interval.ms', async () => {
-    const consumer = createMember({ ...EAGER, 'max.poll.interval.ms': '10000' });
+    const consumer = createMember({ ...RANGE, 'max.poll.interval.ms': '10000' });
     await pollFor(consumer, 1000);
     await harness.advance(15_000);
     await expect(harness.settle(consumer.commitSync())).rejects.toMatchObject({
@@ -213,7 +183,7 @@ describe('a member with an eager assignor', () => {
   });
 
   test("completes the rebalance and then throws a listener's error", async () => {
-    const consumer = harness.consumer({ 'group.id': 'g', ...EAGER });
+    const consumer = harness.consumer({ 'group.id': 'g', ...RANGE });
     let isFirst = true;
     consumer.subscribe(['t'], {
       onPartitionsAssigned: () => {
@@ -230,7 +200,7 @@ describe('a member with an eager assignor', () => {
   });
 
   test('waits for a running listener before rejoining, even after wakeup()', async () => {
-    const consumer = harness.consumer({ 'group.id': 'g', ...EAGER });
+    const consumer = harness.consumer({ 'group.id': 'g', ...RANGE });
     let finish: () => void = () => undefined;
     consumer.subscribe(['t'], {
       onPartitionsRevoked: () => {
@@ -257,7 +227,7 @@ describe('a member with an eager assignor', () => {
   });
 
   test('unsubscribes without a commit', async () => {
-    const consumer = createMember({ ...EAGER, 'enable.auto.commit': 'true' });
+    const consumer = createMember({ ...RANGE, 'enable.auto.commit': 'true' });
     await pollFor(consumer, 1000);
     await harness.settle(consumer.unsubscribe());
     expect(calls).toEqual(['assigned 0,1', 'revoked 0,1']);
@@ -268,7 +238,7 @@ describe('a member with an eager assignor', () => {
 
 describe('commitAsync()', () => {
   test('does not retry, and invokes its callback during a later consumer call', async () => {
-    const consumer = createMember(EAGER);
+    const consumer = createMember(RANGE);
     await pollFor(consumer, 1000);
     const outcomes: string[] = [];
     const callback = (_offsets: unknown, error: Error | undefined): void =>
