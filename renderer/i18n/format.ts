@@ -1,19 +1,9 @@
-/**
- * Message formatting with a subset of ICU MessageFormat:
- *
- *   {name}             the value unchanged
- *   {count, number}    with thousands separators
- *   {count, plural, =0 {none} one {# record} other {# records}}
- *   {outcome, select, commit {…} other {…}}
- *   {name:이/가}       the value followed by the matching Korean particle
- *
- * Counts have thousands separators; offsets and IDs do not.
- */
+import { IntlMessageFormat } from 'intl-messageformat';
 import { selectParticle } from './particle.ts';
 import type { MessageParams } from './use-text.svelte.ts';
 
 const grouped = new Intl.NumberFormat('en-US');
-const plurals = new Intl.PluralRules('en-US');
+const compiled = new Map<string, IntlMessageFormat>();
 
 /** Formats a count with thousands separators: 1,234. */
 export function formatCount(count: number): string {
@@ -28,64 +18,39 @@ export function formatId(value: number): string {
   return Number.isSafeInteger(value) || !Number.isInteger(value) ? String(value) : `≈${BigInt(value)}`;
 }
 
-/** Returns the index of the brace that closes the one at `open`, or the text's length if there is none. */
-function findClosingBrace(text: string, open: number): number {
-  let depth = 0;
-  for (let at = open; at < text.length; at++) {
-    if (text[at] === '{') depth++;
-    else if (text[at] === '}' && --depth === 0) return at;
+/** Parses and caches a message. `{name:이/가}` is not valid ICU, so it becomes the argument `{name__이__가}`. */
+function compile(message: string): IntlMessageFormat {
+  let format = compiled.get(message);
+  if (format === undefined) {
+    const icu = message.replaceAll("'", "''").replaceAll(/\{(\w+):(\p{L}+)\/(\p{L}+)\}/gu, '{$1__$2__$3}');
+    // One locale serves both languages: Korean groups digits in the same way and has no plural forms.
+    format = new IntlMessageFormat(icu, 'en-US', undefined, { ignoreTag: true });
+    compiled.set(message, format);
   }
-  return text.length;
+  return format;
 }
 
-/** Parses `one {a} other {b}` into a map from selector to text. */
-function parseBranches(text: string): Map<string, string> {
-  const branches = new Map<string, string>();
-  let at = 0;
-  while (at < text.length) {
-    const open = text.indexOf('{', at);
-    if (open < 0) break;
-    const close = findClosingBrace(text, open);
-    branches.set(text.slice(at, open).trim(), text.slice(open + 1, close));
-    at = close + 1;
-  }
-  return branches;
+function resolveArgument(params: MessageParams, argument: string): unknown {
+  const [name = '', ...particles] = argument.split('__');
+  const value = params[name] ?? `{${name}}`;
+  const text = typeof value === 'number' ? formatId(value) : value;
+  if (particles.length > 0) return text + selectParticle(text, particles.join('/'));
+  // An approximate number is displayed with its prefix but must stay numeric for `number` and `plural`.
+  return text === String(value) ? value : { valueOf: () => value, toString: () => text };
 }
 
-function selectBranch(kind: string, value: string | number, branches: Map<string, string>): string {
-  const other = branches.get('other') ?? '';
-  if (kind === 'select') return branches.get(String(value)) ?? other;
-  const count = Number(value);
-  const branch = branches.get(`=${count}`) ?? branches.get(plurals.select(count)) ?? other;
-  return branch.replaceAll('#', formatCount(count));
-}
-
-function formatPlaceholder(body: string, params: MessageParams): string {
-  const comma = body.indexOf(',');
-  if (comma < 0) {
-    const [name = '', pair] = body.split(':');
-    const param = params[name.trim()] ?? `{${name}}`;
-    const value = typeof param === 'number' ? formatId(param) : String(param);
-    return pair === undefined ? value : value + selectParticle(value, pair);
-  }
-  const value = params[body.slice(0, comma).trim()] ?? '';
-  const rest = body.slice(comma + 1);
-  const second = rest.indexOf(',');
-  const kind = (second < 0 ? rest : rest.slice(0, second)).trim();
-  if (kind === 'number') return formatCount(Number(value));
-  return formatMessage(selectBranch(kind, value, parseBranches(rest.slice(second + 1))), params);
-}
-
-/** Fills in a message's placeholders. A missing parameter is left as `{name}`. */
+/**
+ * Formats an ICU message. Use `{count, number}` for counts and plain `{offset}` for offsets and IDs.
+ *
+ * Unlike in standard ICU, apostrophes are literal, `{name:이/가}` appends the matching Korean particle, and a missing
+ * parameter is displayed as `{name}` so that it cannot break the screen.
+ *
+ * @throws {SyntaxError} If the message is malformed.
+ */
 export function formatMessage(message: string, params: MessageParams = {}): string {
-  let text = '';
-  let at = 0;
-  while (at < message.length) {
-    const open = message.indexOf('{', at);
-    if (open < 0) break;
-    const close = findClosingBrace(message, open);
-    text += message.slice(at, open) + formatPlaceholder(message.slice(open + 1, close), params);
-    at = close + 1;
-  }
-  return text + message.slice(at);
+  const values = new Proxy({}, { has: () => true, get: (_, name) => resolveArgument(params, String(name)) });
+  return compile(message)
+    .formatToParts(values)
+    .map((part) => String(part.value))
+    .join('');
 }

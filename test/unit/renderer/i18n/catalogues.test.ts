@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { en, type MessageKey } from '../../../../renderer/i18n/en.ts';
+import { errorsKo } from '../../../../renderer/i18n/errors/ko.ts';
 import { formatMessage } from '../../../../renderer/i18n/format.ts';
 import { ko } from '../../../../renderer/i18n/ko.ts';
 
@@ -57,11 +58,12 @@ describe('the message catalogues', () => {
     expect(different).toEqual([]);
   });
 
-  it('have balanced braces', () => {
-    const unbalanced = KEYS.filter((key) =>
-      [en[key], ko[key]].some((message) => message.split('{').length !== message.split('}').length),
-    );
-    expect(unbalanced).toEqual([]);
+  it('contain only valid ICU messages', () => {
+    const params = new Proxy({}, { get: () => 2 });
+    for (const [key, message = ''] of [en, ko, errorsKo].flatMap((messages) => Object.entries(messages))) {
+      expect(() => formatMessage(message, params), key).not.toThrow();
+      expect(formatMessage(message, params), key).not.toMatch(/[{}]/);
+    }
   });
 
   it('have no exclamation marks', () => {

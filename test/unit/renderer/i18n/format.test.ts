@@ -38,6 +38,14 @@ describe('formatMessage', () => {
     expect(formatMessage(message, { held: '17..22' })).toBe('; LSO holds back 17..22');
   });
 
+  it('keeps apostrophes and angle brackets', () => {
+    expect(formatMessage("'{name}' isn't <b> or < 1", { name: '{a}' })).toBe("'{a}' isn't <b> or < 1");
+  });
+
+  it('formats counts beyond 2^53', () => {
+    expect(formatMessage('{n, number} {n, plural, other {#}}', { n: 1e16 })).toBe('10,000,000,000,000,000 10,000,000,000,000,000');
+  });
+
   it('keeps the placeholder of a missing parameter', () => {
     expect(formatMessage('epoch {epoch}')).toBe('epoch {epoch}');
   });
