@@ -94,7 +94,7 @@
           <StartScreen />
         {:else if labWindow.trace.isOpen}
           <TraceScreen />
-        {:else if labWindow.area === 'theatre'}
+        {:else if labWindow.area === 'lab'}
           <LabScreen />
         {:else if labWindow.area === 'logs'}
           <LogsScreen />
@@ -104,7 +104,7 @@
           <ScenariosScreen />
         {:else if labWindow.area === 'experiments'}
           <ExperimentsScreen />
-        {:else if labWindow.area === 'evidence'}
+        {:else if labWindow.area === 'snapshots'}
           <SnapshotsScreen />
         {:else}
           <DoctorScreen />

@@ -1,12 +1,12 @@
 /** The application's areas, in the order of the navigation rail and the number shortcuts. */
 export const AREAS = [
-  'theatre',
+  'lab',
   'logs',
   'transactions',
   'scenarios',
   'experiments',
   'doctor',
-  'evidence',
+  'snapshots',
 ] as const;
 
 export type Area = (typeof AREAS)[number];

@@ -106,7 +106,7 @@ export class KeyboardShortcuts {
       ']': () => this.#stepEvent(1),
     };
     if (this.#window.area === 'logs') letters['o'] = () => logs.toggleOrder();
-    return letters[key] ?? (this.#window.area === 'theatre' ? this.#findProcessAction(key) : undefined);
+    return letters[key] ?? (this.#window.area === 'lab' ? this.#findProcessAction(key) : undefined);
   }
 
   /** Closes the transaction trace, or clears the selection. */

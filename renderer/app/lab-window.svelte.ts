@@ -68,7 +68,7 @@ export class LabWindow {
   readonly experiments: ExperimentsStore;
   readonly inspected: SelectedBatchStore;
   readonly trace: TraceStore;
-  #area: Area = $state('theatre');
+  #area: Area = $state('lab');
   readonly #savedView = loadView();
   #isInitialised = false;
   /** The selection to restore when the transaction trace closes. */
@@ -115,7 +115,7 @@ export class LabWindow {
 
   /** The workspace that the current area shows; null in areas that show the whole broker. */
   get workspace(): Workspace | null {
-    if (this.area === 'theatre') return this.labStore.mode === 'lab' ? 'sandbox' : 'demo';
+    if (this.area === 'lab') return this.labStore.mode === 'lab' ? 'sandbox' : 'demo';
     if (this.area === 'scenarios') return 'scenario';
     return this.area === 'experiments' ? 'experiment' : null;
   }
@@ -133,7 +133,7 @@ export class LabWindow {
     if (this.area === 'scenarios' && this.scenarios.shown !== null) {
       return this.scenarios.shown.startedAtMs - RUN_LEAD_MS;
     }
-    if (this.area !== 'theatre' || this.labStore.mode !== 'demo' || view === null) return labStartMs;
+    if (this.area !== 'lab' || this.labStore.mode !== 'demo' || view === null) return labStartMs;
     return Math.max(labStartMs, view.startedAtMs - RUN_LEAD_MS);
   });
 
@@ -171,7 +171,7 @@ export class LabWindow {
   }
 
   get isDemoShown(): boolean {
-    return this.area === 'theatre' && this.labStore.mode === 'demo' && !this.trace.isOpen;
+    return this.area === 'lab' && this.labStore.mode === 'demo' && !this.trace.isOpen;
   }
 
   goTo(area: Area): void {
@@ -318,7 +318,7 @@ export class LabWindow {
   }
 
   #showOpened(kind: OpenedKind): void {
-    this.area = kind === 'pack' ? 'evidence' : 'logs';
+    this.area = kind === 'pack' ? 'snapshots' : 'logs';
     if (this.selection.current?.kind === 'batch') this.selection.clear();
   }
 

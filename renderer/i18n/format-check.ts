@@ -12,7 +12,7 @@ export function formatSnapshotCheck(
   text: Translator,
 ): string {
   return text.t(
-    `evidence.check.${check}`,
+    `snapshots.check.${check}`,
     check === 'damage' ? localiseCorruption(params, text) : localiseReason(params, text),
   );
 }
@@ -36,14 +36,19 @@ function localiseCorruption(
     },
     text,
   );
-  const reason = isInSegment ? `${text.t('damage.block', { byte: position })}: ${description}` : description;
+  const reason = isInSegment
+    ? `${text.t('corruption.block', { byte: position })}: ${description}`
+    : description;
   return { file, reason, starts: formatStartupEffects(clean, unclean, text) };
 }
 
 function formatStartupEffects(clean: unknown, unclean: unknown, text: Translator): string {
   if (!isStartUpEffect(clean) || !isStartUpEffect(unclean)) return '';
-  const [cleanEffect, uncleanEffect] = [text.t(`damage.effect.${clean}`), text.t(`damage.effect.${unclean}`)];
+  const [cleanEffect, uncleanEffect] = [
+    text.t(`corruption.effect.${clean}`),
+    text.t(`corruption.effect.${unclean}`),
+  ];
   return cleanEffect === uncleanEffect
-    ? text.t('damage.bothStarts', { effect: cleanEffect })
-    : text.t('damage.twoStarts', { clean: cleanEffect, unclean: uncleanEffect });
+    ? text.t('corruption.bothStarts', { effect: cleanEffect })
+    : text.t('corruption.twoStarts', { clean: cleanEffect, unclean: uncleanEffect });
 }

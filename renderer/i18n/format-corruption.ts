@@ -7,11 +7,11 @@ export function formatCorruptionKind(
   corruptions: readonly CorruptionView[],
   text: Translator,
 ): string {
-  if (corruption.kind !== 'side-file') return text.t(`damage.kind.${corruption.kind}`);
+  if (corruption.kind !== 'side-file') return text.t(`corruption.kind.${corruption.kind}`);
   const isInSameSegment = ({ kind, segment }: CorruptionView) =>
     kind !== 'side-file' && segment === corruption.segment;
-  if (corruptions.some(isInSameSegment)) return text.t('damage.besideDamage');
+  if (corruptions.some(isInSameSegment)) return text.t('corruption.logAlsoCorrupt');
   // Either the auxiliary file or the segment could be wrong.
-  if (corruption.says.found.key === 'lab.side.pastLog') return text.t('damage.pastLog');
-  return text.t('damage.kind.side-file');
+  if (corruption.says.found.key === 'lab.side.pastLog') return text.t('corruption.pastLog');
+  return text.t('corruption.kind.side-file');
 }

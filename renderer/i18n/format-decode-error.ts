@@ -7,5 +7,5 @@ export function formatDecodeError(
   text: Translator,
 ): string {
   if (expected === null) return text.format(found);
-  return text.t('damage.expected', { expected: text.format(expected), found: text.format(found) });
+  return text.t('corruption.expected', { expected: text.format(expected), found: text.format(found) });
 }

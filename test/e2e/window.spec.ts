@@ -112,9 +112,9 @@ test('disables animations when reduced motion is preferred', { tag: '@long' }, a
 });
 
 const OPEN = matchEitherLanguage('open.action');
-const OFFSET_SUMMARY = matchEitherLanguage('census.mode');
-const COUNT = matchEitherLanguage('census.start');
-const COUNT_AGAIN = matchEitherLanguage('census.again');
+const OFFSET_SUMMARY = matchEitherLanguage('offsetSummary.mode');
+const COUNT = matchEitherLanguage('offsetSummary.start');
+const COUNT_AGAIN = matchEitherLanguage('offsetSummary.again');
 const RECORDS = matchEitherLanguage('logs.records');
 
 /** Panels to check, each with the shortcut of its area and a function that opens it. */

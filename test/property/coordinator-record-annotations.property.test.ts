@@ -8,7 +8,7 @@ import { GROUP_RECORDS, TRANSACTION_RECORDS } from '#core/inspect/stored/decode-
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { encodeStored } from '#core/protocol/schema/codec.ts';
 import type { CoordinatorRecordType } from '#core/protocol/stored/coordinator-record-type.ts';
-import { bytesEn } from '../../renderer/i18n/bytes-en.ts';
+import { en } from '../../renderer/i18n/en.ts';
 import { shapeArbitrary } from '../support/protocol/schema-arbitrary.ts';
 
 interface RecordCase {
@@ -59,7 +59,7 @@ describe('annotating a coordinator record', () => {
           const messageKeys = fields.map(({ say }) => say.key);
           expect(messageKeys).not.toContain('bytes.stored.rest');
           expect(messageKeys).not.toContain('bytes.record.value');
-          expect(messageKeys.filter((entry) => bytesEn[entry] === undefined)).toEqual([]);
+          expect(messageKeys.filter((entry) => en[entry] === undefined)).toEqual([]);
         }),
         { numRuns: 12 },
       );

@@ -28,7 +28,7 @@ export const SNAPSHOT_ARCHIVE_PARTS = ['logs', 'timeline', 'frames', 'scenario']
 export type SnapshotArchivePart = (typeof SNAPSHOT_ARCHIVE_PARTS)[number];
 
 /**
- * A check on a planned or open snapshot, translated under `evidence.check.…`. Each comment starts with the check's
+ * A check on a planned or open snapshot, translated under `snapshots.check.…`. Each comment starts with the check's
  * parameters.
  */
 export type SnapshotCheckName =
@@ -80,9 +80,6 @@ export type SnapshotCheckName =
   | 'roomMissing'
   /** `files`: all checksums in the archive were verified. */
   | 'checksumsAgree';
-
-/** The full translation key of a check. */
-export type SnapshotCheckKey = `evidence.check.${SnapshotCheckName}`;
 
 export type SnapshotCheck = {
   readonly check: SnapshotCheckName;

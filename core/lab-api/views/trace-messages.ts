@@ -50,6 +50,3 @@ export type TraceMessageId =
   | 'missing.partitions'
   | 'missing.plain'
   | 'missing.noTransactionYet';
-
-/** The full translation key of a trace message. */
-export type TraceMessageKey = `xray.${TraceMessageId}`;

@@ -25,7 +25,7 @@
       : Math.min(1, progress.doneBytes / progress.totalBytes),
   );
   const phase = $derived.by(() => {
-    const key = `evidence.phase.${progress?.phase ?? 'begun'}`;
+    const key = `snapshots.phase.${progress?.phase ?? 'begun'}`;
     return hasMessage(key) ? text.t(key) : label;
   });
 </script>
@@ -36,7 +36,7 @@
       {isLabelled ? `${label}: ${phase}` : phase}
       {#if progress.totalBytes !== null}
         <span class="mono">
-          {text.t('evidence.progress', {
+          {text.t('snapshots.progress', {
             done: formatBytes(progress.doneBytes),
             total: formatBytes(progress.totalBytes),
           })}

@@ -15,7 +15,7 @@
 </script>
 
 {#if session.connectionState === 'lost' && session.lab !== null}
-  <div role="status"><ErrorBlock isBar glyph="waiting" title={text.t('link.lost')} /></div>
+  <div role="status"><ErrorBlock isBar glyph="waiting" title={text.t('connection.lost')} /></div>
 {:else if isDown}
   <div role="alert">
     <ErrorBlock isBar title={text.t('broker.down', { reason: session.lab?.broker.reason ?? 'none' })} />
@@ -24,11 +24,11 @@
   <div>
     <ErrorBlock
       isBar
-      title={text.t('link.refreshFailed')}
+      title={text.t('connection.refreshFailed')}
       text={text.format(toLabFailure(failed.error).says.message)}
     >
       {#snippet actions()}
-        <Button size="small" onclick={() => void retryFailedRefreshes()}>{text.t('link.retry')}</Button>
+        <Button size="small" onclick={() => void retryFailedRefreshes()}>{text.t('connection.retry')}</Button>
       {/snippet}
     </ErrorBlock>
   </div>

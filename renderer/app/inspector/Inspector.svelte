@@ -21,7 +21,7 @@
   const { selection, demo, labStore } = labWindow;
   const text = useText();
   const selected = $derived(selection.current);
-  const isDemo = $derived(labWindow.area === 'theatre' && labStore.mode === 'demo' && demo.view !== null);
+  const isDemo = $derived(labWindow.area === 'lab' && labStore.mode === 'demo' && demo.view !== null);
 </script>
 
 <div class="body">

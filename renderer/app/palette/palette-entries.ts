@@ -41,9 +41,9 @@ const ENTRIES_MAX = 8;
 
 function listCommands(labWindow: LabWindow, text: Translator): readonly PaletteEntry[] {
   const { demo, labStore, panels, settings, layout, opener } = labWindow;
-  const labLabel = text.t('area.theatre');
+  const labLabel = text.t('area.lab');
   const showDemo = (): void => {
-    labWindow.goTo('theatre');
+    labWindow.goTo('lab');
     labStore.mode = 'demo';
   };
   const entry = (id: string, title: string, hint: string, icon: Icon, run: () => void): PaletteEntry => ({
@@ -65,11 +65,11 @@ function listCommands(labWindow: LabWindow, text: Translator): readonly PaletteE
       }),
     ),
     entry('lab', text.t('demo.sandbox'), labLabel, Fence, () => {
-      labWindow.goTo('theatre');
+      labWindow.goTo('lab');
       labStore.mode = 'lab';
     }),
     entry('producer', text.t('lab.addProducer'), labLabel, Plus, () => {
-      labWindow.goTo('theatre');
+      labWindow.goTo('lab');
       labStore.mode = 'lab';
       panels.openAddProducer();
     }),

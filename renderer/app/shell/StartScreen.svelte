@@ -21,11 +21,11 @@
 
 <div class="start">
   {#if session.connectionState === 'noKey'}
-    <ErrorBlock title={text.t('link.noKey.title')} text={text.t('link.noKey')} />
+    <ErrorBlock title={text.t('connection.noKey.title')} text={text.t('connection.noKey')} />
   {:else if session.connectionState === 'refused'}
-    <ErrorBlock title={text.t('link.refused.title')} text={text.t('link.refused')} />
+    <ErrorBlock title={text.t('connection.rejected.title')} text={text.t('connection.rejected')} />
   {:else}
-    <Progress label={text.t(isStarting ? 'start.broker' : 'link.connecting')} value={null} />
+    <Progress label={text.t(isStarting ? 'start.broker' : 'connection.connecting')} value={null} />
     {#if isSlow && isStarting}
       <p>{text.t('start.long')}</p>
     {/if}

@@ -10,11 +10,11 @@ import type { Area } from '../areas.ts';
 
 /** The icon of each area in the navigation rail and the command palette. */
 export const AREA_ICONS: { readonly [A in Area]: Icon } = {
-  theatre: Fence,
+  lab: Fence,
   logs: Logs,
   transactions: Merge,
   scenarios: ListChecks,
   experiments: FlaskConical,
   doctor: Stethoscope,
-  evidence: Package,
+  snapshots: Package,
 };

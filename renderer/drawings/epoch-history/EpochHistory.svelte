@@ -22,14 +22,18 @@
   const rowHeight = $derived(height === undefined ? 26 : getEpochRowHeight(rows.length, height));
 
   function formatCause(entry: EpochHistoryEntry): string {
-    return text.t(`ladder.${entry.cause}`, {
-      process: toProcessLabel(entry.process) ?? text.t('ladder.someone'),
+    return text.t(`epochHistory.${entry.cause}`, {
+      process: toProcessLabel(entry.process) ?? text.t('epochHistory.unknownClient'),
     });
   }
 
   function formatAccessibleName(entry: EpochHistoryEntry): string {
     const holders = entry.standing.map(toProcessLabel).join(', ') || 'none';
-    return text.t('ladder.rungName', { epoch: entry.epoch, cause: formatCause(entry), standing: holders });
+    return text.t('epochHistory.entryName', {
+      epoch: entry.epoch,
+      cause: formatCause(entry),
+      standing: holders,
+    });
   }
 
   const isFencingBump = (entry: EpochHistoryEntry) => entry.cause === 'fence' || entry.cause === 'timeout';
@@ -47,7 +51,7 @@
   {@render holderList(holders)}
 {/snippet}
 
-<ol class="ladder" aria-label={text.t('ladder.name')} style:--row="{rowHeight}px">
+<ol class="ladder" aria-label={text.t('epochHistory.name')} style:--row="{rowHeight}px">
   {#each rows as row (row.key)}
     <li>
       {#if row.kind === 'rung'}
@@ -73,13 +77,14 @@
         </div>
       {:else if row.kind === 'fold'}
         <div class="row fold">
-          <span class="step"></span><span class="cause">{text.t('ladder.folded', { count: row.count })}</span>
+          <span class="step"></span
+          ><span class="cause">{text.t('epochHistory.folded', { count: row.count })}</span>
         </div>
       {:else}
         <div class="row fold">
           <span class="step"></span>
           <span class="cause">
-            {text.t('ladder.earlierProducerId', { producerId: row.producerId, count: row.count })}
+            {text.t('epochHistory.earlierProducerId', { producerId: row.producerId, count: row.count })}
           </span>
           {@render holderList(row.standing)}
         </div>

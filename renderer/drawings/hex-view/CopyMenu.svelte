@@ -21,8 +21,8 @@
   const parts = $derived([
     ...(copied.field === null
       ? []
-      : [{ id: 'field', title: text.t('ruler.copyField', { name: copied.field.name }), copied }]),
-    { id: 'all', title: text.t('ruler.copyAll'), copied: { ...copied, field: null } },
+      : [{ id: 'field', title: text.t('hexView.copyField', { name: copied.field.name }), copied }]),
+    { id: 'all', title: text.t('hexView.copyAll'), copied: { ...copied, field: null } },
   ]);
 
   function copy(source: CopySource, format: CopyFormat): void {
@@ -31,13 +31,13 @@
   }
 </script>
 
-<Popover label={text.t('ruler.copy')} bind:isOpen align="end">
+<Popover label={text.t('hexView.copy')} bind:isOpen align="end">
   {#snippet trigger(props)}
     <IconButton
       {...props}
       size="small"
       icon={copier.isCopied(KEY) ? Check : Copy}
-      label={text.t('ruler.copy')}
+      label={text.t('hexView.copy')}
     />
   {/snippet}
   <div class="parts">
@@ -46,7 +46,7 @@
         <legend>{part.title}</legend>
         {#each FORMATS as format (format)}
           <button type="button" onclick={() => copy(part.copied, format)}>
-            {text.t(`ruler.copy.${format}`)}
+            {text.t(`hexView.copy.${format}`)}
           </button>
         {/each}
       </fieldset>

@@ -18,7 +18,7 @@
   const position = $derived(parsePosition(input));
   const isInRange = $derived(position !== undefined && position >= first && position <= last);
   const error = $derived(
-    input === '' || isInRange ? undefined : text.t('ruler.goToInvalid', { first, last }),
+    input === '' || isInRange ? undefined : text.t('hexView.goToInvalid', { first, last }),
   );
 
   $effect(() => {
@@ -36,7 +36,13 @@
 
 <!-- svelte-ignore a11y_no_static_element_interactions (captures Enter and Escape from the focused input) -->
 <div class="go" bind:this={container} onkeydowncapture={onKeyDown}>
-  <TextField label={text.t('ruler.goTo')} value={input} onInput={(value) => (input = value)} isMono {error} />
+  <TextField
+    label={text.t('hexView.goTo')}
+    value={input}
+    onInput={(value) => (input = value)}
+    isMono
+    {error}
+  />
 </div>
 
 <style>

@@ -219,10 +219,10 @@
   }
 
   const cursorText = $derived(
-    text.t('ruler.byteName', {
+    text.t('hexView.byteName', {
       position: view.position + cursor,
       value: formatHexByte(data[cursor] ?? 0),
-      field: view.fields[owners[cursor] ?? -1]?.name ?? text.t('ruler.notRead'),
+      field: view.fields[owners[cursor] ?? -1]?.name ?? text.t('hexView.notRead'),
     }),
   );
 </script>
@@ -241,7 +241,7 @@
       position={view.position}
       stopAt={view.stop?.at ?? null}
       {perLine}
-      label={text.t('ruler.bytes', { file: view.file })}
+      label={text.t('hexView.bytes', { file: view.file })}
       onHover={(field) => (hovered = field)}
       onChoose={selectByte}
       {onKeyDown}
@@ -253,7 +253,7 @@
       lit={highlighted}
       {chosen}
       base={hasFilePositions && !isDecompressed ? view.position : 0}
-      label={text.t('ruler.fields', { file: view.file })}
+      label={text.t('hexView.fields', { file: view.file })}
       onHover={(field) => (hovered = field)}
       onChoose={selectField}
       onOpen={openField}

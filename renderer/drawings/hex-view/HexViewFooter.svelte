@@ -28,7 +28,7 @@
     const varint = field === undefined ? undefined : parseVarintBits(field.type, getHexDigits(bytes, field));
     if (field === undefined || varint === undefined) return null;
     const params = { bits: formatVarintBits(varint), raw: varint.raw, value: field.value };
-    return text.t(varint.isZigZag ? 'ruler.zigZag' : 'ruler.varint', params);
+    return text.t(varint.isZigZag ? 'hexView.zigZag' : 'hexView.varint', params);
   });
 </script>
 
@@ -44,19 +44,19 @@
       </p>
     {:else if bytes.stop}
       <p>
-        <span class="stopped">{text.t('ruler.stopped', { at: bytes.position + bytes.stop.at })}</span>
+        <span class="stopped">{text.t('hexView.stopped', { at: bytes.position + bytes.stop.at })}</span>
         {formatDecodeError(bytes.stop, text)}
       </p>
     {:else}
-      <p>{text.t('ruler.point')}</p>
+      <p>{text.t('hexView.point')}</p>
     {/if}
   </div>
   {#if part}
-    <span class="part">{text.t('ruler.partial', part)}</span>
+    <span class="part">{text.t('hexView.partial', part)}</span>
   {/if}
   <span class="part" role="status">{isCopied ? text.t('ui.copied') : ''}</span>
   {#if turnInside}
-    <Button size="small" isPressed={isInside} onclick={turnInside}>{text.t('ruler.inside')}</Button>
+    <Button size="small" isPressed={isInside} onclick={turnInside}>{text.t('hexView.inside')}</Button>
   {/if}
   <CopyMenu copied={{ bytes, field: chosen, say }} />
 </div>

@@ -21,7 +21,9 @@ export function formatProducerLabels(batch: BatchView, t: Translate): string[] {
 /** Returns the lab process that sent a rejected write, or else its client ID or PID. */
 function nameSender(write: RejectedWriteView, t: Translate): string {
   if (write.process !== null) return toProcessLabel(write.process);
-  return write.clientId || (write.producerId < 0 ? t('ladder.someone') : formatProducer(write, t));
+  return (
+    write.clientId || (write.producerId < 0 ? t('epochHistory.unknownClient') : formatProducer(write, t))
+  );
 }
 
 /** Returns the labels for a rejected write, longest first. Epochs are compared only if fencing was the cause. */
@@ -31,7 +33,7 @@ export function formatRejectionLabels(write: RejectedWriteView, t: Translate): s
   const { producerEpoch: epoch, currentEpoch: current } = write;
   const short = t('lane.writerEpochShort', { writer, epoch });
   if (current === null) return epoch < 0 ? [writer] : [t('lane.writerEpoch', { writer, epoch }), short];
-  return [t('lane.refusedEpoch', { writer, epoch, current }), `${short} < ${current}`, short, `e${epoch}`];
+  return [t('lane.rejectedEpoch', { writer, epoch, current }), `${short} < ${current}`, short, `e${epoch}`];
 }
 
 /** Returns a cell's accessible name, such as `orders-0, offset 5, aborted, key o-20, A epoch 1`. */
@@ -66,7 +68,7 @@ export function formatCellName(partition: string, column: LaneColumn, t: Transla
 
 /** Returns the accessible name of a rejected write. */
 export function formatRejectionName(partition: string, write: RejectedWriteView, t: Translate): string {
-  return t('lane.refusedName', {
+  return t('lane.rejectedName', {
     partition,
     code: write.errorCode,
     hasCount: write.recordCount === null ? 'no' : 'yes',

@@ -105,15 +105,15 @@ function drawCaption(context: LaneContext): Mark[] {
   const layouts = [
     [label],
     ...(context.hasConsumers ? splitAtUnderscores(label) : []),
-    [t('lane.refusedShort', { code })],
+    [t('lane.rejectedShort', { code })],
   ];
   const fits = (line: string): boolean => findFittingLabel([line], trackWidth - x, style) === line;
   const [text = String(code), wrapped] = layouts.find((lines) => lines.every(fits)) ?? [];
   const marks: Mark[] = [{ kind: 'text', x, y: geometry.offsetY + 1, text, fill: 'v-refused', ...style }];
   if (!context.hasConsumers) return marks;
   const notes = [
-    t('lane.neverInTheLog'),
-    ...(newest.ordinal > 1 ? [t('lane.moreRefused', { count: newest.ordinal - 1 })] : []),
+    t('lane.notAppended'),
+    ...(newest.ordinal > 1 ? [t('lane.moreRejected', { count: newest.ordinal - 1 })] : []),
   ];
   const rows = wrapped === undefined ? notes : [wrapped, ...notes.slice(-1)];
   rows.forEach((row, index) => {

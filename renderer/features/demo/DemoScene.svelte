@@ -94,7 +94,7 @@
     />
   {/each}
   <Panel
-    title={text.t('demo.ladder')}
+    title={text.t('demo.epochHistory')}
     subtitle={transaction ? text.t('timeline.pid', { producerId: transaction.producerId }) : ''}
   >
     <div class="ladder">

@@ -23,7 +23,7 @@
 <section class={{ refused: result.refusal !== null }} aria-live="polite">
   <h2>
     <Glyph name={result.refusal === null ? 'holds' : 'fails'} size={14} />
-    {text.t(result.refusal === null ? 'doctor.starts' : 'doctor.refused', { release: result.release })}
+    {text.t(result.refusal === null ? 'doctor.starts' : 'doctor.rejected', { release: result.release })}
   </h2>
   {#if result.refusal}
     <code>{result.refusal.exception}: {result.refusal.sentence}</code>
@@ -49,7 +49,7 @@
           {other.profile}
         </button>
         {#if other.refusal}
-          <Glyph name="fails" size={12} /> {text.t('doctor.elsewhere.refused')}
+          <Glyph name="fails" size={12} /> {text.t('doctor.elsewhere.rejected')}
         {:else}
           {#if other.idempotence}
             <Glyph name={other.idempotence.isOn ? 'holds' : 'depends'} size={12} />

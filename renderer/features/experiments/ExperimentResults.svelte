@@ -81,7 +81,7 @@
   {#if result.experiment === 'partitioner'}
     {@const { p50LowerPercent: p50, cpuLowerPercent: cpu } = result.result.race}
     <p class="verdict">
-      {text.t('experiments.raceVerdict', {
+      {text.t('experiments.partitionerResult', {
         sticky: formatPercent(p50['sticky']),
         builtIn: formatPercent(p50['builtIn']),
         stickyCpu: formatPercent(cpu['sticky']),

@@ -16,7 +16,7 @@
   const columns: readonly TableColumn<RunRow>[] = $derived([
     {
       id: 'contender',
-      title: text.t('experiments.contender'),
+      title: text.t('experiments.variant'),
       text: ({ contender }) => contender,
       isMono: true,
     },

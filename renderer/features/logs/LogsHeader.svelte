@@ -33,7 +33,7 @@
 </script>
 
 {#snippet offsetValue(offset: number, isKnown: boolean)}
-  <dd class="mono" title={isKnown ? undefined : text.t('opened.surveying')}>
+  <dd class="mono" title={isKnown ? undefined : text.t('opened.loadingEnd')}>
     {isKnown ? formatId(offset) : '…'}
   </dd>
 {/snippet}

@@ -84,7 +84,7 @@
         title: text.t('save.done', { name: written.name, size }),
         text:
           failedCheck === undefined
-            ? (written.path ?? text.t('evidence.downloaded'))
+            ? (written.path ?? text.t('snapshots.downloaded'))
             : formatCheck(failedCheck),
       });
     } else if (failure !== null) toasts.addFailure(failure);
@@ -94,7 +94,7 @@
 
   function formatCheck({ check, params }: SnapshotCheck): string {
     const reason = text.format(parseMessage(String(params['reason'] ?? ''), 'bytes'));
-    return text.t(`evidence.check.${check}`, { ...params, reason });
+    return text.t(`snapshots.check.${check}`, { ...params, reason });
   }
 </script>
 

@@ -39,8 +39,8 @@
         <th scope="col">{text.t('scenarios.assertion')}</th>
         <th scope="col">{text.t('scenarios.expected')}</th>
         <th scope="col">{text.t('scenarios.observed')}</th>
-        <th scope="col"><span class="sr-only">{text.t('scenarios.verdict')}</span></th>
-        <th scope="col"><span class="sr-only">{text.t('scenarios.evidence')}</span></th>
+        <th scope="col"><span class="sr-only">{text.t('scenarios.resultLabel')}</span></th>
+        <th scope="col"><span class="sr-only">{text.t('scenarios.sourceColumn')}</span></th>
       </tr>
     </thead>
     <tbody>

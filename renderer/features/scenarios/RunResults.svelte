@@ -17,7 +17,7 @@
   const text = useText();
 </script>
 
-<ul aria-label={text.t('scenarios.verdict')}>
+<ul aria-label={text.t('scenarios.resultLabel')}>
   {#each run.outcomes as outcome (outcome.claim)}
     <li>
       <button

@@ -25,24 +25,24 @@
   );
 
   const columns: readonly TableColumn<OpenedRow>[] = $derived([
-    { id: 'name', title: text.t('evidence.col.name'), text: (row) => row.name, isMono: true },
-    { id: 'kind', title: text.t('evidence.col.kind'), text: (row) => row.kind },
-    { id: 'from', title: text.t('evidence.col.from'), text: (row) => row.from, isDim: true },
+    { id: 'name', title: text.t('snapshots.col.name'), text: (row) => row.name, isMono: true },
+    { id: 'kind', title: text.t('snapshots.col.kind'), text: (row) => row.kind },
+    { id: 'from', title: text.t('snapshots.col.from'), text: (row) => row.from, isDim: true },
     {
       id: 'partitions',
-      title: text.t('evidence.col.partitions'),
+      title: text.t('snapshots.col.partitions'),
       text: (row) => String(row.partitions),
       isNumeric: true,
       isMono: true,
     },
     {
       id: 'size',
-      title: text.t('evidence.col.size'),
+      title: text.t('snapshots.col.size'),
       text: (row) => formatBytes(row.sizeBytes),
       isNumeric: true,
       isMono: true,
     },
-    { id: 'state', title: text.t('evidence.col.state'), text: (row) => row.state.label, cell: state },
+    { id: 'state', title: text.t('snapshots.col.state'), text: (row) => row.state.label, cell: state },
     { id: 'close', title: '', text: () => '', cell: close, width: '36px' },
   ]);
 
@@ -76,18 +76,20 @@
   />
 {/snippet}
 {#snippet empty()}
-  <EmptyState title={text.t('evidence.none')} text={text.t('evidence.none.body')} />
+  <EmptyState title={text.t('snapshots.none')} text={text.t('snapshots.none.body')} />
 {/snippet}
 
 <div class="opened">
-  <Panel title={text.t('evidence.opened')} isFilled>
+  <Panel title={text.t('snapshots.opened')} isFilled>
     {#snippet tools()}
       <Button size="small" kind="quiet" icon={FolderOpen} onclick={() => opener.showDialog()}>
         {text.t('open.action')}
       </Button>
     {/snippet}
     {#if snapshots.opening.isRunning}
-      <div class="job"><JobProgressBar job={snapshots.opening} label={text.t('evidence.openPack')} /></div>
+      <div class="job">
+        <JobProgressBar job={snapshots.opening} label={text.t('snapshots.openSnapshot')} />
+      </div>
     {:else if snapshots.opening.failure}
       <ErrorBlock
         isBar
@@ -96,7 +98,7 @@
       />
     {/if}
     <Table
-      label={text.t('evidence.opened')}
+      label={text.t('snapshots.opened')}
       {columns}
       {rows}
       keyOf={(row) => row.id}

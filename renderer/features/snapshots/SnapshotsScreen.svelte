@@ -36,8 +36,8 @@
 </script>
 
 <ScreenHeader
-  title={text.t('area.evidence')}
-  subtitle={layout.density === 'compact' ? undefined : text.t('evidence.subtitle')}
+  title={text.t('area.snapshots')}
+  subtitle={layout.density === 'compact' ? undefined : text.t('snapshots.subtitle')}
 >
   <input
     bind:this={picker}
@@ -47,7 +47,7 @@
     onchange={(event) => void onFilesPicked(event)}
   >
   <Button icon={Upload} isBusy={snapshots.opening.isRunning} onclick={openArchive}>
-    {text.t('evidence.openPack')}
+    {text.t('snapshots.openSnapshot')}
   </Button>
   <Button
     kind="primary"
@@ -56,7 +56,7 @@
     disabled={isDiskFull || snapshots.parts.length === 0 || isTimeRangeInvalid(snapshots)}
     onclick={() => void labWindow.attempt(() => snapshots.export('evidence.fence', scenarios.exportableRun))}
   >
-    {text.t('evidence.export')}
+    {text.t('snapshots.export')}
   </Button>
 </ScreenHeader>
 <div class="panels">

@@ -27,11 +27,11 @@ function toArchiveRow(archive: SnapshotArchiveView, name: string, text: Translat
     id: archive.pack,
     pack: archive.pack,
     name,
-    kind: text.t('evidence.kind.pack'),
+    kind: text.t('snapshots.kind.pack'),
     from: archive.writtenBy,
     partitions: archive.partitions.length,
     sizeBytes: archive.sizeBytes,
-    state: { glyph, label: text.t(`evidence.state.${state}`) },
+    state: { glyph, label: text.t(`snapshots.state.${state}`) },
   };
 }
 
@@ -49,17 +49,17 @@ function toSourceRow(
   const hasCorruptFile =
     view.files.some((file) => file.damage !== null) || partitions.some(({ damages }) => damages.length > 0);
   const state: OpenedRow['state'] = !view.isThere
-    ? { glyph: 'notRun', label: text.t('evidence.state.gone') }
+    ? { glyph: 'notRun', label: text.t('snapshots.state.gone') }
     : corruption !== undefined
-      ? { glyph: 'fails', label: text.t('evidence.state.damaged', { byte: corruption.position }) }
+      ? { glyph: 'fails', label: text.t('snapshots.state.damaged', { byte: corruption.position }) }
       : hasCorruptFile
-        ? { glyph: 'fails', label: text.t('evidence.state.damagedFile') }
-        : { glyph: 'holds', label: text.t('evidence.state.whole') };
+        ? { glyph: 'fails', label: text.t('snapshots.state.damagedFile') }
+        : { glyph: 'holds', label: text.t('snapshots.state.whole') };
   return {
     id: view.id,
     pack: null,
     name,
-    kind: text.t(`evidence.kind.${view.kind}`),
+    kind: text.t(`snapshots.kind.${view.kind}`),
     from,
     partitions: view.partitionCount,
     sizeBytes: view.sizeBytes,
@@ -81,7 +81,7 @@ export function buildOpenedRows(
     ...groups.map((group) => {
       const { view } = group;
       const isFromArchive = findArchive(packs, view) !== undefined;
-      const from = isFromArchive ? text.t('evidence.kind.pack') : view.path;
+      const from = isFromArchive ? text.t('snapshots.kind.pack') : view.path;
       return toSourceRow(group, { name: names.groups.get(view.id) ?? view.name, from }, text);
     }),
   ];

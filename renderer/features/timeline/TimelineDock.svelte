@@ -13,7 +13,7 @@
   const DEMO_SPAN_MS = 12_000;
   const EVERYTHING: TimelineFilter = { kind: 'everything' };
 
-  const isDemo = $derived(labWindow.area === 'theatre' && labStore.mode === 'demo');
+  const isDemo = $derived(labWindow.area === 'lab' && labStore.mode === 'demo');
   const { workspace } = $derived(labWindow);
   const owned = $derived(
     labStore.processes.value.filter((candidate) => workspace === null || candidate.workspace === workspace),

@@ -70,7 +70,7 @@
 <header>
   <h2>{text.t('timeline.name')}</h2>
   {#if isLookingBack}
-    <span class="time looking">{text.t('timeline.lookingAt', { time })}</span>
+    <span class="time looking">{text.t('timeline.viewing', { time })}</span>
     {#if onBackToNow}
       <button type="button" class="link" onclick={onBackToNow}>{text.t('timeline.backToNow')}</button>
     {/if}

@@ -30,7 +30,7 @@ function listSelectionFilters(labWindow: LabWindow): readonly TimelineFilter[] {
 
 function listTransactionFilters(labWindow: LabWindow): readonly TimelineFilter[] {
   const { demo, transactions, labStore } = labWindow;
-  const isDemo = labWindow.area === 'theatre' && labStore.mode === 'demo';
+  const isDemo = labWindow.area === 'lab' && labStore.mode === 'demo';
   if (!isDemo) {
     const { workspace } = labWindow;
     const first = labWindow.labStore.ownership.value.transactionalIds.find(

@@ -34,7 +34,7 @@ export function formatItemKind(item: TimelineItem, t: Translate): string {
     case 'process':
       return t('timeline.kindProcess');
     case 'frame':
-      return t('timeline.kindFrame');
+      return t('timeline.kindRequest');
     case 'state':
       return t('timeline.kindState');
     case 'append':
@@ -60,14 +60,14 @@ export function formatItemSource(item: TimelineItem): string {
 export function formatTimelineItem(item: TimelineItem, t: Translate): string {
   switch (item.kind) {
     case 'process':
-      return t('timeline.saysProcess', {
+      return t('timeline.describeProcess', {
         process: toProcessLabel(item.process),
         state: t(`glyph.${item.state}`),
       });
     case 'frame': {
       const { frame } = item;
       const code = frame.errorCode;
-      return t('timeline.saysFrame', {
+      return t('timeline.describeRequest', {
         api: frame.api,
         version: frame.version,
         client: toProcessLabel(frame.process) ?? frame.clientId ?? frame.connection,
@@ -76,14 +76,14 @@ export function formatTimelineItem(item: TimelineItem, t: Translate): string {
       });
     }
     case 'state':
-      return t('timeline.saysState', {
+      return t('timeline.describeState', {
         state: item.state,
         producerId: item.producerId,
         epoch: item.epoch,
       });
     case 'append': {
       const mark = item.mark === 'transactional' ? t('timeline.transactional') : t(`glyph.${item.mark}`);
-      return t('timeline.saysAppend', {
+      return t('timeline.describeAppend', {
         mark,
         hasOffsets: item.baseOffset >= 0 && item.mark !== 'refused' ? 'yes' : 'no',
         offsets: formatOffsets(item.baseOffset, item.lastOffset),

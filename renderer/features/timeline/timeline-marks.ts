@@ -109,7 +109,7 @@ function drawPausedSpan(
     marks.push({ kind: 'line', x1: x, x2: x, y1: y - 7, y2: y + 7, stroke: 's-frozen', width: 2 });
   }
   const seconds = formatSeconds((span.toMs ?? context.nowMs) - span.fromMs);
-  const text = context.t('timeline.frozen', { seconds });
+  const text = context.t('timeline.paused', { seconds });
   const textW = measureText(text, { size: SMALL }) + 10;
   if (w > textW + 10) {
     const centre = a + w / 2;

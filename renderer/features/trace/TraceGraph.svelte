@@ -68,7 +68,7 @@
   function getColumnNote(column: string): string | null {
     const found = view.columns.find((item) => item.column === column);
     if (found === undefined || found.reason === null) return null;
-    return text.t(`xray.${found.reason.key}`, found.reason.params);
+    return text.t(`trace.${found.reason.key}`, found.reason.params);
   }
 
   function select(id: string): void {
@@ -111,7 +111,7 @@
   <div class="heads" style:width="{layout.width}px" style:--column="{layout.columns[0]?.width ?? 0}px">
     {#each layout.columns as { column } (column)}
       <div>
-        <h3>{text.t(`xrayView.column.${column}`)}</h3>
+        <h3>{text.t(`traceView.column.${column}`)}</h3>
         {#if getColumnNote(column)}
           <p>{getColumnNote(column)}</p>
         {/if}
@@ -120,7 +120,7 @@
   </div>
   <fieldset
     class="picture"
-    aria-label={text.t('xrayView.facts')}
+    aria-label={text.t('traceView.facts')}
     style:width="{layout.width}px"
     style:height="{layout.height}px"
     style:--lines={layout.lineCount}
@@ -132,7 +132,7 @@
       {#each layout.chapters as { chapter, y } (chapter)}
         <path class="chapter" d="M0 {y}.5H{layout.width}" />
         <text x={layout.width - 6} y={y + 14} text-anchor="end">
-          {text.t(`xrayView.chapter.${chapter}`)}
+          {text.t(`traceView.chapter.${chapter}`)}
         </text>
       {/each}
       {#each layout.lines as line (line.id)}
@@ -164,7 +164,7 @@
         style:width="{boxWidth}px"
         style:height="{height}px"
         tabindex={node.id === cursor ? 0 : -1}
-        aria-label="{text.t(`xrayView.column.${node.column}`)}: {description}"
+        aria-label="{text.t(`traceView.column.${node.column}`)}: {description}"
         aria-pressed={node.id === selected}
         title={description}
         onclick={() => select(node.id)}
@@ -173,7 +173,7 @@
       >
         <Glyph name={getNodeGlyph(node, view.outcome)} size={12} />
         <span class="words">
-          <b>{head}{node.count > 1 ? ` ${text.t('xrayView.times', { count: node.count })}` : ''}</b>
+          <b>{head}{node.count > 1 ? ` ${text.t('traceView.times', { count: node.count })}` : ''}</b>
           <span>{rest.replaceAll(/(?<=[a-z])_/g, BREAKABLE)}</span>
         </span>
       </button>

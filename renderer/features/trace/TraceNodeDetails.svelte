@@ -55,8 +55,8 @@
         : formatDateTime(ms);
 
   function formatBytesLabel(item: TraceBytesRef): string {
-    if (item.kind === 'frame') return text.t('xrayView.bytes.frame', { frame: item.frame, side: item.side });
-    return text.t('xrayView.bytes.file', { file: `.${item.file}`, position: item.position });
+    if (item.kind === 'frame') return text.t('traceView.bytes.frame', { frame: item.frame, side: item.side });
+    return text.t('traceView.bytes.file', { file: `.${item.file}`, position: item.position });
   }
 </script>
 
@@ -73,7 +73,7 @@
 {/snippet}
 
 {#if node === null}
-  <MissingDetails title={text.t('xrayView.title')} />
+  <MissingDetails title={text.t('traceView.title')} />
 {:else}
   <InspectorHeader
     glyph={getNodeGlyph(node, trace.view?.outcome ?? 'plain')}
@@ -86,15 +86,20 @@
       rows={[
         {
           key: 'time',
-          label: text.t('xrayView.when'),
+          label: text.t('traceView.when'),
           value: formatTime(node.atMs),
-          reason: text.t('xrayView.noTime'),
+          reason: text.t('traceView.noTime'),
           isMono: true,
         },
         ...(node.count > 1
           ? [
-              { key: 'count', label: text.t('xrayView.count'), value: String(node.count), isMono: true },
-              { key: 'last', label: text.t('xrayView.last'), value: formatTime(node.lastAtMs), isMono: true },
+              { key: 'count', label: text.t('traceView.count'), value: String(node.count), isMono: true },
+              {
+                key: 'last',
+                label: text.t('traceView.last'),
+                value: formatTime(node.lastAtMs),
+                isMono: true,
+              },
             ]
           : []),
         ...(node.process === null
@@ -102,7 +107,7 @@
           : [
               {
                 key: 'process',
-                label: text.t('xrayView.process'),
+                label: text.t('traceView.process'),
                 value: toProcessLabel(node.process),
                 isMono: true,
               },
@@ -112,7 +117,7 @@
           : [
               {
                 key: 'place',
-                label: text.t('xrayView.place'),
+                label: text.t('traceView.partition'),
                 value: formatPartitionName(node.place),
                 isMono: true,
               },
@@ -121,17 +126,17 @@
     />
   </InspectorSection>
   {#if causes.length > 0}
-    <InspectorSection title={text.t('xrayView.causes')}>{@render links(causes)}</InspectorSection>
+    <InspectorSection title={text.t('traceView.causes')}>{@render links(causes)}</InspectorSection>
   {/if}
   {#if effects.length > 0}
-    <InspectorSection title={text.t('xrayView.effects')}>{@render links(effects)}</InspectorSection>
+    <InspectorSection title={text.t('traceView.effects')}>{@render links(effects)}</InspectorSection>
   {/if}
-  <InspectorSection title={text.t('xrayView.bytes')}>
+  <InspectorSection title={text.t('traceView.bytes')}>
     {#if node.bytes.length === 0}
-      <p class="none">{text.t('xrayView.noBytes')}</p>
+      <p class="none">{text.t('traceView.noBytes')}</p>
     {:else}
       <SegmentedControl
-        label={text.t('xrayView.bytes')}
+        label={text.t('traceView.bytes')}
         isMono
         options={node.bytes
           .slice(0, 3)

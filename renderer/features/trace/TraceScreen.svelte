@@ -24,13 +24,13 @@
   const subtitle = $derived.by(() => {
     if (view === null) return '';
     if (view.outcome === 'plain' && view.record !== null) {
-      return text.t('xrayView.ofPlain', {
+      return text.t('traceView.ofPlain', {
         partition: formatPartitionName(view.record),
         offset: view.record.offset,
       });
     }
     const { transactionalId, producerId: pid, epoch } = view;
-    return text.t('xrayView.of', { id: transactionalId ?? 'none', pid, epoch });
+    return text.t('traceView.of', { id: transactionalId ?? 'none', pid, epoch });
   });
 
   $effect(() => {
@@ -43,15 +43,15 @@
     const topics = new Set((view?.nodes ?? []).flatMap(({ place }) => (place === null ? [] : [place.topic])));
     snapshots.chooseTopics([...topics].filter((topic) => !topic.startsWith('__')));
     snapshots.chooseTransactionalIds(view?.transactionalId == null ? [] : [view.transactionalId]);
-    labWindow.goTo('evidence');
+    labWindow.goTo('snapshots');
   }
 </script>
 
-<ScreenHeader title={text.t('xrayView.title')} {subtitle} isMono>
+<ScreenHeader title={text.t('traceView.title')} {subtitle} isMono>
   {#snippet lead()}
     <IconButton
       icon={ChevronLeft}
-      label={text.t('xrayView.back')}
+      label={text.t('traceView.back')}
       keyHint="Esc"
       onclick={() => labWindow.closeTrace()}
     />
@@ -62,30 +62,30 @@
     {/if}
   {/snippet}
   {#if trace.query?.source.kind === 'lab' && !trace.job.isRunning}
-    <IconButton icon={RotateCcw} label={text.t('xrayView.again')} onclick={() => void trace.reload()} />
-    <Button icon={Package} onclick={prepareExport}>{text.t('xrayView.evidence')}</Button>
+    <IconButton icon={RotateCcw} label={text.t('traceView.again')} onclick={() => void trace.reload()} />
+    <Button icon={Package} onclick={prepareExport}>{text.t('traceView.export')}</Button>
   {/if}
 </ScreenHeader>
-<Panel title={text.t('xrayView.facts')} isFilled>
+<Panel title={text.t('traceView.facts')} isFilled>
   {#if trace.job.isRunning}
     <div class="reading">
-      <JobProgressBar job={trace.job} label={text.t('xrayView.reading')} />
+      <JobProgressBar job={trace.job} label={text.t('traceView.reading')} />
     </div>
   {/if}
   {#if trace.failure}
     <ErrorBlock
-      title={text.t('xrayView.failed')}
+      title={text.t('traceView.failed')}
       text={trace.failure.says.hint === null ? undefined : text.format(trace.failure.says.hint)}
       machineText={text.format(trace.failure.says.message)}
     />
   {:else if trace.job.wasCancelled && view === null}
     <EmptyState
-      title={text.t('xrayView.cancelled')}
-      text={text.t('xrayView.cancelled.body')}
-      action={{ label: text.t('xrayView.again'), icon: RotateCcw, onSelect: () => void trace.reload() }}
+      title={text.t('traceView.cancelled')}
+      text={text.t('traceView.cancelled.body')}
+      action={{ label: text.t('traceView.again'), icon: RotateCcw, onSelect: () => void trace.reload() }}
     />
   {:else if view && view.nodes.length === 0}
-    <EmptyState title={text.t('xrayView.empty')} text={text.t('xrayView.empty.body')} />
+    <EmptyState title={text.t('traceView.empty')} text={text.t('traceView.empty.body')} />
   {:else if view}
     <TraceGraph {view} />
   {/if}

@@ -44,7 +44,7 @@ export function getNodeGlyph({ say, tone }: TraceNode, outcome: TransactionTrace
 
 /** Returns the localised description of a trace node. */
 export function formatTraceNode({ say }: TraceNode, text: Translator): string {
-  return text.t(`xray.${say.key}`, say.params);
+  return text.t(`trace.${say.key}`, say.params);
 }
 
 /** Splits a description into a short heading and the remainder, at the first colon or comma. */

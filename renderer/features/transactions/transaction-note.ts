@@ -33,7 +33,7 @@ export function formatTransactionNote(
   const isPaused = processes.some(
     (process) => process.state === 'frozen' && transaction.processes.includes(process.id),
   );
-  if (isPaused) return text.t('transactions.note.frozen');
+  if (isPaused) return text.t('transactions.note.paused');
   const cause = transaction.ladder.at(-1)?.cause;
   switch (transaction.state) {
     case 'Empty':

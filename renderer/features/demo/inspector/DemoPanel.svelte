@@ -86,7 +86,7 @@
     </InspectorSection>
   {/if}
   {#if frames.length > 0}
-    <InspectorSection title={text.t('inspector.lastFrames')}><RequestList {frames} /></InspectorSection>
+    <InspectorSection title={text.t('inspector.recentRequests')}><RequestList {frames} /></InspectorSection>
   {/if}
 {/if}
 

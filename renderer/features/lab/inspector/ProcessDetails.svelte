@@ -70,19 +70,19 @@
             ]),
         {
           key: 'freezes',
-          label: text.t('inspector.freezesBy'),
+          label: text.t('inspector.pausesBy'),
           value: text.t(
-            process.freezesBy === 'signal' ? 'inspector.freezesBySignal' : 'inspector.freezesByPipe',
+            process.freezesBy === 'signal' ? 'inspector.pausesBySignal' : 'inspector.pausesByPipe',
           ),
         },
       ]}
     />
   </InspectorSection>
-  <InspectorSection title={text.t('inspector.believes')}>
+  <InspectorSection title={text.t('inspector.producerView')}>
     <KeyValueList rows={listProducerStateRows(process.believes, text.t('inspector.clientState'), text)} />
   </InspectorSection>
   {#if process.settings.transactionalId !== null}
-    <InspectorSection title={text.t('inspector.brokerKnows')}>
+    <InspectorSection title={text.t('inspector.coordinatorView')}>
       <KeyValueList
         rows={listProducerStateRows(process.brokerKnows, text.t('inspector.coordinatorState'), text)}
       />

@@ -137,7 +137,7 @@
       </InspectorSection>
     {/if}
     {#if write.producerId >= 0}
-      <InspectorSection title={text.t('inspector.atWork')}>
+      <InspectorSection title={text.t('inspector.kafkaCommand')}>
         <CommandBlock
           command={write.transactionalId === null
             ? formatDescribeProducersCommand(labWindow.bootstrap, write.topic, write.partition)

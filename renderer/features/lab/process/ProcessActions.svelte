@@ -22,7 +22,7 @@
   const text = useText();
   const allowedActions = $derived(new Set<ProcessAction>(process.can));
   const isDead = $derived(process.state === 'dead');
-  const pauseHint = $derived(process.freezesBy === 'pipe' ? text.t('process.freezesByPipe') : undefined);
+  const pauseHint = $derived(process.freezesBy === 'pipe' ? text.t('process.pausesByPipe') : undefined);
   const hasTransactions = $derived(process.settings.transactionalId !== null);
   const WRITE_ACTIONS: ProcessView['can'] = ['begin', 'send', 'commit', 'abort'];
   const writeActions = $derived(

@@ -62,7 +62,7 @@
   const stateLabel = $derived(text.t(`glyph.${process.state}`));
   const seconds = $derived(formatSeconds(nowMs - process.sinceMs));
   const chipLabel = $derived(
-    process.state === 'frozen' ? text.t('process.frozenFor', { state: stateLabel, seconds }) : stateLabel,
+    process.state === 'frozen' ? text.t('process.pausedFor', { state: stateLabel, seconds }) : stateLabel,
   );
   const identity = $derived.by(() => {
     const { exit, osPid } = process;

@@ -31,10 +31,10 @@
 {/snippet}
 
 <div class={['truth', { tall: isTall }]}>
-  {@render column(text.t('process.believes', { id: toProcessLabel(process.id) }), process.believes, {
+  {@render column(text.t('process.producerView', { id: toProcessLabel(process.id) }), process.believes, {
     wrong: isStale,
   })}
-  {@render column(text.t('process.brokerKnows'), process.brokerKnows, { wrong: false })}
+  {@render column(text.t('process.coordinatorView'), process.brokerKnows, { wrong: false })}
 </div>
 
 <style>

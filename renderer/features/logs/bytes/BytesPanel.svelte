@@ -40,7 +40,7 @@
   });
   const tabs = $derived([
     ...(logs.loadedSource?.kind === 'place'
-      ? [{ id: 'place', label: text.t('logs.tab.place', { byte: logs.loadedSource.position }) }]
+      ? [{ id: 'place', label: text.t('logs.tab.position', { byte: logs.loadedSource.position }) }]
       : []),
     {
       id: 'batch',
@@ -100,20 +100,20 @@
   data-log-bytes
 >
   <Panel
-    title={text.t('logs.ruler')}
-    subtitle={bytes === null ? '' : text.t('logs.rulerRange', { range, file: bytes.file })}
+    title={text.t('logs.hexView')}
+    subtitle={bytes === null ? '' : text.t('logs.hexViewRange', { range, file: bytes.file })}
     isFilled
   >
     {#snippet tools()}
       <Tabs label={text.t('logs.files')} {tabs} selected={selectedTab} isMono onSelect={selectTab} />
     {/snippet}
     {#if bytes === null}
-      <EmptyState title={text.t(logs.hasReadFailed ? 'logs.rulerFailed' : 'logs.rulerEmpty')} />
+      <EmptyState title={text.t(logs.hasReadFailed ? 'logs.hexViewFailed' : 'logs.hexViewEmpty')} />
     {:else}
       {#if bytes.stop && logs.loadedSource?.kind !== 'place'}
         <ErrorBlock
           isBar
-          title={text.t('ruler.stopped', { at: bytes.position + bytes.stop.at })}
+          title={text.t('hexView.stopped', { at: bytes.position + bytes.stop.at })}
           machineText={formatDecodeError(bytes.stop, text)}
         />
       {/if}

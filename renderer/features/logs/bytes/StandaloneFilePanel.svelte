@@ -28,7 +28,7 @@
 {#if file?.damage}
   <ErrorBlock
     isBar
-    title={text.t('damage.titleFile', { file: file.name })}
+    title={text.t('corruption.titleFile', { file: file.name })}
     machineText={text.format(file.damage)}
   />
 {/if}
@@ -42,12 +42,12 @@
     {#if bytes.stop && !file?.damage}
       <ErrorBlock
         isBar
-        title={text.t('ruler.stopped', { at: bytes.position + bytes.stop.at })}
+        title={text.t('hexView.stopped', { at: bytes.position + bytes.stop.at })}
         machineText={formatDecodeError(bytes.stop, text)}
       />
     {/if}
     <HexView {bytes} say={(field: ByteField) => formatFieldDescription(field, text)} hasFilePositions />
   {:else if logs.hasReadFailed}
-    <EmptyState title={text.t('logs.rulerFailed')} />
+    <EmptyState title={text.t('logs.hexViewFailed')} />
   {/if}
 </Panel>

@@ -99,11 +99,11 @@
         {text.t('inspector.openBytes')}
       </Button>
       <Button size="small" icon={Scan} keyHint="X" onclick={() => void labWindow.openTrace()}>
-        {text.t('xrayView.open')}
+        {text.t('traceView.open')}
       </Button>
       {#if writer?.can.includes('thaw')}
         <Button size="small" icon={Play} onclick={() => void labWindow.runProcessAction(writer.id, 'thaw')}>
-          {text.t('inspector.thaw', { process: toProcessLabel(writer.id) })}
+          {text.t('inspector.resume', { process: toProcessLabel(writer.id) })}
         </Button>
       {/if}
     </div>
@@ -161,7 +161,7 @@
     />
   </InspectorSection>
   {#if batch.transactionalId}
-    <InspectorSection title={text.t('inspector.itsTransaction')}>
+    <InspectorSection title={text.t('inspector.transactionHeading')}>
       <KeyValueList
         rows={[
           {
@@ -224,7 +224,7 @@
     </InspectorSection>
   {/if}
   {#if isLabPartition && isOpen && batch.transactionFirstOffset !== null}
-    <InspectorSection title={text.t('inspector.wouldEnd')}>
+    <InspectorSection title={text.t('inspector.abortCommand')}>
       <CommandBlock
         command={formatAbortCommand({
           bootstrap: labWindow.bootstrap,

@@ -42,15 +42,16 @@
 
   const title = $derived.by(() => {
     if (corruption === undefined) return '';
-    if (corruption.kind === 'unreadable') return text.t('damage.titleUnreadable', { file: corruption.file });
-    if (isMissingFile(corruption)) return text.t('damage.titleMissing', { file: corruption.file });
-    if (!isInLog) return text.t('damage.titleFile', { file: corruption.file });
+    if (corruption.kind === 'unreadable')
+      return text.t('corruption.titleUnreadable', { file: corruption.file });
+    if (isMissingFile(corruption)) return text.t('corruption.titleMissing', { file: corruption.file });
+    if (!isInLog) return text.t('corruption.titleFile', { file: corruption.file });
     const { position, file } = corruption;
-    if (corruption.kind === 'missing-segment') return text.t('damage.titleMissingSegment', { file });
-    if (corruption.kind === 'too-large') return text.t('damage.titleTooLarge', { byte: position });
+    if (corruption.kind === 'missing-segment') return text.t('corruption.titleMissingSegment', { file });
+    if (corruption.kind === 'too-large') return text.t('corruption.titleTooLarge', { byte: position });
     return position === 0
-      ? text.t('damage.titleFirst')
-      : text.t('damage.title', { byte: position, last: position - 1 });
+      ? text.t('corruption.titleFirst')
+      : text.t('corruption.title', { byte: position, last: position - 1 });
   });
   const found = $derived.by(() => {
     if (corruption === undefined) return '';
@@ -66,11 +67,11 @@
   );
   const startupEffects = $derived.by(() => {
     if (corruption === undefined) return '';
-    const clean = text.t(`damage.effect.${corruption.cleanStart}`);
-    const unclean = text.t(`damage.effect.${corruption.uncleanStart}`);
+    const clean = text.t(`corruption.effect.${corruption.cleanStart}`);
+    const unclean = text.t(`corruption.effect.${corruption.uncleanStart}`);
     return clean === unclean
-      ? text.t('damage.bothStarts', { effect: clean })
-      : text.t('damage.twoStarts', { clean, unclean });
+      ? text.t('corruption.bothStarts', { effect: clean })
+      : text.t('corruption.twoStarts', { clean, unclean });
   });
 
   function formatReport(): string {
@@ -118,28 +119,28 @@
       <p>{kindDescription} <span class="mono">{found}</span></p>
       <p>{startupEffects}</p>
       {#if hasNoNextBatch}
-        <p role="status">{text.t('damage.none')}</p>
+        <p role="status">{text.t('corruption.none')}</p>
       {/if}
     </div>
     <div class="actions">
       {#if isInLog}
         <Button size="small" icon={Binary} onclick={() => showBytes(corruption)}>
-          {text.t('damage.showBytes')}
+          {text.t('corruption.showBytes')}
         </Button>
         <Button size="small" icon={Search} onclick={() => goToNextBatch(corruption)}
-          >{text.t('damage.search')}</Button
+          >{text.t('corruption.search')}</Button
         >
       {/if}
       <div class="beside">
         {#if damages.length > 1}
           <Button size="small" kind="quiet" onclick={showNext}>
-            {text.t('damage.more', { count: damages.length - 1 })}
+            {text.t('corruption.more', { count: damages.length - 1 })}
           </Button>
         {/if}
         <IconButton
           size="small"
           icon={copier.isCopied('report') ? Check : Copy}
-          label={text.t('damage.copy')}
+          label={text.t('corruption.copy')}
           onclick={() => copier.copy(formatReport(), 'report')}
         />
       </div>

@@ -73,7 +73,7 @@
   {#if !group.view.isThere}
     <p>{text.t('opened.gone')}</p>
   {:else if group.view.isCleanlyStopped === false}
-    <p>{text.t('opened.uncleanStop')}</p>
+    <p>{text.t('opened.uncleanShutdown')}</p>
   {/if}
   {#if formatCheckStatus(group) !== null}
     <p>{formatCheckStatus(group)}</p>
@@ -85,7 +85,7 @@
       type="button"
       class="mono"
       aria-current={isOpen(partition) ? 'true' : undefined}
-      aria-label={partition.damages.length > 0 ? `${name}, ${text.t('opened.damaged')}` : name}
+      aria-label={partition.damages.length > 0 ? `${name}, ${text.t('opened.corrupt')}` : name}
       onclick={() => open(partition)}
     >
       <span class="name split" title={name}
@@ -98,7 +98,7 @@
       {#if partition.damages.length > 0}
         <Glyph name="fails" size={12} />
       {:else if !partition.isEndKnown}
-        <span class="end" title={text.t('opened.surveying')}>…</span>
+        <span class="end" title={text.t('opened.loadingEnd')}>…</span>
       {:else}
         <span class="end">{partition.logEndOffset}</span>
       {/if}
@@ -111,7 +111,7 @@
       aria-current={logs.standaloneFile?.opened === group.view.id && logs.standaloneFile.file === file.name
         ? 'true'
         : undefined}
-      aria-label={file.damage === null ? file.name : `${file.name}, ${text.t('opened.damaged')}`}
+      aria-label={file.damage === null ? file.name : `${file.name}, ${text.t('opened.corrupt')}`}
       onclick={() => openFile(group, file.name)}
     >
       <span class="name" title={file.name}>{shortenFileName(file.name)}</span>

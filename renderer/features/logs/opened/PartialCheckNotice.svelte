@@ -27,7 +27,7 @@
 {#if isShown && check}
   <p>
     {text.t('opened.onlyEnds.why', { total: formatBytes(check.totalBytes) })}
-    <Button size="small" onclick={startScan}>{text.t('census.start')}</Button>
+    <Button size="small" onclick={startScan}>{text.t('offsetSummary.start')}</Button>
   </p>
 {/if}
 

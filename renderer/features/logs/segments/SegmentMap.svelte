@@ -142,7 +142,7 @@
           type="button"
           class={['file', { damaged: file.isCorrupt }]}
           style:left="{file.x}px"
-          aria-label={file.isCorrupt ? `${file.name}, ${text.t('opened.damaged')}` : file.name}
+          aria-label={file.isCorrupt ? `${file.name}, ${text.t('opened.corrupt')}` : file.name}
           onclick={() => onFile?.({ segment: file.segment, name: file.name })}
         >
           {#if file.isCorrupt}

@@ -179,7 +179,7 @@ function drawCorruption(
   const x = context.x + 4 + corruption.position * scale;
   const end = corruption.nextPosition ?? segment.sizeBytes;
   const width = Math.max(BLOCK_WIDTH_MIN, (end - corruption.position) * scale);
-  const name = context.t('damage.block', { byte: corruption.position });
+  const name = context.t('corruption.block', { byte: corruption.position });
   const box = { x: x + 1, y: BLOCK_Y, w: Math.max(1, width - 2), h: BLOCK_HEIGHT, radius: 2 } as const;
   const marks: Mark[] = [
     { kind: 'rect', ...box, fill: 'hatch-aborted', stroke: 'v-aborted', width: 1.3, dash: '2 3' },

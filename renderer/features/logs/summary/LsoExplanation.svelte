@@ -21,18 +21,18 @@
       const { producerId: pid, producerEpoch: epoch, transactionalId: id, firstOffset: first } = blocker;
       const who =
         id === null
-          ? text.t('census.pinnedPid', { pid, epoch })
-          : text.t('census.pinnedId', { id, pid, epoch });
-      return text.t('census.pins', { lso, who, first, held: logEndOffset - lso });
+          ? text.t('offsetSummary.pinnedPid', { pid, epoch })
+          : text.t('offsetSummary.pinnedId', { id, pid, epoch });
+      return text.t('offsetSummary.pins', { lso, who, first, held: logEndOffset - lso });
     }
     return lso < logEndOffset
-      ? text.t('census.notPinnedButBehind', { hw })
-      : text.t('census.notPinned', { lso });
+      ? text.t('offsetSummary.notPinnedButBehind', { hw })
+      : text.t('offsetSummary.notPinned', { lso });
   });
 </script>
 
 <p>
-  <b>{text.t('census.pinned')}</b>
+  <b>{text.t('offsetSummary.pinned')}</b>
   {explanation}
   {#if blocker}
     <button type="button" onclick={() => void labWindow.openOffset(partition, blocker.firstOffset)}>

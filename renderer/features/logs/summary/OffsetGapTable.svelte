@@ -32,7 +32,7 @@
   const columns: readonly TableColumn<OffsetGap>[] = $derived([
     {
       id: 'offsets',
-      title: text.t('census.col.offsets'),
+      title: text.t('offsetSummary.col.offsets'),
       text: (gap) => formatOffsets(gap.fromOffset, gap.toOffset),
       isNumeric: true,
       isMono: true,
@@ -40,7 +40,7 @@
     },
     {
       id: 'count',
-      title: text.t('census.col.count'),
+      title: text.t('offsetSummary.col.count'),
       text: (gap) => formatCount(gap.toOffset - gap.fromOffset + 1),
       isNumeric: true,
       isMono: true,
@@ -49,8 +49,8 @@
     },
     {
       id: 'cause',
-      title: text.t('census.col.cause'),
-      text: (gap) => text.t(`census.cause.${gap.cause}`),
+      title: text.t('offsetSummary.col.cause'),
+      text: (gap) => text.t(`offsetSummary.cause.${gap.cause}`),
       cell: cause,
     },
   ]);
@@ -68,14 +68,14 @@
 </script>
 
 {#snippet cause(gap: OffsetGap)}
-  <Chip glyph={GAP_GLYPHS[gap.cause]} label={text.t(`census.cause.${gap.cause}`)} isFlat />
+  <Chip glyph={GAP_GLYPHS[gap.cause]} label={text.t(`offsetSummary.cause.${gap.cause}`)} isFlat />
 {/snippet}
 {#snippet empty()}
-  <EmptyState title={text.t('census.noHoles')} />
+  <EmptyState title={text.t('offsetSummary.noGaps')} />
 {/snippet}
 
 <Table
-  label={text.t('census.holes')}
+  label={text.t('offsetSummary.gaps')}
   {columns}
   rows={holes}
   keyOf={(gap) => String(gap.fromOffset)}
@@ -85,7 +85,7 @@
   {empty}
 />
 {#if leftOut > 0}
-  <p>{text.t('census.holesLeftOut', { count: leftOut })}</p>
+  <p>{text.t('offsetSummary.gapsOmitted', { count: leftOut })}</p>
 {/if}
 
 <style>

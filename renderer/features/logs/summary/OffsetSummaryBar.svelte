@@ -17,10 +17,10 @@
 </script>
 
 {#if total === 0}
-  <p>{text.t('census.empty')}</p>
+  <p>{text.t('offsetSummary.empty')}</p>
 {:else}
   <p>
-    {text.t('census.of', { offsets: total, from: census.fromOffset, to: census.logEndOffset - 1 })}
+    {text.t('offsetSummary.of', { offsets: total, from: census.fromOffset, to: census.logEndOffset - 1 })}
   </p>
   <div class="bar" aria-hidden="true">
     {#each shares as { kind, count, look } (kind)}
@@ -28,14 +28,14 @@
         class={{ hatched: look.isHatched }}
         style:flex-grow={count}
         style:--part="var(--{look.colour})"
-        title="{text.t(`census.kind.${kind}`)} {formatCount(count)}"
+        title="{text.t(`offsetSummary.kind.${kind}`)} {formatCount(count)}"
       ></i>
     {/each}
   </div>
   <dl>
     {#each shares as { kind, count, look } (kind)}
       <div>
-        <dt><Glyph name={look.glyph} size={12} /> {text.t(`census.kind.${kind}`)}</dt>
+        <dt><Glyph name={look.glyph} size={12} /> {text.t(`offsetSummary.kind.${kind}`)}</dt>
         <dd class="mono">{formatCount(count)}</dd>
       </div>
     {/each}

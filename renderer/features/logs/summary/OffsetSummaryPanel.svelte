@@ -35,13 +35,13 @@
   <div class="running" role="status">
     <p>
       {offsetSummary.totalBytes > 0
-        ? text.t('census.reading', {
+        ? text.t('offsetSummary.reading', {
             done: formatBytes(offsetSummary.doneBytes),
             total: formatBytes(offsetSummary.totalBytes),
           })
-        : text.t('census.begins')}
+        : text.t('offsetSummary.begins')}
     </p>
-    <Progress label={text.t('census.title')} value={fraction} />
+    <Progress label={text.t('offsetSummary.title')} value={fraction} />
     <Button size="small" onclick={() => void labWindow.attempt(() => offsetSummary.cancel())}>
       {text.t('action.cancel')}
     </Button>
@@ -49,19 +49,19 @@
 {:else if result === null}
   {#if failure !== null}
     <ErrorBlock
-      title={text.t('census.failed')}
+      title={text.t('offsetSummary.failed')}
       machineText={text.format(failure.message)}
       text={failure.hint === null ? undefined : text.format(failure.hint)}
     >
       {#snippet actions()}
-        <Button onclick={() => void offsetSummary.scan(partition)}>{text.t('census.again')}</Button>
+        <Button onclick={() => void offsetSummary.scan(partition)}>{text.t('offsetSummary.again')}</Button>
       {/snippet}
     </ErrorBlock>
   {:else}
     <EmptyState
-      title={text.t('census.title')}
-      text={offsetSummary.wasCancelled ? text.t('census.cancelled') : text.t('census.body')}
-      action={{ label: text.t('census.start'), onSelect: () => void offsetSummary.scan(partition) }}
+      title={text.t('offsetSummary.title')}
+      text={offsetSummary.wasCancelled ? text.t('offsetSummary.cancelled') : text.t('offsetSummary.body')}
+      action={{ label: text.t('offsetSummary.start'), onSelect: () => void offsetSummary.scan(partition) }}
     />
   {/if}
 {:else}
@@ -71,24 +71,26 @@
       <OffsetSummaryBar census={summary} />
       <div class="again">
         <span>
-          {text.t('census.took', {
+          {text.t('offsetSummary.took', {
             bytes: formatBytes(result.view.bytesRead),
             seconds: (result.view.tookMs / 1000).toFixed(2),
           })}
         </span>
         <Button size="small" kind="quiet" onclick={() => void offsetSummary.scan(partition)}>
-          {text.t('census.again')}
+          {text.t('offsetSummary.again')}
         </Button>
       </div>
     </div>
     <LsoExplanation census={summary} {partition} />
     <div class="lists">
-      <section aria-label={text.t('census.holes')}>
-        <h3>{text.t('census.holes')}</h3>
+      <section aria-label={text.t('offsetSummary.gaps')}>
+        <h3>{text.t('offsetSummary.gaps')}</h3>
         <OffsetGapTable holes={summary.holes} leftOut={summary.holesLeftOut} {partition} />
       </section>
-      <section aria-label={text.t('census.producers')}>
-        <h3>{text.t('census.producers')} <span class="faint">{text.t('census.batchesAre')}</span></h3>
+      <section aria-label={text.t('offsetSummary.producers')}>
+        <h3>
+          {text.t('offsetSummary.producers')} <span class="faint">{text.t('offsetSummary.batchesAre')}</span>
+        </h3>
         <ProducerTable producers={summary.producers} leftOut={summary.producersLeftOut} {partition} />
       </section>
     </div>

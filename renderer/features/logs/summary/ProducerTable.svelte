@@ -41,15 +41,15 @@
     },
     {
       id: 'seq',
-      title: text.t('census.col.lastSeq'),
+      title: text.t('offsetSummary.col.lastSeq'),
       text: (producer) =>
-        producer.lastSequence < 0 ? text.t('census.markerOnly') : String(producer.lastSequence),
+        producer.lastSequence < 0 ? text.t('offsetSummary.markerOnly') : String(producer.lastSequence),
       isNumeric: true,
       isMono: true,
     },
     {
       id: 'open',
-      title: text.t('census.col.open'),
+      title: text.t('offsetSummary.col.open'),
       text: (producer) => (producer.openSinceOffset < 0 ? '–' : formatId(producer.openSinceOffset)),
       isNumeric: true,
       isMono: true,
@@ -62,13 +62,19 @@
     },
     {
       id: 'ended',
-      title: text.t('census.col.transactions'),
+      title: text.t('offsetSummary.col.transactions'),
       text: (producer) => `${producer.committedTransactions} / ${producer.abortedTransactions}`,
       isNumeric: true,
       isMono: true,
       isDim: true,
     },
-    { id: 'batches', title: text.t('census.col.batches'), text: formatBatches, isMono: true, isDim: true },
+    {
+      id: 'batches',
+      title: text.t('offsetSummary.col.batches'),
+      text: formatBatches,
+      isMono: true,
+      isDim: true,
+    },
   ]);
 
   /** Omits columns that would be empty. */
@@ -93,11 +99,11 @@
 </script>
 
 {#snippet empty()}
-  <EmptyState title={text.t('census.noProducers')} />
+  <EmptyState title={text.t('offsetSummary.noProducers')} />
 {/snippet}
 
 <Table
-  label={text.t('census.producers')}
+  label={text.t('offsetSummary.producers')}
   {columns}
   rows={producers}
   keyOf={(producer) => String(producer.producerId)}
@@ -107,7 +113,7 @@
   {empty}
 />
 {#if leftOut > 0}
-  <p>{text.t('census.producersLeftOut', { count: leftOut })}</p>
+  <p>{text.t('offsetSummary.producersOmitted', { count: leftOut })}</p>
 {/if}
 
 <style>

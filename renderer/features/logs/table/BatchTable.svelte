@@ -32,7 +32,7 @@
     },
     {
       id: 'verdict',
-      title: text.t('logs.col.verdict'),
+      title: text.t('logs.col.status'),
       text: ({ batch }) => text.t(`glyph.${batch.verdict}`),
       cell: statusCell,
       width: '138px',

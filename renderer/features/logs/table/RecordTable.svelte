@@ -67,7 +67,7 @@
     },
     {
       id: 'verdict',
-      title: text.t('logs.col.verdict'),
+      title: text.t('logs.col.status'),
       text: (row) => text.t(`glyph.${row.batch.verdict}`),
       cell: statusCell,
       width: '138px',

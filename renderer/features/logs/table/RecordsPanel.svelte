@@ -33,7 +33,7 @@
   );
   function formatFilterError(term: string): string {
     if (!term.startsWith('verdict:')) return text.t('logs.filterBad', { term });
-    return text.t('logs.filterBadVerdict', { term, verdicts: STATUS_FILTER_VALUES.join(', ') });
+    return text.t('logs.filterBadStatus', { term, verdicts: STATUS_FILTER_VALUES.join(', ') });
   }
 
   const isOffsetSummary = $derived(logs.mode === 'census');
@@ -72,7 +72,7 @@
 
 <div class={['records', { behind: logs.source?.kind === 'place' }]} data-log-rows>
   <Panel
-    title={text.t(isOffsetSummary ? 'census.title' : 'logs.records')}
+    title={text.t(isOffsetSummary ? 'offsetSummary.title' : 'logs.records')}
     subtitle={isOffsetSummary ? undefined : summary}
     isFilled
   >
@@ -105,7 +105,7 @@
         options={[
           { value: 'records', label: text.t('logs.records') },
           { value: 'batches', label: text.t('logs.batches') },
-          { value: 'census', label: text.t('census.mode') },
+          { value: 'census', label: text.t('offsetSummary.mode') },
         ]}
         value={logs.mode}
         onChange={(mode) => (logs.mode = mode)}

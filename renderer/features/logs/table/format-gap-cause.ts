@@ -11,6 +11,6 @@ export function formatGapCause(
   const overlapping = gaps.filter(({ fromOffset, toOffset }) => fromOffset <= last && toOffset >= first);
   const causes = [...new Set(overlapping.map(({ cause }) => cause))];
   return causes.length > 0
-    ? causes.map((cause) => text.t(`census.cause.${cause}`)).join('; ')
+    ? causes.map((cause) => text.t(`offsetSummary.cause.${cause}`)).join('; ')
     : text.t('logs.noRecord', { count: last - first + 1 });
 }

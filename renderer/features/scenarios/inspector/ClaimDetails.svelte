@@ -41,7 +41,7 @@
     <div><Chip glyph={status} /></div>
   </InspectorSection>
   {#if messages?.truth && runs.length > 0}
-    <InspectorSection title={text.t('scenarios.truth')}>
+    <InspectorSection title={text.t('scenarios.actualBehaviour')}>
       <p>{messages.truth}</p>
     </InspectorSection>
   {/if}

@@ -44,19 +44,19 @@
 </script>
 
 <Panel
-  title={text.t('evidence.compare')}
-  subtitle={view === null ? undefined : text.t('evidence.compareSub', labels)}
+  title={text.t('snapshots.compare')}
+  subtitle={view === null ? undefined : text.t('snapshots.compareSub', labels)}
   isFilled
 >
   <div class="sides">
     <Select
-      label={text.t('evidence.sideA')}
+      label={text.t('snapshots.sideA')}
       {options}
       value={toSnapshotKey(snapshots.sideA)}
       onChange={(key) => (snapshots.sideA = parseSnapshotKey(key))}
     />
     <Select
-      label={text.t('evidence.sideB')}
+      label={text.t('snapshots.sideB')}
       {options}
       value={toSnapshotKey(snapshots.sideB)}
       onChange={(key) => (snapshots.sideB = parseSnapshotKey(key))}
@@ -66,14 +66,14 @@
       isBusy={snapshots.comparing.isRunning}
       onclick={() => void snapshots.compare()}
     >
-      {text.t('evidence.compareGo')}
+      {text.t('snapshots.compareGo')}
     </Button>
   </div>
   {#if snapshots.comparing.isRunning}
-    <div class="padded"><JobProgressBar job={snapshots.comparing} label={text.t('evidence.compare')} /></div>
+    <div class="padded"><JobProgressBar job={snapshots.comparing} label={text.t('snapshots.compare')} /></div>
   {:else if snapshots.comparing.failure}
     <ErrorBlock
-      title={text.t('evidence.compareFails')}
+      title={text.t('snapshots.compareFails')}
       text={snapshots.comparing.failure.says.hint === null
         ? undefined
         : text.format(snapshots.comparing.failure.says.hint)}
@@ -81,15 +81,15 @@
       onClose={() => snapshots.comparing.clearResult()}
     />
   {:else if view === null}
-    <EmptyState title={text.t('evidence.compareNone')} text={text.t('evidence.compareNone.body')} />
+    <EmptyState title={text.t('snapshots.compareNone')} text={text.t('snapshots.compareNone.body')} />
   {:else}
     <p class="padded">
       {#if view.cluster === 'different'}
-        {text.t('evidence.otherCluster')}
+        {text.t('snapshots.otherCluster')}
       {:else if equalCount === lines.length}
-        {text.t('evidence.allEqual')}
+        {text.t('snapshots.allEqual')}
       {:else}
-        {text.t('evidence.totals', {
+        {text.t('snapshots.totals', {
           added: view.totals.recordsAdded,
           verdicts: view.totals.verdictsChanged,
           epochs: view.totals.epochsRaised,
@@ -98,16 +98,16 @@
       {/if}
     </p>
     {#if view.cluster === 'unknown'}
-      <p class="padded">{text.t('evidence.unknownCluster')}</p>
+      <p class="padded">{text.t('snapshots.unknownCluster')}</p>
     {/if}
     {#if shown.length > 0}
-      <table aria-label={text.t('evidence.compare')}>
+      <table aria-label={text.t('snapshots.compare')}>
         <thead>
           <tr>
-            <th scope="col">{text.t('evidence.what')}</th>
+            <th scope="col">{text.t('snapshots.what')}</th>
             <th scope="col" title={comparison?.view.a.label}>{addBreakPoints(labels.a)}</th>
             <th scope="col" title={comparison?.view.b.label}>{addBreakPoints(labels.b)}</th>
-            <th scope="col"><span class="sr-only">{text.t('evidence.differs')}</span></th>
+            <th scope="col"><span class="sr-only">{text.t('snapshots.differs')}</span></th>
           </tr>
         </thead>
         <tbody>
@@ -118,7 +118,7 @@
               <td class="mono b">{line.b}</td>
               <td>
                 <span class="sign" aria-hidden="true">{line.isSame ? '=' : '≠'}</span>
-                <span class="sr-only">{text.t(line.isSame ? 'evidence.equal' : 'evidence.differs')}</span>
+                <span class="sr-only">{text.t(line.isSame ? 'snapshots.equal' : 'snapshots.differs')}</span>
               </td>
             </tr>
           {/each}
@@ -128,7 +128,7 @@
     {#if equalCount > 0}
       <div class="padded">
         <Button size="small" kind="quiet" isPressed={showsEqual} onclick={() => (showsEqual = !showsEqual)}>
-          {showsEqual ? text.t('evidence.hideEqual') : text.t('evidence.showEqual', { count: equalCount })}
+          {showsEqual ? text.t('snapshots.hideEqual') : text.t('snapshots.showEqual', { count: equalCount })}
         </Button>
       </div>
     {/if}

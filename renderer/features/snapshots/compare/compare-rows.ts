@@ -44,27 +44,27 @@ function buildPartitionRows(difference: PartitionDifference, text: Translator): 
     ...buildChangeRows(difference, text),
     row(
       id('records'),
-      text.t('evidence.row.records', { partition }),
-      mapSides(({ records, markers }) => text.t('evidence.row.recordsOf', { records, markers })),
+      text.t('snapshots.row.records', { partition }),
+      mapSides(({ records, markers }) => text.t('snapshots.row.recordsOf', { records, markers })),
     ),
     row(
       id('end'),
-      text.t('evidence.row.end', { partition }),
+      text.t('snapshots.row.end', { partition }),
       mapSides((side) => String(side.logEndOffset)),
     ),
     row(
       id('lso'),
-      text.t('evidence.row.lso', { partition }),
+      text.t('snapshots.row.lso', { partition }),
       mapSides((side) => String(side.lastStableOffset)),
     ),
     row(
       id('start'),
-      text.t('evidence.row.start', { partition }),
+      text.t('snapshots.row.start', { partition }),
       mapSides((side) => String(side.logStartOffset)),
     ),
     row(
       id('segments'),
-      text.t('evidence.row.segments', { partition }),
+      text.t('snapshots.row.segments', { partition }),
       mapSides((side) => formatSegmentList(side.segments)),
     ),
   ];
@@ -76,7 +76,7 @@ function buildChangeRows(difference: PartitionDifference, text: Translator): rea
   const statuses = difference.verdicts.map(({ producerId: pid, epoch, firstOffset, lastOffset, from, to }) =>
     row(
       `${partition} verdict ${firstOffset} ${pid} ${epoch}`,
-      text.t('evidence.row.verdict', {
+      text.t('snapshots.row.status', {
         partition,
         offsets: formatOffsets(firstOffset, lastOffset),
         pid,
@@ -86,7 +86,7 @@ function buildChangeRows(difference: PartitionDifference, text: Translator): rea
     ),
   );
   const epochs = difference.epochs.map(({ producerId: pid, from, to }) =>
-    row(`${partition} epoch ${pid}`, text.t('evidence.row.epoch', { pid, partition }), {
+    row(`${partition} epoch ${pid}`, text.t('snapshots.row.epoch', { pid, partition }), {
       a: from < 0 ? ABSENT : String(from),
       b: to < 0 ? ABSENT : String(to),
     }),
@@ -96,7 +96,7 @@ function buildChangeRows(difference: PartitionDifference, text: Translator): rea
     altered === 0
       ? []
       : [
-          row(`${partition} altered`, text.t('evidence.row.altered', { partition }), {
+          row(`${partition} altered`, text.t('snapshots.row.altered', { partition }), {
             a: ABSENT,
             b: formatCount(altered),
           }),
@@ -120,6 +120,6 @@ function buildTransactionRow(
   const formatSide = (side: typeof a) =>
     side === null
       ? ABSENT
-      : text.t('evidence.transactionState', { state: side.state, pid: side.producerId, epoch: side.epoch });
+      : text.t('snapshots.transactionState', { state: side.state, pid: side.producerId, epoch: side.epoch });
   return row(`id ${id}`, id, { a: formatSide(a), b: formatSide(b) });
 }

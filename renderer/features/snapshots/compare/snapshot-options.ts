@@ -28,8 +28,8 @@ export function listSnapshotOptions(
 ): readonly { readonly value: string; readonly label: string; readonly disabled?: boolean }[] {
   const names = assignDisplayNames({ packs, groups });
   return [
-    { value: '', label: text.t('evidence.choose'), disabled: true },
-    { value: 'lab', label: text.t('evidence.lab') },
+    { value: '', label: text.t('snapshots.choose'), disabled: true },
+    { value: 'lab', label: text.t('snapshots.lab') },
     ...packs.map(({ pack, name }) => ({ value: `pack ${pack}`, label: names.packs.get(pack) ?? name })),
     ...groups
       .filter(({ view }) => view.kind === 'log-directory' && findArchive(packs, view) === undefined)

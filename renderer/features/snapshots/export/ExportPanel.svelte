@@ -28,7 +28,7 @@
   const ids = $derived(transactions.list.value.map(({ transactionalId }) => transactionalId));
 
   const isRangeInvalid = $derived(isTimeRangeInvalid(snapshots));
-  const invalidRangeLabel = $derived(text.t('evidence.span.unclear'));
+  const invalidRangeLabel = $derived(text.t('snapshots.span.unclear'));
 
   interface ArchivePartRow {
     readonly id: SnapshotArchivePart;
@@ -43,8 +43,8 @@
       : [
           {
             id: 'logs',
-            title: text.t('evidence.part.logs'),
-            what: text.t('evidence.part.logsWhat', {
+            title: text.t('snapshots.part.logs'),
+            what: text.t('snapshots.part.logsWhat', {
               partitions: plan.partitions.length,
               files: plan.fileCount,
             }),
@@ -52,26 +52,26 @@
           },
           {
             id: 'frames',
-            title: text.t('evidence.part.frames'),
+            title: text.t('snapshots.part.frames'),
             what: isRangeInvalid
               ? invalidRangeLabel
-              : text.t('evidence.part.framesWhat', { count: plan.frameCount }),
+              : text.t('snapshots.part.framesWhat', { count: plan.frameCount }),
             size: isRangeInvalid ? '' : formatBytes(plan.frameBytes),
           },
           {
             id: 'timeline',
-            title: text.t('evidence.part.timeline'),
+            title: text.t('snapshots.part.timeline'),
             what: isRangeInvalid
               ? invalidRangeLabel
-              : text.t('evidence.part.timelineWhat', { count: plan.timelineEvents }),
+              : text.t('snapshots.part.timelineWhat', { count: plan.timelineEvents }),
             size: '',
           },
           {
             id: 'scenario',
-            title: text.t('evidence.part.scenario'),
+            title: text.t('snapshots.part.scenario'),
             what:
               run === null
-                ? text.t('evidence.part.scenarioNone')
+                ? text.t('snapshots.part.scenarioNone')
                 : (findScenarioText(text.language, run.scenario)?.title ?? run.scenario),
             size: '',
           },
@@ -79,21 +79,21 @@
   );
 </script>
 
-<Panel title={text.t('evidence.goesIn')} isFilled isLoading={!snapshots.plan.isLoaded}>
+<Panel title={text.t('snapshots.contents')} isFilled isLoading={!snapshots.plan.isLoaded}>
   <div class={['asked', { compact: layout.density === 'compact' }]}>
     <div class="choices">
       <MultiSelect
-        label={text.t('evidence.topics')}
+        label={text.t('snapshots.topics')}
         emptyLabel={snapshots.transactionalIds.length === 0
-          ? text.t('evidence.everyTopic')
-          : text.t('evidence.topicsOfIds')}
+          ? text.t('snapshots.everyTopic')
+          : text.t('snapshots.topicsOfIds')}
         names={topics}
         chosen={snapshots.topics}
         onChoose={(names) => snapshots.chooseTopics(names)}
       />
       <MultiSelect
-        label={text.t('evidence.ids')}
-        emptyLabel={text.t('evidence.anyId')}
+        label={text.t('snapshots.ids')}
+        emptyLabel={text.t('snapshots.anyId')}
         names={ids}
         chosen={snapshots.transactionalIds}
         onChoose={(names) => snapshots.chooseTransactionalIds(names)}
@@ -110,7 +110,7 @@
               <b>{part.title}</b>
               <span class="what">{part.what}</span>
             </span>
-            <span class="mono">{isIncluded ? part.size : text.t('evidence.leftOut')}</span>
+            <span class="mono">{isIncluded ? part.size : text.t('snapshots.excluded')}</span>
           </label>
         </li>
       {/each}
@@ -118,13 +118,13 @@
   </div>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (must be focusable for keyboard scrolling) -->
   <!-- biome-ignore lint/a11y/noNoninteractiveTabindex: must be focusable for keyboard scrolling -->
-  <section class="checks" aria-label={text.t('evidence.checks')} tabindex="0">
+  <section class="checks" aria-label={text.t('snapshots.checks')} tabindex="0">
     {#if snapshots.writing.isRunning}
-      <JobProgressBar job={snapshots.writing} label={text.t('evidence.export')} />
+      <JobProgressBar job={snapshots.writing} label={text.t('snapshots.export')} />
     {:else if snapshots.writing.failure}
       <ErrorBlock
         isBar
-        title={text.t('evidence.notWritten', { name: 'evidence.fence' })}
+        title={text.t('snapshots.notWritten', { name: 'evidence.fence' })}
         text={snapshots.writing.failure.says.hint === null
           ? undefined
           : text.format(snapshots.writing.failure.says.hint)}
@@ -132,23 +132,23 @@
         onClose={() => snapshots.writing.clearResult()}
       />
     {:else if snapshots.writing.wasCancelled}
-      <p role="status">{text.t('evidence.cancelled')}</p>
+      <p role="status">{text.t('snapshots.cancelled')}</p>
     {/if}
     {#if written && !snapshots.writing.isRunning}
       <div class="written" role="status">
-        <b>{text.t('evidence.written', { name: written.name, size: formatBytes(written.sizeBytes) })}</b>
+        <b>{text.t('snapshots.written', { name: written.name, size: formatBytes(written.sizeBytes) })}</b>
         <span>
           {written.path === null
-            ? text.t('evidence.downloaded')
-            : text.t('evidence.writtenTo', { path: written.path })}
+            ? text.t('snapshots.downloaded')
+            : text.t('snapshots.writtenTo', { path: written.path })}
         </span>
       </div>
       {#if written.checks.length > 0}
-        <h3>{text.t('evidence.verified')}</h3>
+        <h3>{text.t('snapshots.verified')}</h3>
         <CheckList checks={written.checks} />
       {/if}
     {:else if plan}
-      <h3>{text.t('evidence.checks')}</h3>
+      <h3>{text.t('snapshots.checks')}</h3>
       <CheckList checks={plan.checks} />
     {/if}
   </section>

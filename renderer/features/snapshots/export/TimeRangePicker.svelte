@@ -18,8 +18,8 @@
   });
 
   function getLabel(option: Kind): string {
-    if (option === 'all' || option === 'between') return text.t(`evidence.span.${option}`);
-    return text.t('evidence.span.minutes', { minutes: Number(option) });
+    if (option === 'all' || option === 'between') return text.t(`snapshots.span.${option}`);
+    return text.t('snapshots.span.minutes', { minutes: Number(option) });
   }
 
   function choose(option: Kind): void {
@@ -37,15 +37,15 @@
   }
 
   const validateInput = (input: string) =>
-    parseTimeBound(input) === undefined ? text.t('evidence.span.bad', { text: input }) : undefined;
+    parseTimeBound(input) === undefined ? text.t('snapshots.span.bad', { text: input }) : undefined;
   const endError = $derived(
-    validateTimeRange(texts) === 'reversed' ? text.t('evidence.span.reversed') : validateInput(texts.to),
+    validateTimeRange(texts) === 'reversed' ? text.t('snapshots.span.reversed') : validateInput(texts.to),
   );
 </script>
 
 <div class={['kind', { compact: layout.density === 'compact' }]}>
   <Select
-    label={text.t('evidence.span')}
+    label={text.t('snapshots.span')}
     options={KINDS.map((value) => ({ value, label: getLabel(value) }))}
     value={kind}
     onChange={choose}
@@ -54,8 +54,8 @@
 {#if kind === 'between'}
   <div class="times">
     <TextField
-      label={text.t('evidence.span.from')}
-      placeholder={text.t('evidence.span.hint')}
+      label={text.t('snapshots.span.from')}
+      placeholder={text.t('snapshots.span.hint')}
       value={texts.from}
       isMono
       error={validateInput(texts.from)}
@@ -63,8 +63,8 @@
       onCommit={applyCustomRange}
     />
     <TextField
-      label={text.t('evidence.span.to')}
-      placeholder={text.t('evidence.span.hint')}
+      label={text.t('snapshots.span.to')}
+      placeholder={text.t('snapshots.span.hint')}
       value={texts.to}
       isMono
       error={endError}

@@ -49,25 +49,30 @@
     title={pack.name}
     isMono
   />
-  <InspectorSection title={text.t('evidence.pack.facts')}>
+  <InspectorSection title={text.t('snapshots.details.facts')}>
     <KeyValueList
       rows={[
-        { key: 'size', label: text.t('evidence.col.size'), value: formatBytes(pack.sizeBytes), isMono: true },
-        { key: 'by', label: text.t('evidence.pack.writtenBy'), value: pack.writtenBy, isMono: true },
+        {
+          key: 'size',
+          label: text.t('snapshots.col.size'),
+          value: formatBytes(pack.sizeBytes),
+          isMono: true,
+        },
+        { key: 'by', label: text.t('snapshots.details.writtenBy'), value: pack.writtenBy, isMono: true },
         {
           key: 'point',
-          label: text.t('evidence.pack.point'),
-          value: text.t(`evidence.pack.point.${pack.point}`),
+          label: text.t('snapshots.details.point'),
+          value: text.t(`snapshots.details.point.${pack.point}`),
         },
-        { key: 'cluster', label: text.t('evidence.pack.cluster'), value: pack.clusterId, isMono: true },
+        { key: 'cluster', label: text.t('snapshots.details.cluster'), value: pack.clusterId, isMono: true },
         {
           key: 'timeline',
-          label: text.t('evidence.pack.timeline'),
-          value: text.t('evidence.pack.events', { count: pack.timeline.events }),
+          label: text.t('snapshots.details.timeline'),
+          value: text.t('snapshots.details.events', { count: pack.timeline.events }),
         },
         {
           key: 'frames',
-          label: text.t('evidence.pack.frames'),
+          label: text.t('snapshots.details.frames'),
           value: String(pack.frames.count),
           isMono: true,
         },
@@ -79,20 +84,20 @@
         icon={Logs}
         onclick={() => void labWindow.attempt(() => opener.openArchiveLogs(id))}
       >
-        {text.t('evidence.showLogs')}
+        {text.t('snapshots.showLogs')}
       </Button>
       <Button size="small" icon={X} onclick={() => void labWindow.attempt(close)}>
-        {text.t('evidence.closeIt')}
+        {text.t('snapshots.close')}
       </Button>
     </div>
   </InspectorSection>
   {#if pack.scenario}
     <ArchivedRun scenario={pack.scenario} />
   {/if}
-  <InspectorSection title={text.t('evidence.verified')}>
+  <InspectorSection title={text.t('snapshots.verified')}>
     <CheckList checks={pack.checks} />
   </InspectorSection>
-  <InspectorSection title={text.t('evidence.pack.partitions')}>
+  <InspectorSection title={text.t('snapshots.details.partitions')}>
     <KeyValueList
       rows={pack.partitions.map((partition) => ({
         key: formatPartitionName(partition),
@@ -103,21 +108,21 @@
     />
   </InspectorSection>
   {#if examplePartition && hasLogs}
-    <InspectorSection title={text.t('evidence.pack.tool')}>
+    <InspectorSection title={text.t('snapshots.details.tool')}>
       <CommandBlock
         command={`kafka-dump-log.sh --deep-iteration --print-data-log --files "$(ls logs/${formatPartitionName(examplePartition)}/*.log | paste -sd, -)"`}
       />
     </InspectorSection>
   {/if}
   {#if hasLogs}
-    <InspectorSection title={text.t('evidence.pack.boot')}>
-      <p>{text.t('evidence.pack.bootHow')}</p>
+    <InspectorSection title={text.t('snapshots.details.boot')}>
+      <p>{text.t('snapshots.details.bootHow')}</p>
       <ol>
-        <li>{text.t('evidence.pack.boot.format')}</li>
-        <li>{text.t('evidence.pack.boot.topics')}</li>
-        <li>{text.t('evidence.pack.boot.retention')}</li>
+        <li>{text.t('snapshots.details.boot.format')}</li>
+        <li>{text.t('snapshots.details.boot.topics')}</li>
+        <li>{text.t('snapshots.details.boot.retention')}</li>
       </ol>
-      <p>{text.t('evidence.pack.boot.more')}</p>
+      <p>{text.t('snapshots.details.boot.more')}</p>
     </InspectorSection>
   {/if}
 {/if}

@@ -42,7 +42,7 @@
     rows={[
       {
         key: 'answer',
-        label: text.t('inspector.answer'),
+        label: text.t('inspector.response'),
         value: hasResponse ? formatErrorLabel(frame.errorCode) : text.t('inspector.noResponse'),
         isMono: true,
       },

@@ -29,16 +29,16 @@
 </script>
 
 {#if entry === null}
-  <MissingDetails title={text.t('inspector.rung', { epoch: selected.epoch })} />
+  <MissingDetails title={text.t('inspector.epoch', { epoch: selected.epoch })} />
 {:else}
   <InspectorHeader
     glyph={entry.cause === 'fence' || entry.cause === 'timeout' ? 'fenced' : 'holds'}
-    title={text.t('inspector.rung', { epoch: entry.epoch })}
+    title={text.t('inspector.epoch', { epoch: entry.epoch })}
   />
   <InspectorSection>
     <p>
-      {text.t(`inspector.rung.${entry.cause}`, {
-        process: toProcessLabel(entry.process) ?? text.t('ladder.someone'),
+      {text.t(`inspector.epoch.${entry.cause}`, {
+        process: toProcessLabel(entry.process) ?? text.t('epochHistory.unknownClient'),
       })}
     </p>
     {#each holders as process (process.id)}
@@ -59,7 +59,7 @@
         createTimeRow(entry.atMs, labWindow.runStartMs, text),
         {
           key: 'standing',
-          label: text.t('inspector.rung.standing'),
+          label: text.t('inspector.epoch.heldBy'),
           value: entry.standing.map(toProcessLabel).join(', ') || text.t('word.none'),
           isMono: true,
         },

@@ -37,7 +37,7 @@
       <StateGlyph state={transaction.state} />
     {/if}
   </InspectorSection>
-  <InspectorSection title={text.t('demo.ladder')}>
+  <InspectorSection title={text.t('demo.epochHistory')}>
     <EpochHistory
       rungs={transaction.ladder}
       height={Math.max(2, Math.min(9, transaction.ladder.length)) * EPOCH_ROW_HEIGHT + 8}
@@ -103,7 +103,7 @@
       ]}
     />
   </InspectorSection>
-  <InspectorSection title={text.t('inspector.atWork')}>
+  <InspectorSection title={text.t('inspector.kafkaCommand')}>
     <CommandBlock
       command={formatDescribeCommand(labWindow.bootstrap, transactionalId)}
       changeable={[labWindow.bootstrap]}

@@ -12,7 +12,7 @@ import { writeRequestHeader, writeResponseHeader } from '#core/protocol/headers.
 import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
 import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
 import { requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
-import { bytesEn } from '../../../../renderer/i18n/bytes-en.ts';
+import { en } from '../../../../renderer/i18n/en.ts';
 
 const LOG_DIRS = fileURLToPath(new URL('../../../fixtures/log-dirs', import.meta.url));
 
@@ -45,7 +45,7 @@ describe('annotateBatch', () => {
       const annotated = annotateBatch(batch.batchBytes);
       expect(annotated.stop).toBeNull();
       expect(measureCoverage(annotated)).toEqual({ from: 0, to: batch.size, isTiled: true });
-      expect(annotated.fields.filter(({ say }) => bytesEn[say.key] === undefined)).toEqual([]);
+      expect(annotated.fields.filter(({ say }) => en[say.key] === undefined)).toEqual([]);
     }
   });
 
@@ -97,7 +97,7 @@ describe('annotateBatch', () => {
       });
       expect({ size, key: stop?.found.key }).not.toEqual({ size, key: 'verbatim' });
       expect(stop?.at).toBeLessThanOrEqual(size);
-      expect(fields.filter(({ say }) => bytesEn[say.key] === undefined)).toEqual([]);
+      expect(fields.filter(({ say }) => en[say.key] === undefined)).toEqual([]);
     }
   });
 
@@ -235,7 +235,7 @@ describe('explainBatch', () => {
           isTiled: true,
           isWhole: true,
         });
-        expect(annotation.fields.filter(({ say }) => bytesEn[say.key] === undefined)).toEqual([]);
+        expect(annotation.fields.filter(({ say }) => en[say.key] === undefined)).toEqual([]);
       }
       if (inside !== undefined) codecs.add(inside.file);
     }
@@ -291,6 +291,6 @@ describe('the small files of a log directory', () => {
     const bytes = fs.readFileSync(`${directory}/${name}`);
     const annotated = annotateFile(kind, bytes, { baseOffset: 0, position: 0 });
     expect(measureCoverage(annotated)).toEqual({ from: 0, to: bytes.length, isTiled: true });
-    expect(annotated.fields.filter(({ say }) => bytesEn[say.key] === undefined)).toEqual([]);
+    expect(annotated.fields.filter(({ say }) => en[say.key] === undefined)).toEqual([]);
   });
 });

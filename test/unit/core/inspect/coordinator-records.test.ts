@@ -11,7 +11,7 @@ import type { RecordContentsView } from '#core/lab-api/views/record-views.ts';
 import type { StoredRecordSummary } from '#core/lab-api/views/stored-messages.ts';
 import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { storedEn } from '../../../../renderer/i18n/stored-en.ts';
+import { en } from '../../../../renderer/i18n/en.ts';
 
 const FIXTURES = fileURLToPath(new URL('../../../fixtures', import.meta.url));
 async function readAllViews(batch: RecordBatch, topic: string | null): Promise<readonly RecordView[]> {
@@ -67,7 +67,7 @@ function minifyJson(json: string | null | undefined): string | undefined {
 }
 
 function formatSummary({ key, params }: NonNullable<StoredRecordSummary['value']>): string {
-  return storedEn[key].replaceAll(/\{(\w+)(?:, plural,.*\}\})?\}?/g, (_, name) => String(params[name]));
+  return en[key].replaceAll(/\{(\w+)(?:, plural,.*\}\})?\}?/g, (_, name) => String(params[name]));
 }
 
 describe('decoding of internal topic records', () => {

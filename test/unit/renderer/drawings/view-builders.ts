@@ -1,10 +1,10 @@
 /** Builders for the record, batch and lane views used in renderer tests. */
 import type { BatchView, LaneView, RecordView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
+import { en } from '../../../../renderer/i18n/en.ts';
 import { formatMessage } from '../../../../renderer/i18n/format.ts';
-import { partsEn } from '../../../../renderer/i18n/parts-en.ts';
 import type { Translate } from '../../../../renderer/i18n/use-text.svelte.ts';
 
-const texts: { readonly [key: string]: string } = partsEn;
+const texts: { readonly [key: string]: string } = en;
 
 /** Translates a message key of the shared components into English. */
 export const t: Translate = (key, params) => formatMessage(texts[key] ?? key, params);

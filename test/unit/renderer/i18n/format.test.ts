@@ -43,7 +43,9 @@ describe('formatMessage', () => {
   });
 
   it('formats counts beyond 2^53', () => {
-    expect(formatMessage('{n, number} {n, plural, other {#}}', { n: 1e16 })).toBe('10,000,000,000,000,000 10,000,000,000,000,000');
+    expect(formatMessage('{n, number} {n, plural, other {#}}', { n: 1e16 })).toBe(
+      '10,000,000,000,000,000 10,000,000,000,000,000',
+    );
   });
 
   it('keeps the placeholder of a missing parameter', () => {

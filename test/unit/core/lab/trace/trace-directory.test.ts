@@ -8,7 +8,7 @@ import type { TraceSource } from '#core/lab/trace/trace-source.ts';
 import type { TraceNode, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { openDirectorySource } from '#core/snapshot/compare/log-source.ts';
-import { xrayEn } from '../../../../../renderer/i18n/xray-en.ts';
+import { en } from '../../../../../renderer/i18n/en.ts';
 import { fixturePath } from '../../../../support/log-harness.ts';
 
 const disk = new NodeDisk();
@@ -37,7 +37,7 @@ function expectCausalOrder({ nodes }: TransactionTraceView): void {
   const seen = new Set<string>();
   for (const { id, causes, say } of nodes) {
     expect(causes.filter((cause) => !seen.has(cause))).toEqual([]);
-    expect(xrayEn[`xray.${say.key}`]).toBeDefined();
+    expect(en[`trace.${say.key}`]).toBeDefined();
     seen.add(id);
   }
   expect(seen.size).toBe(nodes.length);

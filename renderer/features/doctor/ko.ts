@@ -1,8 +1,7 @@
-import type { doctorEn } from './doctor-en.ts';
+import type { doctorEn } from './en.ts';
 
-/** Words of the config doctor and the key tester, in Korean. */
-export const doctorKo: { readonly [K in keyof typeof doctorEn]: string } = {
-  'area.doctor': '진단',
+/** Korean text for the config doctor. */
+export const doctorKo: Record<keyof typeof doctorEn, string> = {
   'doctor.title': '설정 진단',
   'doctor.subtitle': '프로듀서나 컨슈머 설정을 붙여 넣으면 오류와 실제 적용되는 값을 확인할 수 있습니다',
   'doctor.client': '클라이언트',
@@ -10,7 +9,7 @@ export const doctorKo: { readonly [K in keyof typeof doctorEn]: string } = {
   'doctor.client.consumer': '컨슈머',
   'doctor.profile': '클라이언트 버전',
   'doctor.starts': 'kafka-clients {release:은/는} 이 설정으로 시작할 수 있습니다',
-  'doctor.refused': 'kafka-clients {release:은/는} 이 설정으로 시작할 수 없습니다',
+  'doctor.rejected': 'kafka-clients {release:은/는} 이 설정으로 시작할 수 없습니다',
   'doctor.onLine': '{line}번째 줄을 확인하세요.',
   'doctor.idempotent': '멱등 프로듀서입니다.',
   'doctor.notIdempotent': '멱등 프로듀서가 아닙니다.',
@@ -20,7 +19,7 @@ export const doctorKo: { readonly [K in keyof typeof doctorEn]: string } = {
   'doctor.idempotence.given-off': '끄도록 지정했습니다.',
   'doctor.idempotence.transactional-id': 'transactional.id를 지정해 자동으로 켜졌습니다.',
   'doctor.idempotence.disabled': '{because} 때문에 알림 없이 꺼졌습니다.',
-  'doctor.elsewhere.refused': '시작하지 않음',
+  'doctor.elsewhere.rejected': '시작하지 않음',
   'doctor.elsewhere.starts': '시작합니다.',
   'doctor.elsewhere.differs': '설정 {count}개가 다름',
   'doctor.findings': '진단 결과',
@@ -88,19 +87,4 @@ export const doctorKo: { readonly [K in keyof typeof doctorEn]: string } = {
   'doctor.source.changed': '바뀜',
   'doctor.source.changedFrom': '{given}에서 바뀜',
   'doctor.default': '{profile} 기본값',
-
-  'keyTester.title': '키',
-  'keyTester.subtitle':
-    '클라이언트별로 키가 어느 파티션에 가는지, 파티션을 늘리면 어떤 키가 이동하는지 비교합니다',
-  'keyTester.keys': '키를 한 줄에 하나씩. 0x로 시작하면 바이트입니다',
-  'keyTester.partitions': '파티션 수',
-  'keyTester.after': '변경 후',
-  'keyTester.key': '키',
-  'keyTester.hash': '해시',
-  'keyTester.moved': '이동',
-  'keyTester.likeJava': 'Java와 같음',
-  'keyTester.client': '클라이언트',
-  'keyTester.share': '파티션을 {partitions}개에서 {after}개로 바꾸면 모든 키의 {percent} %가 옮겨집니다.',
-  'keyTester.random': '무작위',
-  'keyTester.none': '키를 입력하면 어느 파티션으로 가는지 보여 줍니다.',
 };

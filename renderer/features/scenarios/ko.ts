@@ -1,8 +1,7 @@
-import type { scenariosEn } from './scenarios-en.ts';
+import type { scenariosEn } from './en.ts';
 
-/** Words of the screens of scenarios, in Korean. */
-export const scenariosKo: { readonly [K in keyof typeof scenariosEn]: string } = {
-  'area.scenarios': '시나리오',
+/** Korean text for the scenario screens. */
+export const scenariosKo: Record<keyof typeof scenariosEn, string> = {
   'scenarios.subtitle': '학습 항목 {count}개를 실제 브로커에서 검증합니다',
   'scenarios.filter': '학습 항목 필터',
   'scenarios.filter.all': '전체',
@@ -18,8 +17,8 @@ export const scenariosKo: { readonly [K in keyof typeof scenariosEn]: string } =
   'scenarios.since': '{version} 이상',
   'scenarios.until': '{version} 미만',
   'scenarios.step': '{count}단계 중 {step}단계',
-  'scenarios.verdict': '결과',
-  'scenarios.truth': '실제 동작',
+  'scenarios.resultLabel': '결과',
+  'scenarios.actualBehaviour': '실제 동작',
   'scenarios.runUnder': '{claim} 실행, {rules}',
   'scenarios.back': '모든 시나리오로 돌아가기',
   'scenarios.rules': '적용할 Kafka 버전 규칙',
@@ -37,7 +36,7 @@ export const scenariosKo: { readonly [K in keyof typeof scenariosEn]: string } =
   'scenarios.assertion': '비교 항목',
   'scenarios.expected': '예상',
   'scenarios.observed': '관찰',
-  'scenarios.evidence': '근거',
+  'scenarios.sourceColumn': '근거',
   'scenarios.open': '열기',
   'scenarios.question': '결과 예측 문제',
   'scenarios.predict': '답을 고르면 결과가 나타납니다.',

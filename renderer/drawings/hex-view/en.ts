@@ -1,9 +1,5 @@
-import type { ByteMessageKey } from '#core/lab-api/views/byte-messages.ts';
-import { storedFieldsEn } from './stored-fields-en.ts';
-
-/** What the byte ruler says of a field, in English: this value in this file. */
-export const bytesEn = {
-  ...storedFieldsEn,
+/** English text for the hex view and its field descriptions. */
+export const hexViewEn = {
   'bytes.batch.baseOffset':
     'The first record of this batch has offset {value}. The leader writes it; it is outside the CRC.',
   'bytes.batch.batchLength': '{value} bytes follow this field, so the whole batch is {total} bytes long.',
@@ -160,4 +156,113 @@ export const bytesEn = {
     '{value, plural, =0 {No tagged fields.} one {One tagged field.} other {# tagged fields.}}',
   'bytes.frame.errorCode': '{value, plural, =0 {NONE: no error.} other {Error {value}, {name}.}}',
   'bytes.frame.field': '{name} is {value}.',
-} as const satisfies { readonly [K in ByteMessageKey]: string };
+  'bytes.stored.is.transactionalId': 'The transactional.id {value}: all instances of one producer share it.',
+  'bytes.stored.is.producerId': 'Producer ID {value} is assigned to this transactional.id.',
+  'bytes.stored.is.previousProducerId':
+    'The producer ID was {value} when the last transaction ended. A retried EndTxn may still use it.',
+  'bytes.stored.is.nextProducerId':
+    'The producer ID to use after epoch exhaustion: {value}; −1: not assigned.',
+  'bytes.stored.is.producerEpoch':
+    'The current producer epoch is {value}. Producers with a lower epoch are fenced.',
+  'bytes.stored.is.nextProducerEpoch':
+    'The producer epoch after the markers are written: {value}; −1: not set.',
+  'bytes.stored.is.transactionTimeoutMs':
+    'A transaction that is open for more than {value} ms is aborted by the coordinator.',
+  'bytes.stored.is.transactionPartitions':
+    'Topics with partitions in the transaction: {value}. Each of these partitions gets a marker. null: none.',
+  'bytes.stored.is.topic': 'The topic is {value}.',
+  'bytes.stored.is.partitionIds': 'Partitions of this topic in the transaction: {value}.',
+  'bytes.stored.is.transactionLastUpdateTimestampMs': 'The state last changed at {value}, in ms since 1970.',
+  'bytes.stored.is.transactionStartTimestampMs':
+    'The transaction began at {value}, in ms since 1970; −1: none is open. The timeout counts from here.',
+  'bytes.stored.is.clientTransactionVersion':
+    'The client used transaction version {value}. From version 2, every transaction has its own epoch.',
+  'bytes.stored.is.group': 'The group is {value}.',
+  'bytes.stored.is.partition': 'The partition is number {value}.',
+  'bytes.stored.is.offset': 'The committed offset: the group resumes consuming at {value}.',
+  'bytes.stored.is.leaderEpoch': 'The leader epoch of the last consumed record is {value}; −1: unknown.',
+  'bytes.stored.is.metadata': 'Metadata supplied by the consumer: {value}.',
+  'bytes.stored.is.commitTimestamp':
+    'Committed at {value}, in ms since 1970. offsets.retention.minutes counts from the commit or from when the group became empty.',
+  'bytes.stored.is.expireTimestamp':
+    'The offset expires at {value}; −1: the broker’s offsets.retention.minutes applies.',
+  'bytes.stored.is.topicId': 'The topic ID is {value}. A topic recreated with the same name gets a new ID.',
+  'bytes.stored.is.protocolType': 'The protocol type is {value}. Consumer groups use “consumer”.',
+  'bytes.stored.is.generation':
+    'Generation {value}. Each rebalance increments it; requests with an older one get ILLEGAL_GENERATION (22).',
+  'bytes.stored.is.protocol': 'The group’s assignor is {value}; null: not selected yet.',
+  'bytes.stored.is.leader': 'The member {value} computes the assignment; null: there is none.',
+  'bytes.stored.is.currentStateTimestamp':
+    'The group entered this state at {value}, in ms since 1970; −1: unknown.',
+  'bytes.stored.is.members': 'Members of this generation: {value}.',
+  'bytes.stored.is.memberId': 'The member ID is {value}.',
+  'bytes.stored.is.groupInstanceId':
+    'group.instance.id {value}: the member keeps its partitions through a restart; null: a dynamic member.',
+  'bytes.stored.is.clientId': 'The member’s client.id is {value}.',
+  'bytes.stored.is.clientHost': 'The member connected from {value}.',
+  'bytes.stored.is.rebalanceTimeout':
+    'During a rebalance, the coordinator waits up to {value} ms for the member to rejoin.',
+  'bytes.stored.is.sessionTimeout': 'The member is removed after {value} ms without a heartbeat.',
+  'bytes.stored.is.subscription': 'The member’s serialised subscription: {value}.',
+  'bytes.stored.is.assignment': 'The member’s serialised partition assignment: {value}.',
+  'bytes.stored.is.length': '{value} bytes follow.',
+  'bytes.stored.is.version': 'Version {value}.',
+  'bytes.stored.is.topics': 'Number of topics: {value}.',
+  'bytes.stored.is.userData': 'Assignor-specific user data: {value}.',
+  'bytes.stored.is.ownedPartitions': 'Topics in which the member owned partitions when it joined: {value}.',
+  'bytes.stored.is.generationId': 'The member owned these partitions in generation {value}; −1: unknown.',
+  'bytes.stored.is.rackId': 'The member’s rack is {value}; null: not set.',
+  'bytes.stored.is.assignedPartitions': 'Topics with partitions assigned to the member: {value}.',
+  'bytes.stored.is.partitions': 'Partitions of this topic: {value}.',
+  'bytes.stored.is.groupId': 'The group is {value}.',
+  'bytes.stored.is.epoch': 'The group has epoch {value}. Each change of members or topics raises it.',
+  'bytes.stored.is.metadataHash':
+    'A hash of the subscribed topics’ metadata, used to detect changes; 0: not computed.',
+  'bytes.stored.is.instanceId': 'group.instance.id {value}: a static member; null: a dynamic one.',
+  'bytes.stored.is.subscribedTopicNames': 'Topics the member subscribed to by name: {value}.',
+  'bytes.stored.is.subscribedTopicRegex': 'The pattern the member subscribed to: {value}; null: none.',
+  'bytes.stored.is.rebalanceTimeoutMs': 'The member has {value} ms to revoke partitions during a rebalance.',
+  'bytes.stored.is.serverAssignor': 'The member requested the assignor {value}; null: no preference.',
+  'bytes.stored.is.classicMemberMetadata': 'Metadata of a member that uses the classic protocol: {value}.',
+  'bytes.stored.is.sessionTimeoutMs': 'The member is removed after {value} ms without a heartbeat.',
+  'bytes.stored.is.supportedProtocols': 'Assignors the member supports: {value}.',
+  'bytes.stored.is.name': 'The name is {value}.',
+  'bytes.stored.is.assignmentEpoch': 'The assignment was computed for epoch {value} of the group.',
+  'bytes.stored.is.assignmentTimestamp': 'The assignment was computed at {value}, in ms since 1970.',
+  'bytes.stored.is.topicPartitions': 'Topics in the member’s target assignment: {value}.',
+  'bytes.stored.is.memberEpoch':
+    'The member epoch is {value}. It catches up with the group epoch as the assignment is reconciled.',
+  'bytes.stored.is.previousMemberEpoch':
+    'The previous member epoch is {value}. A retried heartbeat with it is still accepted.',
+  'bytes.stored.is.partitionsPendingRevocation': 'Topics with partitions pending revocation: {value}.',
+  'bytes.stored.is.assignmentEpochs': 'Assignment epochs, one per partition: {value}.',
+  'bytes.stored.is.regularExpression': 'The pattern is {value}.',
+  'bytes.stored.is.timestamp': 'The pattern was resolved at {value}, in ms since 1970.',
+  'bytes.stored.is.topicName': 'The topic is {value}.',
+  'bytes.stored.is.numPartitions': 'The topic had {value} partitions.',
+  'bytes.stored.is.partitionMetadata': 'Partitions with rack metadata: {value}.',
+  'bytes.stored.is.racks': 'Racks with a replica of this partition: {value}.',
+  'bytes.stored.is.tags':
+    '{value, plural, =0 {No tagged fields.} one {One tagged field.} other {# tagged fields.}}',
+
+  'hexView.bytes': 'Bytes of {file}',
+  'hexView.fields': 'Fields of {file}',
+  'hexView.point': 'Hover over a byte or a field.',
+  'hexView.notRead': 'not read',
+  'hexView.stopped': 'The field at byte {at} cannot be read.',
+  'hexView.partial': 'first {shown} of {whole}',
+  'hexView.varint':
+    'Varint {bits}: the bit before each dot is the continuation flag. The 7-bit groups, least significant first, encode {raw}.',
+  'hexView.zigZag':
+    'Varint {bits}: the bit before each dot is the continuation flag. The 7-bit groups, least significant first, encode {raw}, or {value} after ZigZag decoding.',
+  'hexView.inside': 'Decompressed',
+  'hexView.copy': 'Copy the bytes',
+  'hexView.copyField': 'Copy {name} as',
+  'hexView.copyAll': 'Copy all as',
+  'hexView.copy.hex': 'Hex',
+  'hexView.copy.json': 'JSON',
+  'hexView.copy.text': 'Annotated text',
+  'hexView.goTo': 'Go to byte',
+  'hexView.goToInvalid': 'Enter a position from {first} to {last}.',
+  'hexView.byteName': 'byte {position}, {value}, {field}',
+};

@@ -1,7 +1,7 @@
-import type { demoEn } from './demo-en.ts';
+import type { demoEn } from './en.ts';
 
-/** Korean text of the demo. */
-export const demoKo: { readonly [K in keyof typeof demoEn]: string } = {
+/** Korean text for the fencing demo. */
+export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.headline.ready': '트랜잭션 도중에 프로듀서가 죽거나 멈춘다면?',
   'demo.headline.starting': '{producer}를 시작하는 중입니다…',
   'demo.headline.working': '{producer}가 요청을 보내는 중입니다…',
@@ -23,7 +23,6 @@ export const demoKo: { readonly [K in keyof typeof demoEn]: string } = {
   'demo.headline.topicDeleted': '{topic} 토픽이 삭제되었습니다.',
   'demo.headline.idTaken': '다른 클라이언트가 {transactionalId:을/를} 가져갔습니다.',
   'demo.headline.idExpired': '코디네이터에 {transactionalId:이/가} 더 이상 없습니다.',
-
   'demo.sentence.intro':
     '프로듀서 A는 실제 OS 프로세스입니다. 강제 종료해서 열린 트랜잭션을 누가 중단하는지, 일시 정지해서 Kafka가 좀비를 어떻게 펜싱하는지 확인해 보세요.',
   'demo.sentence.initializing':
@@ -64,7 +63,6 @@ export const demoKo: { readonly [K in keyof typeof demoEn]: string } = {
   'demo.sentence.clientError':
     '클라이언트에서 {exception} 오류가 발생했습니다. {producer}를 강제 종료하고 재시작하면 새 에포크를 받습니다.',
   'demo.sentence.startOver': '처음부터 다시 하면 새 토픽과 transactional.id로 데모를 실행합니다.',
-
   'demo.action.start': '프로듀서 {producer} 시작',
   'demo.action.open': '{producer}로 트랜잭션 시작',
   'demo.action.kill': '{producer} 강제 종료',
@@ -74,7 +72,6 @@ export const demoKo: { readonly [K in keyof typeof demoEn]: string } = {
   'demo.action.skipToTimeout': '타임아웃까지 건너뛰기',
   'demo.action.commit': '{producer}로 쓰고 커밋',
   'demo.action.send': '{producer}로 전송',
-
   'demo.title': '펜싱 데모',
   'demo.preparing': '데모를 준비하는 중입니다',
   'demo.stepper': '데모 단계',
@@ -114,7 +111,7 @@ export const demoKo: { readonly [K in keyof typeof demoEn]: string } = {
   'demo.waitA': '실제 OS 프로세스입니다. 1단계에서 시작합니다.',
   'demo.waitB': '같은 ID의 새 프로듀서입니다. A가 일시 정지되면 이어받을 수 있습니다.',
   'demo.protocol': '프로토콜',
-  'demo.ladder': '에포크 이력',
+  'demo.epochHistory': '에포크 이력',
   'demo.lanes': '파티션 {partitions, number}개, 리더 에포크 {epoch}',
   'demo.row.state': '트랜잭션',
   'demo.row.abort': 'ABORT 마커',
@@ -128,4 +125,6 @@ export const demoKo: { readonly [K in keyof typeof demoEn]: string } = {
   'demo.ask.right': '정답입니다.',
   'demo.ask.wrong':
     '{rejectedApi} 요청이 {rejectedCode:으로/로} 거부되었습니다. 이전 에포크에 대해 파티션 리더는 47을, 트랜잭션 코디네이터는 90을 반환합니다.',
+
+  'stepper.step': '{count}단계 중 {step}단계',
 };

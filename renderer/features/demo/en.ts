@@ -1,6 +1,6 @@
 import { DEMO_TEXT } from '#core/lab-api/demo-text.ts';
 
-/** English text of the demo. */
+/** English text for the fencing demo. */
 export const demoEn = {
   ...DEMO_TEXT,
   'demo.title': 'Fencing demo',
@@ -42,7 +42,7 @@ export const demoEn = {
   'demo.waitA': 'A real OS process. It starts in step 1.',
   'demo.waitB': 'A second instance. It can take over if A is paused.',
   'demo.protocol': 'protocol',
-  'demo.ladder': 'Epoch history',
+  'demo.epochHistory': 'Epoch history',
   'demo.lanes': '{partitions, plural, one {# partition} other {# partitions}}, leader epoch {epoch}',
   'demo.row.state': 'Transaction',
   'demo.row.abort': 'ABORT marker',
@@ -56,4 +56,6 @@ export const demoEn = {
   'demo.ask.right': 'Correct.',
   'demo.ask.wrong':
     '{rejectedApi} was rejected with {rejectedCode}. For an old epoch, a partition leader returns 47 and the transaction coordinator returns 90.',
-} as const;
+
+  'stepper.step': 'Step {step} of {count}',
+};

@@ -1,6 +1,5 @@
-/** Words of the screens of scenarios, in English. Claims and steps have their own tables, which the command line reads too. */
+/** English text for the scenario screens. */
 export const scenariosEn = {
-  'area.scenarios': 'Scenarios',
   'scenarios.subtitle': '{count} claims, each tested on the real broker',
   'scenarios.filter': 'Filter claims',
   'scenarios.filter.all': 'All',
@@ -16,8 +15,8 @@ export const scenariosEn = {
   'scenarios.since': 'since {version}',
   'scenarios.until': 'before {version}',
   'scenarios.step': 'step {step} of {count}',
-  'scenarios.verdict': 'Result',
-  'scenarios.truth': 'Actual behaviour',
+  'scenarios.resultLabel': 'Result',
+  'scenarios.actualBehaviour': 'Actual behaviour',
   'scenarios.runUnder': 'Run {claim}, {rules}',
   'scenarios.back': 'Back to all scenarios',
   'scenarios.rules': 'Kafka version rules',
@@ -35,7 +34,7 @@ export const scenariosEn = {
   'scenarios.assertion': 'assertion',
   'scenarios.expected': 'expected',
   'scenarios.observed': 'observed',
-  'scenarios.evidence': 'source',
+  'scenarios.sourceColumn': 'source',
   'scenarios.open': 'Open',
   'scenarios.question': 'Prediction question',
   'scenarios.predict': 'Choose an answer to see the result.',
@@ -67,4 +66,4 @@ export const scenariosEn = {
   'scenarios.noData':
     'The logs of this run have been deleted; only the latest run keeps its logs. Run it again to inspect them.',
   'scenarios.skip': 'Skip',
-} as const;
+};

@@ -1,8 +1,19 @@
-import type { experimentsEn } from './experiments-en.ts';
+import type { experimentsEn } from './en.ts';
 
-/** Words of the area Experiments, in Korean. */
-export const experimentsKo: { readonly [K in keyof typeof experimentsEn]: string } = {
-  'area.experiments': '실험',
+/** Korean text for the experiments and the key tester. */
+export const experimentsKo: Record<keyof typeof experimentsEn, string> = {
+  'keyTester.title': '키',
+  'keyTester.keys': '키를 한 줄에 하나씩. 0x로 시작하면 바이트입니다',
+  'keyTester.partitions': '파티션 수',
+  'keyTester.after': '변경 후',
+  'keyTester.hash': '해시',
+  'keyTester.moved': '이동',
+  'keyTester.likeJava': 'Java와 같음',
+  'keyTester.client': '클라이언트',
+  'keyTester.share': '파티션을 {partitions}개에서 {after}개로 바꾸면 모든 키의 {percent} %가 옮겨집니다.',
+  'keyTester.random': '무작위',
+  'keyTester.none': '키를 입력하면 어느 파티션으로 가는지 보여 줍니다.',
+
   'experiments.which': '실험',
   'experiments.name.acks': 'acks',
   'experiments.name.idempotence': '멱등성',
@@ -22,7 +33,7 @@ export const experimentsKo: { readonly [K in keyof typeof experimentsEn]: string
   'experiments.copyJson': 'JSON 복사',
   'experiments.cores': '코어 {cores}개',
   'experiments.numbers': '측정값',
-  'experiments.contender': '대상',
+  'experiments.variant': '대상',
   'experiments.round': '회차',
   'experiments.section.throughput': '최고 속도',
   'experiments.section.latency': '일정한 속도',
@@ -81,6 +92,6 @@ export const experimentsKo: { readonly [K in keyof typeof experimentsEn]: string
   'experiments.figure.micros': '마이크로초',
   'experiments.emulated':
     '에뮬레이션: 브로커 {brokers}대의 요청을 한 대가 순서대로 처리하며, sticky는 3.2 클라이언트의 규칙을 따릅니다.',
-  'experiments.raceVerdict':
+  'experiments.partitionerResult':
     '에뮬레이션한 브로커 기준, 라운드 로빈과 비교한 p50 중앙값은 sticky가 {sticky} %, 내장 파티셔너가 {builtIn} % 낮습니다. CPU 시간은 각각 {stickyCpu} %, {builtInCpu} % 낮습니다.',
 };

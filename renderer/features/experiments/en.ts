@@ -1,6 +1,17 @@
-/** Words of the area Experiments, in English. */
+/** English text for the experiments and the key tester. */
 export const experimentsEn = {
-  'area.experiments': 'Experiments',
+  'keyTester.title': 'Keys',
+  'keyTester.keys': 'Keys, one per line; prefix hex bytes with 0x',
+  'keyTester.partitions': 'Partitions',
+  'keyTester.after': 'New count',
+  'keyTester.hash': 'hash',
+  'keyTester.moved': 'moved',
+  'keyTester.likeJava': 'same as Java',
+  'keyTester.client': 'client',
+  'keyTester.share': 'Going from {partitions} to {after} partitions moves {percent} % of all keys.',
+  'keyTester.random': 'random',
+  'keyTester.none': 'Type a key to see where it goes.',
+
   'experiments.which': 'Experiment',
   'experiments.name.acks': 'acks',
   'experiments.name.idempotence': 'Idempotence',
@@ -20,7 +31,7 @@ export const experimentsEn = {
   'experiments.copyJson': 'Copy JSON',
   'experiments.cores': '{cores, plural, one {# core} other {# cores}}',
   'experiments.numbers': 'Results',
-  'experiments.contender': 'variant',
+  'experiments.variant': 'variant',
   'experiments.round': 'round',
   'experiments.section.throughput': 'At full speed',
   'experiments.section.latency': 'At a steady rate',
@@ -79,6 +90,6 @@ export const experimentsEn = {
   'experiments.figure.micros': 'Microseconds',
   'experiments.emulated':
     'Emulated: {brokers} brokers served in sequence by one; sticky follows the rules of client 3.2.',
-  'experiments.raceVerdict':
+  'experiments.partitionerResult':
     'With emulated brokers, median p50 against round robin: sticky {sticky} % lower, built-in {builtIn} % lower; CPU time {stickyCpu} % and {builtInCpu} % lower.',
-} as const;
+};

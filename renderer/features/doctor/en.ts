@@ -1,6 +1,5 @@
-/** Words of the config doctor and the key tester, in English. What Java says is shown as Java says it. */
+/** English text for the config doctor. */
 export const doctorEn = {
-  'area.doctor': 'Doctor',
   'doctor.title': 'Config doctor',
   'doctor.subtitle': 'Paste producer or consumer properties to validate them and see the effective settings',
   'doctor.client': 'Client',
@@ -8,7 +7,7 @@ export const doctorEn = {
   'doctor.client.consumer': 'Consumer',
   'doctor.profile': 'Client version',
   'doctor.starts': 'kafka-clients {release} starts with these settings',
-  'doctor.refused': 'kafka-clients {release} does not start with these settings',
+  'doctor.rejected': 'kafka-clients {release} does not start with these settings',
   'doctor.onLine': 'See line {line}.',
   'doctor.idempotent': 'Idempotent.',
   'doctor.notIdempotent': 'Not idempotent.',
@@ -18,7 +17,7 @@ export const doctorEn = {
   'doctor.idempotence.given-off': 'Disabled explicitly.',
   'doctor.idempotence.transactional-id': 'Enabled by transactional.id.',
   'doctor.idempotence.disabled': 'Turned off silently by {because}.',
-  'doctor.elsewhere.refused': 'does not start',
+  'doctor.elsewhere.rejected': 'does not start',
   'doctor.elsewhere.starts': 'Starts.',
   'doctor.elsewhere.differs': '{count, plural, one {# setting differs} other {# settings differ}}',
   'doctor.findings': 'Findings',
@@ -87,19 +86,4 @@ export const doctorEn = {
   'doctor.source.changed': 'changed',
   'doctor.source.changedFrom': 'changed, was {given}',
   'doctor.default': 'default {profile}',
-
-  'keyTester.title': 'Keys',
-  'keyTester.subtitle':
-    'Which partition each client picks for a key, and which keys move when partitions are added',
-  'keyTester.keys': 'Keys, one per line; prefix hex bytes with 0x',
-  'keyTester.partitions': 'Partitions',
-  'keyTester.after': 'New count',
-  'keyTester.key': 'key',
-  'keyTester.hash': 'hash',
-  'keyTester.moved': 'moved',
-  'keyTester.likeJava': 'same as Java',
-  'keyTester.client': 'client',
-  'keyTester.share': 'Going from {partitions} to {after} partitions moves {percent} % of all keys.',
-  'keyTester.random': 'random',
-  'keyTester.none': 'Type a key to see where it goes.',
-} as const;
+};

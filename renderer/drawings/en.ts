@@ -1,0 +1,71 @@
+/** English text for glyphs, partition lanes and the epoch history. */
+export const drawingsEn = {
+  'glyph.plain': 'plain',
+  'glyph.open': 'open',
+  'glyph.committed': 'committed',
+  'glyph.aborted': 'aborted',
+  'glyph.marker-commit': 'COMMIT marker',
+  'glyph.marker-abort': 'ABORT marker',
+  'glyph.refused': 'rejected',
+  'glyph.duplicate': 'duplicate',
+  'glyph.hole': 'offset gap',
+  'glyph.notStarted': 'not started',
+  'glyph.starting': 'starting',
+  'glyph.running': 'running',
+  'glyph.frozen': 'paused',
+  'glyph.fenced': 'fenced',
+  'glyph.dead': 'dead',
+  'glyph.holds': 'holds',
+  'glyph.depends': 'depends on version',
+  'glyph.fails': 'did not hold',
+  'glyph.inconclusive': 'inconclusive',
+  'glyph.observed': 'observed only',
+  'glyph.notRun': 'not run',
+  'glyph.waiting': 'waiting',
+
+  'lane.received': '{from, select, start {lab consumers received} other {received from @{from}}}',
+  'lane.consumerFailed': 'fetch failed, retrying',
+  'lane.consumerName':
+    '{partition}, lab consumer {isolation}, {count, select, reading {not read yet} failed {fetch failed, retrying} other {received {count}}}{from, select, start {} other { from offset {from}}}{lso, select, none {} other {, waits at LSO {lso}}}',
+  'lane.consumersHint':
+    'These rows count the records received by the lab’s own two consumers, not by your application.',
+  'lane.bytesOnDisk': '{size} on disk',
+  'lane.from': 'from {offset}',
+  'lane.waitsAt': 'waits at LSO {offset}',
+  'lane.skips': 'skips',
+  'lane.notAppended': 'not appended',
+  'lane.injectedFault': 'injected fault',
+  'lane.writerEpoch': '{writer}, epoch {epoch}',
+  'lane.writerEpochShort': '{writer}, e{epoch}',
+  'lane.rejectedEpoch': '{writer}, epoch {epoch} < {current}',
+  'lane.rejectedShort': 'error {code}',
+  'lane.moreLines': '+{count}',
+  'lane.moreRejected': '{count, number} more rejected',
+  'lane.name': '{partition}, LSO {lso}, HW {hw}, LEO {leo}',
+  'lane.cellName':
+    '{partition}, offset {offset}, {verdict}, {hasKey, select, yes {key {key}} other {no key}}{hasWriter, select, yes {, {writer} epoch {epoch}} other {}}',
+  'lane.markerName':
+    '{partition}, offset {offset}, {verdict}, {writer} epoch {epoch}, coordinator epoch {coordinatorEpoch}',
+  'lane.rejectedName':
+    '{partition}, rejected with {code}, not appended, {hasCount, select, yes {{count, plural, one {# record} other {# records}}} other {unreadable batch}}, {writer}{epoch, select, none {} other { epoch {epoch}}}{current, select, none {} other {, current epoch {current}}}{isInjected, select, yes {, injected fault} other {}}{earlier, select, 0 {} other {, {earlier} more rejected}}',
+  'lane.writer': 'PID {pid}',
+
+  'term.LSO':
+    'LSO (last stable offset): the first offset of the oldest open transaction, or the HW if none is open. read_committed reads only below it.',
+  'term.HW':
+    'HW (high watermark): the offset after the last fully replicated record. Consumers read only below it.',
+  'term.LEO': 'LEO (log end offset): the offset that the next record will get.',
+
+  'epochHistory.initTransactions': '{process} initTransactions',
+  'epochHistory.endTxnCommit': '{process} EndTxn commit',
+  'epochHistory.endTxnAbort': '{process} EndTxn abort',
+  'epochHistory.fence': 'fence, abort',
+  'epochHistory.timeout': 'timeout, abort',
+  'epochHistory.producerIdRotated': 'producer ID rotated',
+  'epochHistory.unknown': 'unknown cause',
+  'epochHistory.entryName': 'epoch {epoch}, {cause}{standing, select, none {} other {, held by {standing}}}',
+  'epochHistory.folded': '… {count, plural, one {# more epoch} other {# more epochs}}',
+  'epochHistory.earlierProducerId': 'PID {producerId}, {count, plural, one {# epoch} other {# epochs}}',
+  'epochHistory.name': 'Epoch history',
+  'epochHistory.unknownClient': 'a client',
+};

@@ -1,0 +1,112 @@
+/** English text for producer processes and rejected writes. */
+export const labEn = {
+  'rejection.title': 'Why it was rejected',
+  'rejection.loadFailed': 'The rejected write could not be loaded. Select it again to retry.',
+  'rejection.injected': 'Fault injection returned this error. The broker did not check or append the batch.',
+  'rejection.acksZero':
+    'The client did not receive this error: with acks=0 the broker closes the connection instead of responding.',
+  'rejection.responseDropped': 'The client did not receive this error: fault injection dropped the response.',
+  'rejection.responseReplaced': 'Fault injection replaced the response. The client received {error}.',
+  'rejection.checks': 'The broker’s checks, in order',
+  'rejection.passed': '(passed)',
+  'rejection.failed': '(failed)',
+  'rejection.failedCheck': 'Failed check: {check}',
+  'rejection.coordinatorResult': 'The coordinator’s result goes to the partition leader, not to the client.',
+  'rejection.fencedRequests': 'Fencing errors returned for this epoch',
+  'rejection.fencingCodes':
+    'Produce reports an old epoch as INVALID_PRODUCER_EPOCH. Coordinator requests report PRODUCER_FENCED instead, but only from v2 (InitProducerId: v4).',
+  'rejection.inPartition': 'Recent rejected writes in this partition',
+  'rejection.withoutLane': 'Rejected writes to unknown or internal partitions',
+  'rejection.check.requestFraming': 'The request’s batches must be readable',
+  'rejection.check.transactionalId': 'transactional.id must be set',
+  'rejection.check.partitionExists': 'The partition must exist',
+  'rejection.check.batchFormat': 'One batch, in a supported format',
+  'rejection.check.topicWritable': 'The topic must accept client writes',
+  'rejection.check.acks': 'acks must be 0, 1 or -1 (all)',
+  'rejection.check.singleProducer': 'One PID and epoch per request',
+  'rejection.check.epochBeforeVerification': 'The epoch must not be older than the partition’s',
+  'rejection.check.coordinatorVerify':
+    'The coordinator must confirm that the partition is in the transaction',
+  'rejection.check.coordinatorAdd': 'The coordinator must add the partition to the transaction',
+  'rejection.check.baseOffset': 'The base offset must be 0',
+  'rejection.check.batchSize': 'The batch must fit max.message.bytes',
+  'rejection.check.headerSize': 'The batch header must be complete',
+  'rejection.check.crc': 'The CRC-32C must match',
+  'rejection.check.records': 'The records must be valid for the topic',
+  'rejection.check.segmentSize': 'The batch must fit segment.bytes',
+  'rejection.check.duplicate': 'Not a duplicate of a recent batch',
+  'rejection.check.producerEpoch': 'At append, the epoch must not be older than the partition’s',
+  'rejection.check.transactionVerified':
+    'The transaction must be open or verified, if verification is enabled',
+  'rejection.check.sequence': 'The sequence number must be the next one',
+  'rejection.check.noOpenTransaction': 'No non-transactional write inside a transaction',
+  'rejection.check.append': 'The log must be writable',
+  'rejection.check.faultInjection': 'Injected fault, before any check',
+
+  'process.producerView': 'producer {id}',
+  'process.coordinatorView': 'coordinator',
+  'process.epoch': 'epoch {epoch}',
+  'process.pid': 'PID {pid}',
+  'process.pidHint': 'Producer ID, assigned by the broker',
+  'process.noTransactionalId': 'no transactional.id',
+  'process.osProcess': 'OS process {osPid}',
+  'process.exitCode': 'exit {code}',
+  'process.exitSignal': 'killed by {signal}',
+  'process.pausedFor': '{state} {seconds} s',
+  'process.silent': 'paused; no output for {seconds} s',
+  'process.output': 'Output of {id}',
+  'process.name': 'Producer {id}, {state}',
+  'process.nothing': '–',
+  'process.committedAt': 'committed @{offset}',
+  'process.abortedAt': 'aborted @{offset}',
+  'process.transactionOpen': 'transaction open',
+  'process.noTransaction': 'no transaction',
+  'process.pausesByPipe': 'Blocks the event loop of the process, because this system has no SIGSTOP',
+  'process.freeze': 'Pause',
+  'process.thaw': 'Resume',
+  'process.kill': 'Kill',
+  'process.begin': 'Begin',
+  'process.send': 'Send',
+  'process.commit': 'Commit',
+  'process.abort': 'Abort',
+  'process.close': 'Close',
+  'process.twin': 'Second instance',
+  'process.restart': 'Restart',
+  'process.dismiss': 'Remove',
+
+  'timeout.remaining': 'Times out in {seconds} s',
+  'timeout.overdue': 'Timed out; abort pending',
+  'timeout.hint':
+    'After transaction.timeout.ms, the coordinator aborts the transaction at its next periodic check.',
+  'timeout.skip': 'Skip to the timeout',
+  'timeout.skipHint':
+    'Makes the coordinator time out this transaction now. The clock and other transactions are not affected.',
+
+  'workspace.demo': 'demo',
+  'workspace.scenario': 'scenario',
+  'workspace.experiment': 'experiment',
+  'workspace.sandbox': 'sandbox',
+
+  'processStatus.starting': '{process} has not finished initialising its producer.',
+  'processStatus.dead': '{process} has exited. It cannot send anything, so it cannot become a zombie.',
+  'processStatus.deadWithTransaction':
+    '{process} has exited, but its transaction is still open. It is aborted when it times out or when a producer with the same transactional.id starts.',
+  'processStatus.fatal':
+    '{process} received a fatal error, shown in its output, and cannot send again. Kill and restart it to continue.',
+  'processStatus.timedOut':
+    'The coordinator aborted the transaction of {process} on timeout and raised the epoch. That transaction can no longer be committed.',
+  'processStatus.zombie':
+    '{process} is a zombie: it is still alive, but a newer instance has taken over its transactional.id. Writes with its old epoch are rejected.',
+  'processStatus.paused': '{process} is paused and sends nothing until it is resumed.',
+  'processStatus.pausedWithTransaction':
+    '{process} is paused with its transaction open. It can still commit if it is resumed before the transaction times out or a second instance starts.',
+  'processStatus.nonTransactional':
+    '{process} has no transactional.id. Its records need no commit, and another instance cannot fence it.',
+  'processStatus.mustAbort':
+    'An operation of {process} failed. It must abort the transaction before it can begin another.',
+  'processStatus.inTransaction':
+    '{process} has an open transaction. read_committed consumers receive its records only after a commit.',
+  'processStatus.begunLocally':
+    '{process} has called beginTransaction, which sends no request. The coordinator opens the transaction with the first record.',
+  'processStatus.idle': '{process} is running and has no open transaction.',
+};

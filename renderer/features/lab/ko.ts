@@ -1,0 +1,112 @@
+import type { labEn } from './en.ts';
+
+/** Korean text for producer processes and rejected writes. */
+export const labKo: Record<keyof typeof labEn, string> = {
+  'rejection.title': '거부된 이유',
+  'rejection.loadFailed': '거부된 쓰기를 불러오지 못했습니다. 다시 선택하면 재시도합니다.',
+  'rejection.injected':
+    '장애 주입으로 반환된 오류입니다. 브로커는 이 배치를 검사하지도 기록하지도 않았습니다.',
+  'rejection.acksZero':
+    '클라이언트는 이 오류를 받지 못했습니다. acks=0이면 브로커는 응답 없이 연결을 닫습니다.',
+  'rejection.responseDropped': '클라이언트는 이 오류를 받지 못했습니다. 장애 주입으로 응답이 유실되었습니다.',
+  'rejection.responseReplaced': '장애 주입으로 응답이 바뀌었습니다. 클라이언트가 받은 코드: {error}',
+  'rejection.checks': '브로커가 실행한 검사(실행 순서)',
+  'rejection.passed': '(통과)',
+  'rejection.failed': '(실패)',
+  'rejection.failedCheck': '실패한 검사: {check}',
+  'rejection.coordinatorResult': '코디네이터의 결과는 클라이언트가 아니라 파티션 리더에게 전달됩니다.',
+  'rejection.fencedRequests': '이 에포크에 반환된 펜싱 오류',
+  'rejection.fencingCodes':
+    'Produce는 이전 에포크에 INVALID_PRODUCER_EPOCH를 반환합니다. 코디네이터 요청은 v2 이상(InitProducerId는 v4 이상)에서만 그 대신 PRODUCER_FENCED를 반환합니다.',
+  'rejection.inPartition': '이 파티션에서 최근 거부된 쓰기',
+  'rejection.withoutLane': '없는 파티션 또는 내부 파티션에서 거부된 쓰기',
+  'rejection.check.requestFraming': '요청의 배치를 읽을 수 있어야 함',
+  'rejection.check.transactionalId': 'transactional.id가 있어야 함',
+  'rejection.check.partitionExists': '파티션이 존재해야 함',
+  'rejection.check.batchFormat': '지원하는 형식의 배치 하나여야 함',
+  'rejection.check.topicWritable': '클라이언트가 쓸 수 있는 토픽이어야 함',
+  'rejection.check.acks': 'acks는 0, 1, -1(all) 중 하나여야 함',
+  'rejection.check.singleProducer': '요청의 PID와 에포크가 하나여야 함',
+  'rejection.check.epochBeforeVerification': '에포크가 파티션의 에포크 이상이어야 함',
+  'rejection.check.coordinatorVerify': '파티션이 트랜잭션에 속하는지 코디네이터가 확인해야 함',
+  'rejection.check.coordinatorAdd': '코디네이터가 파티션을 트랜잭션에 추가해야 함',
+  'rejection.check.baseOffset': '베이스 오프셋이 0이어야 함',
+  'rejection.check.batchSize': '배치가 max.message.bytes 이하여야 함',
+  'rejection.check.headerSize': '배치 헤더가 완전해야 함',
+  'rejection.check.crc': 'CRC-32C가 일치해야 함',
+  'rejection.check.records': '레코드가 토픽 설정에 맞고 유효해야 함',
+  'rejection.check.segmentSize': '배치가 segment.bytes 이하여야 함',
+  'rejection.check.duplicate': '최근 배치의 중복이 아니어야 함',
+  'rejection.check.producerEpoch': '기록 시점에 에포크가 파티션의 에포크 이상이어야 함',
+  'rejection.check.transactionVerified': '검증이 켜져 있으면 트랜잭션이 진행 중이거나 검증되어야 함',
+  'rejection.check.sequence': '시퀀스 번호가 이어져야 함',
+  'rejection.check.noOpenTransaction': '트랜잭션 진행 중에는 트랜잭션 배치만 허용됨',
+  'rejection.check.append': '로그에 쓸 수 있어야 함',
+  'rejection.check.faultInjection': '검사 전에 주입된 장애',
+
+  'process.producerView': '프로듀서 {id}',
+  'process.coordinatorView': '코디네이터',
+  'process.epoch': '에포크 {epoch}',
+  'process.pid': 'PID {pid}',
+  'process.pidHint': '브로커가 발급한 프로듀서 ID',
+  'process.noTransactionalId': 'transactional.id 없음',
+  'process.osProcess': 'OS 프로세스 {osPid}',
+  'process.exitCode': 'exit {code}',
+  'process.exitSignal': '{signal:으로/로} 종료',
+  'process.pausedFor': '{state} {seconds}초',
+  'process.silent': '일시 정지됨, {seconds}초 동안 출력 없음',
+  'process.output': '{id}의 출력',
+  'process.name': '프로듀서 {id}, {state}',
+  'process.nothing': '–',
+  'process.committedAt': '@{offset}에서 커밋',
+  'process.abortedAt': '@{offset}에서 중단',
+  'process.transactionOpen': '트랜잭션 열림',
+  'process.noTransaction': '트랜잭션 없음',
+  'process.pausesByPipe': '이 시스템에는 SIGSTOP이 없어 프로세스의 이벤트 루프를 블로킹합니다',
+  'process.freeze': '일시 정지',
+  'process.thaw': '재개',
+  'process.kill': '강제 종료',
+  'process.begin': '시작',
+  'process.send': '전송',
+  'process.commit': '커밋',
+  'process.abort': '중단',
+  'process.close': '닫기',
+  'process.twin': '같은 ID의 새 프로듀서',
+  'process.restart': '재시작',
+  'process.dismiss': '제거',
+
+  'timeout.remaining': '{seconds}초 뒤 타임아웃',
+  'timeout.overdue': '타임아웃, 중단 대기 중',
+  'timeout.hint': 'transaction.timeout.ms가 지나면 코디네이터가 다음 주기 검사에서 트랜잭션을 중단합니다.',
+  'timeout.skip': '타임아웃으로 건너뛰기',
+  'timeout.skipHint':
+    '코디네이터가 이 트랜잭션만 지금 타임아웃으로 처리합니다. 시계와 다른 트랜잭션에는 영향이 없습니다.',
+
+  'workspace.demo': '데모',
+  'workspace.scenario': '시나리오',
+  'workspace.experiment': '실험',
+  'workspace.sandbox': '자유 실습',
+
+  'processStatus.starting': '{process}의 프로듀서 초기화가 아직 끝나지 않았습니다.',
+  'processStatus.dead': '{process:은/는} 종료되었습니다. 아무것도 보낼 수 없으므로 좀비가 되지 않습니다.',
+  'processStatus.deadWithTransaction':
+    '{process:은/는} 종료되었지만 트랜잭션은 아직 열려 있습니다. 타임아웃되거나 같은 transactional.id의 프로듀서가 시작되면 중단됩니다.',
+  'processStatus.fatal':
+    '{process:은/는} 치명적 오류(출력 참고)를 받아 더 이상 전송할 수 없습니다. 계속하려면 강제 종료한 뒤 재시작하세요.',
+  'processStatus.timedOut':
+    '코디네이터가 {process}의 트랜잭션을 타임아웃으로 중단하고 에포크를 올렸습니다. 이 트랜잭션은 더 이상 커밋할 수 없습니다.',
+  'processStatus.zombie':
+    '{process:은/는} 좀비입니다. 프로세스는 살아 있지만 새 프로듀서가 transactional.id를 넘겨받았습니다. 이전 에포크로 보내는 쓰기는 거부됩니다.',
+  'processStatus.paused': '{process:은/는} 일시 정지되어 재개할 때까지 아무것도 보내지 않습니다.',
+  'processStatus.pausedWithTransaction':
+    '{process:은/는} 트랜잭션이 열린 채 일시 정지되었습니다. 타임아웃되거나 같은 ID의 새 프로듀서가 시작되기 전에 재개하면 커밋할 수 있습니다.',
+  'processStatus.nonTransactional':
+    '{process}에는 transactional.id가 없습니다. 레코드를 커밋할 필요가 없고 다른 프로듀서에 의해 펜싱되지도 않습니다.',
+  'processStatus.mustAbort':
+    '{process}의 작업이 실패했습니다. 새 트랜잭션을 시작하려면 현재 트랜잭션을 먼저 중단해야 합니다.',
+  'processStatus.inTransaction':
+    '{process}의 트랜잭션이 열려 있습니다. read_committed 컨슈머는 커밋된 뒤에야 레코드를 받습니다.',
+  'processStatus.begunLocally':
+    '{process:이/가} beginTransaction을 호출했습니다. 이 호출은 요청을 보내지 않으며, 첫 레코드를 보낼 때 코디네이터가 트랜잭션을 엽니다.',
+  'processStatus.idle': '{process:은/는} 실행 중이며 열린 트랜잭션이 없습니다.',
+};

@@ -1,0 +1,46 @@
+/** English text for the timeline. */
+export const timelineEn = {
+  'burst.on': '{what} on {partition}',
+  'burst.appends': '{count, plural, one {# append} other {# appends}}',
+  'burst.markers': '{count, plural, one {# marker} other {# markers}}',
+  'burst.both':
+    '{appends, plural, one {# append} other {# appends}}, {markers, plural, one {# marker} other {# markers}}',
+
+  'timeline.name': 'Timeline',
+  'timeline.drawing':
+    'Timeline of processes, requests, coordinator states and appends. The same events are in the event list (Shift+T).',
+  'timeline.everything': 'all',
+  'timeline.filters': 'Events shown',
+  'timeline.frames': 'requests',
+  'timeline.pid': 'PID {producerId}',
+  'timeline.more': '+ {count}',
+  'timeline.fewer': 'fewer rows',
+  'timeline.fit': 'Fit to run',
+  'timeline.zoomIn': 'Zoom in',
+  'timeline.zoomOut': 'Zoom out',
+  'timeline.fold': 'Collapse the timeline',
+  'timeline.unfold': 'Expand the timeline',
+  'timeline.viewing': 'viewing {time}',
+  'timeline.backToNow': 'Back to now',
+  'timeline.eventList': 'Event list',
+  'timeline.paused': 'paused {seconds} s',
+  'timeline.seconds': '{n} s',
+  'timeline.empty': 'No events yet.',
+  'timeline.time': 'time',
+  'timeline.kind': 'kind',
+  'timeline.where': 'source',
+  'timeline.what': 'description',
+  'timeline.kindProcess': 'process',
+  'timeline.kindRequest': 'request',
+  'timeline.kindState': 'coordinator',
+  'timeline.kindAppend': 'append',
+  'timeline.describeRequest':
+    '{api} v{version} from {client}{code, select, none {} other { returned {code}}}, {took} ms',
+  'timeline.describeState': '{state}, PID {producerId}, epoch {epoch}',
+  'timeline.describeProcess': '{process} {state}',
+  'timeline.describeAppend':
+    '{mark}{hasOffsets, select, yes { at {offsets}} other {}}{hasProducer, select, yes {, PID {producerId}, epoch {epoch}} other {}}',
+  'timeline.transactional': 'transactional records',
+  'timeline.connection': 'connection {connection}',
+  'timeline.process': 'producer {process}',
+};

@@ -1,0 +1,47 @@
+import type { timelineEn } from './en.ts';
+
+/** Korean text for the timeline. */
+export const timelineKo: Record<keyof typeof timelineEn, string> = {
+  'burst.on': '{partition}: {what}',
+  'burst.appends': '추가 {count, number}건',
+  'burst.markers': '마커 {count, number}개',
+  'burst.both': '추가 {appends, number}건, 마커 {markers, number}개',
+
+  'timeline.name': '타임라인',
+  'timeline.drawing':
+    '프로세스, 요청, 코디네이터 상태, 로그 추가를 보여 주는 타임라인. 같은 내용을 이벤트 목록(Shift+T)에서 읽을 수 있습니다.',
+  'timeline.everything': '전체',
+  'timeline.filters': '표시할 이벤트',
+  'timeline.frames': '요청',
+  'timeline.pid': 'PID {producerId}',
+  'timeline.more': '+ {count}',
+  'timeline.fewer': '줄이기',
+  'timeline.fit': '전체 보기',
+  'timeline.zoomIn': '확대',
+  'timeline.zoomOut': '축소',
+  'timeline.fold': '타임라인 접기',
+  'timeline.unfold': '타임라인 펼치기',
+  'timeline.viewing': '{time} 시점',
+  'timeline.backToNow': '현재로 돌아가기',
+  'timeline.eventList': '이벤트 목록',
+  'timeline.paused': '일시 정지 {seconds}초',
+  'timeline.seconds': '{n} s',
+  'timeline.empty': '아직 이벤트가 없습니다.',
+  'timeline.time': '시각',
+  'timeline.kind': '종류',
+  'timeline.where': '발생 위치',
+  'timeline.what': '내용',
+  'timeline.kindProcess': '프로세스',
+  'timeline.kindRequest': '요청',
+  'timeline.kindState': '코디네이터',
+  'timeline.kindAppend': '로그 기록',
+  'timeline.describeRequest':
+    '{api} v{version}, 클라이언트 {client}{code, select, none {} other {, 응답 {code}}}, {took} ms',
+  'timeline.describeState': '{state}, PID {producerId}, 에포크 {epoch}',
+  'timeline.describeProcess': '{process} {state}',
+  'timeline.describeAppend':
+    '{mark}{hasOffsets, select, yes {, 오프셋 {offsets}} other {}}{hasProducer, select, yes {, PID {producerId}, 에포크 {epoch}} other {}}',
+  'timeline.transactional': '트랜잭션 레코드',
+  'timeline.connection': '연결 {connection}',
+  'timeline.process': '프로듀서 {process}',
+};

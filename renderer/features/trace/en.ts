@@ -1,0 +1,110 @@
+/** English text for the transaction trace. */
+export const traceEn = {
+  'trace.process.started': 'Producer {process} starts as OS process {osPid}.',
+  'trace.process.said': '{process} prints: {text}',
+  'trace.process.frozen': '{process} is paused.',
+  'trace.process.thawed': '{process} is running.',
+  'trace.process.fenced': '{process} is fenced.',
+  'trace.process.ended': '{process} has exited.',
+  'trace.process.killed': '{process} is killed by {signal}.',
+  'trace.wire.exchange':
+    '{api} v{version}, correlation ID {correlationId}{epoch, plural, =-1 {} other {, epoch {epoch}}}: completed in {tookMs} ms.',
+  'trace.wire.refused':
+    '{api} v{version}, correlation ID {correlationId}{epoch, plural, =-1 {} other {, epoch {epoch}}}: returned {code} {error}.',
+  'trace.wire.unanswered':
+    '{api} v{version}, correlation ID {correlationId}{epoch, plural, =-1 {} other {, epoch {epoch}}}: no response.',
+  'trace.coordinator.recorded':
+    '{state}: producer ID {producerId}, epoch {epoch}, {partitions, plural, =0 {no partition} one {# partition} other {# partitions}}. Written to {place} at offset {offset}.',
+  'trace.coordinator.refused':
+    'The coordinator rejects {api}{epoch, plural, =-1 {} other { with epoch {epoch}}}{currentEpoch, plural, =-1 {} other { (state {state}, current epoch {currentEpoch})}}: {code} {error}.{code, plural, =90 { Produce and older request versions return this as INVALID_PRODUCER_EPOCH.} other {}}',
+  'trace.coordinator.offsets':
+    'Group {group} commits offset {offset} of {place}; {outcome, select, committed {the COMMIT marker made it effective} aborted {the ABORT marker discarded it} other {it takes effect with a COMMIT marker}}.',
+  'trace.partition.wrote':
+    '{place}: {records, plural, one {# record} other {# records}}, {span, plural, =0 {offset {firstOffset}} other {offsets {firstOffset} to {lastOffset}}}, epoch {epoch}.',
+  'trace.partition.wrotePlain':
+    '{place}: {records, plural, one {# record} other {# records}}, {span, plural, =0 {offset {firstOffset}} other {offsets {firstOffset} to {lastOffset}}}, outside of any transaction.',
+  'trace.partition.commitMarker':
+    '{place}: COMMIT marker at offset {offset}, epoch {epoch}, coordinator epoch {coordinatorEpoch}.',
+  'trace.partition.abortMarker':
+    '{place}: ABORT marker at offset {offset}, epoch {epoch}, coordinator epoch {coordinatorEpoch}.',
+  'trace.partition.refused':
+    '{place} rejects a batch with epoch {epoch}: {code} {error}. Nothing is written.',
+  'trace.partition.duplicate':
+    '{place} has the batch with epoch {epoch} and sequence {sequence} already. Nothing is written.',
+  'trace.partition.abortedIndex':
+    '{place}: the transaction index lists offsets {firstOffset} to {lastOffset} as aborted, with last stable offset {lastStableOffset}.',
+  'trace.partition.noAbortedIndex':
+    '{place}: the transaction index {why, select, gone {is missing} cut {is truncated and has no entry for this abort} other {has no entry for this abort}}. Without the entry, read_committed consumers cannot skip the records.',
+  'trace.partition.producerState':
+    '{place}: the producer snapshot at offset {snapshot} stores epoch {epoch} and sequence {lastSequence}{openSince, plural, =-1 {, no open transaction} other {, transaction open since offset {openSince}}}.',
+  'trace.reader.committedGets':
+    '{place}: read_committed receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}}.',
+  'trace.reader.committedSkips':
+    '{place}: read_committed never receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}}.',
+  'trace.reader.committedGetsAborted':
+    '{place}: read_committed also receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}} until the broker rebuilds the transaction index.',
+  'trace.reader.committedWaits':
+    '{place}: read_committed waits at the last stable offset {lastStableOffset} and receives nothing from that offset on yet.',
+  'trace.reader.uncommittedGets':
+    '{place}: read_uncommitted receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}}.',
+  'trace.reader.belowLogStart':
+    '{place}: below the log start offset {logStartOffset}, so no consumer can fetch it any more.',
+  'trace.reader.aboveHighWatermark':
+    '{place}: the checkpointed high watermark is {highWatermark}. Records and markers from that offset on take effect for consumers only once it advances.',
+  'trace.missing.notInSnapshot': 'Not in this snapshot.',
+  'trace.missing.noProcess': 'Not written by a producer process of this lab.',
+  'trace.missing.earlierProcess': 'Unknown: written before Fencepost was restarted.',
+  'trace.missing.earlierWire': 'Requests from before Fencepost was restarted are not retained.',
+  'trace.missing.forgotten': 'These events are too old and are no longer retained.',
+  'trace.missing.framesForgotten':
+    'The bytes of some requests are unavailable: only the latest 32 MB are retained.',
+  'trace.missing.noTransactionState': '__transaction_state is not in this snapshot.',
+  'trace.missing.transactionStateCompacted':
+    'Compaction removed some or all of this transaction’s __transaction_state records.',
+  'trace.missing.startDeleted': 'The first records of this transaction are below the log start offset.',
+  'trace.missing.recordsGone':
+    'Only the marker remains. The transaction’s records were deleted, compacted or never written.',
+  'trace.missing.damaged': 'The log is corrupt between the transaction’s first record and its marker.',
+  'trace.missing.beside': '{place}: missing {files}, so the trace is incomplete.',
+  'trace.missing.partitions':
+    '{place}{count, plural, =1 {} other { (# partitions in all)}}: listed by the coordinator, but no record or marker of this transaction was found.',
+  'trace.missing.plain': 'Non-transactional writes do not involve the coordinator.',
+  'trace.missing.noTransactionYet': 'This coordinator record is not part of a transaction.',
+
+  'traceView.title': 'Transaction trace',
+  'traceView.open': 'Transaction trace',
+  'traceView.back': 'Back to the previous view',
+  'traceView.again': 'Refresh',
+  'traceView.of': '{id, select, none {} other {{id}, }}PID {pid}, epoch {epoch}',
+  'traceView.ofPlain': '{partition}, offset {offset}',
+  'traceView.facts': 'Events, from cause to effect',
+  'traceView.column.process': 'Process',
+  'traceView.column.wire': 'Requests',
+  'traceView.column.coordinator': 'Coordinator',
+  'traceView.column.partition': 'Partitions',
+  'traceView.column.reader': 'Consumers',
+  'traceView.chapter.start': 'init',
+  'traceView.chapter.write': 'write',
+  'traceView.chapter.end': 'end',
+  'traceView.noTime': 'no time',
+  'traceView.times': '× {count}',
+  'traceView.failed': 'The trace failed',
+  'traceView.reading': 'Reading the logs',
+  'traceView.cancelled': 'The trace was cancelled',
+  'traceView.cancelled.body': 'No data was changed.',
+  'traceView.empty': 'No trace data',
+  'traceView.empty.body': 'These logs contain no data about this transaction.',
+  'traceView.export': 'Export snapshot',
+  'traceView.when': 'time',
+  'traceView.last': 'last seen',
+  'traceView.count': 'count',
+  'traceView.process': 'process',
+  'traceView.partition': 'partition',
+  'traceView.causes': 'Causes',
+  'traceView.effects': 'Effects',
+  'traceView.bytes': 'Bytes',
+  'traceView.noBytes': 'No bytes are stored for this event.',
+  'traceView.bytes.frame': '{side, select, request {request} other {response}} {frame}',
+  'traceView.bytes.file': '{file}, byte {position}',
+  'traceView.keys': 'trace the selected transaction',
+};

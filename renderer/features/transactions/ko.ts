@@ -1,0 +1,71 @@
+import type { transactionsEn } from './en.ts';
+
+/** Korean text for the transactions screen. */
+export const transactionsKo: Record<keyof typeof transactionsEn, string> = {
+  'transactions.title': '트랜잭션',
+  'transactions.summary': '코디네이터 파티션 {partitions, number}개에 transactional.id {ids, number}개',
+  'transactions.map': '코디네이터 상태',
+  'transactions.mapSub': '상태 전이마다 __transaction_state에 레코드 하나가 기록됩니다',
+  'transactions.list': 'transactional.id 목록',
+  'transactions.tailSub': '최신 순, 해석됨',
+  'transactions.tailNone': 'transactional.id를 선택하면 그 레코드를 볼 수 있습니다.',
+  'transactions.empty': '아직 트랜잭션이 없습니다',
+  'transactions.empty.body': 'transactional.id가 있는 프로듀서가 initTransactions를 호출하면 나타납니다.',
+  'transactions.openFor': '{age} / {timeout} s',
+  'transactions.outside': '실습 프로세스 없음',
+  'transactions.tombstone': '툼스톤',
+  'transactions.version': 'v{version}, 프로토콜 {protocol}',
+  'transactions.col.id': 'transactional.id',
+  'transactions.col.state': '상태',
+  'transactions.col.pid': 'PID',
+  'transactions.col.epoch': '에포크',
+  'transactions.col.openFor': '경과',
+  'transactions.col.partitions': '파티션',
+  'transactions.col.producer': '프로듀서',
+  'transactions.col.note': '비고',
+  'transactions.col.offset': '오프셋',
+  'transactions.col.time': '시각',
+  'transactions.col.key': '키',
+  'transactions.col.version': '값 버전',
+  'transactions.note.pins': '{partition}의 LSO를 {offset}에 고정',
+  'transactions.note.empty': '이 에포크에서는 아직 트랜잭션 없음',
+  'transactions.note.committed': '커밋됨',
+  'transactions.note.aborted': '중단됨',
+  'transactions.note.abortedByTimeout': '타임아웃으로 중단',
+  'transactions.note.abortedByFence': '같은 ID의 새 프로듀서가 중단',
+  'transactions.note.prepare': '마커를 기다리는 중',
+  'transactions.note.paused': '이 ID의 프로듀서가 일시 정지됨',
+  'transactions.ageOf': '{age}초',
+
+  'inspector.transaction.openFor': '{timeout}초 중 {age}초',
+  'inspector.transaction.countdown':
+    '그 전에 트랜잭션이 끝나지 않으면, 타임아웃 후 첫 주기 검사에서 코디네이터가 에포크를 올리고 트랜잭션을 중단합니다.',
+  'inspector.transaction.pidEpoch': 'PID, 에포크',
+  'inspector.transaction.updatedAt': '마지막 변경',
+  'inspector.transaction.rules':
+    '{version, select, 2 {버전 2, KIP-890} other {버전 {version}, KIP-890 이전}}',
+  'inspector.transaction.protocol': '클라이언트 프로토콜',
+  'inspector.epoch': '에포크 {epoch}',
+  'inspector.epoch.heldBy': '마지막으로 사용한 프로듀서',
+  'inspector.epoch.initTransactions':
+    '{process:이/가} initTransactions를 호출해 InitProducerId로 이 에포크를 발급받았습니다.',
+  'inspector.epoch.endTxnCommit':
+    '{process:이/가} 커밋했습니다. EndTxn v5는 트랜잭션마다 에포크를 올려 지난 트랜잭션의 늦은 쓰기가 끼어들지 못하게 합니다.',
+  'inspector.epoch.endTxnAbort': '{process:이/가} 중단했습니다. EndTxn v5는 트랜잭션마다 에포크를 올립니다.',
+  'inspector.epoch.fence':
+    '트랜잭션이 열려 있을 때 같은 ID의 새 프로듀서가 initTransactions를 호출했습니다. 코디네이터가 ABORT 마커를 쓰려고 올린 에포크이며, 어느 프로듀서에도 발급되지 않았습니다.',
+  'inspector.epoch.timeout': '코디네이터가 타임아웃된 트랜잭션을 중단하려고 에포크를 올렸습니다.',
+  'inspector.epoch.producerIdRotated':
+    '이전 프로듀서 ID의 에포크를 다 썼습니다. 새 프로듀서 ID는 0에서 시작합니다.',
+  'inspector.epoch.unknown': '에포크가 올라간 원인이 기록되어 있지 않습니다.',
+
+  'state.cause.initProducerId': '프로듀서가 initTransactions를 호출했습니다: InitProducerId.',
+  'state.cause.addPartitions': '트랜잭션에 파티션이 추가되었습니다.',
+  'state.cause.endTxn': '프로듀서가 트랜잭션을 끝냈습니다: EndTxn.',
+  'state.cause.timeout': '트랜잭션이 타임아웃되었거나 타임아웃으로 건너뛰었습니다.',
+  'state.cause.fence': '트랜잭션이 열려 있을 때 같은 ID의 새 프로듀서가 initTransactions를 호출했습니다.',
+  'state.cause.admin': '데모나 시나리오 데이터를 정리하면서 트랜잭션을 중단했습니다.',
+  'state.cause.markersWritten': '모든 파티션에 마커가 쓰였습니다.',
+  'state.cause.expired': 'transactional.id가 만료되었거나 데모 또는 시나리오와 함께 삭제되었습니다.',
+  'state.cause.loaded': '코디네이터가 시작할 때 __transaction_state에서 읽었습니다.',
+};

@@ -1,0 +1,18 @@
+/** English text for the shared controls. */
+export const uiEn = {
+  'action.cancel': 'Cancel',
+
+  'word.none': 'none',
+
+  'question.right': 'actual result',
+
+  'ui.close': 'Close',
+  'ui.copy': 'Copy',
+  'ui.copied': 'Copied',
+  'ui.notKnown': 'unknown',
+  'ui.loading': 'Loading',
+  'ui.percent': '{n} %',
+  'ui.cancelled': 'cancelled',
+  'ui.done': 'done',
+  'ui.follow': 'Show {count, number} new',
+};

@@ -1,0 +1,20 @@
+import type { uiEn } from './en.ts';
+
+/** Korean text for the shared controls. */
+export const uiKo: Record<keyof typeof uiEn, string> = {
+  'action.cancel': '취소',
+
+  'word.none': '없음',
+
+  'question.right': '실제 결과',
+
+  'ui.close': '닫기',
+  'ui.copy': '복사',
+  'ui.copied': '복사됨',
+  'ui.notKnown': '알 수 없음',
+  'ui.loading': '불러오는 중',
+  'ui.percent': '{n} %',
+  'ui.cancelled': '취소됨',
+  'ui.done': '완료',
+  'ui.follow': '새 항목 {count, number}개 보기',
+};
