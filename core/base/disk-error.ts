@@ -1,3 +1,6 @@
+import { diskMessage } from './disk-messages.ts';
+import { type Message, verbatim } from './message.ts';
+
 /**
  * Returns true for an operating system error such as ENOSPC, EIO or EACCES. Excludes Node's `ERR_*` codes, which
  * indicate bugs.
@@ -9,4 +12,30 @@ export function isDiskError(error: unknown): error is Error & { readonly code: s
     typeof error.code === 'string' &&
     /^E[A-Z0-9]+$/.test(error.code)
   );
+}
+
+const MESSAGE_KEYS: { readonly [code: string]: keyof typeof diskMessage.templates } = {
+  EACCES: 'disk.denied',
+  EPERM: 'disk.denied',
+  ENOSPC: 'disk.full',
+  EDQUOT: 'disk.quota',
+  EROFS: 'disk.readOnly',
+  ENOENT: 'disk.notFound',
+  EISDIR: 'disk.isDirectory',
+  EEXIST: 'disk.exists',
+  ELOOP: 'disk.linkLoop',
+  EMFILE: 'disk.tooManyFiles',
+  ENFILE: 'disk.tooManyFiles',
+  EIO: 'disk.io',
+};
+
+/** Returns the cause of a file system error and a remedy, or the operating system's message for an uncommon code. */
+export function describeDiskError({
+  code = '',
+  syscall,
+  message,
+}: Error & { readonly code?: string | undefined; readonly syscall?: string | undefined }): Message {
+  // A recursive mkdir on a read-only volume fails with ENOENT.
+  const key = code === 'ENOENT' && syscall === 'mkdir' ? 'disk.cannotCreate' : MESSAGE_KEYS[code];
+  return key === undefined ? verbatim(message) : diskMessage(key);
 }

@@ -68,3 +68,9 @@ export class MessageError extends Error {
     this.description = description;
   }
 }
+
+/** Returns the description of a `MessageError`, or the untranslated message of any other thrown value. */
+export function describeError(error: unknown): Message {
+  if (error instanceof MessageError) return error.description;
+  return verbatim(error instanceof Error ? error.message : String(error));
+}

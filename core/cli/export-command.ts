@@ -4,14 +4,19 @@
  */
 
 import path from 'node:path';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { verbatim } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import { findOffsetByTimestamp } from '#core/inspect/pages/index-lookup.ts';
-import { describeIoError } from '#core/inspect/read/file-access.ts';
-import { findPartitions, NotALogError, statUserPath } from '#core/inspect/read/partition-files.ts';
+import {
+  findPartitions,
+  NotALogError,
+  statUserPath,
+  UnreadableError,
+} from '#core/inspect/read/partition-files.ts';
 import type { SnapshotArchivePart } from '#core/lab-api/views/snapshot-views.ts';
 import { NodePacking } from '#core/platform/node/node-packing.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -98,7 +103,7 @@ function assertOutputOutsideSource({ data }: ExportArguments, out: string): void
     ? [directory, ...findPartitions(disk, directory).map((files) => files.directory)]
     : [];
   if (sourceDirectories.some((folder) => isWithin(disk, out, folder)))
-    throw new UnsafeOutputPathError(`it would lie in --data ${data}, which is only read`);
+    throw new UnsafeOutputPathError(verbatim(`it would lie in --data ${data}, which is only read`));
 }
 
 function checkOutputFile({ force, format, segment }: ExportArguments, out: string): void {
@@ -106,7 +111,7 @@ function checkOutputFile({ force, format, segment }: ExportArguments, out: strin
   // First, so that --force is not suggested for a file that it would not replace.
   assertSafeOutputPath(disk, out, segment === undefined ? format : 'log');
   if (!force && (disk.stat(out)?.size ?? 0) > 0)
-    throw new UnsafeOutputPathError('it already exists (--force replaces it)');
+    throw new UnsafeOutputPathError(verbatim('it already exists (--force replaces it)'));
 }
 
 function findUsageError({
@@ -155,7 +160,7 @@ async function exportSnapshot(args: ExportArguments, context: ExportContext): Pr
   const { directory, out, work, progress } = context;
   const { disk, clock } = createNodePlatform();
   if (statUserPath(disk, directory).isFile)
-    throw new NotALogError(`--data ${args.data} is a file; give the log directory that it lies in`);
+    throw new NotALogError(verbatim(`--data ${args.data} is a file; give the log directory that it lies in`));
   const packing = new NodePacking();
   const selected = await resolveSelection(
     {
@@ -171,7 +176,7 @@ async function exportSnapshot(args: ExportArguments, context: ExportContext): Pr
     },
   );
   const missing = selected.checks.find(({ outcome }) => outcome === 'bad');
-  if (missing !== undefined) throw new NotALogError(formatSnapshotCheck(missing));
+  if (missing !== undefined) throw new NotALogError(verbatim(formatSnapshotCheck(missing)));
   const isInTimeRange = await createTimeRangeFilter(directory, args);
   const snapshot = await snapshotDirectory({
     disk,
@@ -245,13 +250,14 @@ async function exportPartition(
   const files = findPartitions(disk, directory).find(
     (candidate) => partitionName(candidate) === args.partition,
   );
-  if (files === undefined) throw new NotALogError(`${args.data} has no partition ${args.partition}`);
+  if (files === undefined)
+    throw new NotALogError(verbatim(`${args.data} has no partition ${args.partition}`));
   if (args.segment === undefined) assertPartitionReadable(disk, files);
   const segment = files.segments.find(
     ({ baseOffset }) => String(baseOffset) === String(Number(args.segment)),
   );
   if (args.segment !== undefined && segment === undefined) {
-    throw new NotALogError(`${args.partition} has no segment ${args.segment}`);
+    throw new NotALogError(verbatim(`${args.partition} has no segment ${args.segment}`));
   }
   let damage: string | null = null;
   const format = args.format === 'csv' ? 'csv' : 'json';
@@ -287,7 +293,8 @@ async function exportPartition(
 function formatExportError(error: unknown, { out, partition }: ExportArguments): string | undefined {
   if (error instanceof NotALogError || error instanceof SnapshotChangedError) {
     // Suggest --topic only for user topics: internal topics are included in every snapshot.
-    const isUserTopicError = /\/(?!__)[^/]+-[0-9]+(\/[^/]+)? cannot be read: /.test(error.message);
+    const isUserTopicError =
+      error instanceof UnreadableError && /\/(?!__)[^/]+-[0-9]+(\/[^/]+)?$/.test(error.path);
     const hint = isUserTopicError && partition === undefined ? '; or name the other topics with --topic' : '';
     return escapeUnprintable(error.message + hint);
   }
@@ -295,29 +302,9 @@ function formatExportError(error: unknown, { out, partition }: ExportArguments):
     return escapeUnprintable(`${error.message}; choose another --out`);
   if (!isDiskError(error)) return undefined;
   const location = 'path' in error && typeof error.path === 'string' ? error.path : undefined;
-  if (location === undefined || location.startsWith(path.resolve(out))) return formatWriteError(error, out);
-  return escapeUnprintable(`${location} cannot be read: ${describeIoError(error)}`);
-}
-
-function formatWriteError(error: Error & { readonly code: string }, out: string): string {
-  const folder = path.dirname(path.resolve(out));
-  switch (error.code) {
-    case 'ENOSPC':
-    case 'EDQUOT':
-      return 'the disk is full; make room, or choose another --out';
-    case 'ENOENT':
-      return escapeUnprintable(`there is no folder ${folder}; make it, or choose another --out`);
-    case 'EISDIR':
-      return 'it is a folder; choose another --out';
-    case 'EEXIST':
-      return 'it is a pipe, a socket or a device; choose another --out';
-    case 'EACCES':
-    case 'EPERM':
-    case 'EROFS':
-      return escapeUnprintable(`${folder} may not be written to; choose another --out`);
-    default:
-      return escapeUnprintable(`${error.message}; check ${out} and --data`);
-  }
+  if (location === undefined || location.startsWith(path.resolve(out)))
+    return escapeUnprintable(describeDiskError(error).text);
+  return escapeUnprintable(`${location} cannot be read: ${describeDiskError(error).text}`);
 }
 
 function printError(line: string): void {

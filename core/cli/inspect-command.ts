@@ -5,7 +5,7 @@
  */
 
 import path from 'node:path';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
@@ -18,8 +18,8 @@ import {
   readAuxiliaryEntries,
 } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { inspect } from '#core/inspect/inspect.ts';
-import { describeIoError, tryStat } from '#core/inspect/read/file-access.ts';
-import { baseName, NotALogError, statUserPath } from '#core/inspect/read/partition-files.ts';
+import { tryStat } from '#core/inspect/read/file-access.ts';
+import { baseName, NotALogError, statUserPath, UnreadableError } from '#core/inspect/read/partition-files.ts';
 import { renderPartitionSummary, renderSummaryTotals } from '#core/inspect/render-offset-summary.ts';
 import { renderAuxiliaryFileCorruption, renderEntry, renderPartition } from '#core/inspect/render-text.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
@@ -158,7 +158,7 @@ function readFirstEntry<T>(file: string, first: () => T): T {
   try {
     return first();
   } catch (error) {
-    if (isDiskError(error)) throw new NotALogError(`${file} cannot be read: ${describeIoError(error)}`);
+    if (isDiskError(error)) throw new UnreadableError(file, describeDiskError(error));
     throw error;
   }
 }

@@ -6,6 +6,7 @@
  */
 
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
+import { describeDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { EXPERIMENTS, type ExperimentName } from '#core/lab-api/views/experiment-views.ts';
 import { SNAPSHOT_ARCHIVE_PARTS } from '#core/lab-api/views/snapshot-views.ts';
@@ -338,7 +339,7 @@ function handleStdoutError(error: NodeJS.ErrnoException): void {
   if (error.code === 'EPIPE') process.exit(0);
   if (isOutputLost) return;
   isOutputLost = true;
-  const reason = error.code === 'ENOSPC' ? 'its disk is full; make room' : escapeUnprintable(error.message);
+  const reason = escapeUnprintable(describeDiskError(error).text);
   process.stderr.write(`fencepost: standard output cannot be written: ${reason}\n`, () =>
     process.exit(EXIT_FAILED),
   );

@@ -4,13 +4,13 @@
  */
 
 import path from 'node:path';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { identifyAuxiliaryFile } from '#core/inspect/auxiliary/auxiliary-file.ts';
-import { describeIoError, tryStat } from '#core/inspect/read/file-access.ts';
+import { tryStat } from '#core/inspect/read/file-access.ts';
 import { matchSegmentFileName } from '#core/inspect/read/file-names.ts';
 import { NotALogError } from '#core/inspect/read/partition-files.ts';
 import { findScenarioText, type ScenarioLanguage } from '#core/lab-api/scenario-text/languages.ts';
@@ -96,7 +96,7 @@ export async function runOpen(file: string, args: OpenArguments): Promise<number
         EXIT_FAILED,
       );
     if (isDiskError(error))
-      return reportError(`${file} cannot be opened: ${formatOpenError(error)}`, EXIT_FAILED);
+      return reportError(`${file} cannot be opened: ${describeDiskError(error).text}`, EXIT_FAILED);
     throw error;
   } finally {
     if (extractDirectory === undefined) disk.removeDirectory(folder);
@@ -122,21 +122,6 @@ function validateExtractDirectory(file: string, extractDirectory: string): strin
     throw error;
   }
   return undefined;
-}
-
-/** Formats an I/O error from reading the archive or writing the extracted files. */
-function formatOpenError(error: Error & { readonly code: string }): string {
-  switch (error.code) {
-    case 'ENOENT':
-      return 'there is no such file; check the path';
-    case 'ENOSPC':
-    case 'EDQUOT':
-      return 'the disk is full; make room, or choose another --extract';
-    case 'EROFS':
-      return 'the volume is read-only; choose another --extract';
-    default:
-      return describeIoError(error);
-  }
 }
 
 async function extractAndVerify(

@@ -123,5 +123,5 @@ export class ProcessScanWorker implements ScanWorker {
 function deserializeError({ name, message }: Extract<ScanReport, { kind: 'failed' }>): Error {
   if (name === 'TaskCancelledError') return new TaskCancelledError();
   if (name === 'NotALogError') return new NotALogError(message);
-  return new Error(message);
+  return new Error(message.text);
 }

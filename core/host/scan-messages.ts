@@ -1,3 +1,4 @@
+import type { Message } from '#core/base/message.ts';
 import type { TaskProgress } from '#core/base/task.ts';
 import type { OffsetSummaryOptions } from '#core/inspect/summary/offset-summary.ts';
 import type { OffsetSummaryView } from '#core/lab-api/views/log-source-views.ts';
@@ -11,4 +12,4 @@ export type ScanProcessRequest =
 export type ScanReport =
   | { readonly kind: 'progress'; readonly id: number; readonly progress: TaskProgress }
   | { readonly kind: 'done'; readonly id: number; readonly census: OffsetSummaryView }
-  | { readonly kind: 'failed'; readonly id: number; readonly name: string; readonly message: string };
+  | { readonly kind: 'failed'; readonly id: number; readonly name: string; readonly message: Message };

@@ -1,5 +1,6 @@
 /** Entry point of the log scan process. Handles requests from `ProcessScanWorker` and exits when the lab does. */
 
+import { describeError } from '#core/base/message.ts';
 import { Task } from '#core/base/task.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
@@ -28,8 +29,8 @@ async function run({ id, options }: Extract<ScanProcessRequest, { kind: 'census'
   try {
     report({ kind: 'done', id, census: await computeOffsetSummary(platform, options, task) });
   } catch (error) {
-    const { name, message } = error instanceof Error ? error : new Error(String(error));
-    report({ kind: 'failed', id, name, message });
+    const { name } = error instanceof Error ? error : new Error(String(error));
+    report({ kind: 'failed', id, name, message: describeError(error) });
   } finally {
     running.delete(id);
   }

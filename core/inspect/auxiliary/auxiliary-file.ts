@@ -1,10 +1,10 @@
 /** Identifies, reads and validates auxiliary files. */
 
 import type { Disk, DiskEntry, DiskFile } from '#core/base/disk.ts';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { parseEpochCheckpoint, parseOffsetCheckpoint } from '#core/protocol/stored/text-files.ts';
 import { DumpFailure } from '../dump/dump-options.ts';
-import { describeIoError, describeNonFile, findOpenError } from '../read/file-access.ts';
+import { describeNonFile, findOpenError } from '../read/file-access.ts';
 import { describeInvalidName, matchSegmentFileName } from '../read/file-names.ts';
 import type { AuxiliaryEntries } from './auxiliary-entry.ts';
 import {
@@ -165,7 +165,9 @@ export function describeInvalidEntry(
 ): string | undefined {
   if (isFile) return describeInvalidName(name);
   const hasKafkaName = identifyAuxiliaryFile(name) !== undefined || matchSegmentFileName(name) !== undefined;
-  return hasKafkaName ? `it cannot be read: ${describeNonFile(disk, `${directory}/${name}`)}` : undefined;
+  return hasKafkaName
+    ? `it cannot be read: ${describeNonFile(disk, `${directory}/${name}`).text}`
+    : undefined;
 }
 
 function findCorruption(disk: Disk, auxiliary: AuxiliaryFile): string | null {
@@ -186,5 +188,5 @@ function findCorruption(disk: Disk, auxiliary: AuxiliaryFile): string | null {
  */
 export function describeAuxiliaryReadError(error: unknown): string | null {
   if (!isDiskError(error)) throw error;
-  return error.code === 'ENOENT' ? null : `it cannot be read: ${describeIoError(error)}`;
+  return error.code === 'ENOENT' ? null : `it cannot be read: ${describeDiskError(error).text}`;
 }

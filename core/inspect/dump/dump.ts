@@ -6,9 +6,8 @@
  * @see Kafka's `DumpLogSegments`
  */
 import type { Disk } from '#core/base/disk.ts';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
-import { describeIoError } from '../read/file-access.ts';
 import { dumpProducerSnapshot, dumpTransactionIndex } from './auxiliary-dump.ts';
 import { DumpErrors } from './dump-errors.ts';
 import type { DumpFile, DumpOptions, DumpOutput } from './dump-options.ts';
@@ -40,7 +39,7 @@ export async function dump(
       output.endLine();
       if (error instanceof NotAFileError || isDiskError(error)) {
         const reason =
-          error instanceof NotAFileError ? error.message : `cannot be read: ${describeIoError(error)}`;
+          error instanceof NotAFileError ? error.message : `cannot be read: ${describeDiskError(error).text}`;
         output.printError(`dump: ${file.shown}: ${reason}`);
         isComplete = false;
         continue;

@@ -16,7 +16,7 @@ export class NotAFileError extends DumpFailure {
 export async function withFile<T>(disk: Disk, path: string, use: (file: DiskFile) => Promise<T>): Promise<T> {
   const stat = disk.stat(path);
   if (stat === undefined) throw new DumpFailure(`${path} does not exist`);
-  if (!stat.isFile) throw new NotAFileError(`cannot be read: ${describeNonFile(disk, path)}`);
+  if (!stat.isFile) throw new NotAFileError(`cannot be read: ${describeNonFile(disk, path).text}`);
   const file = disk.open(path, 'read');
   try {
     return await use(file);

@@ -19,6 +19,7 @@ import {
   statUserPath,
   toSingleSegmentPartition,
 } from '../read/partition-files.ts';
+import { pathMessage } from '../read/path-messages.ts';
 import { reportUnreadableSegments } from '../scan/corruption.ts';
 import { createInvalidEntryCorruption } from '../summary/validate-auxiliary-files.ts';
 
@@ -113,9 +114,7 @@ async function listLogDirectory(disk: Disk, path: string, control: Task): Promis
     await control.yieldIfDue(0);
   }
   if (partitions.length === 0 && files.length === 0) {
-    throw new NotALogError(
-      `${baseName(path)} holds no partition. Expected folders like orders-0 with files of 20 digits and .log.`,
-    );
+    throw new NotALogError(pathMessage('path.noPartitions', { path: baseName(path) }));
   }
   return {
     path,
@@ -207,8 +206,8 @@ function listIgnoredEntry(
   directory: string,
   topicPartition: { readonly topic: string; readonly partition: number },
 ): ListedPartition {
-  const reason = `it cannot be read: ${describeNonFile(disk, directory)}`;
-  const fault = { kind: 'unreadable', reason } as const;
+  const cause = describeNonFile(disk, directory);
+  const fault = { kind: 'unreadable', reason: `it cannot be read: ${cause.text}`, cause } as const;
   const files = { ...topicPartition, directory, segments: [], checkpointedLogStart: 0, fault };
   const damages = reportUnreadableSegments(files).map(
     (corruption): CorruptionView => ({

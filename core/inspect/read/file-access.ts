@@ -1,18 +1,13 @@
-/**
- * Error-tolerant file access, and user-facing reasons why a file cannot be read. The reasons must match the UI's
- * corruption messages in `core/lab-api`, which localise them.
- */
+/** Error-tolerant file access, and user-facing reasons why a file cannot be read. */
 
 import type { Disk, DiskFile, DiskStat } from '#core/base/disk.ts';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
+import type { Message } from '#core/base/message.ts';
+import { pathMessage } from './path-messages.ts';
 import type { LogFile } from './preallocation.ts';
-
-const DANGLING_LINK_REASON = 'it is a link that leads nowhere; bring back what it leads to, or remove it';
-export const SPECIAL_FILE_REASON = 'it is a pipe, a socket or a device where Kafka has a file; move it away';
 
 /** Replaces invalid UTF-8 in a listed file name. The file cannot be opened under the resulting name. */
 const REPLACEMENT_CHARACTER = '\ufffd';
-const NON_UTF8_NAME_REASON = 'its name is not UTF-8; rename it';
 
 /** Returns true if a listed path contained invalid UTF-8. */
 export function hasNonUtf8Name(path: string): boolean {
@@ -22,48 +17,31 @@ export function hasNonUtf8Name(path: string): boolean {
 /** Minimum size reported for an unreadable file, so that scanners attempt a read instead of reporting truncation. */
 const UNREADABLE_SIZE_MIN = 64;
 
-/** Returns a user-facing reason and remedy for an I/O error. */
-export function describeIoError({ code, message }: Error & { readonly code: string }): string {
-  switch (code) {
-    case 'EACCES':
-    case 'EPERM':
-      return 'permission is denied; read it as its owner, or change its permissions';
-    case 'ENOENT':
-      return 'it was removed meanwhile; read the folder again';
-    case 'ELOOP':
-      return 'it is a link that leads back to itself; remove it, or let it lead to the file';
-    case 'EIO':
-      return 'its device failed; copy what can be read to another disk';
-    default:
-      return message;
-  }
-}
-
 /** Explains why a directory entry is not a regular file. Kafka ignores such entries. */
-export function describeNonFile(disk: Disk, path: string): string {
+export function describeNonFile(disk: Disk, path: string): Message {
   try {
     const stat = disk.stat(path);
     if (stat === undefined) return describeUnresolvedEntry(path);
-    return stat.isDirectory ? 'it is a folder where Kafka has a file; move it away' : SPECIAL_FILE_REASON;
+    return pathMessage(stat.isDirectory ? 'path.directory' : 'path.specialFile');
   } catch (error) {
-    if (isDiskError(error)) return describeIoError(error);
+    if (isDiskError(error)) return describeDiskError(error);
     throw error;
   }
 }
 
 /** Explains why a listed entry cannot be found: a non-UTF-8 name or a dangling symlink. */
-export function describeUnresolvedEntry(path: string): string {
-  return hasNonUtf8Name(path) ? NON_UTF8_NAME_REASON : DANGLING_LINK_REASON;
+export function describeUnresolvedEntry(path: string): Message {
+  return pathMessage(hasNonUtf8Name(path) ? 'path.nonUtf8Name' : 'path.brokenLink');
 }
 
 /** Returns the reason why a file cannot be opened, or undefined if it opens or does not exist. */
-export function findOpenError(disk: Disk, path: string): string | undefined {
+export function findOpenError(disk: Disk, path: string): Message | undefined {
   try {
     disk.open(path, 'read').close();
     return undefined;
   } catch (error) {
     if (!isDiskError(error)) throw error;
-    return error.code === 'ENOENT' ? undefined : describeIoError(error);
+    return error.code === 'ENOENT' ? undefined : describeDiskError(error);
   }
 }
 

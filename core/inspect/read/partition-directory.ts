@@ -1,12 +1,7 @@
 import type { Disk, DiskEntry } from '#core/base/disk.ts';
-import { isDiskError } from '#core/base/disk-error.ts';
-import {
-  describeIoError,
-  describeUnresolvedEntry,
-  findOpenError,
-  hasNonUtf8Name,
-  tryStat,
-} from './file-access.ts';
+import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
+import type { Message } from '#core/base/message.ts';
+import { describeUnresolvedEntry, findOpenError, hasNonUtf8Name, tryStat } from './file-access.ts';
 import { matchSegmentFileName } from './file-names.ts';
 import { looksPreallocated } from './preallocation.ts';
 
@@ -31,6 +26,8 @@ export interface PartitionDirectoryProblem {
   readonly kind: 'unreadable' | 'no-log';
   /** User-facing explanation. */
   readonly reason: string;
+  /** The file system error, if the directory is unreadable. */
+  readonly cause?: Message;
 }
 
 export interface PartitionDirectoryListing {
@@ -51,9 +48,9 @@ export function readPartitionDirectory(disk: Disk, directory: string): Partition
     if (!isDiskError(error)) throw error;
     // A running broker renames the directory when its topic is deleted.
     if (error.code === 'ENOENT' && !hasNonUtf8Name(directory)) return { entries: [], segments: [] };
-    const cause = error.code === 'ENOENT' ? describeUnresolvedEntry(directory) : describeIoError(error);
-    const reason = `it cannot be read: ${cause}`;
-    return { entries: [], segments: [], fault: { kind: 'unreadable', reason } };
+    const cause = error.code === 'ENOENT' ? describeUnresolvedEntry(directory) : describeDiskError(error);
+    const reason = `it cannot be read: ${cause.text}`;
+    return { entries: [], segments: [], fault: { kind: 'unreadable', reason, cause } };
   }
   const segments = entries.flatMap((entry) => toSegmentFile(disk, directory, entry) ?? []);
   const active = segments.at(-1);
@@ -68,7 +65,7 @@ function toSegmentFile(disk: Disk, directory: string, { name, isFile }: DiskEntr
   const parsed = matchSegmentFileName(name);
   if (!isFile || parsed?.kind !== 'log') return undefined;
   const path = `${directory}/${name}`;
-  const refusal = findOpenError(disk, path);
+  const refusal = findOpenError(disk, path)?.text;
   const segment = { baseOffset: Number(parsed.base), path, size: tryStat(disk, path)?.size ?? 0 };
   return refusal === undefined ? segment : { ...segment, refusal };
 }

@@ -1,15 +1,11 @@
 /** Discovers the partitions and segments in a log directory, a partition directory or a single file. */
 
 import type { Disk, DiskEntry, DiskStat } from '#core/base/disk.ts';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
+import { type Message, MessageError } from '#core/base/message.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { comparePartitions, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
-import {
-  describeIoError,
-  describeUnresolvedEntry,
-  findOpenError,
-  SPECIAL_FILE_REASON,
-} from './file-access.ts';
+import { describeUnresolvedEntry, findOpenError } from './file-access.ts';
 import { exceedsMaxOffset } from './file-names.ts';
 import { readOffsetCheckpoint } from './offset-checkpoint.ts';
 import {
@@ -17,6 +13,7 @@ import {
   readPartitionDirectory,
   type SegmentFile,
 } from './partition-directory.ts';
+import { pathMessage } from './path-messages.ts';
 import { looksPreallocated } from './preallocation.ts';
 
 const LOG_NAME = /^([0-9]{20})\.log$/;
@@ -33,14 +30,17 @@ export interface PartitionFiles extends TopicPartition {
 }
 
 /** Thrown when a path cannot be inspected. The message gives the reason and a remedy. */
-export class NotALogError extends Error {
+export class NotALogError extends MessageError {
   override readonly name = 'NotALogError';
 }
 
 /** Thrown when a user-supplied path exists but cannot be read. */
 export class UnreadableError extends NotALogError {
-  constructor(path: string, reason: string, options?: ErrorOptions) {
-    super(`${path} cannot be read: ${reason}`, options);
+  readonly path: string;
+
+  constructor(path: string, reason: Message, options?: ErrorOptions) {
+    super(pathMessage('path.unreadable', { path, reason }), options);
+    this.path = path;
   }
 }
 
@@ -63,11 +63,9 @@ export function statUserPath(disk: Disk, path: string): DiskStat {
   const stat = statOrThrow(disk, path);
   if (stat === undefined) {
     if (isListed(disk, path)) throw new UnreadableError(path, describeUnresolvedEntry(path));
-    throw new NotALogError(
-      `${path} does not exist. Give a log directory, a partition directory or a file of one.`,
-    );
+    throw new NotALogError(pathMessage('path.missing', { path }));
   }
-  if (!stat.isFile && !stat.isDirectory) throw new UnreadableError(path, SPECIAL_FILE_REASON);
+  if (!stat.isFile && !stat.isDirectory) throw new UnreadableError(path, pathMessage('path.specialFile'));
   return stat;
 }
 
@@ -76,7 +74,7 @@ function statOrThrow(disk: Disk, path: string): DiskStat | undefined {
     return disk.stat(path);
   } catch (error) {
     if (!isDiskError(error)) throw error;
-    throw new UnreadableError(path, describeIoError(error), { cause: error });
+    throw new UnreadableError(path, describeDiskError(error), { cause: error });
   }
 }
 
@@ -89,7 +87,7 @@ export function listUserDirectory(disk: Disk, path: string): readonly DiskEntry[
     return disk.list(path);
   } catch (error) {
     if (!isDiskError(error)) throw error;
-    throw new UnreadableError(path, describeIoError(error), { cause: error });
+    throw new UnreadableError(path, describeDiskError(error), { cause: error });
   }
 }
 
@@ -172,9 +170,7 @@ function* scanDirectories(disk: Disk, path: string): Generator<void, readonly Pa
     yield;
   }
   if (partitions.length === 0) {
-    throw new NotALogError(
-      `${path} holds no partition. Expected folders like orders-0 with files of 20 digits and .log.`,
-    );
+    throw new NotALogError(pathMessage('path.noPartitions', { path }));
   }
   return partitions.sort(comparePartitions);
 }
@@ -186,14 +182,10 @@ function* scanDirectories(disk: Disk, path: string): Generator<void, readonly Pa
 export function toSingleSegmentPartition(disk: Disk, path: string, size: number): PartitionFiles {
   const base = LOG_NAME.exec(baseName(path))?.[1];
   if (base === undefined) {
-    throw new NotALogError(
-      `${baseName(path)} is not a Kafka log file, nor one beside it. Expected 20 digits and .log, .index, .timeindex, .txnindex or .snapshot; a checkpoint; or partition.metadata.`,
-    );
+    throw new NotALogError(pathMessage('path.notALog', { name: baseName(path) }));
   }
   if (exceedsMaxOffset(base)) {
-    throw new NotALogError(
-      `${baseName(path)} is not a Kafka log file: its name is beyond the largest offset, 9223372036854775807. Expected 20 digits that are an offset.`,
-    );
+    throw new NotALogError(pathMessage('path.offsetTooLarge', { name: baseName(path) }));
   }
   const openError = findOpenError(disk, path);
   if (openError !== undefined) throw new UnreadableError(path, openError);

@@ -1,10 +1,9 @@
 import type { Disk } from '#core/base/disk.ts';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { nextBatchSize, SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_LOG_OVERHEAD, RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { describeIoError } from './file-access.ts';
 import type { InspectedBatch, LazyBatch, SegmentReadFailure } from './inspected-batch.ts';
 import { checkUnusedTail, type LogFile } from './preallocation.ts';
 import { openBatch, readBatch, type YieldCallback } from './read-batch.ts';
@@ -22,7 +21,7 @@ interface ReadingOptions {
 /** Returns a user-facing reason for a decode or I/O error. Rethrows other errors. */
 function describeReadError(error: unknown): string {
   if (error instanceof DecodeError) return error.message;
-  if (isDiskError(error)) return `it cannot be read: ${describeIoError(error)}`;
+  if (isDiskError(error)) return `it cannot be read: ${describeDiskError(error).text}`;
   throw error;
 }
 

@@ -13,7 +13,7 @@
  * following batch, is reported as 'order' and skipped. An I/O error is reported as 'unreadable' and ends the scan.
  */
 
-import { isDiskError } from '#core/base/disk-error.ts';
+import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { LENGTH, MAGIC } from '#core/protocol/records/batch-layout.ts';
 import { canReadSync, openRecords, openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
@@ -21,7 +21,6 @@ import { SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_HEADER_SIZE, RecordBatch, readLong } from '#core/protocol/records/record-batch.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
-import { describeIoError } from '../read/file-access.ts';
 import { checkUnusedTail, type LogFile } from '../read/preallocation.ts';
 import { BatchTooLargeError, isTooLarge } from './batch-too-large-error.ts';
 import { BatchVerifier, LOADABLE_BATCH_SIZE_MAX } from './batch-verifier.ts';
@@ -141,7 +140,7 @@ export class SegmentScanner {
 
   /** Ends the scan after an I/O error, because each further read of a failing device can take seconds. */
   #handleIoError(error: Error & { readonly code: string }): ScanStep {
-    const found = `it cannot be read: ${describeIoError(error)}`;
+    const found = `it cannot be read: ${describeDiskError(error).text}`;
     this.corruption = {
       kind: 'unreadable',
       position: this.#position,

@@ -1,10 +1,9 @@
 import type { Cancel, Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
 import { TaskCancelledError, type TaskProgress } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
-import { describeIoError } from '#core/inspect/read/file-access.ts';
 import { NotALogError, UnreadableError } from '#core/inspect/read/partition-files.ts';
 import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import type { OffsetSummaryOptions } from '#core/inspect/summary/offset-summary.ts';
@@ -183,7 +182,7 @@ export async function withUserErrors<T>(path: string, read: () => Promise<T>): P
       throw labError('NOT_A_LOG', what, hint ?? null);
     }
     if (isDiskError(error)) {
-      throw labError('CANNOT_READ', `${path} cannot be read: ${describeIoError(error)}`);
+      throw labError('CANNOT_READ', `${path} cannot be read: ${describeDiskError(error).text}`);
     }
     throw error;
   }

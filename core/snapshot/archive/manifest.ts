@@ -28,6 +28,7 @@ import {
   type SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
+import { snapshotMessage } from '../snapshot-messages.ts';
 
 /** Entry names in a snapshot archive. */
 export const ARCHIVE_FILES = {
@@ -154,15 +155,16 @@ export function parseManifest(text: string): SnapshotManifest {
     const version = parse(object({ format: literal(FORMAT), version: unknown() }), value);
     if (version.version !== VERSION) {
       throw new InvalidSnapshotError(
-        `it is of version ${JSON.stringify(version.version)}; this Fencepost reads version ${VERSION}`,
+        snapshotMessage('snapshot.version', { version: JSON.stringify(version.version), supported: VERSION }),
       );
     }
     return parse(manifestSchema, value) as SnapshotManifest;
   } catch (error) {
-    if (error instanceof SyntaxError) throw new InvalidSnapshotError(`${ARCHIVE_FILES.facts} is not JSON`);
+    if (error instanceof SyntaxError)
+      throw new InvalidSnapshotError(snapshotMessage('snapshot.invalidJson', { name: ARCHIVE_FILES.facts }));
     if (!(error instanceof ValiError)) throw error;
     throw new InvalidSnapshotError(
-      `${ARCHIVE_FILES.facts} is not what a pack says of itself: ${error.message}`,
+      snapshotMessage('snapshot.invalidManifest', { name: ARCHIVE_FILES.facts, detail: error.message }),
     );
   }
 }

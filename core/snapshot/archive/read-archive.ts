@@ -5,9 +5,10 @@
 
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Disk, DiskFile } from '#core/base/disk.ts';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Task } from '#core/base/task.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
+import { snapshotMessage } from '../snapshot-messages.ts';
 import type { ZipEntry } from '../zip/zip-format.ts';
 import { ZipReader } from '../zip/zip-reader.ts';
 import { ARCHIVE_FILES, parseManifest, type SnapshotManifest } from './manifest.ts';
@@ -76,7 +77,9 @@ function assertFreeSpace(disk: Disk, folder: string, entries: readonly ZipEntry[
     0,
   );
   if (neededBytes > freeBytes)
-    throw new InvalidSnapshotError(`unpacked it takes ${neededBytes} bytes, and ${freeBytes} are free`);
+    throw new InvalidSnapshotError(
+      snapshotMessage('snapshot.noSpace', { needed: neededBytes, free: freeBytes }),
+    );
 }
 
 async function withArchive<T>(
@@ -92,7 +95,7 @@ async function withArchive<T>(
     const names = new Set(reader.entries.map(({ name }) => name));
     for (const needed of [ARCHIVE_FILES.facts, ARCHIVE_FILES.checksums]) {
       if (!names.has(needed))
-        throw new InvalidSnapshotError(`it is a ZIP file, but no evidence pack: it has no ${needed}`);
+        throw new InvalidSnapshotError(snapshotMessage('snapshot.notASnapshot', { name: needed }));
     }
     const sums = parseChecksums(await readTextEntry(reader, ARCHIVE_FILES.checksums), names);
     work.beginPhase(
@@ -101,7 +104,8 @@ async function withArchive<T>(
     );
     return await use(reader, sums);
   } catch (error) {
-    if (isDiskError(error) && error.code === 'EISDIR') throw new InvalidSnapshotError('it is a folder');
+    if (isDiskError(error) && error.code === 'EISDIR')
+      throw new InvalidSnapshotError(describeDiskError(error));
     throw error;
   } finally {
     file.close();
@@ -115,14 +119,18 @@ function parseChecksums(text: string, names: ReadonlySet<string>): ReadonlyMap<s
     if (line === '') continue;
     const [, sum, name] = CHECKSUM_LINE.exec(line) ?? [];
     if (sum === undefined || name === undefined)
-      throw new InvalidSnapshotError(`${ARCHIVE_FILES.checksums} is not a list of checksums`);
-    if (!names.has(name)) throw new InvalidSnapshotError(`${name} has a checksum, but is missing`);
-    if (sums.has(name)) throw new InvalidSnapshotError(`${name} has two checksums`);
+      throw new InvalidSnapshotError(
+        snapshotMessage('snapshot.invalidChecksums', { name: ARCHIVE_FILES.checksums }),
+      );
+    if (!names.has(name))
+      throw new InvalidSnapshotError(snapshotMessage('snapshot.listedButMissing', { name }));
+    if (sums.has(name))
+      throw new InvalidSnapshotError(snapshotMessage('snapshot.duplicateChecksum', { name }));
     sums.set(name, sum);
   }
   for (const name of names) {
     if (name !== ARCHIVE_FILES.checksums && !sums.has(name))
-      throw new InvalidSnapshotError(`${name} has no checksum`);
+      throw new InvalidSnapshotError(snapshotMessage('snapshot.noChecksum', { name }));
   }
   return sums;
 }
@@ -149,7 +157,7 @@ async function checkEntry(
   }
   const expected = sums.get(entry.name);
   if (expected !== undefined && digest.hex() !== expected) {
-    throw new InvalidSnapshotError(`${entry.name} does not match its SHA-256 checksum`);
+    throw new InvalidSnapshotError(snapshotMessage('snapshot.checksumMismatch', { name: entry.name }));
   }
 }
 
@@ -163,9 +171,7 @@ async function extractEntry(
   const path = `${folder}/${entry.name}`;
   disk.makeDirectory(path.slice(0, path.lastIndexOf('/')));
   if (disk.exists(path)) {
-    throw new InvalidSnapshotError(
-      `${entry.name} is there already: this disk takes it and another name for one`,
-    );
+    throw new InvalidSnapshotError(snapshotMessage('snapshot.nameCollision', { name: entry.name }));
   }
   let file: DiskFile | undefined;
   try {
@@ -183,9 +189,11 @@ async function extractEntry(
 
 async function readTextEntry(reader: ZipReader, name: string): Promise<string> {
   const entry = reader.entries.find((candidate) => candidate.name === name);
-  if (entry === undefined) throw new InvalidSnapshotError(`it has no ${name}`);
+  if (entry === undefined) throw new InvalidSnapshotError(snapshotMessage('snapshot.entryMissing', { name }));
   if (entry.sizeBytes > SMALL_FILE_MAX)
-    throw new InvalidSnapshotError(`${name} is too large: ${entry.sizeBytes} bytes`);
+    throw new InvalidSnapshotError(
+      snapshotMessage('snapshot.entryTooLarge', { name, size: entry.sizeBytes }),
+    );
   const chunks: Buffer[] = [];
   for await (const chunk of reader.read(entry)) chunks.push(chunk);
   return Buffer.concat(chunks).toString('utf8');

@@ -2,6 +2,7 @@ import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { countPackets } from '../capture/count-packets.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
+import { snapshotMessage } from '../snapshot-messages.ts';
 import { readPrefix } from '../source/log-snapshot.ts';
 import { ARCHIVE_FILES, type SnapshotManifest } from './manifest.ts';
 
@@ -22,7 +23,11 @@ export async function verifyHistory(
   );
   if (events !== facts.timeline.events) {
     throw new InvalidSnapshotError(
-      `${ARCHIVE_FILES.facts} says that there are ${facts.timeline.events} events, ${ARCHIVE_FILES.timeline} has ${events}`,
+      snapshotMessage('snapshot.eventCount', {
+        declared: facts.timeline.events,
+        file: ARCHIVE_FILES.timeline,
+        found: events,
+      }),
     );
   }
   const packets = await countIfExists(disk, `${folder}/${ARCHIVE_FILES.frames}`, (path) =>
@@ -30,7 +35,11 @@ export async function verifyHistory(
   );
   if (packets !== facts.frames.packets) {
     throw new InvalidSnapshotError(
-      `${ARCHIVE_FILES.facts} says that there are ${facts.frames.packets} packets, ${ARCHIVE_FILES.frames} has ${packets}`,
+      snapshotMessage('snapshot.packetCount', {
+        declared: facts.frames.packets,
+        file: ARCHIVE_FILES.frames,
+        found: packets,
+      }),
     );
   }
 }

@@ -17,6 +17,7 @@ import type {
 } from '#core/lab-api/views/snapshot-views.ts';
 import { HIGH_WATERMARK_CHECKPOINT, RECOVERY_POINT_CHECKPOINT } from '#core/log/directory/checkpoint-file.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
+import { snapshotMessage } from '../snapshot-messages.ts';
 import { createCorruptionChecks, createCorruptionChecksAfterCrash } from '../summary/corruption-checks.ts';
 import { summarizePartition } from '../summary/summarize-partition.ts';
 import { countTrustedSegments } from '../summary/trusted-segments.ts';
@@ -78,14 +79,11 @@ function assertSamePartitions(
 ): void {
   const found = new Set(partitions.map(partitionName));
   for (const name of declared.keys()) {
-    if (!found.has(name))
-      throw new InvalidSnapshotError(`${ARCHIVE_FILES.facts} tells of ${name}, of which it has no log`);
+    if (!found.has(name)) throw new InvalidSnapshotError(snapshotMessage('snapshot.logMissing', { name }));
   }
   for (const name of found) {
     if (!declared.has(name))
-      throw new InvalidSnapshotError(
-        `it has a log of ${name}, of which ${ARCHIVE_FILES.facts} does not tell`,
-      );
+      throw new InvalidSnapshotError(snapshotMessage('snapshot.logUnlisted', { name }));
   }
 }
 
@@ -150,27 +148,43 @@ function assertSameOffsets(declared: SnapshotPartitionView, { offsets, highWater
   const matches = (key: keyof Offsets): boolean => offsets.some((entry) => entry[key] === declared[key]);
   if (!matches('logStartOffset')) {
     throw new InvalidSnapshotError(
-      `${ARCHIVE_FILES.facts} says that ${name} starts at ${declared.logStartOffset}, its log starts at ${found.logStartOffset}`,
+      snapshotMessage('snapshot.logStartOffset', {
+        name,
+        declared: declared.logStartOffset,
+        found: found.logStartOffset,
+      }),
     );
   }
   if (!matches('logEndOffset')) {
     throw new InvalidSnapshotError(
-      `${ARCHIVE_FILES.facts} says that ${name} ends at ${declared.logEndOffset}, its log ends at ${found.logEndOffset}`,
+      snapshotMessage('snapshot.logEndOffset', {
+        name,
+        declared: declared.logEndOffset,
+        found: found.logEndOffset,
+      }),
     );
   }
   if (!matches('lastStableOffset')) {
     throw new InvalidSnapshotError(
-      `${ARCHIVE_FILES.facts} says that the last stable offset of ${name} is ${declared.lastStableOffset}, by its log it is ${found.lastStableOffset}`,
+      snapshotMessage('snapshot.lastStableOffset', {
+        name,
+        declared: declared.lastStableOffset,
+        found: found.lastStableOffset,
+      }),
     );
   }
   if (declared.highWatermark !== (highWatermark ?? declared.logEndOffset)) {
     throw new InvalidSnapshotError(
-      `${ARCHIVE_FILES.facts} says that the high watermark of ${name} is ${declared.highWatermark}, by its files it is ${highWatermark ?? declared.logEndOffset}`,
+      snapshotMessage('snapshot.highWatermark', {
+        name,
+        declared: declared.highWatermark,
+        found: highWatermark ?? declared.logEndOffset,
+      }),
     );
   }
   if (!matches('sizeBytes')) {
     throw new InvalidSnapshotError(
-      `${ARCHIVE_FILES.facts} says that ${name} has ${declared.sizeBytes} bytes, its log has ${found.sizeBytes}`,
+      snapshotMessage('snapshot.logSize', { name, declared: declared.sizeBytes, found: found.sizeBytes }),
     );
   }
 }

@@ -1,6 +1,8 @@
 import type { Disk, DiskFile } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
+import { MessageError } from '#core/base/message.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
+import { snapshotMessage } from '../snapshot-messages.ts';
 
 /** Type of an output file, named after its extension. */
 export type OutputKind = 'fence' | 'csv' | 'json' | 'zip' | 'log';
@@ -21,7 +23,7 @@ const LOG_FILE = /^[0-9]{20}\.log$/;
  * Thrown when writing to a path could overwrite unrelated data or modify a Kafka directory. The message gives the
  * reason.
  */
-export class UnsafeOutputPathError extends Error {
+export class UnsafeOutputPathError extends MessageError {
   override readonly name = 'UnsafeOutputPathError';
 }
 
@@ -42,12 +44,9 @@ export function assertSafeOutputPath(disk: Disk, path: string, kind: OutputKind)
     throw Object.assign(new Error(`${code}: ${path} is ${fileType}`), { code, path });
   }
   if (stat.size === 0) return;
-  if (kind === 'log')
-    throw new UnsafeOutputPathError('there is a file of that name, and a log is never replaced');
+  if (kind === 'log') throw new UnsafeOutputPathError(snapshotMessage('snapshot.segmentExists'));
   if (!path.toLowerCase().endsWith(`.${kind}`))
-    throw new UnsafeOutputPathError(
-      `there is a file of that name, and only a .${kind} file would be replaced`,
-    );
+    throw new UnsafeOutputPathError(snapshotMessage('snapshot.otherFileExists', { kind }));
 }
 
 /**
@@ -57,7 +56,7 @@ export function assertSafeOutputPath(disk: Disk, path: string, kind: OutputKind)
 export function assertOutsideKafkaDirectory(disk: Disk, path: string): void {
   for (const folder of listAncestors(resolveParentLinks(disk, path)))
     if (isKafkaDirectory(disk, folder))
-      throw new UnsafeOutputPathError(`it would lie in ${folder}, a directory of Kafka's logs`);
+      throw new UnsafeOutputPathError(snapshotMessage('snapshot.insideLogDirectory', { folder }));
 }
 
 /** Returns true if the path, with symlinks resolved, is `folder` or is inside it. */

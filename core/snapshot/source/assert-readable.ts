@@ -7,7 +7,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import { identifyAuxiliaryFile, tryListDirectory } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { describeNonFile, findOpenError } from '#core/inspect/read/file-access.ts';
 import { describeInvalidName, matchSegmentFileName } from '#core/inspect/read/file-names.ts';
-import { baseName, NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import { baseName, type PartitionFiles, UnreadableError } from '#core/inspect/read/partition-files.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { CLEAN_SHUTDOWN_FILE } from '#core/log/directory/log-directory.ts';
 import { META_PROPERTIES_FILE } from '#core/log/directory/meta-properties.ts';
@@ -31,8 +31,8 @@ export function assertDirectoryReadable(disk: Disk, directory: string): void {
  * @throws {NotALogError} If one is unreadable.
  */
 export function assertPartitionReadable(disk: Disk, { directory, fault }: PartitionFiles): void {
-  if (fault?.kind === 'unreadable') {
-    throw new NotALogError(`${directory} ${fault.reason.replace(/^it /, '')}`);
+  if (fault?.cause !== undefined) {
+    throw new UnreadableError(directory, fault.cause);
   }
   for (const entry of tryListDirectory(disk, directory)) {
     const isKafkaFile =
@@ -44,7 +44,7 @@ export function assertPartitionReadable(disk: Disk, { directory, fault }: Partit
 function assertFileReadable(disk: Disk, directory: string, { name, isFile }: DiskEntry): void {
   const path = `${directory}/${name}`;
   const reason = isFile ? findOpenError(disk, path) : describeNonFile(disk, path);
-  if (reason !== undefined) throw new NotALogError(`${path} cannot be read: ${reason}`);
+  if (reason !== undefined) throw new UnreadableError(path, reason);
 }
 
 /** Reports exclusions from a snapshot: a partition without segments, and files with names that Kafka cannot use. */

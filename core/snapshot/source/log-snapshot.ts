@@ -1,11 +1,13 @@
 import type { Disk, DiskFile } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
+import { MessageError } from '#core/base/message.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type {
   PreparedTransactionView,
   SnapshotCheck,
   SnapshotPartitionView,
 } from '#core/lab-api/views/snapshot-views.ts';
+import { snapshotMessage } from '../snapshot-messages.ts';
 
 /** Bytes per read. Small enough that checksumming a chunk does not block the event loop. */
 const CHUNK_SIZE = 256 * 1024;
@@ -44,7 +46,7 @@ export interface LogSnapshot {
 export type PartitionFilter = (partition: TopicPartition) => boolean;
 
 /** Thrown when the source of a snapshot is in use or changes while it is read. The message is user-facing. */
-export class SnapshotChangedError extends Error {
+export class SnapshotChangedError extends MessageError {
   override readonly name = 'SnapshotChangedError';
 }
 
@@ -98,7 +100,7 @@ export function openSourceFile(disk: Disk, path: string): DiskFile {
 /** Converts ENOENT for a previously listed file to `SnapshotChangedError`. Returns other errors unchanged. */
 export function mapMissingFileError(error: unknown, path: string): unknown {
   return isDiskError(error) && error.code === 'ENOENT'
-    ? new SnapshotChangedError(`${path} was removed while it was read; try again`)
+    ? new SnapshotChangedError(snapshotMessage('snapshot.sourceDeleted', { path }))
     : error;
 }
 
@@ -113,7 +115,7 @@ export function* readPrefix(disk: Disk, path: string, sizeBytes: number): Genera
     for (let done = 0; done < sizeBytes; ) {
       const bytesRead = file.read(done, chunk, 0, Math.min(chunk.length, sizeBytes - done));
       if (bytesRead === 0) {
-        throw new SnapshotChangedError(`${path} became shorter while it was copied; export again`);
+        throw new SnapshotChangedError(snapshotMessage('snapshot.sourceTruncated', { path }));
       }
       done += bytesRead;
       yield chunk.subarray(0, bytesRead);

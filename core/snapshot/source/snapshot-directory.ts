@@ -32,6 +32,7 @@ import {
 import { importClusterState } from '#core/log/kraft/import-state.ts';
 import { decodeProducerSnapshot } from '#core/log/producer-state/producer-snapshot.ts';
 import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';
+import { snapshotMessage } from '../snapshot-messages.ts';
 import { assertDirectoryReadable, assertPartitionReadable, checkExcludedFiles } from './assert-readable.ts';
 import {
   type CheckpointedPartition,
@@ -145,9 +146,7 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
         segments.some(({ path, size }) => disk.stat(path)?.size !== size),
       );
       if (!isSame || hasSizeChanged) {
-        throw new SnapshotChangedError(
-          `${directory} changed while it was copied; export again once nothing writes to it`,
-        );
+        throw new SnapshotChangedError(snapshotMessage('snapshot.sourceChanged', { directory }));
       }
     },
     release: () => undefined,
@@ -161,9 +160,7 @@ function sumSegmentBytes(partitions: readonly PartitionFiles[]): number {
 function assertNotLocked(disk: Disk, directory: string): void {
   const holder = disk.lockHolder(`${directory}/${LOCK_FILE}`);
   if (holder === undefined) return;
-  throw new SnapshotChangedError(
-    `${directory} is in use by process ${holder}: stop it first, or copy the directory and export the copy; a lab that runs exports its own data under Evidence`,
-  );
+  throw new SnapshotChangedError(snapshotMessage('snapshot.sourceLocked', { directory, holder }));
 }
 
 /** Returns true for the KRaft metadata log, which is not exported. */

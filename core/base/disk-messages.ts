@@ -1,0 +1,31 @@
+import { defineMessages, type Translation } from './message.ts';
+
+/** Causes of file system errors, each with a remedy. They follow a clause that names the operation and path. */
+export const diskMessage = defineMessages({
+  'disk.denied': 'permission denied; check the owner and permissions',
+  'disk.full': 'the disk is full; free up space or use another disk',
+  'disk.quota': 'the disk quota is exceeded; free up space or use another disk',
+  'disk.readOnly': 'the volume is read-only; make it writable or use another volume',
+  'disk.notFound': 'no such file or directory; check the path',
+  'disk.cannotCreate': 'the directory cannot be created; check that the volume is writable',
+  'disk.isDirectory': 'it is a directory; specify a file',
+  'disk.exists': 'the path is taken by a file that cannot be replaced; use another path',
+  'disk.linkLoop': 'it is a circular symbolic link; fix or remove the link',
+  'disk.tooManyFiles': 'too many open files; raise the limit (ulimit -n)',
+  'disk.io': 'the device reported an I/O error; check the disk',
+});
+
+/** Korean templates for `diskMessage`. */
+export const diskMessagesKo: Translation<typeof diskMessage> = {
+  'disk.denied': '접근 권한이 없습니다. 소유자와 권한을 확인하세요.',
+  'disk.full': '디스크가 가득 찼습니다. 공간을 확보하거나 다른 디스크를 사용하세요.',
+  'disk.quota': '디스크 할당량을 초과했습니다. 공간을 확보하거나 다른 디스크를 사용하세요.',
+  'disk.readOnly': '읽기 전용 볼륨입니다. 쓰기를 허용하거나 다른 볼륨을 사용하세요.',
+  'disk.notFound': '파일이나 디렉터리가 없습니다. 경로를 확인하세요.',
+  'disk.cannotCreate': '디렉터리를 만들 수 없습니다. 쓰기 가능한 볼륨인지 확인하세요.',
+  'disk.isDirectory': '디렉터리입니다. 파일을 지정하세요.',
+  'disk.exists': '덮어쓸 수 없는 파일이 이미 있습니다. 다른 경로를 사용하세요.',
+  'disk.linkLoop': '순환하는 심볼릭 링크입니다. 링크를 수정하거나 삭제하세요.',
+  'disk.tooManyFiles': '열린 파일이 너무 많습니다. 한도(ulimit -n)를 늘리세요.',
+  'disk.io': '장치에서 I/O 오류가 발생했습니다. 디스크를 점검하세요.',
+};

@@ -1,0 +1,17 @@
+import { defineMessages } from '#core/base/message.ts';
+
+/** Reasons why a path cannot be opened as a Kafka log. */
+export const pathMessage = defineMessages({
+  'path.unreadable': '{path} cannot be read: {reason}',
+  'path.brokenLink': 'it is a broken symbolic link; restore its target or remove the link',
+  'path.specialFile': 'it is a pipe, socket or device, not a regular file; move it elsewhere',
+  'path.directory': 'it is a directory, not a regular file; move it elsewhere',
+  'path.nonUtf8Name': 'its name is not UTF-8; rename it',
+  'path.missing': '{path} does not exist. Specify a log directory, a partition directory or a segment file.',
+  'path.noPartitions':
+    '{path} contains no partitions. Expected directories such as orders-0 that contain .log segments.',
+  'path.notALog':
+    '{name} is not a Kafka log file. Expected a 20-digit offset followed by .log, .index, .timeindex, .txnindex or .snapshot, a checkpoint file, or partition.metadata.',
+  'path.offsetTooLarge':
+    '{name} is not a Kafka log file: its name exceeds the largest offset, 9223372036854775807. Rename it to its base offset.',
+});
