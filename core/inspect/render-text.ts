@@ -1,5 +1,6 @@
 /** Renders inspection reports as text, one line per record or entry. Terminal control characters are escaped. */
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { segmentFileName } from '#core/format/file-names.ts';
 import type { AuxiliaryEntry } from './auxiliary/auxiliary-entry.ts';
 import type { AuxiliaryFileCorruption } from './auxiliary/auxiliary-file.ts';
 import type { PartitionReport, RecordReport } from './transactions/partition-report.ts';
@@ -38,7 +39,7 @@ function renderAfterCorruption({ damage, segments, behindDamage }: PartitionRepo
   if (damage === null || segments.length === 0) return [];
   if (behindDamage === undefined) return ['  no batch that can be trusted follows'];
   const { segment, position, offset, records } = behindDamage;
-  const file = `${String(segment).padStart(20, '0')}.log`;
+  const file = segmentFileName(segment, 'log');
   return [`  reading goes on at offset ${offset}: ${file}, byte ${position}`, ...records.map(renderRecord)];
 }
 

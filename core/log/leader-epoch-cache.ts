@@ -1,7 +1,7 @@
 import type { Disk } from '#core/base/disk.ts';
+import { LEADER_EPOCH_FILE } from '#core/format/file-names.ts';
 import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';
 import { formatCheckpoint, readCheckpoint } from './directory/checkpoint-file.ts';
-import { LEADER_EPOCH_FILE } from './file-names.ts';
 import type { EpochEndOffset } from './log-types.ts';
 import { syncFile } from './sync-file.ts';
 

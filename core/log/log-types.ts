@@ -1,7 +1,7 @@
 /** Parameter and result types of `PartitionLog`. */
 import type { CheckRecorder } from '#core/events/produce-checks.ts';
+import type { SegmentFileKind } from '#core/format/file-names.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
-import type { SegmentFileKind } from './file-names.ts';
 
 /**
  * The source of an append, which determines its validation.

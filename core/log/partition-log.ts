@@ -1,11 +1,11 @@
 import { isDiskError } from '#core/base/disk-error.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
+import { segmentFileName } from '#core/format/file-names.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { CleanableRange } from './cleaner/cleanable-range.ts';
 import { computeCleanableRange } from './cleaner/cleanable-range.ts';
 import type { CleaningOptions, CleaningResult } from './cleaner/cleaning-round.ts';
 import { cleanLog } from './cleaner/cleaning-round.ts';
-import { segmentFileName } from './file-names.ts';
 import type { AbortedTxn } from './indexes/transaction-index.ts';
 import { appendBatch } from './log-append.ts';
 import type { LogCapture } from './log-capture.ts';

@@ -1,8 +1,21 @@
 /** Annotates index, producer snapshot and checkpoint files for the hex view, up to the first malformed entry. */
 
+import type { EntryLayout, FieldTypes } from '#core/format/entry-layout.ts';
+import {
+  OFFSET_INDEX_ENTRY,
+  TIME_INDEX_ENTRY,
+  TXN_INDEX_ENTRY,
+  TXN_INDEX_VERSION,
+} from '#core/format/indexes.ts';
+import {
+  computeProducerSnapshotCrc,
+  PRODUCER_SNAPSHOT_ENTRY,
+  PRODUCER_SNAPSHOT_HEADER,
+  PRODUCER_SNAPSHOT_VERSION,
+} from '#core/format/producer-snapshot.ts';
 import type { ByteMessageId } from '#core/lab-api/views/byte-messages.ts';
 import type { SourceFileKind } from '#core/lab-api/views/log-source-views.ts';
-import { crc32c } from '#core/protocol/records/checksum.ts';
+import { formatChecksum } from '#core/protocol/records/checksum.ts';
 import { annotateBatch } from './annotate-batch.ts';
 import {
   annotateCleanShutdown,
@@ -11,10 +24,22 @@ import {
   annotatePartitionMetadata,
   annotateProperties,
 } from './annotate-text.ts';
-import type { ByteAnnotations, ByteAnnotator } from './byte-annotator.ts';
+import type { ByteAnnotations, ByteAnnotator, FieldInfo } from './byte-annotator.ts';
 import { annotate } from './byte-annotator.ts';
 
-const SNAPSHOT_CRC_FROM = 6;
+/** Descriptions of the producer snapshot fields in which a negative value means "none". */
+const ABSENT_VALUES: { readonly [field: string]: ByteMessageId } = {
+  lastSequence: 'snapshot.noSequence',
+  lastOffset: 'snapshot.noOffset',
+  timestamp: 'snapshot.noTimestamp',
+  coordinatorEpoch: 'snapshot.noMarker',
+  currentTxnFirstOffset: 'snapshot.noTransaction',
+};
+
+type DescribeField<T> = (
+  name: keyof T & string,
+  value: number,
+) => Pick<FieldInfo, 'say'> & Partial<FieldInfo>;
 
 /** Location of the bytes being annotated. */
 export interface FileContext {
@@ -43,15 +68,27 @@ function walkFile(
   annotator: ByteAnnotator,
   context: FileContext,
 ): void {
+  const toParams = (name: string, value: number) =>
+    name === 'relativeOffset' ? { offset: context.baseOffset + value } : {};
   switch (kind) {
     case 'index':
-      forEachEntry(annotator, 8, (i) => annotateIndexEntry(annotator, i, context));
+      annotateIndex(annotator, OFFSET_INDEX_ENTRY, (name, value) => ({
+        say: `index.${name}`,
+        params: toParams(name, value),
+      }));
       break;
     case 'timeindex':
-      forEachEntry(annotator, 12, (i) => annotateTimeIndexEntry(annotator, i, context));
+      annotateIndex(annotator, TIME_INDEX_ENTRY, (name, value) => ({
+        say: `timeindex.${name}`,
+        params: toParams(name, value),
+      }));
       break;
     case 'txnindex':
-      forEachEntry(annotator, 34, (i) => annotateTransactionIndexEntry(annotator, i));
+      annotateIndex(annotator, TXN_INDEX_ENTRY, (name, value) => {
+        if (name === 'version' && value !== TXN_INDEX_VERSION)
+          annotator.reader.fail(`entry of version ${value}`);
+        return { say: `txnindex.${name}`, isDeciding: name !== 'version' && name !== 'lastStableOffset' };
+      });
       break;
     case 'snapshot':
       annotateProducerSnapshot(annotator, context);
@@ -74,177 +111,57 @@ function walkFile(
   }
 }
 
-function forEachEntry(annotator: ByteAnnotator, size: number, entry: (index: number) => void): void {
-  for (let i = 0; annotator.reader.remaining > 0; i++) {
-    if (annotator.reader.remaining < size)
-      annotator.reader.fail(`an entry has ${size} bytes, ${annotator.reader.remaining} are left`);
-    entry(i);
+function annotateEntry<T extends FieldTypes>(
+  annotator: ByteAnnotator,
+  layout: EntryLayout<T>,
+  prefix: string,
+  explain: DescribeField<T>,
+): void {
+  for (const { name, type } of layout.fields) {
+    annotator.readField(
+      (reader) => reader[type](),
+      (value) => ({ name: prefix + name, type, value, ...explain(name, value) }),
+    );
   }
 }
 
-function annotateIndexEntry(annotator: ByteAnnotator, index: number, { baseOffset }: FileContext): void {
-  annotator.readField(
-    (r) => r.int32(),
-    (value) => ({
-      name: `[${index}].relativeOffset`,
-      type: 'int32',
-      value,
-      say: 'index.relativeOffset',
-      params: { offset: baseOffset + value },
-    }),
-  );
-  annotator.readField(
-    (r) => r.int32(),
-    (value) => ({ name: `[${index}].position`, type: 'int32', value, say: 'index.position' }),
-  );
-}
-
-function annotateTimeIndexEntry(annotator: ByteAnnotator, index: number, { baseOffset }: FileContext): void {
-  annotator.readField(
-    (r) => r.int64(),
-    (value) => ({ name: `[${index}].timestamp`, type: 'int64', value, say: 'timeindex.timestamp' }),
-  );
-  annotator.readField(
-    (r) => r.int32(),
-    (value) => ({
-      name: `[${index}].relativeOffset`,
-      type: 'int32',
-      value,
-      say: 'timeindex.relativeOffset',
-      params: { offset: baseOffset + value },
-    }),
-  );
-}
-
-function annotateTransactionIndexEntry(annotator: ByteAnnotator, index: number): void {
-  const name = (field: string): string => `[${index}].${field}`;
-  annotator.readField(
-    (r) => {
-      const version = r.int16();
-      if (version !== 0) r.fail(`entry of version ${version}`);
-      return version;
-    },
-    (value) => ({ name: name('version'), type: 'int16', value, say: 'txnindex.version' }),
-  );
-  annotator.readField(
-    (r) => r.int64(),
-    (value) => ({
-      name: name('producerId'),
-      type: 'int64',
-      value,
-      say: 'txnindex.producerId',
-      isDeciding: true,
-    }),
-  );
-  annotator.readField(
-    (r) => r.int64(),
-    (value) => ({
-      name: name('firstOffset'),
-      type: 'int64',
-      value,
-      say: 'txnindex.firstOffset',
-      isDeciding: true,
-    }),
-  );
-  annotator.readField(
-    (r) => r.int64(),
-    (value) => ({
-      name: name('lastOffset'),
-      type: 'int64',
-      value,
-      say: 'txnindex.lastOffset',
-      isDeciding: true,
-    }),
-  );
-  annotator.readField(
-    (r) => r.int64(),
-    (value) => ({ name: name('lastStableOffset'), type: 'int64', value, say: 'txnindex.lastStableOffset' }),
-  );
+function annotateIndex<T extends FieldTypes>(
+  annotator: ByteAnnotator,
+  layout: EntryLayout<T>,
+  explain: DescribeField<T>,
+): void {
+  const { reader } = annotator;
+  for (let i = 0; reader.remaining > 0; i++) {
+    if (reader.remaining < layout.size)
+      reader.fail(`an entry has ${layout.size} bytes, ${reader.remaining} are left`);
+    annotateEntry(annotator, layout, `[${i}].`, explain);
+  }
 }
 
 function annotateProducerSnapshot(annotator: ByteAnnotator, { position }: FileContext): void {
-  const { buffer } = annotator.reader;
+  const { reader } = annotator;
   let count = Number.POSITIVE_INFINITY;
   if (position === 0) {
-    annotator.readField(
-      (r) => {
-        const version = r.int16();
-        if (version !== 1) r.fail(`producer snapshot of version ${version}`);
-        return version;
-      },
-      (value) => ({ name: 'version', type: 'int16', value, say: 'snapshot.version' }),
-    );
-    const computed = crc32c(buffer.subarray(SNAPSHOT_CRC_FROM)) >>> 0;
-    annotator.readField(
-      (r) => r.uint32(),
-      (value) => ({
-        name: 'crc',
-        type: 'uint32',
-        value: `0x${value.toString(16).padStart(8, '0')}`,
+    annotateEntry(annotator, PRODUCER_SNAPSHOT_HEADER, '', (name, value) => {
+      if (name === 'producerEntries') return { say: 'snapshot.count' };
+      if (name === 'version') {
+        if (value !== PRODUCER_SNAPSHOT_VERSION) reader.fail(`producer snapshot of version ${value}`);
+        return { say: 'snapshot.version' };
+      }
+      const computed = computeProducerSnapshotCrc(reader.buffer);
+      return {
+        value: formatChecksum(value),
         say: value === computed ? 'snapshot.crc' : 'snapshot.crcWrong',
-        params: { computed: `0x${computed.toString(16).padStart(8, '0')}` },
-      }),
-    );
-    count = annotator.readField(
-      (r) => r.int32(),
-      (value) => ({ name: 'producerEntries', type: 'int32', value, say: 'snapshot.count' }),
-    );
+        params: { computed: formatChecksum(computed) },
+      };
+    });
+    count = PRODUCER_SNAPSHOT_HEADER.read(reader.buffer).producerEntries;
   }
-  for (let i = 0; i < count && annotator.reader.remaining > 0; i++) annotateSnapshotEntry(annotator, i);
-}
-
-function annotateSnapshotEntry(annotator: ByteAnnotator, index: number): void {
-  /** Annotates an int64 field. `absentKey` is the message key for negative values. */
-  const annotateInt64 = (field: string, messageKey: ByteMessageId, absentKey = messageKey): void => {
-    annotator.readField(
-      (r) => r.int64(),
-      (value) => ({
-        name: `[${index}].${field}`,
-        type: 'int64',
-        value,
-        say: value < 0 ? absentKey : messageKey,
-        depth: 1,
-      }),
-    );
-  };
-  const annotateInt32 = (field: string, messageKey: ByteMessageId, absentKey = messageKey): void => {
-    annotator.readField(
-      (r) => r.int32(),
-      (value) => ({
-        name: `[${index}].${field}`,
-        type: 'int32',
-        value,
-        say: value < 0 ? absentKey : messageKey,
-        depth: 1,
-      }),
-    );
-  };
-  annotateInt64('producerId', 'snapshot.producerId');
-  annotator.readField(
-    (r) => r.int16(),
-    (value) => ({
-      name: `[${index}].producerEpoch`,
-      type: 'int16',
-      value,
-      say: 'snapshot.producerEpoch',
-      isDeciding: true,
+  for (let i = 0; i < count && reader.remaining > 0; i++) {
+    annotateEntry(annotator, PRODUCER_SNAPSHOT_ENTRY, `[${i}].`, (name, value) => ({
+      say: (value < 0 ? ABSENT_VALUES[name] : undefined) ?? `snapshot.${name}`,
+      isDeciding: name === 'producerEpoch' || name === 'currentTxnFirstOffset',
       depth: 1,
-    }),
-  );
-  annotateInt32('lastSequence', 'snapshot.lastSequence', 'snapshot.noSequence');
-  annotateInt64('lastOffset', 'snapshot.lastOffset', 'snapshot.noOffset');
-  annotateInt32('offsetDelta', 'snapshot.offsetDelta');
-  annotateInt64('timestamp', 'snapshot.timestamp', 'snapshot.noTimestamp');
-  annotateInt32('coordinatorEpoch', 'snapshot.coordinatorEpoch', 'snapshot.noMarker');
-  annotator.readField(
-    (r) => r.int64(),
-    (value) => ({
-      name: `[${index}].currentTxnFirstOffset`,
-      type: 'int64',
-      value,
-      say: value < 0 ? 'snapshot.noTransaction' : 'snapshot.currentTxnFirstOffset',
-      isDeciding: true,
-      depth: 1,
-    }),
-  );
+    }));
+  }
 }

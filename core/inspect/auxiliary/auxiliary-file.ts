@@ -2,10 +2,11 @@
 
 import type { Disk, DiskEntry, DiskFile } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
+import { LEADER_EPOCH_FILE, matchSegmentFileName, PARTITION_METADATA_FILE } from '#core/format/file-names.ts';
 import { parseEpochCheckpoint, parseOffsetCheckpoint } from '#core/protocol/stored/text-files.ts';
 import { DumpFailure } from '../dump/dump-options.ts';
 import { describeNonFile, findOpenError } from '../read/file-access.ts';
-import { describeInvalidName, matchSegmentFileName } from '../read/file-names.ts';
+import { describeInvalidName } from '../read/invalid-names.ts';
 import type { AuxiliaryEntries } from './auxiliary-entry.ts';
 import {
   readOffsetIndexEntries,
@@ -21,8 +22,6 @@ const OFFSET_CHECKPOINTS = [
   'replication-offset-checkpoint',
   'cleaner-offset-checkpoint',
 ];
-const LEADER_EPOCHS = 'leader-epoch-checkpoint';
-const PARTITION_METADATA = 'partition.metadata';
 const TEXT_SIZE_MAX = 67108864;
 
 type AuxiliaryFileKind =
@@ -55,9 +54,9 @@ export function identifyAuxiliaryFile(path: string): AuxiliaryFile | undefined {
   const name = path.slice(path.lastIndexOf('/') + 1);
   const parsed = matchSegmentFileName(name);
   if (parsed !== undefined && parsed.kind !== 'log') {
-    return { path, name, kind: parsed.kind, baseOffset: BigInt(parsed.base) };
+    return { path, name, kind: parsed.kind, baseOffset: parsed.exactOffset };
   }
-  if (name === LEADER_EPOCHS || name === PARTITION_METADATA)
+  if (name === LEADER_EPOCH_FILE || name === PARTITION_METADATA_FILE)
     return { path, name, kind: name, baseOffset: 0n };
   if (OFFSET_CHECKPOINTS.includes(name)) return { path, name, kind: 'offset-checkpoint', baseOffset: 0n };
   return undefined;

@@ -2,19 +2,17 @@
 import type { DiskFile } from '#core/base/disk.ts';
 import {
   iterateTransactionIndex,
-  parseProducerSnapshot,
-  readProducerSnapshotBytes,
-  TXN_INDEX_ENTRY_SIZE,
-  validateProducerSnapshot,
-} from '../dump/auxiliary-dump.ts';
+  OFFSET_INDEX_ENTRY,
+  TIME_INDEX_ENTRY,
+  TXN_INDEX_ENTRY,
+  TXN_INDEX_VERSION,
+} from '#core/format/indexes.ts';
+import { parseProducerSnapshot, validateProducerSnapshot } from '#core/format/producer-snapshot.ts';
+import { formatKafkaError, readProducerSnapshotBytes } from '../dump/auxiliary-dump.ts';
 import { OffsetIndexFile, TimeIndexFile } from '../dump/index-file.ts';
 import type { AuxiliaryEntries } from './auxiliary-entry.ts';
 import { toLosslessValue } from './auxiliary-entry.ts';
 import { IndexEntryValidator } from './index-entry-validator.ts';
-
-const OFFSET_ENTRY_SIZE = 8;
-const TIME_ENTRY_SIZE = 12;
-const TXN_INDEX_VERSION = 0;
 
 /** Returns an error message if `size` is not a multiple of the entry size, otherwise null. */
 function checkFileSize(size: number, entrySize: number): string | null {
@@ -53,7 +51,7 @@ export function* readOffsetIndexEntries(
     previous = entry;
     yield { offset: toLosslessValue(offset), position };
   }
-  return checkFileSize(index.size, OFFSET_ENTRY_SIZE) ?? corruption;
+  return checkFileSize(index.size, OFFSET_INDEX_ENTRY.size) ?? corruption;
 }
 
 /**
@@ -74,7 +72,7 @@ export function* readTimeIndexEntries(file: DiskFile, baseOffset: bigint): Auxil
     previous = entry;
     yield { timestamp: toLosslessValue(timestamp), offset: toLosslessValue(offset) };
   }
-  return checkFileSize(index.size, TIME_ENTRY_SIZE) ?? corruption;
+  return checkFileSize(index.size, TIME_INDEX_ENTRY.size) ?? corruption;
 }
 
 /**
@@ -86,24 +84,24 @@ export function* readTransactionIndexEntries(file: DiskFile, baseOffset: bigint)
   let previous = baseOffset;
   let i = 0;
   for (const entry of iterateTransactionIndex(file)) {
-    const version = entry.readInt16BE(0);
+    const { version, producerId, firstOffset, lastOffset, lastStableOffset } =
+      TXN_INDEX_ENTRY.readExact(entry);
     if (version !== TXN_INDEX_VERSION) {
-      return `entry ${i} (byte ${i * TXN_INDEX_ENTRY_SIZE}) has version ${version}, ${TXN_INDEX_VERSION} is the only known`;
+      return `entry ${i} (byte ${i * TXN_INDEX_ENTRY.size}) has version ${version}, ${TXN_INDEX_VERSION} is the only known`;
     }
-    const [firstOffset, lastOffset] = [entry.readBigInt64BE(10), entry.readBigInt64BE(18)];
     if (lastOffset < previous) corruption ??= `entry ${i} ends at offset ${lastOffset}, below ${previous}`;
     if (firstOffset > lastOffset)
       corruption ??= `entry ${i} begins at offset ${firstOffset}, behind its end at ${lastOffset}`;
     previous = lastOffset;
     i++;
     yield {
-      producerId: toLosslessValue(entry.readBigInt64BE(2)),
+      producerId: toLosslessValue(producerId),
       firstOffset: toLosslessValue(firstOffset),
       lastOffset: toLosslessValue(lastOffset),
-      lastStableOffset: toLosslessValue(entry.readBigInt64BE(26)),
+      lastStableOffset: toLosslessValue(lastStableOffset),
     };
   }
-  return checkFileSize(file.size(), TXN_INDEX_ENTRY_SIZE) ?? corruption;
+  return checkFileSize(file.size(), TXN_INDEX_ENTRY.size) ?? corruption;
 }
 
 /**
@@ -123,7 +121,7 @@ export function* readProducerSnapshotEntries(file: DiskFile): AuxiliaryEntries {
   }
   const problem = validateProducerSnapshot(bytes);
   // Kafka's reason for a truncated file is just "null", so provide a useful one.
-  if (problem?.endsWith(': null') === true)
+  if (problem?.kind === 'truncated')
     return `the snapshot is cut: ${bytes.length} bytes are less than it claims to hold`;
-  return problem ?? null;
+  return problem === undefined ? null : formatKafkaError(problem);
 }

@@ -1,18 +1,13 @@
 /**
  * Read-only access to offset and time index files. A trailing partial entry is ignored.
- *
- *   .index      8 bytes    relative offset:int32   position:int32
- *   .timeindex  12 bytes   timestamp:int64         relative offset:int32
- *
  * @see Kafka's `OffsetIndex`, `TimeIndex`, `AbstractIndex`
  */
 import type { DiskFile } from '#core/base/disk.ts';
+import { OFFSET_INDEX_ENTRY, TIME_INDEX_ENTRY } from '#core/format/indexes.ts';
 import { DumpFailure } from './dump-options.ts';
 
 const CHUNK_SIZE = 1 << 16;
 const FILE_SIZE_MAX = 2147483647;
-const OFFSET_ENTRY_SIZE = 8;
-const TIME_ENTRY_SIZE = 12;
 /** Size in bytes of the warm section at the end of an index, which Kafka searches first. */
 const WARM_SIZE = 8192;
 
@@ -83,12 +78,12 @@ export interface OffsetPosition {
 /** A read-only `.index` file. */
 export class OffsetIndexFile extends IndexFile {
   constructor(file: DiskFile, baseOffset: bigint) {
-    super(file, baseOffset, OFFSET_ENTRY_SIZE);
+    super(file, baseOffset, OFFSET_INDEX_ENTRY.size);
   }
 
   entry(i: number): OffsetPosition {
-    const bytes = this.readEntryBytes(i);
-    return { offset: this.toAbsoluteOffset(bytes.readInt32BE(0)), position: bytes.readInt32BE(4) };
+    const { relativeOffset, position } = OFFSET_INDEX_ENTRY.read(this.readEntryBytes(i));
+    return { offset: this.toAbsoluteOffset(relativeOffset), position };
   }
 
   /**
@@ -98,7 +93,7 @@ export class OffsetIndexFile extends IndexFile {
   lookup(offset: bigint): OffsetPosition {
     const segmentStart = { offset: this.baseOffset, position: 0 };
     if (this.entries === 0) return segmentStart;
-    const firstWarm = Math.max(0, this.entries - 1 - WARM_SIZE / OFFSET_ENTRY_SIZE);
+    const firstWarm = Math.max(0, this.entries - 1 - WARM_SIZE / OFFSET_INDEX_ENTRY.size);
     if (this.entry(firstWarm).offset < offset) return this.#search(offset, firstWarm, this.entries - 1);
     if (this.entry(0).offset > offset) return segmentStart;
     return this.#search(offset, 0, firstWarm);
@@ -132,12 +127,12 @@ export interface TimestampOffset {
 /** A read-only `.timeindex` file. */
 export class TimeIndexFile extends IndexFile {
   constructor(file: DiskFile, baseOffset: bigint) {
-    super(file, baseOffset, TIME_ENTRY_SIZE);
+    super(file, baseOffset, TIME_INDEX_ENTRY.size);
   }
 
   entry(i: number): TimestampOffset {
-    const bytes = this.readEntryBytes(i);
-    return { timestamp: bytes.readBigInt64BE(0), offset: this.toAbsoluteOffset(bytes.readInt32BE(8)) };
+    const { timestamp, relativeOffset } = TIME_INDEX_ENTRY.readExact(this.readEntryBytes(i));
+    return { timestamp, offset: this.toAbsoluteOffset(relativeOffset) };
   }
 
   /** @throws {DumpFailure} If a broker would rebuild the index. */

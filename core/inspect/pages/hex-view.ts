@@ -2,6 +2,8 @@
 
 import type { Disk, DiskFile } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
+import { OFFSET_INDEX_ENTRY, TIME_INDEX_ENTRY, TXN_INDEX_ENTRY } from '#core/format/indexes.ts';
+import { PRODUCER_SNAPSHOT_ENTRY, PRODUCER_SNAPSHOT_HEADER } from '#core/format/producer-snapshot.ts';
 import type { DecodeFailureView } from '#core/lab-api/views/byte-views.ts';
 import type { ByteView } from '#core/lab-api/views/lab-views.ts';
 import type { SourceFileKind } from '#core/lab-api/views/log-source-views.ts';
@@ -23,12 +25,11 @@ const READ_CHUNK_SIZE = 1 << 20;
 /** Maximum bytes displayed of an index or producer snapshot. */
 const ENTRY_BYTES_MAX = 16 * 1024;
 const ENTRY_SIZES: { readonly [kind in SourceFileKind]?: number } = {
-  index: 8,
-  timeindex: 12,
-  txnindex: 34,
-  snapshot: 46,
+  index: OFFSET_INDEX_ENTRY.size,
+  timeindex: TIME_INDEX_ENTRY.size,
+  txnindex: TXN_INDEX_ENTRY.size,
+  snapshot: PRODUCER_SNAPSHOT_ENTRY.size,
 };
-const SNAPSHOT_HEADER_SIZE = 10;
 
 /** The file and position to display. */
 export interface HexViewTarget {
@@ -103,7 +104,7 @@ export async function readBatchHexView(disk: Disk, target: HexViewTarget, contro
 function getDisplayLimit(kind: SourceFileKind, position: number): number {
   const entrySize = ENTRY_SIZES[kind];
   if (entrySize === undefined) return HEX_VIEW_BYTES_MAX;
-  const head = kind === 'snapshot' && position === 0 ? SNAPSHOT_HEADER_SIZE : 0;
+  const head = kind === 'snapshot' && position === 0 ? PRODUCER_SNAPSHOT_HEADER.size : 0;
   return head + Math.floor(ENTRY_BYTES_MAX / entrySize) * entrySize;
 }
 

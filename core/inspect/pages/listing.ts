@@ -3,11 +3,11 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { comparePartitions, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
+import { matchSegmentFileName } from '#core/format/file-names.ts';
 import type { SegmentView } from '#core/lab-api/views/lab-views.ts';
 import type { CorruptionView, SourceFileKind, SourceFileView } from '#core/lab-api/views/log-source-views.ts';
 import { describeInvalidEntry, identifyAuxiliaryFile } from '../auxiliary/auxiliary-file.ts';
 import { describeNonFile, tryReadText, tryStat } from '../read/file-access.ts';
-import { matchSegmentFileName } from '../read/file-names.ts';
 import { readOffsetCheckpoint } from '../read/offset-checkpoint.ts';
 import { type PartitionDirectoryListing, readPartitionDirectory } from '../read/partition-directory.ts';
 import {
@@ -268,9 +268,9 @@ function groupFiles(disk: Disk, directory: string, { entries }: PartitionDirecto
     if (kind === undefined || stat === undefined) continue;
     const view = { name, kind: kind as SegmentFileView['kind'], sizeBytes: stat.size };
     signature += `${name} ${stat.size} ${stat.modifiedMs}\n`;
-    const base = matchSegmentFileName(name)?.base;
+    const base = matchSegmentFileName(name)?.baseOffset;
     if (base === undefined) shared.push(view);
-    else byBase.set(Number(base), [...(byBase.get(Number(base)) ?? []), view]);
+    else byBase.set(base, [...(byBase.get(base) ?? []), view]);
   }
   return { byBase, shared, damages, signature };
 }

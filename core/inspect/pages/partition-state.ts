@@ -5,12 +5,13 @@
 
 import type { Disk } from '#core/base/disk.ts';
 import type { Task, YieldingTask } from '#core/base/task.ts';
+import { findProducerSnapshotOffsets, LEADER_EPOCH_FILE, segmentFileName } from '#core/format/file-names.ts';
 import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
 import type { CorruptionView, SourcePartitionView } from '#core/lab-api/views/log-source-views.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { readMarker } from '#core/protocol/records/control-record.ts';
 import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';
-import { tryListDirectory as entriesOf } from '../auxiliary/auxiliary-file.ts';
+import { tryListDirectory } from '../auxiliary/auxiliary-file.ts';
 import { openSegmentFile, tryReadText } from '../read/file-access.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
 import { toCorruptionView } from '../scan/corruption.ts';
@@ -197,12 +198,11 @@ function loadLatestProducerSnapshot(
   logEndOffset: number,
 ): { readonly offset: number; readonly producers: readonly OpenTransaction[] } {
   const first = files.segments[0]?.baseOffset ?? 0;
-  const offsets = entriesOf(disk, files.directory)
-    .flatMap(({ name }) => /^([0-9]{20})\.snapshot$/.exec(name)?.[1] ?? [])
-    .map(Number)
-    .filter((offset) => offset >= first && offset <= logEndOffset);
-  for (const offset of offsets.sort((a, b) => b - a)) {
-    const path = `${files.directory}/${String(offset).padStart(20, '0')}.snapshot`;
+  const offsets = findProducerSnapshotOffsets(tryListDirectory(disk, files.directory)).filter(
+    (offset) => offset >= first && offset <= logEndOffset,
+  );
+  for (const offset of offsets.reverse()) {
+    const path = `${files.directory}/${segmentFileName(offset, 'snapshot')}`;
     const producers = tryReadProducerSnapshot(disk, path);
     if (producers === undefined) continue;
     const open = producers
@@ -237,6 +237,6 @@ function updateOpenTransactions({ scanner }: WalkedBatch, open: Map<number, Open
 
 /** Returns the latest leader epoch in the partition's checkpoint, or −1 if there is none. */
 function readLatestLeaderEpoch(disk: Disk, files: PartitionFiles): number {
-  const path = `${files.directory}/leader-epoch-checkpoint`;
+  const path = `${files.directory}/${LEADER_EPOCH_FILE}`;
   return parseEpochCheckpoint(tryReadText(disk, path, TEXT_SIZE_MAX) ?? '').entries.at(-1)?.epoch ?? -1;
 }

@@ -6,8 +6,8 @@
 import type { Disk } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
 import type { YieldingTask } from '#core/base/task.ts';
+import { iterateTransactionIndex, TXN_INDEX_ENTRY } from '#core/format/indexes.ts';
 import type { BatchView } from '#core/lab-api/views/lab-views.ts';
-import { iterateTransactionIndex, TXN_INDEX_ENTRY_SIZE } from '../dump/auxiliary-dump.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
 
 const ENTRIES_PER_YIELD = 1_024;
@@ -57,7 +57,7 @@ async function readIndexedAborts(
     try {
       let count = 0;
       for (const entry of iterateTransactionIndex(file)) {
-        offsets.add(Number(entry.readBigInt64BE(TXN_INDEX_ENTRY_SIZE - 16)));
+        offsets.add(TXN_INDEX_ENTRY.read(entry).lastOffset);
         if (++count % ENTRIES_PER_YIELD === 0) await control.yieldIfDue(0);
       }
     } finally {

@@ -2,7 +2,7 @@ import type { Disk, DiskEntry } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Message } from '#core/base/message.ts';
 import { describeUnresolvedEntry, findOpenError, hasNonUtf8Name, tryStat } from './file-access.ts';
-import { matchSegmentFileName } from './file-names.ts';
+import { matchSegmentFileName } from '#core/format/file-names.ts';
 import { looksPreallocated } from './preallocation.ts';
 
 const PARTITION_METADATA_FILES = new Set(['leader-epoch-checkpoint', 'partition.metadata']);
@@ -66,7 +66,7 @@ function toSegmentFile(disk: Disk, directory: string, { name, isFile }: DiskEntr
   if (!isFile || parsed?.kind !== 'log') return undefined;
   const path = `${directory}/${name}`;
   const refusal = findOpenError(disk, path)?.text;
-  const segment = { baseOffset: Number(parsed.base), path, size: tryStat(disk, path)?.size ?? 0 };
+  const segment = { baseOffset: parsed.baseOffset, path, size: tryStat(disk, path)?.size ?? 0 };
   return refusal === undefined ? segment : { ...segment, refusal };
 }
 

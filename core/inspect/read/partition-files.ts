@@ -6,7 +6,7 @@ import { type Message, MessageError } from '#core/base/message.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { comparePartitions, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import { describeUnresolvedEntry, findOpenError } from './file-access.ts';
-import { exceedsMaxOffset } from './file-names.ts';
+import { matchSegmentFileName, parseSegmentFileName } from '#core/format/file-names.ts';
 import { readOffsetCheckpoint } from './offset-checkpoint.ts';
 import {
   type PartitionDirectoryProblem,
@@ -16,7 +16,6 @@ import {
 import { pathMessage } from './path-messages.ts';
 import { looksPreallocated } from './preallocation.ts';
 
-const LOG_NAME = /^([0-9]{20})\.log$/;
 
 /** A partition on disk. */
 export interface PartitionFiles extends TopicPartition {
@@ -180,11 +179,11 @@ function* scanDirectories(disk: Disk, path: string): Generator<void, readonly Pa
  * @throws {NotALogError} If the file is unreadable or not named like a segment.
  */
 export function toSingleSegmentPartition(disk: Disk, path: string, size: number): PartitionFiles {
-  const base = LOG_NAME.exec(baseName(path))?.[1];
-  if (base === undefined) {
+  const parsed = parseSegmentFileName(baseName(path));
+  if (parsed?.kind !== 'log' || parsed.temporary !== '') {
     throw new NotALogError(pathMessage('path.notALog', { name: baseName(path) }));
   }
-  if (exceedsMaxOffset(base)) {
+  if (matchSegmentFileName(baseName(path)) === undefined) {
     throw new NotALogError(pathMessage('path.offsetTooLarge', { name: baseName(path) }));
   }
   const openError = findOpenError(disk, path);
@@ -197,7 +196,7 @@ export function toSingleSegmentPartition(disk: Disk, path: string, size: number)
   return {
     ...topicPartition,
     directory,
-    segments: [active?.path === path ? active : { baseOffset: Number(base), path, size }],
+    segments: [active?.path === path ? active : { baseOffset: parsed.baseOffset, path, size }],
     checkpointedLogStart: readLogStarts(disk, dirName(directory)).get(partitionName(topicPartition)) ?? 0,
   };
 }

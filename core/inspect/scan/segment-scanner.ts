@@ -14,6 +14,7 @@
  */
 
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
+import { RELATIVE_OFFSET_MAX } from '#core/format/indexes.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { LENGTH, MAGIC } from '#core/protocol/records/batch-layout.ts';
 import { canReadSync, openRecords, openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
@@ -31,8 +32,6 @@ import { MutableBatchHeader } from './mutable-batch-header.ts';
 const CHUNK_SIZE = 1 << 20;
 /** Read size for header-only scans of large batches. */
 const HEADER_CHUNK_SIZE = 1 << 12;
-/** Offsets relative to a segment's base offset must fit in an int32. */
-const RELATIVE_OFFSET_MAX = 2147483647;
 /** Maximum bytes that a search may checksum before giving up. Guards against maliciously crafted files. */
 const SEARCH_BUDGET = 1 << 28;
 /** Maximum bytes checksummed per search step, so that the caller can yield in time. */

@@ -1,13 +1,19 @@
 /** Reads `.txnindex` and `.snapshot` files to explain removed offsets. Corrupt files are ignored. */
 import type { Disk } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
+import { segmentFileName } from '#core/format/file-names.ts';
 import {
   iterateTransactionIndex,
+  TXN_INDEX_ENTRY,
+  TXN_INDEX_VERSION,
+  truncateTxnIndexVersion,
+} from '#core/format/indexes.ts';
+import {
   parseProducerSnapshot,
   type RawProducerSnapshotEntry,
-  readProducerSnapshotBytes,
   validateProducerSnapshot,
-} from '../dump/auxiliary-dump.ts';
+} from '#core/format/producer-snapshot.ts';
+import { readProducerSnapshotBytes } from '../dump/auxiliary-dump.ts';
 import { DumpFailure } from '../dump/dump-options.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
 
@@ -49,15 +55,9 @@ function addRanges(
   const file = disk.open(path, 'read');
   try {
     for (const entry of iterateTransactionIndex(file)) {
-      // Kafka checks only the first byte of the version and rejects values above 0.
-      if (entry.readInt8(0) > 0 || ranges.length === ABORTED_RANGES_MAX) break;
-      ranges.push({
-        segment,
-        producerId: Number(entry.readBigInt64BE(2)),
-        firstOffset: Number(entry.readBigInt64BE(10)),
-        lastOffset: Number(entry.readBigInt64BE(18)),
-        lastStableOffset: Number(entry.readBigInt64BE(26)),
-      });
+      const { version, ...range } = TXN_INDEX_ENTRY.read(entry);
+      if (truncateTxnIndexVersion(version) > TXN_INDEX_VERSION || ranges.length === ABORTED_RANGES_MAX) break;
+      ranges.push({ segment, ...range });
     }
   } finally {
     file.close();
@@ -70,9 +70,7 @@ export function readProducerSnapshotAt(
   files: PartitionFiles,
   offset: number,
 ): readonly RawProducerSnapshotEntry[] {
-  return (
-    tryReadProducerSnapshot(disk, `${files.directory}/${String(offset).padStart(20, '0')}.snapshot`) ?? []
-  );
+  return tryReadProducerSnapshot(disk, `${files.directory}/${segmentFileName(offset, 'snapshot')}`) ?? [];
 }
 
 /** Returns the entries of a producer snapshot, or undefined if it is missing or corrupt. */

@@ -1,6 +1,6 @@
+import type { RawProducerSnapshotEntry } from '#core/format/producer-snapshot.ts';
 import type { ProducerSummaryView } from '#core/lab-api/views/log-source-views.ts';
 import { addSequence, NONE, subtractSequence } from '#core/protocol/records/record-batch.ts';
-import type { RawProducerSnapshotEntry } from '../dump/auxiliary-dump.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
 
 const RETAINED_BATCHES = 5;

@@ -1,4 +1,5 @@
 import type { Disk } from '#core/base/disk.ts';
+import { segmentFileName } from '#core/format/file-names.ts';
 import type { CorruptionView, StartUpEffect } from '#core/lab-api/views/log-source-views.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
@@ -62,7 +63,7 @@ export class TransactionIndexValidator {
     segment: number,
     { baseOffset, producerId }: Pick<MutableBatchHeader, 'baseOffset' | 'producerId'>,
   ): void {
-    const reason = this.#disk.exists(`${this.#files.directory}/${getIndexFileName(segment)}`)
+    const reason = this.#disk.exists(`${this.#files.directory}/${segmentFileName(segment, 'txnindex')}`)
       ? `the transaction that producer id ${producerId} aborted at offset ${baseOffset} is not in it`
       : `it is missing, and the log has the ABORT marker of producer id ${producerId} at offset ${baseOffset}`;
     this.#addFinding(segment, reason, { effect: 'aborted-delivered' });
@@ -133,7 +134,7 @@ export class TransactionIndexValidator {
     const existing = this.#findings.get(segment);
     if (existing !== undefined && (needsWholeLog || !existing.needsWholeLog)) return;
     const indexFile = {
-      name: getIndexFileName(segment),
+      name: segmentFileName(segment, 'txnindex'),
       kind: 'txnindex',
       baseOffset: BigInt(segment),
     } as const;
@@ -142,8 +143,4 @@ export class TransactionIndexValidator {
       needsWholeLog,
     });
   }
-}
-
-function getIndexFileName(segment: number): string {
-  return `${String(segment).padStart(20, '0')}.txnindex`;
 }

@@ -5,6 +5,7 @@
 
 import type { Disk } from '#core/base/disk.ts';
 import { TaskCancelledError, type YieldingTask } from '#core/base/task.ts';
+import { matchSegmentFileName } from '#core/format/file-names.ts';
 import { parseMessage } from '#core/lab-api/message.ts';
 import type { CorruptionView, StartUpEffect } from '#core/lab-api/views/log-source-views.ts';
 import {
@@ -19,7 +20,6 @@ import { tryReadText } from '../read/file-access.ts';
 import { baseName, dirName, type PartitionFiles } from '../read/partition-files.ts';
 
 const ENTRIES_PER_YIELD = 256;
-const SEGMENT_NAME = /^[0-9]{20}\./;
 const BYTE_RANGE = 256;
 const TEXT_SIZE_MAX = 1 << 20;
 const CLEAN_SHUTDOWN_FILE = '.kafka_cleanshutdown';
@@ -70,7 +70,7 @@ export async function validateAuxiliaryFiles(
       continue;
     }
     const file = entry.isFile ? identifyAuxiliaryFile(`${directory}/${name}`) : undefined;
-    if (file === undefined || (SEGMENT_NAME.test(name) && file.baseOffset < first)) continue;
+    if (file === undefined || (matchSegmentFileName(name) !== undefined && file.baseOffset < first)) continue;
     const reason = await findCorruption(disk, file, { control, shapeOnly });
     if (reason === null) continue;
     const corruption = createAuxiliaryCorruption(file, reason);
@@ -175,16 +175,16 @@ export function detectLostTail(
   end: number,
 ): CorruptionView | undefined {
   if (!disk.exists(`${dirName(directory)}/${CLEAN_SHUTDOWN_FILE}`)) return undefined;
-  const offsets = tryListDirectory(disk, directory).flatMap(
-    ({ name }) => /^([0-9]{20})\.snapshot$/.exec(name)?.[1] ?? [],
-  );
-  const newest = offsets.sort().at(-1);
-  if (newest === undefined || Number(newest) <= end) return undefined;
-  const file = { name: `${newest}.snapshot`, kind: 'snapshot', baseOffset: BigInt(newest) } as const;
-  const reason = `it was taken at offset ${BigInt(newest)}, and the log ends at ${end}: the log has lost its end`;
+  const newest = tryListDirectory(disk, directory)
+    .map(({ name }) => name)
+    .sort()
+    .map(identifyAuxiliaryFile)
+    .findLast((file) => file?.kind === 'snapshot');
+  if (newest === undefined || newest.baseOffset <= end) return undefined;
+  const reason = `it was taken at offset ${newest.baseOffset}, and the log ends at ${end}: the log has lost its end`;
   const segment = segments.at(-1)?.baseOffset ?? 0;
   return {
-    ...createAuxiliaryCorruption(file, reason),
+    ...createAuxiliaryCorruption(newest, reason),
     segment,
     cleanStart: 'end-falls',
     uncleanStart: 'end-falls',

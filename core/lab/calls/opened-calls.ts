@@ -1,4 +1,5 @@
 import { partitionName } from '#core/base/topic-partition.ts';
+import { parseSegmentFileName } from '#core/format/file-names.ts';
 import { findNextBatch } from '#core/inspect/pages/find-next-batch.ts';
 import { readRecordAt } from '#core/inspect/pages/find-record.ts';
 import { readBatchHexView, readFileHexView } from '#core/inspect/pages/hex-view.ts';
@@ -134,7 +135,7 @@ async function readOpenedFileBytes(lab: Lab, input: InputOf<'opened.fileBytes'>)
   if (kind === undefined || disk.stat(path)?.isDirectory !== false) {
     throw labError('NO_SUCH_FILE', `There is no file ${file}.`, 'It may have been deleted meanwhile.');
   }
-  const baseOffset = Number(/^[0-9]{20}/.exec(baseName(path))?.[0] ?? 0);
+  const baseOffset = parseSegmentFileName(baseName(path))?.baseOffset ?? 0;
   const location = { path, kind, baseOffset, position, topic };
   return withUserErrors(path, () => source.run((control) => readFileHexView(disk, location, control)));
 }

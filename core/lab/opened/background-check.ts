@@ -1,6 +1,7 @@
 import type { Cancel, Clock } from '#core/base/clock.ts';
 import { TaskCancelledError, type TaskProgress } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { parseSegmentFileName } from '#core/format/file-names.ts';
 import type { ListedPartition, PathListing } from '#core/inspect/pages/listing.ts';
 import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import type {
@@ -301,5 +302,5 @@ function sumSegmentSizes({ files }: ListedPartition): number {
 
 /** Returns true if a corruption is in a segment before `from`. Always false for files without a base offset. */
 function isBefore({ file, segment }: CorruptionView, from: number): boolean {
-  return segment >= 0 && /^[0-9]{20}\./.test(file) && segment < from;
+  return segment >= 0 && parseSegmentFileName(file) !== undefined && segment < from;
 }

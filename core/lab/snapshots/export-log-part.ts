@@ -1,10 +1,10 @@
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import { segmentFileName } from '#core/format/file-names.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import type { ExportScope, SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
-import { segmentFileName } from '#core/log/file-names.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
 import { writeFile } from '#core/snapshot/save/write-file.ts';
 import { writeZip } from '#core/snapshot/save/write-zip.ts';

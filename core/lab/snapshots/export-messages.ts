@@ -1,3 +1,4 @@
+import { segmentFileName } from '#core/format/file-names.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import type { LogPartSelection } from './export-log-part.ts';
@@ -24,7 +25,7 @@ export function getExportFileName({ topic, partition, part }: LogPartSelection):
     case 'partition':
       return `${topic}-${partition}.zip`;
     case 'segment':
-      return `${String(part.baseOffset).padStart(20, '0')}.log`;
+      return segmentFileName(part.baseOffset, 'log');
     case 'records':
       return `${topic}-${partition}.${part.format}`;
   }

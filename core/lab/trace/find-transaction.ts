@@ -3,9 +3,9 @@
  * an earlier marker or a producer snapshot establishes where the transaction began.
  */
 
+import { findProducerSnapshotOffsets, segmentFileName } from '#core/format/file-names.ts';
 import type { LogPosition } from '#core/inspect/pages/walk-batches.ts';
 import { tryReadProducerSnapshot } from '#core/inspect/summary/auxiliary-state.ts';
-import { parseSegmentFileName, segmentFileName } from '#core/log/file-names.ts';
 import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
 import { findScanStart, scanBatchesFrom, type TraceScanSource, tryReadMarker } from './scan-batches.ts';
 
@@ -128,7 +128,7 @@ function readSnapshotState(
   { directory }: PartitionSource,
   { producerId, offset }: { readonly producerId: number; readonly offset: number },
 ): { readonly at: number; readonly openSince: number | undefined } | undefined {
-  for (const snapshotOffset of listProducerSnapshotOffsets(disk, directory).reverse()) {
+  for (const snapshotOffset of findProducerSnapshotOffsets(disk.list(directory)).reverse()) {
     if (snapshotOffset > offset) continue;
     const producers = tryReadProducerSnapshot(
       disk,
@@ -141,15 +141,4 @@ function readSnapshotState(
     return { at: snapshotOffset, openSince: since === undefined || since < 0n ? undefined : Number(since) };
   }
   return undefined;
-}
-
-/** Returns the offsets of a partition's producer snapshots in ascending order. */
-export function listProducerSnapshotOffsets(disk: TraceScanSource['disk'], directory: string): number[] {
-  return disk
-    .list(directory)
-    .flatMap(({ name }) => {
-      const parsed = parseSegmentFileName(name);
-      return parsed?.kind === 'snapshot' && parsed.temporary === '' ? [parsed.baseOffset] : [];
-    })
-    .sort((a, b) => a - b);
 }

@@ -1,18 +1,15 @@
 /** Trace nodes for a transaction's entries in the transaction index and the producer snapshot. */
 import { partitionName } from '#core/base/topic-partition.ts';
-import { iterateTransactionIndex, TXN_INDEX_ENTRY_SIZE } from '#core/inspect/dump/auxiliary-dump.ts';
+import { findProducerSnapshotOffsets, segmentFileName } from '#core/format/file-names.ts';
+import { iterateTransactionIndex, TXN_INDEX_ENTRY } from '#core/format/indexes.ts';
+import { getProducerEntryPosition, PRODUCER_SNAPSHOT_ENTRY } from '#core/format/producer-snapshot.ts';
 import { tryReadProducerSnapshot } from '#core/inspect/summary/auxiliary-state.ts';
-import { segmentFileName } from '#core/log/file-names.ts';
 import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
 import { toAuxiliaryBytesRef } from './file-bytes.ts';
-import { listProducerSnapshotOffsets } from './find-transaction.ts';
 import type { PartitionTransaction } from './partition-transaction.ts';
 import type { TraceScanSource } from './scan-batches.ts';
 import { createTraceMessage, type TraceGraph } from './trace-graph.ts';
 import type { TraceSource } from './trace-source.ts';
-
-const SNAPSHOT_HEADER_SIZE = 10;
-const SNAPSHOT_ENTRY_SIZE = 46;
 
 /** Returns the ID of the node for a transaction index entry. */
 export const toAbortIndexNodeId = (files: PartitionSource, markerOffset: number): string =>
@@ -71,7 +68,7 @@ export async function addAbortedIndex(
         segment: marker.segment,
         file: 'txnindex',
         position,
-        size: TXN_INDEX_ENTRY_SIZE,
+        size: TXN_INDEX_ENTRY.size,
       }),
     ],
   });
@@ -82,7 +79,7 @@ function explainMissingEntry(disk: TraceScanSource['disk'], path: string): Missi
   if (!disk.exists(path)) return 'gone';
   const file = disk.open(path, 'read');
   try {
-    return file.size() % TXN_INDEX_ENTRY_SIZE === 0 ? 'other' : 'cut';
+    return file.size() % TXN_INDEX_ENTRY.size === 0 ? 'other' : 'cut';
   } finally {
     file.close();
   }
@@ -99,16 +96,11 @@ async function findIndexEntry(
   const file = disk.open(path, 'read');
   try {
     let position = 0;
-    for (const entry of iterateTransactionIndex(file)) {
-      if (
-        Number(entry.readBigInt64BE(2)) === producerId &&
-        Number(entry.readBigInt64BE(18)) === markerOffset
-      ) {
-        const firstOffset = Number(entry.readBigInt64BE(10));
-        return { position, firstOffset, lastStableOffset: Number(entry.readBigInt64BE(26)) };
-      }
-      position += TXN_INDEX_ENTRY_SIZE;
-      const pause = position % (1024 * TXN_INDEX_ENTRY_SIZE) === 0 ? task.yieldIfDue(0) : undefined;
+    for (const bytes of iterateTransactionIndex(file)) {
+      const entry = TXN_INDEX_ENTRY.read(bytes);
+      if (entry.producerId === producerId && entry.lastOffset === markerOffset) return { position, ...entry };
+      position += TXN_INDEX_ENTRY.size;
+      const pause = position % (1024 * TXN_INDEX_ENTRY.size) === 0 ? task.yieldIfDue(0) : undefined;
       if (pause !== undefined) await pause;
     }
     return undefined;
@@ -128,7 +120,7 @@ export function addProducerState(
   cause: string | undefined,
 ): boolean {
   const { directory } = files;
-  const snapshotOffset = listProducerSnapshotOffsets(disk, directory).findLast(
+  const snapshotOffset = findProducerSnapshotOffsets(disk.list(directory)).findLast(
     (offset) => offset > transaction.firstOffset,
   );
   if (snapshotOffset === undefined) return false;
@@ -155,8 +147,8 @@ export function addProducerState(
       toAuxiliaryBytesRef(files, {
         segment: snapshotOffset,
         file: 'snapshot',
-        position: SNAPSHOT_HEADER_SIZE + index * SNAPSHOT_ENTRY_SIZE,
-        size: SNAPSHOT_ENTRY_SIZE,
+        position: getProducerEntryPosition(index),
+        size: PRODUCER_SNAPSHOT_ENTRY.size,
       }),
     ],
     place: { topic: files.topic, partition: files.partition },

@@ -1,6 +1,6 @@
 import type { Disk, DiskFile } from '#core/base/disk.ts';
+import { CLEANED_SUFFIX, segmentFileName } from '#core/format/file-names.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { CLEANED_SUFFIX, segmentFileName } from '../file-names.ts';
 import { SegmentIndexes } from '../indexes/segment-indexes.ts';
 import type { AbortedTxn } from '../indexes/transaction-index.ts';
 import { syncFile } from '../sync-file.ts';

@@ -3,7 +3,7 @@
  * @see Kafka's `Cleaner.groupSegmentsBySize`
  */
 
-import { RELATIVE_OFFSET_MAX } from '../indexes/offset-index.ts';
+import { RELATIVE_OFFSET_MAX } from '#core/format/indexes.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 
 export interface SegmentGroupLimits {

@@ -8,7 +8,7 @@
  * The steps run synchronously, so a fetch sees either the old segments or the new one.
  * @see Kafka's `LocalLog.replaceSegments`
  */
-import { CLEANED_SUFFIX, SWAP_SUFFIX } from '../file-names.ts';
+import { CLEANED_SUFFIX, SWAP_SUFFIX } from '#core/format/file-names.ts';
 import type { LogState } from '../log-state.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 import type { CleanedSegment } from './cleaned-segment.ts';

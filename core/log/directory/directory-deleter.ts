@@ -1,5 +1,5 @@
 import { isDiskError } from '#core/base/disk-error.ts';
-import { deletedDirectoryName } from '../file-names.ts';
+import { deletedDirectoryName } from '#core/format/file-names.ts';
 import type { LogEnvironment } from '../log-state.ts';
 import type { PartitionLog } from '../partition-log.ts';
 import type { DelayedTasks } from '../scheduling/delayed-tasks.ts';

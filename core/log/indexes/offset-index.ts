@@ -1,9 +1,9 @@
 import type { Disk } from '#core/base/disk.ts';
+import type { EntryField } from '#core/format/entry-layout.ts';
+import { OFFSET_INDEX_ENTRY } from '#core/format/indexes.ts';
 import { IndexEntries } from './index-entries.ts';
 
-const ENTRY_SIZE = 8;
-/** Relative offsets are int32. */
-export const RELATIVE_OFFSET_MAX = 2147483647;
+const { size: ENTRY_SIZE, field: FIELD } = OFFSET_INDEX_ENTRY;
 
 export interface OffsetPosition {
   readonly offset: number;
@@ -11,11 +11,7 @@ export interface OffsetPosition {
 }
 
 /**
- * A sparse index from offsets to positions in a segment's `.log` file. Entry layout:
- *
- *   int32 offset relative to the segment's base offset │ int32 position
- *
- * An entry holds a batch's last offset and its start position. Offsets are strictly increasing.
+ * A sparse index from offsets to positions in a segment's `.log` file. Offsets are strictly increasing.
  * @see Kafka's `OffsetIndex`
  */
 export class OffsetIndex {
@@ -51,21 +47,23 @@ export class OffsetIndex {
 
   /** Returns the last entry at or below `offset`, or the start of the segment if there is none. */
   lookup(offset: number): OffsetPosition {
-    return this.#readEntry(this.#floorSlot(offset - this.#baseOffset, 0));
+    return this.#readEntry(this.#floorSlot(offset - this.#baseOffset, FIELD.relativeOffset));
   }
 
   /** Returns the offset of the first entry at or after `position`, or undefined if there is none. */
   findUpperBoundOffset(position: number): number | undefined {
-    const slot = this.#floorSlot(position - 1, 4) + 1;
+    const slot = this.#floorSlot(position - 1, FIELD.position) + 1;
     return slot < this.#entries.count ? this.#readEntry(slot).offset : undefined;
   }
 
   /** Appends an entry. Its offset must be above that of the last entry. */
   append(offset: number, position: number): void {
     const entryStart = this.#entries.allocateEntry();
-    const { bytes } = this.#entries;
-    bytes.writeInt32BE(offset - this.#baseOffset, entryStart);
-    bytes.writeInt32BE(position, entryStart + 4);
+    OFFSET_INDEX_ENTRY.encode(
+      { relativeOffset: offset - this.#baseOffset, position },
+      this.#entries.bytes,
+      entryStart,
+    );
   }
 
   /** Creates the file if it does not exist. */
@@ -94,19 +92,19 @@ export class OffsetIndex {
     const { bytes } = this.#entries;
     const entryStart = slot * ENTRY_SIZE;
     return {
-      offset: this.#baseOffset + bytes.readInt32BE(entryStart),
-      position: bytes.readInt32BE(entryStart + 4),
+      offset: this.#baseOffset + FIELD.relativeOffset.read(bytes, entryStart),
+      position: FIELD.position.read(bytes, entryStart),
     };
   }
 
-  /** Binary-searches for the last slot whose int32 at byte `field` is at most `value`. Returns −1 if there is none. */
-  #floorSlot(value: number, field: 0 | 4): number {
+  /** Binary-searches for the last slot whose `field` is at most `value`. Returns −1 if there is none. */
+  #floorSlot(value: number, field: EntryField<string>): number {
     const { bytes, count } = this.#entries;
     let low = 0;
     let high = count;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if (bytes.readInt32BE(middle * ENTRY_SIZE + field) <= value) low = middle + 1;
+      if (field.read(bytes, middle * ENTRY_SIZE) <= value) low = middle + 1;
       else high = middle;
     }
     return low - 1;

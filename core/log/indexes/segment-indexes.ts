@@ -1,11 +1,12 @@
 import type { Disk } from '#core/base/disk.ts';
+import { segmentFileName } from '#core/format/file-names.ts';
+import { TIME_INDEX_ENTRY } from '#core/format/indexes.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { segmentFileName } from '../file-names.ts';
 import { CorruptBatchError } from '../segment/batch-walker.ts';
 import { getLastOffset, getMaxTimestamp } from '../segment/stored-batch.ts';
 import { OffsetIndex } from './offset-index.ts';
 import type { TimestampOffset } from './time-index.ts';
-import { encodeTimeIndexEntry, TimeIndex } from './time-index.ts';
+import { TimeIndex } from './time-index.ts';
 import { TransactionIndex } from './transaction-index.ts';
 
 /**
@@ -48,7 +49,7 @@ export class SegmentIndexes {
   get finalTimeEntry(): Buffer {
     const { timestamp, offset } = this.maxTimestamp;
     return timestamp > this.times.lastEntry().timestamp
-      ? encodeTimeIndexEntry({ timestamp, relativeOffset: offset - this.#baseOffset })
+      ? TIME_INDEX_ENTRY.encode({ timestamp, relativeOffset: offset - this.#baseOffset })
       : Buffer.alloc(0);
   }
 

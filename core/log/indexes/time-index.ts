@@ -1,8 +1,8 @@
 import type { Disk } from '#core/base/disk.ts';
-import { readInt64, writeInt64 } from '#core/base/int64.ts';
+import { TIME_INDEX_ENTRY } from '#core/format/indexes.ts';
 import { IndexEntries } from './index-entries.ts';
 
-const ENTRY_SIZE = 12;
+const { size: ENTRY_SIZE, field: FIELD } = TIME_INDEX_ENTRY;
 
 export interface TimestampOffset {
   /** Milliseconds since the Unix epoch, or −1 if none. */
@@ -10,23 +10,8 @@ export interface TimestampOffset {
   readonly offset: number;
 }
 
-/** Encodes one time index entry. */
-export function encodeTimeIndexEntry(entry: {
-  readonly timestamp: number;
-  readonly relativeOffset: number;
-}): Buffer {
-  const bytes = Buffer.alloc(ENTRY_SIZE);
-  writeInt64(bytes, 0, entry.timestamp);
-  bytes.writeInt32BE(entry.relativeOffset, 8);
-  return bytes;
-}
-
 /**
- * A sparse index from timestamps to offsets in a segment. Entry layout:
- *
- *   int64 timestamp │ int32 offset relative to the segment's base offset
- *
- * The offset is the last one of the batch that contains the timestamp. Every record with a larger timestamp has a
+ * A sparse index from timestamps to offsets in a segment. Every record with a larger timestamp than an entry's has a
  * larger offset. Timestamps are strictly increasing.
  * @see Kafka's `TimeIndex`
  */
@@ -68,7 +53,7 @@ export class TimeIndex {
     let high = count;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if (readInt64(bytes, middle * ENTRY_SIZE) <= timestamp) low = middle + 1;
+      if (FIELD.timestamp.read(bytes, middle * ENTRY_SIZE) <= timestamp) low = middle + 1;
       else high = middle;
     }
     return this.#readEntry(low - 1);
@@ -78,9 +63,11 @@ export class TimeIndex {
   maybeAppend(timestamp: number, offset: number): void {
     if (timestamp <= this.lastEntry().timestamp) return;
     const entryStart = this.#entries.allocateEntry();
-    const { bytes } = this.#entries;
-    writeInt64(bytes, entryStart, timestamp);
-    bytes.writeInt32BE(offset - this.#baseOffset, entryStart + 8);
+    TIME_INDEX_ENTRY.encode(
+      { timestamp, relativeOffset: offset - this.#baseOffset },
+      this.#entries.bytes,
+      entryStart,
+    );
   }
 
   /** Creates the file if it does not exist. */
@@ -109,8 +96,8 @@ export class TimeIndex {
     const { bytes } = this.#entries;
     const entryStart = slot * ENTRY_SIZE;
     return {
-      timestamp: readInt64(bytes, entryStart),
-      offset: this.#baseOffset + bytes.readInt32BE(entryStart + 8),
+      timestamp: FIELD.timestamp.read(bytes, entryStart),
+      offset: this.#baseOffset + FIELD.relativeOffset.read(bytes, entryStart),
     };
   }
 }

@@ -1,8 +1,7 @@
 import type { Disk } from '#core/base/disk.ts';
-import { readInt64, writeInt64 } from '#core/base/int64.ts';
+import { TXN_INDEX_ENTRY, TXN_INDEX_VERSION } from '#core/format/indexes.ts';
 
-const ENTRY_SIZE = 34;
-const VERSION = 0;
+const ENTRY_SIZE = TXN_INDEX_ENTRY.size;
 
 /** One aborted transaction of one partition. */
 export interface AbortedTxn {
@@ -15,10 +14,7 @@ export interface AbortedTxn {
 }
 
 /**
- * The aborted transactions whose ABORT marker is in a segment, in marker order. Entry layout:
- *
- *   int16 version 0 │ int64 producer ID │ int64 first offset │ int64 last offset │ int64 last stable offset
- *
+ * The aborted transactions whose ABORT marker is in a segment, in marker order.
  * The file is created with the first entry.
  * @see Kafka's `TransactionIndex`, `AbortedTxn`
  */
@@ -52,7 +48,7 @@ export class TransactionIndex {
     const count = this.all().length;
     const file = this.#disk.open(this.path, 'write');
     try {
-      file.write(count * ENTRY_SIZE, encodeEntry(entry));
+      file.write(count * ENTRY_SIZE, TXN_INDEX_ENTRY.encode({ version: TXN_INDEX_VERSION, ...entry }));
     } finally {
       file.close();
     }
@@ -109,28 +105,14 @@ export class TransactionIndex {
   }
 }
 
-function encodeEntry(entry: AbortedTxn): Buffer {
-  const bytes = Buffer.alloc(ENTRY_SIZE);
-  bytes.writeInt16BE(VERSION, 0);
-  writeInt64(bytes, 2, entry.producerId);
-  writeInt64(bytes, 10, entry.firstOffset);
-  writeInt64(bytes, 18, entry.lastOffset);
-  writeInt64(bytes, 26, entry.lastStableOffset);
-  return bytes;
-}
-
 /** Reads all complete entries. As in Kafka, a trailing partial entry is ignored. */
 function readEntries(disk: Disk, path: string): AbortedTxn[] {
   if (!disk.exists(path)) return [];
   const bytes = disk.readFile(path);
   const entries: AbortedTxn[] = [];
   for (let position = 0; position + ENTRY_SIZE <= bytes.length; position += ENTRY_SIZE) {
-    entries.push({
-      producerId: readInt64(bytes, position + 2),
-      firstOffset: readInt64(bytes, position + 10),
-      lastOffset: readInt64(bytes, position + 18),
-      lastStableOffset: readInt64(bytes, position + 26),
-    });
+    const { version, ...entry } = TXN_INDEX_ENTRY.read(bytes, position);
+    entries.push(entry);
   }
   return entries;
 }

@@ -3,13 +3,13 @@
 import type { Disk } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
 import type { YieldingTask } from '#core/base/task.ts';
+import { parseSegmentFileName } from '#core/format/file-names.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { readRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import { readControlKey } from '#core/protocol/records/control-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { decodeMetadataRecord } from '#core/protocol/stored/metadata-records.ts';
 import { CLEAN_SHUTDOWN_FILE } from '../directory/log-directory.ts';
-import { parseSegmentFileName } from '../file-names.ts';
 import { BatchWalker, CorruptBatchError } from '../segment/batch-walker.ts';
 import { isIntact } from '../segment/stored-batch.ts';
 import { MetadataImage } from './metadata-image.ts';

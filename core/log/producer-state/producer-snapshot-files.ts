@@ -1,5 +1,5 @@
 import type { Disk } from '#core/base/disk.ts';
-import { DELETED_SUFFIX, parseSegmentFileName, segmentFileName } from '../file-names.ts';
+import { DELETED_SUFFIX, parseSegmentFileName, segmentFileName } from '#core/format/file-names.ts';
 import { syncFile } from '../sync-file.ts';
 
 /**

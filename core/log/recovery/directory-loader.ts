@@ -1,11 +1,11 @@
 import { Task } from '#core/base/task.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
+import { isDeletedDirectoryName } from '#core/format/file-names.ts';
 import { uuidFromBytes } from '#core/protocol/uuid.ts';
 import type { Checkpoints } from '../directory/log-directory.ts';
 import { toLogDirectoryError } from '../directory/log-directory.ts';
 import { readTopicId, writeTopicId } from '../directory/partition-metadata.ts';
-import { isDeletedDirectoryName } from '../file-names.ts';
 import type { LogConfig } from '../log-config.ts';
 import type { LogEnvironment } from '../log-state.ts';
 import { PartitionLog } from '../partition-log.ts';

@@ -3,10 +3,10 @@
  * @see Kafka's `LogSegment.recover`, `LogSegment.readNextOffset`
  */
 import type { Task, YieldingTask } from '#core/base/task.ts';
+import { RELATIVE_OFFSET_MAX } from '#core/format/indexes.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { LogDirectoryError } from '../directory/log-directory-error.ts';
-import { RELATIVE_OFFSET_MAX } from '../indexes/offset-index.ts';
 import type { LeaderEpochCache } from '../leader-epoch-cache.ts';
 import type { ProducerStateManager } from '../producer-state/producer-state-manager.ts';
 import { CorruptBatchError } from '../segment/batch-walker.ts';

@@ -3,14 +3,14 @@
  * @see Kafka's `LogLoader.removeTempFilesAndCollectSwapFiles`
  */
 import type { Disk } from '#core/base/disk.ts';
-import type { SegmentFileName } from '../file-names.ts';
+import type { SegmentFileName } from '#core/format/file-names.ts';
 import {
   CLEANED_SUFFIX,
   DELETED_SUFFIX,
   parseSegmentFileName,
   SWAP_SUFFIX,
   segmentFileName,
-} from '../file-names.ts';
+} from '#core/format/file-names.ts';
 import { BatchWalker } from '../segment/batch-walker.ts';
 import { getLastOffset } from '../segment/stored-batch.ts';
 

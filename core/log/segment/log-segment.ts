@@ -1,7 +1,7 @@
 import type { Disk, DiskFile } from '#core/base/disk.ts';
+import { DELETED_SUFFIX, segmentFileName } from '#core/format/file-names.ts';
+import { RELATIVE_OFFSET_MAX } from '#core/format/indexes.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { DELETED_SUFFIX, segmentFileName } from '../file-names.ts';
-import { RELATIVE_OFFSET_MAX } from '../indexes/offset-index.ts';
 import { SegmentIndexes } from '../indexes/segment-indexes.ts';
 import type { AbortedTxn } from '../indexes/transaction-index.ts';
 import type { LogConfig } from '../log-config.ts';

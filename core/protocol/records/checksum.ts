@@ -12,6 +12,11 @@ export const crc32: Checksum = addon.isAvailable ? addon.get().crc32 : createChe
 /** CRC-32C (Castagnoli), used by record batches and producer snapshots. */
 export const crc32c: Checksum = addon.isAvailable ? addon.get().crc32c : createChecksum(0x82f63b78);
 
+/** Formats a checksum as `0x` and eight hexadecimal digits. */
+export function formatChecksum(checksum: number): string {
+  return `0x${checksum.toString(16).padStart(8, '0')}`;
+}
+
 function createChecksum(reversedPolynomial: number): Checksum {
   const table = Int32Array.from({ length: 256 }, (_, byte) => {
     let crc = byte;

@@ -1,9 +1,9 @@
 import type { Cancel } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
+import { segmentFileName } from '#core/format/file-names.ts';
 import { findPartitionsAsync } from '#core/inspect/read/partition-files.ts';
 import { readClusterId } from '#core/log/directory/meta-properties.ts';
-import { segmentFileName } from '#core/log/file-names.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import { assertDirectoryReadable, assertPartitionReadable } from '../source/assert-readable.ts';
 import type { PartitionSegments } from '../summary/summarize-partition.ts';

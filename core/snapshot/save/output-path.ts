@@ -3,6 +3,7 @@ import { isDiskError } from '#core/base/disk-error.ts';
 import { MessageError } from '#core/base/message.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
+import { matchSegmentFileName } from '#core/format/file-names.ts';
 
 /** Type of an output file, named after its extension. */
 export type OutputKind = 'fence' | 'csv' | 'json' | 'zip' | 'log';
@@ -17,7 +18,6 @@ const KAFKA_FILES = [
   'leader-epoch-checkpoint',
   'partition.metadata',
 ];
-const LOG_FILE = /^[0-9]{20}\.log$/;
 
 /**
  * Thrown when writing to a path could overwrite unrelated data or modify a Kafka directory. The message gives the
@@ -98,7 +98,7 @@ function isKafkaDirectory(disk: Disk, folder: string): boolean {
   // A copied partition may contain only `.log` files. Other directories are not listed because they can be very large.
   if (parsePartitionName(folder.slice(folder.lastIndexOf('/') + 1)) === undefined) return false;
   try {
-    return disk.list(folder).some(({ name }) => LOG_FILE.test(name));
+    return disk.list(folder).some(({ name }) => matchSegmentFileName(name)?.kind === 'log');
   } catch (error) {
     if (isDiskError(error)) return false;
     throw error;

@@ -4,10 +4,11 @@
  */
 import type { Disk, DiskEntry } from '#core/base/disk.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import { matchSegmentFileName } from '#core/format/file-names.ts';
 import { identifyAuxiliaryFile, tryListDirectory } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { describeNonFile, findOpenError } from '#core/inspect/read/file-access.ts';
-import { describeInvalidName, matchSegmentFileName } from '#core/inspect/read/file-names.ts';
 import { baseName, type PartitionFiles, UnreadableError } from '#core/inspect/read/partition-files.ts';
+import { describeInvalidName } from '#core/inspect/read/invalid-names.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { CLEAN_SHUTDOWN_FILE } from '#core/log/directory/log-directory.ts';
 import { META_PROPERTIES_FILE } from '#core/log/directory/meta-properties.ts';

@@ -8,6 +8,12 @@ import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import {
+  LEADER_EPOCH_FILE,
+  PARTITION_METADATA_FILE,
+  parseSegmentFileName,
+  SWAP_SUFFIX,
+} from '#core/format/file-names.ts';
 import { baseName, findPartitions, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import type { SnapshotCheck, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
 import {
@@ -23,12 +29,6 @@ import {
   readClusterId,
   readMetaProperties,
 } from '#core/log/directory/meta-properties.ts';
-import {
-  LEADER_EPOCH_FILE,
-  PARTITION_METADATA_FILE,
-  parseSegmentFileName,
-  SWAP_SUFFIX,
-} from '#core/log/file-names.ts';
 import { importClusterState } from '#core/log/kraft/import-state.ts';
 import { decodeProducerSnapshot } from '#core/log/producer-state/producer-snapshot.ts';
 import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';

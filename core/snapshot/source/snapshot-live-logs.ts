@@ -6,17 +6,17 @@
 import { type Clock, sleep } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import { comparePartitions, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
-import type { PreparedTransactionView, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
-import { formatCheckpoint } from '#core/log/directory/checkpoint-file.ts';
-import { CLEAN_SHUTDOWN_FILE, CLEAN_SHUTDOWN_TEXT } from '#core/log/directory/log-directory.ts';
-import { formatMetaProperties, META_PROPERTIES_FILE } from '#core/log/directory/meta-properties.ts';
-import { formatPartitionMetadata } from '#core/log/directory/partition-metadata.ts';
 import {
   LEADER_EPOCH_FILE,
   PARTITION_METADATA_FILE,
   parseSegmentFileName,
   segmentFileName,
-} from '#core/log/file-names.ts';
+} from '#core/format/file-names.ts';
+import type { PreparedTransactionView, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
+import { formatCheckpoint } from '#core/log/directory/checkpoint-file.ts';
+import { CLEAN_SHUTDOWN_FILE, CLEAN_SHUTDOWN_TEXT } from '#core/log/directory/log-directory.ts';
+import { formatMetaProperties, META_PROPERTIES_FILE } from '#core/log/directory/meta-properties.ts';
+import { formatPartitionMetadata } from '#core/log/directory/partition-metadata.ts';
 import type { LogCapture, SegmentCapture } from '#core/log/log-capture.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import {

@@ -1,10 +1,10 @@
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Disk } from '#core/base/disk.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import { PARTITION_METADATA_FILE } from '#core/format/file-names.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { formatPartitionMetadata, readTopicId } from '#core/log/directory/partition-metadata.ts';
-import { PARTITION_METADATA_FILE } from '#core/log/file-names.ts';
 import { uuidFromBytes } from '#core/protocol/uuid.ts';
 import { createMemoryFile, referenceFileIfExists, type SnapshotFile } from './log-snapshot.ts';
 

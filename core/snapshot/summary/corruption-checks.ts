@@ -1,7 +1,8 @@
 /** Converts a partition's corruption into snapshot checks, which include the effect on Kafka's startup. */
 import { partitionName } from '#core/base/topic-partition.ts';
+import { PARTITION_METADATA_FILE } from '#core/format/file-names.ts';
 import { tryFormatStartupEffects } from '#core/inspect/format-startup-effects.ts';
-import { describeInvalidName } from '#core/inspect/read/file-names.ts';
+import { describeInvalidName } from '#core/inspect/read/invalid-names.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import {
   type CorruptionView,
@@ -9,7 +10,6 @@ import {
   type PartitionSummaryView,
 } from '#core/lab-api/views/log-source-views.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
-import { PARTITION_METADATA_FILE } from '#core/log/file-names.ts';
 
 /** Maximum number of corruptions listed per partition, to keep the report readable. */
 const LISTED_MAX = 50;

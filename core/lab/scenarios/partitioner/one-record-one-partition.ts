@@ -1,4 +1,4 @@
-import { segmentFileName } from '#core/log/file-names.ts';
+import { segmentFileName } from '#core/format/file-names.ts';
 import type { PlannedRecord } from '../../producers/producer-messages.ts';
 import { createFirstBatchRef, send } from '../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';

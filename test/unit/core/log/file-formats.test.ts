@@ -3,17 +3,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import {
+  deletedDirectoryName,
+  isDeletedDirectoryName,
+  parseSegmentFileName,
+  segmentFileName,
+} from '#core/format/file-names.ts';
+import {
   CheckpointError,
   formatOffsetCheckpoint,
   readOffsetCheckpoint,
 } from '#core/log/directory/checkpoint-file.ts';
 import { parseMetaProperties } from '#core/log/directory/meta-properties.ts';
-import {
-  deletedDirectoryName,
-  isDeletedDirectoryName,
-  parseSegmentFileName,
-  segmentFileName,
-} from '#core/log/file-names.ts';
 import { OffsetIndex } from '#core/log/indexes/offset-index.ts';
 import { TimeIndex } from '#core/log/indexes/time-index.ts';
 import { TransactionIndex } from '#core/log/indexes/transaction-index.ts';
@@ -39,6 +39,7 @@ describe('file names', () => {
     expect(segmentFileName(42, 'index')).toBe('00000000000000000042.index');
     expect(parseSegmentFileName('00000000000000000042.snapshot.deleted')).toEqual({
       baseOffset: 42,
+      exactOffset: 42n,
       kind: 'snapshot',
       temporary: '.deleted',
     });

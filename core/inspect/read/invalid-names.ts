@@ -1,32 +1,8 @@
-/** Parses segment file names and describes how Kafka handles invalid ones. */
+import { matchSegmentFileName, segmentFileName } from '#core/format/file-names.ts';
 
-/** The kinds of files that belong to a segment, by suffix. */
-export type SegmentFileKind = 'log' | 'index' | 'timeindex' | 'txnindex' | 'snapshot';
-
-/** A parsed segment file name. */
-export interface SegmentFileName {
-  /** The base offset as 20 digits. */
-  readonly base: string;
-  readonly kind: SegmentFileKind;
-}
-
-const SEGMENT_FILE = /^([0-9]{20})\.(log|index|timeindex|txnindex|snapshot)$/;
 /** Suffixes for which Kafka parses the text before the first dot as an offset. */
 const SEGMENT_SUFFIX = /\.(log|index|timeindex|txnindex|snapshot|cleaned|swap)$/;
-const OFFSET_MAX = '9223372036854775807';
 const DIGITS = 20;
-
-/** Returns true if a 20-digit offset exceeds Java's `Long.MAX_VALUE`. */
-export function exceedsMaxOffset(base: string): boolean {
-  return base > OFFSET_MAX.padStart(DIGITS, '0');
-}
-
-/** Parses a segment file name. Returns undefined if it is not a valid one. */
-export function matchSegmentFileName(name: string): SegmentFileName | undefined {
-  const [, base, kind] = SEGMENT_FILE.exec(name) ?? [];
-  if (base === undefined || exceedsMaxOffset(base)) return undefined;
-  return { base, kind: kind as SegmentFileKind };
-}
 
 /**
  * Describes how Kafka handles a file with a segment suffix but no valid 20-digit offset. Returns undefined for other
@@ -56,6 +32,5 @@ function parseJavaLong(text: string): bigint | undefined {
 }
 
 function formatCanonicalName(offset: bigint): string {
-  const digits = String(offset < 0n ? -offset : offset).padStart(DIGITS, '0');
-  return `${offset < 0n ? '-' : ''}${digits}.log`;
+  return offset < 0n ? `-${segmentFileName(-offset, 'log')}` : segmentFileName(offset, 'log');
 }

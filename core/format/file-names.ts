@@ -4,14 +4,8 @@
  */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 
-const SEGMENT_SUFFIXES = {
-  log: '.log',
-  index: '.index',
-  timeindex: '.timeindex',
-  txnindex: '.txnindex',
-  snapshot: '.snapshot',
-} as const;
-export type SegmentFileKind = keyof typeof SEGMENT_SUFFIXES;
+/** The kinds of files that are named after an offset, by suffix. */
+export type SegmentFileKind = 'log' | 'index' | 'timeindex' | 'txnindex' | 'snapshot';
 
 /** Suffix of a file that is scheduled for deletion. */
 export const DELETED_SUFFIX = '.deleted';
@@ -31,14 +25,16 @@ const FILE_NAME_PATTERN =
 const FILE_NAME_LENGTH_MAX = 255;
 
 /** Formats a file name with the base offset padded to 20 digits, such as `00000000000000000042.index`. */
-export function segmentFileName(baseOffset: number, kind: SegmentFileKind): string {
-  return `${String(baseOffset).padStart(20, '0')}${SEGMENT_SUFFIXES[kind]}`;
+export function segmentFileName(baseOffset: number | bigint, kind: SegmentFileKind): string {
+  return `${String(baseOffset).padStart(20, '0')}.${kind}`;
 }
 
 /** A parsed segment file name. */
 export interface SegmentFileName {
   /** The segment's base offset, or the offset at which a producer snapshot was taken. */
   readonly baseOffset: number;
+  /** The same offset, exact above 2^53. */
+  readonly exactOffset: bigint;
   readonly kind: SegmentFileKind;
   readonly temporary: TemporarySuffix;
 }
@@ -49,9 +45,24 @@ export function parseSegmentFileName(name: string): SegmentFileName | undefined 
   if (match === null) return undefined;
   return {
     baseOffset: Number(match[1]),
+    exactOffset: BigInt(match[1] as string),
     kind: match[2] as SegmentFileKind,
     temporary: (match[3] ?? '') as TemporarySuffix,
   };
+}
+
+/** Parses the name of a file that Kafka loads: it has no temporary suffix, and its offset fits in an int64. */
+export function matchSegmentFileName(name: string): SegmentFileName | undefined {
+  const parsed = parseSegmentFileName(name);
+  return parsed?.temporary === '' && parsed.exactOffset < 2n ** 63n ? parsed : undefined;
+}
+
+/** Returns the offsets of the producer snapshots in a directory listing, in ascending order. */
+export function findProducerSnapshotOffsets(entries: readonly { readonly name: string }[]): number[] {
+  return entries
+    .map(({ name }) => matchSegmentFileName(name))
+    .flatMap((parsed) => (parsed?.kind === 'snapshot' ? [parsed.baseOffset] : []))
+    .sort((a, b) => a - b);
 }
 
 /** Returns the `…-delete` name for a deleted partition's directory, truncating the topic to fit 255 characters. */
