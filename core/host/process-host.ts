@@ -20,7 +20,7 @@ const CLOSE_TIMEOUT_MS = 2_000;
 
 export interface ProcessHostOptions {
   readonly program?: ChildProgram;
-  readonly freezesBy?: 'signal' | 'pipe';
+  readonly pauseMethod?: 'signal' | 'pipe';
 }
 
 /**
@@ -41,7 +41,7 @@ export class ProcessHost implements ProcessLauncher {
 
   constructor(options: ProcessHostOptions = {}) {
     this.#program = options.program ?? resolveChildProgram('producer');
-    this.pauseMethod = options.freezesBy ?? (process.platform === 'win32' ? 'pipe' : 'signal');
+    this.pauseMethod = options.pauseMethod ?? (process.platform === 'win32' ? 'pipe' : 'signal');
     process.on('exit', this.#killAll);
   }
 
@@ -102,7 +102,7 @@ class ForkedProcess implements LaunchedProcess {
 
   async pause(): Promise<string | null> {
     if (this.#pauseMethod === 'pipe') {
-      this.send({ kind: 'freeze' });
+      this.send({ kind: 'pause' });
       return null;
     }
     this.#child.kill('SIGSTOP');

@@ -76,8 +76,8 @@ function waitOnPipe(): void {
   reportResumed('resume');
 }
 
-process.on('message', (message: ProducerCommand | { readonly kind: 'freeze' }) => {
-  if (message.kind === 'freeze') {
+process.on('message', (message: ProducerCommand | { readonly kind: 'pause' }) => {
+  if (message.kind === 'pause') {
     report({ kind: 'frozen' }, waitOnPipe);
     return;
   }

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import type { Platform } from '#core/base/platform.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { Lab } from '#core/lab/lab.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
@@ -21,6 +22,8 @@ const DEFAULT_PORT = 9092;
 export type LogRecoveryEvent = EventPayload<'log.recovering'>;
 
 export interface StartLabOptions {
+  /** Defaults to the Node.js platform. */
+  readonly platform?: Platform;
   /** The data directory. Defaults to a temporary one that is removed when the lab stops. */
   readonly data?: string | undefined;
   /** The broker's port, or 0 for any. Defaults to 9092, or to any free port if 9092 is unavailable. */
@@ -53,7 +56,7 @@ export async function startLab(options: StartLabOptions = {}): Promise<RunningLa
   try {
     const lab = await startOnPort(options.port, (port) =>
       Lab.start({
-        platform: createNodePlatform(),
+        platform: options.platform ?? createNodePlatform(),
         launcher,
         scans,
         brokers: launcher.brokers,

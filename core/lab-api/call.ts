@@ -1,12 +1,22 @@
+import type { GenericSchema } from 'valibot';
 import type { Json } from '#core/events/events.ts';
 
-/** Declaration of an RPC call. The input and output types exist only for type inference. */
-export interface Call<I extends Json, O extends Json> {
+/** Declaration of an RPC call. */
+export interface Call<Input, Output extends Json> {
   readonly kind: 'command' | 'query';
-  readonly inferred?: { readonly input: I; readonly output: O };
+  /** The server validates every input, because a client may be outdated or untrusted. */
+  readonly input: GenericSchema<unknown, Input>;
+  /** Never set. It exists only for type inference. */
+  readonly output?: Output;
 }
 
+const declareCall =
+  (kind: 'command' | 'query') =>
+  <Input extends Json>(input: GenericSchema<unknown, Input>) => ({
+    returns: <Output extends Json>(): Call<Input, Output> => ({ kind, input }),
+  });
+
 /** Declares a call that changes the lab's state. Commands run once and start in arrival order. */
-export const command = <I extends Json, O extends Json>(): Call<I, O> => ({ kind: 'command' });
+export const command = declareCall('command');
 /** Declares a read-only call, which is safe to retry. */
-export const query = <I extends Json, O extends Json>(): Call<I, O> => ({ kind: 'query' });
+export const query = declareCall('query');

@@ -1,35 +1,53 @@
 /**
  * The RPC contract between the renderer and the lab. `LabHandlers` and `LabClient.call` derive their types from it.
- * Calls are named `area.verb`, and undeclared calls are rejected.
+ * Calls are named `area.verb`, and undeclared calls are rejected. The renderer imports only the types.
  */
 
-import type { Json } from '#core/events/events.ts';
+import {
+  array,
+  boolean,
+  type InferOutput,
+  literal,
+  maxLength,
+  maxValue,
+  minLength,
+  minValue,
+  null_,
+  nullable,
+  number,
+  object,
+  optional,
+  picklist,
+  pipe,
+  readonly,
+  record,
+  regex,
+  string,
+  union,
+  variant,
+} from 'valibot';
 import { type Call, command, query } from './call.ts';
+import { integerBetween, OFFSET_MAX, partitionNumber, topic, transactionalId } from './common-schemas.ts';
 import { snapshotContract } from './snapshot-contract.ts';
 import type {
   ConfigExaminationView,
-  ExamineConfigInput,
   KeyPartitionsView,
-  PartitionKeysInput,
   ProducerValidationView,
 } from './views/config-views.ts';
-import type { DemoAction, DemoCheckpoint, DemoView } from './views/demo-views.ts';
-import type { ExperimentName, ExperimentsView } from './views/experiment-views.ts';
+import { DEMO_ACTION_KINDS, type DemoCheckpoint, type DemoView } from './views/demo-views.ts';
+import { EXPERIMENTS, type ExperimentsView } from './views/experiment-views.ts';
 import type {
   BatchView,
   ByteView,
-  FileKind,
   LabView,
   LaneView,
   PartitionView,
   ProcessView,
-  ProducerSettings,
   RejectedWriteDetails,
   RejectedWriteView,
   Sequenced,
   TimelineItem,
   TransactionRecordView,
-  TransactionVersion,
   TransactionView,
 } from './views/lab-views.ts';
 import type {
@@ -40,98 +58,150 @@ import type {
   SourcePartitionView,
 } from './views/log-source-views.ts';
 import type { RecordContentsView } from './views/record-views.ts';
-import type { ScenarioRunView, ScenariosView, ScenarioVariant } from './views/scenario-views.ts';
+import type { ScenarioRunView, ScenariosView } from './views/scenario-views.ts';
 import type { SnapshotScenario, SnapshotSelection } from './views/snapshot-views.ts';
-import type { WindowSettings } from './window-settings.ts';
+import { WINDOW_SETTINGS } from './window-settings.ts';
 import type { OwnershipView } from './workspace.ts';
 
-type ProcessRef = { readonly process: string };
-type PartitionRef = { readonly topic: string; readonly partition: number };
-/** A topic partition, or no specific partition if `topic` is null. */
-type MaybePartitionRef = { readonly topic: string | null; readonly partition: number };
-type LogSourceRef = { readonly id: string };
-/** The unit of a page's size limit. */
-type PageUnit = 'records' | 'batches';
-/** A segment's base offset, and a byte position in its `.log`. */
-type BatchPosition = { readonly segment: number; readonly position: number };
+const PARTITIONS_MAX = 100_000;
 
-type RecordQuery = { readonly offset: number; readonly bytesMax: number };
+const noInput = null_();
+const processRef = object({ process: pipe(string(), minLength(1), maxLength(16)) });
+const partition = { topic, partition: partitionNumber };
+const transactionVersion = object({ transactionVersion: union([literal(0), literal(1), literal(2)]) });
+
+const producerSettings = object({
+  name: pipe(string(), maxLength(200)),
+  transactionalId: nullable(transactionalId),
+  topic,
+  recordsPerTransaction: integerBetween(1, 10_000),
+  transactionsPerSecond: pipe(number(), minValue(0), maxValue(1000)),
+  transactionTimeoutMs: integerBetween(1, 900_000),
+  config: record(string(), string()),
+  profile: optional(picklist(['2.x', '3.x', '4.x'])),
+});
+
+const scenarioId = pipe(string(), maxLength(100));
+const scenarioVariant = object({
+  profile: picklist(['2.x', '3.x', '4.x']),
+  transactionVersion: union([literal(0), literal(1), literal(2)]),
+});
+
+const fileKind = picklist([
+  'log',
+  'index',
+  'timeindex',
+  'txnindex',
+  'snapshot',
+  'leader-epoch-checkpoint',
+  'partition-metadata',
+]);
+
+const keyText = pipe(string(), maxLength(8192));
+const keyInput = variant('kind', [
+  object({ kind: literal('text'), value: keyText }),
+  object({ kind: literal('hex'), value: keyText }),
+  object({ kind: literal('null') }),
+]);
+
+/** A log source ID. Its directory names need not be legal topic names. */
+const sourceRef = { id: pipe(string(), regex(/^o[1-9][0-9]{0,9}$/, 'is not the id of anything opened')) };
+const sourcePartition = {
+  ...sourceRef,
+  topic: pipe(string(), minLength(1), maxLength(255)),
+  partition: partition.partition,
+};
+const maybePartition = { topic: nullable(sourcePartition.topic), partition: partition.partition };
+/** A segment's base offset, and a byte position in its `.log`. */
+const batchPosition = object({
+  ...sourcePartition,
+  segment: integerBetween(0, OFFSET_MAX),
+  position: integerBetween(0, OFFSET_MAX),
+});
+
+const pageQuery = {
+  fromOffset: integerBetween(0, OFFSET_MAX),
+  direction: picklist(['up', 'down']),
+  recordsMax: integerBetween(1, 5000),
+  unit: optional(picklist(['records', 'batches'])),
+};
+
+/** The most that is displayed of a key, value or header. */
+const CONTENT_BYTES_MAX = 16 * 1024 * 1024;
+const recordQuery = { offset: integerBetween(0, OFFSET_MAX), bytesMax: integerBetween(1, CONTENT_BYTES_MAX) };
 
 export const labContract = {
   ...snapshotContract,
-  'lab.describe': query<null, LabView>(),
-  'lab.ownership': query<null, OwnershipView>(),
+  'lab.describe': query(noInput).returns<LabView>(),
+  'lab.ownership': query(noInput).returns<OwnershipView>(),
   /** Deletes all of the lab's data, including the user's. The caller must have obtained confirmation. */
-  'lab.reset': command<{ readonly includeProgress: boolean }, null>(),
+  'lab.reset': command(object({ includeProgress: boolean() })).returns<null>(),
   /** Stores the given settings and leaves the others unchanged. */
-  'lab.updateWindowSettings': command<WindowSettings, null>(),
-  'lab.setTransactionVersion': command<{ readonly transactionVersion: TransactionVersion }, LabView>(),
+  'lab.updateWindowSettings': command(WINDOW_SETTINGS).returns<null>(),
+  'lab.setTransactionVersion': command(transactionVersion).returns<LabView>(),
 
-  /** Advances the lab's clock and responds once all timers that became due have run. */
-  'clock.advance': command<{ readonly byMs: number }, { readonly nowMs: number }>(),
-
-  'demo.describe': query<null, Sequenced<DemoView>>(),
+  'demo.describe': query(noInput).returns<Sequenced<DemoView>>(),
   /** Returns the screen at an index into `DemoView.steps`; null if there is no such step. */
-  'demo.checkpoint': query<{ readonly step: number }, DemoCheckpoint | null>(),
+  'demo.checkpoint': query(object({ step: integerBetween(0, OFFSET_MAX) })).returns<DemoCheckpoint | null>(),
   /** Performs one of `DemoView.actions` and responds when it has settled. Any other action is ignored. */
-  'demo.act': command<DemoAction, DemoView>(),
+  'demo.act': command(
+    object({ kind: picklist(DEMO_ACTION_KINDS), producer: picklist(['A', 'B']) }),
+  ).returns<DemoView>(),
   /** Removes the current run and starts a new one. */
-  'demo.reset': command<null, DemoView>(),
+  'demo.reset': command(noInput).returns<DemoView>(),
 
-  'scenarios.list': query<null, Sequenced<ScenariosView>>(),
+  'scenarios.list': query(noInput).returns<Sequenced<ScenariosView>>(),
   /** Starts a run, which pauses only for its quiz question. A null `variant` selects the first one. */
-  'scenarios.run': command<
-    { readonly scenario: string; readonly variant: ScenarioVariant | null },
-    ScenarioRunView
-  >(),
+  'scenarios.run': command(
+    object({ scenario: scenarioId, variant: nullable(scenarioVariant) }),
+  ).returns<ScenarioRunView>(),
   /** Runs every variant of every scenario, without questions. */
-  'scenarios.runAll': command<null, null>(),
+  'scenarios.runAll': command(noInput).returns<null>(),
   /** Submits the user's choice for the current quiz question. Null skips it. */
-  'scenarios.answer': command<{ readonly option: string | null }, null>(),
-  /** Returns the `evidence.export` input that saves a finished run as a log snapshot. */
-  'scenarios.evidence': query<
-    { readonly run: number },
-    { readonly selection: SnapshotSelection; readonly scenario: SnapshotScenario }
-  >(),
+  'scenarios.answer': command(object({ option: nullable(pipe(string(), maxLength(100))) })).returns<null>(),
+  /** Returns the `snapshots.export` input that saves a finished run as a log snapshot. */
+  'scenarios.snapshotInput': query(object({ run: integerBetween(1, OFFSET_MAX) })).returns<{
+    readonly selection: SnapshotSelection;
+    readonly scenario: SnapshotScenario;
+  }>(),
   /** Cancels the current run and all queued runs. */
-  'scenarios.cancel': command<null, null>(),
+  'scenarios.cancel': command(noInput).returns<null>(),
 
-  'experiments.describe': query<null, Sequenced<ExperimentsView>>(),
+  'experiments.describe': query(noInput).returns<Sequenced<ExperimentsView>>(),
   /** Starts an experiment in the background. */
-  'experiments.run': command<{ readonly experiment: ExperimentName }, null>(),
-  'experiments.cancel': command<null, null>(),
+  'experiments.run': command(object({ experiment: picklist(EXPERIMENTS) })).returns<null>(),
+  'experiments.cancel': command(noInput).returns<null>(),
 
-  'producers.list': query<null, Sequenced<readonly ProcessView[]>>(),
+  'producers.list': query(noInput).returns<Sequenced<readonly ProcessView[]>>(),
   /** Validates the input of `producers.start` without side effects. */
-  'producers.validate': query<ProducerSettings, ProducerValidationView>(),
-  'producers.start': command<ProducerSettings, ProcessView>(),
-  'producers.twin': command<ProcessRef, ProcessView>(),
-  'producers.freeze': command<ProcessRef, ProcessView>(),
-  'producers.thaw': command<ProcessRef, ProcessView>(),
-  'producers.kill': command<ProcessRef, ProcessView>(),
+  'producers.validate': query(producerSettings).returns<ProducerValidationView>(),
+  'producers.start': command(producerSettings).returns<ProcessView>(),
+  'producers.startSecondInstance': command(processRef).returns<ProcessView>(),
+  'producers.pause': command(processRef).returns<ProcessView>(),
+  'producers.resume': command(processRef).returns<ProcessView>(),
+  'producers.kill': command(processRef).returns<ProcessView>(),
   /** Runs a dead producer again in a new OS process, with the same process ID and settings. */
-  'producers.restart': command<ProcessRef, ProcessView>(),
-  'producers.begin': command<ProcessRef, ProcessView>(),
-  'producers.send': command<ProcessRef & { readonly count: number }, ProcessView>(),
-  'producers.commit': command<ProcessRef, ProcessView>(),
-  'producers.abort': command<ProcessRef, ProcessView>(),
-  'producers.close': command<ProcessRef, ProcessView>(),
-  /** Makes the producer run transactions automatically at a fixed rate. 0 stops them. */
-  'producers.setRate': command<ProcessRef & { readonly transactionsPerSecond: number }, ProcessView>(),
+  'producers.restart': command(processRef).returns<ProcessView>(),
+  'producers.begin': command(processRef).returns<ProcessView>(),
+  'producers.send': command(
+    object({ ...processRef.entries, count: integerBetween(1, 10_000) }),
+  ).returns<ProcessView>(),
+  'producers.commit': command(processRef).returns<ProcessView>(),
+  'producers.abort': command(processRef).returns<ProcessView>(),
+  'producers.close': command(processRef).returns<ProcessView>(),
   /** Removes an exited process from the list. */
-  'producers.dismiss': command<ProcessRef, null>(),
+  'producers.dismiss': command(processRef).returns<null>(),
 
-  'topics.create': command<{ readonly topic: string; readonly partitions: number }, null>(),
+  'topics.create': command(object({ topic, partitions: integerBetween(1, 1000) })).returns<null>(),
 
-  'log.partitions': query<null, Sequenced<readonly PartitionView[]>>(),
+  'log.partitions': query(noInput).returns<Sequenced<readonly PartitionView[]>>(),
   /**
    * Returns the latest `recordsMax` records and the consumers of each partition. Empty `topics` selects all
    * non-internal topics.
    */
-  'log.lanes': query<
-    { readonly topics: readonly string[]; readonly recordsMax: number },
-    Sequenced<readonly LaneView[]>
-  >(),
+  'log.lanes': query(
+    object({ topics: pipe(array(topic), readonly()), recordsMax: integerBetween(1, 5000) }),
+  ).returns<Sequenced<readonly LaneView[]>>(),
   /**
    * Returns a page of batches from `fromOffset`, in ascending (`up`) or descending (`down`) offset order.
    *
@@ -139,113 +209,126 @@ export const labContract = {
    * `fromOffset` to fit. With the unit `batches`, the page has `recordsMax` batches without their records. A descending
    * page is empty only if no earlier batch exists.
    */
-  'log.batches': query<
-    PartitionRef & {
-      readonly fromOffset: number;
-      readonly direction: 'up' | 'down';
-      readonly recordsMax: number;
-      readonly unit?: PageUnit | undefined;
-    },
-    Sequenced<readonly BatchView[]>
-  >(),
+  'log.batches': query(object({ ...partition, ...pageQuery })).returns<Sequenced<readonly BatchView[]>>(),
   /** A rejected write with its recorded checks; null if it is no longer retained. */
-  'log.rejectedWrite': query<{ readonly id: number }, RejectedWriteDetails | null>(),
+  'log.rejectedWrite': query(
+    object({ id: integerBetween(0, OFFSET_MAX) }),
+  ).returns<RejectedWriteDetails | null>(),
   /** The latest rejected write of each partition that has no lane because it is internal or does not exist. */
-  'log.rejectedWithoutLane': query<null, readonly RejectedWriteView[]>(),
+  'log.rejectedWithoutLane': query(noInput).returns<readonly RejectedWriteView[]>(),
   /** Returns the annotated bytes of the batch at `baseOffset`. */
-  'log.batchBytes': query<PartitionRef & { readonly baseOffset: number }, ByteView>(),
+  'log.batchBytes': query(
+    object({ ...partition, baseOffset: integerBetween(0, OFFSET_MAX) }),
+  ).returns<ByteView>(),
   /** Returns a record's key, value and headers, each truncated to `bytesMax` bytes. */
-  'log.record': query<PartitionRef & RecordQuery, RecordContentsView>(),
+  'log.record': query(object({ ...partition, ...recordQuery })).returns<RecordContentsView>(),
   /** Returns up to 64 KiB of annotated bytes from a segment or partition file, starting at `position`. */
-  'log.fileBytes': query<
-    PartitionRef & { readonly segment: number; readonly kind: FileKind; readonly position: number },
-    ByteView
-  >(),
+  'log.fileBytes': query(
+    object({
+      ...partition,
+      segment: integerBetween(0, OFFSET_MAX),
+      kind: fileKind,
+      position: integerBetween(0, OFFSET_MAX),
+    }),
+  ).returns<ByteView>(),
 
   /** Returns the offset of the first record with a timestamp at or after `timestampMs`, or null. */
-  'log.offsetForTime': query<
-    PartitionRef & { readonly timestampMs: number },
-    { readonly offset: number | null; readonly timestampMs: number }
-  >(),
+  'log.offsetForTime': query(object({ ...partition, timestampMs: integerBetween(0, OFFSET_MAX) })).returns<{
+    readonly offset: number | null;
+    readonly timestampMs: number;
+  }>(),
 
   /** Lists the log sources: external log directories, partition directories and files that are open read-only. */
-  'opened.list': query<null, Sequenced<readonly LogSourceView[]>>(),
+  'opened.list': query(noInput).returns<Sequenced<readonly LogSourceView[]>>(),
   /** Opens an absolute path as a log source. Returns the existing source if the path is already open. */
-  'opened.open': command<{ readonly path: string }, LogSourceView>(),
-  'opened.close': command<LogSourceRef, null>(),
-  /** Checks a source for changed files. The lab also does this every few seconds. */
-  'opened.refresh': command<LogSourceRef, LogSourceView>(),
+  'opened.open': command(
+    object({ path: pipe(string(), minLength(1), maxLength(4096)) }),
+  ).returns<LogSourceView>(),
+  'opened.close': command(object(sourceRef)).returns<null>(),
   /**
    * Lists a source's partitions, waiting briefly for their end offsets. `opened.changed` announces those that load
    * later.
    */
-  'opened.partitions': query<LogSourceRef, Sequenced<readonly SourcePartitionView[]>>(),
+  'opened.partitions': query(object(sourceRef)).returns<Sequenced<readonly SourcePartitionView[]>>(),
   /** Computes the offset summary of a partition, or of all partitions if `topic` is null. Emits `inspect.progress`. */
-  'opened.census': query<LogSourceRef & MaybePartitionRef, Sequenced<OffsetSummaryView>>(),
+  'opened.summary': query(object({ ...sourceRef, ...maybePartition })).returns<
+    Sequenced<OffsetSummaryView>
+  >(),
   /** Cancels a source's offset summary. The pending call fails with `CANCELLED`. */
-  'opened.cancel': command<LogSourceRef, null>(),
+  'opened.cancel': command(object(sourceRef)).returns<null>(),
   /** Like `log.batches`, for a log source. Skips corrupt regions. */
-  'opened.records': query<
-    LogSourceRef &
-      PartitionRef & {
-        readonly fromOffset: number;
-        readonly direction: 'up' | 'down';
-        readonly recordsMax: number;
-        readonly unit?: PageUnit | undefined;
-      },
+  'opened.records': query(object({ ...sourcePartition, ...pageQuery })).returns<
     Sequenced<readonly BatchView[]>
   >(),
-  /** Like `log.findOffsetForTime`, for a log source. */
-  'opened.offsetForTime': query<
-    LogSourceRef & PartitionRef & { readonly timestampMs: number },
-    { readonly offset: number | null; readonly timestampMs: number }
-  >(),
+  /** Like `log.offsetForTime`, for a log source. */
+  'opened.offsetForTime': query(
+    object({ ...sourcePartition, timestampMs: integerBetween(0, OFFSET_MAX) }),
+  ).returns<{ readonly offset: number | null; readonly timestampMs: number }>(),
   /**
    * Returns up to 64 KiB of annotated bytes from a file. If `topic` is null, the file is in the opened directory
    * itself.
    */
-  'opened.fileBytes': query<
-    LogSourceRef & MaybePartitionRef & { readonly file: string; readonly position: number },
-    ByteView
-  >(),
+  'opened.fileBytes': query(
+    object({
+      ...sourceRef,
+      ...maybePartition,
+      file: pipe(string(), regex(/^[A-Za-z0-9._-]{1,255}$/, 'is not the name of a file')),
+      position: integerBetween(0, OFFSET_MAX),
+    }),
+  ).returns<ByteView>(),
   /** Returns the annotated bytes of the batch at a segment position, even if it is corrupt. */
-  'opened.batchBytes': query<LogSourceRef & PartitionRef & BatchPosition, ByteView>(),
+  'opened.batchBytes': query(batchPosition).returns<ByteView>(),
   /** Like `log.record`, for the batch at a segment position. */
-  'opened.record': query<LogSourceRef & PartitionRef & BatchPosition & RecordQuery, RecordContentsView>(),
+  'opened.record': query(object({ ...batchPosition.entries, ...recordQuery })).returns<RecordContentsView>(),
   /**
    * Returns the offset gaps found by the background check. Null if the check is incomplete or its result is too large
    * to keep; use the offset summary instead.
    */
-  'opened.holes': query<LogSourceRef & PartitionRef, Sequenced<KnownGapsView | null>>(),
+  'opened.offsetGaps': query(object(sourcePartition)).returns<Sequenced<KnownGapsView | null>>(),
   /** Returns the next valid batch after a position, possibly in a later segment, or null. */
-  'opened.nextBatch': query<LogSourceRef & PartitionRef & BatchPosition, BatchPositionView | null>(),
+  'opened.nextBatch': query(batchPosition).returns<BatchPositionView | null>(),
   /** Computes the offset summary for the lab's broker. Its `inspect.progress` events use the ID `lab`. */
-  'census.read': query<MaybePartitionRef, Sequenced<OffsetSummaryView>>(),
-  'census.cancel': command<null, null>(),
-  'transactions.list': query<null, Sequenced<readonly TransactionView[]>>(),
+  'summary.read': query(object(maybePartition)).returns<Sequenced<OffsetSummaryView>>(),
+  'summary.cancel': command(noInput).returns<null>(),
+  'transactions.list': query(noInput).returns<Sequenced<readonly TransactionView[]>>(),
   /** Times out one open transaction now. The clock and other transactions are unaffected. */
-  'transactions.skipToTimeout': command<{ readonly transactionalId: string }, null>(),
+  'transactions.skipToTimeout': command(object({ transactionalId })).returns<null>(),
   /** Returns the `__transaction_state` records of a transactional ID, oldest first. */
-  'transactions.records': query<
-    { readonly transactionalId: string },
+  'transactions.records': query(object({ transactionalId })).returns<
     Sequenced<readonly TransactionRecordView[]>
   >(),
 
   /** Evaluates a `.properties` file as the given Java client version would. */
-  'config.examine': query<ExamineConfigInput, ConfigExaminationView>(),
+  'config.examine': query(
+    object({
+      text: pipe(string(), maxLength(65_536)),
+      profile: picklist(['2.x', '3.x', '4.x']),
+      client: optional(picklist(['producer', 'consumer'])),
+    }),
+  ).returns<ConfigExaminationView>(),
   /** Returns the partitions that several client libraries choose for up to 1,000 keys. */
-  'keys.place': query<PartitionKeysInput, KeyPartitionsView>(),
+  'keys.partition': query(
+    object({
+      keys: pipe(array(keyInput), maxLength(1000), readonly()),
+      partitions: integerBetween(1, PARTITIONS_MAX),
+      partitionsAfter: nullable(integerBetween(1, PARTITIONS_MAX)),
+    }),
+  ).returns<KeyPartitionsView>(),
 
   /** Returns up to 5,000 timeline items after event `sinceSeq`, oldest first. */
-  'timeline.read': query<{ readonly sinceSeq: number }, Sequenced<readonly TimelineItem[]>>(),
+  'timeline.read': query(object({ sinceSeq: integerBetween(0, OFFSET_MAX) })).returns<
+    Sequenced<readonly TimelineItem[]>
+  >(),
   /** Returns the annotated bytes of a captured request or response. */
-  'wire.frameBytes': query<{ readonly frame: number; readonly side: 'request' | 'response' }, ByteView>(),
+  'requests.frameBytes': query(
+    object({ frame: integerBetween(1, OFFSET_MAX), side: picklist(['request', 'response']) }),
+  ).returns<ByteView>(),
 } as const;
 
 export type LabContract = typeof labContract;
 export type CallName = keyof LabContract;
-export type InputOf<N extends CallName> = LabContract[N] extends Call<infer I, Json> ? I : never;
-export type OutputOf<N extends CallName> = LabContract[N] extends Call<Json, infer O> ? O : never;
+export type InputOf<N extends CallName> = InferOutput<LabContract[N]['input']>;
+export type OutputOf<N extends CallName> = LabContract[N] extends Call<unknown, infer O> ? O : never;
 
 /** The server's implementation of the contract: one handler per call. */
 export type LabHandlers = {

@@ -7,7 +7,6 @@ import type { Cancel } from '#core/base/clock.ts';
 import type { EventBatch, EventFeed } from '#core/events/event-feed.ts';
 import type { Json } from '#core/events/events.ts';
 import { type CallName, type LabHandlers, labContract } from './contract.ts';
-import { INPUTS } from './inputs.ts';
 import { LabError, labError } from './lab-error.ts';
 import type { LabTransport, ServerMessage } from './transport.ts';
 import type { LabFailure } from './views/lab-views.ts';
@@ -67,7 +66,7 @@ function dispatch(handlers: LabHandlers, name: string, input: unknown): Promise<
     throw labError('UNKNOWN_CALL', `There is no call named ${JSON.stringify(name)}.`);
   }
   const call = name as CallName;
-  const parsed = safeParse(INPUTS[call] as GenericSchema<unknown, Json>, input);
+  const parsed = safeParse(labContract[call].input as GenericSchema<unknown, Json>, input);
   if (!parsed.success) {
     const [issue] = parsed.issues;
     const path = issue.path?.map((step) => String(step.key)).join('.') ?? 'input';

@@ -1,88 +1,157 @@
 /** The part of the RPC contract that covers log snapshots, comparisons and transaction traces. */
+import {
+  array,
+  type GenericSchema,
+  literal,
+  maxLength,
+  minLength,
+  null_,
+  nullable,
+  object,
+  optional,
+  picklist,
+  pipe,
+  readonly,
+  string,
+  unknown,
+  variant,
+} from 'valibot';
+import type { Json } from '#core/events/events.ts';
 import { command, query } from './call.ts';
-import type { ByteView, Sequenced, TimelineItem } from './views/lab-views.ts';
-import type {
-  ComparisonView,
-  ExportedFileView,
-  ExportScope,
-  SnapshotArchiveView,
-  SnapshotPlanView,
-  SnapshotRef,
-  SnapshotScenario,
-  SnapshotSelection,
-  TransferChunk,
+import { integerBetween, OFFSET_MAX, partitionNumber, topic, transactionalId } from './common-schemas.ts';
+import type { ByteView } from './views/lab-views.ts';
+import {
+  type ComparisonView,
+  type ExportedFileView,
+  SNAPSHOT_ARCHIVE_PARTS,
+  type SnapshotArchiveView,
+  type SnapshotPlanView,
+  type TransferChunk,
 } from './views/snapshot-views.ts';
-import type { TraceTarget, TransactionTraceView } from './views/trace-views.ts';
+import type { TransactionTraceView } from './views/trace-views.ts';
 
-type Job = { readonly job: string };
-type ArchiveRef = { readonly pack: string };
+/** 256 KiB as base64. */
+const CHUNK_CHARACTERS_MAX = 349_528;
+const LIST_MAX = 10_000;
+
+const path = pipe(string(), minLength(1), maxLength(4096));
+const name = pipe(string(), minLength(1), maxLength(64));
+const job = { job: name };
+const archiveRef = { pack: name };
 /** An output path, or null to download the file in chunks, as a browser must. */
-type OutputTarget = { readonly path: string | null };
+const target = { path: nullable(path) };
+const selection = {
+  topics: pipe(array(topic), maxLength(LIST_MAX), readonly()),
+  transactionalIds: pipe(array(transactionalId), maxLength(LIST_MAX), readonly()),
+  fromMs: nullable(integerBetween(0, OFFSET_MAX)),
+  toMs: nullable(integerBetween(0, OFFSET_MAX)),
+  parts: optional(
+    pipe(array(picklist(SNAPSHOT_ARCHIVE_PARTS)), maxLength(SNAPSHOT_ARCHIVE_PARTS.length), readonly()),
+  ),
+};
+const json = unknown() as unknown as GenericSchema<unknown, Json>;
+const snapshot = variant('kind', [
+  object({ kind: literal('lab') }),
+  object({ kind: literal('path'), path }),
+  object({ kind: literal('pack'), ...archiveRef }),
+]);
 
 export const snapshotContract = {
   /** Returns the contents, sizes and checks of a planned snapshot without writing it. */
-  'evidence.plan': query<SnapshotSelection & OutputTarget, SnapshotPlanView>(),
+  'snapshots.plan': query(object({ ...selection, ...target })).returns<SnapshotPlanView>(),
   /** Writes and verifies a snapshot of the running lab, and responds when done. */
-  'evidence.export': command<
-    SnapshotSelection & OutputTarget & Job & { readonly scenario: SnapshotScenario | null },
-    ExportedFileView
-  >(),
+  'snapshots.export': command(
+    object({
+      ...selection,
+      ...target,
+      ...job,
+      scenario: nullable(
+        object({
+          id: pipe(string(), maxLength(200)),
+          definition: json,
+          verdicts: pipe(array(json), maxLength(LIST_MAX), readonly()),
+        }),
+      ),
+    }),
+  ).returns<ExportedFileView>(),
   /** Exports a partition, a segment or a range of records from the lab, or from the log source named by `opened`. */
-  'evidence.save': command<
-    {
-      readonly topic: string;
-      readonly partition: number;
-      readonly opened?: string | undefined;
-      readonly part: ExportScope;
-    } & OutputTarget &
-      Job,
-    ExportedFileView
-  >(),
+  'snapshots.save': command(
+    object({
+      topic,
+      partition: partitionNumber,
+      opened: optional(name),
+      ...target,
+      ...job,
+      part: variant('kind', [
+        object({ kind: literal('partition') }),
+        object({ kind: literal('segment'), baseOffset: integerBetween(0, OFFSET_MAX) }),
+        object({
+          kind: literal('records'),
+          format: picklist(['csv', 'json']),
+          fromOffset: integerBetween(0, OFFSET_MAX),
+          toOffset: nullable(integerBetween(0, OFFSET_MAX)),
+        }),
+      ]),
+    }),
+  ).returns<ExportedFileView>(),
   /** Cancels a job. `wasRunning` is false if the job is unknown or finished. */
-  'evidence.cancel': command<Job, { readonly wasRunning: boolean }>(),
+  'snapshots.cancel': command(object(job)).returns<{ readonly wasRunning: boolean }>(),
 
   /** Returns one chunk of a pending download. */
-  'evidence.fetch': query<{ readonly download: string; readonly position: number }, TransferChunk>(),
+  'snapshots.downloadChunk': query(
+    object({ download: name, position: integerBetween(0, OFFSET_MAX) }),
+  ).returns<TransferChunk>(),
   /** Releases a download or upload. Any that remain are released when the lab stops. */
-  'evidence.fetched': command<{ readonly download: string }, null>(),
-  /** Starts an upload. The chunks must follow in order through `evidence.receivePiece`. */
-  'evidence.receive': command<
-    { readonly name: string; readonly sizeBytes: number },
-    { readonly upload: string }
-  >(),
-  'evidence.receivePiece': command<
-    { readonly upload: string; readonly position: number; readonly base64: string },
-    { readonly receivedBytes: number }
-  >(),
+  'snapshots.releaseTransfer': command(object({ download: name })).returns<null>(),
+  /** Starts an upload. The chunks must follow in order through `snapshots.uploadChunk`. */
+  'snapshots.startUpload': command(
+    object({ name: pipe(string(), minLength(1), maxLength(255)), sizeBytes: integerBetween(0, OFFSET_MAX) }),
+  ).returns<{ readonly upload: string }>(),
+  'snapshots.uploadChunk': command(
+    object({
+      upload: name,
+      position: integerBetween(0, OFFSET_MAX),
+      base64: pipe(string(), maxLength(CHUNK_CHARACTERS_MAX)),
+    }),
+  ).returns<{ readonly receivedBytes: number }>(),
 
   /**
    * Verifies a snapshot archive from a path or an upload, extracts it to a temporary directory and opens it read-only.
    */
-  'evidence.open': command<
-    Job & { readonly path: string | null; readonly upload: string | null },
-    SnapshotArchiveView
-  >(),
-  'evidence.packs': query<null, readonly SnapshotArchiveView[]>(),
-  'evidence.close': command<ArchiveRef, null>(),
-  /** Like `timeline.read`, for an open snapshot. */
-  'evidence.timeline': query<
-    ArchiveRef & { readonly sinceSeq: number },
-    Sequenced<readonly TimelineItem[]>
-  >(),
-  /** Like `wire.frameBytes`, for an open snapshot. */
-  'evidence.frameBytes': query<
-    ArchiveRef & { readonly frame: number; readonly side: 'request' | 'response' },
-    ByteView
-  >(),
+  'snapshots.open': command(
+    object({ ...job, path: nullable(path), upload: nullable(name) }),
+  ).returns<SnapshotArchiveView>(),
+  'snapshots.list': query(null_()).returns<readonly SnapshotArchiveView[]>(),
+  'snapshots.close': command(object(archiveRef)).returns<null>(),
+  /** Like `requests.frameBytes`, for an open snapshot. */
+  'snapshots.frameBytes': query(
+    object({ ...archiveRef, frame: integerBetween(1, OFFSET_MAX), side: picklist(['request', 'response']) }),
+  ).returns<ByteView>(),
   /** Returns the changes from `a` to `b` in records, transaction statuses, epochs and segments. */
-  'evidence.compare': query<Job & { readonly a: SnapshotRef; readonly b: SnapshotRef }, ComparisonView>(),
+  'snapshots.compare': query(object({ ...job, a: snapshot, b: snapshot })).returns<ComparisonView>(),
 
   /**
    * Traces the transaction of a record or transactional ID and reports missing data. Runs as a job because large logs
    * are slow.
    */
-  'xray.read': query<
-    Job & { readonly source: SnapshotRef; readonly target: TraceTarget },
-    TransactionTraceView
-  >(),
+  'trace.read': query(
+    object({
+      ...job,
+      source: snapshot,
+      target: variant('kind', [
+        object({
+          kind: literal('record'),
+          topic,
+          partition: partitionNumber,
+          offset: integerBetween(0, OFFSET_MAX),
+        }),
+        object({
+          kind: literal('transaction'),
+          transactionalId,
+          producerId: integerBetween(0, OFFSET_MAX),
+          epoch: integerBetween(0, 32_767),
+        }),
+      ]),
+    }),
+  ).returns<TransactionTraceView>(),
 } as const;

@@ -1,3 +1,4 @@
+import type { Clock } from '#core/base/clock.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { Scope } from '#core/base/scope.ts';
 import { Broker } from '#core/broker/broker.ts';
@@ -22,7 +23,6 @@ import { EpochHistory } from './history/epoch-history.ts';
 import { ProducerHistory } from './history/producer-history.ts';
 import type { PartitionedRecord } from './lab-clients.ts';
 import { createTopic, type LabClientOptions, writePlain } from './lab-clients.ts';
-import { LabClock } from './lab-clock.ts';
 import { RejectedWrites } from './logs/rejected-writes.ts';
 import { LogSourceRegistry } from './opened/log-source-registry.ts';
 import type { ProcessLauncher } from './producers/launcher.ts';
@@ -61,8 +61,8 @@ export interface LabOptions {
  */
 export class Lab implements LabContext {
   readonly platform: Platform;
-  /** The clock shared by the broker and the lab. Can be fast-forwarded. */
-  readonly clock: LabClock;
+  /** The clock shared by the broker and the lab. */
+  readonly clock: Clock;
   readonly directory: string;
   /** Lab state that survives a restart. */
   readonly state: StateStore;
@@ -99,15 +99,13 @@ export class Lab implements LabContext {
    * Starts the broker and the lab.
    * @throws The error of `Broker.start` if the port is in use or the directory is unusable.
    */
-  static async start(baseOptions: LabOptions): Promise<Lab> {
-    const clock = new LabClock(baseOptions.platform.clock);
-    const options = { ...baseOptions, platform: { ...baseOptions.platform, clock } };
+  static async start(options: LabOptions): Promise<Lab> {
     const { platform, directory, port, transactionVersion } = options;
     const bus = new EventBus(platform.clock);
     const journal = new Journal(bus, { accepts: isUserVisibleEvent });
     const interceptor = new Interceptor();
     const unsubscribe = bus.subscribe(({ type, data }) => {
-      if (type === 'log.recovering') baseOptions.onRecovering?.(data);
+      if (type === 'log.recovering') options.onRecovering?.(data);
     });
     const broker = await Broker.start({
       platform,
@@ -118,7 +116,7 @@ export class Lab implements LabContext {
       config: {},
       ...(transactionVersion === undefined ? {} : { transactionVersion }),
     }).finally(unsubscribe);
-    const lab = new Lab(options, { clock, bus, journal, broker });
+    const lab = new Lab(options, { bus, journal, broker });
     // The coordinator may have resumed writing markers while the broker was starting.
     for (const event of journal.since(0)) lab.history.markerCauses.record(event);
     try {
@@ -134,14 +132,14 @@ export class Lab implements LabContext {
   private constructor(
     options: LabOptions,
     parts: {
-      readonly clock: LabClock;
       readonly bus: EventBus;
       readonly journal: Journal;
       readonly broker: Broker;
     },
   ) {
     const { platform, launcher, directory } = options;
-    const { clock, bus, broker } = parts;
+    const { bus, broker } = parts;
+    const { clock } = options.platform;
     const { disk } = platform;
     const findProcessId = (clientId: string | null): string | null => this.processes.findProcessId(clientId);
     this.platform = platform;

@@ -121,8 +121,8 @@ export class KeyboardShortcuts {
     const selected = selection.current;
     if (selected?.kind !== 'process') return undefined;
     const { process } = selected;
-    if (key === 'f') return () => void this.#window.runProcessAction(process, 'freeze');
-    if (key === 't') return () => void this.#window.runProcessAction(process, 'thaw');
+    if (key === 'f') return () => void this.#window.runProcessAction(process, 'pause');
+    if (key === 't') return () => void this.#window.runProcessAction(process, 'resume');
     if (key === 'k') return () => this.#killOnDoublePress(process);
     return undefined;
   }

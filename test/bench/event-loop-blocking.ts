@@ -90,7 +90,7 @@ try {
   await report('nothing', () => new Promise((resolve) => setTimeout(resolve, 1_000)));
   const topicPartition = { topic: 'big', partition: 0 };
   const trace = (job: string, offset: number) =>
-    client.call('xray.read', {
+    client.call('trace.read', {
       job,
       source: { kind: 'path', path: resolveFolder('large') },
       target: { kind: 'record', ...topicPartition, offset },
@@ -100,7 +100,7 @@ try {
   await report(`X-ray in the middle of ${args.mb} MiB`, () => trace('x', (blocks >> 1) * (63 * 130 + 1)));
   const { id } = await client.call('opened.open', { path: resolveFolder('large') });
   await report('its ends', () => client.call('opened.partitions', { id }));
-  await report('census', () => client.call('opened.census', { id, ...topicPartition }));
+  await report('census', () => client.call('opened.summary', { id, ...topicPartition }));
   await report(`${PAGES} pages of records`, async () => {
     for (let i = 0; i < PAGES; i++) {
       const fromOffset = random.nextInt(large.nextOffset - 1);
@@ -134,7 +134,7 @@ try {
   const part = { kind: 'records', fromOffset: 0, toOffset: Math.min(1_000_000, large.nextOffset) } as const;
   for (const format of ['csv', 'json'] as const) {
     await report(`${part.toOffset} records as ${format}`, () =>
-      client.call('evidence.save', {
+      client.call('snapshots.save', {
         job: format,
         ...topicPartition,
         opened: id,
@@ -144,7 +144,7 @@ try {
     );
   }
   await report(`all records of the batch of ${args['batch-mb']} MiB as csv`, () =>
-    client.call('evidence.save', {
+    client.call('snapshots.save', {
       job: 'wide',
       topic: 'wide',
       partition: 0,

@@ -66,7 +66,7 @@ test("scenarios clean up their resources and do not affect the user's transactio
 
   expect(lab.transaction('my-transactional-id')?.state).toBe('Ongoing');
   expect(lab.log(topic, 0).logEndOffset).toBe(1);
-  expect([lab.clock.shiftMs, lab.transactionVersion]).toEqual([0, 2]);
+  expect(lab.transactionVersion).toBe(2);
   expect(lab.topicNames()).toEqual([topic]);
   expect(lab.processes.all()).toEqual([]);
   expect(lab.transaction('polygenelubricants')).toBeUndefined();

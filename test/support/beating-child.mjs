@@ -4,7 +4,7 @@ import { readSync } from 'node:fs';
 let beats = 0;
 setInterval(() => process.send({ beat: ++beats }), 10);
 process.on('message', (message) => {
-  if (message.kind === 'freeze') {
+  if (message.kind === 'pause') {
     process.send('blocking');
     readSync(3, Buffer.alloc(1));
   }

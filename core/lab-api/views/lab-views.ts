@@ -124,12 +124,12 @@ export type ProcessView = {
   readonly brokerKnows: ProducerStatusView | null;
   /** The transaction that this process started, while the coordinator holds it open. It outlives a killed process. */
   readonly openTransaction: Pick<TransactionView, 'startedAtMs' | 'timeoutMs'> | null;
-  readonly freezesBy: 'signal' | 'pipe';
+  readonly pauseMethod: 'signal' | 'pipe';
   readonly output: readonly OutputLine[];
   /** The commands available in the current state. */
   readonly can: readonly (
-    | 'freeze'
-    | 'thaw'
+    | 'pause'
+    | 'resume'
     | 'kill'
     | 'restart'
     | 'begin'
@@ -137,7 +137,7 @@ export type ProcessView = {
     | 'commit'
     | 'abort'
     | 'close'
-    | 'twin'
+    | 'startSecondInstance'
   )[];
 };
 

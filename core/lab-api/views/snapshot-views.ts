@@ -3,7 +3,7 @@
  * milliseconds since the Unix epoch.
  *
  * The caller gives each long-running call a unique `job` ID, which `evidence.progressed` events carry.
- * `evidence.cancel` makes the call fail with `CANCELLED` and removes any partial output.
+ * `snapshots.cancel` makes the call fail with `CANCELLED` and removes any partial output.
  */
 import type { Json } from '#core/events/events.ts';
 
@@ -142,7 +142,7 @@ export type SnapshotScenario = {
 export type ExportedFileView = {
   /** Null if the file is a pending download. */
   readonly path: string | null;
-  /** The download ID for `evidence.fetch`, or null if the file was written to a path. */
+  /** The download ID for `snapshots.downloadChunk`, or null if the file was written to a path. */
   readonly download: string | null;
   readonly name: string;
   readonly sizeBytes: number;
@@ -172,7 +172,7 @@ export type ExportScope =
 export type RecordStatusCounts = { readonly [status: string]: number };
 
 /**
- * A verified snapshot archive that is open read-only. Its extracted files are deleted on `evidence.close` or when the
+ * A verified snapshot archive that is open read-only. Its extracted files are deleted on `snapshots.close` or when the
  * lab stops.
  */
 export type SnapshotArchiveView = {

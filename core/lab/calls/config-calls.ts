@@ -9,7 +9,7 @@ import type { NamespaceHandlers } from './handler-support.ts';
 export function createConfigCalls(): NamespaceHandlers<'config' | 'keys'> {
   return {
     'config.examine': ({ text, profile, client }) => analyzeConfig(text, profile, client),
-    'keys.place': computeKeyPartitions,
+    'keys.partition': computeKeyPartitions,
   };
 }
 

@@ -1,6 +1,5 @@
 import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { Lab } from '../lab.ts';
-import { createClockCalls } from './clock-calls.ts';
 import { createConfigCalls } from './config-calls.ts';
 import { createDemoCalls } from './demo-calls.ts';
 import { createExperimentCalls } from './experiment-calls.ts';
@@ -8,17 +7,16 @@ import { createLabCalls } from './lab-calls.ts';
 import { createLogCalls } from './log-calls.ts';
 import { createOpenedCalls } from './opened-calls.ts';
 import { createProducerCalls } from './producer-calls.ts';
+import { createRequestCalls } from './request-calls.ts';
 import { createScenarioCalls } from './scenario-calls.ts';
 import { createSnapshotCalls } from './snapshot-calls.ts';
 import { createTraceCalls } from './trace-calls.ts';
 import { createTransactionCalls } from './transaction-calls.ts';
-import { createWireCalls } from './wire-calls.ts';
 
 /** Returns the handlers of all lab API calls. */
 export function createLabHandlers(lab: Lab): LabHandlers {
   return {
     ...createLabCalls(lab),
-    ...createClockCalls(lab),
     ...createExperimentCalls(lab),
     ...createScenarioCalls(lab),
     ...createDemoCalls(lab),
@@ -26,7 +24,7 @@ export function createLabHandlers(lab: Lab): LabHandlers {
     ...createLogCalls(lab),
     ...createOpenedCalls(lab),
     ...createTransactionCalls(lab),
-    ...createWireCalls(lab),
+    ...createRequestCalls(lab),
     ...createSnapshotCalls(lab),
     ...createTraceCalls(lab),
     ...createConfigCalls(),

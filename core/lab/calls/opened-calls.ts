@@ -22,7 +22,7 @@ import { createNoRecordError } from './log-calls.ts';
  * Returns the handlers for external log directories (read-only) and for offset summaries, including that of the lab's
  * own logs.
  */
-export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened' | 'census'> {
+export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened' | 'summary'> {
   const { bus, opened } = lab;
   const { disk } = lab.platform;
   /** Runs `read` on one partition of an opened source, converting failures to user-facing errors. */
@@ -43,9 +43,8 @@ export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened' | 'censu
       opened.close(id);
       return null;
     },
-    'opened.refresh': ({ id }) => opened.refresh(id),
     'opened.partitions': ({ id }) => readWithSequence(bus, () => opened.get(id).partitions()),
-    'opened.census': ({ id, ...filter }) => readWithSequence(bus, () => opened.summarize(id, filter)),
+    'opened.summary': ({ id, ...filter }) => readWithSequence(bus, () => opened.summarize(id, filter)),
     'opened.cancel': ({ id }) => {
       opened.get(id).cancelSummary();
       return null;
@@ -97,12 +96,12 @@ export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened' | 'censu
         getSegmentPath(listed, segment);
         return source.run((control) => findNextBatch(disk, listed.files, { segment, position, control }));
       }),
-    'opened.holes': ({ id, ...location }) => withSequence(bus, opened.get(id).findKnownGaps(location)),
-    'census.read': (filter) =>
+    'opened.offsetGaps': ({ id, ...location }) => withSequence(bus, opened.get(id).findKnownGaps(location)),
+    'summary.read': (filter) =>
       readWithSequence(bus, () =>
         opened.summarizeLab({ path: lab.directory, ...filter, known: collectBrokerOffsets(lab) }),
       ),
-    'census.cancel': () => {
+    'summary.cancel': () => {
       opened.cancelLabSummary();
       return null;
     },

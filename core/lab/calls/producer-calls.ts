@@ -3,7 +3,6 @@ import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-view
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import type { Lab } from '../lab.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
-import type { ProducerCommand } from '../producers/producer-messages.ts';
 import { validateProducer } from '../producers/validate-producer.ts';
 import { toProcessView } from '../views/transaction-views.ts';
 import { type NamespaceHandlers, withSequence } from './handler-support.ts';
@@ -13,8 +12,6 @@ const DEFAULT_PARTITIONS = 2;
 
 /** Commands and states whose name in messages differs from their identifier. */
 const DISPLAY_NAMES: { readonly [identifier: string]: string } = {
-  freeze: 'pause',
-  thaw: 'resume',
   frozen: 'paused',
 };
 
@@ -48,19 +45,19 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
       return validateProducer(lab, settings);
     },
     'producers.start': (settings) => start(settings, 'sandbox'),
-    'producers.twin': ({ process }) => {
+    'producers.startSecondInstance': ({ process }) => {
       const { settings, workspace } = processes.get(process);
       return start(settings, workspace);
     },
     'producers.restart': async ({ process: id }) =>
       toView((await processes.restart(processes.get(id))).process),
-    'producers.freeze': async ({ process: id }) => {
-      const process = requireAvailable(processes.get(id), 'freeze');
+    'producers.pause': async ({ process: id }) => {
+      const process = requireAvailable(processes.get(id), 'pause');
       await process.pause();
       return toView(process);
     },
-    'producers.thaw': async ({ process: id }) => {
-      const process = requireAvailable(processes.get(id), 'thaw');
+    'producers.resume': async ({ process: id }) => {
+      const process = requireAvailable(processes.get(id), 'resume');
       await process.resume();
       return toView(process);
     },
@@ -76,17 +73,6 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
     'producers.send': async ({ process: id, count }) => {
       const process = requireAvailable(processes.get(id), 'send');
       await process.command({ kind: 'send', count, records: null });
-      return toView(process);
-    },
-    'producers.setRate': async ({ process: id, transactionsPerSecond }) => {
-      const process = processes.get(id);
-      if (process.state !== 'running') throw createUnavailableError(process, 'change its rate');
-      const command: Omit<Extract<ProducerCommand, { kind: 'setRate' }>, 'id'> = {
-        kind: 'setRate',
-        transactionsPerSecond,
-      };
-      await process.command(command);
-      process.rate = transactionsPerSecond;
       return toView(process);
     },
     'producers.dismiss': ({ process }) => {

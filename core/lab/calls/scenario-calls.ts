@@ -23,7 +23,7 @@ export function createScenarioCalls({ scenarios, experiments, bus }: Lab): Names
       scenarios.answer(option);
       return null;
     },
-    'scenarios.evidence': ({ run }) => scenarios.getExport(run),
+    'scenarios.snapshotInput': ({ run }) => scenarios.getExport(run),
     'scenarios.cancel': async () => {
       await scenarios.cancel();
       return null;

@@ -10,10 +10,10 @@ import type { TraceEvents } from '../trace/trace-source.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handler that builds transaction traces. */
-export function createTraceCalls(lab: Lab): NamespaceHandlers<'xray'> {
+export function createTraceCalls(lab: Lab): NamespaceHandlers<'trace'> {
   const { disk, clock } = lab.platform;
   return {
-    'xray.read': async ({ job, source, target }) => {
+    'trace.read': async ({ job, source, target }) => {
       const read = async (task: Task): Promise<TransactionTraceView> => {
         const logs = await resolveLogSource(lab, source, task.yieldIfDue);
         try {

@@ -10,15 +10,15 @@ export interface ProcessStatus {
 
 /** Returns the commands that are valid for a process in the given state. */
 export function availableCommands(status: ProcessStatus): ProcessView['can'] {
-  const secondInstance = status.isTransactional ? (['twin'] as const) : [];
+  const secondInstance = status.isTransactional ? (['startSecondInstance'] as const) : [];
   switch (status.state) {
     case 'starting':
     case 'fenced':
-      return ['freeze', 'kill', ...secondInstance];
+      return ['pause', 'kill', ...secondInstance];
     case 'running':
-      return ['freeze', 'kill', 'close', ...secondInstance, ...listProducerCalls(status)];
+      return ['pause', 'kill', 'close', ...secondInstance, ...listProducerCalls(status)];
     case 'frozen':
-      return ['thaw', 'kill', ...secondInstance];
+      return ['resume', 'kill', ...secondInstance];
     case 'dead':
       return ['restart', ...secondInstance];
     case 'notStarted':

@@ -74,7 +74,7 @@ export class LabProcess implements ProcessListener {
   readonly #findFrame: LabProcessOptions['findFrame'];
   readonly #commands: PendingCommands;
   readonly #output: OutputLine[] = [];
-  #settings: ProducerSettings;
+  readonly #settings: ProducerSettings;
   #launched: LaunchedProcess | undefined;
   #pauseMethod: 'signal' | 'pipe' = 'signal';
   readonly #reports: ReportMessage[] = [];
@@ -109,10 +109,6 @@ export class LabProcess implements ProcessListener {
 
   get settings(): ProducerSettings {
     return this.#settings;
-  }
-  /** Records the rate, in transactions per second, that was set for auto mode. */
-  set rate(transactionsPerSecond: number) {
-    this.#settings = { ...this.#settings, transactionsPerSecond };
   }
   get state(): ProcessState {
     return this.#state;
@@ -310,7 +306,7 @@ export class LabProcess implements ProcessListener {
               lastMarker: null,
             },
       ...brokerState,
-      freezesBy: this.#pauseMethod,
+      pauseMethod: this.#pauseMethod,
       output: this.#output.slice(-SHOWN_LINES_MAX),
       can: this.availableCommands(),
     };

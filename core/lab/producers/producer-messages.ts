@@ -33,7 +33,6 @@ export type ProducerCommand =
       readonly count: number;
       readonly records: readonly PlannedRecord[] | null;
     }
-  | { readonly kind: 'setRate'; readonly id: number; readonly transactionsPerSecond: number }
   /** Runs a load and returns a `LoadResult`. */
   | { readonly kind: 'load'; readonly id: number; readonly load: LoadPlan }
   /** Runs one pipeline round and returns a `PipelineResult`. */

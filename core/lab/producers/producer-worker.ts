@@ -152,8 +152,6 @@ export class ProducerWorker {
         this.#producer = undefined;
         this.#context.print('closed');
         return;
-      case 'setRate':
-        return this.#setRate(command.transactionsPerSecond);
     }
   }
 

@@ -2,16 +2,14 @@ import type { Disk } from '#core/base/disk.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { annotateFrame } from '#core/inspect/annotate/annotate-frame.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import type { ByteView, Sequenced, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { ByteView } from '#core/lab-api/views/lab-views.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
 import { ARCHIVE_FILES, type SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
 import { readScenario } from '#core/snapshot/archive/read-scenario.ts';
 import { readTimeline, type TimelineLine } from '#core/snapshot/archive/timeline.ts';
 import type { VerifiedLogs } from '#core/snapshot/archive/verify-logs.ts';
 import { extractFrame } from '#core/snapshot/capture/packet-capture.ts';
-import { toTimelineItems } from '../views/timeline-items.ts';
 
-const ITEMS_MAX = 5_000;
 const HEX_VIEW_BYTES_MAX = 64 * 1024;
 
 /** A snapshot archive that has been extracted to a temporary directory. */
@@ -80,20 +78,6 @@ export class OpenedArchive {
       ),
     );
     return clientId === null ? null : (this.#processes.get(clientId) ?? null);
-  }
-
-  /**
-   * Returns a page of timeline items, like `timeline.read`. A page never splits an event; its `seq` is the cursor for
-   * the next page.
-   */
-  readTimelinePage(sinceSeq: number): Sequenced<readonly TimelineItem[]> {
-    const items: TimelineItem[] = [];
-    for (const line of this.lines) {
-      if (line.seq <= sinceSeq) continue;
-      items.push(...toTimelineItems(line, (clientId) => this.findProcessId(clientId)));
-      if (items.length >= ITEMS_MAX) return { seq: line.seq, value: items };
-    }
-    return { seq: this.lines.at(-1)?.seq ?? 0, value: items };
   }
 
   readFrameBytes(frame: number, side: 'request' | 'response'): ByteView {

@@ -71,7 +71,7 @@ export class BackgroundJob {
 
   async cancel(): Promise<void> {
     this.#isCancelling = this.isRunning;
-    if (this.isRunning) await this.#session.call('evidence.cancel', { job: this.#jobId });
+    if (this.isRunning) await this.#session.call('snapshots.cancel', { job: this.#jobId });
   }
 
   handleEvents(batch: LabEventBatch): void {

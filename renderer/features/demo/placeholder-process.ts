@@ -27,7 +27,7 @@ export function createPlaceholder(role: DemoRole, values: DemoValues): ProcessVi
     brokerKnows: null,
     openTransaction: null,
     workspace: 'demo',
-    freezesBy: 'signal',
+    pauseMethod: 'signal',
     output: [],
     can: [],
   };

@@ -30,7 +30,7 @@ export class KeyTesterStore {
     const requestId = ++this.#latestRequestId;
     const after = this.partitionsAfter.trim();
     try {
-      const assignments = await this.#session.call('keys.place', {
+      const assignments = await this.#session.call('keys.partition', {
         keys: this.text
           .split('\n')
           .filter((line) => line !== '')

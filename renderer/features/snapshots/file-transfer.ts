@@ -32,11 +32,11 @@ function fromBase64(base64: string): Uint8Array<ArrayBuffer> {
  * @throws {LabError} If a call fails. Errors from `report` also propagate.
  */
 export async function uploadFile(session: LabSession, file: File, report: ProgressCallback): Promise<string> {
-  const { upload } = await session.call('evidence.receive', { name: file.name, sizeBytes: file.size });
+  const { upload } = await session.call('snapshots.startUpload', { name: file.name, sizeBytes: file.size });
   try {
     for (let position = 0; position < file.size; position += CHUNK_BYTES) {
       const chunk = new Uint8Array(await file.slice(position, position + CHUNK_BYTES).arrayBuffer());
-      const { receivedBytes } = await session.call('evidence.receivePiece', {
+      const { receivedBytes } = await session.call('snapshots.uploadChunk', {
         upload,
         position,
         base64: toBase64(chunk),
@@ -44,7 +44,7 @@ export async function uploadFile(session: LabSession, file: File, report: Progre
       report({ phase: 'receive', doneBytes: receivedBytes, totalBytes: file.size });
     }
   } catch (error) {
-    await session.call('evidence.fetched', { download: upload });
+    await session.call('snapshots.releaseTransfer', { download: upload });
     throw error;
   }
   return upload;
@@ -73,7 +73,7 @@ export async function downloadFile(
       chunks = [];
     }
   } finally {
-    await session.call('evidence.fetched', { download });
+    await session.call('snapshots.releaseTransfer', { download });
   }
   saveAs(new Blob([...parts, ...chunks]), name);
 }
@@ -81,7 +81,7 @@ export async function downloadFile(
 /** Yields a download's chunks in order, prefetching the next few. */
 async function* fetchChunks(session: LabSession, download: string): AsyncGenerator<TransferChunk, void> {
   const fetch = (position: number): Promise<TransferChunk> => {
-    const pending = session.call('evidence.fetch', { download, position });
+    const pending = session.call('snapshots.downloadChunk', { download, position });
     // Prevents an unhandled rejection: after one request fails, the later ones are never awaited.
     pending.catch(() => undefined);
     return pending;

@@ -82,7 +82,7 @@ export class SnapshotsStore {
     this.#nowMs = nowMs;
     this.plan = new LiveView<SnapshotPlanView | null>(null, () => this.#readPlan(), PLAN_INTERVAL_MS);
     this.archives = new LiveView<readonly SnapshotArchiveView[]>([], () =>
-      session.call('evidence.packs', null),
+      session.call('snapshots.list', null),
     );
     this.writing = new BackgroundJob(session);
     this.saving = new BackgroundJob(session);
@@ -123,13 +123,14 @@ export class SnapshotsStore {
    * any.
    */
   async export(name: string, run: ScenarioRunView | null): Promise<void> {
-    const runResults = run === null ? null : await this.#session.call('scenarios.evidence', { run: run.run });
+    const runResults =
+      run === null ? null : await this.#session.call('scenarios.snapshotInput', { run: run.run });
     await this.#export(name, this.#buildSelection(), runResults?.scenario ?? null);
   }
 
   /** Exports a finished run's topics and time range, with its expected and actual results. */
   async exportRun({ run, scenario: name }: ScenarioRunView): Promise<void> {
-    const { selection, scenario } = await this.#session.call('scenarios.evidence', { run });
+    const { selection, scenario } = await this.#session.call('scenarios.snapshotInput', { run });
     await this.#export(`${name}.fence`, selection, scenario);
   }
 
@@ -143,7 +144,7 @@ export class SnapshotsStore {
     this.written = null;
     this.written = await this.#write(
       this.writing,
-      (job) => this.#session.call('evidence.export', { ...selection, path, job, scenario }),
+      (job) => this.#session.call('snapshots.export', { ...selection, path, job, scenario }),
       name,
     );
   }
@@ -153,7 +154,7 @@ export class SnapshotsStore {
     const path = await this.#chooseTarget(name);
     if (path === undefined || this.saving.isRunning) return null;
     this.savingName = name;
-    return this.#write(this.saving, (job) => this.#session.call('evidence.save', { ...part, path, job }));
+    return this.#write(this.saving, (job) => this.#session.call('snapshots.save', { ...part, path, job }));
   }
 
   /** Runs a write job and downloads its result if needed. `fileName` overrides the download's default name. */
@@ -181,13 +182,13 @@ export class SnapshotsStore {
 
   /** Opens a snapshot archive. Returns null on failure or cancellation. */
   openPath(path: string): Promise<SnapshotArchiveView | null> {
-    return this.#open((job) => this.#session.call('evidence.open', { job, path, upload: null }));
+    return this.#open((job) => this.#session.call('snapshots.open', { job, path, upload: null }));
   }
 
   openUpload(file: File): Promise<SnapshotArchiveView | null> {
     return this.#open(async (job) => {
       const upload = await uploadFile(this.#session, file, (progress) => this.opening.report(progress));
-      return this.#session.call('evidence.open', { job, path: null, upload });
+      return this.#session.call('snapshots.open', { job, path: null, upload });
     });
   }
 
@@ -200,7 +201,7 @@ export class SnapshotsStore {
   }
 
   async close(pack: string): Promise<void> {
-    await this.#session.call('evidence.close', { pack });
+    await this.#session.call('snapshots.close', { pack });
     const isClosedArchive = (side: SnapshotRef | null) => side?.kind === 'pack' && side.pack === pack;
     if (isClosedArchive(this.sideA)) this.sideA = null;
     if (isClosedArchive(this.sideB)) this.sideB = { kind: 'lab' };
@@ -214,7 +215,7 @@ export class SnapshotsStore {
     this.comparison = await this.comparing.run(async (job) => ({
       a,
       b,
-      view: await this.#session.call('evidence.compare', { job, a, b }),
+      view: await this.#session.call('snapshots.compare', { job, a, b }),
     }));
   }
 
@@ -231,6 +232,6 @@ export class SnapshotsStore {
   }
 
   #readPlan(): Promise<SnapshotPlanView> {
-    return this.#session.call('evidence.plan', { ...this.#buildSelection(), path: null });
+    return this.#session.call('snapshots.plan', { ...this.#buildSelection(), path: null });
   }
 }

@@ -64,7 +64,7 @@ export class TraceStore {
   async reload(): Promise<void> {
     const { query } = this;
     if (query === null) return;
-    const view = await this.job.run((job) => this.#session.call('xray.read', { job, ...query }));
+    const view = await this.job.run((job) => this.#session.call('trace.read', { job, ...query }));
     if (view !== null && this.query === query) this.view = view;
   }
 
@@ -106,8 +106,8 @@ export class TraceStore {
       const { frame, side } = bytes;
       const source = this.query?.source;
       return source?.kind === 'pack'
-        ? this.#session.call('evidence.frameBytes', { pack: source.pack, frame, side })
-        : this.#session.call('wire.frameBytes', { frame, side });
+        ? this.#session.call('snapshots.frameBytes', { pack: source.pack, frame, side })
+        : this.#session.call('requests.frameBytes', { frame, side });
     }
     const { topic, partition, segment, file, position, baseOffset } = bytes;
     const { opened } = await this.resolvePartition(bytes);

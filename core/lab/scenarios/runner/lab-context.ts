@@ -1,3 +1,4 @@
+import type { Clock } from '#core/base/clock.ts';
 import type { Platform } from '#core/base/platform.ts';
 import type { Broker } from '#core/broker/broker.ts';
 import type { TransactionDescription } from '#core/coordinator/transaction/list-transactions.ts';
@@ -8,7 +9,6 @@ import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { BrokerLauncher } from '../../brokers/broker-launcher.ts';
 import type { FrameStore } from '../../frames/frame-store.ts';
 import type { PartitionedRecord } from '../../lab-clients.ts';
-import type { LabClock } from '../../lab-clock.ts';
 import type { ProcessManager } from '../../producers/process-manager.ts';
 import type { StateStore } from '../../state-store.ts';
 import type { Workspaces } from '../../workspaces.ts';
@@ -16,7 +16,7 @@ import type { Workspaces } from '../../workspaces.ts';
 /** The parts of `Lab` that scenarios use. */
 export interface LabContext {
   readonly platform: Platform;
-  readonly clock: LabClock;
+  readonly clock: Clock;
   readonly broker: Broker;
   /** Launches additional brokers that a scenario can kill. */
   readonly brokers: BrokerLauncher;

@@ -196,7 +196,6 @@ export class ScenarioRunner {
   async #perform(scenario: Scenario, variant: ScenarioVariant, scenarioRun: ScenarioRun): Promise<void> {
     const lab = this.#lab;
     const scope = new Scope();
-    const { shiftMs } = lab.clock;
     const hasOtherVersion = (): boolean => lab.transactionVersion !== variant.transactionVersion;
     if (hasOtherVersion()) {
       lab.state.write(USER_VERSION_KEY, lab.transactionVersion);
@@ -215,9 +214,9 @@ export class ScenarioRunner {
       });
       // A cancelled run may be blocked, so it is not awaited. Closing the scope ends its processes and hooks.
       await Promise.race([scenario.run(context), scenarioRun.rejectOnCancel()]);
-      if (hasOtherVersion() || lab.clock.shiftMs !== shiftMs) {
+      if (hasOtherVersion()) {
         throw new ScenarioFailure(
-          'The transaction version or the clock was changed during the run. Run the scenario again.',
+          'The transaction version was changed during the run. Run the scenario again.',
         );
       }
     } finally {

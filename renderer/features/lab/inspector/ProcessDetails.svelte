@@ -72,7 +72,7 @@
           key: 'freezes',
           label: text.t('inspector.pausesBy'),
           value: text.t(
-            process.freezesBy === 'signal' ? 'inspector.pausesBySignal' : 'inspector.pausesByPipe',
+            process.pauseMethod === 'signal' ? 'inspector.pausesBySignal' : 'inspector.pausesByPipe',
           ),
         },
       ]}

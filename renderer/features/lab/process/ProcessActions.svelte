@@ -22,7 +22,7 @@
   const text = useText();
   const allowedActions = $derived(new Set<ProcessAction>(process.can));
   const isDead = $derived(process.state === 'dead');
-  const pauseHint = $derived(process.freezesBy === 'pipe' ? text.t('process.pausesByPipe') : undefined);
+  const pauseHint = $derived(process.pauseMethod === 'pipe' ? text.t('process.pausesByPipe') : undefined);
   const hasTransactions = $derived(process.settings.transactionalId !== null);
   const WRITE_ACTIONS: ProcessView['can'] = ['begin', 'send', 'commit', 'abort'];
   const writeActions = $derived(
@@ -36,7 +36,7 @@
     icon={isLifecycleOnly ? icon : undefined}
     isBusy={busyAction === action}
     disabled={action !== 'dismiss' && !allowedActions.has(action)}
-    title={action === 'freeze' ? pauseHint : undefined}
+    title={action === 'pause' ? pauseHint : undefined}
     onclick={() => onAction(action)}
   >
     {text.t(`process.${action}`)}
@@ -62,13 +62,13 @@
   <div class="row">
     {#if !isDead}
       {@render button(
-        allowedActions.has('thaw') ? 'thaw' : 'freeze',
-        allowedActions.has('thaw') ? Play : Pause,
+        allowedActions.has('resume') ? 'resume' : 'pause',
+        allowedActions.has('resume') ? Play : Pause,
       )}
     {/if}
     {@render button(isDead ? 'restart' : 'kill', isDead ? RotateCcw : Skull)}
-    {#if !isLifecycleOnly && allowedActions.has('twin')}
-      {@render button('twin')}
+    {#if !isLifecycleOnly && allowedActions.has('startSecondInstance')}
+      {@render button('startSecondInstance')}
     {/if}
     {#if !isLifecycleOnly && isDead}
       {@render button('dismiss')}

@@ -101,8 +101,8 @@
       <Button size="small" icon={Scan} keyHint="X" onclick={() => void labWindow.openTrace()}>
         {text.t('traceView.open')}
       </Button>
-      {#if writer?.can.includes('thaw')}
-        <Button size="small" icon={Play} onclick={() => void labWindow.runProcessAction(writer.id, 'thaw')}>
+      {#if writer?.can.includes('resume')}
+        <Button size="small" icon={Play} onclick={() => void labWindow.runProcessAction(writer.id, 'resume')}>
           {text.t('inspector.resume', { process: toProcessLabel(writer.id) })}
         </Button>
       {/if}

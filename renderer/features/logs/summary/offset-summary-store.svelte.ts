@@ -57,7 +57,7 @@ export class OffsetSummaryStore {
     const { topic, partition, opened } = ref;
     if (opened === undefined) return;
     const target = { topic, partition, opened };
-    const { value } = await this.#session.call('opened.holes', { id: opened, topic, partition });
+    const { value } = await this.#session.call('opened.offsetGaps', { id: opened, topic, partition });
     this.#knownGaps = value === null ? null : { of: target, holes: value.holes };
   }
 
@@ -89,8 +89,8 @@ export class OffsetSummaryStore {
     this.wasCancelled = false;
     try {
       const { value } = await (opened === undefined
-        ? this.#session.call('census.read', { topic, partition })
-        : this.#session.call('opened.census', { id: opened, topic, partition }));
+        ? this.#session.call('summary.read', { topic, partition })
+        : this.#session.call('opened.summary', { id: opened, topic, partition }));
       if (this.running === target) this.#result = { of: target, view: value };
     } catch (error) {
       if (this.running !== target) return;
@@ -105,7 +105,7 @@ export class OffsetSummaryStore {
   async cancel(): Promise<void> {
     const { running } = this;
     if (running === null) return;
-    if (running.opened === undefined) await this.#session.call('census.cancel', null);
+    if (running.opened === undefined) await this.#session.call('summary.cancel', null);
     else await this.#session.call('opened.cancel', { id: running.opened });
   }
 

@@ -18,7 +18,7 @@ export class FrameBytesStore {
     this.#latestKey = key;
     // If the call fails, the previous request's bytes must not remain under this request's title.
     this.view = null;
-    const view = await this.#session.call('wire.frameBytes', { frame, side });
+    const view = await this.#session.call('requests.frameBytes', { frame, side });
     if (this.#latestKey === key) this.view = view;
   }
 }

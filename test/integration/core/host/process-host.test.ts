@@ -37,9 +37,9 @@ afterAll(async () => {
   for (const host of hosts.values()) await host.close();
 });
 
-async function launch(freezesBy: 'signal' | 'pipe') {
-  const host = hosts.get(freezesBy) ?? new ProcessHost({ program, freezesBy });
-  hosts.set(freezesBy, host);
+async function launch(pauseMethod: 'signal' | 'pipe') {
+  const host = hosts.get(pauseMethod) ?? new ProcessHost({ program, pauseMethod });
+  hosts.set(pauseMethod, host);
   const listener = new RecordingListener();
   const child = await host.launch(listener);
   await waitFor(() => expect(listener.beats).toBeGreaterThan(0));

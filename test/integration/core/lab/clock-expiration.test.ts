@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { LabClock } from '#core/lab/lab-clock.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
 import { OffsetCommit } from '#core/protocol/messages/08-offset-commit.ts';
 import { OffsetFetch } from '#core/protocol/messages/09-offset-fetch.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
 import { AddPartitionsToTxn } from '#core/protocol/messages/24-add-partitions-to-txn.ts';
+import { AdvanceableClock } from '../../../support/advanceable-clock.ts';
 import type { TestClient } from '../../../support/broker/broker-harness.ts';
 import {
   BrokerHarness,
@@ -16,11 +16,11 @@ import {
 
 const DAY_MS = 86_400_000;
 
-let clock: LabClock;
+let clock: AdvanceableClock;
 let harness: BrokerHarness;
 let client: TestClient;
 beforeEach(async () => {
-  clock = new LabClock(new NodeClock());
+  clock = new AdvanceableClock(new NodeClock());
   const config = { 'connections.max.idle.ms': '-1', 'offsets.topic.num.partitions': '2' };
   harness = await BrokerHarness.start({
     clock,

@@ -1,13 +1,18 @@
 import fs from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
+import { startLab } from '#core/host/start-lab.ts';
 import { createLogCalls } from '#core/lab/calls/log-calls.ts';
 import type { Lab } from '#core/lab/lab.ts';
+import { NodeClock } from '#core/platform/node/node-clock.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { AdvanceableClock } from '../../../support/advanceable-clock.ts';
 import { buildValueBatch } from '../../../support/broker/broker-harness.ts';
-import { startLabWithClient } from '../../../support/lab/running-lab.ts';
+
+const clock = new AdvanceableClock(new NodeClock());
 
 async function start(): Promise<Lab> {
-  const { running } = await startLabWithClient();
+  const running = await startLab({ port: 0, platform: { ...createNodePlatform(), clock } });
   onTestFinished(() => running.stop());
   return running.lab;
 }
@@ -52,7 +57,7 @@ describe("the lab's consumers", { timeout: 90_000 }, () => {
       if (api.name === 'Fetch') fetches++;
     });
     for (let round = 0; round < 5; round++) {
-      await lab.clock.advance(6_000);
+      await clock.advance(6_000);
       await expectCounts(lab, counts);
     }
     // Each consumer may still have had one prefetch in flight.
@@ -95,7 +100,7 @@ describe("the lab's consumers", { timeout: 90_000 }, () => {
     fs.writeFileSync(file, Buffer.from(intact).fill('x', intact.length - 2, intact.length - 1));
     await expectCounts(lab, ['failed', 2]);
     fs.writeFileSync(file, intact);
-    await lab.clock.advance(5_000);
+    await clock.advance(5_000);
     await expectCounts(lab, [1, 2]);
   });
 });

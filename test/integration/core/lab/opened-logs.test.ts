@@ -91,7 +91,7 @@ describe('an opened log directory', () => {
       `${data}/orders-0/${LOG.replace('log', 'index')}`,
       `${data}/${LOG.replace('log', 'index')}`,
     );
-    const view = await client.call('opened.refresh', { id: opened.id });
+    const view = await running.lab.opened.refresh(opened.id);
     expect(view).toMatchObject({ kind: 'log-directory', isCleanlyStopped: null });
   });
 
@@ -135,11 +135,11 @@ describe('an opened log directory', () => {
     execFileSync('mkfifo', [`${data}/orders-0/00000000000000000042.index`]);
     fs.mkdirSync(`${data}/pipes-0`);
     execFileSync('mkfifo', [`${data}/pipes-0/${LOG}`]);
-    await client.call('opened.refresh', { id: opened.id });
+    await running.lab.opened.refresh(opened.id);
     expect((await listPartitions()).find(({ topic }) => topic === 'pipes')).toMatchObject({
       logEndOffset: 0,
     });
-    const { value } = await client.call('opened.census', { id: opened.id, topic: null, partition: 0 });
+    const { value } = await client.call('opened.summary', { id: opened.id, topic: null, partition: 0 });
     expect(value.partitions).toHaveLength(recordedReports.length + 1);
   });
 
@@ -149,8 +149,8 @@ describe('an opened log directory', () => {
     try {
       await listPartitions();
       await readOrders({ fromOffset: 0, direction: 'up' });
-      await client.call('opened.census', { id: opened.id, topic: null, partition: 0 });
-      await client.call('opened.refresh', { id: opened.id });
+      await client.call('opened.summary', { id: opened.id, topic: null, partition: 0 });
+      await running.lab.opened.refresh(opened.id);
       expect(fingerprint(data)).toEqual(before);
     } finally {
       fs.chmodSync(data, 0o755);
@@ -160,7 +160,7 @@ describe('an opened log directory', () => {
   test('has an offset summary that adds up to the log end offset (INV-17)', async () => {
     const events: AnyEvent[] = [];
     const unsubscribe = running.lab.bus.subscribe((event) => events.push(event));
-    const { value } = await client.call('opened.census', { id: opened.id, topic: 'orders', partition: 0 });
+    const { value } = await client.call('opened.summary', { id: opened.id, topic: 'orders', partition: 0 });
     unsubscribe();
     const [summary] = value.partitions;
     expect(summary).toMatchObject({ topic: 'orders', partition: 0, logEndOffset: 24, damages: [] });
@@ -176,7 +176,7 @@ describe('an opened log directory', () => {
     const batch = new RecordBatch(buildTestBatch({ count: 3 }));
     batch.baseOffset = 24;
     fs.appendFileSync(`${data}/orders-0/${LOG}`, batch.bytes);
-    const view = await client.call('opened.refresh', { id: opened.id });
+    const view = await running.lab.opened.refresh(opened.id);
     expect(view.revision).toBe(opened.revision + 1);
     const changed = (await listPartitions()).find(
       ({ topic, partition }) => topic === 'orders' && partition === 0,
@@ -194,7 +194,7 @@ describe('an opened log directory', () => {
     ).rejects.toMatchObject({
       message: `${data} cannot be read: it was removed meanwhile; read the folder again`,
     });
-    expect((await client.call('opened.refresh', { id: opened.id })).isThere).toBe(false);
+    expect((await running.lab.opened.refresh(opened.id)).isThere).toBe(false);
     unsubscribe();
     const changes = events.filter(({ type }) => type === 'opened.changed').map(({ data }) => data);
     expect(changes).toContainEqual({ opened: opened.id, what: 'files', revision: 2 });
@@ -241,7 +241,7 @@ describe('corruption in an opened log', () => {
     const { id } = opened;
     const { segment, position, baseOffset } = corruptBatch(5, 70);
     const next = batches[6] as BatchView;
-    await client.call('opened.refresh', { id });
+    await running.lab.opened.refresh(id);
     const shown = (await readOrders({ fromOffset: 0, direction: 'up' })).value;
     expect(shown.map((batch) => batch.baseOffset)).toEqual(
       batches.map((batch) => batch.baseOffset).filter((offset) => offset !== baseOffset),
@@ -256,7 +256,7 @@ describe('corruption in an opened log', () => {
       position: next.position,
       baseOffset: next.baseOffset,
     });
-    const { value } = await client.call('opened.census', { id, ...partitionRef });
+    const { value } = await client.call('opened.summary', { id, ...partitionRef });
     expect(value.partitions[0]?.damages).toMatchObject([
       { kind: 'crc', position, nextPosition: next.position, uncleanStart: 'truncates' },
     ]);
@@ -277,7 +277,7 @@ describe('corruption in an opened log', () => {
       const { id } = opened;
       const { segment, position } = batches.at(-1) as BatchView;
       fs.truncateSync(`${data}/orders-0/${LOG}`, position + size);
-      await client.call('opened.refresh', { id });
+      await running.lab.opened.refresh(id);
       const { fields, stop } = await client.call('opened.batchBytes', {
         id,
         ...partitionRef,
@@ -301,13 +301,13 @@ describe('corruption in an opened log', () => {
     const source = `${LOG_DIRS}/rolled/data`;
     fs.cpSync(source, data, { recursive: true, force: true });
     const { id } = await client.call('opened.open', { path: data });
-    await client.call('opened.refresh', { id });
+    await running.lab.opened.refresh(id);
     const partition = (await listPartitions(id)).find(({ segments }) => segments.length > 1);
     const { topic = '', partition: number = 0, segments = [] } = partition ?? {};
     const [first, second] = segments;
     const file = `${data}/${topic}-${number}/${String(first?.baseOffset).padStart(20, '0')}.log`;
     fs.truncateSync(file, fs.statSync(file).size - 3);
-    await client.call('opened.refresh', { id });
+    await running.lab.opened.refresh(id);
     const segment = first?.baseOffset ?? -1;
     const from = { id, topic, partition: number, segment, position: fs.statSync(file).size - 1 };
     expect(await client.call('opened.nextBatch', from)).toEqual({
@@ -325,7 +325,7 @@ describe('corruption in an opened log', () => {
 
   test('detects a corrupt last batch on refresh', async () => {
     const { position } = corruptBatch(batches.length - 1, 70);
-    const again = await client.call('opened.refresh', { id: opened.id });
+    const again = await running.lab.opened.refresh(opened.id);
     expect(again.revision).toBeGreaterThan(opened.revision);
     const view = (await listPartitions()).find(
       ({ topic, partition }) => topic === 'orders' && partition === 0,
@@ -387,10 +387,10 @@ describe("the lab's live logs", () => {
       { partition: 0, key: 'a', value: '1' },
       { partition: 0, key: 'b', value: '2' },
     ]);
-    const { value } = await client.call('census.read', { topic: 'counted', partition: 0 });
+    const { value } = await client.call('summary.read', { topic: 'counted', partition: 0 });
     expect(value.partitions).toMatchObject([
       { topic: 'counted', logEndOffset: 2, highWatermark: 2, lastStableOffset: 2, counts: { plain: 2 } },
     ]);
-    await client.call('census.cancel', null);
+    await client.call('summary.cancel', null);
   });
 });

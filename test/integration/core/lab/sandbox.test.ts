@@ -20,7 +20,7 @@ describe('a sandbox producer', () => {
     const started = await client.call('producers.start', createProducerSettings());
     expect(started).toMatchObject({ id: 'A', state: 'starting' });
     const ready = await waitForProcess(client, 'A', (view) => view.state === 'running');
-    expect(ready?.can).toEqual(['freeze', 'kill', 'close', 'twin', 'begin']);
+    expect(ready?.can).toEqual(['pause', 'kill', 'close', 'startSecondInstance', 'begin']);
 
     const begun = await client.call('producers.begin', { process: 'A' });
     expect(begun.believes?.transaction).toBe('IN_TRANSACTION');
@@ -41,17 +41,17 @@ describe('a sandbox producer', () => {
   });
 
   it('rejects commands while paused, and can be resumed and killed', async () => {
-    const paused = await client.call('producers.freeze', { process: 'A' });
-    expect(paused).toMatchObject({ state: 'frozen', can: ['thaw', 'kill', 'twin'] });
+    const paused = await client.call('producers.pause', { process: 'A' });
+    expect(paused).toMatchObject({ state: 'frozen', can: ['resume', 'kill', 'startSecondInstance'] });
     await expect(client.call('producers.begin', { process: 'A' })).rejects.toMatchObject({
       failure: { code: 'NOT_NOW', hint: 'Resume A first.' },
     });
-    expect(await client.call('producers.thaw', { process: 'A' })).toMatchObject({ state: 'running' });
+    expect(await client.call('producers.resume', { process: 'A' })).toMatchObject({ state: 'running' });
     const dead = await client.call('producers.kill', { process: 'A' });
     expect(dead).toMatchObject({
       state: 'dead',
       exit: { code: null, signal: 'SIGKILL' },
-      can: ['restart', 'twin'],
+      can: ['restart', 'startSecondInstance'],
     });
     expect(dead.endedAtMs).toBeGreaterThanOrEqual(dead.startedAtMs);
   });
@@ -77,7 +77,7 @@ describe('a sandbox producer', () => {
     expect(closed?.exit).toEqual({ code: 0, signal: null });
   });
 
-  it('commits transactions continuously until its rate is set to 0', async () => {
+  it('commits transactions continuously when started with a rate', async () => {
     const auto = createProducerSettings({ transactionalId: 'auto-1', transactionsPerSecond: 20 });
     const { id } = await client.call('producers.start', auto);
     const busy = await waitForProcess(
@@ -86,16 +86,7 @@ describe('a sandbox producer', () => {
       (view) => view.output.filter((line) => line.text.includes('committed')).length >= 3,
     );
     expect(busy?.state).toBe('running');
-    const stopped = await client.call('producers.setRate', { process: id, transactionsPerSecond: 0 });
-    expect(stopped.settings.transactionsPerSecond).toBe(0);
-    // A second producer at the same rate serves as the clock. Under TV2, every commit raises the epoch.
-    const readEpoch = (transactionalId: string) =>
-      running.lab.transaction(transactionalId)?.producerEpoch ?? 0;
-    const epochWhenStopped = readEpoch('auto-1');
-    const reference = await client.call('producers.start', { ...auto, transactionalId: 'auto-2' });
-    await expect.poll(() => readEpoch('auto-2')).toBeGreaterThan(5);
-    await client.call('producers.close', { process: reference.id });
-    expect(readEpoch('auto-1')).toBe(epochWhenStopped);
+    await client.call('producers.close', { process: id });
   });
 
   it("exits with an error message if Java's producer would reject its configuration", async () => {
@@ -112,7 +103,7 @@ describe('a sandbox producer', () => {
     const { id } = await client.call('producers.start', createProducerSettings({ transactionalId: 'twins' }));
     await waitForProcess(client, id, (view) => view.state === 'running');
     await client.call('producers.begin', { process: id });
-    const secondInstance = await client.call('producers.twin', { process: id });
+    const secondInstance = await client.call('producers.startSecondInstance', { process: id });
     expect(secondInstance.settings.transactionalId).toBe('twins');
     await waitForProcess(client, secondInstance.id, (view) => view.state === 'running');
     await expect(client.call('producers.send', { process: id, count: 1 })).rejects.toMatchObject({

@@ -82,7 +82,7 @@ describe.each<TransactionVersion>([1, 2])(
       const write = await client.call('log.rejectedWrite', { id: lanes[0]?.refused[0]?.id ?? 0 });
       expect(write).toMatchObject({ recordCount: 2, process: view.processes.A, returnedErrorCode: 47 });
       expect(write?.checks.at(-1)).toMatchObject({ check: 'epochBeforeVerification', outcome: 'failed' });
-      const bytes = await client.call('wire.frameBytes', { frame: write?.frame ?? 0, side: 'request' });
+      const bytes = await client.call('requests.frameBytes', { frame: write?.frame ?? 0, side: 'request' });
       expect(bytes.fields.length).toBeGreaterThan(4);
       expect(bytes.stop).toBeNull();
     });
@@ -172,7 +172,7 @@ describe.each<TransactionVersion>([1, 2])(
 describe('a system without SIGSTOP', () => {
   it('runs the demo with processes that wait on a pipe', async () => {
     const directory = mkdtempSync(join(tmpdir(), 'fencepost-pipe-'));
-    const launcher = new ProcessHost({ freezesBy: 'pipe' });
+    const launcher = new ProcessHost({ pauseMethod: 'pipe' });
     const lab = await Lab.start({
       platform: createNodePlatform(),
       launcher,

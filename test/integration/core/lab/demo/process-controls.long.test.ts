@@ -7,7 +7,12 @@ import { type RunningLab, startLab } from '#core/host/start-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import type { LabProcess } from '#core/lab/producers/lab-process.ts';
 import { chooseAction, type DemoPath, type DemoRole } from '#core/lab-api/views/demo-views.ts';
+import { NodeClock } from '#core/platform/node/node-clock.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { AdvanceableClock } from '../../../../support/advanceable-clock.ts';
 import { playDemo, settleDemo } from '../../../../support/lab/demo-driver.ts';
+
+const clock = new AdvanceableClock(new NodeClock());
 
 const STEPS: readonly (readonly [DemoPath, number, DemoRole])[] = [
   ...[1, 2, 3, 4, 5, 6].map((step) => ['pause', step, 'A'] as const),
@@ -33,7 +38,7 @@ describe.each([1, 2] as const)('the demo under transaction.version %i', { timeou
   let lab: Lab;
 
   beforeAll(async () => {
-    running = await startLab({ port: 0 });
+    running = await startLab({ port: 0, platform: { ...createNodePlatform(), clock } });
     lab = running.lab;
   });
   beforeEach(async () => {
@@ -89,7 +94,7 @@ describe.each([1, 2] as const)('the demo under transaction.version %i', { timeou
     ['kill', 2, 'timedOut'],
   ] as const)('reports a timeout on the %s path after step %i', async (path, step, situation) => {
     await playDemo(lab, path, step);
-    await lab.clock.advance(920_000);
+    await clock.advance(920_000);
     expect(await settleDemo(lab)).toMatchObject({
       situation,
       sentences: expect.arrayContaining(['abortedByTimeout']),
@@ -100,7 +105,7 @@ describe.each([1, 2] as const)('the demo under transaction.version %i', { timeou
   it('completes with six minutes between steps', async () => {
     for (let step = 0; step < 6; step++) {
       await playDemo(lab, 'pause', 1);
-      await lab.clock.advance(360_000);
+      await clock.advance(360_000);
     }
     expect((await settleDemo(lab)).values).toMatchObject({ rejectedCode: 47, endTxnCode: 90 });
   });

@@ -13,6 +13,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { RunningLab } from '#core/host/start-lab.ts';
+import { toTimelineItems } from '#core/lab/views/timeline-items.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import type {
   ExportedFileView,
@@ -28,6 +29,11 @@ describe('the snapshot service', () => {
   const folder = mkdtempSync(join(tmpdir(), 'fencepost-desk-'));
   let running: RunningLab;
   let client: LabClient;
+
+  function readTimeline(archiveId: string) {
+    const archive = running.lab.snapshots?.getArchive(archiveId);
+    return archive?.lines.flatMap((line) => toTimelineItems(line, (id) => archive.findProcessId(id))) ?? [];
+  }
 
   beforeAll(async () => {
     ({ running, client } = await startLabWithClient());
@@ -47,15 +53,15 @@ describe('the snapshot service', () => {
     job: string,
     topics: readonly string[] = [],
   ): Promise<ExportedFileView> {
-    return client.call('evidence.export', { ...EVERYTHING, topics, path, job, scenario: null });
+    return client.call('snapshots.export', { ...EVERYTHING, topics, path, job, scenario: null });
   }
 
   async function withArchive<T>(path: string, use: (archive: SnapshotArchiveView) => Promise<T>): Promise<T> {
-    const archive = await client.call('evidence.open', { job: 'open', path, upload: null });
+    const archive = await client.call('snapshots.open', { job: 'open', path, upload: null });
     try {
       return await use(archive);
     } finally {
-      await client.call('evidence.close', { pack: archive.pack });
+      await client.call('snapshots.close', { pack: archive.pack });
     }
   }
 
@@ -64,7 +70,7 @@ describe('the snapshot service', () => {
     const expectRejected = async (path: string, part: ExportScope, key: string): Promise<void> => {
       const before = existsSync(path) ? readFileSync(path) : null;
       const request = { topic: 'orders', partition: 0, part, path, job: 'save' };
-      await expect(client.call('evidence.save', request)).rejects.toMatchObject({
+      await expect(client.call('snapshots.save', request)).rejects.toMatchObject({
         failure: {
           code: 'TARGET_REFUSED',
           says: {
@@ -91,7 +97,7 @@ describe('the snapshot service', () => {
   });
 
   it('lists the contents of a planned export', async () => {
-    const plan = await client.call('evidence.plan', { ...EVERYTHING, topics: ['orders'], path: null });
+    const plan = await client.call('snapshots.plan', { ...EVERYTHING, topics: ['orders'], path: null });
     expect(plan.partitions.filter(({ isInternal }) => !isInternal)).toEqual([
       expect.objectContaining({ topic: 'orders', partition: 0, logEndOffset: 3 }),
     ]);
@@ -100,7 +106,7 @@ describe('the snapshot service', () => {
   });
 
   it('reports an unknown topic and writes no archive', async () => {
-    const plan = await client.call('evidence.plan', { ...EVERYTHING, topics: ['nowhere'], path: null });
+    const plan = await client.call('snapshots.plan', { ...EVERYTHING, topics: ['nowhere'], path: null });
     expect(plan.checks[0]).toEqual({ check: 'unknownTopic', outcome: 'bad', params: { topic: 'nowhere' } });
     const path = join(folder, 'nowhere.fence');
     await expect(exportTo(path, 'nowhere', ['nowhere'])).rejects.toMatchObject({
@@ -123,7 +129,7 @@ describe('the snapshot service', () => {
       const path = join(folder, `${parts.join('-')}.fence`);
       const scenario = { id: 'a-run', definition: {}, verdicts: [{ ok: true }] };
       const request = { ...EVERYTHING, parts, path, job: `parts ${parts}`, scenario };
-      await client.call('evidence.export', request);
+      await client.call('snapshots.export', request);
       await withArchive(path, async (archive) => {
         expect(archive.selection.parts).toEqual(parts);
         expect(readdirSync(join(archive.directory, '..')).sort()).toEqual(files);
@@ -143,7 +149,7 @@ describe('the snapshot service', () => {
   it('rejects an export with no parts selected', async () => {
     const path = join(folder, 'nothing.fence');
     const request = { ...EVERYTHING, parts: [], path, job: 'nothing', scenario: null };
-    await expect(client.call('evidence.export', request)).rejects.toMatchObject({
+    await expect(client.call('snapshots.export', request)).rejects.toMatchObject({
       failure: { says: { message: { key: 'lab.fail.nothingChosen' } } },
     });
     expect(existsSync(path)).toBe(false);
@@ -158,7 +164,7 @@ describe('the snapshot service', () => {
         logEndOffset: 3,
         verdicts: { plain: 3 },
       });
-      const { value: items } = await client.call('evidence.timeline', { pack: archive.pack, sinceSeq: 0 });
+      const items = readTimeline(archive.pack);
       const { value: live } = await client.call('timeline.read', { sinceSeq: 0 });
       expect(live.slice(0, items.length)).toEqual(items);
       const [frame] = items.flatMap((item) =>
@@ -166,13 +172,13 @@ describe('the snapshot service', () => {
       );
       for (const side of ['request', 'response'] as const) {
         const request = { frame: frame ?? 0, side };
-        expect(await client.call('evidence.frameBytes', { pack: archive.pack, ...request })).toEqual(
-          await client.call('wire.frameBytes', request),
+        expect(await client.call('snapshots.frameBytes', { pack: archive.pack, ...request })).toEqual(
+          await client.call('requests.frameBytes', request),
         );
       }
       expect(existsSync(archive.directory)).toBe(true);
     });
-    expect(await client.call('evidence.packs', null)).toEqual([]);
+    expect(await client.call('snapshots.list', null)).toEqual([]);
   });
 
   it('omits frames and events of unselected topics', async () => {
@@ -180,7 +186,7 @@ describe('the snapshot service', () => {
     await exportTo(path, 'chosen', ['orders']);
     await withArchive(path, async ({ pack: archive, partitions }) => {
       expect(partitions.some(({ topic }) => topic === 'other')).toBe(false);
-      const { value: items } = await client.call('evidence.timeline', { pack: archive, sinceSeq: 0 });
+      const items = readTimeline(archive);
       expect(JSON.stringify(items)).not.toContain('"other');
       expect(JSON.stringify(items)).toContain('"orders');
     });
@@ -190,7 +196,7 @@ describe('the snapshot service', () => {
     const { download, sizeBytes } = await exportTo(null, 'download');
     const chunks: Buffer[] = [];
     for (let position = 0, isLast = false; !isLast; ) {
-      const chunk = await client.call('evidence.fetch', { download: download ?? '', position });
+      const chunk = await client.call('snapshots.downloadChunk', { download: download ?? '', position });
       const bytes = Buffer.from(chunk.base64, 'base64');
       chunks.push(bytes);
       position += bytes.length;
@@ -198,12 +204,12 @@ describe('the snapshot service', () => {
     }
     const downloaded = Buffer.concat(chunks);
     expect(downloaded).toHaveLength(sizeBytes);
-    await client.call('evidence.fetched', { download: download ?? '' });
-    await expect(client.call('evidence.fetch', { download: download ?? '', position: 0 })).rejects.toThrow(
-      'no file',
-    );
+    await client.call('snapshots.releaseTransfer', { download: download ?? '' });
+    await expect(
+      client.call('snapshots.downloadChunk', { download: download ?? '', position: 0 }),
+    ).rejects.toThrow('no file');
 
-    const { upload } = await client.call('evidence.receive', {
+    const { upload } = await client.call('snapshots.startUpload', {
       name: 'a.fence',
       sizeBytes: downloaded.length,
     });
@@ -213,21 +219,21 @@ describe('the snapshot service', () => {
       [half, downloaded.length],
     ] as const) {
       const base64 = downloaded.subarray(position, end).toString('base64');
-      await client.call('evidence.receivePiece', { upload, position, base64 });
+      await client.call('snapshots.uploadChunk', { upload, position, base64 });
     }
-    const archive = await client.call('evidence.open', { job: 'upload', path: null, upload });
+    const archive = await client.call('snapshots.open', { job: 'upload', path: null, upload });
     expect(archive.partitions.some(({ topic }) => topic === 'orders')).toBe(true);
-    await client.call('evidence.close', { pack: archive.pack });
+    await client.call('snapshots.close', { pack: archive.pack });
     expect(existsSync(archive.directory)).toBe(false);
   });
 
   it('rejects out-of-order chunks and incomplete uploads', async () => {
-    const { upload } = await client.call('evidence.receive', { name: 'a.fence', sizeBytes: 4 });
+    const { upload } = await client.call('snapshots.startUpload', { name: 'a.fence', sizeBytes: 4 });
     const chunk = { upload, position: 2, base64: 'AAAA' };
-    await expect(client.call('evidence.receivePiece', chunk)).rejects.toMatchObject({
+    await expect(client.call('snapshots.uploadChunk', chunk)).rejects.toMatchObject({
       failure: { code: 'BAD_PIECE' },
     });
-    await expect(client.call('evidence.open', { job: 'early', path: null, upload })).rejects.toMatchObject({
+    await expect(client.call('snapshots.open', { job: 'early', path: null, upload })).rejects.toMatchObject({
       failure: { code: 'NOT_ALL_THERE' },
     });
   });
@@ -235,10 +241,10 @@ describe('the snapshot service', () => {
   it('leaves no file when an export is cancelled', async () => {
     const path = join(folder, 'cancelled.fence');
     const exporting = exportTo(path, 'long');
-    await client.call('evidence.cancel', { job: 'long' });
+    await client.call('snapshots.cancel', { job: 'long' });
     await expect(exporting).rejects.toMatchObject({ failure: { code: 'CANCELLED' } });
     expect(readdirSync(folder).filter((name) => name.startsWith('cancelled'))).toEqual([]);
-    expect(await client.call('evidence.cancel', { job: 'long' })).toEqual({ wasRunning: false });
+    expect(await client.call('snapshots.cancel', { job: 'long' })).toEqual({ wasRunning: false });
   });
 
   it('reports progress for each phase', () => {
@@ -249,7 +255,7 @@ describe('the snapshot service', () => {
 
   it('exports records as CSV and JSON, a segment as a file, and a partition as a ZIP', async () => {
     const save = async (part: ExportScope, name: string): Promise<Buffer> => {
-      await client.call('evidence.save', {
+      await client.call('snapshots.save', {
         topic: 'orders',
         partition: 0,
         part,
@@ -281,7 +287,7 @@ describe('the snapshot service', () => {
     truncateSync(log, 30);
     const { id } = await client.call('opened.open', { path: data });
     const save = async (part: ExportScope, name: string): Promise<ExportedFileView> =>
-      client.call('evidence.save', {
+      client.call('snapshots.save', {
         topic: 'rolled',
         partition: 0,
         opened: id,
@@ -323,17 +329,19 @@ describe('the snapshot service', () => {
   it('rejects a file that is not a snapshot archive, with the reason', async () => {
     const path = join(folder, 'text.fence');
     writeFileSync(path, 'this is not a pack, and has more than a few bytes');
-    await expect(client.call('evidence.open', { job: 'no pack', path, upload: null })).rejects.toMatchObject({
-      failure: {
-        code: 'PACK_REFUSED',
-        message: 'text.fence was not opened: it is not a ZIP file, or its end is missing.',
+    await expect(client.call('snapshots.open', { job: 'no pack', path, upload: null })).rejects.toMatchObject(
+      {
+        failure: {
+          code: 'PACK_REFUSED',
+          message: 'text.fence was not opened: it is not a ZIP file, or its end is missing.',
+        },
       },
-    });
+    );
   });
 
   it('uses only the file name of a Windows path in error messages', async () => {
     const path = 'C:\\packs\\gone.fence';
-    await expect(client.call('evidence.open', { job: 'gone', path, upload: null })).rejects.toMatchObject({
+    await expect(client.call('snapshots.open', { job: 'gone', path, upload: null })).rejects.toMatchObject({
       failure: { message: 'gone.fence was not opened: there is no such file or folder.' },
     });
     await expect(exportTo(path, 'gone')).rejects.toMatchObject({

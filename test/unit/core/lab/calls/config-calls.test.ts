@@ -3,7 +3,7 @@ import { createConfigCalls } from '#core/lab/calls/config-calls.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { PartitionKeysInput } from '#core/lab-api/views/config-views.ts';
 
-const assignPartitions = async (input: PartitionKeysInput) => createConfigCalls()['keys.place'](input);
+const assignPartitions = async (input: PartitionKeysInput) => createConfigCalls()['keys.partition'](input);
 
 test('keys.place accepts text, hex and null keys', async () => {
   const view = await assignPartitions({

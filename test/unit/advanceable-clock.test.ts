@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { repeat } from '#core/base/clock.ts';
-import { LabClock } from '#core/lab/lab-clock.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
+import { AdvanceableClock } from '../support/advanceable-clock.ts';
 
 const DAY_MS = 86_400_000;
 
-function createClock(): LabClock {
-  return new LabClock(new NodeClock());
+function createClock(): AdvanceableClock {
+  return new AdvanceableClock(new NodeClock());
 }
 
-describe('LabClock.advance', () => {
+describe('AdvanceableClock.advance', () => {
   test('moves wall-clock and monotonic time by the given duration', async () => {
     const clock = createClock();
     const wallMs = clock.nowMs();

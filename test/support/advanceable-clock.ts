@@ -10,7 +10,7 @@ interface Timer {
 }
 
 /**
- * A clock that can be fast-forwarded, so that behaviour that takes Kafka a week can be shown in a second.
+ * A clock that can be fast-forwarded, so that behaviour that takes Kafka a week can be tested in a second.
  *
  * `advance` moves in steps. Each step goes to the next timer but covers at least 1/1000 of the interval. All due timers
  * then run in deadline order and see the time at the end of the step. Short advances are therefore exact, and long ones
@@ -18,7 +18,7 @@ interface Timer {
  *
  * Both wall-clock and monotonic time advance. Other processes are unaffected.
  */
-export class LabClock implements Clock {
+export class AdvanceableClock implements Clock {
   readonly #clock: Clock;
   readonly #timers = new Set<Timer>();
   #shiftMs = 0;

@@ -9,10 +9,10 @@ const ITEMS_MAX = 5_000;
 const HEX_VIEW_BYTES_MAX = 64 * 1024;
 
 /** Returns the handlers that read the timeline and the captured request and response frames. */
-export function createWireCalls(lab: Lab): NamespaceHandlers<'timeline' | 'wire'> {
+export function createRequestCalls(lab: Lab): NamespaceHandlers<'timeline' | 'requests'> {
   return {
     'timeline.read': ({ sinceSeq }) => readTimeline(lab, sinceSeq),
-    'wire.frameBytes': ({ frame, side }) => readFrameBytes(lab, frame, side),
+    'requests.frameBytes': ({ frame, side }) => readFrameBytes(lab, frame, side),
   };
 }
 
