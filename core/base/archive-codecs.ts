@@ -1,11 +1,5 @@
 /** Compression and digests for archives, implemented natively by the platform. */
 
-/** A streaming raw deflate compressor. The output for a chunk may be returned by a later call. */
-export interface Deflater {
-  push(bytes: Buffer): Promise<Buffer>;
-  end(): Promise<Buffer>;
-}
-
 /** A streaming raw deflate decompressor. Push a few KiB at a time, because input can expand a thousandfold. */
 export interface Inflater {
   /** Rejects if the input is not raw deflate or continues after the end of the stream. */
@@ -24,8 +18,8 @@ export interface Digest {
 
 /** A factory for compressors, decompressors and digests. */
 export interface ArchiveCodecs {
-  /** @param level zlib compression level, 1 (fastest) to 9. */
-  deflater(level: number): Deflater;
+  /** A raw deflate `CompressionStream` that accepts a zlib level, 1 (fastest) to 9. */
+ readonly DeflateStream: new (format: string, options?: { readonly level?: number }) => TransformStream;
   inflater(): Inflater;
   sha256(): Digest;
 }

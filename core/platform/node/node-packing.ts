@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import zlib from 'node:zlib';
-import type { ArchiveCodecs, Deflater, Digest, Inflater } from '#core/base/archive-codecs.ts';
+import type { ArchiveCodecs, Digest, Inflater } from '#core/base/archive-codecs.ts';
 
 /** A promise-based wrapper that processes a zlib stream one chunk at a time. */
 class ChunkedZlibStream {
@@ -81,11 +81,25 @@ class NodeInflater implements Inflater {
   }
 }
 
+/** Wraps `TransformStream` instead of extending it, so that web streams are not loaded at start-up. */
+class DeflateStream {
+readonly readable: ReadableStream<Buffer>;
+readonly writable: WritableStream<Buffer>;
+
+constructor(_format: string, { level }: { readonly level?: number } = {}) {
+const stream = new ChunkedZlibStream(zlib.createDeflateRaw({ level }));
+const { readable, writable } = new TransformStream<Buffer, Buffer>({
+transform: async (chunk, controller) => controller.enqueue(await stream.push(chunk)),
+flush: async (controller) => controller.enqueue(await stream.end()),
+});
+this.readable = readable;
+this.writable = writable;
+}
+}
+
 /** Deflate and SHA-256 backed by Node's zlib and crypto modules. */
 export class NodePacking implements ArchiveCodecs {
-  deflater(level: number): Deflater {
-    return new ChunkedZlibStream(zlib.createDeflateRaw({ level }));
-  }
+  readonly DeflateStream = DeflateStream;
 
   inflater(): Inflater {
     return new NodeInflater();

@@ -9,11 +9,11 @@ import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Task } from '#core/base/task.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
-import type { ZipEntry } from '../zip/zip-format.ts';
-import { ZipReader } from '../zip/zip-reader.ts';
+import { type ZipEntry, ZipReader } from '../zip/zip-reader.ts';
 import { ARCHIVE_FILES, parseManifest, type SnapshotManifest } from './manifest.ts';
 
-const ENTRIES_MAX = 1_000_000;
+/** Bounds memory: zip.js keeps several KiB per entry while the headers are validated. */
+const ENTRIES_MAX = 100_000;
 /** Extracted size in bytes that is always allowed, however small the archive. */
 const UNPACKED_MIN = 1024 * 1024 * 1024;
 /** Maximum expansion ratio of larger archives. Real logs compress far less than this. */

@@ -86,7 +86,7 @@ async function writeInto(
   const { disk, packing } = target;
   const file = openPartial(disk, partialPath);
   try {
-    const writer = new ArchiveWriter(target, new ZipWriter(file, packing));
+    const writer = new ArchiveWriter(target, await ZipWriter.create(file, packing));
     const facts = await writer.write(contents);
     await file.sync();
     return { facts, files: writer.fileCount };
@@ -145,7 +145,7 @@ class ArchiveWriter {
       renderReadme(facts, { createdAt: formatIsoTime(this.#nowMs), hasHistory: contents.history !== null }),
     ]);
     await this.#addText(ARCHIVE_FILES.checksums, [...this.#checksumLines], false);
-    this.#zip.finish();
+    await this.#zip.finish();
     return facts;
   }
 

@@ -21,7 +21,7 @@ export async function writeZip(
   try {
     const file = openPartial(disk, partial);
     try {
-      const zip = new ZipWriter(file, packing);
+      const zip = await ZipWriter.create(file, packing);
       work.beginPhase(
         'logs',
         files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
@@ -31,7 +31,7 @@ export async function writeZip(
         work.advance(sizeBytes);
         await work.yieldIfDue();
       }
-      zip.finish();
+      await zip.finish();
     } finally {
       file.close();
     }

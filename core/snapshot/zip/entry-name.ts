@@ -1,44 +1,69 @@
-/** Names that lead nowhere but below the folder a pack is extracted to, on every system. */
+/** Checks that ZIP entry names are safe to extract on Windows, macOS and Linux. */
+import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
+import { zipMessage } from './zip-messages.ts';
 
 const NAME_BYTES_MAX = 1024;
-const PART_BYTES_MAX = 255;
-/** What Windows takes for a device, whatever the extension, and with spaces before it. */
-const DEVICE = /^(con|prn|aux|nul|conin\$|conout\$|com[0-9¹²³]|lpt[0-9¹²³]) *(\.|$)/i;
-const CONTROL = /\p{Cc}/u;
-/** What nobody sees, or what turns the direction of the rest: a name would look like another one. */
-const UNSEEN = /[\p{Cf}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/u;
-const NOT_ON_WINDOWS = /[<>"|?*]/;
-/** `logs/` and the folder of a partition. Kafka takes topics that differ in case for two. */
-const PARTITION_FOLDER = /^logs\/[A-Za-z0-9._-]+-[0-9]+\//;
+const COMPONENT_BYTES_MAX = 255;
+/** Reserved on Windows with any extension and with trailing spaces. */
+const WINDOWS_DEVICE = /^(con|prn|aux|nul|conin\$|conout\$|com[0-9¹²³]|lpt[0-9¹²³]) *(\.|$)/i;
+const INVALID_ON_WINDOWS = /[<>"|?*:\\]|[. ]$/;
+/** Invalid UTF-8 and control, invisible or bidirectional characters, which can disguise a name. */
+const UNPRINTABLE = /[\ufffd\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/u;
+const ABSOLUTE = /^(\/|[a-z]:)/i;
+const PARTITION_DIRECTORY = /^logs\/[A-Za-z0-9._-]+-[0-9]+\//;
 
-/** Why a name is refused, for a sentence that begins with it; undefined when it is fine. */
-export function faultOfName(name: string): string | undefined {
-  if (name === '') return 'has no name';
-  if (Buffer.byteLength(name) > NAME_BYTES_MAX) return `has a name of more than ${NAME_BYTES_MAX} bytes`;
-  if (name.includes('�')) return 'has a name that is not UTF-8';
-  if (CONTROL.test(name)) return 'has a control character in its name';
-  if (UNSEEN.test(name)) return 'has an invisible or directing character in its name';
-  if (name.includes('\\')) return 'has a backslash in its name';
-  if (name.startsWith('/')) return 'has an absolute name';
-  if (/^[a-z]:/i.test(name)) return 'has a name with a drive letter';
-  for (const part of name.split('/')) {
-    if (part === '..') return 'would lie outside of the pack';
-    if (part === '' || part === '.') return 'has an empty part in its name';
-    if (Buffer.byteLength(part) > PART_BYTES_MAX) return `has a part of more than ${PART_BYTES_MAX} bytes`;
-    if (part.includes(':')) return 'has a colon in its name';
-    if (NOT_ON_WINDOWS.test(part)) return 'has a character in its name that Windows does not take';
-    if (/[. ]$/.test(part)) return 'has a name that ends with a dot or a space';
-    if (DEVICE.test(part)) return 'has the name of a device';
+/** Quotes, escapes and shortens an untrusted name for an error message. */
+export function quoteName(name: string): string {
+  return escapeUnprintable(JSON.stringify(name.length > 80 ? `${name.slice(0, 80)}…` : name));
+}
+
+/** @throws {InvalidSnapshotError} If the name escapes the target directory or is not portable. */
+export function validateEntryName(name: string): void {
+  const key = findNameProblem(name);
+  if (key !== undefined) throw new InvalidSnapshotError(zipMessage(key, { name: quoteName(name) }));
+}
+
+function findNameProblem(name: string) {
+  if (Buffer.byteLength(name) > NAME_BYTES_MAX) return 'zip.nameTooLong';
+  if (UNPRINTABLE.test(name)) return 'zip.nameUnprintable';
+  if (ABSOLUTE.test(name)) return 'zip.nameEscapes';
+  for (const component of name.split('/')) {
+    if (component === '..') return 'zip.nameEscapes';
+    if (component === '' || component === '.') return 'zip.nameEmpty';
+    if (Buffer.byteLength(component) > COMPONENT_BYTES_MAX) return 'zip.nameTooLong';
+    if (INVALID_ON_WINDOWS.test(component) || WINDOWS_DEVICE.test(component)) return 'zip.nameNotPortable';
   }
   return undefined;
 }
 
+/** The file names of one archive, checked for collisions. */
+export class EntryNames {
+  readonly #byFoldedName = new Map<string, string>();
+
+  /** @throws {InvalidSnapshotError} If the name equals an earlier one on any supported file system. */
+  add(name: string): void {
+    const folded = foldName(name);
+    const other = this.#byFoldedName.get(folded);
+    if (other === name) throw new InvalidSnapshotError(zipMessage('zip.duplicate', { name: quoteName(name) }));
+    if (other !== undefined) throw new InvalidSnapshotError(zipMessage('zip.collision', { name: quoteName(name), other: quoteName(other) }));
+    this.#byFoldedName.set(folded, name);
+  }
+
+  /** @throws {InvalidSnapshotError} If a parent directory of `name` was added as a file. */
+  validateParents(name: string): void {
+    for (let slash = name.lastIndexOf('/'); slash > 0; slash = name.lastIndexOf('/', slash - 1)) {
+      const parent = name.slice(0, slash);
+      if (this.#byFoldedName.has(foldName(parent))) throw new InvalidSnapshotError(zipMessage('zip.fileAndDirectory', { name: quoteName(parent) }));
+    }
+  }
+}
+
 /**
- * The same for two names that some disk takes for one: those of Macs and of Windows mind neither case nor how an accent is composed.
- * Only between folders of partitions case counts, as it does for Kafka; a disk that cannot tell them apart is found out when it
- * is written to.
+ * Folds case and Unicode composition, as macOS and Windows do. Partition directories keep their case, because topic
+ * names are case-sensitive; a collision between them is detected during extraction.
  */
-export function nameOnAnyDisk(name: string): string {
-  const [folder = ''] = PARTITION_FOLDER.exec(name) ?? [];
-  return folder + name.slice(folder.length).normalize('NFKC').toUpperCase().toLowerCase().normalize('NFC');
+function foldName(name: string): string {
+  const [directory = ''] = PARTITION_DIRECTORY.exec(name) ?? [];
+  return directory + name.slice(directory.length).normalize('NFKC').toUpperCase().toLowerCase().normalize('NFC');
 }

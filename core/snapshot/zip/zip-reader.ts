@@ -1,262 +1,194 @@
 /**
- * Reads a ZIP file that nobody vouches for. Everything is checked before anything is believed: names stay inside, no links, no two
- * entries of one name or over the same bytes, no more bytes than announced, and no more than the caller allows.
+ * Reads an untrusted ZIP file. zip.js parses and validates its structure. Entry data is inflated here in small chunks,
+ * because Node's `DecompressionStream` can buffer hundreds of MiB of highly compressed input.
  */
-
+import type { Entry, FileEntry } from '@zip.js/zip.js';
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
+import { requireNonNull } from '#core/base/assert.ts';
 import type { DiskFile } from '#core/base/disk.ts';
-import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { crc32 } from '#core/protocol/records/checksum.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
-import { faultOfName, nameOnAnyDisk } from './entry-name.ts';
-import { findDirectory } from './zip-end.ts';
-import {
-  CENTRAL_SIGNATURE,
-  CENTRAL_SIZE,
-  FLAG_ENCRYPTED,
-  FLAG_SIZES_BEHIND,
-  LOCAL_SIGNATURE,
-  LOCAL_SIZE,
-  METHOD,
-  readExtra,
-  type ZipEntry,
-} from './zip-format.ts';
-import { readExactly, shown } from './zip-places.ts';
+import { EntryNames, quoteName, validateEntryName } from './entry-name.ts';
+import { zipMessage } from './zip-messages.ts';
+import { isDiskError } from '#core/base/disk-error.ts';
 
-const DIRECTORY_BYTES_MAX = 256 * 1024 * 1024;
-/** Small: one piece may inflate to a thousand times its size. */
-const PIECE = 16 * 1024;
-const FILE_TYPE = 0o170000;
-const REGULAR = 0o100000;
-const FOLDER = 0o040000;
-const LINK = 0o120000;
-/** A file attribute of Windows: it leads elsewhere. */
-const REPARSE_POINT = 0x400;
-/** The two systems whose attributes are those of Windows. */
-const WINDOWS = [0, 10];
+/** Limit on all headers together, which zip.js keeps in memory. */
+const HEADER_BYTES_MAX = 256 * 1024 * 1024;
+/** Small, because a chunk can inflate to a thousand times its size. */
+const CHUNK_SIZE = 16 * 1024;
+const METHOD = { stored: 0, deflated: 8 };
+/** General purpose flags for traditional, strong and central directory encryption. */
+const ENCRYPTION_FLAGS = 0x2041;
+const END_RECORD_SIZE = 22;
+const UNIX_TYPE = { mask: 0o170000, file: 0o100000, directory: 0o040000 };
+const WINDOWS_REPARSE_POINT = 0x400;
 
-export interface ZipLimits {
-  readonly entriesMax: number;
-  /** Of all entries, unpacked. */
-  readonly bytesMax: number;
-  /** Gives others their turn: called between entries. */
-  readonly yieldIfDue: () => Promise<void>;
+/** A validated file in a ZIP archive. */
+export interface ZipEntry {
+  readonly name: string;
+  /** The declared uncompressed size. */
+  readonly sizeBytes: number;
+  readonly modifiedMs: number;
+  readonly crc: number | undefined;
+  readonly isDeflated: boolean;
+  /** The file position of the compressed data. */
+  readonly position: number;
+  readonly compressedBytes: number;
 }
 
+interface ZipLimits {
+  readonly entriesMax: number;
+  /** Maximum total uncompressed size. */
+  readonly bytesMax: number;
+  /** Called between entries. Throws to cancel. */
+  readonly yieldIfDue: () => Promise<void> | undefined;
+}
+
+/** A ZIP file whose headers, entry names and declared sizes have been validated. */
 export class ZipReader {
   readonly entries: readonly ZipEntry[];
   readonly #file: DiskFile;
-  readonly #packing: ArchiveCodecs;
+  readonly #codecs: ArchiveCodecs;
 
-  /** Reads and checks the directory of the file. Rejects with InvalidSnapshotError. */
-  static async open(file: DiskFile, packing: ArchiveCodecs, limits: ZipLimits): Promise<ZipReader> {
-    try {
-      const entries = await readEntries(file, limits);
-      await checkPlaces(file, entries.all, {
-        directoryAt: entries.directoryAt,
-        yieldIfDue: limits.yieldIfDue,
-      });
-      return new ZipReader(file, packing, entries.all);
-    } catch (error) {
-      if (!(error instanceof DecodeError || error instanceof RangeError)) throw error;
-      throw new InvalidSnapshotError(`its directory is damaged: ${error.message}`);
+  /**
+   * Reads and validates all headers.
+   * @throws {InvalidSnapshotError} If the file is malformed, ambiguous, unsafe to extract or exceeds a limit.
+   */
+  static async open(file: DiskFile, codecs: ArchiveCodecs, limits: ZipLimits): Promise<ZipReader> {
+    const entries: ZipEntry[] = [];
+    const names = new EntryNames();
+    let count = 0;
+    let totalBytes = 0;
+    for await (const entry of readCentralDirectory(file)) {
+      await limits.yieldIfDue();
+      if (++count > limits.entriesMax) throw new InvalidSnapshotError(zipMessage('zip.tooManyEntries', { max: limits.entriesMax }));
+      totalBytes += entry.uncompressedSize;
+      if (totalBytes > limits.bytesMax) throw new InvalidSnapshotError(zipMessage('zip.tooLarge', { max: limits.bytesMax }));
+      validateEntry(entry);
+      if (entry.directory) continue;
+      names.add(entry.filename);
+      entries.push(await locateEntry(entry));
     }
+    for (const { name } of entries) {
+      await limits.yieldIfDue();
+      names.validateParents(name);
+    }
+    return new ZipReader(file, codecs, entries);
   }
 
-  private constructor(file: DiskFile, packing: ArchiveCodecs, entries: readonly ZipEntry[]) {
+  private constructor(file: DiskFile, codecs: ArchiveCodecs, entries: readonly ZipEntry[]) {
     this.#file = file;
-    this.#packing = packing;
+    this.#codecs = codecs;
     this.entries = entries;
   }
 
-  /** The contents of an entry, in pieces, checked against size and checksum at the end. @throws {InvalidSnapshotError} */
+  /**
+   * Yields an entry's contents in chunks, never exceeding the declared size.
+   * @throws {InvalidSnapshotError} If the data is corrupt or does not match the declared size or CRC-32.
+   */
   async *read(entry: ZipEntry): AsyncGenerator<Buffer, void> {
+    const name = quoteName(entry.name);
     let crc = 0;
     let size = 0;
-    for await (const piece of this.#unpacked(entry)) {
-      size += piece.length;
-      if (size > entry.sizeBytes)
-        throw new InvalidSnapshotError(`${entry.name} has more bytes than it announces`);
-      crc = crc32(piece, crc);
-      yield piece;
+    for await (const chunk of this.#decompress(entry)) {
+      size += chunk.length;
+      if (size > entry.sizeBytes) break;
+      crc = crc32(chunk, crc);
+      yield chunk;
     }
-    if (size !== entry.sizeBytes)
-      throw new InvalidSnapshotError(`${entry.name} has fewer bytes than it announces`);
-    if (crc >>> 0 !== entry.crc) throw new InvalidSnapshotError(`${entry.name} does not match its checksum`);
+    if (size !== entry.sizeBytes) throw new InvalidSnapshotError(zipMessage('zip.sizeMismatch', { name }));
+    if (crc >>> 0 !== entry.crc) throw new InvalidSnapshotError(zipMessage('zip.crcMismatch', { name }));
   }
 
-  async *#unpacked(entry: ZipEntry): AsyncGenerator<Buffer, void> {
-    if (entry.method === METHOD.stored) {
-      yield* this.#packed(entry);
-      return;
-    }
-    const inflater = this.#packing.inflater();
+  async *#decompress({ name, isDeflated, position, compressedBytes }: ZipEntry): AsyncGenerator<Buffer, void> {
+    const inflater = isDeflated ? this.#codecs.inflater() : undefined;
+    const reject = (error: Error): never => {
+      throw new InvalidSnapshotError(zipMessage('zip.corruptData', { name: quoteName(name), reason: error.message }));
+    };
     try {
-      for (const piece of this.#packed(entry)) yield await inflater.push(piece);
-      yield await inflater.end();
-    } catch (error) {
-      if (error instanceof InvalidSnapshotError) throw error;
-      const reason = error instanceof Error ? error.message : String(error);
-      throw new InvalidSnapshotError(`${entry.name} cannot be unpacked: ${reason}`);
+      for (let done = 0; done < compressedBytes; done += CHUNK_SIZE) {
+        const chunk = readBytes(this.#file, position + done, Math.min(CHUNK_SIZE, compressedBytes - done));
+        yield inflater === undefined ? chunk : await inflater.push(chunk).catch(reject);
+      }
+      if (inflater !== undefined) yield await inflater.end().catch(reject);
     } finally {
-      inflater.close();
-    }
-  }
-
-  *#packed(entry: ZipEntry): Generator<Buffer, void> {
-    const start = dataStart(this.#file, entry);
-    for (let done = 0; done < entry.packedBytes; ) {
-      const piece = readExactly(this.#file, start + done, Math.min(PIECE, entry.packedBytes - done));
-      yield piece;
-      done += piece.length;
+      inflater?.close();
     }
   }
 }
 
-async function readEntries(
-  file: DiskFile,
-  limits: ZipLimits,
-): Promise<{ readonly all: readonly ZipEntry[]; readonly directoryAt: number }> {
-  const directory = findDirectory(file);
-  if (directory.entries > limits.entriesMax) {
-    throw new InvalidSnapshotError(`it has ${directory.entries} entries, ${limits.entriesMax} are allowed`);
-  }
-  if (directory.sizeBytes > DIRECTORY_BYTES_MAX) throw new InvalidSnapshotError('its directory is too large');
-  const bytes = readExactly(file, directory.position, directory.sizeBytes);
-  const entries: ZipEntry[] = [];
-  const names = new Set<string>();
-  /** By what some disk takes them for. */
-  const places = new Map<string, string>();
-  let total = 0;
-  let at = 0;
-  for (let i = 0; i < directory.entries; i++) {
-    await limits.yieldIfDue();
-    const { entry, size } = readCentral(bytes, at);
-    at += size;
-    if (entry === undefined) continue;
-    if (names.has(entry.name)) throw new InvalidSnapshotError(`${shown(entry.name)} is in it twice`);
-    names.add(entry.name);
-    const place = nameOnAnyDisk(entry.name);
-    const other = places.get(place);
-    if (other !== undefined)
-      throw new InvalidSnapshotError(`${shown(other)} and ${shown(entry.name)} are one name on some disks`);
-    places.set(place, entry.name);
-    total += entry.sizeBytes;
-    if (total > limits.bytesMax) {
-      throw new InvalidSnapshotError(
-        `unpacked it would be more than the ${limits.bytesMax} bytes that a file of its size may have`,
-      );
+function readBytes(file: DiskFile, position: number, length: number): Buffer {
+  const bytes = Buffer.alloc(length);
+  return bytes.subarray(0, file.read(position, bytes, 0, length));
+}
+
+async function* readCentralDirectory(file: DiskFile): AsyncGenerator<Entry, void> {
+  const zip = await import('@zip.js/zip.js/lib/zip-core-custom.js');
+  const size = file.size();
+  let headerBytes = 0;
+  class HeaderReader extends zip.Reader<DiskFile> {
+    override size = size;
+
+    override async readUint8Array(position: number, length: number): Promise<Uint8Array> {
+      const available = Math.max(0, Math.min(length, size - position));
+      headerBytes += available;
+      if (headerBytes > HEADER_BYTES_MAX) throw new InvalidSnapshotError(zipMessage('zip.headersTooLarge'));
+      return new Uint8Array(readBytes(file, position, available));
     }
-    entries.push(entry);
   }
-  if (at !== bytes.length) throw new InvalidSnapshotError('its directory does not end where it should');
-  for (const { name } of entries) {
-    await limits.yieldIfDue();
-    checkFolders(name, places);
-  }
-  return { all: entries, directoryAt: directory.position };
-}
-
-/** No file has another one as its folder. */
-function checkFolders(name: string, places: ReadonlyMap<string, string>): void {
-  for (let slash = name.lastIndexOf('/'); slash > 0; slash = name.lastIndexOf('/', slash - 1)) {
-    const folder = name.slice(0, slash);
-    if (places.has(nameOnAnyDisk(folder)))
-      throw new InvalidSnapshotError(`${shown(folder)} is both a file and a folder`);
-  }
-}
-
-/** One header of the directory; without an entry when it is a folder's. */
-function readCentral(bytes: Buffer, at: number): { entry: ZipEntry | undefined; size: number } {
-  if (bytes.readUInt32LE(at) !== CENTRAL_SIGNATURE) throw new DecodeError('not a header', at);
-  const nameSize = bytes.readUInt16LE(at + 28);
-  const extraSize = bytes.readUInt16LE(at + 30);
-  const size = CENTRAL_SIZE + nameSize + extraSize + bytes.readUInt16LE(at + 32);
-  if (at + size > bytes.length) throw new DecodeError('a header that is cut', at);
-  const name = bytes.toString('utf8', at + CENTRAL_SIZE, at + CENTRAL_SIZE + nameSize);
-  const extraAt = at + CENTRAL_SIZE + nameSize;
-  const extra = readExtra(bytes.subarray(extraAt, extraAt + extraSize), {
-    packedBytes: bytes.readUInt32LE(at + 20),
-    sizeBytes: bytes.readUInt32LE(at + 24),
-    position: bytes.readUInt32LE(at + 42),
+  const reader = new zip.ZipReader(new HeaderReader(file), {
+    strictness: 'strict',
+    filenameEncoding: 'utf-8',
+    // `validateEntryName` is stricter and reports the reason.
+    filenameValidation: 'tolerant',
   });
-  const isReparsed =
-    WINDOWS.includes(bytes.readUInt8(at + 5)) && (bytes.readUInt16LE(at + 38) & REPARSE_POINT) !== 0;
-  // Whoever made it: Unix and Mac say it here, and nobody else has anything to say.
-  const type = isReparsed ? LINK : bytes.readUInt16LE(at + 40) & FILE_TYPE;
-  checkKind(name, { type, flags: bytes.readUInt16LE(at + 8), method: bytes.readUInt16LE(at + 10) });
-  const isFolder = name.endsWith('/');
-  const fault = faultOfName(isFolder ? name.slice(0, -1) : name);
-  if (fault !== undefined) throw new InvalidSnapshotError(`${shown(name)} ${fault}`);
-  if (isFolder) {
-    if (extra.sizeBytes !== 0) throw new InvalidSnapshotError(`${shown(name)} is a folder with contents`);
-    return { entry: undefined, size };
+  try {
+    yield* reader.getEntriesGenerator();
+  } catch (error) {
+    if (error instanceof Error && [zip.ERR_BAD_FORMAT, zip.ERR_EOCDR_NOT_FOUND].includes(error.message))
+      throw new InvalidSnapshotError(zipMessage('zip.notZip'));
+    rethrowParseError(error);
   }
-  const { modifiedMs = 0, ...sizes } = extra;
-  const method = bytes.readUInt16LE(at + 10);
-  if (method === METHOD.stored && sizes.packedBytes !== sizes.sizeBytes) {
-    throw new InvalidSnapshotError(`${shown(name)} is stored with two sizes`);
-  }
-  return { entry: { name, method, crc: bytes.readUInt32LE(at + 16), modifiedMs, ...sizes }, size };
+  // The end record has an entry count for this volume and a total. zip.js ignores the first, but other tools use it.
+  const end = readBytes(file, size - reader.comment.length - END_RECORD_SIZE, END_RECORD_SIZE);
+  if (end.readUInt16LE(8) !== end.readUInt16LE(10)) throw new InvalidSnapshotError(zipMessage('zip.split'));
 }
 
-function checkKind(
-  name: string,
-  { type, flags, method }: { readonly type: number; readonly flags: number; readonly method: number },
-): void {
-  if (type === LINK) throw new InvalidSnapshotError(`${shown(name)} is a link`);
-  if (type !== 0 && type !== REGULAR && type !== FOLDER)
-    throw new InvalidSnapshotError(`${shown(name)} is no plain file`);
-  if ((flags & FLAG_ENCRYPTED) !== 0) throw new InvalidSnapshotError(`${shown(name)} is encrypted`);
-  if (method !== METHOD.stored && method !== METHOD.deflated) {
-    throw new InvalidSnapshotError(
-      `${shown(name)} is packed by method ${method}; only stored and deflated are read`,
-    );
-  }
+/** Rethrows an error from zip.js as `InvalidSnapshotError`. I/O errors are unchanged. */
+function rethrowParseError(error: unknown): never {
+  if (!(error instanceof Error) || error instanceof InvalidSnapshotError || isDiskError(error)) throw error;
+  const reason = 'reason' in error ? String(error.reason) : error.message;
+  throw new InvalidSnapshotError(zipMessage('zip.malformed', { reason }));
 }
 
-/** Every entry has bytes of its own, before the directory, and a header of its own that says the same name. */
-async function checkPlaces(
-  file: DiskFile,
-  entries: readonly ZipEntry[],
-  { directoryAt, yieldIfDue }: { readonly directoryAt: number; readonly yieldIfDue: () => Promise<void> },
-): Promise<void> {
-  let end = 0;
-  let before = '';
-  for (const entry of [...entries].sort((a, b) => a.position - b.position)) {
-    await yieldIfDue();
-    if (entry.position < end)
-      throw new InvalidSnapshotError(`${shown(entry.name)} lies over ${shown(before)}`);
-    end = dataStart(file, entry) + entry.packedBytes;
-    checkLocalHeader(file, entry);
-    before = entry.name;
-    if (end > directoryAt) throw new InvalidSnapshotError(`${shown(entry.name)} lies over the directory`);
-  }
+function validateEntry(entry: Entry): void {
+  const { filename, directory, externalFileAttributes: attributes, compressionMethod: method } = entry;
+  const name = quoteName(filename);
+  validateEntryName(directory ? filename.replace(/\/$/, '') : filename);
+  if (entry.symlink || (attributes & WINDOWS_REPARSE_POINT) !== 0) throw new InvalidSnapshotError(zipMessage('zip.link', { name }));
+  const type = (attributes >>> 16) & UNIX_TYPE.mask;
+  if (![0, UNIX_TYPE.file, UNIX_TYPE.directory].includes(type) || (directory && entry.uncompressedSize > 0))
+    throw new InvalidSnapshotError(zipMessage('zip.specialFile', { name }));
+  if (((entry.rawBitFlag ?? 0) & ENCRYPTION_FLAGS) !== 0) throw new InvalidSnapshotError(zipMessage('zip.encrypted', { name }));
+  if (method !== METHOD.stored && method !== METHOD.deflated) throw new InvalidSnapshotError(zipMessage('zip.unsupportedMethod', { name, method }));
 }
 
-function dataStart(file: DiskFile, entry: ZipEntry): number {
-  const header = readExactly(file, entry.position, LOCAL_SIZE);
-  const nameSize = header.readUInt16LE(26);
-  const name = readExactly(file, entry.position + LOCAL_SIZE, nameSize).toString('utf8');
-  if (header.readUInt32LE(0) !== LOCAL_SIGNATURE || name !== entry.name) {
-    throw new InvalidSnapshotError(`${shown(entry.name)} is not where the directory says`);
+/** Finds an entry's data, checking that its local header matches the central directory and that it overlaps no other. */
+async function locateEntry(entry: FileEntry): Promise<ZipEntry> {
+  await entry.getData(new WritableStream(), { checkOverlappingEntryOnly: true }).catch(rethrowParseError);
+  const local = requireNonNull(entry.localDirectory, 'local header');
+  for (const { extraField, rawExtraField } of [entry, local]) {
+    // zip.js keeps one extra field per type. Another tool could take different sizes from a repeated ZIP64 field.
+    const parsedBytes = [...(extraField?.values() ?? [])].reduce((sum, { data }) => sum + 4 + data.length, 0);
+    if (parsedBytes !== rawExtraField.length) throw new InvalidSnapshotError(zipMessage('zip.extraField', { name: quoteName(entry.filename) }));
   }
-  return entry.position + LOCAL_SIZE + nameSize + header.readUInt16LE(28);
-}
-
-/** What the header in front of the data says must be what the directory says; or nothing, where the sizes stand behind the data. */
-function checkLocalHeader(file: DiskFile, entry: ZipEntry): void {
-  const header = readExactly(file, entry.position, LOCAL_SIZE);
-  const flags = header.readUInt16LE(6);
-  if ((flags & FLAG_ENCRYPTED) !== 0) throw new InvalidSnapshotError(`${shown(entry.name)} is encrypted`);
-  const extraAt = entry.position + LOCAL_SIZE + header.readUInt16LE(26);
-  const short = { packedBytes: header.readUInt32LE(18), sizeBytes: header.readUInt32LE(22), position: 0 };
-  const said = readExtra(readExactly(file, extraAt, header.readUInt16LE(28)), short);
-  const crc = header.readUInt32LE(14);
-  const areBehind = (flags & FLAG_SIZES_BEHIND) !== 0 && crc === 0 && said.packedBytes + said.sizeBytes === 0;
-  const isSame =
-    crc === entry.crc && said.packedBytes === entry.packedBytes && said.sizeBytes === entry.sizeBytes;
-  if (header.readUInt16LE(8) !== entry.method || !(isSame || areBehind)) {
-    throw new InvalidSnapshotError(`${shown(entry.name)} has two headers that differ`);
-  }
+  return {
+    name: entry.filename,
+    sizeBytes: entry.uncompressedSize,
+    modifiedMs: entry.lastModDate.getTime(),
+    crc: entry.crc32,
+    isDeflated: entry.compressionMethod === METHOD.deflated,
+    position: local.dataOffset,
+    compressedBytes: entry.compressedSize,
+  };
 }

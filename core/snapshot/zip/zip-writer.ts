@@ -1,81 +1,69 @@
-/**
- * Writes a ZIP file an entry at a time, in one pass: header, data as it comes, then the sizes are filled in. Memory holds one piece
- * of data, and a line for each entry.
- */
-
+import type * as zipJs from '@zip.js/zip.js';
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { DiskFile } from '#core/base/disk.ts';
-import { crc32 } from '#core/protocol/records/checksum.ts';
-import { centralHeader, endRecords, localHeader, METHOD, type ZipEntry } from './zip-format.ts';
 
-/** Quick: a pack of a gigabyte is to be written while somebody waits. */
+/** Favours speed, because the user waits for exports of a gigabyte or more. */
 const LEVEL = 4;
 
-export interface NewEntry {
+interface NewEntry {
   readonly name: string;
   readonly modifiedMs: number;
-  /** The contents, in pieces of at most some hundred KiB. */
+  /** The contents, in chunks of at most a few hundred KiB. */
   readonly contents: Iterable<Buffer> | AsyncIterable<Buffer>;
 }
 
-/** What became of an entry. */
-export interface WrittenEntry {
-  readonly sizeBytes: number;
-  readonly sha256: string;
-}
-
+/** Streams entries into a ZIP file, one at a time, with bounded memory. */
 export class ZipWriter {
-  readonly #file: DiskFile;
-  readonly #packing: ArchiveCodecs;
-  readonly #entries: ZipEntry[] = [];
-  #position = 0;
+  readonly #zip: zipJs.ZipWriter<unknown>;
+  readonly #codecs: ArchiveCodecs;
 
-  /** Over an empty file. */
-  constructor(file: DiskFile, packing: ArchiveCodecs) {
-    this.#file = file;
-    this.#packing = packing;
+  /** Starts an archive in an empty file. */
+  static async create(file: DiskFile, codecs: ArchiveCodecs): Promise<ZipWriter> {
+    // Imported on demand to keep it out of the broker's start-up.
+    const zip = await import('@zip.js/zip.js/lib/zip-core-custom.js');
+    // zip.js uses the fallback for a non-default level, which the standard `CompressionStream` does not support.
+    zip.configure({ useWebWorkers: false, CompressionStreamFallback: codecs.DeflateStream });
+    let position = 0;
+    const output = new WritableStream<Uint8Array>({
+      write(chunk) {
+        file.write(position, Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length));
+        position += chunk.length;
+      },
+    });
+    return new ZipWriter(new zip.ZipWriter(output, { level: LEVEL }), codecs);
   }
 
-  /** Bytes written so far. */
-  get sizeBytes(): number {
-    return this.#position;
+  private constructor(zip: zipJs.ZipWriter<unknown>, codecs: ArchiveCodecs) {
+    this.#zip = zip;
+    this.#codecs = codecs;
   }
 
-  /** @throws the platform's error, and what the contents throw. */
-  async add({ name, modifiedMs, contents }: NewEntry): Promise<WrittenEntry> {
-    const position = this.#position;
-    const method = METHOD.deflated;
-    const open = { name, method, crc: 0, packedBytes: 0, sizeBytes: 0, position, modifiedMs };
-    this.#write(localHeader(open));
-    const start = this.#position;
-    const digest = this.#packing.sha256();
-    const deflater = this.#packing.deflater(LEVEL);
-    let crc = 0;
-    let sizeBytes = 0;
-    for await (const piece of contents) {
-      crc = crc32(piece, crc);
-      digest.update(piece);
-      sizeBytes += piece.length;
-      this.#write(await deflater.push(piece));
+  /** Appends an entry and returns the SHA-256 of its contents. I/O errors and errors from `contents` propagate. */
+  async add({ name, modifiedMs, contents }: NewEntry): Promise<{ readonly sha256: string }> {
+    const digest = this.#codecs.sha256();
+    const chunks = (async function* () {
+      yield* contents;
+    })();
+    const input = new ReadableStream<Uint8Array>({
+      async pull(controller) {
+        const { done, value } = await chunks.next();
+        if (done) return controller.close();
+        digest.update(value);
+        // Copied because the stream reads ahead and the source may reuse its buffer.
+        controller.enqueue(new Uint8Array(value));
+      },
+    });
+    try {
+      // biome-ignore lint/style/noRestrictedGlobals: converts a timestamp without reading the clock.
+      await this.#zip.add(name, input, { lastModDate: new Date(modifiedMs) });
+    } finally {
+      await chunks.return();
     }
-    this.#write(await deflater.end());
-    const entry = { ...open, crc: crc >>> 0, sizeBytes, packedBytes: this.#position - start };
-    this.#file.write(position, localHeader(entry));
-    this.#entries.push(entry);
-    return { sizeBytes, sha256: digest.hex() };
+    return { sha256: digest.hex() };
   }
 
-  /** Writes the directory. Nothing may be added afterwards. */
-  finish(): void {
-    const position = this.#position;
-    for (const entry of this.#entries) this.#write(centralHeader(entry));
-    const sizeBytes = this.#position - position;
-    this.#write(endRecords({ position, sizeBytes, entries: this.#entries.length }));
-  }
-
-  #write(bytes: Buffer): void {
-    if (bytes.length === 0) return;
-    this.#file.write(this.#position, bytes);
-    this.#position += bytes.length;
+  /** Writes the central directory. No entry can be added afterwards. */
+  async finish(): Promise<void> {
+    await this.#zip.close();
   }
 }

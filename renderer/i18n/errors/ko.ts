@@ -6,6 +6,7 @@ import { labPacksKo } from '../lab-packs-ko.ts';
 import { laterKafkaErrorsKo } from '../later-kafka-errors-ko.ts';
 import { pathMessagesKo } from './path-ko.ts';
 import { snapshotMessagesKo } from './snapshot-ko.ts';
+import { zipMessagesKo } from './zip-ko.ts';
 
 /** Korean templates for the messages that core creates, by key. See core/base/message.ts. */
 export const errorsKo: { readonly [key: string]: string } = {
@@ -18,4 +19,5 @@ export const errorsKo: { readonly [key: string]: string } = {
   ...labPacksKo,
   ...kafkaErrorsKo,
   ...laterKafkaErrorsKo,
+  ...zipMessagesKo,
 };

@@ -2,9 +2,8 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from '
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
-import { endRecords, readExtra } from '#core/snapshot/zip/zip-format.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
-import { buildZip } from '../../../support/snapshot/build-zip.ts';
+import { buildZip, buildZip64End, buildZip64Field } from '../../../support/snapshot/build-zip.ts';
 
 const PARTITION = {
   topic: 'orders',
@@ -38,6 +37,18 @@ describe('extraction of an untrusted snapshot archive', () => {
     return error?.message ?? '';
   }
 
+  it('extracts an archive written by an earlier release', async () => {
+    writeFileSync(harness.path('old.fence'), readFileSync('test/fixtures/snapshots/format-v1.fence'));
+    const { partitions } = await harness.extract('old.fence');
+    expect(partitions).toHaveLength(2);
+    for (const { topic, partition } of partitions) {
+      const segment = `${topic}-${partition}/00000000000000000000.log`;
+      expect(harness.readFiles('out/logs').get(segment)).toEqual(
+        readFileSync(`test/fixtures/log-dirs/logappendtime/data/${segment}`),
+      );
+    }
+  });
+
   it('extracts a valid archive', async () => {
     harness.forge('good.fence', [{ name: 'logs/orders-0/00000000000000000000.log' }]);
     await harness.extract('good.fence');
@@ -49,36 +60,36 @@ describe('extraction of an untrusted snapshot archive', () => {
   });
 
   it.each([
-    ['../outside', 'would lie outside of the pack'],
-    ['logs/../../outside', 'would lie outside of the pack'],
-    ['logs/..', 'would lie outside of the pack'],
-    ['/etc/passwd', 'has an absolute name'],
-    ['C:/windows', 'has a name with a drive letter'],
-    ['logs\\..\\..\\outside', 'has a backslash in its name'],
-    ['logs//a', 'has an empty part in its name'],
-    ['./a', 'has an empty part in its name'],
-    ['logs/a\0.log', 'has a control character in its name'],
-    ['logs/a\u202egol.exe', 'has an invisible or directing character in its name'],
-    ['logs/a\u2066b', 'has an invisible or directing character in its name'],
-    ['logs/a\u200bb', 'has an invisible or directing character in its name'],
-    ['logs/\ufeffa', 'has an invisible or directing character in its name'],
-    ['logs/a\u00adb', 'has an invisible or directing character in its name'],
-    ['logs/a\u2028b', 'has an invisible or directing character in its name'],
-    ['logs/a\u0085b', 'has a control character in its name'],
-    ['logs/a\u{e0041}b', 'has an invisible or directing character in its name'],
-    ['logs/nul', 'has the name of a device'],
-    ['logs/NUL .log', 'has the name of a device'],
-    ['logs/com\u00b9.log', 'has the name of a device'],
-    ['logs/CONIN$', 'has the name of a device'],
-    ['logs/what?', 'has a character in its name that Windows does not take'],
-    ['logs/a|b', 'has a character in its name that Windows does not take'],
-    ['logs/a ', 'has a name that ends with a dot or a space'],
-    ['//server/share', 'has an absolute name'],
-    ['\\\\server\\share', 'has a backslash in its name'],
-    ['logs/a:b', 'has a colon in its name'],
-    ['logs/a.', 'has a name that ends with a dot or a space'],
-    [`logs/${'a'.repeat(300)}`, 'has a part of more than 255 bytes'],
-    ['', 'has no name'],
+    ['../outside', 'points outside the snapshot'],
+    ['logs/../../outside', 'points outside the snapshot'],
+    ['logs/..', 'points outside the snapshot'],
+    ['/etc/passwd', 'points outside the snapshot'],
+    ['C:/windows', 'points outside the snapshot'],
+    ['logs\\..\\..\\outside', 'is not valid on Windows'],
+    ['logs//a', 'has an empty component'],
+    ['./a', 'has an empty component'],
+    ['logs/a\0.log', 'contains an unprintable character'],
+    ['logs/a\u202egol.exe', 'contains an unprintable character'],
+    ['logs/a\u2066b', 'contains an unprintable character'],
+    ['logs/a\u200bb', 'contains an unprintable character'],
+    ['logs/\ufeffa', 'contains an unprintable character'],
+    ['logs/a\u00adb', 'contains an unprintable character'],
+    ['logs/a\u2028b', 'contains an unprintable character'],
+    ['logs/a\u0085b', 'contains an unprintable character'],
+    ['logs/a\u{e0041}b', 'contains an unprintable character'],
+    ['logs/nul', 'is not valid on Windows'],
+    ['logs/NUL .log', 'is not valid on Windows'],
+    ['logs/com\u00b9.log', 'is not valid on Windows'],
+    ['logs/CONIN$', 'is not valid on Windows'],
+    ['logs/what?', 'is not valid on Windows'],
+    ['logs/a|b', 'is not valid on Windows'],
+    ['logs/a ', 'is not valid on Windows'],
+    ['//server/share', 'points outside the snapshot'],
+    ['\\\\server\\share', 'is not valid on Windows'],
+    ['logs/a:b', 'is not valid on Windows'],
+    ['logs/a.', 'is not valid on Windows'],
+    [`logs/${'a'.repeat(300)}`, 'is too long'],
+    ['', 'has an empty component'],
   ])('rejects the entry name %j', async (name, reason) => {
     harness.forge('bad.fence', [{ name }]);
     expect(await expectRejection('bad.fence')).toContain(reason);
@@ -123,13 +134,11 @@ describe('extraction of an untrusted snapshot archive', () => {
       (header) => header.writeUInt32LE(7, 14),
       (header) => header.writeUInt32LE(7, 18),
       (header) => header.writeUInt32LE(7, 22),
-      (header) => header.writeUInt32LE(7, header.length - 9 - 16),
+      (header) => header.writeUInt32LE(7, header.length - 16),
     ];
     for (const local of mutations) {
       harness.forge('two.fence', [{ name: 'logs/a', local }]);
-      expect(await expectRejection('two.fence')).toMatch(
-        /^"logs\/a" has two headers that differ$|directory is damaged/,
-      );
+      expect(await expectRejection('two.fence')).toMatch(/mismatched local file header/);
     }
   });
 
@@ -153,9 +162,9 @@ describe('extraction of an untrusted snapshot archive', () => {
     const commented = Buffer.from(original);
     commented.writeUInt16LE(22, original.length - 2);
     writeFileSync(harness.path('ends.fence'), Buffer.concat([commented, end]));
-    expect(await expectRejection('ends.fence')).toBe('it has two ends: one of them is in a comment');
+    expect(await expectRejection('ends.fence')).toContain('multiple end of central directory');
     writeFileSync(harness.path('behind.fence'), Buffer.concat([original, Buffer.from('PK\x03\x04 more')]));
-    expect(await expectRejection('behind.fence')).toBe('it is not a ZIP file, or its end is missing');
+    expect(await expectRejection('behind.fence')).toContain('appended data');
     // An unlisted entry between the central directory and the end record, which some ZIP tools would find.
     const gap = Buffer.concat([
       original.subarray(0, original.length - 22),
@@ -163,7 +172,7 @@ describe('extraction of an untrusted snapshot archive', () => {
       end,
     ]);
     writeFileSync(harness.path('gap.fence'), gap);
-    expect(await expectRejection('gap.fence')).toBe('there are bytes between its directory and its end');
+    expect(await expectRejection('gap.fence')).toContain('trailing central directory data');
   });
 
   it('rejects inconsistent entry counts in the end records', async () => {
@@ -173,30 +182,35 @@ describe('extraction of an untrusted snapshot archive', () => {
     const one = Buffer.from(original);
     one.writeUInt16LE(1, original.length - 22 + 8);
     writeFileSync(harness.path('disk.fence'), one);
-    expect(await expectRejection('disk.fence')).toBe('it is one of several volumes');
+    expect(await expectRejection('disk.fence')).toBe('split ZIP archives are not supported');
     // The entry count in the ZIP64 end record differs from the one in the standard end record.
     const [position, sizeBytes] = [end.readUInt32LE(16), end.readUInt32LE(12)];
-    const long = endRecords({ position, sizeBytes, entries: 70_000 });
     const inconsistent = Buffer.concat([
       original.subarray(0, position + sizeBytes),
-      long.subarray(0, -22),
+      buildZip64End(position, sizeBytes, 70_000),
       end,
     ]);
     writeFileSync(harness.path('lie.fence'), inconsistent);
-    expect(await expectRejection('lie.fence')).toBe('its two ends differ');
+    expect(await expectRejection('lie.fence')).toContain('trailing central directory data');
   });
 
   it('rejects a duplicate ZIP64 extra field', async () => {
-    const zip64 = (bytes: number): Buffer => {
-      const field = Buffer.alloc(12);
-      field.writeUInt16LE(1, 0);
-      field.writeUInt16LE(8, 2);
-      field.writeUInt32LE(bytes, 4);
-      return field;
-    };
-    expect(() =>
-      readExtra(Buffer.concat([zip64(8), zip64(9)]), { sizeBytes: 0xffffffff, packedBytes: 1, position: 0 }),
-    ).toThrow('a second ZIP64 field');
+    harness.forge('extra.fence', [{ name: 'logs/a', extraField: buildZip64Field(9, 9) }]);
+    expect(await expectRejection('extra.fence')).toContain('duplicate or malformed extra field');
+  });
+
+  it('rejects an entry nested in another entry', async () => {
+    const inner = buildZip([{ name: 'b' }]);
+    const extraField = Buffer.concat([Buffer.from([0xfe, 0xca, inner.length, 0]), inner]);
+    // The copy of `b` follows the 30-byte header, the name and the extra field's own header.
+    writeFileSync(
+      harness.path('nested.fence'),
+      buildZip([
+        { name: 'a', extraField },
+        { name: 'b', position: 35 },
+      ]),
+    );
+    expect(await expectRejection('nested.fence')).toMatch(/overlapping/i);
   });
 
   it('rejects two checksums for the same file', async () => {
@@ -233,12 +247,12 @@ describe('extraction of an untrusted snapshot archive', () => {
 
   it('rejects a named pipe entry', async () => {
     harness.forge('fifo.fence', [{ name: 'logs/pipe', mode: 0o010644 }]);
-    expect(await expectRejection('fifo.fence')).toBe('"logs/pipe" is no plain file');
+    expect(await expectRejection('fifo.fence')).toBe('"logs/pipe" is not a regular file');
   });
 
   it('rejects duplicate entry names', async () => {
     harness.forge('twice.fence', [{ name: 'logs/a' }, { name: 'logs/a', data: Buffer.from('another') }]);
-    expect(await expectRejection('twice.fence')).toBe('"logs/a" is in it twice');
+    expect(await expectRejection('twice.fence')).toBe('"logs/a" appears twice');
   });
 
   it.each([
@@ -248,7 +262,7 @@ describe('extraction of an untrusted snapshot archive', () => {
     ['logs/\u017f', 'logs/s'],
   ])('rejects %j and %j, which collide on some file systems', async (one, other) => {
     harness.forge('fold.fence', [{ name: one }, { name: other, data: Buffer.from('another') }]);
-    expect(await expectRejection('fold.fence')).toContain('are one name on some disks');
+    expect(await expectRejection('fold.fence')).toContain('collide on some file systems');
   });
 
   it('accepts topic names that differ only in case, as Kafka does', async () => {
@@ -259,17 +273,17 @@ describe('extraction of an untrusted snapshot archive', () => {
 
   it('rejects a name used for both a file and a directory', async () => {
     harness.forge('both.fence', [{ name: 'logs/a' }, { name: 'logs/a/b' }]);
-    expect(await expectRejection('both.fence')).toBe('"logs/a" is both a file and a folder');
+    expect(await expectRejection('both.fence')).toBe('"logs/a" is both a file and a directory');
   });
 
   it('rejects overlapping entries', async () => {
     harness.forge('over.fence', [{ name: 'logs/a' }, { name: 'logs/a', position: 0 }]);
-    expect(await expectRejection('over.fence')).toBe('"logs/a" is in it twice');
+    expect(await expectRejection('over.fence')).toBe('"logs/a" appears twice');
     writeFileSync(
       harness.path('over2.fence'),
       buildZip([{ name: 'a' }, { name: 'b' }, { name: 'c', position: 0 }]),
     );
-    expect(await expectRejection('over2.fence')).toMatch(/lies over|is not where the directory says/);
+    expect(await expectRejection('over2.fence')).toMatch(/mismatched local file header/);
   });
 
   it('rejects a ZIP bomb by its declared size', async () => {
@@ -277,7 +291,7 @@ describe('extraction of an untrusted snapshot archive', () => {
       { name: 'logs/zeros', data: Buffer.alloc(1000), claimedSize: 10 * 1024 ** 3 },
     ]);
     expect(await expectRejection('bomb.fence')).toMatch(
-      /^unpacked it would be more than the 1073741824 bytes/,
+      /^its extracted size exceeds the limit of 1073741824 bytes/,
     );
   });
 
@@ -285,17 +299,17 @@ describe('extraction of an untrusted snapshot archive', () => {
     const zeros = Buffer.alloc(64 * 1024 * 1024);
     harness.forge('liar.fence', [{ name: 'logs/zeros', data: zeros, claimedSize: 1000 }]);
     expect(statSync(harness.path('liar.fence')).size).toBeLessThan(100_000);
-    expect(await expectRejection('liar.fence')).toBe('logs/zeros has more bytes than it announces');
+    expect(await expectRejection('liar.fence')).toBe('"logs/zeros" does not match its declared size');
   });
 
   it('rejects an entry smaller than its declared size', async () => {
     harness.forge('short.fence', [{ name: 'logs/a', claimedSize: 1000 }]);
-    expect(await expectRejection('short.fence')).toBe('logs/a has fewer bytes than it announces');
+    expect(await expectRejection('short.fence')).toBe('"logs/a" does not match its declared size');
   });
 
   it('rejects a CRC mismatch', async () => {
     harness.forge('crc.fence', [{ name: 'logs/a', crc: 1 }]);
-    expect(await expectRejection('crc.fence')).toBe('logs/a does not match its checksum');
+    expect(await expectRejection('crc.fence')).toBe('"logs/a" does not match its CRC-32 checksum');
   });
 
   it('rejects a SHA-256 mismatch', async () => {
@@ -317,11 +331,11 @@ describe('extraction of an untrusted snapshot archive', () => {
 
   it('rejects encrypted entries and unsupported compression methods', async () => {
     harness.forge('hidden.fence', [{ name: 'logs/a', local: (header) => header.writeUInt16LE(0x0801, 6) }]);
-    expect(await expectRejection('hidden.fence')).toBe('"logs/a" is encrypted');
+    expect(await expectRejection('hidden.fence')).toContain('mismatched local file header');
     harness.forge('locked.fence', [{ name: 'logs/a', flags: 1 }]);
     expect(await expectRejection('locked.fence')).toBe('"logs/a" is encrypted');
     harness.forge('bzip.fence', [{ name: 'logs/a', method: 12 }]);
-    expect(await expectRejection('bzip.fence')).toContain('is packed by method 12');
+    expect(await expectRejection('bzip.fence')).toContain('uses compression method 12');
   });
 
   it('rejects a ZIP file without a manifest and a file that is not a ZIP', async () => {
@@ -330,7 +344,7 @@ describe('extraction of an untrusted snapshot archive', () => {
       'it is a ZIP file, but no evidence pack: it has no pack.json',
     );
     writeFileSync(harness.path('text'), 'hello');
-    expect(await expectRejection('text')).toBe('it is not a ZIP file: it is too short');
+    expect(await expectRejection('text')).toBe('it is not a ZIP file, or its end is missing');
     writeFileSync(harness.path('zeros'), Buffer.alloc(100_000));
     expect(await expectRejection('zeros')).toBe('it is not a ZIP file, or its end is missing');
   });
