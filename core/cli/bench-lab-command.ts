@@ -74,14 +74,14 @@ function formatResultTable(measured: TaggedExperimentResult): string {
     case 'partitioner': {
       const { race, slowBroker } = measured.result;
       const shares = Object.entries(slowBroker.slowShare).map(([id, share]) =>
-        formatRow(`${id}, share of the slow one`, formatFractionAsPercent(share)),
+        formatRow(`${id}, slow broker's share`, formatFractionAsPercent(share)),
       );
       return [
-        `  ${race.partitions} partitions, ${race.brokers} brokers as producers see them`,
+        `  ${race.partitions} partitions, ${race.brokers} emulated brokers`,
         ...race.contenders.map(formatVariantRow),
         formatRow('p50 lower than roundRobin', formatPercentsById(race.p50LowerPercent)),
         formatRow('CPU lower than roundRobin', formatPercentsById(race.cpuLowerPercent)),
-        `  one of ${slowBroker.brokers} brokers answers ${slowBroker.delayMs} ms late`,
+        `  one of ${slowBroker.brokers} brokers responds ${slowBroker.delayMs} ms late`,
         ...slowBroker.contenders.map(formatVariantRow),
         ...shares,
       ].join('\n');
@@ -107,9 +107,9 @@ function formatResultTable(measured: TaggedExperimentResult): string {
         .join('\n');
     case 'acks':
       return [
-        '  as fast as it can',
+        '  at maximum throughput',
         ...measured.result.throughput.map(formatVariantRow),
-        '  at a rate',
+        '  at a fixed rate',
         ...measured.result.latency.map(formatVariantRow),
       ].join('\n');
     case 'idempotence': {
@@ -128,7 +128,7 @@ function formatVariantRow(variant: BenchmarkVariantView): string {
   const metrics =
     `${formatMetric(variant, 'recordsPerSecond', 0)} records/s; p50 ${formatMetric(variant, 'p50Ms', 2)} ms; ` +
     `p99 ${formatMetric(variant, 'p99Ms', 2)} ms; CPU ${formatMetric(variant, 'cpuMs', 0)} ms; ` +
-    `${formatMetric(variant, 'requests', 0)} requests; ${formatMetric(variant, 'recordsPerBatch', 1)} records a batch`;
+    `${formatMetric(variant, 'requests', 0)} requests; ${formatMetric(variant, 'recordsPerBatch', 1)} records per batch`;
   return formatRow(variant.id, metrics);
 }
 

@@ -66,7 +66,7 @@ function waitUntilReady(broker: ChildProcess): Promise<void> {
       () => reject(new Error(`the broker was not ready within ${READY_TIMEOUT_MS} ms`)),
       READY_TIMEOUT_MS,
     );
-    broker.once('exit', (code) => reject(new Error(`the broker ended with ${code}`)));
+    broker.once('exit', (code) => reject(new Error(`the broker exited with status ${code}`)));
     broker.stdout?.on('data', (chunk: Buffer) => {
       if (!chunk.toString().startsWith('ready ')) return;
       clearTimeout(timeout);
@@ -114,6 +114,6 @@ function formatSummary(summary: {
   return (
     `${summary.rounds} rounds, ${summary.machine}; median (minimum to maximum)\n` +
     row('process start to ready, ms', summary.readyMs) +
-    row('resident memory at rest, MiB', summary.idleRssMiB)
+    row('idle resident memory, MiB', summary.idleRssMiB)
   );
 }

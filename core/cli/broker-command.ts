@@ -77,7 +77,7 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
   } catch (error) {
     const failure = formatDiskError(error, args.data);
     if (failure === undefined) throw error;
-    printError(`the logs could not be closed in order: ${failure}. The next start checks them`);
+    printError(`clean shutdown failed: ${failure}. The logs will be recovered at the next start`);
     return EXIT_FAILED;
   }
   return EXIT_OK;
@@ -96,7 +96,7 @@ function toBrokerOptions(args: BrokerArguments): BrokerOptions {
   const { transactionVersionMax } = VERSION_PROFILES[profile];
   if (version !== undefined && version > transactionVersionMax) {
     throw new UsageError(
-      `--transaction-version ${version}: a broker of release ${profile} has at most ${transactionVersionMax}`,
+      `--transaction-version ${version}: a broker of release ${profile} supports at most ${transactionVersionMax}`,
     );
   }
   return {
@@ -121,7 +121,7 @@ function parsePort(text: string): number {
 function parseProfile(text: string | undefined): ProfileName {
   if (text === undefined) return '4.x';
   if (isProfileName(text)) return text;
-  throw new UsageError(`--profile ${text}: it is 2.x, 3.x or 4.x`);
+  throw new UsageError(`--profile ${text}: expected 2.x, 3.x or 4.x`);
 }
 
 function parseTransactionVersion(text: string | undefined): TransactionVersion | undefined {
@@ -135,7 +135,7 @@ function parseTransactionVersion(text: string | undefined): TransactionVersion |
     case '2':
       return 2;
     default:
-      throw new UsageError(`--transaction-version ${text}: it is 0, 1 or 2`);
+      throw new UsageError(`--transaction-version ${text}: expected 0, 1 or 2`);
   }
 }
 
@@ -143,7 +143,7 @@ function parseSettings(pairs: readonly string[]): { [key: string]: string } {
   const settings = new Map<string, string>();
   for (const pair of pairs) {
     const equals = pair.indexOf('=');
-    if (equals <= 0) throw new UsageError(`--set ${pair}: write it as key=value`);
+    if (equals <= 0) throw new UsageError(`--set ${pair}: expected key=value`);
     const key = pair.slice(0, equals);
     settings.set(key, pair.slice(equals + 1));
     // Kafka ignores unknown keys. Ignore them too, but warn the user.
@@ -182,7 +182,7 @@ function formatStartupError(error: unknown, port: string, data: string): string 
   const { code, message } = error as NodeJS.ErrnoException;
   switch (code) {
     case 'EADDRINUSE':
-      return `port ${port} is taken; stop what listens there, or choose another --port`;
+      return `port ${port} is in use; stop the process that listens on it, or choose another --port`;
     case 'EACCES':
     case 'EPERM':
       return `not allowed to listen on port ${port}; choose another --port`;

@@ -90,7 +90,7 @@ function parseSize(option: string, text: string | undefined): number | undefined
   if (text === undefined) return undefined;
   const size = Number(text);
   if (!/^[0-9]+$/.test(text) || size > 2147483647) {
-    throw new UsageError(`${option} ${text}: give a number of bytes up to 2147483647`);
+    throw new UsageError(`${option} ${text}: expected a number of bytes up to 2147483647`);
   }
   return size;
 }

@@ -103,7 +103,7 @@ function assertOutputOutsideSource({ data }: ExportArguments, out: string): void
     ? [directory, ...findPartitions(disk, directory).map((files) => files.directory)]
     : [];
   if (sourceDirectories.some((folder) => isWithin(disk, out, folder)))
-    throw new UnsafeOutputPathError(verbatim(`it would lie in --data ${data}, which is only read`));
+    throw new UnsafeOutputPathError(verbatim(`it is inside --data ${data}, which must not be modified`));
 }
 
 function checkOutputFile({ force, format, segment }: ExportArguments, out: string): void {
@@ -126,26 +126,27 @@ function findUsageError({
   from,
   to,
 }: ExportArguments): string | undefined {
-  if (data === '' || out === '') return `${data === '' ? '--data' : '--out'} is empty; name a path`;
-  if (from !== undefined && to !== undefined && from > to) return '--from is behind --to';
+  if (data === '' || out === '') return `${data === '' ? '--data' : '--out'} is empty; specify a path`;
+  if (from !== undefined && to !== undefined && from > to) return '--from must not be later than --to';
   // Only a running lab has a timeline, frames and scenario results.
   if (part.length > 0 && !part.includes('logs'))
-    return `--part ${part.join(', ')}: a directory has no timeline, no frames and no scenario; only logs`;
+    return `--part ${part.join(', ')}: only the logs part can be exported from a directory`;
   if (segment !== undefined && (from !== undefined || to !== undefined))
-    return '--segment is written whole; --from and --to are for records and packs';
+    return '--segment cannot be combined with --from or --to';
   const isPartitionExport = format !== 'fence' || segment !== undefined;
   if (isPartitionExport && partition === undefined)
-    return '--format csv, json and --segment want --partition, like orders-0';
+    return '--format csv, json and --segment require --partition, like orders-0';
   if (partition === undefined) return undefined;
   if (parsePartitionName(partition) === undefined)
-    return `--partition ${partition}: it is a topic and a number, like orders-0`;
+    return `--partition ${partition}: expected a topic and a partition number, like orders-0`;
   if (!isPartitionExport)
-    return '--partition wants --format csv, --format json or --segment; a pack takes --topic';
+    return '--partition requires --format csv, --format json or --segment; for a log snapshot, use --topic';
   if (segment !== undefined && !/^[0-9]{1,20}$/.test(segment))
-    return `--segment ${segment}: it is the base offset of one`;
-  if (segment !== undefined && format !== 'fence') return '--segment and --format are two things';
-  if (part.length > 0) return '--part is of a pack; --partition is one file';
-  if (topic.length + transactionalId.length > 0) return '--partition and --topic are two things';
+    return `--segment ${segment}: expected the base offset of a segment`;
+  if (segment !== undefined && format !== 'fence') return '--segment and --format cannot be combined';
+  if (part.length > 0) return '--part and --partition cannot be combined';
+  if (topic.length + transactionalId.length > 0)
+    return '--partition cannot be combined with --topic or --transactional-id';
   return undefined;
 }
 
@@ -160,7 +161,7 @@ async function exportSnapshot(args: ExportArguments, context: ExportContext): Pr
   const { directory, out, work, progress } = context;
   const { disk, clock } = createNodePlatform();
   if (statUserPath(disk, directory).isFile)
-    throw new NotALogError(verbatim(`--data ${args.data} is a file; give the log directory that it lies in`));
+    throw new NotALogError(verbatim(`--data ${args.data} is a file; specify the log directory that contains it`));
   const packing = new NodePacking();
   const selected = await resolveSelection(
     {
@@ -259,7 +260,7 @@ async function exportPartition(
   if (args.segment !== undefined && segment === undefined) {
     throw new NotALogError(verbatim(`${args.partition} has no segment ${args.segment}`));
   }
-  let damage: string | null = null;
+  let corruption: string | null = null;
   const format = args.format === 'csv' ? 'csv' : 'json';
   const pieces =
     segment === undefined
@@ -273,17 +274,17 @@ async function exportPartition(
           toMs: args.to ?? null,
           work,
           onCorruption: ({ file, position, reason }) => {
-            damage = `${file}: byte ${position}: ${reason}`;
+            corruption = `${file}: byte ${position}: ${reason}`;
           },
         })
       : readPrefix(disk, segment.path, segment.size);
   const kind = segment === undefined ? format : 'log';
   const sizeBytes = await writeFile(disk, out, { pieces, kind, work });
   progress.clear();
-  const warning = damage === null ? '' : `\n  records end where the log is damaged: ${damage}`;
+  const warning = corruption === null ? '' : `\n  the export stopped at corrupt data: ${corruption}`;
   process.stdout.write(
     args.json
-      ? `${JSON.stringify({ file: args.out, sizeBytes, ...(damage === null ? {} : { damage }) })}\n`
+      ? `${JSON.stringify({ file: args.out, sizeBytes, ...(corruption === null ? {} : { damage: corruption }) })}\n`
       : `${escapeUnprintable(`${args.out}: ${sizeBytes} bytes`)}${warning.split('\n').map(escapeUnprintable).join('\n')}\n`,
   );
   return EXIT_OK;
@@ -295,7 +296,7 @@ function formatExportError(error: unknown, { out, partition }: ExportArguments):
     // Suggest --topic only for user topics: internal topics are included in every snapshot.
     const isUserTopicError =
       error instanceof UnreadableError && /\/(?!__)[^/]+-[0-9]+(\/[^/]+)?$/.test(error.path);
-    const hint = isUserTopicError && partition === undefined ? '; or name the other topics with --topic' : '';
+    const hint = isUserTopicError && partition === undefined ? '; or select other topics with --topic' : '';
     return escapeUnprintable(error.message + hint);
   }
   if (error instanceof UnsafeOutputPathError)

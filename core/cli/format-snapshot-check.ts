@@ -6,36 +6,35 @@ type Params = SnapshotCheck['params'];
 
 const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => string } = {
   oneTurn: ({ partitions }) =>
-    `the ends of ${pluralize(partitions, 'partition')} were written down in one step`,
+    `the end offsets of ${pluralize(partitions, 'partition')} were captured atomically`,
   closedInOrder: () => 'the broker shut down cleanly; segments are copied unchanged',
   notClosedInOrder: () =>
-    'the directory was not closed in order; logs go up to their last sound batch, a broker rebuilds the rest',
+    'the broker did not shut down cleanly; logs are copied up to their last valid batch, and a broker rebuilds the indexes',
   openTransactions: ({ count }) =>
-    `${pluralize(count, 'transaction is', 'transactions are')} open at this point`,
+    `${pluralize(count, 'transaction is', 'transactions are')} open in this snapshot`,
   decidedTransactions: ({ count, ids }) =>
-    `${pluralize(count, 'transaction is', 'transactions are')} decided, but not all their markers are written (${ids}); a broker that starts on these logs writes them: files grow, and read_committed readers get the committed records and skip the aborted ones`,
-  unknownTransactionalId: ({ transactionalId }) => `nothing is known of transactional id ${transactionalId}`,
+    `${pluralize(count, 'transaction is', 'transactions are')} prepared, with markers still to be written (${ids}); a broker that starts on these logs appends the markers, and read_committed consumers then receive the committed records and skip the aborted ones`,
+  unknownTransactionalId: ({ transactionalId }) => `unknown transactional ID ${transactionalId}`,
   unknownTopic: ({ topic }) => `there is no topic ${topic}`,
-  damagedFile: ({ file, reason }) => `${file} is damaged and goes in as it is: ${reason}`,
+  damagedFile: ({ file, reason }) => `${file} is corrupt and is included unchanged: ${reason}`,
   damage: (params) => formatCorruptionCheck(params),
-  damageNotListed: ({ partition, count }) => `${partition}: ${pluralize(count, 'more damaged place')}`,
-  topicIdMade: ({ topic }) => `${topic} has no topic id; one was made, or no broker of today would serve it`,
-  cutTail: ({ file, bytes, reason }) =>
-    `${file}: ${pluralize(bytes, 'byte at its end stays', 'bytes at its end stay')} out: ${reason}`,
+  damageNotListed: ({ partition, count }) => `${partition}: ${pluralize(count, 'more corrupt region')}`,
+  topicIdMade: ({ topic }) =>
+    `${topic} has no topic ID; one was generated because current brokers require it`,
+  cutTail: ({ file, bytes, reason }) => `${file}: ${pluralize(bytes, 'trailing byte')} excluded: ${reason}`,
   segmentsLeftOut: ({ partition, segments }) =>
-    `${partition}: ${pluralize(segments, 'segment behind a damaged one stays', 'segments behind a damaged one stay')} out, as Kafka's recovery deletes them`,
+    `${partition}: ${pluralize(segments, 'segment')} after a corrupt segment excluded, because Kafka's recovery deletes them`,
   recordsEnd: ({ file, position, reason }) =>
-    `records end where the log is damaged: ${file}: byte ${position}: ${reason}`,
-  leftOut: ({ file, reason }) => `${file} stays out: ${reason}`,
-  framesForgotten: ({ count }) => `the bytes of ${pluralize(count, 'frame')} are no longer kept`,
-  timelineForgotten: () => 'the journal no longer reaches back to the start of the lab',
-  onlyLogs: () => 'no timeline and no frames: the logs come from a directory',
+    `the export stopped at corrupt data: ${file}: byte ${position}: ${reason}`,
+  leftOut: ({ file, reason }) => `${file} is excluded: ${reason}`,
+  framesForgotten: ({ count }) => `the bytes of ${pluralize(count, 'request')} are no longer retained`,
+  timelineForgotten: () => 'the oldest timeline events are no longer retained',
+  onlyLogs: () => 'no timeline or requests: the logs come from a directory',
   roomEnough: ({ neededBytes, freeBytes }) =>
-    `logs and frames have ${neededBytes} bytes before compression, ${freeBytes} are free`,
+    `logs and requests need ${neededBytes} bytes before compression, ${freeBytes} are free`,
   roomMissing: ({ neededBytes, freeBytes }) =>
-    `logs and frames have ${neededBytes} bytes before compression, only ${freeBytes} are free`,
-  checksumsAgree: ({ files }) =>
-    `${pluralize(files, 'file agrees with its checksum', 'files agree with their checksums')}`,
+    `logs and requests need ${neededBytes} bytes before compression, only ${freeBytes} are free`,
+  checksumsAgree: ({ files }) => `${pluralize(files, 'file checksum')} verified`,
 };
 
 /** Formats a log snapshot check for the terminal. The UI has its own localised messages. */

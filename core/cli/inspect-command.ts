@@ -35,7 +35,7 @@ export interface InspectOptions {
   /** Print one JSON document instead of text. */
   readonly json: boolean;
   /** Count every offset instead of printing every record. */
-  readonly census: boolean;
+  readonly summary: boolean;
 }
 
 interface PrintContext extends InspectOptions {
@@ -56,15 +56,15 @@ export async function runInspect(target: string, options: InspectOptions): Promi
   const context = { ...options, output, progress, control };
   if (target === '') {
     output.printError(
-      'inspect: the path is empty; name a log directory, a partition directory or a file of one',
+      'inspect: the path is empty; specify a log directory, a partition directory or a file in one',
     );
     return 2;
   }
   const resolved = path.resolve(target).replaceAll(path.sep, '/');
   try {
     rejectSnapshotFile(disk, target);
-    const auxiliaryFile = options.census ? undefined : identifyAuxiliaryFile(resolved);
-    if (options.census) await printOffsetSummary(resolved, context);
+    const auxiliaryFile = options.summary ? undefined : identifyAuxiliaryFile(resolved);
+    if (options.summary) await printOffsetSummary(resolved, context);
     else if (auxiliaryFile !== undefined && statUserPath(disk, resolved).isFile)
       await printAuxiliaryFile(auxiliaryFile, context);
     else await printPartitions(resolved, context);
@@ -144,7 +144,7 @@ async function printAuxiliaryFile(
     const { done, value } = step;
     if (done === true) {
       if (json) output.print(`],"damage":${JSON.stringify(value)}}\n`);
-      else if (value !== null) output.print(`  damage: ${escapeUnprintable(value)}\n`);
+      else if (value !== null) output.print(`  corruption: ${escapeUnprintable(value)}\n`);
       else if (count === 0) output.print('  no entries\n');
       return;
     }

@@ -36,7 +36,7 @@ export async function runLab(args: LabArguments): Promise<number> {
   }
   const directory = getRendererDirectory();
   if (!existsSync(join(directory, 'index.html'))) {
-    return reportError(`the window is not built (${directory} has no index.html); run npm run build`, 1);
+    return reportError(`the UI is not built (${directory} has no index.html); run npm run build`, 1);
   }
   const chosenData = getChosenDataDirectory(args.data);
   let running: RunningLab;
@@ -125,7 +125,7 @@ function waitForTermination(): Promise<number> {
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => resolve(0));
     process.once('uncaughtException', (error) => {
       const [first = '', topFrame = ''] = (error.stack ?? error.message).split('\n');
-      resolve(reportError(`the lab has a bug and ends: ${first} ${topFrame.trim()}`, 1));
+      resolve(reportError(`exiting after an internal error: ${first} ${topFrame.trim()}`, 1));
       if (process.env['FENCEPOST_DEBUG'] !== undefined) process.stderr.write(`${error.stack}\n`);
     });
   });

@@ -26,9 +26,7 @@ function collectValues(value: string, previous: readonly string[]): readonly str
 }
 
 function createTransactionVersionOption(choices: readonly string[]): Option {
-  return new Option('--transaction-version <version>', 'level of the feature transaction.version').choices(
-    choices,
-  );
+  return new Option('--transaction-version <version>', 'transaction.version feature level').choices(choices);
 }
 
 /** Receives the exit status of a command. */
@@ -36,8 +34,9 @@ type ExitCallback = (status: number) => void;
 
 function createProgram(exit: ExitCallback): Command {
   const fencepost = new Command('fencepost')
-    .description("A lab for Kafka's delivery guarantees: a real broker, real producer processes.")
+    .description("A lab for Kafka's delivery guarantees, with a real broker and real producer processes.")
     .version(packageJson.version)
+    .helpCommand('help [command]', 'Display help for a command')
     .exitOverride()
     .configureOutput({
       // Collapse Commander's multi-line errors into one line.
@@ -68,18 +67,18 @@ function createProgram(exit: ExitCallback): Command {
 function addBroker(fencepost: Command, exit: ExitCallback): void {
   fencepost
     .command('broker')
-    .description('a headless broker; prints "ready 127.0.0.1:PORT" when it accepts connections')
-    .option('--port <port>', 'port on 127.0.0.1, 0 for any', '9092')
-    .requiredOption('--data <dir>', "data directory, in Kafka's layout")
+    .description('Run a headless broker; prints "ready 127.0.0.1:PORT" when it accepts connections')
+    .option('--port <port>', 'port on 127.0.0.1, or 0 for any free port', '9092')
+    .requiredOption('--data <dir>', 'Kafka log directory; created if it does not exist')
     .addOption(createTransactionVersionOption(['0', '1', '2']))
     .addOption(
-      new Option('--profile <release>', 'show API versions and defaults of this release').choices([
+      new Option('--profile <release>', 'use the API versions and defaults of this Kafka release').choices([
         '2.x',
         '3.x',
         '4.x',
       ]),
     )
-    .option('--set <key=value>', 'a broker setting; can be repeated', collectValues, [])
+    .option('--set <key=value>', 'set a broker config; can be repeated', collectValues, [])
     .action(
       async (options: {
         port: string;
@@ -97,12 +96,12 @@ function addBroker(fencepost: Command, exit: ExitCallback): void {
 function addLab(fencepost: Command, exit: ExitCallback): void {
   fencepost
     .command('lab')
-    .description('the whole lab, its window served to a browser; opens what PATHs name in it, read only')
-    .argument('[path...]', 'packs, files and directories of Kafka')
+    .description('Run the lab and serve its UI to a browser')
+    .argument('[path...]', 'log snapshots, Kafka log directories or files to open read-only')
     .option('--port <port>', "the broker's port (default: 9092, or any free port if 9092 is unavailable)")
-    .option('--ui-port <port>', 'port of the window, 0 for any', '0')
+    .option('--ui-port <port>', 'HTTP port of the UI, or 0 for any free port', '0')
     .option('--data <dir>', 'data directory (default: FENCEPOST_DATA, or the per-user data folder)')
-    .option('--no-open', 'only print the address')
+    .option('--no-open', 'print the URL without opening a browser')
     .option('--json', 'print one JSON object instead of text', false)
     .action(
       async (
@@ -118,10 +117,10 @@ function addLab(fencepost: Command, exit: ExitCallback): void {
 function addDemo(fencepost: Command, exit: ExitCallback): void {
   fencepost
     .command('demo')
-    .description('run the fencing demo in the terminal, with real producer processes')
+    .description('Run the fencing demo in the terminal, with real producer processes')
     .option('--kill', 'kill the producer mid-transaction and restart it, instead of pausing it', false)
     .addOption(createTransactionVersionOption(['1', '2']).default('2'))
-    .option('--json', 'print one JSON object a step instead of text', false)
+    .option('--json', 'print one JSON object per step instead of text', false)
     .action(
       async ({
         transactionVersion,
@@ -147,17 +146,16 @@ function addDemo(fencepost: Command, exit: ExitCallback): void {
 function addInspect(fencepost: Command, exit: ExitCallback): void {
   fencepost
     .command('inspect')
-    .description(
-      "what lies in a Kafka log directory, a partition or a single file of one, with each record's verdict",
-    )
-    .argument('<path>')
+    .description('List the records in Kafka log files with their transaction status')
+    .argument('<path>', 'log directory, partition directory or a file in one')
     .option('--json', 'print one JSON document instead of text', false)
     .option(
-      '--census',
-      'count every offset once, and name the cause of every hole, instead of records',
+      '--summary',
+      'print offset counts by status and the cause of each offset gap, instead of records',
       false,
     )
-    .action(async (target: string, options: { json: boolean; census: boolean }) => {
+    .addOption(new Option('--census').hideHelp().implies({ summary: true }))
+    .action(async (target: string, options: { json: boolean; summary: boolean }) => {
       const { runInspect } = await import('./inspect-command.ts');
       exit(await runInspect(target, options));
     });
@@ -167,18 +165,18 @@ function addInspect(fencepost: Command, exit: ExitCallback): void {
 function addDump(fencepost: Command, exit: ExitCallback): void {
   fencepost
     .command('dump')
-    .description("what Apache's kafka-dump-log --deep-iteration --print-data-log prints")
-    .argument('[file...]')
-    .option('--files <list>', 'more files, separated by commas')
+    .description('Print log files as kafka-dump-log --deep-iteration --print-data-log does')
+    .argument('[file...]', '.log, .index, .timeindex, .txnindex or .snapshot files')
+    .option('--files <list>', 'comma-separated list of additional files')
     .option('--transaction-log-decoder', 'decode records of __transaction_state')
     .option('--offsets-decoder', 'decode records of __consumer_offsets')
-    .option('--deep-iteration', 'always on')
-    .option('--print-data-log', 'always on')
-    .option('--skip-record-metadata', 'only keys and values')
-    .option('--index-sanity-check', 'only check the index')
-    .option('--verify-index-only', 'only compare the index with its log')
-    .option('--max-message-size <bytes>', 'largest message')
-    .option('--max-bytes <bytes>', 'most bytes read of a file')
+    .option('--deep-iteration', 'always enabled; accepted for compatibility')
+    .option('--print-data-log', 'always enabled; accepted for compatibility')
+    .option('--skip-record-metadata', 'omit record metadata')
+    .option('--index-sanity-check', 'check the index structure without printing its entries')
+    .option('--verify-index-only', 'verify the index against its segment without printing its entries')
+    .option('--max-message-size <bytes>', 'maximum message size')
+    .option('--max-bytes <bytes>', 'maximum number of bytes to read from each .log file')
     .action(async (files: readonly string[], options: DumpArguments) => {
       const { runDump } = await import('./dump-command.ts');
       exit(await runDump(files, options));
@@ -186,15 +184,17 @@ function addDump(fencepost: Command, exit: ExitCallback): void {
 }
 
 function createLanguageOption(): Option {
-  return new Option('--language <language>', 'of sentences').choices(['en', 'ko']).default('en');
+  return new Option('--language <language>', 'language of scenario titles and claims')
+    .choices(['en', 'ko'])
+    .default('en');
 }
 
 function addScenario(fencepost: Command, exit: ExitCallback): void {
-  const scenario = fencepost.command('scenario').description("guided scenarios: the course's sentences, run");
+  const scenario = fencepost.command('scenario').description('List or run guided scenarios');
   scenario
     .command('list')
-    .description('every scenario and its claims')
-    .option('--json', 'print one JSON object a scenario', false)
+    .description('List the scenarios and the claims they test')
+    .option('--json', 'print one JSON object per scenario', false)
     .addOption(createLanguageOption())
     .action(async (options: { json: boolean; language: 'en' | 'ko' }) => {
       const { runScenarioList } = await import('./scenario-command.ts');
@@ -202,26 +202,33 @@ function addScenario(fencepost: Command, exit: ExitCallback): void {
     });
   scenario
     .command('run')
-    .description('runs scenarios; one line a claim')
-    .argument('[id...]')
-    .option('--all', 'every scenario under all its rules', false)
-    .option('--json', 'print one JSON object a claim', false)
-    .option('--evidence <folder>', 'keep each run as an evidence pack in this folder')
+    .description('Run scenarios and print the result of each claim')
+    .argument('[id...]', 'scenario IDs, or claim IDs such as C17')
+    .option('--all', 'run every variant of every scenario', false)
+    .option('--json', 'print one JSON object per claim', false)
+    .option('--snapshots <dir>', 'save a log snapshot of each run in this directory')
+    .addOption(new Option('--evidence <dir>', 'alias of --snapshots').hideHelp())
     .addOption(createLanguageOption())
     .action(
       async (
         ids: readonly string[],
-        options: { all: boolean; json: boolean; evidence?: string; language: 'en' | 'ko' },
+        options: {
+          all: boolean;
+          json: boolean;
+          snapshots?: string;
+          evidence?: string;
+          language: 'en' | 'ko';
+        },
       ) => {
         const { runScenarios } = await import('./scenario-command.ts');
-        exit(await runScenarios(ids, options));
+        exit(await runScenarios(ids, { ...options, snapshots: options.snapshots ?? options.evidence }));
       },
     );
 }
 
 function collectParts(value: string, previous: readonly string[]): readonly string[] {
   if (!(SNAPSHOT_ARCHIVE_PARTS as readonly string[]).includes(value)) {
-    throw new InvalidArgumentError(`It is one of ${SNAPSHOT_ARCHIVE_PARTS.join(', ')}.`);
+    throw new InvalidArgumentError(`Expected one of ${SNAPSHOT_ARCHIVE_PARTS.join(', ')}.`);
   }
   return [...previous, value];
 }
@@ -230,46 +237,44 @@ function collectParts(value: string, previous: readonly string[]): readonly stri
 function parseTime(text: string): number {
   const ms = /^[0-9]{1,15}$/.test(text) ? Number(text) : Date.parse(text);
   if (Number.isNaN(ms))
-    throw new InvalidArgumentError('It is a time like 2026-11-30T20:50:01Z, or milliseconds.');
+    throw new InvalidArgumentError('Expected a time like 2026-11-30T20:50:01Z, or epoch milliseconds.');
   return ms;
 }
 
 function addExport(fencepost: Command, exit: ExitCallback): void {
   fencepost
     .command('export')
-    .description(
-      'an evidence pack of a log directory; or the records or a segment of one partition. What cannot be read is refused by name: other topics can be chosen with --topic',
-    )
+    .description('Export a log directory as a log snapshot, or the records or a segment of one partition')
     .argument('[dir]', 'log directory; it is not modified')
-    .option('--data <dir>', 'the same as [dir]')
+    .option('--data <dir>', 'alternative to the dir argument')
     .requiredOption('--out <file>', 'file to write')
     .option('--force', 'replace the output file if it exists', false)
-    .option('--topic <topic>', 'only this topic; can be repeated', collectValues, [])
+    .option('--topic <topic>', 'include only this topic; can be repeated', collectValues, [])
     .option(
       '--transactional-id <id>',
-      'only topics that its transactions wrote to; can be repeated',
+      'include only the topics that this transactional ID wrote to; can be repeated',
       collectValues,
       [],
     )
     .addOption(
-      new Option('--part <part>', 'only this part of a pack; can be repeated')
+      new Option('--part <part>', 'include only this part of the log snapshot; can be repeated')
         .choices(SNAPSHOT_ARCHIVE_PARTS)
         .argParser(collectParts)
         .default([]),
     )
     .option(
       '--from <time>',
-      'of a pack: whole topics, those with a record from then on, the first of which is not newer than --to; of --partition: records that are not older. 2026-11-30T20:50:01Z, or ms',
+      'start of the time range, inclusive (ISO 8601 or epoch ms); selects whole topics for a log snapshot, and records for CSV and JSON',
       parseTime,
     )
-    .option('--to <time>', 'of a pack: see --from; of --partition: records that are not newer', parseTime)
-    .option('--partition <name>', 'only this partition, like orders-0: with --format or --segment')
+    .option('--to <time>', 'end of the time range, inclusive', parseTime)
+    .option('--partition <name>', 'export one partition, such as orders-0; requires --format or --segment')
     .addOption(
-      new Option('--format <format>', 'csv, json: the records of --partition')
+      new Option('--format <format>', 'output format; csv and json require --partition')
         .choices(['fence', 'csv', 'json'])
         .default('fence'),
     )
-    .option('--segment <base-offset>', "this segment's .log of --partition")
+    .option('--segment <base-offset>', 'copy the .log file with this base offset; requires --partition')
     .option('--json', 'print one JSON object instead of text', false)
     .action(async (dir: string | undefined, options: Omit<ExportArguments, 'data'> & { data?: string }) => {
       const data = dir ?? options.data;
@@ -284,10 +289,10 @@ function addExport(fencepost: Command, exit: ExitCallback): void {
 function addOpen(fencepost: Command, exit: ExitCallback): void {
   fencepost
     .command('open')
-    .description('checks an evidence pack and says what it holds')
-    .argument('<file>')
-    .option('--extract <dir>', 'keep its files in a new folder')
-    .option('--max-size <bytes>', 'most bytes that may come out of it (default: by its size)')
+    .description('Verify a log snapshot and summarise its contents')
+    .argument('<file>', '.fence file')
+    .option('--extract <dir>', 'extract the files into a new directory')
+    .option('--max-size <bytes>', 'maximum extracted size (default: based on the archive size)')
     .option('--json', 'print one JSON object instead of text', false)
     .addOption(createLanguageOption())
     .action(async (file: string, options: OpenArguments) => {
@@ -299,15 +304,15 @@ function addOpen(fencepost: Command, exit: ExitCallback): void {
 function parseRounds(text: string): number {
   const rounds = Number(text);
   if (/^[0-9]+$/.test(text) && rounds >= 1 && rounds <= 100) return rounds;
-  throw new InvalidArgumentError('It is a number from 1 to 100.');
+  throw new InvalidArgumentError('Expected a number from 1 to 100.');
 }
 
 function addBench(fencepost: Command, exit: ExitCallback): void {
-  const bench = fencepost.command('bench').description('measures this machine');
+  const bench = fencepost.command('bench').description('Run benchmarks on this machine');
   bench
     .command('start')
-    .description("a broker's time from process start to ready, and its memory at rest")
-    .option('--rounds <count>', 'how many brokers to start, 1 to 100', parseRounds, 5)
+    .description("Measure the broker's startup time and idle memory")
+    .option('--rounds <count>', 'number of broker starts, 1 to 100', parseRounds, 5)
     .option('--json', 'print one JSON object instead of text', false)
     .action(async (options: { rounds: number; json: boolean }) => {
       const { runBenchStart } = await import('./bench-start-command.ts');
@@ -315,9 +320,9 @@ function addBench(fencepost: Command, exit: ExitCallback): void {
     });
   bench
     .command('lab')
-    .description("the window's experiments; takes some minutes")
-    .addOption(new Option('--only <experiment>', 'one of them').choices(EXPERIMENTS))
-    .option('--json', 'print one JSON object an experiment, with every run', false)
+    .description('Run the producer experiments (takes several minutes)')
+    .addOption(new Option('--only <experiment>', 'run only this experiment').choices(EXPERIMENTS))
+    .option('--json', 'print one JSON object per experiment, with every run', false)
     .action(async (options: { only?: ExperimentName; json: boolean }) => {
       const { runBenchLab } = await import('./bench-lab-command.ts');
       exit(await runBenchLab(options));

@@ -56,9 +56,9 @@ interface VerifiedSnapshot {
 /** Verifies and prints a log snapshot. Returns the exit status, which is 1 if the snapshot is rejected. */
 export async function runOpen(file: string, args: OpenArguments): Promise<number> {
   const { disk, clock } = createNodePlatform();
-  if (file === '') return reportError('the path is empty; name a .fence file', EXIT_USAGE);
+  if (file === '') return reportError('the path is empty; specify a .fence file', EXIT_USAGE);
   if (args.maxSize !== undefined && !/^[0-9]{1,15}$/.test(args.maxSize)) {
-    return reportError(`--max-size ${args.maxSize}: it is a number of bytes`, EXIT_USAGE);
+    return reportError(`--max-size ${args.maxSize}: expected a number of bytes`, EXIT_USAGE);
   }
   if (tryStat(disk, file)?.isDirectory || isKafkaFileName(path.basename(file))) {
     return reportError(
@@ -72,7 +72,7 @@ export async function runOpen(file: string, args: OpenArguments): Promise<number
   const problem =
     extractDirectory === undefined ? undefined : validateExtractDirectory(file, extractDirectory);
   if (problem !== undefined)
-    return reportError(`${args.extract} was not made: ${problem}; choose another --extract`, EXIT_FAILED);
+    return reportError(`${args.extract} was not created: ${problem}; choose another --extract`, EXIT_FAILED);
   const folder = (extractDirectory ?? createTemporaryDirectory('pack')).replaceAll(path.sep, '/');
   try {
     const opened = await runInterruptibly((signal) =>
@@ -84,17 +84,14 @@ export async function runOpen(file: string, args: OpenArguments): Promise<number
     disk.removeDirectory(folder);
     if (error instanceof TaskCancelledError) {
       return reportError(
-        `${file} is not opened: it was interrupted; nothing of it was kept`,
+        `${file} cannot be opened: it was interrupted; no files were kept`,
         EXIT_INTERRUPTED,
       );
     }
     if (error instanceof InvalidSnapshotError)
-      return reportError(`${file} is not opened: ${error.message}`, EXIT_FAILED);
+      return reportError(`${file} cannot be opened: ${error.message}`, EXIT_FAILED);
     if (error instanceof NotALogError)
-      return reportError(
-        `${file} is not opened: its logs cannot be read; have it exported again`,
-        EXIT_FAILED,
-      );
+      return reportError(`${file} cannot be opened: its logs cannot be read; export it again`, EXIT_FAILED);
     if (isDiskError(error))
       return reportError(`${file} cannot be opened: ${describeDiskError(error).text}`, EXIT_FAILED);
     throw error;
@@ -114,7 +111,7 @@ function validateExtractDirectory(file: string, extractDirectory: string): strin
     entry.replaceAll(path.sep, '/'),
   );
   if (archivePath === undefined || targetPath === undefined) return undefined;
-  if (isWithin(disk, targetPath, archivePath)) return 'it is the pack itself';
+  if (isWithin(disk, targetPath, archivePath)) return 'it is the log snapshot itself';
   try {
     assertOutsideKafkaDirectory(disk, targetPath);
   } catch (error) {

@@ -31,7 +31,7 @@ export interface ScenarioListArguments {
 export interface ScenarioRunArguments extends ScenarioListArguments {
   readonly all: boolean;
   /** Directory in which to save a log snapshot of each run. */
-  readonly evidence?: string;
+  readonly snapshots?: string | undefined;
 }
 
 interface RunContext extends ScenarioRunArguments {
@@ -75,18 +75,18 @@ export async function runScenarios(ids: readonly string[], args: ScenarioRunArgu
   if (unknown !== undefined || args.all === ids.length > 0) {
     const reason =
       unknown === undefined
-        ? 'name scenarios, or say --all'
+        ? 'specify scenario IDs or --all'
         : `there is no scenario ${JSON.stringify(unknown)}; "fencepost scenario list" shows all`;
     process.stderr.write(`scenario run: ${reason}\n`);
     return 2;
   }
   try {
-    if (args.evidence !== undefined) createSnapshotDirectory(resolve(args.evidence));
+    if (args.snapshots !== undefined) createSnapshotDirectory(resolve(args.snapshots));
   } catch (error) {
     const reason =
       error instanceof UnsafeOutputPathError
-        ? `--evidence ${args.evidence}: ${error.message}; choose another folder`
-        : formatStartFailure(error, { data: args.evidence });
+        ? `--snapshots ${args.snapshots}: ${error.message}; choose another folder`
+        : formatStartFailure(error, { data: args.snapshots });
     process.stderr.write(`scenario run: ${escapeUnprintable(reason)}\n`);
     return 1;
   }
@@ -117,7 +117,7 @@ export async function runScenarios(ids: readonly string[], args: ScenarioRunArgu
 
 /** @throws {UnsafeOutputPathError} If the directory is inside a Kafka log directory. */
 function createSnapshotDirectory(folder: string): void {
-  assertOutsideKafkaDirectory(createNodePlatform().disk, `${folder.replaceAll(sep, '/')}/pack.fence`);
+  assertOutsideKafkaDirectory(createNodePlatform().disk, `${folder.replaceAll(sep, '/')}/run.fence`);
   makeDirectory(folder);
 }
 
@@ -140,10 +140,10 @@ async function runEach(lab: Lab, selected: readonly Scenario[], args: RunContext
     if (args.signal.aborted) return 1;
     const ms = Math.round(performance.now() - startedMs);
     if (view.failure !== null) process.stderr.write(`scenario run: ${id}: ${view.failure}\n`);
-    if (args.evidence !== undefined) await saveSnapshot(lab, view, args.evidence);
+    if (args.snapshots !== undefined) await saveSnapshot(lab, view, args.snapshots);
     for (const text of findMissingCheckTexts(view)) {
       missingMessageCount++;
-      process.stderr.write(`scenario run: there is no text ${text}\n`);
+      process.stderr.write(`scenario run: missing text ${text}\n`);
     }
     for (const outcome of view.outcomes) {
       outcomes.push(outcome);

@@ -6,23 +6,11 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 
-/** Extracts the segment and byte position from log recovery's truncation reason. */
-const TRUNCATION_POSITION = /^segment ([0-9]+): .* at position ([0-9]+)$/s;
-const BASE_OFFSET_DIGITS = 20;
-
 /** Formats a log truncation as one line. */
 export function formatTruncation(event: EventPayload<'log.recovered'>, directory: string): string {
   const { truncatedBytes, logEndOffset, reason } = event;
-  const name = partitionName(event);
-  const [, segment, position] = TRUNCATION_POSITION.exec(reason) ?? [];
-  if (segment === undefined) {
-    return escapeUnprintable(
-      `${name} was cut by ${truncatedBytes} bytes: ${reason}; log end is ${logEndOffset}`,
-    );
-  }
-  const file = path.join(directory, name, `${segment.padStart(BASE_OFFSET_DIGITS, '0')}.log`);
   return escapeUnprintable(
-    `${name} was cut at byte ${position} of ${file}, ${truncatedBytes} bytes were not a whole batch; log end is ${logEndOffset}`,
+    `${path.join(directory, partitionName(event))} was truncated by ${truncatedBytes} bytes: ${reason}; the log end offset is ${logEndOffset}`,
   );
 }
 
@@ -35,9 +23,9 @@ export function formatRecoveryProgress(recovering: EventPayload<'log.recovering'
 
 /** Formats a coordinator's failure to load a partition as one line. */
 function formatLoadFailure(failed: EventPayload<'coordinator.loadFailed'>): string {
-  const affected = failed.topic === '__transaction_state' ? 'transactional ids' : 'groups';
+  const affected = failed.topic === '__transaction_state' ? 'transactional IDs' : 'groups';
   return escapeUnprintable(
-    `${partitionName(failed)} could not be loaded: ${failed.message}; its ${affected} are refused. Look at it with fencepost inspect`,
+    `${partitionName(failed)} could not be loaded: ${failed.message}; its ${affected} are unavailable. Examine it with fencepost inspect`,
   );
 }
 

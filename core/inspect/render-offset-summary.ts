@@ -22,10 +22,10 @@ const COUNT_LABELS: { readonly [kind in keyof OffsetCounts]: string } = {
   abortMarkers: 'ABORT markers',
   otherControl: 'other control records',
   compacted: 'compacted',
-  compactedAborted: 'compacted, of aborted transactions',
+  compactedAborted: 'compacted from aborted transactions',
   compactedMarkers: 'compacted markers',
   deleted: 'deleted',
-  damaged: 'damaged',
+  damaged: 'corrupt',
   missing: 'missing',
 };
 
@@ -34,11 +34,11 @@ const CAUSE_LABELS: { readonly [cause in OffsetGapCause]: string } = {
   'abort-marker': 'ABORT marker',
   'other-control': 'control record',
   compacted: 'removed by the log cleaner',
-  'compacted-aborted': 'removed by the log cleaner, of an aborted transaction',
-  'compacted-marker': 'a marker that the log cleaner removed',
-  deleted: 'before the log start',
+  'compacted-aborted': 'aborted record removed by the log cleaner',
+  'compacted-marker': 'marker removed by the log cleaner',
+  deleted: 'below the log start offset',
   damaged: 'cannot be read',
-  missing: 'no cause is left in the files',
+  missing: 'unknown cause',
 };
 
 /** Corruption kinds that apply to a whole file instead of a byte position. */
@@ -56,8 +56,8 @@ function formatGap({ fromOffset, toOffset, cause, producerId }: OffsetGap): stri
   const range = fromOffset === toOffset ? String(fromOffset) : `${fromOffset}–${toOffset}`;
   // For other causes, the producer ID is that of the following batch, which may be unrelated.
   const isMarker = cause === 'commit-marker' || cause === 'abort-marker';
-  const producerLabel = isMarker ? ` of producer id ${producerId}` : '';
-  return `  hole ${range}: ${CAUSE_LABELS[cause]}${producerLabel}`;
+  const producerLabel = isMarker ? ` of PID ${producerId}` : '';
+  return `  gap ${range}: ${CAUSE_LABELS[cause]}${producerLabel}`;
 }
 
 function formatProducer(producer: ProducerSummaryView): string {
@@ -67,7 +67,7 @@ function formatProducer(producer: ProducerSummaryView): string {
   const batchRanges = batches.map(({ firstOffset, lastOffset }) =>
     firstOffset === lastOffset ? String(firstOffset) : `${firstOffset}–${lastOffset}`,
   );
-  return `  producer ${producerId}${idLabel}: epoch ${producerEpoch}, last sequence ${lastSequence}, batches at ${batchRanges.join(' ') || 'none'}${open}`;
+  return `  PID ${producerId}${idLabel}: epoch ${producerEpoch}, last sequence ${lastSequence}, batches at ${batchRanges.join(' ') || 'none'}${open}`;
 }
 
 function formatCorruption({
@@ -79,8 +79,8 @@ function formatCorruption({
   ...effects
 }: CorruptionView): string {
   const location = position === 0 && FILE_LEVEL_KINDS.has(kind) ? file : `${file}: byte ${position}`;
-  const next = nextPosition === null ? '' : `; reading goes on at byte ${nextPosition}`;
-  return `  damage: ${location}: ${reason}${next}. ${formatStartupEffects(effects.cleanStart, effects.uncleanStart)}`;
+  const next = nextPosition === null ? '' : `; reading resumes at byte ${nextPosition}`;
+  return `  corruption: ${location}: ${reason}${next}. ${formatStartupEffects(effects.cleanStart, effects.uncleanStart)}`;
 }
 
 function formatOmitted(count: number, noun: string): readonly string[] {
@@ -95,18 +95,18 @@ export function renderPartitionSummary(summary: PartitionSummaryView): string {
     pinnedBy === null
       ? []
       : [
-          `  the LSO waits for ${pinnedBy.transactionalId ?? `producer id ${pinnedBy.producerId}`}, epoch ${pinnedBy.producerEpoch}, since offset ${pinnedBy.firstOffset}`,
+          `  the LSO is blocked by ${pinnedBy.transactionalId ?? `PID ${pinnedBy.producerId}`}, epoch ${pinnedBy.producerEpoch}, since offset ${pinnedBy.firstOffset}`,
         ];
   return [
     `${topic}-${partition}: log start ${logStartOffset}, LSO ${lastStableOffset}, HW ${highWatermark}, LEO ${logEndOffset}; ${pluralize(segments.length, 'segment')}, ${pluralize(sizeBytes, 'byte')}`,
     `  ${formatCounts(counts)}`,
     ...lsoBlockerLines,
     ...summary.holes.map(formatGap),
-    ...formatOmitted(summary.holesLeftOut, 'holes'),
+    ...formatOmitted(summary.holesLeftOut, 'offset gaps'),
     ...summary.producers.map(formatProducer),
     ...formatOmitted(summary.producersLeftOut, 'producers'),
     ...summary.damages.map(formatCorruption),
-    ...formatOmitted(summary.damagesLeftOut, 'damaged places'),
+    ...formatOmitted(summary.damagesLeftOut, 'corrupt regions'),
   ]
     .map(escapeUnprintable)
     .join('\n');

@@ -6,7 +6,7 @@ import type { AuxiliaryFileCorruption } from './auxiliary/auxiliary-file.ts';
 import type { PartitionReport, RecordReport } from './transactions/partition-report.ts';
 
 function renderRecord(record: RecordReport): string {
-  const producer = record.producerId < 0 ? '' : ` pid ${record.producerId} epoch ${record.epoch}`;
+  const producer = record.producerId < 0 ? '' : ` PID ${record.producerId} epoch ${record.epoch}`;
   const sequence = record.sequence < 0 ? '' : ` seq ${record.sequence}`;
   const transaction = record.txnFirstOffset === null ? '' : ` txn from ${record.txnFirstOffset}`;
   const marker =
@@ -26,7 +26,7 @@ export function renderPartition(report: PartitionReport): string {
   return [
     head,
     ...records.map(renderRecord),
-    ...(damage === null ? [] : [`  damage: ${damage}`]),
+    ...(damage === null ? [] : [`  corruption: ${damage}`]),
     ...renderAfterCorruption(report),
     ...(report.sideFiles ?? []).map((corruptFile) => `  ${formatCorruption(corruptFile)}`),
   ]
@@ -37,14 +37,14 @@ export function renderPartition(report: PartitionReport): string {
 /** Renders the position of the first valid batch after a corruption, and the records from there on. */
 function renderAfterCorruption({ damage, segments, behindDamage }: PartitionReport): readonly string[] {
   if (damage === null || segments.length === 0) return [];
-  if (behindDamage === undefined) return ['  no batch that can be trusted follows'];
+  if (behindDamage === undefined) return ['  no valid batch follows'];
   const { segment, position, offset, records } = behindDamage;
   const file = segmentFileName(segment, 'log');
-  return [`  reading goes on at offset ${offset}: ${file}, byte ${position}`, ...records.map(renderRecord)];
+  return [`  reading resumes at offset ${offset}: ${file}, byte ${position}`, ...records.map(renderRecord)];
 }
 
 function formatCorruption({ file, damage }: AuxiliaryFileCorruption): string {
-  return `damage: ${file}: ${damage}`;
+  return `corruption: ${file}: ${damage}`;
 }
 
 /** Renders the corruption of a top-level file of a log directory. */

@@ -228,6 +228,6 @@ function publishRecovered(state: LogState, truncation: Truncation): void {
     ...state.topicPartition,
     truncatedBytes: truncation.bytes,
     logEndOffset: state.logEndOffset,
-    reason: truncation.reason === '' ? 'it was not closed in order; nothing was damaged' : truncation.reason,
+    reason: truncation.reason === '' ? 'unclean shutdown; no corruption found' : truncation.reason,
   });
 }

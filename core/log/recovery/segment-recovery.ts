@@ -3,6 +3,7 @@
  * @see Kafka's `LogSegment.recover`, `LogSegment.readNextOffset`
  */
 import type { Task, YieldingTask } from '#core/base/task.ts';
+import { segmentFileName } from '#core/format/file-names.ts';
 import { RELATIVE_OFFSET_MAX } from '#core/format/indexes.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
@@ -56,7 +57,7 @@ export async function recoverSegment(
       };
       const intact = isIntactChunked(batch, read);
       if (!(typeof intact === 'boolean' ? intact : await intact)) {
-        throw new CorruptBatchError(position, 'batch whose checksum does not fit');
+        throw new CorruptBatchError(position, 'batch CRC mismatch');
       }
       replayBatch(segment, { batch, position, context });
       position = walker.nextPosition;
@@ -73,7 +74,8 @@ export async function recoverSegment(
   segment.indexes.seal();
   return {
     truncatedBytes,
-    corruption: corruption === undefined ? undefined : `segment ${segment.baseOffset}: ${corruption}`,
+    corruption:
+      corruption === undefined ? undefined : `${segmentFileName(segment.baseOffset, 'log')}: ${corruption}`,
   };
 }
 
@@ -93,7 +95,7 @@ function replayBatch(
   if (relativeOffset < 0) {
     throw new LogDirectoryError(
       'unreadable',
-      `${segment.path}: the batch at byte ${position} ends at offset ${getLastOffset(batch)}, before its segment. Kafka ends here: Split operation is only permitted for segments with overflow. Move the file away, or take the partition from a copy`,
+      `${segment.path}: the batch at byte ${position} ends at offset ${getLastOffset(batch)}, before its segment. Kafka also fails to start, with: Split operation is only permitted for segments with overflow. Move the file away, or take the partition from a copy`,
     );
   }
   if (relativeOffset > RELATIVE_OFFSET_MAX) {

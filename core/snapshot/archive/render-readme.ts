@@ -10,10 +10,10 @@ import { formatCorruptionCheck } from '../summary/corruption-checks.ts';
 import type { SnapshotManifest } from './manifest.ts';
 
 const CONSISTENCY_DESCRIPTIONS: { readonly [point in SnapshotManifest['point']]: string } = {
-  turn: 'The logs are those of a running broker at one point: in a single step it wrote down where every log ended, and everything below those offsets is here, nothing above. Producers may have gone on writing.',
+  turn: 'The logs come from a running broker. The end offsets of all partitions were captured atomically, and later records are not included.',
   closed: 'The logs come from a broker that shut down cleanly. Segments are copied unchanged.',
   crashed:
-    'The logs are those of a directory that had not been closed in order. Each log goes up to its last sound batch; `.kafka_cleanshutdown`, indexes and recovery points are left out on purpose, so that a broker which starts here runs its recovery and rebuilds them.',
+    'The logs come from a broker that did not shut down cleanly. Each is copied up to its last valid batch. `.kafka_cleanshutdown`, indexes and recovery points are omitted, so a broker that starts on these logs runs log recovery.',
 };
 
 const PREPARED_ROWS_MAX = 100;
@@ -33,7 +33,7 @@ export function renderReadme(
   );
   const [first] = partitions.filter(({ isInternal }) => !isInternal);
   const example = first === undefined ? 'TOPIC-0' : `${first.topic}-${first.partition}`;
-  return `# Evidence pack
+  return `# Log snapshot
 
 Written by ${manifest.writtenBy} at ${createdAt}. Cluster ${manifest.clusterId === '' ? 'unknown' : `\`${manifest.clusterId}\``}.
 
@@ -43,12 +43,12 @@ ${CONSISTENCY_DESCRIPTIONS[manifest.point]}
 |---|---|---|---|---|---|
 ${partitions.map((entry) => `| ${entry.topic} | ${entry.partition} | ${entry.logStartOffset} | ${entry.lastStableOffset} | ${entry.highWatermark} | ${entry.logEndOffset} |`).join('\n')}
 
-${renderExcludedFiles(manifest)}| file | what it is |
+${renderExcludedFiles(manifest)}| file | contents |
 |---|---|
-${hasLogs ? `| \`logs/\` | a log directory in Apache Kafka's layout |\n` : ''}${hasTimeline ? `| \`timeline.ndjson\` | ${pluralize(timeline.events, 'event')} of the lab, one JSON object a line |\n` : ''}${hasFrames ? `| \`frames.pcap\` | ${pluralize(frames.count, 'request')} with ${frames.count === 1 ? 'its response' : 'their responses'}, as a packet capture |\n` : ''}${scenario === null ? '' : `| \`scenario.json\`, \`verdicts.ndjson\` | the scenario \`${scenario}\` and what came of it |\n`}| \`pack.json\` | the facts above, for programs |
+${hasLogs ? `| \`logs/\` | a log directory in Apache Kafka's layout |\n` : ''}${hasTimeline ? `| \`timeline.ndjson\` | ${pluralize(timeline.events, 'event')} of the lab, one JSON object per line |\n` : ''}${hasFrames ? `| \`frames.pcap\` | ${pluralize(frames.count, 'request')} with ${frames.count === 1 ? 'its response' : 'their responses'}, as a packet capture |\n` : ''}${scenario === null ? '' : `| \`scenario.json\`, \`verdicts.ndjson\` | the scenario \`${scenario}\` and its results |\n`}| \`pack.json\` | machine-readable manifest |
 | \`SHA256SUMS\` | checksums of everything else: \`sha256sum -c SHA256SUMS\` |
 
-The whole is an ordinary ZIP file; \`unzip\` opens it.
+A log snapshot is a standard ZIP file; \`unzip\` opens it.
 
 ${renderCorruptionSection(manifest.checks)}${renderPreparedSection(manifest.decided)}${hasLogs ? renderKafkaSection(example) : ''}${hasFrames ? renderWiresharkSection(frames.brokerPort) : ''}## With Fencepost
 
@@ -66,10 +66,10 @@ function renderCorruptionSection(checks: SnapshotManifest['checks']): string {
     return check === 'damage' ? [`- ${escapeMarkdown(formatCorruptionCheck(params))}\n`] : [];
   });
   if (lines.length === 0) return '';
-  return `## Damage
+  return `## Corruption
 
-These files are as they were found. A broker that starts on \`logs/\` as they are believes that it was stopped in order, where
-\`.kafka_cleanshutdown\` is there; without that file it recovers as after a crash.
+These files are included unchanged. If \`logs/.kafka_cleanshutdown\` exists, a broker assumes a clean shutdown and skips log recovery.
+Otherwise it recovers the logs as after a crash.
 
 ${lines.join('')}
 `;
@@ -85,16 +85,17 @@ function renderPreparedSection(decided: SnapshotManifest['decided']): string {
         `| ${escapeMarkdown(transactionalId)} | ${producerId} | ${epoch} | ${outcome} | ${partitions.join(', ') || 'none'} |`,
     );
   const more = decided.length - rows.length;
-  return `## Decided, not yet completed
+  return `## Prepared transactions
 
-At the point of this pack ${decided.length} ${decided.length === 1 ? 'transaction was' : 'transactions were'} decided (\`PrepareCommit\` or \`PrepareAbort\` in \`__transaction_state\`) while not every
-marker was written. Here such records still count as open. A broker that starts on \`logs/\` completes these transactions as soon as it
+When this snapshot was taken, ${decided.length} ${decided.length === 1 ? 'transaction was' : 'transactions were'} prepared (\`PrepareCommit\` or \`PrepareAbort\` in \`__transaction_state\`) with markers
+still to be written. Records without a marker are reported as open. A broker that starts on \`logs/\` completes these transactions as soon as it
 has loaded \`__transaction_state\`: it writes the markers, so log files grow, and read_committed consumers then receive the records of
-the committed ones and skip those of the aborted ones. (An Apache Kafka that loads them before it knows who leads their partitions takes
-those for deleted, and completes the transaction without its markers: then the records stay open. Its log says "likely deleted already";
-start it on a fresh copy again.)
+the committed ones and skip those of the aborted ones.
 
-| transactional id | producer id | epoch | outcome | partitions without a marker |
+If Apache Kafka loads these transactions before the partition metadata, it completes them without markers and the records stay open.
+It then logs "likely deleted already". In that case, start it again on a fresh copy.
+
+| transactional ID | PID | epoch | outcome | partitions without a marker |
 |---|---|---|---|---|
 ${rows.join('\n')}
 ${more > 0 ? `\n… and ${more} more: see \`decided\` in \`pack.json\`.\n` : ''}
@@ -114,7 +115,7 @@ function renderExcludedFiles({ checks }: SnapshotManifest): string {
       ({ params }) =>
         `- ${escapeMarkdown(String(params['file']))}: ${escapeMarkdown(String(params['reason']))}\n`,
     );
-  return lines.length === 0 ? '' : `Not in this pack:\n\n${lines.join('')}\n`;
+  return lines.length === 0 ? '' : `Excluded from this snapshot:\n\n${lines.join('')}\n`;
 }
 
 function renderKafkaSection(example: string): string {
@@ -126,7 +127,7 @@ kafka-dump-log.sh --transaction-log-decoder --files "$(ls logs/__transaction_sta
 kafka-dump-log.sh --offsets-decoder --files "$(ls logs/__consumer_offsets-N/*.log | paste -sd, -)"
 \`\`\`
 
-Only partitions of the two internal topics that hold something are here.
+Empty partitions of the two internal topics are omitted.
 
 ## With a real broker
 
@@ -140,7 +141,7 @@ the partition directories to \`…-stray\`. Copy the partitions into a new singl
    there except \`partition.metadata\`.
 4. Copy \`logs/log-start-offset-checkpoint\` into Kafka's log directory, delete \`.kafka_cleanshutdown\` there, and start Kafka.
 
-An open transaction is aborted by the broker when its timeout has passed. Groups whose members do not come back lose them.
+The broker aborts open transactions when they time out, and removes group members whose sessions expire.
 
 `;
 }
@@ -152,9 +153,8 @@ function renderWiresharkSection(brokerPort: number): string {
 tshark -r frames.pcap -d tcp.port==${brokerPort},kafka
 \`\`\`
 
-The packets around the frames are made: the lab keeps what was said, not how TCP carried it. A line of \`timeline.ndjson\` whose type
-is \`frame.exchanged\` names its packets, API key and correlation id. Frames of other topics than the chosen ones can be among them
-when one request spoke of several.
+The Kafka requests and responses are recorded; the TCP/IP headers are synthetic. Each \`frame.exchanged\` line in \`timeline.ndjson\`
+has the packet numbers, API key and correlation ID. A request that covers several topics may contain data of topics that were not selected.
 
 `;
 }

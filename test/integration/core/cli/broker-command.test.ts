@@ -89,7 +89,7 @@ describe('fencepost broker', () => {
         expect(output.err).toMatch(/^broker: [^\n]+\n$/);
       }
       expect(failed[0]?.output.err).toMatch(/in use by process [0-9]+; stop it, or choose another --data/);
-      expect(failed[1]?.output.err).toContain(`port ${port} is taken`);
+      expect(failed[1]?.output.err).toContain(`port ${port} is in use`);
       expect(failed[2]?.output.err).toContain('choose an empty --data directory');
       expect(fs.existsSync(other)).toBe(false);
       expect(fs.readdirSync(unrelated)).toEqual(['thesis.txt']);
@@ -119,7 +119,7 @@ describe('fencepost broker', () => {
       expect(await exit).toBe(0);
       expect(output.err).toMatch(
         new RegExp(
-          `^broker: ${partition} was cut at byte ${size} of ${log}, 12 bytes were not a whole batch; log end is [0-9]+\\nbroker: warning: .*--set log.retention.ms.*\\nbroker: warning: topic settings are unknown for plain, .*\\n$`,
+          `^broker: .*${partition} was truncated by 12 bytes: [0-9]{20}\\.log: .* at position ${size}; the log end offset is [0-9]+\\nbroker: warning: .*--set log.retention.ms.*\\nbroker: warning: topic settings are unknown for plain, .*\\n$`,
         ),
       );
       expect(fs.statSync(log).size).toBe(size);

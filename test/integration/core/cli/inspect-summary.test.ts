@@ -7,7 +7,7 @@ import { CLI_ARGS } from '../../../support/system/cli.ts';
 const LOG_DIRS = 'test/fixtures/log-dirs';
 
 async function runSummary(...args: readonly string[]): Promise<string> {
-  const program = [...CLI_ARGS, 'inspect', '--census', ...args];
+  const program = [...CLI_ARGS, 'inspect', '--summary', ...args];
   return (await promisify(execFile)(process.execPath, program)).stdout;
 }
 
@@ -20,10 +20,10 @@ describe('the offset summary of fencepost inspect', () => {
     expect(counts).toBe(
       '  39 plain, 3 committed, 1 open, 4 COMMIT markers, 2 ABORT markers, 84 compacted, 4 compacted, of aborted transactions',
     );
-    expect(lsoLine).toBe('  the LSO waits for producer id 13, epoch 0, since offset 112');
-    expect(rest).toContain('  hole 8–9: removed by the log cleaner, of an aborted transaction');
-    expect(rest).toContain('  hole 10: ABORT marker of producer id 1');
-    expect(rest).toContain('  producer 13: epoch 0, last sequence 0, batches at 112, open since offset 112');
+    expect(lsoLine).toBe('  the LSO is blocked by producer id 13, epoch 0, since offset 112');
+    expect(rest).toContain('  gap 8–9: removed by the log cleaner, of an aborted transaction');
+    expect(rest).toContain('  gap 10: ABORT marker of PID 1');
+    expect(rest).toContain('  PID 13: epoch 0, last sequence 0, batches at 112, open since offset 112');
   });
 
   test('prints one JSON document with --json', async () => {

@@ -82,7 +82,7 @@ describe('unwritable standard output', { timeout: 60_000 }, () => {
     const status = await new Promise((resolve) => child.once('close', resolve));
     expect([status, err]).toEqual([
       1,
-      'fencepost: standard output cannot be written: its disk is full; make room\n',
+      'fencepost: standard output cannot be written: its disk is full; free some space\n',
     ]);
   });
 });

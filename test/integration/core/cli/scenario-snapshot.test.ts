@@ -21,7 +21,7 @@ describe('the log snapshot of a scenario run', { timeout: 60_000 }, () => {
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   it('shows the original results as text and as JSON when opened', async () => {
-    const run = await fencepost('scenario', 'run', 'next-sequence-only', '--evidence', folder);
+    const run = await fencepost('scenario', 'run', 'next-sequence-only', '--snapshots', folder);
     expect(run.status).toBe(0);
     const archive = join(folder, 'next-sequence-only-4.x-tv2.fence');
     const opened = await fencepost('open', archive);

@@ -150,7 +150,7 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
     const frames = await fencepost('export', ...args, '--out', out, '--part', 'frames');
     expect(frames).toMatchObject({
       status: 2,
-      err: 'export: --part frames: a directory has no timeline, no frames and no scenario; only logs\n',
+      err: 'export: --part frames: only the logs part can be exported from a directory\n',
     });
     expect((await fencepost('export', ...args, '--out', out, '--part', 'nonsense')).status).toBe(2);
     expect((await fencepost('export', ...args, '--out', out, '--from', 'yesterday')).status).toBe(2);
@@ -162,7 +162,7 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
     expect(await fencepost('open', text)).toEqual({
       status: 1,
       out: '',
-      err: `open: ${text} is not opened: it is not a ZIP file, or its end is missing\n`,
+      err: `open: ${text} cannot be opened: it is not a ZIP file, or its end is missing\n`,
     });
     const out = join(folder, 'never.fence');
     const unknown = await fencepost('export', '--data', data, '--out', out, '--topic', 'nowhere');
@@ -197,7 +197,7 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
       expect(await fencepost('export', '--data', copy, '--out', out)).toEqual({
         status: 1,
         out: '',
-        err: `export: ${out} was not written: it would lie in --data ${copy}, which is only read; choose another --out\n`,
+        err: `export: ${out} was not written: it is inside --data ${copy}, which must not be modified; choose another --out\n`,
       });
     }
     expect(readFileSync(join(elsewhere, log))).toEqual(before);
@@ -219,22 +219,22 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
     const saved = await fencepost('export', ...args, '--segment', '0', '--out', log);
     expect([saved.status, saved.err]).toEqual([
       1,
-      `export: ${log} was not written: it would lie in ${other}, a directory of Kafka's logs; choose another --out\n`,
+      `export: ${log} was not written: it is inside ${other}, a directory of Kafka's logs; choose another --out\n`,
     ]);
     expect(readdirSync(other)).toEqual(['00000000000000000000.log']);
     const kept = await fencepost('open', archive, '--extract', join(other, 'deep', 'kept'));
     expect([kept.status, kept.err]).toEqual([
       1,
-      `open: ${join(other, 'deep', 'kept')} was not made: it would lie in ${other}, a directory of Kafka's logs; choose another --extract\n`,
+      `open: ${join(other, 'deep', 'kept')} was not created: it is inside ${other}, a directory of Kafka's logs; choose another --extract\n`,
     ]);
     const insideArchive = await fencepost('open', archive, '--extract', join(archive, 'kept'));
     expect(insideArchive.err).toBe(
-      `open: ${join(archive, 'kept')} was not made: it is the pack itself; choose another --extract\n`,
+      `open: ${join(archive, 'kept')} was not created: it is the log snapshot itself; choose another --extract\n`,
     );
-    const runs = await fencepost('scenario', 'run', '--all', '--evidence', join(other, 'runs'));
+    const runs = await fencepost('scenario', 'run', '--all', '--snapshots', join(other, 'runs'));
     expect([runs.status, runs.err]).toEqual([
       1,
-      `scenario run: --evidence ${join(other, 'runs')}: it would lie in ${other}, a directory of Kafka's logs; choose another folder\n`,
+      `scenario run: --snapshots ${join(other, 'runs')}: it is inside ${other}, a directory of Kafka's logs; choose another folder\n`,
     ]);
     expect(readdirSync(other)).toEqual(['00000000000000000000.log']);
     expect(readFileSync(thesis, 'utf8')).toBe('years of work');

@@ -46,7 +46,7 @@ describe('BrokerHost', () => {
       const { port } = taken.address() as { readonly port: number };
       try {
         await expect(host.createDirectory().start({ port, transactionVersion: 2 })).rejects.toThrow(
-          `The broker process did not start: broker: port ${port} is taken`,
+          `The broker process did not start: broker: port ${port} is in use`,
         );
       } finally {
         taken.close();

@@ -296,11 +296,9 @@ test("describes the effect of corruption on Kafka's startup in the offset summar
   const options = { path: directory, topic: 'rolled', partition: 0, depth: 'records' } as const;
   const { partitions } = await computeOffsetSummary({ disk, clock }, options, new Task({ clock }));
   const lines = renderPartitionSummary(partitions[0] as (typeof partitions)[number]).split('\n');
-  expect(lines).toContain(
-    `  damage: ${middle}: ${DENIED}. Kafka, when it starts: ends with an error and does not start`,
-  );
+  expect(lines).toContain(`  corruption: ${middle}: ${DENIED}. On startup, Kafka fails to start`);
   expect(lines.find((line) => line.includes(logs.at(-1) ?? ''))).toMatch(
-    /Kafka, when it starts after an orderly stop: lets the log end fall back to the last good batch, or .*; after a crash: cuts the log here and deletes later segments$/,
+    /On startup after a clean shutdown, Kafka lets the log end fall back to the last good batch, or .*; after a crash, it truncates the log here and deletes later segments$/,
   );
 });
 

@@ -134,7 +134,7 @@ describe('prepared transactions in a log snapshot', () => {
     const manifest = await archives.extract('pack.fence');
     expect(manifest.decided).toEqual([PREPARED]);
     const readme = archives.readFiles('out').get('README.md')?.toString() ?? '';
-    expect(readme).toContain('1 transaction was decided');
+    expect(readme).toContain('1 transaction was prepared');
     expect(readme).toContain('| paying\\|"x" | 7 | 4 | committed | orders-0 |');
   });
 

@@ -177,7 +177,7 @@ describe('recovery after an unclean shutdown', () => {
         ...BASE,
         truncatedBytes: 50,
         logEndOffset: 28,
-        reason: 'segment 27: incomplete batch at position 175',
+        reason: '00000000000000000027.log: incomplete batch at position 175',
       },
     ]);
   });
