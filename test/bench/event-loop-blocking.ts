@@ -58,7 +58,7 @@ async function report(label: string, work: () => Promise<unknown>): Promise<void
   const seconds = ((performance.now() - start) / 1000).toFixed(1);
   const load = os.loadavg()[0]?.toFixed(1);
   process.stdout.write(
-    `${label}: longest turns ${longest.join(', ')} ms of processor time, ${late} of ${ticks.length} above 10 ms; ${seconds} s; load ${load}\n`,
+    `${label}: longest ticks ${longest.join(', ')} ms of CPU time, ${late} of ${ticks.length} above 10 ms; ${seconds} s; load ${load}\n`,
   );
 }
 
@@ -97,10 +97,12 @@ try {
     });
   // The first batch of each block of 64 is transactional.
   const blocks = Math.floor(large.nextOffset / (63 * 130 + 1));
-  await report(`X-ray in the middle of ${args.mb} MiB`, () => trace('x', (blocks >> 1) * (63 * 130 + 1)));
+  await report(`transaction trace in the middle of ${args.mb} MiB`, () =>
+    trace('x', (blocks >> 1) * (63 * 130 + 1)),
+  );
   const { id } = await client.call('opened.open', { path: resolveFolder('large') });
-  await report('its ends', () => client.call('opened.partitions', { id }));
-  await report('census', () => client.call('opened.summary', { id, ...topicPartition }));
+  await report('end offsets', () => client.call('opened.partitions', { id }));
+  await report('offset summary', () => client.call('opened.summary', { id, ...topicPartition }));
   await report(`${PAGES} pages of records`, async () => {
     for (let i = 0; i < PAGES; i++) {
       const fromOffset = random.nextInt(large.nextOffset - 1);
@@ -117,18 +119,20 @@ try {
   const opened = await client.call('opened.open', { path: resolveFolder('wide') });
   const batch = { id: opened.id, topic: 'wide', partition: 0 };
   const request = { ...batch, fromOffset: 0, direction: 'up', recordsMax: 200 } as const;
-  await report(`list of a batch of ${args['batch-mb']} MiB`, () =>
+  await report(`listing of a batch of ${args['batch-mb']} MiB`, () =>
     client.call('opened.records', { ...request, unit: 'batches' }),
   );
-  await report('its ruler', () => client.call('opened.batchBytes', { ...batch, segment: 0, position: 0 }));
-  await report('its first records', () => client.call('opened.records', request));
+  await report('hex view of the batch', () =>
+    client.call('opened.batchBytes', { ...batch, segment: 0, position: 0 }),
+  );
+  await report('first records of the batch', () => client.call('opened.records', request));
   const middle = count >> 1;
   for (const direction of ['up', 'down'] as const) {
-    await report(`its records from the middle ${direction}`, () =>
+    await report(`records from the middle of the batch, ${direction}`, () =>
       client.call('opened.records', { ...request, fromOffset: middle, direction }),
     );
   }
-  await report('one of its records', () =>
+  await report('one record of the batch', () =>
     client.call('opened.record', { ...batch, segment: 0, position: 0, offset: middle, bytesMax: 2048 }),
   );
   const part = { kind: 'records', fromOffset: 0, toOffset: Math.min(1_000_000, large.nextOffset) } as const;
@@ -154,7 +158,7 @@ try {
     }),
   );
   fs.rmSync(path.join(large.directory, LOG.replace('.log', '.index')));
-  await report('X-ray without an index', () => trace('y', (blocks >> 1) * (63 * 130 + 1)));
+  await report('transaction trace without an index', () => trace('y', (blocks >> 1) * (63 * 130 + 1)));
   await stop();
   const data = await createUncleanDirectory();
   let restarted: Awaited<ReturnType<typeof startLab>> | undefined;
@@ -166,7 +170,7 @@ try {
     serveWindow(restarted.lab, ownLab);
     const own = new LabClient(ownWindow);
     for (const unit of ['records', 'batches'] as const) {
-      await report(`${PAGES} pages of ${unit} of the lab's own log`, async () => {
+      await report(`${PAGES} pages of ${unit} of a live log`, async () => {
         for (let i = 0; i < PAGES; i++) {
           const fromOffset = random.nextInt(large.nextOffset - 1);
           const direction = i % 2 === 0 ? 'up' : 'down';

@@ -62,7 +62,7 @@ async function startBroker(): Promise<{ readonly bootstrap: string; end(): Promi
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const bootstrap = await new Promise<string>((resolve, reject) => {
-    broker.once('exit', () => reject(new Error('the broker ended; was it built? npm run build')));
+    broker.once('exit', () => reject(new Error('the broker exited; run npm run build first')));
     broker.stdout.on('data', (chunk: Buffer) => {
       const match = /ready (\S+)/.exec(chunk.toString());
       if (match !== null) resolve(match[1] as string);
@@ -93,7 +93,7 @@ function run(client: string, bootstrap: string, topic: string, directory: string
   return new Promise((resolve, reject) => {
     child.once('exit', (code) => {
       if (code === 0) resolve(JSON.parse(stdout) as Result);
-      else reject(new Error(`${client} ended with ${code}`));
+      else reject(new Error(`${client} exited with status ${code}`));
     });
   });
 }

@@ -53,7 +53,7 @@ async function collectLatencies(pinger: ChildProcess): Promise<string> {
   const response = once(pinger, 'message') as Promise<[readonly number[]]>;
   pinger.send('take');
   const [latencies] = await response;
-  return `lab answers p50 ${ms(quantile(latencies, 0.5))}, p99 ${ms(quantile(latencies, 0.99))}, slowest ${ms(Math.max(0, ...latencies))} (${latencies.length})`;
+  return `lab latency p50 ${ms(quantile(latencies, 0.5))}, p99 ${ms(quantile(latencies, 0.99))}, slowest ${ms(Math.max(0, ...latencies))} (${latencies.length})`;
 }
 
 function report(
@@ -63,7 +63,7 @@ function report(
   const tasks =
     longTasksMs.length === 0 ? 'none' : longTasksMs.map((durationMs) => durationMs.toFixed(0)).join(' ');
   print(
-    `${label}: longest frame ${ms(longestFrameMs)} of ${frames}, ${lateFrames} above 50 ms; tasks above 50 ms: ${tasks}; longest task ${ms(longestTaskCpuMs)} of processor time; load ${formatLoadAverage()}`,
+    `${label}: longest frame ${ms(longestFrameMs)} of ${frames}, ${lateFrames} above 50 ms; tasks above 50 ms: ${tasks}; longest task ${ms(longestTaskCpuMs)} of CPU time; load ${formatLoadAverage()}`,
   );
 }
 
@@ -85,12 +85,12 @@ async function scrollThrough(page: Page, grid: Locator, records: number): Promis
   const scrollWheel = async (px: number, steps: number): Promise<void> => {
     for (let i = 0; i < steps; i++) await page.mouse.wheel(0, px);
   };
-  report('the wheel, 30,000 records', await measurePage(page, () => scrollWheel(840, 1000)));
+  report('wheel scrolling, 30,000 records', await measurePage(page, () => scrollWheel(840, 1000)));
   const px = 84_000;
   const steps = Math.ceil((records * 28) / px);
-  report('the wheel, all records', await measurePage(page, () => scrollWheel(px, steps)));
+  report('wheel scrolling, all records', await measurePage(page, () => scrollWheel(px, steps)));
   report(
-    'the bar, dragged up and down again',
+    'scrollbar dragging',
     await measurePage(page, async () => {
       const panel = await grid.evaluate((table) => {
         let at: HTMLElement = table as HTMLElement;
@@ -187,7 +187,7 @@ try {
   print(`  meanwhile ${await collectLatencies(pinger)}`);
   const { ownMb, treeMb } = endMemory();
   print(
-    `memory of the lab at most ${ownMb.toFixed(0)} MB, with its processes ${treeMb.toFixed(0)} MB; load ${formatLoadAverage()}`,
+    `peak lab memory ${ownMb.toFixed(0)} MB, with its processes ${treeMb.toFixed(0)} MB; load ${formatLoadAverage()}`,
   );
 } finally {
   await browser.close();

@@ -2,11 +2,10 @@
  * Runs Apache Kafka's CLI tools against both Apache Kafka and Fencepost, and compares exit codes and output. Prints
  * each difference and a summary table. Exits with 1 on an unexpected difference.
  *
- *   KAFKA_ORACLE=COMMAND npx tsx test/compat/apache-tools.ts [--area NAME] [--only PATTERN] [--port 19260]
+ *   npx tsx test/compat/apache-tools.ts [--area NAME] [--only PATTERN] [--port 19260]
  *     [--broker 'node dist/cli.cjs']
  *
- * COMMAND must support `start DIR PORT [key=value…]`, `stop DIR` and `java ARGS…` (with Kafka's jars on the class
- * path). Without it, the run is skipped. The areas (topics, groups, group-settings, transactions) are independent, but
+ * The areas (topics, groups, group-settings, transactions) are independent, but
  * steps within one are not, so `--only` filters just the report.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -14,8 +13,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { filterAllowedDifferences } from './apache-tools/allowed-differences.ts';
-import type { Cluster } from './apache-tools/clusters.ts';
-import { startBroker, startKafka } from './apache-tools/clusters.ts';
 import { GROUP_SETTING_STEPS } from './apache-tools/group-setting-steps.ts';
 import { GROUP_STEPS } from './apache-tools/group-steps.ts';
 import { toComparableLines } from './apache-tools/normalise.ts';
@@ -23,6 +20,8 @@ import type { Step } from './apache-tools/step.ts';
 import { ToolRunner } from './apache-tools/tool-runner.ts';
 import { TOPIC_STEPS } from './apache-tools/topic-steps.ts';
 import { TRANSACTION_STEPS } from './apache-tools/transaction-steps.ts';
+import type { Cluster } from './support/clusters.ts';
+import { startBroker, startKafka } from './support/clusters.ts';
 
 const { values: args } = parseArgs({
   options: {
@@ -63,7 +62,7 @@ function subtractLines(lines: readonly string[], others: readonly string[]): str
 }
 
 function diffOutputs({ isSubset }: Step, kafka: readonly string[], here: readonly string[]): string[] {
-  if (kafka.includes('exit -1') || here.includes('exit -1')) return ['    was not over in time'];
+  if (kafka.includes('exit -1') || here.includes('exit -1')) return ['    timed out'];
   if (isSubset) return here.filter((line) => !kafka.includes(line)).map((line) => `    here  ${line}`);
   const [onlyKafka, onlyHere] = [subtractLines(kafka, here), subtractLines(here, kafka)];
   if (onlyKafka.length + onlyHere.length === 0 && kafka.join('\n') !== here.join('\n')) {
@@ -154,14 +153,17 @@ async function compareAll(comparer: StepComparer, clusters: readonly [Cluster, C
   return different;
 }
 
-async function run(oracle: string): Promise<number> {
+/** Partition verification is off so that a step can create a hanging transaction. */
+const SETTINGS = ['log.roll.hours=100', 'transaction.partition.verification.enable=false'];
+
+async function run(): Promise<number> {
   const port = Number(args.port);
-  const kafka = await startKafka(oracle, port);
+  const kafka = await startKafka(port, SETTINGS);
   const clusters: Cluster[] = [kafka];
   try {
-    const here = await startBroker(args.broker.split(' '), port + 2);
+    const here = await startBroker(args.broker.split(' '), port + 2, SETTINGS);
     clusters.push(here);
-    const comparer = new StepComparer(await ToolRunner.start(oracle));
+    const comparer = new StepComparer(await ToolRunner.start());
     try {
       return await compareAll(comparer, [kafka, here]);
     } finally {
@@ -172,9 +174,4 @@ async function run(oracle: string): Promise<number> {
   }
 }
 
-const oracle = process.env['KAFKA_ORACLE'];
-if (oracle === undefined) {
-  print('skipped: KAFKA_ORACLE names no command that starts an Apache Kafka');
-} else {
-  process.exitCode = (await run(oracle)) === 0 ? 0 : 1;
-}
+process.exitCode = (await run()) === 0 ? 0 : 1;

@@ -41,7 +41,7 @@ interface Cluster {
 
 function connectCluster(name: string, location: string, startMs: number): Cluster {
   const [bootstrap = '', data = ''] = location.split(',');
-  if (bootstrap === '' || data === '') throw new Error(`--${name} is HOST:PORT,DIRECTORY`);
+  if (bootstrap === '' || data === '') throw new Error(`--${name} must be HOST:PORT,DIRECTORY`);
   return { name, data, clients: new ClusterClients(bootstrap, startMs) };
 }
 

@@ -137,7 +137,8 @@ async function run(): Promise<number> {
     print(`FAIL  ${description} (${times} times)`);
   const invalidPackets = findInvalidPackets(capture, brokerPort);
   for (const line of invalidPackets.slice(0, 10)) print(`FAIL  tshark: ${line}`);
-  if (unknown.size > 0) print(`      this tshark does not know ${[...unknown].join(', ')}: header only`);
+  if (unknown.size > 0)
+    print(`      this tshark version does not support ${[...unknown].join(', ')}: header only`);
   print(
     `${count} exchanges in ${metadata.frames.packets} packets, ${decoded.size} decoded; ${failures} differ`,
   );
@@ -145,7 +146,7 @@ async function run(): Promise<number> {
 }
 
 if (spawnSync('tshark', ['--version']).status !== 0) {
-  print('skipped: there is no tshark on this machine');
+  print('skipped: tshark is not installed');
 } else {
   process.exitCode = await run();
 }

@@ -50,7 +50,7 @@ async function run(bootstrap: string, only: string): Promise<number> {
     await harness.closeAll();
     print(`${line}  ${Math.round(harness.clock.monotonicMs() - startMs)} ms`);
   }
-  print(failures === 0 ? 'all hold' : `${failures} do not hold`);
+  print(failures === 0 ? 'all passed' : `${failures} failed`);
   return failures;
 }
 

@@ -22,7 +22,7 @@ function startBroker(directory: string): Promise<ChildProcess> {
   const broker = spawn(process.execPath, command, { stdio: ['ignore', 'pipe', 'inherit'] });
   return new Promise((resolve, reject) => {
     broker.stdout?.on('data', () => resolve(broker));
-    broker.once('exit', (code) => reject(new Error(`the broker ended with ${code}`)));
+    broker.once('exit', (code) => reject(new Error(`the broker exited with status ${code}`)));
   });
 }
 

@@ -8,7 +8,7 @@
 import { parseArgs } from 'node:util';
 import { assertEqual, CheckFailed, CompatHarness } from './own-client/compat-harness.ts';
 import { spawnMember } from './own-client/member-processes.ts';
-import { buildJavaCommand } from './producer-parity/java-clients.ts';
+import { buildJavaCommand } from './support/java.ts';
 
 const RELEASE = '4.3.1';
 const PARTITIONS = 6;
@@ -99,7 +99,7 @@ async function run(bootstrap: string): Promise<number> {
 
 const { values: args } = parseArgs({ options: { bootstrap: { type: 'string' } } });
 if (args.bootstrap === undefined) {
-  process.stderr.write('own-client-beside-java: --bootstrap HOST:PORT is missing\n');
+  process.stderr.write('own-client-with-java: --bootstrap HOST:PORT is missing\n');
   process.exitCode = 2;
 } else {
   process.exitCode = (await run(args.bootstrap)) === 0 ? 0 : 1;

@@ -7,7 +7,6 @@
  * `other-keys` and `course-keys` need clients of other languages: see producer-parity/record-keys.ts.
  */
 import { writeFileSync } from 'node:fs';
-import { runJava } from './producer-parity/java-clients.ts';
 import { recordCourseKeys } from './producer-parity/record-course-keys.ts';
 import { recordKeys, recordOtherKeys } from './producer-parity/record-keys.ts';
 import { recordProperties } from './producer-parity/record-properties.ts';
@@ -17,6 +16,7 @@ import {
   recordJaas,
   recordProducers,
 } from './producer-parity/record-settings.ts';
+import { runJava } from './support/java.ts';
 
 const NEWEST = '4.3.1';
 const RELEASES = ['2.8.2', '3.9.1', NEWEST];

@@ -3,14 +3,14 @@
  * test/support/client/transaction-scripts.ts, then repeats them with Fencepost's producer. Prints any differences and exits
  * with 1.
  *
- *   npx tsx test/compat/record-transaction-sequences.ts --oracle CMD --port P --transaction-version 1|2 [--write]
+ *   npx tsx test/compat/record-transaction-sequences.ts --port P --transaction-version 1|2 [--write]
  *
- * `CMD java ARGS…` must run Java with Kafka's jars. Kafka must listen on P, advertise P + 2 (this program's proxy) and
+ * Kafka must listen on P, advertise P + 2 (this program's proxy) and
  * set `transaction.abort.timed.out.transaction.cleanup.interval.ms=200`. `--write` updates the fixture.
  */
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { connect, createServer } from 'node:net';
+import { connect, createServer, type Server } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { parseArgs, promisify } from 'node:util';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
@@ -19,15 +19,14 @@ import { playScript } from '../support/client/script-player.ts';
 import type { TransactionSequence } from '../support/client/transaction-scripts.ts';
 import { TRANSACTION_SCRIPTS } from '../support/client/transaction-scripts.ts';
 import { ExchangeTap } from '../support/protocol/exchange-tap.ts';
+import { buildJavaCommand, KAFKA_RELEASE } from './support/java.ts';
 
-const SOURCE = fileURLToPath(new URL('./java/TransactionSequences.java', import.meta.url));
 const FIXTURE = fileURLToPath(
   new URL('../fixtures/producer-parity/transaction-sequences.json', import.meta.url),
 );
 
 const { values: args } = parseArgs({
   options: {
-    oracle: { type: 'string', default: 'oracle' },
     port: { type: 'string', default: '22300' },
     'transaction-version': { type: 'string', default: '2' },
     write: { type: 'boolean', default: false },
@@ -38,7 +37,7 @@ const port = Number(args.port);
 type Sequences = { [script: string]: TransactionSequence };
 
 /** Starts a recording proxy on Kafka's advertised port. */
-async function startProxy(tap: { current: ExchangeTap }): Promise<() => void> {
+async function startProxy(tap: { current: ExchangeTap }): Promise<Server> {
   const server = createServer((client) => {
     const broker = connect(port, '127.0.0.1');
     const tapped = tap.current.connection();
@@ -59,7 +58,7 @@ async function startProxy(tap: { current: ExchangeTap }): Promise<() => void> {
     }
   });
   await new Promise<void>((resolve) => server.listen(port + 2, '127.0.0.1', resolve));
-  return () => server.close();
+  return server;
 }
 
 function collectSequences(
@@ -79,8 +78,12 @@ function collectSequences(
 
 async function runJavaProducer(topic: string): Promise<{ [script: string]: string[] }> {
   const scripts = Object.entries(TRANSACTION_SCRIPTS).map(([name, calls]) => `${name}=${calls}`);
-  const command = ['java', SOURCE, `127.0.0.1:${port + 2}`, topic, ...scripts];
-  const { stdout } = await promisify(execFile)(args.oracle, command);
+  const [java, ...command] = buildJavaCommand(KAFKA_RELEASE, 'TransactionSequences.java', [
+    `127.0.0.1:${port + 2}`,
+    topic,
+    ...scripts,
+  ]);
+  const { stdout } = await promisify(execFile)(java, command);
   const outcomes: { [script: string]: string[] } = {};
   for (const line of stdout.trim().split('\n')) {
     const [script = '', ...rest] = line.split(' ');
@@ -91,7 +94,7 @@ async function runJavaProducer(topic: string): Promise<{ [script: string]: strin
 
 async function main(): Promise<void> {
   const tap = { current: new ExchangeTap() };
-  const stop = await startProxy(tap);
+  const proxy = await startProxy(tap);
   const platform = createNodePlatform();
   const bootstrap = `127.0.0.1:${port + 2}`;
   const admin = new KafkaAdmin({
@@ -128,7 +131,7 @@ async function main(): Promise<void> {
     `${version}: ${Object.keys(TRANSACTION_SCRIPTS).length} scripts, ${differences} differ\n`,
   );
   process.exitCode = differences === 0 ? 0 : 1;
-  stop();
+  proxy.close();
 }
 
 await main();

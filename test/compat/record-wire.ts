@@ -33,7 +33,7 @@ async function record(name: string): Promise<string> {
     await SCENARIOS[name]?.run(subject, transcript, transactionVersion);
     lines.push(`${JSON.stringify({ transactionVersion, lines: transcript.lines }, null, 2)}\n`);
   }
-  if (lines[0] !== lines[1]) return `answered in two ways:\n${lines.join('\n')}`;
+  if (lines[0] !== lines[1]) return `the two runs differ:\n${lines.join('\n')}`;
   fs.writeFileSync(`test/fixtures/wire/${name}.tv${transactionVersion}.json`, lines[0] ?? '');
   return 'recorded';
 }

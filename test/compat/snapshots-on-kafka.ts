@@ -52,7 +52,7 @@ const { values: args } = parseArgs({
 const SELECT_ALL = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
 const COMPACTION_TIMEOUT_MS = 60_000;
 
-const folder = mkdtempSync(join(tmpdir(), 'fencepost-evidence-'));
+const folder = mkdtempSync(join(tmpdir(), 'fencepost-snapshots-'));
 const { disk, clock } = createNodePlatform();
 const packing = new NodePacking();
 const port = Number(args.port);
@@ -97,7 +97,7 @@ const CASES: { readonly [name: string]: SnapshotCase } = {
       const writing = startProducers(subject, 'orders', { valueSize: 100 * seed });
       await sleep(1000 + 337 * seed);
       await exportLab(running, path);
-      print(`      ${await writing.stop()} transactions were made meanwhile`);
+      print(`      ${await writing.stop()} transactions ran during the export`);
     }, 'five'),
   open: (path) =>
     withLab(async (running) => {
@@ -145,7 +145,7 @@ const CASES: { readonly [name: string]: SnapshotCase } = {
     await writeSampleData(subject, 'orders');
     for (let i = 0; i < 2 + seed; i++) await leaveTransactionOpen(subject, 'orders', `${i}`);
     await killAndWait(broker);
-    print(`      ${await prepareOpenTransactions(data)} transactions were decided`);
+    print(`      ${await prepareOpenTransactions(data)} transactions were prepared`);
     await exportDirectory(data, path);
   },
 };
@@ -190,7 +190,7 @@ async function verifyCompletion(
     if (mismatches.length === 0) return;
     const hitStartupRace = readFileSync(join(kept, 'server.log'), 'utf8').includes(MARKERS_SKIPPED_MESSAGE);
     if (!hitStartupRace || start === STARTS_MAX) throw new Error(mismatches.slice(0, 10).join('; '));
-    print('      the Kafka took partitions for deleted, and starts again');
+    print('      Kafka treated partitions as deleted; restarting it');
   }
 }
 
@@ -259,7 +259,7 @@ async function runCase(name: string, createSnapshot: SnapshotCase, kafkaCommand:
   });
   if (mismatches.length > 0) {
     failures++;
-    print(`FAIL  ${name}: the pack's facts and its logs differ: ${JSON.stringify(mismatches)}`);
+    print(`FAIL  ${name}: the manifest and the logs differ: ${JSON.stringify(mismatches)}`);
   }
   // A snapshot taken after an unclean shutdown always needs recovery.
   for (const startFlag of metadata.point === 'crashed' ? ['--unclean'] : ['', '--unclean']) {
@@ -281,13 +281,13 @@ async function runCase(name: string, createSnapshot: SnapshotCase, kafkaCommand:
 
 const kafkaCommand = process.env['KAFKA_BOOTS'];
 if (kafkaCommand === undefined) {
-  print('skipped: KAFKA_BOOTS names no command that starts an Apache Kafka on a log directory');
+  print('skipped: set KAFKA_BOOTS to a command that starts Apache Kafka on a log directory');
 } else {
   let failures = 0;
   for (const [name, createSnapshot] of Object.entries(CASES)) {
     if (name.includes(args.only)) failures += await runCase(name, createSnapshot, kafkaCommand);
   }
-  print(failures === 0 ? 'all hold' : `${failures} do not hold`);
+  print(failures === 0 ? 'all passed' : `${failures} failed`);
   process.exitCode = failures === 0 ? 0 : 1;
 }
 rmSync(folder, { recursive: true, force: true });

@@ -1,7 +1,7 @@
 /**
  * Runs a Kafka Streams application with `exactly_once_v2` on the Fencepost broker. It emits running sums by key while
  * it is killed three times and the broker once. A read_committed consumer must receive each sum once, in order. Exits
- * with 1 on failure. Skipped without Java or Maven.
+ * with 1 on failure.
  *
  *   npx tsx test/compat/streams-exactly-once.ts [--records 20000] [--port 19270] [--transaction-version 2]
  *     [--broker 'node dist/cli.cjs']
@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { sleep } from '#core/base/clock.ts';
 import { CompatHarness } from './own-client/compat-harness.ts';
-import { buildApplication, findMissingPrerequisite, StreamsApplication } from './streams/application.ts';
+import { buildApplication, StreamsApplication } from './streams/application.ts';
 
 const { values: args } = parseArgs({
   options: {
@@ -60,7 +60,7 @@ function startBroker(directory: string): Promise<ChildProcess> {
   });
   return new Promise((resolve, reject) => {
     broker.stdout.once('data', () => resolve(broker));
-    broker.once('exit', (code) => reject(new Error(`the broker ended with ${code}`)));
+    broker.once('exit', (code) => reject(new Error(`the broker exited with status ${code}`)));
   });
 }
 
@@ -157,10 +157,10 @@ class CrashTestRun {
         lastMs = clock.monotonicMs();
       }
       if (clock.monotonicMs() - lastMs > STALL_TIMEOUT_MS)
-        return `no more than ${this.#read} of ${RECORDS} sums came`;
+        return `received only ${this.#read} of ${RECORDS} sums`;
     }
     // Poll once more to detect trailing duplicates.
-    for (const { key, value } of await consumer.poll(2000)) return `one too many: ${key} ${value}`;
+    for (const { key, value } of await consumer.poll(2000)) return `unexpected extra record: ${key} ${value}`;
     return findMismatch(this.sums);
   }
 }
@@ -192,6 +192,4 @@ async function run(classPath: string): Promise<boolean> {
   return problem === undefined;
 }
 
-const reason = findMissingPrerequisite();
-if (reason !== undefined) print(`skipped: ${reason}`);
-else process.exitCode = (await run(buildApplication())) ? 0 : 1;
+process.exitCode = (await run(buildApplication())) ? 0 : 1;

@@ -86,5 +86,5 @@ export function formatCorruptionCheck({
 }: SnapshotCheck['params']): string {
   const reason = expected ? `byte ${position}: expected ${expected}, found ${found}` : found;
   const effect = tryFormatStartupEffects(clean, unclean);
-  return `damage, left as it was found: ${file}: ${reason}${effect === undefined ? '' : `. ${effect}`}`;
+  return `corruption, included unchanged: ${file}: ${reason}${effect === undefined ? '' : `. ${effect}`}`;
 }

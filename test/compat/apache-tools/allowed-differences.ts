@@ -1,4 +1,4 @@
-/** Known differences from Apache Kafka's output, with their reasons. See FINDINGS.md for details. */
+/** Known differences from Apache Kafka's output, with their reasons. See test/compat/README.md for details. */
 
 interface AllowedDifference {
   /** Matches the step's command line. */
@@ -8,8 +8,8 @@ interface AllowedDifference {
   readonly reason: string;
 }
 
-const SINGLE_NODE = 'the default here is the one that a single node can work with';
-const INTERNAL = 'Kafka has this setting and does not show it';
+const SINGLE_NODE = 'the default is adjusted for a single node';
+const INTERNAL = 'Kafka hides this internal config';
 
 const ALLOWED: readonly AllowedDifference[] = [
   {
@@ -25,17 +25,17 @@ const ALLOWED: readonly AllowedDifference[] = [
   {
     step: /^configs --describe .* --all$/,
     line: /group\.coordinator\.rebalance\.protocols=/,
-    reason: 'no groups of the streams protocol',
+    reason: 'no Streams groups',
   },
   {
     step: /^configs --alter --broker 0 --add-config no\.such=/,
-    reason: 'a setting that nobody knows is refused, not kept without effect',
+    reason: 'unknown configs may be handled differently',
   },
-  { step: /^configs --describe --broker-logger /, reason: 'no loggers: what happens is told as events' },
+  { step: /^configs --describe --broker-logger /, reason: 'no broker loggers' },
   {
     step: /^features describe/,
     line: /Feature: (share|streams)\.version /,
-    reason: 'no share groups, no groups of the streams protocol',
+    reason: 'no share groups, no Streams groups',
   },
 ];
 

@@ -1,5 +1,5 @@
 /** A tool invocation, or a custom action between invocations. */
-import type { Cluster } from './clusters.ts';
+import type { Cluster } from '../support/clusters.ts';
 
 export interface Step {
   /** The tool and its arguments, as typed, without the broker's address. */

@@ -1,6 +1,7 @@
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { fetchKafka } from '../support/java.ts';
 
 const SOURCE = fileURLToPath(new URL('../java/ToolRunner.java', import.meta.url));
 
@@ -21,15 +22,17 @@ export class ToolRunner {
   readonly #waiting: ((line: string) => void)[] = [];
   #partialLine = '';
 
-  /** `oracle` is a command whose `java ARGS…` has Kafka's jars on its class path. */
-  static async start(oracle: string): Promise<ToolRunner> {
-    const runner = new ToolRunner(oracle);
+  /** Starts the JVM and waits until it is ready. */
+  static async start(): Promise<ToolRunner> {
+    const runner = new ToolRunner();
     await runner.#readLine();
     return runner;
   }
 
-  constructor(oracle: string) {
-    this.#java = spawn(oracle, ['java', '--add-opens', 'java.base/java.lang=ALL-UNNAMED', SOURCE], {
+  constructor() {
+    // Log4j's default configuration writes to stdout, which carries the responses.
+    const options = ['-Dlog4j2.level=OFF', '-cp', `${fetchKafka()}/*`];
+    this.#java = spawn('java', [...options, '--add-opens', 'java.base/java.lang=ALL-UNNAMED', SOURCE], {
       stdio: ['pipe', 'pipe', 'pipe'],
     });
     // Discard the tools' log output, which is not compared.

@@ -3,7 +3,7 @@ import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { buildProduceRequest, TestClient } from '../../support/broker/broker-harness.ts';
-import type { Cluster } from './clusters.ts';
+import type { Cluster } from '../support/clusters.ts';
 import { sortLines } from './normalise.ts';
 import type { Step } from './step.ts';
 import { actionStep, step } from './step.ts';
@@ -31,7 +31,7 @@ async function createHangingTransaction(cluster: Cluster): Promise<void> {
   );
   client.close();
   const error = response.responses[0]?.partitionResponses[0]?.errorCode;
-  if (error !== 0) throw new Error(`${cluster.name} refused the hanging record with ${error}`);
+  if (error !== 0) throw new Error(`${cluster.name} rejected the hanging record with ${error}`);
 }
 
 /** Masks transaction durations. */

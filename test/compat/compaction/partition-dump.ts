@@ -48,7 +48,7 @@ function formatBatch(batch: RecordBatch, { nameOf, isCompressed }: PartitionDump
     batch.isTransactional ? 'transactional' : '',
     batch.isControl ? 'control' : '',
     batch.hasDeleteHorizon ? 'horizon' : '',
-    `of ${batch.hasProducerId ? nameOf(batch.producerId) : 'nobody'}`,
+    `of ${batch.hasProducerId ? nameOf(batch.producerId) : 'no producer'}`,
     `epoch ${batch.producerEpoch} sequence ${batch.baseSequence}`,
     `count ${batch.recordCount}`,
     batch.isCrcValid ? '' : 'CHECKSUM',

@@ -1,5 +1,5 @@
 /** Records the output of the Java client's partition assignors. */
-import { runJava } from '../producer-parity/java-clients.ts';
+import { runJava } from '../support/java.ts';
 import type { CaseRound } from './group-cases.ts';
 import { generateGroupCases } from './group-cases.ts';
 
@@ -21,6 +21,7 @@ export function recordAssignments(release: string): string {
   const results = runJava(release, 'GroupAssignments.java', [], `${input.join('\n')}\n`)
     .trimEnd()
     .split('\n');
-  if (results.length !== cases.length) throw new Error(`${results.length} answers to ${cases.length} groups`);
+  if (results.length !== cases.length)
+    throw new Error(`${results.length} results for ${cases.length} groups`);
   return `${input.flatMap((line, index) => [line, results[index]]).join('\n')}\n`;
 }

@@ -24,7 +24,7 @@ import org.apache.kafka.common.utils.Time;
 import java.util.Optional;
 
 /**
- * Which records Java's producer puts into one batch: generated sequences of records and drains through its RecordAccumulator, under
+ * Records the Java producer's batch boundaries. Runs generated sequences of records and drains through its RecordAccumulator, under
  * every codec. Prints JSON: `batches` with the drains, `undrained` without. A batch is its records, their bytes before and after
  * compression, and the ratio of the two as the bits of a float. A step is `d`, a drain of one batch, or
  * `r/KEY/VALUE/HEADERS/DELAY/ENTROPY`: sizes in bytes (key −1: none), the number of headers `h` of ten bytes, the milliseconds since

@@ -10,11 +10,11 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 
 /**
- * Starts consumers with settings, and tells what became of each.
+ * Starts consumers with the given configurations and prints the outcome of each.
  *
- * A line on standard input is a configuration: fields between tabs, each a key and a value in base64 with a colon between; "-" for
- * null. The answer is one line: fields in base64 between tabs. Refused: "refused", class and message of what was thrown, class and
- * message of its cause, or empty. Started: "started".
+ * A line on standard input is a configuration: tab-separated fields, each a key and a value in base64 with a colon between; "-" for
+ * null. The output is one line: tab-separated base64 fields. On failure: "refused", class and message of the exception, class and
+ * message of its cause, or empty. On success: "started".
  *
  *   java -cp 'kafka-clients/*' ConsumerSettings.java
  */

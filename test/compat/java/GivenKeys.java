@@ -4,8 +4,8 @@ import java.util.Base64;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 
 /**
- * Prints the partitions of given keys as the producer chooses them: a line for each number of partitions, a digit a key. Standard
- * input: a key in base64 a line.
+ * Prints the partitions of given keys as the producer chooses them: a line for each number of partitions, one digit per key. Standard
+ * input: one base64 key per line.
  *
  *   java -cp 'kafka-clients/*' GivenKeys.java PARTITIONS…
  */

@@ -9,7 +9,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A member of a group, until it is ended: prints "ready N" when it is assigned N partitions, and every value it has read and committed.
+ * Runs a group member until killed. Prints "ready N" when it is assigned N partitions, and every value it has read and committed.
  * Arguments: the topic, then settings as key=value.
  *
  *   java -cp 'kafka-clients/*' GroupMember.java TOPIC KEY=VALUE …

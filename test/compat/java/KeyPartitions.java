@@ -2,8 +2,8 @@ import java.util.Base64;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 
 /**
- * Prints keys and their partitions as the producer chooses them: a line a key, the key in base64 and its partition for each of the
- * given numbers of partitions, between tabs. The keys are those of test/support/client/parity-keys.ts.
+ * Prints keys and their partitions as the producer chooses them: one line per key, the key in base64 and its partition for each of the
+ * given numbers of partitions, separated by tabs. The keys are those of test/support/client/parity-keys.ts.
  *
  *   java -cp 'kafka-clients/*' KeyPartitions.java SEED COUNT PARTITIONS…
  */

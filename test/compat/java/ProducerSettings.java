@@ -12,11 +12,11 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 
 /**
- * Starts producers with settings, and tells what became of each.
+ * Starts producers with the given configurations and prints the outcome of each.
  *
- * A line on standard input is a configuration: fields between tabs, each a key and a value in base64 with a colon between; "-" for
- * null. The answer is one line: fields in base64 between tabs. Refused: "refused", class and message of what was thrown, class and
- * message of its cause, or empty; then those of the cause's cause, if it has one. Started: "started", enable.idempotence, acks, retries, max.in.flight.requests.per.connection,
+ * A line on standard input is a configuration: tab-separated fields, each a key and a value in base64 with a colon between; "-" for
+ * null. The output is one line: tab-separated base64 fields. On failure: "refused", class and message of the exception, class and
+ * message of its cause, or empty; then those of the cause's cause, if it has one. On success: "started", enable.idempotence, acks, retries, max.in.flight.requests.per.connection,
  * client.id, delivery.timeout.ms.
  *
  *   java -cp 'kafka-clients/*' ProducerSettings.java

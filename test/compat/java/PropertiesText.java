@@ -7,8 +7,8 @@ import java.util.Properties;
 import java.util.TreeSet;
 
 /**
- * Reads texts of .properties files. A line on standard input is a text in base64. The answer is one line: keys and values in turn, by
- * key, in base64 between tabs; or "!" and the message of what was thrown, in base64.
+ * Reads texts of .properties files. A line on standard input is a text in base64. The output is one line: keys and values in turn, by
+ * key, in base64 separated by tabs; or "!" and the message of the exception, in base64.
  */
 public final class PropertiesText {
     private static String encode(String text) {

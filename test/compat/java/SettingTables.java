@@ -4,7 +4,7 @@ import org.apache.kafka.common.config.ConfigDef;
 
 /**
  * Prints every setting of producers, consumers and admin clients in the order in which Java reads them: the class, the key, its type,
- * its default ("<none>" where it is required, "<null>"), and what its validator says of itself, between tabs.
+ * its default ("<none>" where it is required, "<null>"), and its validator's description, separated by tabs.
  *
  *   java -cp 'kafka-clients/*' SettingTables.java
  */

@@ -10,9 +10,9 @@ import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Produced;
 
 /**
- * Sums what each key was given, exactly once: consume numbers, aggregate, produce every new sum.
+ * Emits a running sum per key with exactly-once processing.
  *
- *   java -cp 'kafka-streams and what it needs' StreamsApp.java BOOTSTRAP INPUT OUTPUT STATE_DIRECTORY
+ *   java -cp 'kafka-streams/*' StreamsApp.java BOOTSTRAP INPUT OUTPUT STATE_DIRECTORY
  *
  * Runs until it is killed. Prints its state whenever that changes.
  */

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs Apache's command-line tools in one JVM, as if each had its own.
  *
- * A line on standard input is a run: fields between tabs, each in base64: the tool's standard input, its name, its arguments.
- * The answer is one line: exit code, standard output, standard error, the latter two in base64. Exit code -1: not over in time.
+ * A line on standard input is a run: tab-separated fields, each in base64: the tool's standard input, its name, its arguments.
+ * The output is one line: exit code, standard output, standard error, the latter two in base64. Exit code -1 means a timeout.
  *
  *   java -cp 'kafka/libs/*' --add-opens java.base/java.lang=ALL-UNNAMED ToolRunner.java
  */
@@ -54,14 +54,14 @@ public final class ToolRunner {
         Map.entry("cluster", "org.apache.kafka.tools.ClusterTool"),
         Map.entry("broker-api-versions", "org.apache.kafka.tools.BrokerApiVersionsCommand"));
 
-    /** Ends the tool where it asked to exit. An Error, so that no tool catches it by mistake. */
+    /** Unwinds a tool that calls exit. An Error, so that no tool catches it by mistake. */
     private static final class Exited extends Error {
         Exited(int status) {
             super("exit " + status, null, false, false);
         }
     }
 
-    /** One run of a tool: what it wrote until it first asked to exit, and with which status. */
+    /** One run of a tool: its output up to the first exit call, and its exit status. */
     private static final class Run {
         private final ByteArrayOutputStream out = new ByteArrayOutputStream();
         private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -104,7 +104,7 @@ public final class ToolRunner {
             }
         }
 
-        /** Some tools ask the JVM itself to be told of its end. */
+        /** Some tools register JVM shutdown hooks directly. */
         @SuppressWarnings("unchecked")
         private static Set<Thread> hooksOfTheJvm() {
             try {
@@ -187,7 +187,7 @@ public final class ToolRunner {
         Runtime.getRuntime().halt(0);
     }
 
-    /** Clients that stay while the tools look at them. Not tools: what a step needs around it. */
+    /** Long-lived clients that set up the state that the tools inspect. */
     private static final class Clients {
         private static final Map<String, KafkaProducer<byte[], byte[]>> PRODUCERS =
             new HashMap<>();

@@ -10,9 +10,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Plays the scripts of test/support/client/transaction-scripts.ts with Java's producer, and prints what came of each call: a line
+ * Runs the scripts of test/support/client/transaction-scripts.ts with Java's producer, and prints the outcome of each call: a line
  * `SCRIPT PRODUCER CALL OUTCOME`. A script arrives as an argument: `NAME=producer.call,producer.call…`. The clients are named
- * `SCRIPT/PRODUCER`; who listens in between sees what they ask.
+ * `SCRIPT/PRODUCER` so that a proxy can attribute their requests.
  *
  *   java -cp 'kafka/libs/*' TransactionSequences.java BOOTSTRAP TOPIC NAME=CALLS…
  */

@@ -163,7 +163,10 @@ export class CompatHarness {
     const deadlineMs = this.clock.monotonicMs() + timeoutMs;
     while (!(await condition())) {
       const description = condition.toString().slice(0, 120);
-      expect(this.clock.monotonicMs() < deadlineMs, `still not so after ${timeoutMs} ms: ${description}`);
+      expect(
+        this.clock.monotonicMs() < deadlineMs,
+        `condition not met after ${timeoutMs} ms: ${description}`,
+      );
       await sleep(this.clock, 50);
     }
   }

@@ -22,7 +22,7 @@ export const CONSUMER_CHECKS: Checks = {
     assertEqual(
       (await harness.read(second, 1)).map(({ value }) => value?.toString()),
       ['next'],
-      'where the group stood',
+      'committed offsets',
     );
     return undefined;
   },
@@ -43,7 +43,7 @@ export const CONSUMER_CHECKS: Checks = {
       await Promise.all([a.poll(100), b.poll(100)]);
       return a.assignment().length === 2 && b.assignment().length === 2;
     }, 20000);
-    assertEqual(revoked, [4], 'given up');
+    assertEqual(revoked, [4], 'revoked partitions');
     const all = [...a.assignment(), ...b.assignment()].map(({ partition }) => partition).sort();
     assertEqual(all, [0, 1, 2, 3], 'shared');
     const p = harness.producer();
@@ -103,7 +103,7 @@ export const CONSUMER_CHECKS: Checks = {
     return undefined;
   },
 
-  async 'an idle reader of an aborted transaction moves past it'(harness) {
+  async 'an idle consumer advances past an aborted transaction'(harness) {
     const topic = await harness.newTopic();
     const partition = { topic, partition: 0 };
     const { p } = await harness.transactional();

@@ -60,7 +60,7 @@ async function processInput(harness: CompatHarness, pipeline: PipelineConfig): P
   const counts: ProcessingCounts = { committed: 0, aborted: 0, instances: 1 };
   let { consumer, producer } = await startProcessor(harness, pipeline);
   for (let iteration = 1; counts.committed < RECORDS; iteration++) {
-    expect(iteration < 2000, 'the processor gets on');
+    expect(iteration < 2000, 'the processor makes progress');
     const records = await consumer.poll(500);
     if (records.length === 0) continue;
     producer.beginTransaction();
@@ -132,8 +132,8 @@ export const EXACTLY_ONCE_CHECKS: Checks = {
     assertEqual(
       offsets,
       partitions.map(() => RECORDS / PARTITIONS),
-      'where the group stands',
+      'committed offsets',
     );
-    return `${counts.instances} lives, ${counts.committed} committed, ${counts.aborted} aborted`;
+    return `${counts.instances} instances, ${counts.committed} committed, ${counts.aborted} aborted`;
   },
 };

@@ -84,7 +84,7 @@ function createRebalanceCheck(strategy: string): Checks[string] {
       await collector.poll(a, b);
       return sizes(a, b) === '3 + 3';
     }, 30000);
-    assertEqual(calls, ['assigned 6', 'revoked 6', 'assigned 3'], 'told');
+    assertEqual(calls, ['assigned 6', 'revoked 6', 'assigned 3'], 'callbacks');
     await write(harness, topic, 60, 60);
     await harness.waitUntil(async () => {
       await collector.poll(a, b);
@@ -122,7 +122,7 @@ function createRebalanceCheck(strategy: string): Checks[string] {
     assertEqual(
       committedOffsets.map((committed) => committed?.offset),
       Array.from({ length: PARTITIONS }, () => 31),
-      'where the group stands',
+      'committed offsets',
     );
     return `${calls.join(', ')}`;
   };
@@ -204,7 +204,7 @@ export const GROUP_CHECKS: Checks = {
     return undefined;
   },
 
-  async 'commits that nobody waits for are told of in order'(harness) {
+  async 'asynchronous commit callbacks run in order'(harness) {
     const topic = await harness.newTopic();
     await write(harness, topic, 0, 1);
     const consumer = harness.consumer({ 'group.id': harness.uniqueName('g') });
@@ -218,8 +218,8 @@ export const GROUP_CHECKS: Checks = {
       calls.push(`${offsets[0]?.offset}`),
     );
     await consumer.commitSync([{ topic, partition: 0, offset: 1 }]);
-    assertEqual(calls, ['1 done', '0'], 'told');
-    assertEqual((await consumer.committed([{ topic, partition: 0 }]))[0]?.offset, 1, 'the last one counts');
+    assertEqual(calls, ['1 done', '0'], 'callbacks');
+    assertEqual((await consumer.committed([{ topic, partition: 0 }]))[0]?.offset, 1, 'last offset');
     return undefined;
   },
 };

@@ -60,7 +60,7 @@ export const PRODUCE_CHECKS: Checks = {
     return undefined;
   },
 
-  async 'equal keys go to the partition that murmur2 says'(harness) {
+  async 'equal keys go to the partition that murmur2 selects'(harness) {
     const topic = await harness.newTopic(10);
     const p = harness.producer();
     const { partition } = await p.send({ topic, key: 'a-little-bit-long-string', value: 'x' });
@@ -108,7 +108,7 @@ export const PRODUCE_CHECKS: Checks = {
     return undefined;
   },
 
-  async 'idempotent: sequences are numbered, order is kept, nothing twice'(harness) {
+  async 'idempotent: records have sequence numbers and are written once, in order'(harness) {
     const topic = await harness.newTopic();
     const trace = createTracer();
     const p = harness.producer({ 'batch.size': '200', 'linger.ms': '0' }, trace);
@@ -120,7 +120,7 @@ export const PRODUCE_CHECKS: Checks = {
     const mine = states?.find((state) => state.producerId === producerId);
     assertEqual([mine?.producerEpoch, mine?.lastSequence], [epoch, 1999], 'producer state at the leader');
     assertEqual(trace.errors, [], 'errors');
-    return `producer id ${producerId}`;
+    return `PID ${producerId}`;
   },
 
   async 'a record that is too large fails alone'(harness) {

@@ -4,7 +4,7 @@ import type { Checks } from './compat-harness.ts';
 import { assertEqual, catchExceptionName, createTracer, expect } from './compat-harness.ts';
 
 export const TRANSACTION_CHECKS: Checks = {
-  async 'commit: read_committed sees it whole'(harness) {
+  async 'commit: read_committed receives all records'(harness) {
     const topic = await harness.newTopic(2);
     const { p, trace } = await harness.transactional();
     p.beginTransaction();
@@ -19,7 +19,7 @@ export const TRANSACTION_CHECKS: Checks = {
     return p.isTransactionV2 ? 'EndTxn v5' : 'EndTxn v4';
   },
 
-  async 'abort: read_committed sees nothing of it, read_uncommitted everything'(harness) {
+  async 'abort: read_committed receives no records, read_uncommitted receives all'(harness) {
     const topic = await harness.newTopic();
     const { p } = await harness.transactional();
     p.beginTransaction();
@@ -47,7 +47,7 @@ export const TRANSACTION_CHECKS: Checks = {
     return undefined;
   },
 
-  async 'an empty transaction sends no EndTxn; sends that were aborted before they left fail'(harness) {
+  async 'an empty transaction sends no EndTxn; an abort fails unsent records'(harness) {
     const topic = await harness.newTopic();
     const { p, trace } = await harness.transactional({ 'linger.ms': '10000' });
     p.beginTransaction();
@@ -61,7 +61,7 @@ export const TRANSACTION_CHECKS: Checks = {
     return undefined;
   },
 
-  async 'the last stable offset stands at the first open transaction'(harness) {
+  async 'the last stable offset stops at the first open transaction'(harness) {
     const topic = await harness.newTopic();
     const partition: TopicPartition = { topic, partition: 0 };
     const { p } = await harness.transactional();
@@ -78,7 +78,7 @@ export const TRANSACTION_CHECKS: Checks = {
     assertEqual(
       (await harness.read(committed, 1)).map(({ value }) => value?.toString()),
       ['before'],
-      'what can be read',
+      'visible records',
     );
     assertEqual(committed.currentLag(partition), 0, 'lag');
     await p.commitTransaction();
@@ -98,7 +98,7 @@ export const TRANSACTION_CHECKS: Checks = {
     return undefined;
   },
 
-  async 'fenced: the old producer is refused with 47 on Produce'(harness) {
+  async 'fenced: the old producer is rejected with 47 on Produce'(harness) {
     const topic = await harness.newTopic();
     const id = harness.uniqueName('tx');
     const trace = createTracer();
@@ -143,7 +143,7 @@ export const TRANSACTION_CHECKS: Checks = {
       'every further call',
     );
     await harness.waitUntil(async () => (await harness.readValues(topic, 'read_committed')).length === 1);
-    assertEqual(await harness.readValues(topic, 'read_committed'), ['young'], 'what counts');
+    assertEqual(await harness.readValues(topic, 'read_committed'), ['young'], 'committed records');
     return last;
   },
 
@@ -158,13 +158,13 @@ export const TRANSACTION_CHECKS: Checks = {
     const successor = harness.producer({ 'transactional.id': id });
     await successor.initTransactions();
     assertEqual(await catchExceptionName(old.commitTransaction()), 'ProducerFencedException', 'exception');
-    assertEqual(trace.errors.at(-1), 'EndTxn: 90 PRODUCER_FENCED', 'answer');
+    assertEqual(trace.errors.at(-1), 'EndTxn: 90 PRODUCER_FENCED', 'response');
     assertEqual(old.transactionState, 'FATAL_ERROR', 'state');
     assertEqual(successor.producerIdAndEpoch.producerId, old.producerIdAndEpoch.producerId, 'producer id');
     return `epoch ${old.producerIdAndEpoch.epoch} → ${successor.producerIdAndEpoch.epoch}`;
   },
 
-  async 'timed out: the coordinator aborts, the producer finds out'(harness) {
+  async 'timed out: the coordinator aborts, the producer gets an error'(harness) {
     const topic = await harness.newTopic();
     const { p, trace } = await harness.transactional({ 'transaction.timeout.ms': '1000', 'linger.ms': '0' });
     const id = await harness.findTransactionalId(p.producerIdAndEpoch.producerId);
@@ -185,20 +185,20 @@ export const TRANSACTION_CHECKS: Checks = {
       await p.send({ topic, value: 'again' });
       await p.commitTransaction();
       await harness.waitUntil(async () => (await harness.readValues(topic, 'read_committed')).length === 1);
-      assertEqual(await harness.readValues(topic, 'read_committed'), ['again'], 'what counts');
+      assertEqual(await harness.readValues(topic, 'read_committed'), ['again'], 'committed records');
     } else {
       assertEqual(
         await catchExceptionName(p.commitTransaction()),
         'ProducerFencedException',
         'exception of commit',
       );
-      assertEqual(trace.errors.at(-1), 'EndTxn: 90 PRODUCER_FENCED', 'answer');
-      assertEqual(await harness.readValues(topic, 'read_committed'), [], 'what counts');
+      assertEqual(trace.errors.at(-1), 'EndTxn: 90 PRODUCER_FENCED', 'response');
+      assertEqual(await harness.readValues(topic, 'read_committed'), [], 'committed records');
     }
     return trace.errors.at(-1);
   },
 
-  async 'calls in the wrong state are refused and change nothing'(harness) {
+  async 'calls in the wrong state are rejected and change nothing'(harness) {
     const topic = await harness.newTopic();
     const { p } = await harness.transactional();
     assertEqual(

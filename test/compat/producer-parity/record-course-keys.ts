@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { runJava } from './java-clients.ts';
+import { runJava } from '../support/java.ts';
 
 const PROGRAMS_DIRECTORY = fileURLToPath(new URL('../key-hashes/', import.meta.url));
 const COUNT = 1_000;

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { generateParityKeys } from '../../support/client/parity-keys.ts';
-import { runJava } from './java-clients.ts';
+import { runJava } from '../support/java.ts';
 
 const SEED = 20261130;
 const COUNT = 10_000;

@@ -1,5 +1,5 @@
 /** Records how Java parses `.properties` text, for handwritten cases and random sequences of special characters. */
-import { runJava } from './java-clients.ts';
+import { runJava } from '../support/java.ts';
 import { createRandom } from './setting-cases.ts';
 
 const SEED = 8;

@@ -1,7 +1,7 @@
 /** Records how Java producers and consumers handle generated configurations. */
 
+import { runJava } from '../support/java.ts';
 import { createConsumerJaasCases, createProducerJaasCases } from './jaas-cases.ts';
-import { runJava } from './java-clients.ts';
 import type { ConfigCase } from './setting-cases.ts';
 import { generateConsumerCases, generateProducerCases, generateProtocolCases } from './setting-cases.ts';
 
@@ -60,7 +60,7 @@ function record(release: string, program: string, cases: readonly ConfigCase[]):
   const stdout = runJava(release, program, [], `${cases.map(encodeConfig).join('\n')}\n`);
   const lines = stdout.trim().split('\n');
   if (lines.length !== cases.length)
-    throw new Error(`${lines.length} answers to ${cases.length} configurations`);
+    throw new Error(`${lines.length} results for ${cases.length} configurations`);
   const rows = cases.map((config, index) =>
     JSON.stringify({ given: config, outcome: parseResult(lines[index] as string) }),
   );

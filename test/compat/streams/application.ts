@@ -1,42 +1,21 @@
 import type { ChildProcess } from 'node:child_process';
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { execFileSync, spawn } from 'node:child_process';
+import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { fetchJars, KAFKA_RELEASE } from '../support/java.ts';
 
 const SOURCE = fileURLToPath(new URL('../java/StreamsApp.java', import.meta.url));
-const POM = fileURLToPath(new URL('../java/pom.xml', import.meta.url));
-const CACHE = process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache');
-
-/** Returns a description of the missing prerequisite, or undefined if Java and Maven are installed. */
-export function findMissingPrerequisite(): string | undefined {
-  const isInstalled = (program: string, option: string): boolean =>
-    spawnSync(program, [option], { stdio: 'ignore' }).status === 0;
-  if (!isInstalled('javac', '-version')) return 'no Java compiler';
-  if (!isInstalled('mvn', '-version')) return 'no Maven';
-  return undefined;
-}
 
 /** Downloads Kafka Streams and compiles the application in the user's cache. Returns the class path. */
 export function buildApplication(): string {
-  const directory = join(CACHE, 'fencepost-compat', 'kafka-streams-4.3.1');
-  const jars = join(directory, 'jars');
-  const stampFile = join(directory, 'fetched');
-  mkdirSync(directory, { recursive: true });
-  if (!existsSync(stampFile)) {
-    cpSync(POM, join(directory, 'pom.xml'));
-    const goal = ['dependency:copy-dependencies', `-DoutputDirectory=${jars}`];
-    execFileSync('mvn', ['-q', '-B', '-f', join(directory, 'pom.xml'), ...goal], {
-      stdio: ['ignore', 'ignore', 'inherit'],
-    });
-    writeFileSync(stampFile, '');
-  }
-  const classes = join(directory, 'classes');
+  const jars = fetchJars(`kafka-streams-${KAFKA_RELEASE}`, [
+    `org.apache.kafka:kafka-streams:${KAFKA_RELEASE}`,
+  ]);
+  const classes = join(jars, '../classes');
   execFileSync('javac', ['-cp', `${jars}/*`, '-d', classes, SOURCE], {
     stdio: ['ignore', 'ignore', 'inherit'],
   });
-  return `${classes}:${jars}/*`;
+  return `${classes}${delimiter}${jars}/*`;
 }
 
 export interface StreamsOptions {
@@ -72,7 +51,7 @@ export class StreamsApplication {
     const process = this.#process;
     if (process === undefined) return;
     if (process.exitCode !== null)
-      throw new Error(`the application ended by itself: ${this.outputLines.join('; ')}`);
+      throw new Error(`the application exited unexpectedly: ${this.outputLines.join('; ')}`);
     const ended = new Promise((resolve) => process.once('exit', resolve));
     process.kill('SIGKILL');
     await ended;

@@ -1,9 +1,5 @@
-/**
- * Reads Kafka's message definitions (JSON with comments) from an optional local directory. The directory is either a
- * checkout's clients/src/main/resources/common/message, or has one folder per release, where later releases override
- * earlier ones.
- */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+/** Reads Kafka's message definitions, which are JSON files with comments. */
+import { readdirSync, readFileSync } from 'node:fs';
 
 /** A field in a Kafka message definition. */
 export interface KafkaField {
@@ -48,26 +44,12 @@ export function includesVersion({ min, max }: KafkaVersionRange, version: number
   return version >= min && version <= max;
 }
 
-/** Release folders in override order. The `FROM_TRUNK` files are applied last. */
-const RELEASES = ['4.1.1', '4.1.1/coordinator-records', '4.2.0-changed'];
-const FROM_TRUNK = [
-  'trunk-2026-08-changed/DescribeLogDirsRequest.json',
-  'trunk-2026-08-changed/DescribeLogDirsResponse.json',
-];
-
 /** Reads all definitions, keyed by message name. */
 export function readDefinitions(directory: string): Map<string, KafkaMessage> {
-  const isLayered = existsSync(`${directory}/${RELEASES[0]}`);
-  const folders = isLayered ? RELEASES.map((release) => `${directory}/${release}`) : [directory];
-  const files = folders.flatMap((folder) =>
-    readdirSync(folder)
-      .filter((name) => name.endsWith('.json'))
-      .map((name) => `${folder}/${name}`),
-  );
-  if (isLayered) files.push(...FROM_TRUNK.map((file) => `${directory}/${file}`));
+  const files = readdirSync(directory).filter((name) => name.endsWith('.json'));
   const messages = new Map<string, KafkaMessage>();
   for (const file of files) {
-    const message = parse(readFileSync(file, 'utf8'));
+    const message = parse(readFileSync(`${directory}/${file}`, 'utf8'));
     messages.set(message.name, message);
   }
   return messages;

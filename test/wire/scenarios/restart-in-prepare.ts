@@ -158,7 +158,7 @@ function createScenario(mode: 'restart' | 'crash'): WireScenario {
 
 export const RESTART_IN_PREPARE = createScenario('restart');
 /**
- * Kafka sometimes loses the marker if it is killed here (see FINDINGS.md), so the clean restart's recording is
+ * Kafka sometimes loses the marker if it is killed here (see test/compat/README.md), so the clean restart's recording is
  * expected.
  */
 export const CRASH_IN_PREPARE: WireScenario = {

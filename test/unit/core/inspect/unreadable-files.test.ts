@@ -298,7 +298,7 @@ test("describes the effect of corruption on Kafka's startup in the offset summar
   const lines = renderPartitionSummary(partitions[0] as (typeof partitions)[number]).split('\n');
   expect(lines).toContain(`  corruption: ${middle}: ${DENIED}. On startup, Kafka fails to start`);
   expect(lines.find((line) => line.includes(logs.at(-1) ?? ''))).toMatch(
-    /On startup after a clean shutdown, Kafka lets the log end fall back to the last good batch, or .*; after a crash, it truncates the log here and deletes later segments$/,
+    /On startup after a clean shutdown, Kafka moves the log end offset back to the last valid batch, or .*; after a crash, it truncates the log here and deletes later segments$/,
   );
 });
 

@@ -1,8 +1,7 @@
 /**
- * Compares the message schemas with Kafka's JSON definitions. Skipped unless KAFKA_MESSAGE_DEFINITIONS is set, for
- * example to clients/src/main/resources/common/message in a checkout of the Kafka release that the schemas follow.
+ * Compares the message schemas with Kafka's JSON definitions. `npm run test:kafka` extracts them from Kafka's jars
+ * and passes their directory in KAFKA_MESSAGE_DEFINITIONS.
  */
-import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { APIS } from '#core/protocol/api-registry.ts';
 import type { StoredDefinition } from '#core/protocol/schema/api.ts';
@@ -26,8 +25,8 @@ import {
 } from '../../../support/protocol/kafka-definitions.ts';
 import { isNullable, isPresent } from '../../../support/protocol/schema-arbitrary.ts';
 
-const directory = process.env['KAFKA_MESSAGE_DEFINITIONS'] ?? '';
-const definitions = existsSync(directory) ? readDefinitions(directory) : new Map<string, KafkaMessage>();
+const directory = process.env['KAFKA_MESSAGE_DEFINITIONS'];
+const definitions = directory === undefined ? new Map<string, KafkaMessage>() : readDefinitions(directory);
 
 /** A field's wire properties in one message version. */
 interface Row {
@@ -156,14 +155,9 @@ const KEYS: readonly { readonly key: StoredDefinition; readonly names: readonly 
   { key: TransactionLogKey, names: ['TransactionLogKey'] },
 ];
 
-/** Returns whether a definition is available. A Kafka checkout keeps coordinator records in separate directories. */
-function isDefined({ name }: { readonly name: string }): boolean {
-  return definitions.has(name);
-}
-
-if (definitions.size === 0) {
+if (directory === undefined) {
   test("matches Kafka's message definitions", ({ skip }) =>
-    skip(`Kafka's message definitions are not in ${directory}; set KAFKA_MESSAGE_DEFINITIONS`));
+    skip("needs Kafka's message definitions; run npm run test:kafka"));
 } else {
   describe("schemas compared with Kafka's definitions", () => {
     test.each(MESSAGES)('$name has the same API key, versions and fields', ({ name, api, shape }) => {
@@ -182,7 +176,7 @@ if (definitions.size === 0) {
       }
     });
 
-    test.each(STORED.filter(isDefined))(
+    test.each(STORED)(
       '$name has the same versions and fields',
       ({ name, versions, shape, flexibleSince }) => {
         const message = getDefinition(name);
@@ -201,16 +195,13 @@ if (definitions.size === 0) {
       },
     );
 
-    test.each(KEYS.filter(({ key }) => isDefined(key)))(
-      '$key.name has the same record types and fields',
-      ({ key, names }) => {
-        const messages = names.map(getDefinition);
-        expect(listVersions(key.versions)).toEqual(messages.map(({ apiKey }) => apiKey));
-        for (const message of messages) {
-          expect(message.validVersions).toBe('0');
-          expect(listSchemaRows(key.shape, message.apiKey ?? -1)).toEqual(listKafkaRows(message, 0));
-        }
-      },
-    );
+    test.each(KEYS)('$key.name has the same record types and fields', ({ key, names }) => {
+      const messages = names.map(getDefinition);
+      expect(listVersions(key.versions)).toEqual(messages.map(({ apiKey }) => apiKey));
+      for (const message of messages) {
+        expect(message.validVersions).toBe('0');
+        expect(listSchemaRows(key.shape, message.apiKey ?? -1)).toEqual(listKafkaRows(message, 0));
+      }
+    });
   });
 }

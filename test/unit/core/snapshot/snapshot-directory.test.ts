@@ -212,7 +212,7 @@ describe('log snapshot of a directory', () => {
       outcome: 'bad',
       params: {
         file: 'rolled-0/leader-epoch-checkpoint',
-        reason: 'it is malformed: Kafka fails to start; without it, it makes another',
+        reason: 'it is malformed: Kafka ends with an error and does not start; without it, it makes another',
       },
     });
   });

@@ -163,7 +163,7 @@ describe('recovery after an unclean shutdown', () => {
     writeFileSync(log(9), bytes);
     crash();
     await expect(withOpenedLog(() => undefined)).rejects.toThrow(
-      /ends at offset 3, before its segment\. Kafka ends here: Split operation is only permitted/,
+      /ends at offset 3, before its segment\. Kafka also fails to start, with: Split operation is only permitted/,
     );
     expect(readFileSync(log(9))).toEqual(bytes);
   });

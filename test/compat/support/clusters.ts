@@ -1,0 +1,106 @@
+/** Starts single-node Apache Kafka and Fencepost brokers on loopback, each in a temporary directory. */
+import { execFileSync, spawn } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fetchKafka } from './java.ts';
+
+const SHARED_SETTINGS = [
+  'node.id=0',
+  'num.partitions=3',
+  'auto.create.topics.enable=true',
+  'offsets.topic.num.partitions=50',
+  'offsets.topic.replication.factor=1',
+  'transaction.state.log.replication.factor=1',
+  'transaction.state.log.min.isr=1',
+  'group.initial.rebalance.delay.ms=0',
+];
+const CLUSTER_ID = 'AAAAAAAAAAAAAAAAAAAAAQ';
+const START_TIMEOUT_MS = 180_000;
+const OUTPUT_TAIL_LENGTH = 4000;
+
+/** A running broker. */
+export interface Cluster {
+  readonly name: 'kafka' | 'fencepost';
+  readonly bootstrap: string;
+  readonly logDirectory: string;
+  /** Kills the broker and deletes its files. */
+  stop(): Promise<void>;
+}
+
+/** Starts Apache Kafka in KRaft mode, with its controller on `port + 1`. `settings` are `key=value` pairs. */
+export async function startKafka(port: number, settings: readonly string[] = []): Promise<Cluster> {
+  const javaOptions = ['-Xmx512m', '-Dlog4j2.level=INFO', '-cp', `${fetchKafka()}/*`];
+  const directory = mkdtempSync(join(tmpdir(), 'compat-kafka-'));
+  const logDirectory = join(directory, 'data');
+  const bootstrap = `127.0.0.1:${port}`;
+  const controller = `127.0.0.1:${port + 1}`;
+  const configFile = join(directory, 'server.properties');
+  const properties = [
+    'process.roles=broker,controller',
+    `controller.quorum.voters=0@${controller}`,
+    'controller.listener.names=CONTROLLER',
+    `listeners=PLAINTEXT://${bootstrap},CONTROLLER://${controller}`,
+    `log.dirs=${logDirectory.replaceAll('\\', '/')}`,
+    ...SHARED_SETTINGS,
+    ...settings,
+  ];
+  writeFileSync(configFile, properties.join('\n'));
+  execFileSync('java', [
+    ...javaOptions,
+    'kafka.tools.StorageTool',
+    'format',
+    '-t',
+    CLUSTER_ID,
+    '-c',
+    configFile,
+  ]);
+  const stop = await launch(
+    ['java', ...javaOptions, 'kafka.Kafka', configFile],
+    'Kafka Server started',
+    directory,
+  );
+  return { name: 'kafka', bootstrap, logDirectory, stop };
+}
+
+/** Starts the Fencepost broker. `cli` is the command line of `fencepost`, and `settings` are `key=value` pairs. */
+export async function startBroker(
+  cli: readonly string[],
+  port: number,
+  settings: readonly string[],
+): Promise<Cluster> {
+  const logDirectory = mkdtempSync(join(tmpdir(), 'compat-fencepost-'));
+  const bootstrap = `127.0.0.1:${port}`;
+  const overrides = [...SHARED_SETTINGS, ...settings].flatMap((pair) => ['--set', pair]);
+  const command = [...cli, 'broker', '--port', `${port}`, '--data', logDirectory, ...overrides];
+  const stop = await launch(command, `ready ${bootstrap}`, logDirectory);
+  return { name: 'fencepost', bootstrap, logDirectory, stop };
+}
+
+/** Runs a server until it prints `readyText`. Returns a function that kills it and deletes `directory`. */
+async function launch(
+  [program = '', ...args]: readonly string[],
+  readyText: string,
+  directory: string,
+): Promise<Cluster['stop']> {
+  const server = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+  const closed = new Promise<false>((resolve) => server.once('close', () => resolve(false)));
+  const stop = async (): Promise<void> => {
+    server.kill('SIGKILL');
+    await closed;
+    rmSync(directory, { recursive: true, force: true });
+  };
+  let output = '';
+  const ready = new Promise<true>((resolve) => {
+    server.stdout.on('data', (chunk: Buffer) => {
+      output = output.slice(-OUTPUT_TAIL_LENGTH) + chunk.toString();
+      if (output.includes(readyText)) resolve(true);
+    });
+  });
+  const timer = setTimeout(() => server.kill('SIGKILL'), START_TIMEOUT_MS);
+  const isReady = await Promise.race([ready, closed]);
+  clearTimeout(timer);
+  if (isReady) return stop;
+  await stop();
+  throw new Error(`The broker exited or timed out during startup. Its last output was:\n${output}`);
+}
