@@ -2,7 +2,7 @@ import { LAYERS, NODE_FOLDERS, RENDERER_SHARED_FILES } from './layers.mjs';
 
 const layerRules = Object.entries(LAYERS).map(([folder, allowed]) => ({
   name: `layer-${folder.replace('/', '-')}`,
-  comment: `${folder} may import ${allowed.length === 0 ? 'nothing of ours' : allowed.join(', ')}`,
+  comment: `${folder} may import ${allowed.length === 0 ? 'no other layer' : allowed.join(', ')}`,
   severity: 'error',
   from: { path: `^${folder}/` },
   to: {
@@ -19,7 +19,7 @@ export default {
     ...layerRules,
     {
       name: 'no-cycles',
-      comment: 'Two files that need each other are one file, or three.',
+      comment: 'Merge the files, or move the shared code into a third.',
       severity: 'error',
       from: {},
       to: { circular: true },
@@ -38,7 +38,7 @@ export default {
     },
     {
       name: 'node-comes-in-through-platform',
-      comment: 'Everything else gets the machine through Clock, Disk, Network and Random (ADR 0008).',
+      comment: 'Other layers must use Clock, Disk, Network and Random (ADR 0008).',
       severity: 'error',
       from: {
         path: '^(core|renderer)/',

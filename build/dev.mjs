@@ -36,7 +36,7 @@ const vite = await createServer({
         ws: true,
         changeOrigin: true,
         rewriteWsOrigin: true,
-        rewrite: (url) => (url === `/socket?token=${pageToken}` ? `/socket?token=${lab.token}` : '/refused'),
+        rewrite: (url) => (url === `/socket?token=${pageToken}` ? `/socket?token=${lab.token}` : '/rejected'),
       },
     },
   },

@@ -2,7 +2,7 @@
  * File association for log snapshots. On macOS, Kafka files and directories can also be dropped on the application
  * icon.
  */
-const SNAPSHOT_FILE_TYPE = { ext: 'fence', name: 'Fencepost evidence pack', role: 'Viewer' };
+const SNAPSHOT_FILE_TYPE = { ext: 'fence', name: 'Fencepost log snapshot', role: 'Viewer' };
 const MAC_DOCUMENTS = [
   {
     CFBundleTypeName: SNAPSHOT_FILE_TYPE.name,

@@ -43,15 +43,15 @@ export const EVENTS = {
     'A feature level, such as transaction.version, was set.',
   ),
   'broker.handlerFailed': event<{ readonly api: string; readonly message: string; readonly stack: string }>(
-    'A handler threw: a mistake of the lab. The client got UNKNOWN_SERVER_ERROR.',
+    'A request handler threw an unexpected error. The client received UNKNOWN_SERVER_ERROR.',
   ),
 
   'connection.opened': event<{ readonly connection: number; readonly remoteAddress: string }>(
     'A client connected.',
   ),
-  'connection.closed': event<{ readonly connection: number }>('A connection is over.'),
+  'connection.closed': event<{ readonly connection: number }>('A connection was closed.'),
   'connection.rejected': event<{ readonly connection: number; readonly reason: string }>(
-    'The broker closed a connection because of what came over it.',
+    'The broker closed a connection because of an invalid request.',
   ),
   'frame.exchanged': event<{
     /** Sequence number of the request, starting at 1. It identifies the bytes in the lab's frame store. */
@@ -75,7 +75,7 @@ export const EVENTS = {
     readonly producerEpoch: number;
     /** Up to 20 of the request's topic partitions. */
     readonly partitions: readonly string[];
-  }>('A request was answered.', 'high'),
+  }>('The broker completed a request.', 'high'),
 
   'produce.rejected': event<{
     /** Number of the request, as in `frame.exchanged`. */
@@ -103,7 +103,7 @@ export const EVENTS = {
   }>('The batch for one partition of a Produce request was rejected and not appended.', 'high'),
 
   'topic.created': event<{ readonly topic: string; readonly topicId: string; readonly partitions: number }>(
-    'A topic exists.',
+    'A topic was created.',
   ),
   'topic.partitionsAdded': event<{ readonly topic: string }>('More partitions of a topic became available.'),
   'topic.deleted': event<{ readonly topic: string }>('A topic was deleted.'),
@@ -138,7 +138,7 @@ export const EVENTS = {
     readonly recordCount: number;
     readonly errorCode: number;
     readonly message: string;
-  }>('A batch was refused; nothing was written.'),
+  }>('A batch was rejected; nothing was written.'),
   'log.duplicate': event<{
     readonly topic: string;
     readonly partition: number;
@@ -146,7 +146,7 @@ export const EVENTS = {
     readonly producerEpoch: number;
     readonly baseSequence: number;
     readonly baseOffset: number;
-  }>('A batch was answered with the offset of the first time; nothing was written.'),
+  }>('A duplicate batch was acknowledged with its original offset; nothing was written.'),
   'log.rolled': event<{ readonly topic: string; readonly partition: number; readonly baseOffset: number }>(
     'A new segment became the active one.',
   ),
@@ -159,19 +159,19 @@ export const EVENTS = {
     /** Bytes of this log recovered so far. */
     readonly doneBytes: number;
     readonly totalBytes: number;
-  }>('A log that was not closed cleanly is being checked; the broker serves nobody yet.', 'high'),
+  }>('Log recovery is in progress after an unclean shutdown.', 'high'),
   'log.recovered': event<{
     readonly topic: string;
     readonly partition: number;
     readonly truncatedBytes: number;
     readonly logEndOffset: number;
     readonly reason: string;
-  }>('A log that was not closed cleanly was checked, and cut where it was damaged.'),
+  }>('Log recovery finished and truncated any corrupt data.'),
   'log.startRaised': event<{
     readonly topic: string;
     readonly partition: number;
     readonly logStartOffset: number;
-  }>('Older records are no longer part of the log.'),
+  }>('The log start offset advanced.'),
   'log.cleaned': event<{
     readonly topic: string;
     readonly partition: number;
@@ -189,7 +189,7 @@ export const EVENTS = {
     readonly topic: string;
     readonly partition: number;
     readonly reason: string;
-  }>('The log cleaner could not compact a log, and leaves it alone until the broker starts again.'),
+  }>('The log cleaner could not compact a log, and skips it until the broker restarts.'),
 
   'log.delivered': event<{
     readonly topic: string;
@@ -217,7 +217,7 @@ export const EVENTS = {
     /** The `__transaction_state` partition that contains the state record. */
     readonly logPartition: number;
     readonly logOffset: number;
-  }>('A transactional id moved to another state, and the record about it is in __transaction_state.'),
+  }>('A transaction state change was written to __transaction_state.'),
   'txn.refused': event<{
     readonly transactionalId: string;
     readonly api: string;
@@ -227,7 +227,7 @@ export const EVENTS = {
     readonly currentEpoch: number;
     readonly state: string;
     readonly errorCode: number;
-  }>('The transaction coordinator refused a request.'),
+  }>('The transaction coordinator rejected a request.'),
   'txn.markerRefused': event<{
     readonly transactionalId: string;
     readonly topic: string;
@@ -238,12 +238,12 @@ export const EVENTS = {
      * reloads).
      */
     readonly fate: 'done' | 'retry' | 'stop';
-  }>('A partition refused the marker that ends a transaction.'),
+  }>('A partition rejected a transaction marker.'),
   'coordinator.loaded': event<{
     readonly topic: string;
     readonly partition: number;
     readonly records: number;
-  }>('A coordinator has read its partition and answers requests.'),
+  }>('A coordinator loaded its partition and is serving requests.'),
   'coordinator.loadFailed': event<{
     readonly topic: string;
     readonly partition: number;
@@ -275,7 +275,7 @@ export const EVENTS = {
     readonly scenario: string;
     /** 'running', 'asking', 'done', 'failed', 'cancelled'. */
     readonly state: string;
-  }>('A guided scenario went on, asked something, or ended.'),
+  }>('A guided scenario advanced, paused for a prediction, or ended.'),
 
   'opened.changed': event<{
     /** The ID of the log source, such as `o1`. */
@@ -283,7 +283,7 @@ export const EVENTS = {
     /** The kind of change: 'opened', 'files', 'survey', 'closed' or 'gone'. */
     readonly what: string;
     readonly revision: number;
-  }>('Something was opened or closed, its files changed, or more is known of them.'),
+  }>('A log source was opened, closed or updated.'),
   'inspect.progress': event<{
     /** The ID of the log source being scanned, or `lab` for the broker's own directory. */
     readonly opened: string;
@@ -291,7 +291,7 @@ export const EVENTS = {
     readonly doing: string;
     readonly doneBytes: number;
     readonly totalBytes: number;
-  }>('A scan of log files has come this far.', 'high'),
+  }>('A scan of log files reported progress.', 'high'),
 
   'evidence.progressed': event<{
     /** The job ID chosen by the window. */
@@ -301,27 +301,27 @@ export const EVENTS = {
     readonly doneBytes: number;
     /** −1 while it is not known. */
     readonly totalBytes: number;
-  }>('Something long went on: a pack being written, verified or opened, snapshots being compared.', 'high'),
+  }>('An export, verification, import or comparison of log snapshots reported progress.', 'high'),
 
   'experiment.progressed': event<{
     readonly experiment: string;
     /** The number of completed runs. Both this and `total` are 0 once the experiment has ended. */
     readonly done: number;
     readonly total: number;
-  }>('An experiment went on, or ended.'),
+  }>('An experiment advanced or ended.'),
 
   'process.started': event<{
     readonly process: string;
     readonly osPid: number;
     readonly name: string;
     readonly transactionalId: string | null;
-  }>('A lab producer runs as an operating system process.'),
+  }>('A producer process started.'),
   'process.stateChanged': event<{
     readonly process: string;
     readonly state: string;
     readonly exitCode: number | null;
     readonly signal: string | null;
-  }>('A lab process was frozen, thawed, fenced, killed, or ended.'),
+  }>('A lab process was paused, resumed, fenced or killed, or it exited.'),
   'process.removed': event<{ readonly process: string }>('A dead process was removed from the lab.'),
   'process.output': event<{ readonly process: string; readonly text: string }>(
     'A lab process printed a line.',
@@ -334,7 +334,7 @@ export const EVENTS = {
     /** The batch number within this producer, starting at 1. */
     readonly batch: number;
     readonly reservedBytes: number;
-  }>("A batch was begun in a producer's accumulator.", 'high'),
+  }>("A batch was created in a producer's accumulator.", 'high'),
   'producer.batchClosed': event<{
     readonly process: string;
     readonly topic: string;
@@ -347,7 +347,7 @@ export const EVENTS = {
     readonly sizeBytes: number;
     /** Time since the batch was created. */
     readonly waitedMs: number;
-  }>('A batch takes no further record.', 'high'),
+  }>('A batch was closed for appends.', 'high'),
   'producer.batchSent': event<{
     readonly process: string;
     readonly topic: string;
@@ -371,7 +371,7 @@ export const EVENTS = {
     readonly baseOffset: number;
     /** 0 if the batch was never sent. */
     readonly attempts: number;
-  }>('Every record of a batch has its outcome.', 'high'),
+  }>('A batch was acknowledged or failed.', 'high'),
   'producer.memoryWaited': event<{
     readonly process: string;
     /** The allocation status: `waiting` for buffer.memory, `granted`, or `exhausted` after max.block.ms. */
@@ -388,7 +388,7 @@ export const EVENTS = {
     readonly producerId: number;
     readonly producerEpoch: number;
     readonly state: string;
-  }>('A lab process said what it believes: its producer id, epoch and transaction state.'),
+  }>('A lab process reported its producer ID, epoch and transaction state.'),
 } as const satisfies { readonly [type: string]: EventDefinition<never> | EventDefinition<Json> };
 
 /** The name of an event: `noun.pastVerb`. */

@@ -120,7 +120,7 @@ class BrokerProcess {
 /** Resolves with the port from the broker's `ready` line. Rejects with its last error output if it exits first. */
 function waitForPort(child: ChildProcess, running: BrokerProcess): Promise<number> {
   return new Promise((resolve, reject) => {
-    let failureReason = 'it said nothing';
+    let failureReason = 'it produced no output';
     const timeout = setTimeout(() => {
       void running.kill();
       failureReason = `it was not ready within ${READY_TIMEOUT_MS / 1000} s`;

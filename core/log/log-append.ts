@@ -69,7 +69,7 @@ function appendValidated(state: LogState, valid: ValidBatch, options: AppendOpti
   else if (batch.baseOffset < state.logEndOffset) {
     return rejectAppend(state, batch, {
       error: 'INVALID_RECORD',
-      message: 'its offsets lie below the log end',
+      message: 'the batch starts below the log end offset',
     });
   }
   const segmentBytes = state.config['segment.bytes'];
@@ -94,7 +94,7 @@ function appendToSegment(state: LogState, valid: ValidBatch, options: AppendOpti
   const segment = maybeRoll(state, batch);
   const marker = readMarker(batch);
   const result = batch.hasProducerId ? checkProducer(state, { batch, marker, options }) : ACCEPTED;
-  if (result.kind === 'refused') return rejectAppend(state, batch, result);
+  if (result.kind === 'rejected') return rejectAppend(state, batch, result);
   if (result.kind === 'duplicate') return handleDuplicate(state, batch, result.batch);
   writeBatch(state, { segment, batch, marker });
   return {

@@ -32,7 +32,7 @@ export interface ValidBatch {
 const CORRUPT = 'CORRUPT_MESSAGE';
 const BAD_CHECKSUM: AppendRejection = {
   error: CORRUPT,
-  message: 'Record is corrupt: its checksum does not fit its contents',
+  message: 'Record is corrupt: its checksum does not match its contents',
 };
 
 /** Returns the single batch in `records`, or a rejection if its structure, size or CRC is invalid. */

@@ -72,7 +72,7 @@ test('shows a dialog and exits when the page or the lab times out during start-u
   tag: '@long',
 }, async ({ desktop }) => {
   const page = await desktop.run({ before: ['-r', DIALOGS, '-r', LATE_PAGE] });
-  expect(page.output).toMatch(/^dialog Fencepost could not start: The page of the window did not load\./m);
+  expect(page.output).toMatch(/^dialog Fencepost could not start: The window did not load\./m);
   expect(fs.readdirSync(desktop.path('data'))).toContain('.kafka_cleanshutdown');
 
   const lab = await desktop.run({ before: ['-r', DIALOGS, '-r', LATE_LAB], data: desktop.path('data-2') });

@@ -21,7 +21,7 @@ function createFile(path: string, text: string): TrackedFile {
 /** Each rule with a violating example, which proves that the rule can fail. */
 const RULES: readonly { name: string; rule: TextRule; broken: TrackedFile }[] = [
   {
-    name: 'nothing is left over',
+    name: 'no to-do comments or focused tests',
     rule: noLeftOvers,
     broken: createFile('core/log/a.ts', `// ${'TO'}DO later`),
   },
@@ -41,17 +41,17 @@ const RULES: readonly { name: string; rule: TextRule; broken: TrackedFile }[] = 
     broken: createFile('core/log/a.ts', "await import('@mongodb-js/zstd');"),
   },
   {
-    name: 'no raw markup in the window',
+    name: 'no raw HTML in the renderer',
     rule: noRawHtml,
     broken: createFile('renderer/A.svelte', '{@html x}'),
   },
   {
-    name: 'chance comes from Random',
+    name: 'no Math.random in core',
     rule: noMathRandomInCore,
     broken: createFile('core/log/a.ts', 'Math.random()'),
   },
   {
-    name: 'colours live in tokens.css',
+    name: 'colours are defined only in tokens.css',
     rule: noColourLiterals,
     broken: createFile('renderer/A.svelte', 'color: #fff;'),
   },
@@ -66,7 +66,7 @@ const RULES: readonly { name: string; rule: TextRule; broken: TrackedFile }[] = 
     broken: createFile('core/client/a.ts', "import type { B } from '#core/broker/b.ts';"),
   },
   {
-    name: 'borders between folders are spelled #core/',
+    name: 'cross-layer imports use #core/',
     rule: crossLayerImportsUseAlias,
     broken: createFile('core/log/a.ts', "import { B } from '../base/b.ts';"),
   },

@@ -72,7 +72,7 @@ export class Dispatcher {
       request = this.#decode(frame, connection);
     } catch (error) {
       if (!(error instanceof DecodeError)) throw error;
-      return { kind: 'close', reason: `a request that does not parse: ${error.message}` };
+      return { kind: 'close', reason: `malformed request: ${error.message}` };
     }
     if ('kind' in request) return request;
     this.#frameCount++;

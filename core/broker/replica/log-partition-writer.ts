@@ -26,7 +26,7 @@ export class LogPartitionWriter implements CoordinatorLog {
   ): CoordinatorAppendResult {
     const result = this.#replicas.append(topicPartition, batch, { origin: 'coordinator', ...options });
     // Coordinators write uncompressed batches, which are appended synchronously.
-    assert(!(result instanceof Promise), 'a coordinator batch was appended later');
+    assert(!(result instanceof Promise), 'a coordinator batch must be appended synchronously');
     return result;
   }
 

@@ -54,7 +54,7 @@ export class MarkerWriter implements MarkerLog {
       timestamp: this.#clock.nowMs(),
     });
     const result = replicas.append(topicPartition, batch, { origin: 'coordinator', transactionVersion });
-    assert(!(result instanceof Promise), 'a marker was appended later');
+    assert(!(result instanceof Promise), 'a marker must be appended synchronously');
     return result.error;
   }
 

@@ -50,12 +50,12 @@ export function defineMessageFormatConfig(defaultVersion: string): ConfigTable {
     'message.downconversion.enable': {
       type: 'boolean',
       default: 'true',
-      about: 'Whether records are converted for old consumers; without effect: nothing is converted here.',
+      about: "Whether records are down-converted for old consumers. Has no effect in Fencepost.",
     },
     'message.format.version': {
       type: 'string',
       default: defaultVersion,
-      about: 'Format of the stored records, deprecated; without effect: records are stored in format 2.',
+      about: 'Format of the stored records, deprecated; has no effect: records are stored in format 2.',
       check: (key, value) => {
         const text = String(value);
         if (isValidVersion(text, maxVersion)) return;

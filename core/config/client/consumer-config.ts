@@ -20,7 +20,7 @@ export const CONSUMER_CONFIG = defineConfig({
   'group.id': {
     type: 'string',
     default: null,
-    about: 'Group that shares the partitions of its subscription and remembers offsets.',
+    about: "ID of the consumer group, used for partition assignment and committed offsets.",
   },
   'group.instance.id': {
     type: 'string',
@@ -31,7 +31,7 @@ export const CONSUMER_CONFIG = defineConfig({
   'session.timeout.ms': {
     type: 'int',
     default: '45000',
-    about: 'A member that sends no heartbeat for so long is removed from its group.',
+    about: 'A member that sends no heartbeat for this long is removed from its group.',
   },
   'heartbeat.interval.ms': {
     type: 'int',
@@ -49,7 +49,7 @@ export const CONSUMER_CONFIG = defineConfig({
   'enable.auto.commit': {
     type: 'boolean',
     default: 'true',
-    about: 'Commits positions in the background, and when partitions are given up.',
+    about: "Whether offsets are committed periodically and when partitions are revoked.",
   },
   'auto.commit.interval.ms': {
     type: 'int',
@@ -61,13 +61,13 @@ export const CONSUMER_CONFIG = defineConfig({
   'client.rack': {
     type: 'string',
     default: '',
-    about: 'Where this client stands, to read from a replica nearby.',
+    about: "Rack of this client, used to fetch from the nearest replica.",
   },
   'max.partition.fetch.bytes': {
     type: 'int',
     default: '1048576',
     min: 0,
-    about: 'Most bytes of one partition in an answer; its first batch is sent even if larger.',
+    about: "Maximum bytes per partition in a Fetch response; the first batch is returned even if larger.",
   },
   'send.buffer.bytes': CLIENT_CONFIG['send.buffer.bytes'],
   'receive.buffer.bytes': {
@@ -76,12 +76,12 @@ export const CONSUMER_CONFIG = defineConfig({
     min: -1,
     about: 'TCP receive buffer (SO_RCVBUF); -1 leaves it to the operating system.',
   },
-  'fetch.min.bytes': { type: 'int', default: '1', min: 0, about: 'Least bytes worth an answer.' },
+  'fetch.min.bytes': { type: 'int', default: '1', min: 0, about: "Minimum amount of data that the broker waits for before responding to a fetch." },
   'fetch.max.bytes': {
     type: 'int',
     default: '52428800',
     min: 0,
-    about: 'Most bytes of one answer; its first batch is sent even if larger.',
+    about: "Maximum size of a Fetch response; the first batch is returned even if larger.",
   },
   'fetch.max.wait.ms': {
     type: 'int',
@@ -109,20 +109,20 @@ export const CONSUMER_CONFIG = defineConfig({
     type: 'class',
     default: null,
     isRequired: true,
-    about: 'Class that turns bytes into keys.',
+    about: "Deserializer class for keys.",
   },
   'value.deserializer': {
     type: 'class',
     default: null,
     isRequired: true,
-    about: 'Class that turns bytes into values.',
+    about: "Deserializer class for values.",
   },
   'request.timeout.ms': CLIENT_CONFIG['request.timeout.ms'],
   'default.api.timeout.ms': {
     type: 'int',
     default: '60000',
     min: 0,
-    about: 'How long calls without a timeout of their own wait at most.',
+    about: "Default timeout of API calls that do not specify one.",
   },
   'socket.connection.setup.timeout.ms': CLIENT_CONFIG['socket.connection.setup.timeout.ms'],
   'socket.connection.setup.timeout.max.ms': CLIENT_CONFIG['socket.connection.setup.timeout.max.ms'],
@@ -131,19 +131,19 @@ export const CONSUMER_CONFIG = defineConfig({
     type: 'list',
     default: '',
     list: 'distinct',
-    about: 'Classes that see every record before it is serialized, or after it was read.',
+    about: "Interceptor classes, called for each record produced or consumed.",
   },
-  'max.poll.records': { type: 'int', default: '500', min: 1, about: 'Most records that one poll returns.' },
+  'max.poll.records': { type: 'int', default: '500', min: 1, about: 'Maximum number of records that one poll returns.' },
   'max.poll.interval.ms': {
     type: 'int',
     default: '300000',
     min: 1,
-    about: 'A consumer that does not poll for so long leaves its group.',
+    about: 'A consumer that does not poll for this long leaves its group.',
   },
   'exclude.internal.topics': {
     type: 'boolean',
     default: 'true',
-    about: 'Leaves internal topics out of a subscription by pattern.',
+    about: "Whether pattern subscriptions exclude internal topics.",
   },
   'internal.throw.on.fetch.stable.offset.unsupported': {
     type: 'boolean',
@@ -159,14 +159,14 @@ export const CONSUMER_CONFIG = defineConfig({
   'allow.auto.create.topics': {
     type: 'boolean',
     default: 'true',
-    about: 'Whether asking for a missing topic may create it, if the broker allows it too.',
+    about: "Whether subscribing to a missing topic creates it, if the broker allows it too.",
   },
   'group.protocol': {
     type: 'string',
     default: 'classic',
     oneOf: ['CONSUMER', 'CLASSIC'],
     isAnyCase: true,
-    about: 'How the group agrees on its assignment.',
+    about: "Group rebalance protocol: classic or consumer.",
   },
   'group.remote.assignor': {
     type: 'string',

@@ -147,7 +147,7 @@ const DOWNGRADE: RemovedSetting = {
   row: {
     type: 'boolean',
     default: 'false',
-    about: 'Internal: commits offsets without member ids where the broker is too old for them.',
+    about: 'Internal: commits offsets without member IDs where the broker is too old for them.',
   },
 };
 const LEAVE: RemovedSetting = {

@@ -14,38 +14,38 @@ export const SASL_CONFIG = defineConfig({
   'sasl.kerberos.ticket.renew.window.factor': {
     type: 'double',
     default: '0.8',
-    about: "Part of a ticket's life after which it is renewed.",
+    about: "Fraction of a ticket's lifetime after which it is renewed.",
   },
   'sasl.kerberos.ticket.renew.jitter': {
     type: 'double',
     default: '0.05',
-    about: 'Random part that is added to it.',
+    about: "Random jitter added to the renewal time.",
   },
   'sasl.kerberos.min.time.before.relogin': {
     type: 'long',
     default: '60000',
-    about: 'Least time between two logins.',
+    about: 'Minimum time between two logins.',
   },
   'sasl.login.refresh.window.factor': {
     type: 'double',
     default: '0.8',
     min: 0.5,
     max: 1,
-    about: "Part of a credential's life after which it is refreshed.",
+    about: "Fraction of a credential's lifetime after which it is refreshed.",
   },
   'sasl.login.refresh.window.jitter': {
     type: 'double',
     default: '0.05',
     min: 0,
     max: 0.25,
-    about: 'Random part that is added to it.',
+    about: "Random jitter added to the renewal time.",
   },
   'sasl.login.refresh.min.period.seconds': {
     type: 'short',
     default: '60',
     min: 0,
     max: 900,
-    about: 'Least time before a credential is refreshed.',
+    about: 'Minimum time before a credential is refreshed.',
   },
   'sasl.login.refresh.buffer.seconds': {
     type: 'short',
@@ -59,14 +59,14 @@ export const SASL_CONFIG = defineConfig({
   'sasl.client.callback.handler.class': {
     type: 'class',
     default: null,
-    about: 'Class that answers what the SASL client asks.',
+    about: "SASL client callback handler class.",
   },
   'sasl.login.callback.handler.class': {
     type: 'class',
     default: null,
-    about: 'Class that answers what the login asks.',
+    about: "SASL login callback handler class.",
   },
-  'sasl.login.class': { type: 'class', default: null, about: 'Class of the login.' },
+  'sasl.login.class': { type: 'class', default: null, about: "Class that implements the Login interface." },
   'sasl.login.connect.timeout.ms': {
     type: 'int',
     default: null,
@@ -75,17 +75,17 @@ export const SASL_CONFIG = defineConfig({
   'sasl.login.read.timeout.ms': {
     type: 'int',
     default: null,
-    about: 'How long an answer of the authentication provider may take.',
+    about: "Read timeout for the authentication provider.",
   },
   'sasl.login.retry.backoff.max.ms': {
     type: 'long',
     default: '10000',
-    about: 'Longest pause between two tries to log in.',
+    about: 'Maximum backoff between login attempts.',
   },
   'sasl.login.retry.backoff.ms': {
     type: 'long',
     default: '100',
-    about: 'First pause between two tries to log in.',
+    about: 'Initial backoff between login attempts.',
   },
   'sasl.oauthbearer.jwt.retriever.class': {
     type: 'class',
@@ -97,11 +97,11 @@ export const SASL_CONFIG = defineConfig({
     default: 'org.apache.kafka.common.security.oauthbearer.DefaultJwtValidator',
     about: 'Class that checks tokens.',
   },
-  'sasl.oauthbearer.scope': { type: 'string', default: null, about: 'Scope that is asked for.' },
+  'sasl.oauthbearer.scope': { type: 'string', default: null, about: "OAuth scope to request." },
   'sasl.oauthbearer.client.credentials.client.id': {
     type: 'string',
     default: null,
-    about: 'Client id for the client credentials grant.',
+    about: 'Client ID for the client credentials grant.',
   },
   'sasl.oauthbearer.client.credentials.client.secret': {
     type: 'password',
@@ -113,43 +113,43 @@ export const SASL_CONFIG = defineConfig({
     default: 'RS256',
     oneOf: ['ES256', 'RS256'],
     isAnyCase: true,
-    about: 'Signature of the assertion.',
+    about: "Algorithm used to sign the assertion.",
   },
   'sasl.oauthbearer.assertion.claim.aud': {
     type: 'string',
     default: null,
-    about: 'Claim aud of the assertion.',
+    about: 'The aud claim of the assertion.',
   },
   'sasl.oauthbearer.assertion.claim.exp.seconds': {
     type: 'int',
     default: '300',
     min: 0,
     max: 86400,
-    about: 'Life of the assertion.',
+    about: "Lifetime of the assertion.",
   },
   'sasl.oauthbearer.assertion.claim.iss': {
     type: 'string',
     default: null,
-    about: 'Claim iss of the assertion.',
+    about: 'The iss claim of the assertion.',
   },
   'sasl.oauthbearer.assertion.claim.jti.include': {
     type: 'boolean',
     default: 'false',
-    about: 'Whether the assertion has a claim jti.',
+    about: 'Whether the assertion has a jti claim.',
   },
   'sasl.oauthbearer.assertion.claim.nbf.seconds': {
     type: 'int',
     default: '60',
     min: 0,
     max: 3600,
-    about: 'How long before now the assertion begins to hold.',
+    about: "Number of seconds in the past from which the assertion is valid.",
   },
   'sasl.oauthbearer.assertion.claim.sub': {
     type: 'string',
     default: null,
-    about: 'Claim sub of the assertion.',
+    about: 'The sub claim of the assertion.',
   },
-  'sasl.oauthbearer.assertion.file': { type: 'string', default: null, about: 'File with a ready assertion.' },
+  'sasl.oauthbearer.assertion.file': { type: 'string', default: null, about: "File that contains a pre-generated assertion." },
   'sasl.oauthbearer.assertion.private.key.file': {
     type: 'string',
     default: null,
@@ -158,7 +158,7 @@ export const SASL_CONFIG = defineConfig({
   'sasl.oauthbearer.assertion.private.key.passphrase': {
     type: 'password',
     default: null,
-    about: 'Passphrase of that key.',
+    about: "Passphrase of the assertion's private key.",
   },
   'sasl.oauthbearer.assertion.template.file': {
     type: 'string',
@@ -175,31 +175,31 @@ export const SASL_CONFIG = defineConfig({
     default: 'sub',
     about: 'Name of the claim with the subject.',
   },
-  'sasl.oauthbearer.token.endpoint.url': { type: 'string', default: null, about: 'Where tokens come from.' },
+  'sasl.oauthbearer.token.endpoint.url': { type: 'string', default: null, about: "URL of the OAuth token endpoint." },
   'sasl.oauthbearer.jwks.endpoint.url': {
     type: 'string',
     default: null,
-    about: "Where the provider's keys come from.",
+    about: "URL of the provider's JSON Web Key Set (JWKS).",
   },
   'sasl.oauthbearer.jwks.endpoint.refresh.ms': {
     type: 'long',
     default: '3600000',
-    about: 'How often those keys are fetched anew.',
+    about: "Refresh interval of the JWKS cache.",
   },
   'sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms': {
     type: 'long',
     default: '10000',
-    about: 'Longest pause between two tries to fetch them.',
+    about: "Maximum backoff between JWKS retrieval attempts.",
   },
   'sasl.oauthbearer.jwks.endpoint.retry.backoff.ms': {
     type: 'long',
     default: '100',
-    about: 'First pause between two tries to fetch them.',
+    about: "Initial backoff between JWKS retrieval attempts.",
   },
   'sasl.oauthbearer.clock.skew.seconds': {
     type: 'int',
     default: '30',
-    about: "Allowed difference between the provider's clock and ours.",
+    about: "Allowed clock skew relative to the OAuth provider.",
   },
   'sasl.oauthbearer.expected.audience': {
     type: 'list',
@@ -215,6 +215,6 @@ export const SASL_CONFIG = defineConfig({
   'sasl.oauthbearer.header.urlencode': {
     type: 'boolean',
     default: 'false',
-    about: 'Whether client id and secret are URL-encoded in the header.',
+    about: 'Whether client ID and secret are URL-encoded in the header.',
   },
 });

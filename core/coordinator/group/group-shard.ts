@@ -89,7 +89,7 @@ export class GroupShard implements CoordinatorShard<GroupRecord> {
     const write = (groupId: string, operation: () => GroupResult<null>): void => {
       this.#writeWithRetry(
         `write ${groupId}`,
-        () => this.run(groupId, 'its topics are known', operation).error,
+        () => this.run(groupId, 'its regex subscriptions were resolved', operation).error,
       );
     };
     this.consumer = {
@@ -235,7 +235,7 @@ export class GroupShard implements CoordinatorShard<GroupRecord> {
   #resumeClassic(group: ClassicGroup): void {
     for (const member of group.members.values()) this.#rebalance.refreshSession(group, member);
     if (group.members.size > this.#deps.config.maxSize)
-      this.#rebalance.prepareOrCompleteJoin(group, 'the group is larger than is allowed');
+      this.#rebalance.prepareOrCompleteJoin(group, 'the group exceeds its maximum size');
   }
 
   #scheduleExpiry(): void {

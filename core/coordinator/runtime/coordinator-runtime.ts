@@ -226,7 +226,7 @@ export class CoordinatorRuntime<R, S extends CoordinatorShard<R>> {
 
   /** Forbids nested writes, which would act on state that the outer write is about to change. */
   #runExclusively<T>(operation: () => T): T {
-    assert(!this.#isWriting, 'a write turn must not start another one');
+    assert(!this.#isWriting, 'coordinator writes must not be nested');
     this.#isWriting = true;
     try {
       return operation();

@@ -26,12 +26,12 @@ export interface AddPartitionsInput {
  */
 export function decideAddPartitions(input: AddPartitionsInput): TransactionDecision {
   const { entry, producerId, producerEpoch, partitions, clientTransactionVersion, nowMs } = input;
-  if (entry === undefined) return { kind: 'refuse', error: 'INVALID_PRODUCER_ID_MAPPING' };
+  if (entry === undefined) return { kind: 'reject', error: 'INVALID_PRODUCER_ID_MAPPING' };
   const { metadata, completion } = entry;
   // Check this first: while a transaction is completing, the producer may already use its next ID and epoch.
-  if (completion !== undefined) return { kind: 'refuse', error: 'CONCURRENT_TRANSACTIONS' };
+  if (completion !== undefined) return { kind: 'reject', error: 'CONCURRENT_TRANSACTIONS' };
   const error = validateProducer(entry, producerId, producerEpoch);
-  if (error !== 'NONE') return { kind: 'refuse', error };
+  if (error !== 'NONE') return { kind: 'reject', error };
   const isOpen = metadata.state === 'Ongoing';
   if (isOpen && partitions.every((partition) => includesPartition(metadata.partitions, partition))) {
     return { kind: 'agree' };

@@ -38,7 +38,7 @@ export interface EndTxnInput {
 /** Validates EndTxn under the client's transaction version and returns the transition. */
 export function decideEndTxn(input: EndTxnInput): TransactionDecision {
   const { entry } = input;
-  if (entry === undefined) return { kind: 'refuse', error: 'INVALID_PRODUCER_ID_MAPPING' };
+  if (entry === undefined) return { kind: 'reject', error: 'INVALID_PRODUCER_ID_MAPPING' };
   return supportsEpochBump(input.transactionVersion)
     ? endTransactionWithTV2(entry, input)
     : endTransactionWithTV1(entry, input);
@@ -49,9 +49,9 @@ function endTransactionWithTV1(
   input: EndTxnInput,
 ): TransactionDecision {
   const { producerId, producerEpoch, commit, nowMs } = input;
-  if (metadata.producerId !== producerId) return { kind: 'refuse', error: 'INVALID_PRODUCER_ID_MAPPING' };
-  if (metadata.producerEpoch !== producerEpoch) return { kind: 'refuse', error: 'PRODUCER_FENCED' };
-  if (completion !== undefined) return { kind: 'refuse', error: 'CONCURRENT_TRANSACTIONS' };
+  if (metadata.producerId !== producerId) return { kind: 'reject', error: 'INVALID_PRODUCER_ID_MAPPING' };
+  if (metadata.producerEpoch !== producerEpoch) return { kind: 'reject', error: 'PRODUCER_FENCED' };
+  if (completion !== undefined) return { kind: 'reject', error: 'CONCURRENT_TRANSACTIONS' };
   if (metadata.state === 'Ongoing') {
     return { kind: 'write', next: prepareAbortOrCommit(metadata, { commit, transactionVersion: 0, nowMs }) };
   }
@@ -63,7 +63,7 @@ function endTransactionWithTV2(
   input: EndTxnInput,
 ): TransactionDecision {
   const { producerId, producerEpoch, commit } = input;
-  if (completion !== undefined) return { kind: 'refuse', error: 'CONCURRENT_TRANSACTIONS' };
+  if (completion !== undefined) return { kind: 'reject', error: 'CONCURRENT_TRANSACTIONS' };
   // A retry after epoch exhaustion: the metadata already has the new producer ID.
   const isRetryAcrossRotation =
     metadata.previousProducerId === producerId &&
@@ -71,7 +71,7 @@ function endTransactionWithTV2(
     metadata.producerEpoch === 0;
   const isRetry = isRetryAcrossRotation || metadata.producerEpoch === producerEpoch + 1;
   if (metadata.producerId !== producerId && !isRetryAcrossRotation) {
-    return { kind: 'refuse', error: 'INVALID_PRODUCER_ID_MAPPING' };
+    return { kind: 'reject', error: 'INVALID_PRODUCER_ID_MAPPING' };
   }
   const isCurrent = metadata.producerEpoch === producerEpoch;
   const isEpochValid = isComplete(metadata.state)
@@ -79,10 +79,10 @@ function endTransactionWithTV2(
     : isPrepared(metadata.state)
       ? metadata.producerEpoch === producerEpoch + 1
       : isCurrent;
-  if (!isEpochValid) return { kind: 'refuse', error: 'PRODUCER_FENCED' };
+  if (!isEpochValid) return { kind: 'reject', error: 'PRODUCER_FENCED' };
   if (metadata.state === 'Ongoing') return prepareWithEpochBump(metadata, input);
   if (isPrepared(metadata.state) || isRetry) return handleRetry(metadata, commit);
-  return commit ? { kind: 'refuse', error: 'INVALID_TXN_STATE' } : prepareWithEpochBump(metadata, input);
+  return commit ? { kind: 'reject', error: 'INVALID_TXN_STATE' } : prepareWithEpochBump(metadata, input);
 }
 
 /** Handles EndTxn when no transaction is Ongoing: either a retry or a request that conflicts with the state. */
@@ -91,9 +91,9 @@ function handleRetry({ state }: TransactionMetadata, commit: boolean): Transacti
     case commit ? 'CompleteCommit' : 'CompleteAbort':
       return { kind: 'agree' };
     case commit ? 'PrepareCommit' : 'PrepareAbort':
-      return { kind: 'refuse', error: 'CONCURRENT_TRANSACTIONS' };
+      return { kind: 'reject', error: 'CONCURRENT_TRANSACTIONS' };
     default:
-      return { kind: 'refuse', error: 'INVALID_TXN_STATE' };
+      return { kind: 'reject', error: 'INVALID_TXN_STATE' };
   }
 }
 
@@ -145,7 +145,7 @@ function prepareWithEpochBump(
   let nextProducerId: number = NONE;
   if (isEpochExhausted(producerEpoch)) {
     const allocated = input.allocate();
-    if (allocated === undefined) return { kind: 'refuse', error: 'COORDINATOR_LOAD_IN_PROGRESS' };
+    if (allocated === undefined) return { kind: 'reject', error: 'COORDINATOR_LOAD_IN_PROGRESS' };
     nextProducerId = allocated;
   }
   const next = prepareAbortOrCommit(metadata, input);

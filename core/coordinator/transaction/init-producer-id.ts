@@ -84,9 +84,9 @@ export function decideInitProducerId(input: InitProducerIdInput): InitDecision {
   const { entry, expected } = input;
   if (entry === undefined) return initNewTransactionalId(input);
   const { metadata, completion } = entry;
-  if (completion !== undefined) return { kind: 'refuse', error: 'CONCURRENT_TRANSACTIONS' };
+  if (completion !== undefined) return { kind: 'reject', error: 'CONCURRENT_TRANSACTIONS' };
   if (expected !== undefined && !isValidProducerId(metadata, expected)) {
-    return { kind: 'refuse', error: 'PRODUCER_FENCED' };
+    return { kind: 'reject', error: 'PRODUCER_FENCED' };
   }
   switch (metadata.state) {
     case 'Ongoing':
@@ -96,7 +96,7 @@ export function decideInitProducerId(input: InitProducerIdInput): InitDecision {
     case 'CompleteAbort':
       return prepareIncrementProducerEpoch(metadata, input);
     default:
-      return { kind: 'refuse', error: 'CONCURRENT_TRANSACTIONS' };
+      return { kind: 'reject', error: 'CONCURRENT_TRANSACTIONS' };
   }
 }
 
@@ -107,7 +107,7 @@ function initNewTransactionalId({
   allocate,
 }: InitProducerIdInput): InitDecision {
   const producerId = allocate();
-  if (producerId === undefined) return { kind: 'refuse', error: 'COORDINATOR_LOAD_IN_PROGRESS' };
+  if (producerId === undefined) return { kind: 'reject', error: 'COORDINATOR_LOAD_IN_PROGRESS' };
   const created = createTransactionMetadata({ transactionalId, producerId, timeoutMs, nowMs });
   return { kind: 'write', next: transitionToEmpty(created, 0, NONE, { timeoutMs, nowMs }) };
 }
@@ -132,7 +132,7 @@ function prepareIncrementProducerEpoch(
   if (isEpochExhausted(current)) {
     // Kafka throws IllegalStateException here: a stale epoch can no longer be distinguished from a retry.
     if (expected !== undefined && expected !== current) {
-      return { kind: 'refuse', error: 'UNKNOWN_SERVER_ERROR' };
+      return { kind: 'reject', error: 'UNKNOWN_SERVER_ERROR' };
     }
     return prepareProducerIdRotation(metadata, input);
   }
@@ -145,12 +145,12 @@ function prepareIncrementProducerEpoch(
   if (expected === lastProducerEpoch) {
     return { kind: 'write', next: transitionToEmpty(metadata, current, lastProducerEpoch, input) };
   }
-  return { kind: 'refuse', error: 'PRODUCER_FENCED' };
+  return { kind: 'reject', error: 'PRODUCER_FENCED' };
 }
 
 function prepareProducerIdRotation(metadata: TransactionMetadata, input: InitProducerIdInput): InitDecision {
   const producerId = input.allocate();
-  if (producerId === undefined) return { kind: 'refuse', error: 'COORDINATOR_LOAD_IN_PROGRESS' };
+  if (producerId === undefined) return { kind: 'reject', error: 'COORDINATOR_LOAD_IN_PROGRESS' };
   const lastEpoch = input.expected === undefined ? NONE : metadata.producerEpoch;
   return { kind: 'write', next: { ...transitionToEmpty(metadata, 0, lastEpoch, input), producerId } };
 }

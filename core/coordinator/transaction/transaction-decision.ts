@@ -10,5 +10,5 @@ export type AllocateProducerId = () => number | undefined;
  */
 export type TransactionDecision =
   | { readonly kind: 'write'; readonly next: TransactionMetadata }
-  | { readonly kind: 'refuse'; readonly error: Exclude<ErrorName, 'NONE'> }
+  | { readonly kind: 'reject'; readonly error: Exclude<ErrorName, 'NONE'> }
   | { readonly kind: 'agree' };

@@ -106,7 +106,7 @@ export class TransactionStateManager {
     });
     if (outcome.error !== 'NONE') return { error: outcome.error, entry: undefined };
     const { shard, before, decision } = outcome.response;
-    if (decision.kind === 'refuse') return { error: decision.error, decision, entry: before };
+    if (decision.kind === 'reject') return { error: decision.error, decision, entry: before };
     if (decision.kind === 'write') this.#onWritten(shard, before, transactionalId, cause);
     return { error: 'NONE', decision, entry: shard.get(transactionalId) };
   }
@@ -238,6 +238,6 @@ export class TransactionStateManager {
 /** Rejects a transition that the cluster's record version cannot represent. */
 function validateRecordVersion(decision: TransactionDecision, version: number): TransactionDecision {
   return decision.kind === 'write' && !canBeStored(decision.next, version)
-    ? { kind: 'refuse', error: 'UNSUPPORTED_VERSION' }
+    ? { kind: 'reject', error: 'UNSUPPORTED_VERSION' }
     : decision;
 }

@@ -90,7 +90,7 @@ class CleaningRound {
     });
     if (this.#isCancelled()) return undefined;
     const endOffset = this.#offsetMap.latestOffset + 1;
-    assert(endOffset > firstDirtyOffset, 'a round gets on');
+    assert(endOffset > firstDirtyOffset, 'a cleaning round must make progress');
     const groups = groupSegmentsBySize(segments.between(0, endOffset), {
       segmentBytes: config['segment.bytes'],
       indexBytes: config['segment.index.bytes'],

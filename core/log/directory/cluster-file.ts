@@ -116,7 +116,7 @@ function parseClusterState(path: string, bytes: Buffer): ClusterState {
   try {
     value = JSON.parse(bytes.toString('utf8'));
   } catch (cause) {
-    throw new LogDirectoryError('unreadable', `${path} is damaged: it is not JSON`, { cause });
+    throw new LogDirectoryError('unreadable', `${path} is corrupt: it is not JSON`, { cause });
   }
   const isValid =
     typeof value === 'object' &&
@@ -128,7 +128,7 @@ function parseClusterState(path: string, bytes: Buffer): ClusterState {
     value.topics.every(isStoredTopic) &&
     (value.groupConfigs === undefined ||
       (Array.isArray(value.groupConfigs) && value.groupConfigs.every(isStoredGroup)));
-  if (!isValid) throw new LogDirectoryError('unreadable', `${path} is not of a kind this version knows`);
+  if (!isValid) throw new LogDirectoryError('unreadable', `${path} has an unsupported format`);
   // A file from before `hasUnknownDefaults` existed may belong to an export or to a Kafka directory.
   return { ...EMPTY_CLUSTER_STATE, hasUnknownDefaults: true, ...pickKnownFields(value) };
 }

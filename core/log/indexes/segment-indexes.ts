@@ -88,7 +88,7 @@ export class SegmentIndexes {
     if (isDue && this.offsets.count > 0 && getLastOffset(batch) <= last.offset) {
       throw new CorruptBatchError(
         position,
-        `batch with last offset ${getLastOffset(batch)} behind ${last.offset}`,
+        `batch with last offset ${getLastOffset(batch)} after ${last.offset}`,
       );
     }
     this.#updateMaxTimestamp(batch);

@@ -16,7 +16,7 @@ export type ProducerValidationResult =
   | { readonly kind: 'accepted' }
   /** The batch was already appended. `batch` describes the original. */
   | { readonly kind: 'duplicate'; readonly batch: BatchMetadata }
-  | { readonly kind: 'refused'; readonly error: ErrorName; readonly message: string };
+  | { readonly kind: 'rejected'; readonly error: ErrorName; readonly message: string };
 
 export interface ProducerValidationContext {
   /** Undefined if the partition has no state for the producer ID. */
@@ -34,7 +34,7 @@ export interface ProducerValidationContext {
 const ACCEPTED: ProducerValidationResult = { kind: 'accepted' };
 
 function reject(error: ErrorName, message: string): ProducerValidationResult {
-  return { kind: 'refused', error, message };
+  return { kind: 'rejected', error, message };
 }
 
 /** Validates a data batch that has a producer ID. */
@@ -123,7 +123,7 @@ function checkSequence(
   const firstSequence = batch.baseSequence;
   const subject = `for producer ${batch.producerId}: ${firstSequence} (incoming seq. number)`;
   if (verification?.supportsEpochBump && firstSequence !== 0 && entry?.newestBatch === undefined) {
-    return `Out of order sequence number ${subject}, expected 0: nothing is known of this producer`;
+    return `Out of order sequence number ${subject}, expected 0: the partition has no state for this producer`;
   }
   if (verification !== undefined && firstSequence > verification.lowestSequence) {
     return `Out of order sequence number ${subject}, ${verification.lowestSequence} (earliest seen sequence)`;

@@ -14,7 +14,7 @@ export const noLeftOvers: TextRule = (file) =>
   reportMatches(
     file,
     new RegExp(`\\b(${['TO' + 'DO', 'FIX' + 'ME', 'XX' + 'X'].join('|')})\\b|\\.only\\(`),
-    'left over',
+    'to-do comment or focused test',
   );
 
 /** Requires a reason on the same line as a lint or type suppression. */
@@ -32,7 +32,7 @@ export const noRawHtml: TextRule = (file) =>
 /** Requires the injected `Random`, so that runs are reproducible. */
 export const noMathRandomInCore: TextRule = (file) =>
   file.path.startsWith('core/') && !file.path.startsWith('core/platform/')
-    ? reportMatches(file, /Math\.random/, 'ask Random')
+    ? reportMatches(file, /Math\.random/, 'use the Random interface')
     : [];
 
 /** Allows colour literals only in tokens.css. */

@@ -77,7 +77,7 @@ export class BufferPool {
   /** Releases reserved bytes and serves queued reservations. */
   release(bytes: number): void {
     this.#availableBytes += bytes;
-    assert(this.#availableBytes <= this.#totalBytes, 'no more buffer memory is given back than was taken');
+    assert(this.#availableBytes <= this.#totalBytes, 'released more buffer memory than was allocated');
     this.#notify('freed', bytes);
     this.#serveWaiters();
   }

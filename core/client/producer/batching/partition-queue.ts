@@ -48,7 +48,7 @@ export class PartitionQueue {
 
   /** Re-enqueues a batch in sequence order, ahead of batches that have no sequence yet. */
   insertInSequence(batch: ProducerBatch): void {
-    assert(batch.hasSequence, 'a batch that is sent again has a sequence');
+    assert(batch.hasSequence, 'a retried batch must have a sequence number');
     const index = this.#batches.findIndex(
       (other) => !other.hasSequence || other.baseSequence >= batch.baseSequence,
     );

@@ -176,7 +176,7 @@ export class ProducerBatch {
   }
 
   #sealedBytes(): Buffer {
-    assert(this.#bytes !== undefined, 'a batch is sealed before its bytes are asked for');
+    assert(this.#bytes !== undefined, 'a batch must be sealed before its bytes are read');
     return this.#bytes;
   }
 

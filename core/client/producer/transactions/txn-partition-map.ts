@@ -87,7 +87,7 @@ export class TxnPartitionMap {
   }
 
   addInFlight(batch: ProducerBatch): void {
-    assert(batch.hasSequence, 'a batch in flight has a sequence');
+    assert(batch.hasSequence, 'an in-flight batch must have a sequence number');
     const { inFlight } = this.#getOrCreate(batch.key);
     inFlight.push(batch);
     inFlight.sort(compareBatches);
@@ -126,7 +126,7 @@ export class TxnPartitionMap {
     const entry = this.#partitions.get(failed.key);
     if (entry === undefined) return;
     const count = failed.recordCount;
-    assert(entry.nextSequence >= count, `sequences of ${failed.key} stay at 0 or above`);
+    assert(entry.nextSequence >= count, `sequences of ${failed.key} must not be negative`);
     entry.nextSequence -= count;
     for (const batch of entry.inFlight) {
       if (batch.baseSequence < failed.baseSequence) continue;

@@ -70,7 +70,7 @@ export class ClassicRebalance {
       this.#completeJoin(group, reason);
     } else {
       this.#timers.schedule(joinTimerKey(group), group.rebalanceTimeoutMs, () =>
-        this.#completeJoin(group, 'time is up'),
+        this.#completeJoin(group, 'the rebalance timeout expired'),
       );
     }
   }
@@ -109,7 +109,7 @@ export class ClassicRebalance {
     }
     if (group.members.size > 0 && !group.electLeader()) {
       this.#timers.schedule(joinTimerKey(group), group.rebalanceTimeoutMs, () =>
-        this.#completeJoin(group, 'time is up'),
+        this.#completeJoin(group, 'the rebalance timeout expired'),
       );
       return;
     }
@@ -212,9 +212,9 @@ export class ClassicRebalance {
       else if (member === undefined || hasSatisfiedHeartbeat(member)) return;
       else this.removeMember(group, member);
       if (group.isInState('Stable', 'CompletingRebalance')) {
-        if (member !== undefined) this.prepareOrCompleteJoin(group, 'a member fell silent');
+        if (member !== undefined) this.prepareOrCompleteJoin(group, 'a member session expired');
       } else if (group.isInState('PreparingRebalance') && group.haveAllMembersJoined) {
-        this.#completeJoin(group, 'those that had not rejoined are gone');
+        this.#completeJoin(group, 'members that did not rejoin were removed');
       }
     });
   }

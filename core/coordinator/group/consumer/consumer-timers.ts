@@ -38,7 +38,7 @@ export class ConsumerTimers {
     this.#schedule('rebalance', memberKey, {
       timeoutMs,
       memberEpoch,
-      reason: 'it did not give up partitions in time',
+      reason: 'it did not revoke partitions in time',
     });
   }
 

@@ -64,7 +64,7 @@ class HeterogeneousAssignmentBuilder {
   }
 
   #getSubscribers(topicId: string): readonly number[] {
-    return requireNonNull(this.#subscribers.get(topicId), 'readers of a topic');
+    return requireNonNull(this.#subscribers.get(topicId), 'subscribers of a topic');
   }
 
   #getOwners(topicId: string): number[] {

@@ -58,7 +58,7 @@ function describeDecision(entry: TransactionEntry | undefined, options: EndOptio
     nowMs: NOW,
     allocate: () => 1000,
   });
-  if (decision.kind === 'refuse') return decision.error;
+  if (decision.kind === 'reject') return decision.error;
   if (decision.kind === 'agree') return 'agreed';
   return `${decision.next.state}/${decision.next.producerEpoch}`;
 }
