@@ -41,6 +41,7 @@ export function renderFidelity() {
   const current = fs.readFileSync(FIDELITY, 'utf8');
   const begin = current.indexOf(BEGIN);
   const end = current.indexOf(END);
-  if (begin < 0 || end < 0) throw new Error('docs/fidelity.md is missing the markers around its generated part');
+  if (begin < 0 || end < 0)
+    throw new Error('docs/fidelity.md is missing the markers around its generated part');
   return current.slice(0, begin) + generated() + current.slice(end + END.length);
 }

@@ -26,18 +26,18 @@ export const BROKER_CONFIG = defineConfig({
     type: 'int',
     default: '100',
     min: 0,
-    about: "Maximum retry backoff when the broker adds a partition to a transaction.",
+    about: 'Maximum retry backoff when the broker adds a partition to a transaction.',
   },
   'add.partitions.to.txn.retry.backoff.ms': {
     type: 'int',
     default: '20',
     min: 1,
-    about: "Initial retry backoff when the broker adds a partition to a transaction.",
+    about: 'Initial retry backoff when the broker adds a partition to a transaction.',
   },
   'auto.create.topics.enable': {
     type: 'boolean',
     default: 'true',
-    about: "Whether a Metadata request for a missing topic creates it.",
+    about: 'Whether a Metadata request for a missing topic creates it.',
   },
   'compression.gzip.level': {
     type: 'int',
@@ -79,7 +79,7 @@ export const BROKER_CONFIG = defineConfig({
     type: 'int',
     default: '1',
     min: 1,
-    about: "Default replication factor of new topics.",
+    about: 'Default replication factor of new topics.',
   },
   'delete.topic.enable': {
     type: 'boolean',
@@ -103,7 +103,7 @@ export const BROKER_CONFIG = defineConfig({
     type: 'list',
     default: 'uniform,range',
     oneOf: ['uniform', 'range'],
-    about: "Server-side assignors for consumer groups; the first is the default.",
+    about: 'Server-side assignors for consumer groups; the first is the default.',
   },
   'group.consumer.heartbeat.interval.ms': {
     type: 'int',
@@ -163,7 +163,7 @@ export const BROKER_CONFIG = defineConfig({
     type: 'int',
     default: '600000',
     min: 10000,
-    about: "Interval at which regex subscriptions are re-evaluated.",
+    about: 'Interval at which regex subscriptions are re-evaluated.',
   },
   'group.consumer.session.timeout.ms': {
     type: 'int',
@@ -175,7 +175,7 @@ export const BROKER_CONFIG = defineConfig({
     type: 'list',
     default: 'classic,consumer',
     oneOf: ['classic', 'consumer', 'streams'],
-    about: "Enabled group rebalance protocols.",
+    about: 'Enabled group rebalance protocols.',
   },
   'group.initial.rebalance.delay.ms': {
     type: 'int',
@@ -204,7 +204,7 @@ export const BROKER_CONFIG = defineConfig({
     default: '15000',
     min: 0,
     dynamic: true,
-    about: "How long the log cleaner sleeps when there are no logs to clean.",
+    about: 'How long the log cleaner sleeps when there are no logs to clean.',
   },
   'log.cleaner.delete.retention.ms': {
     type: 'long',
@@ -216,7 +216,7 @@ export const BROKER_CONFIG = defineConfig({
   'log.cleaner.enable': {
     type: 'boolean',
     default: 'true',
-    about: "Whether the log cleaner runs.",
+    about: 'Whether the log cleaner runs.',
   },
   'log.cleaner.max.compaction.lag.ms': {
     type: 'long',
@@ -430,18 +430,18 @@ export const BROKER_CONFIG = defineConfig({
     type: 'int',
     default: '1',
     min: 0,
-    about: "ID of this node.",
+    about: 'ID of this node.',
   },
   'num.partitions': {
     type: 'int',
     default: '1',
     min: 1,
-    about: "Default number of partitions of new topics.",
+    about: 'Default number of partitions of new topics.',
   },
   'offset.metadata.max.bytes': {
     type: 'int',
     default: '4096',
-    about: "Maximum size of the metadata of a committed offset.",
+    about: 'Maximum size of the metadata of a committed offset.',
   },
   'offsets.retention.check.interval.ms': {
     type: 'long',
@@ -465,7 +465,7 @@ export const BROKER_CONFIG = defineConfig({
     type: 'short',
     default: '1',
     min: 1,
-    about: "Replication factor of __consumer_offsets.",
+    about: 'Replication factor of __consumer_offsets.',
   },
   'offsets.topic.segment.bytes': {
     type: 'int',
@@ -484,7 +484,7 @@ export const BROKER_CONFIG = defineConfig({
     default: '86400000',
     min: 1,
     dynamic: true,
-    about: "How long a partition retains the state of an inactive producer ID.",
+    about: 'How long a partition retains the state of an inactive producer ID.',
   },
   'replica.high.watermark.checkpoint.interval.ms': {
     type: 'long',
@@ -500,13 +500,13 @@ export const BROKER_CONFIG = defineConfig({
     type: 'int',
     default: '104857600',
     min: 1,
-    about: "Maximum request size; a larger request closes the connection.",
+    about: 'Maximum request size; a larger request closes the connection.',
   },
   'transaction.abort.timed.out.transaction.cleanup.interval.ms': {
     type: 'int',
     default: '10000',
     min: 1,
-    about: "Interval at which timed-out transactions are aborted.",
+    about: 'Interval at which timed-out transactions are aborted.',
   },
   'transaction.max.timeout.ms': {
     type: 'int',
@@ -518,7 +518,7 @@ export const BROKER_CONFIG = defineConfig({
     type: 'boolean',
     default: 'true',
     dynamic: true,
-    about: "Whether the broker verifies that a partition is part of the transaction before appending to it.",
+    about: 'Whether the broker verifies that a partition is part of the transaction before appending to it.',
   },
   'transaction.remove.expired.transaction.cleanup.interval.ms': {
     type: 'int',
@@ -530,7 +530,7 @@ export const BROKER_CONFIG = defineConfig({
     type: 'int',
     default: '1',
     min: 1,
-    about: "min.insync.replicas of __transaction_state.",
+    about: 'min.insync.replicas of __transaction_state.',
   },
   'transaction.state.log.num.partitions': {
     type: 'int',
@@ -542,7 +542,7 @@ export const BROKER_CONFIG = defineConfig({
     type: 'short',
     default: '1',
     min: 1,
-    about: "Replication factor of __transaction_state.",
+    about: 'Replication factor of __transaction_state.',
   },
   'transaction.state.log.segment.bytes': {
     type: 'int',
@@ -559,7 +559,7 @@ export const BROKER_CONFIG = defineConfig({
     type: 'int',
     default: '604800000',
     min: 1,
-    about: "How long the coordinator retains an inactive transactional ID.",
+    about: 'How long the coordinator retains an inactive transactional ID.',
   },
   'unclean.leader.election.enable': {
     type: 'boolean',

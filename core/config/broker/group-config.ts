@@ -43,24 +43,24 @@ export const GROUP_CONFIG = defineConfig({
     type: 'int',
     default: '30000',
     min: 1000,
-    about: "Duration of a record acquisition lock in the share group.",
+    about: 'Duration of a record acquisition lock in the share group.',
   },
   'share.delivery.count.limit': {
     type: 'int',
     default: '5',
     min: 2,
-    about: "Maximum number of delivery attempts for a record in the share group.",
+    about: 'Maximum number of delivery attempts for a record in the share group.',
   },
   'share.partition.max.record.locks': {
     type: 'int',
     default: '2000',
     min: 100,
-    about: "Maximum number of record locks per partition in the share group.",
+    about: 'Maximum number of record locks per partition in the share group.',
   },
   'share.auto.offset.reset': {
     type: 'string',
     default: 'latest',
-    about: "Initial offset of the share group: earliest, latest or by_duration:DURATION.",
+    about: 'Initial offset of the share group: earliest, latest or by_duration:DURATION.',
   },
   'share.isolation.level': {
     type: 'string',
@@ -71,7 +71,7 @@ export const GROUP_CONFIG = defineConfig({
   'share.renew.acknowledge.enable': {
     type: 'boolean',
     default: 'true',
-    about: "Whether members of the share group may renew record locks.",
+    about: 'Whether members of the share group may renew record locks.',
   },
   'share.assignment.interval.ms': {
     type: 'int',

@@ -50,7 +50,7 @@ export function defineMessageFormatConfig(defaultVersion: string): ConfigTable {
     'message.downconversion.enable': {
       type: 'boolean',
       default: 'true',
-      about: "Whether records are down-converted for old consumers. Has no effect in Fencepost.",
+      about: 'Whether records are down-converted for old consumers. Has no effect in Fencepost.',
     },
     'message.format.version': {
       type: 'string',

@@ -14,7 +14,7 @@ export const TOPIC_CONFIG = defineConfig({
     default: 'delete',
     list: 'distinct',
     oneOf: ['compact', 'delete'],
-    about: "Retention policy: delete by age and size, compact by key, or both.",
+    about: 'Retention policy: delete by age and size, compact by key, or both.',
   },
   'compression.gzip.level': {
     type: 'int',
@@ -59,13 +59,13 @@ export const TOPIC_CONFIG = defineConfig({
     type: 'long',
     default: LONG_MAX,
     min: 1,
-    about: "Number of records between fsync calls.",
+    about: 'Number of records between fsync calls.',
   },
   'flush.ms': {
     type: 'long',
     default: LONG_MAX,
     min: 0,
-    about: "Time between fsync calls.",
+    about: 'Time between fsync calls.',
   },
   'follower.replication.throttled.replicas': {
     type: 'list',
@@ -123,7 +123,7 @@ export const TOPIC_CONFIG = defineConfig({
     type: 'string',
     default: 'CreateTime',
     oneOf: ['CreateTime', 'LogAppendTime'],
-    about: "Whether record timestamps are the create time or the log append time.",
+    about: 'Whether record timestamps are the create time or the log append time.',
   },
   'min.cleanable.dirty.ratio': {
     type: 'double',
@@ -131,7 +131,7 @@ export const TOPIC_CONFIG = defineConfig({
     min: 0,
     max: 1,
     hasWholeLimits: true,
-    about: "Minimum ratio of uncompacted bytes that makes a log eligible for compaction.",
+    about: 'Minimum ratio of uncompacted bytes that makes a log eligible for compaction.',
   },
   'min.compaction.lag.ms': {
     type: 'long',
@@ -143,7 +143,7 @@ export const TOPIC_CONFIG = defineConfig({
     type: 'int',
     default: '1',
     min: 1,
-    about: "Minimum number of in-sync replicas for a write with acks=all; capped by the replica count.",
+    about: 'Minimum number of in-sync replicas for a write with acks=all; capped by the replica count.',
   },
   preallocate: {
     type: 'boolean',
@@ -174,7 +174,7 @@ export const TOPIC_CONFIG = defineConfig({
     type: 'long',
     default: '604800000',
     min: -1,
-    about: "Age after which segments are deleted; −1 is no limit.",
+    about: 'Age after which segments are deleted; −1 is no limit.',
   },
   'segment.bytes': {
     type: 'int',

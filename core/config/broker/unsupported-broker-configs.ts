@@ -40,7 +40,7 @@ export const IGNORED_DYNAMIC_CONFIGS: ConfigTable = Object.fromEntries(
         type: type as ConfigType,
         default: null,
         dynamic: true,
-        about: "Accepted and stored, but has no effect in Fencepost.",
+        about: 'Accepted and stored, but has no effect in Fencepost.',
       },
     ]),
   ),

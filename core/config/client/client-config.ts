@@ -18,7 +18,7 @@ export const CLIENT_CONFIG = defineConfig({
     oneOf: ['use_all_dns_ips', 'resolve_canonical_bootstrap_servers_only'],
     about: 'How the names in bootstrap.servers are resolved.',
   },
-  'client.id': { type: 'string', default: '', about: "Client identifier sent with every request." },
+  'client.id': { type: 'string', default: '', about: 'Client identifier sent with every request.' },
   'send.buffer.bytes': {
     type: 'int',
     default: '131072',
@@ -29,13 +29,13 @@ export const CLIENT_CONFIG = defineConfig({
     type: 'long',
     default: '50',
     min: 0,
-    about: "Initial backoff before reconnecting to a broker; doubles with each failure.",
+    about: 'Initial backoff before reconnecting to a broker; doubles with each failure.',
   },
   'reconnect.backoff.max.ms': {
     type: 'long',
     default: '1000',
     min: 0,
-    about: "Maximum backoff before reconnecting to a broker.",
+    about: 'Maximum backoff before reconnecting to a broker.',
   },
   'retry.backoff.ms': {
     type: 'long',
@@ -52,7 +52,7 @@ export const CLIENT_CONFIG = defineConfig({
   'enable.metrics.push': {
     type: 'boolean',
     default: 'true',
-    about: "Whether the client pushes metrics to the cluster (KIP-714).",
+    about: 'Whether the client pushes metrics to the cluster (KIP-714).',
   },
   'request.timeout.ms': {
     type: 'int',
@@ -64,7 +64,7 @@ export const CLIENT_CONFIG = defineConfig({
     type: 'long',
     default: '300000',
     min: 0,
-    about: "Maximum age of metadata before it is refreshed.",
+    about: 'Maximum age of metadata before it is refreshed.',
   },
   'metrics.sample.window.ms': {
     type: 'long',
@@ -82,13 +82,13 @@ export const CLIENT_CONFIG = defineConfig({
     type: 'string',
     default: 'INFO',
     oneOf: ['INFO', 'DEBUG', 'TRACE'],
-    about: "Highest recording level for metrics.",
+    about: 'Highest recording level for metrics.',
   },
   'metric.reporters': {
     type: 'list',
     default: 'org.apache.kafka.common.metrics.JmxReporter',
     list: 'distinct',
-    about: "Metrics reporter classes.",
+    about: 'Metrics reporter classes.',
   },
   'socket.connection.setup.timeout.ms': {
     type: 'long',
@@ -103,7 +103,7 @@ export const CLIENT_CONFIG = defineConfig({
   'connections.max.idle.ms': {
     type: 'long',
     default: '540000',
-    about: "Idle time after which a connection is closed.",
+    about: 'Idle time after which a connection is closed.',
   },
   'security.protocol': {
     type: 'string',
@@ -118,13 +118,13 @@ export const CLIENT_CONFIG = defineConfig({
     default: 'rebootstrap',
     oneOf: ['REBOOTSTRAP', 'NONE'],
     isAnyCase: true,
-    about: "Whether the client bootstraps again when no known broker is available.",
+    about: 'Whether the client bootstraps again when no known broker is available.',
   },
   'metadata.recovery.rebootstrap.trigger.ms': {
     type: 'long',
     default: '300000',
     min: 0,
-    about: "Time without metadata after which the client bootstraps again.",
+    about: 'Time without metadata after which the client bootstraps again.',
   },
   'config.providers': {
     type: 'list',

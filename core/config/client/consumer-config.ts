@@ -20,7 +20,7 @@ export const CONSUMER_CONFIG = defineConfig({
   'group.id': {
     type: 'string',
     default: null,
-    about: "ID of the consumer group, used for partition assignment and committed offsets.",
+    about: 'ID of the consumer group, used for partition assignment and committed offsets.',
   },
   'group.instance.id': {
     type: 'string',
@@ -49,7 +49,7 @@ export const CONSUMER_CONFIG = defineConfig({
   'enable.auto.commit': {
     type: 'boolean',
     default: 'true',
-    about: "Whether offsets are committed periodically and when partitions are revoked.",
+    about: 'Whether offsets are committed periodically and when partitions are revoked.',
   },
   'auto.commit.interval.ms': {
     type: 'int',
@@ -61,13 +61,13 @@ export const CONSUMER_CONFIG = defineConfig({
   'client.rack': {
     type: 'string',
     default: '',
-    about: "Rack of this client, used to fetch from the nearest replica.",
+    about: 'Rack of this client, used to fetch from the nearest replica.',
   },
   'max.partition.fetch.bytes': {
     type: 'int',
     default: '1048576',
     min: 0,
-    about: "Maximum bytes per partition in a Fetch response; the first batch is returned even if larger.",
+    about: 'Maximum bytes per partition in a Fetch response; the first batch is returned even if larger.',
   },
   'send.buffer.bytes': CLIENT_CONFIG['send.buffer.bytes'],
   'receive.buffer.bytes': {
@@ -76,12 +76,17 @@ export const CONSUMER_CONFIG = defineConfig({
     min: -1,
     about: 'TCP receive buffer (SO_RCVBUF); -1 leaves it to the operating system.',
   },
-  'fetch.min.bytes': { type: 'int', default: '1', min: 0, about: "Minimum amount of data that the broker waits for before responding to a fetch." },
+  'fetch.min.bytes': {
+    type: 'int',
+    default: '1',
+    min: 0,
+    about: 'Minimum amount of data that the broker waits for before responding to a fetch.',
+  },
   'fetch.max.bytes': {
     type: 'int',
     default: '52428800',
     min: 0,
-    about: "Maximum size of a Fetch response; the first batch is returned even if larger.",
+    about: 'Maximum size of a Fetch response; the first batch is returned even if larger.',
   },
   'fetch.max.wait.ms': {
     type: 'int',
@@ -109,20 +114,20 @@ export const CONSUMER_CONFIG = defineConfig({
     type: 'class',
     default: null,
     isRequired: true,
-    about: "Deserializer class for keys.",
+    about: 'Deserializer class for keys.',
   },
   'value.deserializer': {
     type: 'class',
     default: null,
     isRequired: true,
-    about: "Deserializer class for values.",
+    about: 'Deserializer class for values.',
   },
   'request.timeout.ms': CLIENT_CONFIG['request.timeout.ms'],
   'default.api.timeout.ms': {
     type: 'int',
     default: '60000',
     min: 0,
-    about: "Default timeout of API calls that do not specify one.",
+    about: 'Default timeout of API calls that do not specify one.',
   },
   'socket.connection.setup.timeout.ms': CLIENT_CONFIG['socket.connection.setup.timeout.ms'],
   'socket.connection.setup.timeout.max.ms': CLIENT_CONFIG['socket.connection.setup.timeout.max.ms'],
@@ -131,9 +136,14 @@ export const CONSUMER_CONFIG = defineConfig({
     type: 'list',
     default: '',
     list: 'distinct',
-    about: "Interceptor classes, called for each record produced or consumed.",
+    about: 'Interceptor classes, called for each record produced or consumed.',
   },
-  'max.poll.records': { type: 'int', default: '500', min: 1, about: 'Maximum number of records that one poll returns.' },
+  'max.poll.records': {
+    type: 'int',
+    default: '500',
+    min: 1,
+    about: 'Maximum number of records that one poll returns.',
+  },
   'max.poll.interval.ms': {
     type: 'int',
     default: '300000',
@@ -143,7 +153,7 @@ export const CONSUMER_CONFIG = defineConfig({
   'exclude.internal.topics': {
     type: 'boolean',
     default: 'true',
-    about: "Whether pattern subscriptions exclude internal topics.",
+    about: 'Whether pattern subscriptions exclude internal topics.',
   },
   'internal.throw.on.fetch.stable.offset.unsupported': {
     type: 'boolean',
@@ -159,14 +169,14 @@ export const CONSUMER_CONFIG = defineConfig({
   'allow.auto.create.topics': {
     type: 'boolean',
     default: 'true',
-    about: "Whether subscribing to a missing topic creates it, if the broker allows it too.",
+    about: 'Whether subscribing to a missing topic creates it, if the broker allows it too.',
   },
   'group.protocol': {
     type: 'string',
     default: 'classic',
     oneOf: ['CONSUMER', 'CLASSIC'],
     isAnyCase: true,
-    about: "Group rebalance protocol: classic or consumer.",
+    about: 'Group rebalance protocol: classic or consumer.',
   },
   'group.remote.assignor': {
     type: 'string',

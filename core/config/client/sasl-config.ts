@@ -19,7 +19,7 @@ export const SASL_CONFIG = defineConfig({
   'sasl.kerberos.ticket.renew.jitter': {
     type: 'double',
     default: '0.05',
-    about: "Random jitter added to the renewal time.",
+    about: 'Random jitter added to the renewal time.',
   },
   'sasl.kerberos.min.time.before.relogin': {
     type: 'long',
@@ -38,7 +38,7 @@ export const SASL_CONFIG = defineConfig({
     default: '0.05',
     min: 0,
     max: 0.25,
-    about: "Random jitter added to the renewal time.",
+    about: 'Random jitter added to the renewal time.',
   },
   'sasl.login.refresh.min.period.seconds': {
     type: 'short',
@@ -59,14 +59,14 @@ export const SASL_CONFIG = defineConfig({
   'sasl.client.callback.handler.class': {
     type: 'class',
     default: null,
-    about: "SASL client callback handler class.",
+    about: 'SASL client callback handler class.',
   },
   'sasl.login.callback.handler.class': {
     type: 'class',
     default: null,
-    about: "SASL login callback handler class.",
+    about: 'SASL login callback handler class.',
   },
-  'sasl.login.class': { type: 'class', default: null, about: "Class that implements the Login interface." },
+  'sasl.login.class': { type: 'class', default: null, about: 'Class that implements the Login interface.' },
   'sasl.login.connect.timeout.ms': {
     type: 'int',
     default: null,
@@ -75,7 +75,7 @@ export const SASL_CONFIG = defineConfig({
   'sasl.login.read.timeout.ms': {
     type: 'int',
     default: null,
-    about: "Read timeout for the authentication provider.",
+    about: 'Read timeout for the authentication provider.',
   },
   'sasl.login.retry.backoff.max.ms': {
     type: 'long',
@@ -97,7 +97,7 @@ export const SASL_CONFIG = defineConfig({
     default: 'org.apache.kafka.common.security.oauthbearer.DefaultJwtValidator',
     about: 'Class that checks tokens.',
   },
-  'sasl.oauthbearer.scope': { type: 'string', default: null, about: "OAuth scope to request." },
+  'sasl.oauthbearer.scope': { type: 'string', default: null, about: 'OAuth scope to request.' },
   'sasl.oauthbearer.client.credentials.client.id': {
     type: 'string',
     default: null,
@@ -113,7 +113,7 @@ export const SASL_CONFIG = defineConfig({
     default: 'RS256',
     oneOf: ['ES256', 'RS256'],
     isAnyCase: true,
-    about: "Algorithm used to sign the assertion.",
+    about: 'Algorithm used to sign the assertion.',
   },
   'sasl.oauthbearer.assertion.claim.aud': {
     type: 'string',
@@ -125,7 +125,7 @@ export const SASL_CONFIG = defineConfig({
     default: '300',
     min: 0,
     max: 86400,
-    about: "Lifetime of the assertion.",
+    about: 'Lifetime of the assertion.',
   },
   'sasl.oauthbearer.assertion.claim.iss': {
     type: 'string',
@@ -142,14 +142,18 @@ export const SASL_CONFIG = defineConfig({
     default: '60',
     min: 0,
     max: 3600,
-    about: "Number of seconds in the past from which the assertion is valid.",
+    about: 'Number of seconds in the past from which the assertion is valid.',
   },
   'sasl.oauthbearer.assertion.claim.sub': {
     type: 'string',
     default: null,
     about: 'The sub claim of the assertion.',
   },
-  'sasl.oauthbearer.assertion.file': { type: 'string', default: null, about: "File that contains a pre-generated assertion." },
+  'sasl.oauthbearer.assertion.file': {
+    type: 'string',
+    default: null,
+    about: 'File that contains a pre-generated assertion.',
+  },
   'sasl.oauthbearer.assertion.private.key.file': {
     type: 'string',
     default: null,
@@ -175,7 +179,11 @@ export const SASL_CONFIG = defineConfig({
     default: 'sub',
     about: 'Name of the claim with the subject.',
   },
-  'sasl.oauthbearer.token.endpoint.url': { type: 'string', default: null, about: "URL of the OAuth token endpoint." },
+  'sasl.oauthbearer.token.endpoint.url': {
+    type: 'string',
+    default: null,
+    about: 'URL of the OAuth token endpoint.',
+  },
   'sasl.oauthbearer.jwks.endpoint.url': {
     type: 'string',
     default: null,
@@ -184,22 +192,22 @@ export const SASL_CONFIG = defineConfig({
   'sasl.oauthbearer.jwks.endpoint.refresh.ms': {
     type: 'long',
     default: '3600000',
-    about: "Refresh interval of the JWKS cache.",
+    about: 'Refresh interval of the JWKS cache.',
   },
   'sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms': {
     type: 'long',
     default: '10000',
-    about: "Maximum backoff between JWKS retrieval attempts.",
+    about: 'Maximum backoff between JWKS retrieval attempts.',
   },
   'sasl.oauthbearer.jwks.endpoint.retry.backoff.ms': {
     type: 'long',
     default: '100',
-    about: "Initial backoff between JWKS retrieval attempts.",
+    about: 'Initial backoff between JWKS retrieval attempts.',
   },
   'sasl.oauthbearer.clock.skew.seconds': {
     type: 'int',
     default: '30',
-    about: "Allowed clock skew relative to the OAuth provider.",
+    about: 'Allowed clock skew relative to the OAuth provider.',
   },
   'sasl.oauthbearer.expected.audience': {
     type: 'list',

@@ -44,6 +44,14 @@ export const SSL_CONFIG = defineConfig({
     default: 'https',
     about: "How the broker's name is checked against its certificate.",
   },
-  'ssl.secure.random.implementation': { type: 'string', default: null, about: "SecureRandom implementation for TLS." },
-  'ssl.engine.factory.class': { type: 'class', default: null, about: "SslEngineFactory implementation class." },
+  'ssl.secure.random.implementation': {
+    type: 'string',
+    default: null,
+    about: 'SecureRandom implementation for TLS.',
+  },
+  'ssl.engine.factory.class': {
+    type: 'class',
+    default: null,
+    about: 'SslEngineFactory implementation class.',
+  },
 });

@@ -95,7 +95,7 @@ function replayBatch(
   if (relativeOffset < 0) {
     throw new LogDirectoryError(
       'unreadable',
-      `${segment.path}: the batch at byte ${position} ends at offset ${getLastOffset(batch)}, before its segment. Kafka also fails to start, with: Split operation is only permitted for segments with overflow. Move the file away, or take the partition from a copy`,
+      `${segment.path}: the batch at byte ${position} ends at offset ${getLastOffset(batch)}, before its segment. Kafka also fails to start, with: Split operation is only permitted for segments with overflow. Move the file elsewhere, or restore the partition from a backup`,
     );
   }
   if (relativeOffset > RELATIVE_OFFSET_MAX) {

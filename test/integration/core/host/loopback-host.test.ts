@@ -115,7 +115,7 @@ describe('malformed requests', () => {
     ['below a file, deeper', '/assets/index.js/x.js'],
     ['of a folder', '/assets.js'],
     ['longer than a name may be', `/${'a'.repeat(300)}.js`],
-    ['that is no text', '/%ff.js'],
+    ['that is not text', '/%ff.js'],
   ])('returns 404 and keeps serving for a path %s', async (_, path) => {
     expect((await get(path)).status).toBe(404);
     expect((await get('/')).status).toBe(200);

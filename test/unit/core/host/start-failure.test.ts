@@ -11,23 +11,27 @@ function createSystemError(code: string, more: object = {}): Error {
 describe('lab startup error messages', () => {
   it.each<readonly [what: string, error: Error, names: string]>([
     ['the port is taken', createSystemError('EADDRINUSE', { syscall: 'listen' }), '1'],
-    ['the port is refused', createSystemError('EACCES', { syscall: 'listen' }), '1'],
+    ['access to the port is denied', createSystemError('EACCES', { syscall: 'listen' }), '1'],
     ['the directory is in use', new LogDirectoryError('locked', '/data is in use by process 41'), '41'],
     [
-      'the directory is in use by nobody knows whom',
+      'the directory is locked by an unknown process',
       new LogDirectoryError('locked', '/data is in use'),
       '/data',
     ],
-    ['it is a file', new LogDirectoryError('notALogDirectory', '/data is not a directory'), '/data'],
+    ['the path is a file', new LogDirectoryError('notALogDirectory', '/data is not a directory'), '/data'],
     [
-      'it is something else',
+      'the path is not a log directory',
       new LogDirectoryError(
         'notALogDirectory',
         '/data is not a Kafka log directory: it has no meta.properties and is not empty',
       ),
       '/data',
     ],
-    ['it is damaged', new LogDirectoryError('unreadable', '/data/x is damaged: it is not JSON'), '/data/x'],
+    [
+      'the directory is corrupt',
+      new LogDirectoryError('unreadable', '/data/x is corrupt: it is not JSON'),
+      '/data/x',
+    ],
     ...['EROFS', 'ENOSPC', 'EDQUOT', 'EACCES', 'EMFILE', 'EIO'].map(
       (code) => [`the disk says ${code}`, createSystemError(code), '/data'] as const,
     ),

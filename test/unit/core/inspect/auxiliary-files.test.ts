@@ -120,12 +120,7 @@ describe('corrupt auxiliary files', () => {
   };
   const cases: readonly (readonly [string, string, () => Buffer | string, string])[] = [
     ['an index that is not sorted', `${SEGMENT}.index`, () => buildIndex([6, 481], [3, 243]), 'not sorted'],
-    [
-      'an index that points behind the log',
-      `${SEGMENT}.index`,
-      () => buildIndex([6, 900_000]),
-      'byte 900000',
-    ],
+    ['an index that points past the log', `${SEGMENT}.index`, () => buildIndex([6, 900_000]), 'byte 900000'],
     [
       'an index into the middle of a batch',
       `${SEGMENT}.index`,
@@ -133,7 +128,7 @@ describe('corrupt auxiliary files', () => {
       'no batch begins',
     ],
     [
-      'an index behind its offset',
+      'an index entry positioned after its offset',
       `${SEGMENT}.index`,
       () => buildIndex([5, 481]),
       'batch of offset 6 begins',
@@ -141,7 +136,7 @@ describe('corrupt auxiliary files', () => {
     ['an index of an odd size', `${SEGMENT}.index`, () => Buffer.alloc(13), 'multiple of 8'],
     ['a time index of an odd size', `${SEGMENT}.timeindex`, () => Buffer.alloc(13), 'multiple of 12'],
     [
-      'a cut transaction index',
+      'a truncated transaction index',
       `${SEGMENT}.txnindex`,
       () => truncate(`${SEGMENT}.txnindex`, 5),
       'multiple of 34',
@@ -154,14 +149,14 @@ describe('corrupt auxiliary files', () => {
       'CRC is no longer valid',
     ],
     [
-      'a cut snapshot',
+      'a truncated producer snapshot',
       '00000000000000000024.snapshot',
       () => truncate('00000000000000000024.snapshot', 3),
       'snapshot is cut',
     ],
     ['a malformed checkpoint', 'leader-epoch-checkpoint', () => '0\n1\nzero 0\n', 'line 3'],
     ['a checkpoint without all entries', 'leader-epoch-checkpoint', () => '0\n2\n0 0\n', 'file says 2'],
-    ['a topic id that is none', 'partition.metadata', () => 'version: 0\ntopic_id: me', 'topic_id'],
+    ['an invalid topic ID', 'partition.metadata', () => 'version: 0\ntopic_id: me', 'topic_id'],
   ];
   test.each(cases)('reports %s', async (_, name, contents, reason) => {
     const file = write(name, contents());

@@ -176,7 +176,7 @@ describe('corruption and its observed effect on Kafka', () => {
       { kind: 'magic', cleanStart: 'readers-fail', uncleanStart: 'readers-fail' },
     ],
     [
-      'a batch that is cut',
+      'a truncated batch',
       () => changed(`${findNewestSegment()}.log`, (bytes) => bytes.subarray(0, -5)),
       { kind: 'cut', cleanStart: 'end-falls', uncleanStart: 'truncates' },
     ],

@@ -86,7 +86,7 @@ describe('reading a page of a large segment', () => {
       (index: Buffer, at: number) => index.writeInt32BE(index.readInt32BE(at + 4) + 5, at + 4),
     ],
     [
-      'behind the offset',
+      'past the offset',
       (index: Buffer, at: number) => index.writeInt32BE(index.readInt32BE(at + 4) + 200_000, at + 4),
     ],
     ['past the end', (index: Buffer, at: number) => index.writeInt32BE(2 ** 31 - 1, at + 4)],

@@ -174,9 +174,9 @@ describe('directory entries that are not regular files', () => {
   const SPECIAL =
     'it cannot be read: it is a pipe, a socket or a device where Kafka has a file; move it away';
   test.for<[string, (path: string) => void, string]>([
-    ['a link that leads nowhere', (path) => fs.symlinkSync('/nowhere/at/all', path), DANGLING_LINK],
+    ['a dangling link', (path) => fs.symlinkSync('/nowhere/at/all', path), DANGLING_LINK],
     [
-      'a link that leads to itself',
+      'a circular link',
       (path) => fs.symlinkSync(path, path),
       'it cannot be read: it is a link that leads back to itself; remove it, or let it lead to the file',
     ],

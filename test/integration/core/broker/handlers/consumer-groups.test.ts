@@ -88,7 +88,7 @@ describe('a broker that serves the consumer protocol', () => {
       { subscribedTopicNames: null },
       'Either SubscribedTopicNames or SubscribedTopicRegex must be non-null when (re-)joining.',
     ],
-    ['an epoch that is none', { memberEpoch: -3 }, 'MemberEpoch is invalid.'],
+    ['an invalid epoch', { memberEpoch: -3 }, 'MemberEpoch is invalid.'],
     ['no instance id to leave for a while', { memberEpoch: -2 }, "InstanceId can't be null."],
   ])('rejects a heartbeat with %s', async (_, body, problem) => {
     const { errorCode: code, errorMessage } = await sendHeartbeat(body);

@@ -68,8 +68,8 @@ describe('DescribeTopicPartitions', () => {
   test.each([
     ['before the first partition', 'm03', -1],
     ['in no topic', '', 0],
-    ['in a topic that was not asked for', 'm02', 0],
-    ['behind the last topic', 'zzz', 0],
+    ['in a topic that was not requested', 'm02', 0],
+    ['after the last topic', 'zzz', 0],
   ])('rejects every requested topic for a cursor %s', async (_, topic, partition) => {
     expect(await describePage(['m03', 'm00', 'm00'], 4, [topic, partition])).toEqual({
       topics: [

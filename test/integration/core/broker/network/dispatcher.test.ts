@@ -43,10 +43,10 @@ describe('malformed requests', () => {
     ['a version that is too new', encodeRawRequest(0, 99, '00')],
     ['a negative version', encodeRawRequest(3, -1)],
     ['InitProducerId v6', encodeRawRequest(22, 6, '00')],
-    ['a body that is cut off', encodeRawRequest(26, 0, '0003')],
-    ['an array that cannot be that long', encodeRawRequest(3, 1, '7fffffff')],
+    ['a truncated body', encodeRawRequest(26, 0, '0003')],
+    ['an impossible array length', encodeRawRequest(3, 1, '7fffffff')],
     ['a null where none may be', encodeRawRequest(26, 0, 'ffff')],
-    ['tags that run over the end', encodeRawRequest(26, 5, '01050a')],
+    ['tags that exceed the frame', encodeRawRequest(26, 5, '01050a')],
   ])('closes the connection on %s', async (_, hex) => {
     const client = await harness.connect();
     client.sendRawFrame(hex);

@@ -37,7 +37,7 @@ describe('the embedded consumer protocol', () => {
     ['nothing', ''],
     ['one byte', '00'],
     ['a text', 'metadata'],
-    ['topics that end early', '\0\0\0\0\0\x02\0\x01t'],
+    ['a truncated topic list', '\0\0\0\0\0\x02\0\x01t'],
   ])('returns undefined for malformed input: %s', (_, text) => {
     expect(readSubscription(Buffer.from(text))).toBeUndefined();
     expect(readSubscribedTopics(Buffer.from(text))).toBeUndefined();

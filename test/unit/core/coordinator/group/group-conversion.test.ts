@@ -102,12 +102,12 @@ describe('a classic group', () => {
 
   test.each([
     [
-      'in which nobody reads topics',
+      'with no topic subscriptions',
       { protocolType: 'connect' },
       'the group does not use the consumer embedded protocol',
     ],
     [
-      'whose members say nonsense',
+      'with malformed member metadata',
       { protocols: [{ name: 'range', metadata: Buffer.from('m') }] },
       'the embedded consumer protocol is malformed',
     ],
@@ -194,7 +194,7 @@ describe('members of the classic protocol in a consumer group', () => {
   test.each([
     ['another protocol type', { protocolType: 'connect' }, 'INCONSISTENT_GROUP_PROTOCOL'],
     [
-      'a protocol that another does not know',
+      'a protocol that another member does not support',
       { protocols: [{ name: 'sticky', metadata: SUBSCRIPTION }] },
       'INCONSISTENT_GROUP_PROTOCOL',
     ],

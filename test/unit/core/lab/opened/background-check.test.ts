@@ -110,15 +110,15 @@ const TIME_INDEX = { entrySize: 12, entries: 7 };
 const CORRUPTION_CASES: {
   readonly [name: string]: readonly [damage: () => void, expected: readonly string[]];
 } = {
-  'the last batch is cut': [
+  'the last batch is truncated': [
     () => truncate('27.log', 225),
     ['27.log cut at 175: end-falls, truncates', '27.index: unnoticed, rebuilt'],
   ],
-  'the header of the last batch is cut': [
+  'the last batch header is truncated': [
     () => truncate('27.log', 180),
     ['27.log cut at 175: end-falls, truncates', '27.index: unnoticed, rebuilt'],
   ],
-  'a segment in the middle is cut': [
+  'a middle segment is truncated': [
     () => truncate('9.log', 1235),
     ['9.log cut at 1185: readers-skip, truncates', '9.index: unnoticed, rebuilt'],
   ],
@@ -147,19 +147,19 @@ const CORRUPTION_CASES: {
     () => flipBits('27.log', 191, 1),
     ['27.log magic at 175: readers-fail, readers-fail', '27.index: unnoticed, rebuilt'],
   ],
-  'zeros behind the end': [
+  'trailing zeros': [
     () => append('27.log', Buffer.alloc(4096)),
     ['27.log zeros at 350: does-not-start, truncates'],
   ],
-  'fewer zeros behind the end than a header has': [
+  'trailing zeros shorter than a header': [
     () => append('27.log', Buffer.alloc(17)),
     ['27.log cut at 350: end-falls, truncates'],
   ],
-  'garbage behind the end': [
+  'trailing garbage': [
     () => append('27.log', Buffer.alloc(300, 0x9b)),
     ['27.log length at 350: does-not-start, truncates'],
   ],
-  'the last batch stands twice': [
+  'the last batch is duplicated': [
     () => editFile('27.log', (bytes) => Buffer.concat([bytes, bytes.subarray(175)])),
     ['27.log order at 350: unnoticed, unnoticed'],
   ],
@@ -188,7 +188,7 @@ const CORRUPTION_CASES: {
   ],
   'an index is missing': [() => remove('9.index'), ['9.index: rebuilt, rebuilt']],
   'a time index is missing': [() => remove('9.timeindex'), ['9.timeindex: rebuilt, rebuilt']],
-  'the newest snapshot is damaged': [
+  'the newest producer snapshot is corrupt': [
     () => flipBits('29.snapshot', 20, 1),
     ['29.snapshot: older-snapshot, rebuilt'],
   ],
@@ -196,7 +196,7 @@ const CORRUPTION_CASES: {
     () => flipBits('29.snapshot', 1, 2),
     ['29.snapshot: older-snapshot, rebuilt'],
   ],
-  'a transaction index is cut': [
+  'a transaction index is truncated': [
     () => truncate('0.txnindex', 20),
     ['0.txnindex: aborted-delivered, rebuilt'],
   ],

@@ -48,7 +48,7 @@ function segments(found: PartitionLog): number[] {
 const ALL = [0, 9, 18, 27];
 
 interface CorruptionCase {
-  readonly damage: string;
+  readonly corruption: string;
   readonly inflict: () => void;
   /** Log end offset that Kafka 4.3.1 recovers to. */
   readonly logEndOffset: number;
@@ -57,68 +57,73 @@ interface CorruptionCase {
 
 const CASES: readonly CorruptionCase[] = [
   {
-    damage: 'the last batch is cut',
+    corruption: 'the last batch is truncated',
     inflict: () => truncateSync(log(27), 225),
     logEndOffset: 28,
     segments: ALL,
   },
-  { damage: 'a header is cut', inflict: () => truncateSync(log(27), 180), logEndOffset: 28, segments: ALL },
   {
-    damage: 'a batch of a middle segment is cut',
+    corruption: 'a header is truncated',
+    inflict: () => truncateSync(log(27), 180),
+    logEndOffset: 28,
+    segments: ALL,
+  },
+  {
+    corruption: 'a batch of a middle segment is truncated',
     inflict: () => truncateSync(log(9), 1235),
     logEndOffset: 17,
     segments: [0, 9],
   },
   {
-    damage: 'a bit of the last body is flipped',
+    corruption: 'a bit of the last body is flipped',
     inflict: () => flip(log(27), 255, 0x10),
     logEndOffset: 28,
     segments: ALL,
   },
   {
-    damage: 'a bit of a middle body is flipped',
+    corruption: 'a bit of a middle body is flipped',
     inflict: () => flip(log(9), 423, 0x10),
     logEndOffset: 11,
     segments: [0, 9],
   },
   {
-    damage: 'a bit of a checksum is flipped',
+    corruption: 'a bit of a checksum is flipped',
     inflict: () => flip(log(27), 193, 0x01),
     logEndOffset: 28,
     segments: ALL,
   },
   {
-    damage: 'a length is far too long',
+    corruption: 'a length is far too long',
     inflict: () => flip(log(27), 184, 0x08),
     logEndOffset: 28,
     segments: ALL,
   },
   {
-    damage: 'a length is off by four',
+    corruption: 'a length is off by four',
     inflict: () => flip(log(27), 186, 0x04),
     logEndOffset: 28,
     segments: ALL,
   },
   {
-    damage: 'zeros follow the end',
+    corruption: 'zeros follow the end',
     inflict: () => appendFileSync(log(27), Buffer.alloc(4096)),
     logEndOffset: 29,
     segments: ALL,
   },
   {
-    damage: 'garbage follows the end',
+    corruption: 'garbage follows the end',
     inflict: () => appendFileSync(log(27), Buffer.alloc(300, 0x5a)),
     logEndOffset: 29,
     segments: ALL,
   },
   {
-    damage: 'the last segment is empty',
+    corruption: 'the last segment is empty',
     inflict: () => truncateSync(log(27), 0),
     logEndOffset: 27,
     segments: ALL,
   },
   {
-    damage: 'all other files are empty',
+    corruption: 'all other files are empty',
     inflict: () => {
       for (const base of ['00', '09', '18', '27']) {
         for (const kind of ['index', 'timeindex']) truncateSync(file(`${'0'.repeat(18)}${base}.${kind}`), 0);
@@ -130,7 +135,7 @@ const CASES: readonly CorruptionCase[] = [
     segments: ALL,
   },
   {
-    damage: 'a snapshot does not fit its checksum',
+    corruption: 'a snapshot does not fit its checksum',
     inflict: () => flip(file(`${'0'.repeat(18)}29.snapshot`), 20, 1),
     logEndOffset: 29,
     segments: ALL,
@@ -139,7 +144,7 @@ const CASES: readonly CorruptionCase[] = [
 
 describe('recovery after an unclean shutdown', () => {
   test.each(CASES)(
-    'when $damage, the log ends at $logEndOffset',
+    'when $corruption, the log ends at $logEndOffset',
     async ({ inflict, logEndOffset, segments: bases }) => {
       inflict();
       crash();

@@ -131,8 +131,8 @@ describe('reading the records of a batch', () => {
     ['a header without a key', '100000000101020101', 1, 'header key must not be null'],
     ['a varint without an end', 'ffffffffffff', 1, 'varint longer than 5 bytes'],
     ['a timestamp without an end', '1c00ffffffffffffffffffff010000', 1, 'varlong longer than 10 bytes'],
-    ['bytes behind the last record', '0c00000001010000', 1, '1 bytes are left behind 1 records'],
-    ['fewer records than the header says', '0c000000010100', 2, 'varint is cut'],
+    ['bytes after the last record', '0c00000001010000', 1, '1 bytes are left behind 1 records'],
+    ['fewer records than the header declares', '0c000000010100', 2, 'varint is cut'],
     ['a negative count', '', -5, 'batch claims -5 records'],
   ])('rejects %s', (_what, hex, count, message) => {
     const batch = wrapRecords(hex, count);

@@ -199,8 +199,8 @@ describe('offsets in a consumer group', () => {
     ['the member at its epoch', 'a', 2, 'NONE'],
     ['the member at another epoch', 'a', 1, 'STALE_MEMBER_EPOCH'],
     ['a stranger', 'x', 2, 'UNKNOWN_MEMBER_ID'],
-    ['whoever does not say', null, -1, 'NONE'],
-    ['nobody at an epoch', null, 2, 'UNKNOWN_SERVER_ERROR'],
+    ['no member ID or epoch', null, -1, 'NONE'],
+    ['an epoch without a member ID', null, 2, 'UNKNOWN_SERVER_ERROR'],
   ] as const)('validates an OffsetFetch from %s (member ID %s)', (_, memberId, memberEpoch, error) => {
     const request = {
       groupId: 'g',
