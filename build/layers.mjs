@@ -20,7 +20,7 @@ export const LAYERS = {
   ],
   'core/broker': [...protocolAndBelow, 'core/log', 'core/coordinator'],
   'core/client': protocolAndBelow,
-  'core/lab-api': ['core/base', 'core/events'],
+  'core/lab-api': ['core/base', 'core/protocol', 'core/events'],
   'core/platform': ['core/base'],
   'core/lab': [
     ...protocolAndBelow,

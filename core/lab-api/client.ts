@@ -2,6 +2,7 @@ import type { Cancel } from '#core/base/clock.ts';
 import type { EventBatch } from '#core/events/event-feed.ts';
 import type { CallName, InputOf, OutputOf } from './contract.ts';
 import { LabError, labError } from './lab-error.ts';
+import { labMessage } from './lab-messages.ts';
 import type { LabTransport, ServerMessage, WindowMessage } from './transport.ts';
 
 interface PendingCall {
@@ -102,5 +103,5 @@ export class LabClient {
 }
 
 function createDisconnectedError(): LabError {
-  return labError('DISCONNECTED', 'The lab is gone.', 'Start Fencepost again.');
+  return labError('DISCONNECTED', labMessage('lab.disconnected'), 'hint.restartApp');
 }

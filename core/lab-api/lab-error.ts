@@ -1,34 +1,34 @@
-import { parseMessage } from './message.ts';
+import { type Message, MessageError } from '#core/base/message.ts';
+import type { LabErrorCode } from './lab-error-code.ts';
+import { labMessage } from './lab-messages.ts';
 import type { LabFailure } from './views/lab-views.ts';
 
 /** A failed lab call, with a message and a hint for the user. */
-export class LabError extends Error {
+export class LabError extends MessageError {
   override readonly name = 'LabError';
   readonly failure: LabFailure;
 
   constructor(failure: LabFailure) {
-    super(failure.message);
+    super(failure.says.message);
     this.failure = failure;
   }
 }
 
-/**
- * Creates an error that originates in the lab. `message` and `hint` must match English templates in
- * core/lab-api/messages to be translated.
- *
- * @param code An error code in UPPER_SNAKE_CASE.
- * @param hint The suggested remedy.
- */
-export function labError(code: string, message: string, hint: string | null = null): LabError {
-  return new LabError(createLabFailure({ code, exception: null, message, hint }));
+type HintKey = Extract<keyof typeof labMessage.templates, `hint.${string}`>;
+
+/** Creates an error that originates in the lab, optionally with a suggested remedy. */
+export function labError(code: LabErrorCode, message: Message, hint?: HintKey): LabError {
+  return new LabError(
+    createLabFailure({ code, exception: null, message, hint: hint === undefined ? null : labMessage(hint) }),
+  );
 }
 
-/** Adds the translatable forms of a failure's message and hint. */
-export function createLabFailure(failure: Omit<LabFailure, 'says'>): LabFailure {
-  const { message, hint } = failure;
-  const messages = {
-    message: parseMessage(message, 'failure'),
-    hint: hint === null ? null : parseMessage(hint, 'hint'),
-  };
-  return { ...failure, says: messages };
+/** Creates a failure from its translatable message and hint. */
+export function createLabFailure({
+  code,
+  exception,
+  message,
+  hint,
+}: Pick<LabFailure, 'code' | 'exception'> & LabFailure['says']): LabFailure {
+  return { code, exception, message: message.text, hint: hint?.text ?? null, says: { message, hint } };
 }

@@ -12,18 +12,13 @@ import {
   SIDE_SENTENCES,
   UNREADABLE_SENTENCES,
 } from './messages/damage-sentences.ts';
-import { FAILURE_SENTENCES, HINT_SENTENCES } from './messages/failure-sentences.ts';
-import { KAFKA_ERROR_SENTENCES } from './messages/kafka-error-sentences.ts';
-import { LATER_KAFKA_ERROR_SENTENCES } from './messages/later-kafka-error-sentences.ts';
 import { PACK_SENTENCES } from './messages/pack-sentences.ts';
 
 const TABLES = {
   damage: { ...DAMAGE_SENTENCES, ...DECODE_SENTENCES },
   side: SIDE_SENTENCES,
   bytes: { ...DAMAGE_SENTENCES, ...DECODE_SENTENCES, ...SIDE_SENTENCES },
-  failure: FAILURE_SENTENCES,
-  hint: HINT_SENTENCES,
-  pack: { ...PACK_SENTENCES, ...FAILURE_SENTENCES, ...UNREADABLE_SENTENCES },
+  pack: { ...PACK_SENTENCES, ...UNREADABLE_SENTENCES },
 } as const;
 
 /** Selects the table of templates to match against. */
@@ -33,14 +28,7 @@ export type MessageCategory = keyof typeof TABLES;
 export const LAB_MESSAGES = {
   ...TABLES.damage,
   ...TABLES.side,
-  ...TABLES.hint,
   ...TABLES.pack,
-  ...KAFKA_ERROR_SENTENCES,
-  ...LATER_KAFKA_ERROR_SENTENCES,
-  /** A Kafka error code and name, with its description or error message. */
-  'lab.kafka': '{code} {name}: {reason}',
-  /** Untranslated text from Kafka, the operating system or a library. */
-  'lab.words': '{words}',
 } as const;
 
 export type LabMessageKey = keyof typeof LAB_MESSAGES;

@@ -4,10 +4,12 @@
  */
 import { type GenericSchema, literal, number, object, safeParse, string, unknown, variant } from 'valibot';
 import type { Cancel } from '#core/base/clock.ts';
+import { verbatim } from '#core/base/message.ts';
 import type { EventBatch, EventFeed } from '#core/events/event-feed.ts';
 import type { Json } from '#core/events/events.ts';
 import { type CallName, type LabHandlers, labContract } from './contract.ts';
 import { LabError, labError } from './lab-error.ts';
+import { labMessage } from './lab-messages.ts';
 import type { LabTransport, ServerMessage } from './transport.ts';
 import type { LabFailure } from './views/lab-views.ts';
 
@@ -63,14 +65,14 @@ export function serveLab(options: ServeOptions): Cancel {
 
 function dispatch(handlers: LabHandlers, name: string, input: unknown): Promise<Json> | Json {
   if (!Object.hasOwn(labContract, name)) {
-    throw labError('UNKNOWN_CALL', `There is no call named ${JSON.stringify(name)}.`);
+    throw labError('UNKNOWN_CALL', labMessage('lab.unknownCall', { call: JSON.stringify(name) }));
   }
   const call = name as CallName;
   const parsed = safeParse(labContract[call].input as GenericSchema<unknown, Json>, input);
   if (!parsed.success) {
     const [issue] = parsed.issues;
     const path = issue.path?.map((step) => String(step.key)).join('.') ?? 'input';
-    throw labError('BAD_INPUT', `${call}: ${path}: ${issue.message}`);
+    throw labError('BAD_INPUT', verbatim(`${call}: ${path}: ${issue.message}`));
   }
   const handler = handlers[call] as (input: Json) => Promise<Json> | Json;
   return handler(parsed.output);

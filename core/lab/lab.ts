@@ -9,6 +9,7 @@ import type { EventPayload } from '#core/events/events.ts';
 import { Journal } from '#core/events/journal.ts';
 import { InlineScanWorker, type ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
@@ -264,7 +265,11 @@ export class Lab implements LabContext {
   log(topic: string, partition: number): PartitionLog {
     const log = this.broker.topics.log({ topic, partition });
     if (log === undefined) {
-      throw labError('NO_SUCH_PARTITION', `There is no partition ${topic}-${partition}.`, 'Choose another.');
+      throw labError(
+        'NO_SUCH_PARTITION',
+        labMessage('lab.noPartition', { partition: `${topic}-${partition}` }),
+        'hint.selectAnother',
+      );
     }
     return log;
   }
@@ -283,8 +288,8 @@ export class Lab implements LabContext {
     if (error === 'NONE') return;
     throw labError(
       'NOT_ABORTED',
-      `The coordinator could not abort the transaction of ${transactionalId} (${error}).`,
-      'Check that the data folder is writable and has free space, then try again.',
+      labMessage('lab.abortFailed', { transactionalId, error }),
+      'hint.checkDisk',
     );
   }
 

@@ -4,6 +4,7 @@ import type { Broker } from '#core/broker/broker.ts';
 import type { Topic, TopicInit } from '#core/broker/topics/topic-catalog.ts';
 import { namesCollide } from '#core/broker/topics/topic-names.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { OwnershipView, Workspace } from '#core/lab-api/workspace.ts';
 import { findFreeName } from './free-name.ts';
@@ -119,17 +120,13 @@ export class Workspaces {
   checkAccess(workspace: Workspace, { topic, transactionalId }: ProducerResources): void {
     const isForeign = (owner: Workspace = 'sandbox'): boolean => owner !== 'sandbox' && owner !== workspace;
     if (isForeign(this.findOwner(topic))) {
-      throw labError(
-        'OTHER_WORKSPACE',
-        `Topic ${topic} belongs to the demo, a scenario or an experiment, and will be deleted with it.`,
-        'Enter a different name.',
-      );
+      throw labError('OTHER_WORKSPACE', labMessage('lab.reservedTopic', { topic }), 'hint.differentName');
     }
     if (transactionalId !== null && isForeign(this.findTransactionalIdOwner(transactionalId))) {
       throw labError(
         'OTHER_WORKSPACE',
-        `The transactional.id ${transactionalId} belongs to the demo or a scenario, whose producer it would fence.`,
-        'Enter a different name.',
+        labMessage('lab.reservedTransactionalId', { transactionalId }),
+        'hint.differentName',
       );
     }
   }

@@ -1,3 +1,5 @@
+import type { Message } from '#core/base/message.ts';
+
 /**
  * Kafka's error codes. `retriable` and `refreshesMetadata` are the Java client's defaults; individual APIs may differ.
  * @see Kafka's `Errors` and the exception classes of kafka-clients 4.3
@@ -1134,10 +1136,20 @@ const byCode = new Map<number, ErrorName>(
 
 /** Returns the name of an error code. As in the Java client, unknown codes map to UNKNOWN_SERVER_ERROR. */
 export function errorName(code: number): ErrorName {
-  return byCode.get(code) ?? 'UNKNOWN_SERVER_ERROR';
+  return findErrorName(code) ?? 'UNKNOWN_SERVER_ERROR';
 }
 
 /** Returns the numeric code of an error. */
 export function errorCode(name: ErrorName): number {
   return ERRORS[name].code;
+}
+
+/** Returns the name of an error code, or undefined if the code is unknown. */
+export function findErrorName(code: number): ErrorName | undefined {
+  return byCode.get(code);
+}
+
+/** Returns an error's description or hint as a translatable message. */
+export function kafkaMessage(name: ErrorName, part: 'description' | 'hint'): Message {
+  return { key: `kafka.${name}.${part}`, params: {}, text: ERRORS[name][part] };
 }

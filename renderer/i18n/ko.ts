@@ -14,11 +14,8 @@ import { traceKo } from '../features/trace/ko.ts';
 import { transactionsKo } from '../features/transactions/ko.ts';
 import { uiKo } from '../ui/ko.ts';
 import type { MessageKey } from './en.ts';
-import { kafkaErrorsKo } from './kafka-errors-ko.ts';
 import { labDamageKo } from './lab-damage-ko.ts';
-import { labFailuresKo } from './lab-failures-ko.ts';
 import { labPacksKo } from './lab-packs-ko.ts';
-import { laterKafkaErrorsKo } from './later-kafka-errors-ko.ts';
 
 /** The Korean catalogues of all features. Kafka's state, setting, error and API names are not translated. */
 export const ko: { readonly [K in MessageKey]: string } = {
@@ -38,10 +35,5 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...traceKo,
   ...transactionsKo,
   ...labDamageKo,
-  ...labFailuresKo,
   ...labPacksKo,
-  ...kafkaErrorsKo,
-  ...laterKafkaErrorsKo,
-  'lab.kafka': '{code} {name}: {reason}',
-  'lab.words': '{words}',
 };

@@ -207,7 +207,8 @@ function listIgnoredEntry(
   topicPartition: { readonly topic: string; readonly partition: number },
 ): ListedPartition {
   const cause = describeNonFile(disk, directory);
-  const fault = { kind: 'unreadable', reason: `it cannot be read: ${cause.text}`, cause } as const;
+  const reason = `it cannot be read: ${cause.text}`;
+  const fault = { kind: 'unreadable', reason, cause } as const;
   const files = { ...topicPartition, directory, segments: [], checkpointedLogStart: 0, fault };
   const damages = reportUnreadableSegments(files).map(
     (corruption): CorruptionView => ({

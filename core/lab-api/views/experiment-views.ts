@@ -2,6 +2,8 @@
  * View types for benchmark results. Each median comes with its range and individual runs. Times are in milliseconds and
  * sizes in bytes.
  */
+
+import type { Message } from '#core/base/message.ts';
 import type { ClientMajorVersion } from './scenario-views.ts';
 
 /** The names of all experiments. */
@@ -167,5 +169,5 @@ export type ExperimentsView = {
   } | null;
   readonly results: readonly ExperimentResultView[];
   /** Set if the last experiment failed. Cancellation is not a failure. */
-  readonly failure: { readonly experiment: ExperimentName; readonly reason: string } | null;
+  readonly failure: { readonly experiment: ExperimentName; readonly reason: Message } | null;
 };

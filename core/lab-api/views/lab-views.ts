@@ -7,6 +7,8 @@
 
 import type { Message } from '#core/base/message.ts';
 import type { EventPayload } from '#core/events/events.ts';
+import type { ErrorName } from '#core/protocol/errors.ts';
+import type { LabErrorCode } from '../lab-error-code.ts';
 import type { WindowSettings } from '../window-settings.ts';
 import type { Workspace } from '../workspace.ts';
 import type { ByteMessageKey } from './byte-messages.ts';
@@ -438,7 +440,7 @@ export type TimelineItem =
 
 /** A user-facing description of a failed call. */
 export type LabFailure = {
-  readonly code: string;
+  readonly code: LabErrorCode | ErrorName;
   readonly exception: string | null;
   readonly message: string;
   readonly hint: string | null;

@@ -2,6 +2,7 @@ import { encodeJavaUtf8 } from '#core/base/utf8.ts';
 import { estimateMovedFraction, partitionKeys } from '#core/client/keys/partition-keys.ts';
 import { analyzeConfig } from '#core/config/analysis/analyze-config.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { KeyInput, KeyPartitionsView, PartitionKeysInput } from '#core/lab-api/views/config-views.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
@@ -36,7 +37,7 @@ function encodeKey(key: KeyInput): Buffer | null {
   if (/^([0-9a-f]{2})*$/i.test(digits)) return Buffer.from(digits, 'hex');
   throw labError(
     'BAD_HEX',
-    `${JSON.stringify(key.value)} is not the hex form of a key.`,
-    'Two digits 0-9 a-f a byte, such as 00 ff 1a.',
+    labMessage('lab.invalidHex', { key: JSON.stringify(key.value) }),
+    'hint.hexDigits',
   );
 }

@@ -6,6 +6,7 @@ import { explainBatch } from '#core/inspect/annotate/explain-batch.ts';
 import { findRecord } from '#core/inspect/pages/find-record.ts';
 import { type RecordContentsRequest, toRecordContentsView } from '#core/inspect/record-contents.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ByteView, FileKind, PartitionView } from '#core/lab-api/views/lab-views.ts';
 import type { RecordContentsView } from '#core/lab-api/views/record-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
@@ -101,11 +102,7 @@ async function readRecordContents(
 
 /** Creates the error for an offset that has no record. */
 export function createNoRecordError(partition: string, offset: number): Error {
-  return labError(
-    'NO_SUCH_RECORD',
-    `${partition} has no record at offset ${offset}.`,
-    'It may be a hole: see the census.',
-  );
+  return labError('NO_SUCH_RECORD', labMessage('lab.noRecord', { partition, offset }), 'hint.offsetGap');
 }
 
 async function readBatchBytes(
@@ -118,11 +115,7 @@ async function readBatchBytes(
   const location = log.locate(baseOffset);
   const [batch] = log.batchesFrom(baseOffset);
   if (location === undefined || batch?.baseOffset !== baseOffset) {
-    throw labError(
-      'NO_SUCH_BATCH',
-      `No batch begins at offset ${baseOffset}.`,
-      'It may have been deleted meanwhile.',
-    );
+    throw labError('NO_SUCH_BATCH', labMessage('lab.noBatch', { offset: baseOffset }), 'hint.deleted');
   }
   const segment = log.segments().find((candidate) => candidate.baseOffset === location.segment);
   const bytes = batch.batchBytes.subarray(0, HEX_VIEW_BYTES_MAX);
@@ -153,8 +146,8 @@ function readFileBytes(
   if (name === undefined || !disk.exists(path)) {
     throw labError(
       'NO_SUCH_FILE',
-      `Segment ${segment} has no ${kind} file.`,
-      'Kafka writes it when it is needed.',
+      labMessage('lab.noSegmentFile', { segment, kind }),
+      'hint.createdOnDemand',
     );
   }
   const file = disk.open(path, 'read');

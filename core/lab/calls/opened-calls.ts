@@ -11,6 +11,7 @@ import { baseName, dirName } from '#core/inspect/read/partition-files.ts';
 import type { LivePartitionOffsets } from '#core/inspect/summary/offset-summary.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ByteView } from '#core/lab-api/views/lab-views.ts';
 import type { Lab } from '../lab.ts';
 import type { DirectoryLogSource } from '../opened/directory-log-source.ts';
@@ -113,8 +114,8 @@ function getSegmentPath({ files }: ListedPartition, segment: number): string {
   if (found === undefined) {
     throw labError(
       'NO_SUCH_SEGMENT',
-      `${partitionName(files)} has no segment ${segment}.`,
-      'It may have been deleted meanwhile.',
+      labMessage('lab.noSegment', { partition: partitionName(files), segment }),
+      'hint.deleted',
     );
   }
   return found.path;
@@ -132,7 +133,7 @@ async function readOpenedFileBytes(lab: Lab, input: InputOf<'opened.fileBytes'>)
       : (await source.partition({ topic, partition })).listed.files.directory;
   const path = `${folder}/${file}`;
   if (kind === undefined || disk.stat(path)?.isDirectory !== false) {
-    throw labError('NO_SUCH_FILE', `There is no file ${file}.`, 'It may have been deleted meanwhile.');
+    throw labError('NO_SUCH_FILE', labMessage('lab.noFile', { file }), 'hint.deleted');
   }
   const baseOffset = parseSegmentFileName(baseName(path))?.baseOffset ?? 0;
   const location = { path, kind, baseOffset, position, topic };

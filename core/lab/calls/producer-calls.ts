@@ -1,4 +1,5 @@
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import type { Lab } from '../lab.ts';
@@ -97,7 +98,11 @@ function createUnavailableError(process: LabProcess, action: string): Error {
   const status = transaction === undefined ? state : `${state}, ${transaction}`;
   return labError(
     'NOT_NOW',
-    `${process.label} cannot ${DISPLAY_NAMES[action] ?? action}: it is ${status}.`,
-    process.state === 'frozen' ? `Resume ${process.label} first.` : null,
+    labMessage('lab.commandUnavailable', {
+      process: process.label,
+      command: DISPLAY_NAMES[action] ?? action,
+      state: status,
+    }),
+    process.state === 'frozen' ? 'hint.resume' : undefined,
   );
 }

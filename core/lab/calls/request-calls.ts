@@ -1,5 +1,6 @@
 import { annotateFrame } from '#core/inspect/annotate/annotate-frame.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ByteView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { Lab } from '../lab.ts';
 import { toTimelineItems } from '../views/timeline-items.ts';
@@ -36,14 +37,10 @@ function readFrameBytes({ frames }: Lab, frame: number, side: 'request' | 'respo
   const stored = frames.get(frame);
   const fullFrame = stored?.[side];
   if (stored === undefined) {
-    throw labError(
-      'NO_SUCH_FRAME',
-      `The bytes of frame ${frame} are gone.`,
-      'The lab keeps the newest 32 MB.',
-    );
+    throw labError('NO_SUCH_FRAME', labMessage('lab.frameEvicted', { frame }), 'hint.captureLimit');
   }
   if (fullFrame === null || fullFrame === undefined) {
-    throw labError('NO_RESPONSE', `Frame ${frame} was never answered.`);
+    throw labError('NO_RESPONSE', labMessage('lab.noResponse', { frame }));
   }
   const bytes = fullFrame.subarray(0, HEX_VIEW_BYTES_MAX);
   return {

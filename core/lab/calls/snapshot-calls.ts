@@ -1,4 +1,5 @@
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { Lab } from '../lab.ts';
 import { compareSnapshotRefs } from '../snapshots/snapshot-refs.ts';
 import type { SnapshotService } from '../snapshots/snapshot-service.ts';
@@ -7,8 +8,7 @@ import type { NamespaceHandlers } from './handler-support.ts';
 /** Returns the handlers of the calls that export, transfer, open and compare log snapshots. */
 export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
   const getService = (): SnapshotService => {
-    if (lab.snapshots === undefined)
-      throw labError('NO_DESK', 'This lab was started without a place for files.');
+    if (lab.snapshots === undefined) throw labError('NO_DESK', labMessage('lab.snapshotsUnavailable'));
     return lab.snapshots;
   };
   return {

@@ -1,5 +1,6 @@
 import { Task } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { SnapshotRef } from '#core/lab-api/views/snapshot-views.ts';
 import type { TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import type { Lab } from '../lab.ts';
@@ -27,7 +28,7 @@ export function createTraceCalls(lab: Lab): NamespaceHandlers<'trace'> {
           ? read(new Task({ clock }))
           : lab.snapshots.jobs.run(job, read));
       } catch (error) {
-        throw toSnapshotError(error, 'The X-ray was not made');
+        throw toSnapshotError(error, (reason) => labMessage('lab.traceFailed', { reason }));
       }
     },
   };
@@ -50,7 +51,7 @@ function findTraceEvents(lab: Lab, source: SnapshotRef): TraceEvents | null {
     case 'pack': {
       const archive = lab.snapshots?.getArchive(source.pack);
       if (archive === undefined)
-        throw labError('NO_SUCH_PACK', `No pack ${source.pack} is open.`, 'Open it again.');
+        throw labError('NO_SUCH_PACK', labMessage('lab.snapshotNotOpen', { id: source.pack }), 'hint.reopen');
       if (archive.lines.length === 0) return null;
       const frames = new Set(
         archive.lines.flatMap((line) =>

@@ -1,5 +1,7 @@
+import { describeError } from '#core/base/message.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type {
   ExperimentName,
   ExperimentProgress,
@@ -54,11 +56,7 @@ export class ExperimentRunner {
   /** @throws {LabError} EXPERIMENT_BUSY if an experiment is running. */
   assertIdle(): void {
     if (this.#running !== undefined) {
-      throw labError(
-        'EXPERIMENT_BUSY',
-        'An experiment is under way.',
-        'Wait until it is over, or cancel it.',
-      );
+      throw labError('EXPERIMENT_BUSY', labMessage('lab.experimentRunning'), 'hint.waitOrCancel');
     }
   }
 
@@ -97,7 +95,7 @@ export class ExperimentRunner {
       this.#results.set(experiment, { ...measured, atMs, tookMs: atMs - startedAtMs });
     } catch (error) {
       if (!(error instanceof TaskCancelledError)) {
-        this.#failure = { experiment, reason: error instanceof Error ? error.message : String(error) };
+        this.#failure = { experiment, reason: describeError(error) };
       }
     }
     this.#running = undefined;

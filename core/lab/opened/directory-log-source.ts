@@ -12,6 +12,7 @@ import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts'
 import { isTransactionStateLog, readTransactionalIds } from '#core/inspect/summary/transactional-ids.ts';
 import { validateAuxiliaryFile } from '#core/inspect/summary/validate-auxiliary-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { parseMessage } from '#core/lab-api/message.ts';
 import type {
   KnownGapsView,
@@ -175,8 +176,8 @@ export class DirectoryLogSource {
     if (listed === undefined) {
       throw labError(
         'NO_SUCH_PARTITION',
-        `There is no partition ${name} in ${this.path}.`,
-        'Choose another.',
+        labMessage('lab.noPartitionIn', { partition: name, path: this.path }),
+        'hint.selectAnother',
       );
     }
     return {

@@ -5,9 +5,11 @@ import { normalizeSeparators } from '#core/base/normalize-separators.ts';
 import { TaskCancelledError, type TaskProgress } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import { NotALogError, UnreadableError } from '#core/inspect/read/partition-files.ts';
+import { pathMessage } from '#core/inspect/read/path-messages.ts';
 import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import type { OffsetSummaryOptions } from '#core/inspect/summary/offset-summary.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LogSourceView, OffsetSummaryView } from '#core/lab-api/views/log-source-views.ts';
 import { DirectoryLogSource } from './directory-log-source.ts';
 
@@ -44,7 +46,8 @@ export class LogSourceRegistry {
   /** @throws {LabError} NOT_OPENED */
   get(id: string): DirectoryLogSource {
     const source = this.#sources.get(id);
-    if (source === undefined) throw labError('NOT_OPENED', `Nothing is opened as ${id}.`, 'Open it again.');
+    if (source === undefined)
+      throw labError('NOT_OPENED', labMessage('lab.sourceNotOpen', { id }), 'hint.reopen');
     return source;
   }
 
@@ -165,7 +168,7 @@ export class LogSourceRegistry {
 function normalizeAbsolutePath(path: string): string {
   const normalized = normalizeSeparators(path);
   if (!/^(\/|[A-Za-z]:\/)/.test(normalized)) {
-    throw labError('BAD_INPUT', `${path} is not an absolute path.`, 'Give the whole path.');
+    throw labError('BAD_INPUT', labMessage('lab.relativePath', { path }), 'hint.fullPath');
   }
   return normalized.length > 1 && normalized.endsWith('/') ? normalized.slice(0, -1) : normalized;
 }
@@ -175,14 +178,14 @@ export async function withUserErrors<T>(path: string, read: () => Promise<T>): P
   try {
     return await read();
   } catch (error) {
-    if (error instanceof TaskCancelledError) throw labError('CANCELLED', 'The scan was cancelled.');
-    if (error instanceof UnreadableError) throw labError('CANNOT_READ', error.message);
-    if (error instanceof NotALogError) {
-      const [what = '', hint] = error.message.split(/ (?=Expected |Give )/);
-      throw labError('NOT_A_LOG', what, hint ?? null);
-    }
+    if (error instanceof TaskCancelledError) throw labError('CANCELLED', labMessage('lab.cancelled'));
+    if (error instanceof UnreadableError) throw labError('CANNOT_READ', error.description);
+    if (error instanceof NotALogError) throw labError('NOT_A_LOG', error.description);
     if (isDiskError(error)) {
-      throw labError('CANNOT_READ', `${path} cannot be read: ${describeDiskError(error).text}`);
+      throw labError(
+        'CANNOT_READ',
+        pathMessage('path.unreadable', { path, reason: describeDiskError(error) }),
+      );
     }
     throw error;
   }

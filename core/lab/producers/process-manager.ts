@@ -1,6 +1,7 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { createProcessId, toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
@@ -64,7 +65,11 @@ export class ProcessManager {
   get(id: string): LabProcess {
     const process = this.#processes.get(id);
     if (process === undefined) {
-      throw labError('NO_SUCH_PROCESS', `There is no process ${toProcessLabel(id)}.`, 'Choose another.');
+      throw labError(
+        'NO_SUCH_PROCESS',
+        labMessage('lab.noProcess', { process: toProcessLabel(id) }),
+        'hint.selectAnother',
+      );
     }
     return process;
   }
@@ -146,7 +151,11 @@ export class ProcessManager {
   #checkCapacity(): void {
     const live = this.all().filter((process) => process.state !== 'dead').length;
     if (live >= LIVE_MAX) {
-      throw labError('TOO_MANY_PROCESSES', `${live} producers run already.`, 'Close or kill one first.');
+      throw labError(
+        'TOO_MANY_PROCESSES',
+        labMessage('lab.tooManyProcesses', { count: live }),
+        'hint.stopOneProducer',
+      );
     }
   }
 
@@ -166,7 +175,7 @@ export class ProcessManager {
 
 function checkDead({ state, label }: LabProcess): void {
   if (state !== 'dead')
-    throw labError('PROCESS_RUNS', `Process ${label} still runs.`, 'Close or kill it first.');
+    throw labError('PROCESS_RUNS', labMessage('lab.processRunning', { process: label }), 'hint.stopProducer');
 }
 
 function createStartError(label: string, error: unknown): Error {
@@ -174,7 +183,7 @@ function createStartError(label: string, error: unknown): Error {
   const reason = typeof code === 'string' ? code : String(error);
   return labError(
     'PROCESS_NOT_STARTED',
-    `Producer ${label} could not start (${reason}).`,
-    `Close some programs, then start ${label} again.`,
+    labMessage('lab.processNotStarted', { process: label, reason }),
+    'hint.closePrograms',
   );
 }

@@ -1,7 +1,7 @@
 /** The IPC messages between the lab and a producer process. */
 
 import type { Json } from '#core/events/events.ts';
-import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { LabFailure, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { BatchNotice } from './batch-notices.ts';
 import type { LoadPlan } from './load-plan.ts';
 import type { PipelinePlan } from './pipeline.ts';
@@ -38,15 +38,6 @@ export type ProducerCommand =
   /** Runs one pipeline round and returns a `PipelineResult`. */
   | { readonly kind: 'pipeline'; readonly id: number; readonly plan: PipelinePlan };
 
-/** A command's error, with Kafka's error and exception names. */
-export type CommandFailure = {
-  /** The Kafka error code; null for other errors, such as API misuse. */
-  readonly code: number | null;
-  readonly error: string;
-  readonly exception: string;
-  readonly message: string;
-};
-
 /** The partition and offset of an acknowledged record. */
 export type AcknowledgedRecord = { readonly partition: number; readonly offset: number };
 
@@ -54,7 +45,7 @@ export type ProducerReport =
   | {
       readonly kind: 'done';
       readonly id: number;
-      readonly failure: CommandFailure | null;
+      readonly failure: LabFailure | null;
       readonly acknowledged: readonly AcknowledgedRecord[];
       /** The command's return value; null for most commands. */
       readonly result: Json;

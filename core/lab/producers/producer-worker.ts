@@ -1,22 +1,22 @@
 import { type Cancel, type Clock, repeat } from '#core/base/clock.ts';
 import type { CpuMeter } from '#core/base/cpu-meter.ts';
+import { describeError } from '#core/base/message.ts';
 import type { Random } from '#core/base/random.ts';
 import type { ClientObserver, ProducerStateNotice, ResponseNotice } from '#core/client/client-observer.ts';
 import type { Consumer } from '#core/client/consumer/consumer.ts';
 import type { Producer } from '#core/client/producer/producer.ts';
 import type { Json } from '#core/events/events.ts';
-import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { LabFailure, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import { IllegalStateError } from '#core/protocol/kafka-error.ts';
+import { describeFailure } from '../describe-failure.ts';
 import { createBatchObserver } from './batch-notices.ts';
-import { toCommandFailure } from './command-failure.ts';
 import { formatAcknowledgedOffsets } from './format-acknowledged-offsets.ts';
 import type { LoadPlan } from './load-plan.ts';
 import { runLoad } from './load-run.ts';
 import { createPipelineConsumerConfig, Pipeline, type PipelinePlan } from './pipeline.ts';
 import type {
   AcknowledgedRecord,
-  CommandFailure,
   PlannedRecord,
   ProducerCommand,
   ProducerReport,
@@ -99,25 +99,26 @@ export class ProducerWorker {
   /**
    * Runs a command or automatic transaction and returns its failure, if any. Closes the producer after a fatal error.
    */
-  async #attempt(action: () => Promise<void>): Promise<CommandFailure | null> {
+  async #attempt(action: () => Promise<void>): Promise<LabFailure | null> {
     this.#printed.clear();
     try {
       await action();
       return null;
     } catch (error) {
-      const failure = toCommandFailure(error);
-      if (!this.#printed.has(failure.error)) this.#context.print(`${failure.exception}: ${failure.message}`);
-      if (this.#producer?.transactionState === 'FATAL_ERROR') await this.#closeFenced(failure);
+      const failure = describeFailure(error);
+      const exception = failure.exception ?? 'Error';
+      if (!this.#printed.has(failure.code)) this.#context.print(`${exception}: ${describeError(error).text}`);
+      if (this.#producer?.transactionState === 'FATAL_ERROR') await this.#closeFenced(exception);
       return failure;
     }
   }
 
-  async #closeFenced(failure: CommandFailure): Promise<void> {
+  async #closeFenced(exception: string): Promise<void> {
     this.#stopAuto();
-    this.#context.print(`${failure.exception}, closing`);
+    this.#context.print(`${exception}, closing`);
     const producer = this.#producer;
     this.#producer = undefined;
-    this.#context.report({ kind: 'fatal', exception: failure.exception });
+    this.#context.report({ kind: 'fatal', exception });
     await producer?.close(0);
   }
 

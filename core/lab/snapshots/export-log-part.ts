@@ -4,6 +4,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ExportScope, SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
 import { writeFile } from '#core/snapshot/save/write-file.ts';
@@ -116,7 +117,10 @@ async function exportFromFiles(
   if (part.kind === 'segment') {
     const segment = files.segments.find(({ baseOffset }) => baseOffset === part.baseOffset);
     if (segment === undefined) {
-      throw labError('NO_SUCH_SEGMENT', `${topic}-${partition} has no segment ${part.baseOffset}.`);
+      throw labError(
+        'NO_SUCH_SEGMENT',
+        labMessage('lab.noSegment', { partition: `${topic}-${partition}`, segment: part.baseOffset }),
+      );
     }
     task.beginPhase('logs', segment.size);
     await writeFile(disk, path, {

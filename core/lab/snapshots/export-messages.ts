@@ -1,22 +1,20 @@
+import type { Message } from '#core/base/message.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import type { LogPartSelection } from './export-log-part.ts';
 
 /** Creates the error for an export with no parts selected. */
 export function createEmptySelectionError(): Error {
-  return labError(
-    'NOTHING_CHOSEN',
-    'A pack of nothing is not written: every part is left out.',
-    'Switch at least one part on.',
-  );
+  return labError('NOTHING_CHOSEN', labMessage('lab.emptySelection'), 'hint.selectPart');
 }
 
-/** Formats the error message for a selected topic or transactional ID that does not exist. */
-export function formatUnknownSelection({ check, params }: SnapshotCheck): string {
+/** Returns the error message for a selected topic or transactional ID that does not exist. */
+export function describeUnknownSelection({ check, params }: SnapshotCheck): Message {
   return check === 'unknownTopic'
-    ? `There is no topic ${params['topic']}.`
-    : `Nothing is known of transactional id ${params['transactionalId']}.`;
+    ? labMessage('lab.noTopic', { topic: String(params['topic']) })
+    : labMessage('lab.noTransactionalId', { transactionalId: String(params['transactionalId']) });
 }
 
 /** Returns the default file name for an exported partition, segment or record range. */

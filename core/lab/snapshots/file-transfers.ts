@@ -1,5 +1,6 @@
 import type { Disk } from '#core/base/disk.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { TransferChunk } from '#core/lab-api/views/snapshot-views.ts';
 
 const CHUNK_BYTES = 256 * 1024;
@@ -40,8 +41,8 @@ export class FileTransfers {
     if (this.#downloads.size >= TRANSFERS_MAX) {
       throw labError(
         'TOO_MANY_FILES',
-        `${TRANSFERS_MAX} files wait to be fetched.`,
-        'Fetch or drop them first.',
+        labMessage('lab.tooManyDownloads', { count: TRANSFERS_MAX }),
+        'hint.finishDownloads',
       );
     }
     const folder = this.#makeFolder();
@@ -54,7 +55,7 @@ export class FileTransfers {
   fetch(download: string, position: number): TransferChunk {
     const entry = this.#downloads.get(download);
     if (entry === undefined)
-      throw labError('NO_SUCH_FILE', `There is no file ${download} to fetch.`, 'Write it again.');
+      throw labError('NO_SUCH_FILE', labMessage('lab.noDownload', { download }), 'hint.exportAgain');
     const file = this.#disk.open(entry.path, 'read');
     try {
       const sizeBytes = file.size();
@@ -84,8 +85,8 @@ export class FileTransfers {
     if (this.#uploads.size >= TRANSFERS_MAX) {
       throw labError(
         'TOO_MANY_FILES',
-        `${TRANSFERS_MAX} files are coming in already.`,
-        'Wait for them first.',
+        labMessage('lab.tooManyUploads', { count: TRANSFERS_MAX }),
+        'hint.waitForUploads',
       );
     }
     const folder = this.#makeFolder();
@@ -94,8 +95,8 @@ export class FileTransfers {
       this.#disk.removeDirectory(folder);
       throw labError(
         'DISK_FULL',
-        `The file has ${sizeBytes} bytes; ${usableBytes} are free.`,
-        'Make room, or start Fencepost on the machine that has it.',
+        labMessage('lab.uploadTooLarge', { size: sizeBytes, free: usableBytes }),
+        'hint.freeSpace',
       );
     }
     const upload = `u${++this.#lastId}`;
@@ -107,7 +108,10 @@ export class FileTransfers {
   appendChunk(upload: string, position: number, bytes: Buffer): number {
     const entry = this.#getUpload(upload);
     if (position !== entry.receivedBytes || position + bytes.length > entry.sizeBytes) {
-      throw labError('BAD_PIECE', `${upload} goes on at byte ${entry.receivedBytes} of ${entry.sizeBytes}.`);
+      throw labError(
+        'BAD_PIECE',
+        labMessage('lab.invalidChunk', { upload, position: entry.receivedBytes, size: entry.sizeBytes }),
+      );
     }
     const file = this.#disk.open(entry.path, 'write');
     try {
@@ -126,7 +130,10 @@ export class FileTransfers {
   getCompletedUpload(upload: string): { readonly path: string; readonly name: string } {
     const entry = this.#getUpload(upload);
     if (entry.receivedBytes !== entry.sizeBytes) {
-      throw labError('NOT_ALL_THERE', `${entry.receivedBytes} of ${entry.sizeBytes} bytes have come.`);
+      throw labError(
+        'NOT_ALL_THERE',
+        labMessage('lab.uploadIncomplete', { received: entry.receivedBytes, size: entry.sizeBytes }),
+      );
     }
     return { path: entry.path, name: entry.name };
   }
@@ -145,7 +152,7 @@ export class FileTransfers {
   #getUpload(upload: string): Upload {
     const entry = this.#uploads.get(upload);
     if (entry === undefined)
-      throw labError('NO_SUCH_FILE', `Nothing is coming in as ${upload}.`, 'Choose the file again.');
+      throw labError('NO_SUCH_FILE', labMessage('lab.noUpload', { upload }), 'hint.selectFileAgain');
     return entry;
   }
 }

@@ -4,6 +4,7 @@ import type { Clock } from '#core/base/clock.ts';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 
 export class JobRegistry {
   readonly #clock: Clock;
@@ -25,7 +26,7 @@ export class JobRegistry {
    */
   async run<T>(job: string, action: (task: Task) => Promise<T>): Promise<T> {
     if (this.#isClosed) throw new TaskCancelledError();
-    if (this.#running.has(job)) throw labError('JOB_EXISTS', `A job named ${job} is running.`);
+    if (this.#running.has(job)) throw labError('JOB_EXISTS', labMessage('lab.jobRunning', { job }));
     const abort = new AbortController();
     const task = new Task({
       clock: this.#clock,

@@ -2,6 +2,7 @@ import type { Disk } from '#core/base/disk.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { annotateFrame } from '#core/inspect/annotate/annotate-frame.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ByteView } from '#core/lab-api/views/lab-views.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
 import { ARCHIVE_FILES, type SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
@@ -85,11 +86,11 @@ export class OpenedArchive {
     const packet = line?.packets?.[side] ?? null;
     const capture = `${this.folder}/${ARCHIVE_FILES.frames}`;
     if (line?.type !== 'frame.exchanged' || packet === null || !this.#disk.exists(capture)) {
-      throw labError('NO_SUCH_FRAME', `The pack has no bytes of the ${side} of frame ${frame}.`);
+      throw labError('NO_SUCH_FRAME', labMessage('lab.frameNotCaptured', { side, frame }));
     }
     const fullFrame = extractFrame(this.#disk.readFile(capture), packet);
     if (fullFrame === undefined)
-      throw labError('NO_SUCH_FRAME', `Packet ${packet} of the capture is no whole frame.`);
+      throw labError('NO_SUCH_FRAME', labMessage('lab.incompletePacket', { packet }));
     const { apiKey, version } = line.data;
     return {
       file: `frame ${frame} ${side}`,

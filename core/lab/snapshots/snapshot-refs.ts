@@ -1,4 +1,5 @@
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ComparisonView, SnapshotRef } from '#core/lab-api/views/snapshot-views.ts';
 import { compareSnapshots } from '#core/snapshot/compare/compare-snapshots.ts';
 import { type LogSource, openDirectorySource, openLiveSource } from '#core/snapshot/compare/log-source.ts';
@@ -25,7 +26,7 @@ export async function resolveLogSource(
     case 'pack': {
       const archive = lab.snapshots?.getArchive(ref.pack);
       if (archive === undefined)
-        throw labError('NO_SUCH_PACK', `No pack ${ref.pack} is open.`, 'Open it again.');
+        throw labError('NO_SUCH_PACK', labMessage('lab.snapshotNotOpen', { id: ref.pack }), 'hint.reopen');
       const { view } = archive;
       return openDirectorySource(disk, { directory: view.directory, label: view.name, yieldIfDue });
     }
@@ -50,7 +51,7 @@ export function compareSnapshotRefs(
       sources.push(b);
       return await compareSnapshots(lab.platform.disk, { a, b }, task);
     } catch (error) {
-      throw toSnapshotError(error, 'The snapshots were not compared');
+      throw toSnapshotError(error, (reason) => labMessage('lab.compareFailed', { reason }));
     } finally {
       for (const source of sources) source.release();
     }

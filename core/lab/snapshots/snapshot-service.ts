@@ -1,8 +1,10 @@
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
+import { verbatim } from '#core/base/message.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
 import { Task } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type {
   ExportedFileView,
   SnapshotArchiveView,
@@ -27,7 +29,7 @@ import {
 import { snapshotLiveLogs } from '#core/snapshot/source/snapshot-live-logs.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import { exportLogPart, type LogPartSelection } from './export-log-part.ts';
-import { createEmptySelectionError, formatUnknownSelection, getExportFileName } from './export-messages.ts';
+import { createEmptySelectionError, describeUnknownSelection, getExportFileName } from './export-messages.ts';
 import { FileTransfers } from './file-transfers.ts';
 import { JobRegistry } from './job-registry.ts';
 import { OpenedArchive } from './opened-archive.ts';
@@ -122,7 +124,7 @@ export class SnapshotService {
       if (selection.parts?.length === 0) throw createEmptySelectionError();
       const selected = await this.#select(selection);
       const unknown = selected.checks.find(({ outcome }) => outcome === 'bad');
-      if (unknown !== undefined) throw labError('UNKNOWN_SELECTION', formatUnknownSelection(unknown));
+      if (unknown !== undefined) throw labError('UNKNOWN_SELECTION', describeUnknownSelection(unknown));
       const snapshot = await this.#captureLogs(selected);
       try {
         const { disk, clock } = this.#lab.platform;
@@ -166,9 +168,13 @@ export class SnapshotService {
     const { job, upload } = options;
     const received = upload === null ? null : this.transfers.getCompletedUpload(upload);
     const path = received?.path ?? (options.path === null ? null : normalizeSeparators(options.path));
-    if (path === null) throw labError('BAD_INPUT', 'evidence.open wants a path or an upload.');
+    if (path === null) throw labError('BAD_INPUT', verbatim('evidence.open requires a path or an upload.'));
     if (this.#archives.size >= OPEN_ARCHIVES_MAX) {
-      throw labError('TOO_MANY_PACKS', `${OPEN_ARCHIVES_MAX} packs are open.`, 'Close one first.');
+      throw labError(
+        'TOO_MANY_PACKS',
+        labMessage('lab.tooManySnapshots', { count: OPEN_ARCHIVES_MAX }),
+        'hint.closeSnapshot',
+      );
     }
     const name = received?.name ?? path.slice(path.lastIndexOf('/') + 1);
     return this.jobs.run(job, async (task) => {
@@ -185,7 +191,7 @@ export class SnapshotService {
         return opened.view;
       } catch (error) {
         disk.removeDirectory(folder);
-        throw toSnapshotError(error, `${name} was not opened`);
+        throw toSnapshotError(error, (reason) => labMessage('lab.openFailed', { name, reason }));
       } finally {
         if (upload !== null) this.transfers.dropUpload(upload);
       }
@@ -199,7 +205,7 @@ export class SnapshotService {
   getArchive(archiveId: string): OpenedArchive {
     const opened = this.#archives.get(archiveId);
     if (opened === undefined)
-      throw labError('NO_SUCH_PACK', `No pack ${archiveId} is open.`, 'Open it again.');
+      throw labError('NO_SUCH_PACK', labMessage('lab.snapshotNotOpen', { id: archiveId }), 'hint.reopen');
     return opened;
   }
 
@@ -235,7 +241,7 @@ export class SnapshotService {
       };
     } catch (error) {
       if (destination.download !== null) this.transfers.drop(destination.download);
-      throw toSnapshotError(error, `${fileName} was not written`);
+      throw toSnapshotError(error, (reason) => labMessage('lab.exportFailed', { name: fileName, reason }));
     }
   }
 

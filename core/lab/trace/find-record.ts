@@ -1,6 +1,7 @@
 import { preview } from '#core/base/preview.ts';
 import { SegmentScanner, SMALL_CHUNK_SIZE } from '#core/inspect/scan/segment-scanner.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { RecordStatus } from '#core/lab-api/views/lab-views.ts';
 import type { TraceTarget } from '#core/lab-api/views/trace-views.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
@@ -48,8 +49,8 @@ export async function findTracedRecord(source: TraceSource, target: RecordTarget
   if (files === undefined) {
     throw labError(
       'NO_SUCH_PARTITION',
-      `There is no partition ${target.topic}-${target.partition}.`,
-      'Choose another.',
+      labMessage('lab.noPartition', { partition: `${target.topic}-${target.partition}` }),
+      'hint.selectAnother',
     );
   }
   let followsCorruption = false;
@@ -88,16 +89,16 @@ export async function findTracedRecord(source: TraceSource, target: RecordTarget
   if (followsCorruption) throw createCorruptionError(target);
   throw labError(
     'NO_SUCH_RECORD',
-    `${target.topic}-${target.partition} has no record at offset ${target.offset}.`,
-    'It may be a hole: see the census.',
+    labMessage('lab.noRecord', { partition: `${target.topic}-${target.partition}`, offset: target.offset }),
+    'hint.offsetGap',
   );
 }
 
 function createCorruptionError({ topic, partition, offset }: RecordTarget): Error {
   return labError(
     'DAMAGED',
-    `${topic}-${partition} is damaged where offset ${offset} should be.`,
-    'Nothing there can be believed. The byte ruler shows the place; other records of the transaction may be whole.',
+    labMessage('lab.corruptRecord', { partition: `${topic}-${partition}`, offset }),
+    'hint.inspectCorruption',
   );
 }
 

@@ -6,6 +6,7 @@
  */
 import { partitionName } from '#core/base/topic-partition.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { RecordStatus } from '#core/lab-api/views/lab-views.ts';
 import type { TraceTarget, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import { addEvents } from './event-nodes.ts';
@@ -103,8 +104,8 @@ async function traceTransaction(
   }
   throw labError(
     'NO_SUCH_TRANSACTION',
-    `No partition has records of producer id ${producerId} at epoch ${epoch}.`,
-    'They may have been deleted, or compacted away.',
+    labMessage('lab.noTransaction', { producerId, epoch }),
+    'hint.compacted',
   );
 }
 

@@ -1,6 +1,7 @@
+import { describeError } from '#core/base/message.ts';
 import { type EventBatchListener, LabClient } from '#core/lab-api/client.ts';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
-import { createLabFailure as plainFailure } from '#core/lab-api/lab-error.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
 import type { LabFailure, LabView } from '#core/lab-api/views/lab-views.ts';
 import { nextFrame } from '../../ui/next-frame.ts';
 import { saveView } from '../saved-view.ts';
@@ -20,8 +21,7 @@ const RETRY_MAX_MS = 4000;
 /** Converts any thrown value to a failure that can be displayed. */
 export function toLabFailure(error: unknown): LabFailure {
   if (error instanceof Error && 'failure' in error) return error.failure as LabFailure;
-  const message = error instanceof Error ? error.message : String(error);
-  return plainFailure({ code: 'WINDOW', exception: null, message, hint: null });
+  return labError('WINDOW', describeError(error)).failure;
 }
 
 /**

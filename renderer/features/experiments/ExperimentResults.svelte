@@ -1,7 +1,6 @@
 <script lang="ts">
   /** The progress, charts and raw results of one experiment. */
   import Play from '@lucide/svelte/icons/play';
-  import { parseMessage } from '#core/lab-api/message.ts';
   import type { ExperimentName } from '#core/lab-api/views/experiment-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -44,7 +43,7 @@
   <ErrorBlock
     isBar
     title={text.t('experiments.failed')}
-    machineText={text.format(parseMessage(failure.reason, 'failure'))}
+    machineText={text.format(failure.reason)}
   />
 {/if}
 {#if running}

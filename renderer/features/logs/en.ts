@@ -108,11 +108,6 @@ export const logsEn = {
   'open.chooseFile': 'Choose a file',
   'open.chooseDirectory': 'Choose a directory',
   'open.noPath': 'The browser does not provide the path of {name}. Enter its path on this machine.',
-  'open.notALog':
-    '{name} is not a Kafka log file. Expected a name of 20 digits and .log, .index, .timeindex, .txnindex or .snapshot, or a checkpoint.',
-  'open.noPartition':
-    '{name} contains no partitions. Expected folders such as orders-0 with .log segment files.',
-  'open.missing': '{name} does not exist on this machine.',
   'open.drop': 'Drop to open read-only. Files are not modified.',
   'open.close': 'Close {name}',
 

@@ -107,11 +107,6 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'open.chooseFile': '파일 선택',
   'open.chooseDirectory': '디렉터리 선택',
   'open.noPath': '브라우저에서는 {name}의 경로를 알 수 없습니다. 경로를 직접 입력하세요.',
-  'open.notALog':
-    '{name:은/는} Kafka 로그 파일이 아닙니다. 숫자 20자리와 .log, .index, .timeindex, .txnindex, .snapshot으로 된 이름이거나 체크포인트여야 합니다.',
-  'open.noPartition':
-    '{name}에 파티션이 없습니다. orders-0 같은 폴더에 숫자 20자리와 .log로 된 파일이 있어야 합니다.',
-  'open.missing': '{name:은/는} 이 컴퓨터에 없습니다.',
   'open.drop': '여기에 놓으면 읽기 전용으로 엽니다. 파일은 수정하지 않습니다.',
   'open.close': '{name} 닫기',
 

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { isDiskError } from '#core/base/disk-error.ts';
 import { Scope } from '#core/base/scope.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { CLAIM_OUTCOME } from '#core/lab-api/stored-run.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type {
@@ -106,14 +107,14 @@ export class ScenarioRunner {
    */
   assertIdle(): void {
     if (this.#running === undefined) return;
-    throw labError('SCENARIO_BUSY', 'A scenario is under way.', 'Wait until it is over, or cancel it.');
+    throw labError('SCENARIO_BUSY', labMessage('lab.scenarioRunning'), 'hint.waitOrCancel');
   }
 
   /** Returns the export selection of a finished run. @throws {LabError} NO_SUCH_RUN if its data has been deleted. */
   getExport(run: number): ScenarioExport {
     const view = [...this.#lastRuns.values()].find((candidate) => candidate.run === run);
     if (view?.hasData !== true) {
-      throw labError('NO_SUCH_RUN', `Run ${run} is not kept.`, 'Run the scenario again, then keep it.');
+      throw labError('NO_SUCH_RUN', labMessage('lab.noRun', { run }), 'hint.rerunScenario');
     }
     return toScenarioExport(this.#getScenario(view.scenario), view);
   }
@@ -132,7 +133,7 @@ export class ScenarioRunner {
    */
   answer(option: string | null): void {
     if (this.#running?.scenarioRun.answer(option) !== true) {
-      throw labError('NOT_ASKED', 'No scenario asks this now.');
+      throw labError('NOT_ASKED', labMessage('lab.noQuestion'));
     }
   }
 
@@ -247,7 +248,7 @@ export class ScenarioRunner {
 
   #getScenario(id: string): Scenario {
     const scenario = this.#catalogue.find((candidate) => candidate.id === id);
-    if (scenario === undefined) throw labError('NO_SUCH_SCENARIO', `There is no scenario ${id}.`);
+    if (scenario === undefined) throw labError('NO_SUCH_SCENARIO', labMessage('lab.noScenario', { id }));
     return scenario;
   }
 
@@ -288,7 +289,7 @@ function resolveVariant(scenario: Scenario, requested: ScenarioVariant | undefin
       ? variants[0]
       : variants.find((candidate) => toVariantKey(id, candidate) === toVariantKey(id, requested));
   if (variant === undefined) {
-    throw labError('NO_SUCH_VARIANT', `Scenario ${id} is not told under these rules.`);
+    throw labError('NO_SUCH_VARIANT', labMessage('lab.noVariant', { id }));
   }
   return variant;
 }

@@ -14,7 +14,7 @@
   const EXAMPLE = '/var/lib/kafka/orders-0';
   const text = useText();
   const problem = $derived(
-    opener.failure === null ? undefined : formatOpenError(opener.failure, { path: opener.path, text }),
+    opener.failure === null ? undefined : formatOpenError(opener.failure, text),
   );
 </script>
 

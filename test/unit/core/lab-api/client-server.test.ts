@@ -10,6 +10,7 @@ import { serveLab } from '#core/lab-api/server.ts';
 import type { LabView } from '#core/lab-api/views/lab-views.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
+import { verbatim } from '#core/base/message.ts';
 
 function setUp(handlers: Partial<LabHandlers>) {
   const clock = new SimClock();
@@ -21,7 +22,7 @@ function setUp(handlers: Partial<LabHandlers>) {
     handlers: handlers as LabHandlers,
     openFeed: (send) => new EventFeed({ clock, bus, journal, send }),
     describeFailure: (error) =>
-      createLabFailure({ code: 'INTERNAL', exception: null, message: String(error), hint: null }),
+      createLabFailure({ code: 'FAILED', exception: null, message: verbatim(String(error)), hint: null }),
   });
   return { clock, bus, windowEnd, stop, client: new LabClient(windowEnd) };
 }
@@ -38,10 +39,10 @@ describe('lab API calls (INV-15)', () => {
     expectTypeOf<OutputOf<'lab.describe'>>().toEqualTypeOf<LabView>();
   });
 
-  it("rejects with the handler's LabError, or with INTERNAL for any other error", async () => {
+  it("rejects with the handler's LabError, or with FAILED for any other error", async () => {
     const { client } = setUp({
       'producers.kill': () => {
-        throw labError('NO_SUCH_PROCESS', 'There is no process Z.', 'Choose a process on the stage.');
+        throw labError('NO_SUCH_PROCESS', verbatim('There is no process Z.'), 'hint.selectAnother');
       },
       'producers.pause': () => Promise.reject(new TypeError('oops')),
     });
@@ -51,10 +52,10 @@ describe('lab API calls (INV-15)', () => {
       code: 'NO_SUCH_PROCESS',
       exception: null,
       message: 'There is no process Z.',
-      hint: 'Choose a process on the stage.',
+      hint: 'Select a different one.',
     });
     await expect(client.call('producers.pause', { process: 'Z' })).rejects.toMatchObject({
-      failure: { code: 'INTERNAL', message: 'TypeError: oops' },
+      failure: { code: 'FAILED', message: 'TypeError: oops' },
     });
   });
 

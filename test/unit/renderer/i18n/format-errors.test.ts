@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { describeFailure } from '#core/lab/describe-failure.ts';
-import { createLabFailure } from '#core/lab-api/lab-error.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
 import { parseMessage } from '#core/lab-api/message.ts';
 import type { ByteField } from '#core/lab-api/views/lab-views.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
@@ -10,26 +10,41 @@ import { formatDecodeError } from '../../../../renderer/i18n/format-decode-error
 import { formatErrorCode } from '../../../../renderer/i18n/format-error-code.ts';
 import { formatFailure } from '../../../../renderer/i18n/format-failure.ts';
 import { createTranslator } from '../../../../renderer/i18n/messages.svelte.ts';
+import { snapshotMessage } from '#core/snapshot/snapshot-messages.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { ClientError, createKafkaError } from '#core/client/client-error.ts';
+import { createCommandError } from '#core/lab/producers/process-errors.ts';
 
 const english = createTranslator(() => 'en');
 const korean = createTranslator(() => 'ko');
 
 describe('localised error messages', () => {
   it('translates a failure and its nested reason', () => {
-    const message = 'x.fence was not opened: a is a link.';
-    const failure = createLabFailure({
-      code: 'PACK_REFUSED',
-      exception: null,
-      message,
-      hint: 'Nothing of it was kept.',
-    });
+    const reason = snapshotMessage('snapshot.entryMissing', { name: '{a}: b.' });
+    const { failure } = labError(
+      'PACK_REFUSED',
+      labMessage('lab.openFailed', { name: 'x.fence', reason }),
+      'hint.reopen',
+    );
     expect(formatFailure(failure, english)).toEqual({
-      title: 'x.fence was not opened: a is a link',
-      text: 'Nothing of it was kept.',
+      title: 'Cannot open x.fence: {a}: b. is missing',
+      text: 'Open it again.',
     });
     expect(formatFailure(failure, korean)).toEqual({
-      title: 'x.fence를 열지 않았습니다: a는 링크입니다.',
-      text: '아무것도 남기지 않았습니다.',
+      title: 'x.fence 파일을 열지 못했습니다: {a}: b. 파일이 없습니다.',
+      text: '다시 여세요.',
+    });
+  });
+
+  it.each([
+    createKafkaError('PRODUCER_FENCED'),
+    new KafkaError('PRODUCER_FENCED', 'There is a newer producer.'),
+    new ClientError('KafkaException', 'In an error state', { cause: createKafkaError('PRODUCER_FENCED') }),
+  ])('translates the error of a fenced producer process: %s', (error) => {
+    const { failure } = createCommandError('A', structuredClone(describeFailure(error)));
+    expect(formatFailure(failure, korean)).toEqual({
+      title: expect.stringContaining('A: 90 PRODUCER_FENCED: 같은 transactional.id를 쓰는 새 프로듀서'),
+      text: expect.stringContaining('이 프로듀서를 닫으세요.'),
     });
   });
 

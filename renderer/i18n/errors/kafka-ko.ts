@@ -1,0 +1,408 @@
+import type { ErrorName } from '#core/protocol/errors.ts';
+
+const ERRORS_KO: { readonly [Name in ErrorName]: readonly [description: string, hint: string] } = {
+  UNKNOWN_SERVER_ERROR: [
+    '브로커가 해당하는 코드가 없는 방식으로 실패했습니다.',
+    '응답한 브로커의 로그를 살펴보세요.',
+  ],
+  NONE: ['문제가 없습니다.', '할 일이 없습니다.'],
+  OFFSET_OUT_OF_RANGE: [
+    '요청한 오프셋이 로그 시작 오프셋보다 앞이거나 로그 끝 오프셋보다 뒤입니다.',
+    'auto.offset.reset으로 새 위치를 정하거나 있는 오프셋으로 seek하세요.',
+  ],
+  CORRUPT_MESSAGE: [
+    '배치의 체크섬이 맞지 않거나, 너무 짧거나, 크기가 말이 되지 않습니다.',
+    '다시 보내세요. 되풀이되면 프로듀서와 브로커 사이에서 바이트가 손상되는 것입니다.',
+  ],
+  UNKNOWN_TOPIC_OR_PARTITION: [
+    '이 브로커가 모르는 토픽이나 파티션입니다.',
+    '철자와 파티션 수를 확인하세요. 방금 만든 토픽은 알려지기까지 잠시 걸립니다.',
+  ],
+  INVALID_FETCH_SIZE: [
+    '요청한 바이트 수를 쓸 수 없습니다.',
+    'fetch.max.bytes와 max.partition.fetch.bytes를 양수로 정하세요.',
+  ],
+  LEADER_NOT_AVAILABLE: [
+    '지금 파티션에 리더가 없습니다.',
+    '기다렸다가 메타데이터를 다시 요청하세요. 클라이언트가 알아서 합니다.',
+  ],
+  NOT_LEADER_OR_FOLLOWER: [
+    '요청을 받은 브로커가 파티션의 리더가 아니거나 복제본을 갖고 있지 않습니다.',
+    '메타데이터를 새로 읽고 리더에게 요청하세요.',
+  ],
+  REQUEST_TIMED_OUT: [
+    '요청이 제한 시간 안에 끝나지 않았습니다.',
+    '다시 시도하세요. 계속되면 브로커의 부하와 request.timeout.ms를 살펴보세요.',
+  ],
+  BROKER_NOT_AVAILABLE: ['브로커를 쓸 수 없습니다.', '돌아올 때까지 기다리세요.'],
+  REPLICA_NOT_AVAILABLE: ['요청한 복제본을 쓸 수 없습니다.', '메타데이터를 새로 읽고 다시 시도하세요.'],
+  MESSAGE_TOO_LARGE: [
+    '배치나 레코드가 브로커나 프로듀서가 받는 크기보다 큽니다.',
+    '더 작은 레코드를 보내거나, 토픽의 max.message.bytes와 프로듀서의 max.request.size를 올리세요.',
+  ],
+  STALE_CONTROLLER_EPOCH: [
+    '더 이상 컨트롤러가 아닌 컨트롤러가 보낸 요청입니다.',
+    '클라이언트가 할 일은 없습니다. 브로커끼리 해결합니다.',
+  ],
+  OFFSET_METADATA_TOO_LARGE: [
+    '커밋한 오프셋과 함께 저장하는 문자열이 너무 깁니다.',
+    'offset.metadata.max.bytes 이하로 줄이세요.',
+  ],
+  NETWORK_EXCEPTION: [
+    '응답이 오기 전에 연결이 끊겼습니다. 요청이 처리되었는지 알 수 없습니다.',
+    '다시 시도하세요. 멱등 프로듀서는 두 번 쓰지 않고 다시 보낼 수 있습니다.',
+  ],
+  COORDINATOR_LOAD_IN_PROGRESS: [
+    '코디네이터가 아직 자기 파티션을 읽는 중입니다.',
+    '잠시 뒤 다시 시도하세요.',
+  ],
+  COORDINATOR_NOT_AVAILABLE: [
+    '지금 이 그룹이나 transactional.id를 맡은 브로커가 없습니다.',
+    '코디네이터를 다시 찾으세요.',
+  ],
+  NOT_COORDINATOR: [
+    '요청을 받은 브로커가 이 그룹이나 transactional.id의 코디네이터가 아닙니다.',
+    '코디네이터를 다시 찾으세요.',
+  ],
+  INVALID_TOPIC_EXCEPTION: [
+    '토픽 이름이 규칙에 어긋나거나, 쓸 수 없는 내부 토픽입니다.',
+    '영문자, 숫자, 점, 밑줄, 하이픈으로 1~249자를 쓰세요.',
+  ],
+  RECORD_LIST_TOO_LARGE: [
+    '배치가 로그 세그먼트보다 큽니다.',
+    '더 작은 배치를 보내거나 토픽의 segment.bytes를 올리세요.',
+  ],
+  NOT_ENOUGH_REPLICAS: [
+    '동기화된 복제본이 min.insync.replicas보다 적어 아무것도 쓰지 않았습니다.',
+    '복제본을 되살리거나 따라잡을 때까지 기다리세요.',
+  ],
+  NOT_ENOUGH_REPLICAS_AFTER_APPEND: [
+    '배치는 썼지만 그 뒤에 동기화된 복제본이 min.insync.replicas보다 적어졌습니다.',
+    '다시 시도하세요. 멱등성이 없으면 레코드가 두 번 들어갈 수 있습니다.',
+  ],
+  INVALID_REQUIRED_ACKS: [
+    'acks가 -1, 0, 1 가운데 하나가 아닙니다.',
+    'acks를 all, 1, 0 가운데 하나로 정하세요.',
+  ],
+  ILLEGAL_GENERATION: [
+    '멤버가 이미 지난 그룹 세대로 말합니다.',
+    '그룹에 다시 참가하세요. 커밋하려던 것은 이제 다른 멤버의 몫입니다.',
+  ],
+  INCONSISTENT_GROUP_PROTOCOL: [
+    '멤버와 그룹의 다른 멤버들에게 공통된 할당 프로토콜이 없습니다.',
+    '그룹의 모든 멤버에 같은 partition.assignment.strategy를 주세요.',
+  ],
+  INVALID_GROUP_ID: ['그룹 ID가 비어 있거나 규칙에 어긋납니다.', 'group.id를 정하세요.'],
+  UNKNOWN_MEMBER_ID: [
+    '코디네이터가 이 멤버를 모르거나 내보냈습니다.',
+    '다시 참가하세요. session.timeout.ms와 두 poll 사이의 시간을 확인하세요.',
+  ],
+  INVALID_SESSION_TIMEOUT: [
+    '세션 타임아웃이 브로커의 한계를 벗어났습니다.',
+    'session.timeout.ms를 group.min.session.timeout.ms와 group.max.session.timeout.ms 사이로 정하세요.',
+  ],
+  REBALANCE_IN_PROGRESS: ['그룹이 리밸런스 중입니다.', 'poll을 호출해 다시 참가하세요.'],
+  INVALID_COMMIT_OFFSET_SIZE: [
+    '커밋한 오프셋의 레코드가 배치의 한계보다 커집니다.',
+    '한 번에 더 적은 파티션을 커밋하거나 메타데이터를 줄이세요.',
+  ],
+  TOPIC_AUTHORIZATION_FAILED: ['클라이언트가 토픽에 이 작업을 할 수 없습니다.', '토픽에 대한 권한을 주세요.'],
+  GROUP_AUTHORIZATION_FAILED: ['클라이언트가 그룹을 쓸 수 없습니다.', '그룹에 READ 권한을 주세요.'],
+  CLUSTER_AUTHORIZATION_FAILED: [
+    '클라이언트가 클러스터에 이 작업을 할 수 없습니다.',
+    '클러스터에 대한 권한을 주세요.',
+  ],
+  INVALID_TIMESTAMP: [
+    '레코드의 타임스탬프가 토픽이 허용하는 것보다 브로커의 시계에서 멉니다.',
+    '시계를 맞추거나 message.timestamp.before.max.ms와 message.timestamp.after.max.ms를 넓히세요.',
+  ],
+  UNSUPPORTED_SASL_MECHANISM: [
+    '브로커가 제공하지 않는 SASL 메커니즘입니다.',
+    '브로커가 제공하는 것을 고르세요.',
+  ],
+  ILLEGAL_SASL_STATE: ['SASL 요청이 올 때가 아닌데 왔습니다.', 'SASL을 쓰는 리스너에 연결하세요.'],
+  UNSUPPORTED_VERSION: ['브로커가 이 버전의 요청을 모릅니다.', '버전이 겹치는 클라이언트와 브로커를 쓰세요.'],
+  TOPIC_ALREADY_EXISTS: ['이 이름의 토픽이 이미 있습니다.', '다른 이름을 고르거나 있는 것을 쓰세요.'],
+  INVALID_PARTITIONS: [
+    '파티션 수가 규칙에 어긋납니다.',
+    '1 이상을 쓰세요. 있는 토픽의 파티션 수는 늘릴 수만 있습니다.',
+  ],
+  INVALID_REPLICATION_FACTOR: [
+    '요청한 복제본보다 브로커가 적거나, 요청한 복제본이 하나도 없습니다.',
+    '복제 계수를 1에서 브로커 수 사이로 정하세요.',
+  ],
+  INVALID_REPLICA_ASSIGNMENT: [
+    '복제본을 브로커에 나눈 것이 규칙에 어긋납니다.',
+    '있는 브로커를 파티션마다 한 번씩 적으세요.',
+  ],
+  INVALID_CONFIG: ['설정 하나의 값이 규칙에 어긋납니다.', '메시지가 말하는 값을 고치세요.'],
+  NOT_CONTROLLER: [
+    '요청을 받은 브로커가 컨트롤러가 아닙니다.',
+    '메타데이터를 새로 읽고 컨트롤러에게 요청하세요.',
+  ],
+  INVALID_REQUEST: [
+    '요청이 앞뒤가 맞지 않거나 프로토콜에 어긋납니다.',
+    '클라이언트를 고치세요. 다시 시도해도 소용없습니다.',
+  ],
+  UNSUPPORTED_FOR_MESSAGE_FORMAT: [
+    '로그의 레코드 포맷이 이 요청에 쓰기에는 너무 옛것입니다.',
+    '토픽의 레코드 포맷을 올리세요.',
+  ],
+  POLICY_VIOLATION: [
+    '이 클러스터의 규칙이 요청을 금지합니다.',
+    '메시지를 읽으세요. 클러스터가 정한 규칙입니다.',
+  ],
+  OUT_OF_ORDER_SEQUENCE_NUMBER: [
+    '배치가 이 파티션에서 프로듀서의 시퀀스를 잇지 않습니다. 앞의 무엇인가가 빠졌습니다.',
+    '앞선 배치를 잃었거나 상태가 지워졌습니다. 트랜잭션을 중단하거나 프로듀서가 에포크를 올리게 하세요.',
+  ],
+  DUPLICATE_SEQUENCE_NUMBER: ['전에 이미 쓴 배치입니다.', '할 일이 없습니다. 레코드는 로그에 있습니다.'],
+  INVALID_PRODUCER_EPOCH: [
+    '프로듀서의 에포크가 파티션 또는 코디네이터의 현재 에포크와 다릅니다.',
+    '트랜잭션을 중단하세요. 다른 프로듀서가 transactional.id를 넘겨받았다면 이 프로듀서를 닫으세요.',
+  ],
+  INVALID_TXN_STATE: [
+    '트랜잭션이 이 작업을 할 수 있는 상태가 아닙니다.',
+    '트랜잭션이 타임아웃되었거나 앞선 시도로 끝나지 않았는지 확인하세요.',
+  ],
+  INVALID_PRODUCER_ID_MAPPING: [
+    '프로듀서 ID가 이 transactional.id의 것이 아닙니다.',
+    '이 프로듀서를 닫으세요. transactional.id가 만료되었거나 더 새로운 프로듀서 ID가 있습니다.',
+  ],
+  INVALID_TRANSACTION_TIMEOUT: [
+    '트랜잭션 타임아웃이 브로커가 허용하는 것보다 깁니다.',
+    'transaction.timeout.ms를 브로커의 transaction.max.timeout.ms 이하로 정하세요.',
+  ],
+  CONCURRENT_TRANSACTIONS: [
+    '이 transactional.id의 앞선 트랜잭션을 아직 마무리하는 중입니다.',
+    '잠시 뒤 다시 시도하세요. 마커를 쓰고 있습니다.',
+  ],
+  TRANSACTION_COORDINATOR_FENCED: [
+    '더 새로운 코디네이터로 바뀐 옛 코디네이터의 마커입니다.',
+    '클라이언트가 할 일은 없습니다.',
+  ],
+  TRANSACTIONAL_ID_AUTHORIZATION_FAILED: [
+    '클라이언트가 이 transactional.id를 쓸 수 없거나, 트랜잭션 배치를 그것 없이 보냈습니다.',
+    'transactional.id에 WRITE 권한을 주고, 트랜잭션 배치마다 함께 보내세요.',
+  ],
+  SECURITY_DISABLED: ['접근 제어가 꺼져 있습니다.', '브로커에 authorizer를 설정하세요.'],
+  OPERATION_NOT_ATTEMPTED: [
+    '요청의 다른 부분이 실패해서 이 부분은 시도하지 않았습니다.',
+    '다른 부분을 고친 뒤 모두 다시 보내세요.',
+  ],
+  KAFKA_STORAGE_ERROR: ['브로커가 디스크의 로그를 읽거나 쓰지 못했습니다.', '브로커의 디스크를 살펴보세요.'],
+  LOG_DIR_NOT_FOUND: ['이 로그 디렉터리는 브로커의 것이 아닙니다.', 'log.dirs 가운데 하나를 쓰세요.'],
+  SASL_AUTHENTICATION_FAILED: [
+    '브로커가 인증 정보를 받아들이지 않았습니다.',
+    '사용자 이름이나 비밀번호를 고치세요.',
+  ],
+  UNKNOWN_PRODUCER_ID: [
+    '브로커가 이 파티션에서 이 프로듀서 ID의 상태를 갖고 있지 않습니다.',
+    '레코드가 보존 기간이 지나 지워졌거나 ID가 만료되었습니다. 중단하고 올린 에포크로 이어 가세요.',
+  ],
+  REASSIGNMENT_IN_PROGRESS: ['파티션의 복제본을 옮기는 중입니다.', '재할당이 끝날 때까지 기다리세요.'],
+  DELEGATION_TOKEN_AUTH_DISABLED: [
+    '위임 토큰이 꺼져 있습니다.',
+    '브로커에 delegation.token.secret.key를 설정하세요.',
+  ],
+  DELEGATION_TOKEN_NOT_FOUND: ['그런 위임 토큰이 없습니다.', '하나 만드세요.'],
+  DELEGATION_TOKEN_OWNER_MISMATCH: [
+    '이 principal은 토큰의 소유자도 갱신자도 아닙니다.',
+    '토큰을 만들 때 정한 principal을 쓰세요.',
+  ],
+  DELEGATION_TOKEN_REQUEST_NOT_ALLOWED: [
+    '이 연결로는 위임 토큰을 요청할 수 없습니다.',
+    '토큰이 아니라 TLS나 SASL로 연결하세요.',
+  ],
+  DELEGATION_TOKEN_AUTHORIZATION_FAILED: [
+    '클라이언트가 위임 토큰을 쓸 수 없습니다.',
+    '토큰에 DESCRIBE 권한을 주세요.',
+  ],
+  DELEGATION_TOKEN_EXPIRED: ['위임 토큰이 만료되었습니다.', '새로 만드세요.'],
+  INVALID_PRINCIPAL_TYPE: ['모르는 종류의 principal입니다.', '브로커가 지원하는 종류를 쓰세요.'],
+  NON_EMPTY_GROUP: ['그룹에 멤버가 있습니다.', '먼저 그 컨슈머들을 멈추세요.'],
+  GROUP_ID_NOT_FOUND: ['그런 그룹이 없습니다.', '그룹 ID를 확인하세요.'],
+  FETCH_SESSION_ID_NOT_FOUND: [
+    '브로커가 이 fetch 세션을 기억하지 못합니다.',
+    '전체 fetch로 새 세션을 시작하세요. 클라이언트가 알아서 합니다.',
+  ],
+  INVALID_FETCH_SESSION_EPOCH: [
+    '이 fetch는 세션의 다음 차례가 아닙니다.',
+    '전체 fetch로 새 세션을 시작하세요. 클라이언트가 알아서 합니다.',
+  ],
+  LISTENER_NOT_FOUND: [
+    '리더에 클라이언트가 들어온 이름의 리스너가 없습니다.',
+    '모든 브로커에 같은 리스너를 두세요.',
+  ],
+  TOPIC_DELETION_DISABLED: [
+    '이 클러스터에서는 토픽을 지울 수 없습니다.',
+    '브로커에서 delete.topic.enable을 켜세요.',
+  ],
+  FENCED_LEADER_EPOCH: [
+    '클라이언트의 리더 에포크가 브로커의 것보다 낮습니다.',
+    '메타데이터를 새로 읽으세요.',
+  ],
+  UNKNOWN_LEADER_EPOCH: [
+    '클라이언트의 리더 에포크가 브로커의 것보다 높습니다.',
+    '다시 시도하세요. 브로커도 곧 알게 됩니다.',
+  ],
+  UNSUPPORTED_COMPRESSION_TYPE: [
+    '요청한 쪽이 배치의 코덱을 모릅니다.',
+    '더 새로운 클라이언트나 다른 compression.type을 쓰세요.',
+  ],
+  STALE_BROKER_EPOCH: ['그 뒤에 브로커가 새로 등록되었습니다.', '클라이언트가 할 일은 없습니다.'],
+  OFFSET_NOT_AVAILABLE: ['새 리더가 아직 자기 하이 워터마크를 모릅니다.', '잠시 뒤 다시 시도하세요.'],
+  MEMBER_ID_REQUIRED: [
+    '코디네이터가 멤버 ID를 정했습니다. 멤버는 그것으로 참가해야 합니다.',
+    '응답의 ID로 다시 참가하세요. 클라이언트가 알아서 합니다.',
+  ],
+  PREFERRED_LEADER_NOT_AVAILABLE: ['우선 복제본이 리더가 될 수 없습니다.', '먼저 그 브로커를 되살리세요.'],
+  GROUP_MAX_SIZE_REACHED: [
+    '그룹의 멤버 수가 한계에 이르렀습니다.',
+    '멤버 하나를 멈추거나 브로커의 group.max.size를 올리세요.',
+  ],
+  FENCED_INSTANCE_ID: [
+    '다른 멤버가 이 group.instance.id를 넘겨받았습니다.',
+    '이 컨슈머를 닫고, 인스턴스마다 group.instance.id를 따로 주세요.',
+  ],
+  ELIGIBLE_LEADERS_NOT_AVAILABLE: [
+    '리더가 될 수 있는 복제본이 하나도 살아 있지 않습니다.',
+    '동기화된 복제본 하나를 되살리세요.',
+  ],
+  ELECTION_NOT_NEEDED: ['파티션의 리더가 이미 맞습니다.', '할 일이 없습니다.'],
+  NO_REASSIGNMENT_IN_PROGRESS: ['파티션의 복제본을 옮기는 중이 아닙니다.', '취소할 것이 없습니다.'],
+  GROUP_SUBSCRIBED_TO_TOPIC: [
+    '오프셋을 지우려는 토픽을 그룹이 구독하고 있습니다.',
+    '먼저 구독을 풀거나 컨슈머를 멈추세요.',
+  ],
+  INVALID_RECORD: [
+    '컴팩션 토픽에 키가 없는 것처럼, 레코드나 배치가 로그의 규칙을 어겼습니다.',
+    '메시지가 말하는 레코드를 고치세요.',
+  ],
+  UNSTABLE_OFFSET_COMMIT: [
+    '오프셋이 아직 열려 있는 트랜잭션에 속합니다.',
+    '그 트랜잭션이 커밋되거나 중단될 때까지 다시 시도하세요.',
+  ],
+  THROTTLING_QUOTA_EXCEEDED: [
+    '클라이언트가 할당량을 다 썼습니다.',
+    '나중에 다시 시도하거나 할당량을 올리세요.',
+  ],
+  PRODUCER_FENCED: [
+    '같은 transactional.id를 쓰는 새 프로듀서가 시작되었거나 트랜잭션이 타임아웃되었습니다.',
+    '이 프로듀서를 닫으세요. 그 에포크는 다시 쓸 수 없습니다.',
+  ],
+  RESOURCE_NOT_FOUND: ['그런 자원이 없습니다.', '이름을 확인하세요.'],
+  DUPLICATE_RESOURCE: ['요청이 같은 자원을 두 번 말합니다.', '한 번만 적으세요.'],
+  UNACCEPTABLE_CREDENTIAL: [
+    '인증 정보가 요구 조건에 맞지 않습니다.',
+    '조건에 맞는 것을 쓰세요. 무엇이 틀렸는지 메시지에 있습니다.',
+  ],
+  INCONSISTENT_VOTER_SET: [
+    '양쪽이 아는 투표자 집합이 다릅니다.',
+    '모든 컨트롤러에 같은 투표자를 설정하세요.',
+  ],
+  INVALID_UPDATE_VERSION: ['갱신이 바꾸려는 것보다 오래되었습니다.', '지금 상태를 읽고 다시 시도하세요.'],
+  FEATURE_UPDATE_FAILED: [
+    '확정된 기능을 바꾸지 못했습니다.',
+    '메시지를 읽으세요. 그 수준을 지원하지 않는 브로커가 있을 수 있습니다.',
+  ],
+  PRINCIPAL_DESERIALIZATION_FAILURE: [
+    '전달된 요청의 principal을 읽을 수 없습니다.',
+    '모든 브로커에서 같은 principal builder를 쓰세요.',
+  ],
+  SNAPSHOT_NOT_FOUND: ['그런 스냅숏이 없습니다.', '더 새로운 것을 요청하세요.'],
+  POSITION_OUT_OF_RANGE: ['위치가 스냅숏 밖입니다.', '처음부터 읽으세요.'],
+  UNKNOWN_TOPIC_ID: [
+    '이 ID의 토픽이 없습니다. 지우고 다시 만들었을 수 있습니다.',
+    '메타데이터를 새로 읽으세요.',
+  ],
+  DUPLICATE_BROKER_REGISTRATION: [
+    '이 ID의 브로커가 이미 등록되어 살아 있습니다.',
+    '브로커마다 node.id를 따로 주세요.',
+  ],
+  BROKER_ID_NOT_REGISTERED: ['이 ID로 등록된 브로커가 없습니다.', 'ID를 확인하세요.'],
+  INCONSISTENT_TOPIC_ID: ['로그에 있는 토픽 ID가 요청의 것과 다릅니다.', '메타데이터를 새로 읽으세요.'],
+  INCONSISTENT_CLUSTER_ID: ['다른 클러스터에 보내는 요청입니다.', '부트스트랩 주소를 확인하세요.'],
+  TRANSACTIONAL_ID_NOT_FOUND: [
+    '코디네이터가 이 transactional.id를 모릅니다.',
+    '쓴 적이 없거나 만료되었습니다.',
+  ],
+  FETCH_SESSION_TOPIC_ID_ERROR: [
+    'fetch 세션은 토픽 이름과 토픽 ID를 오갈 수 없습니다.',
+    '전체 fetch로 새 세션을 시작하세요. 클라이언트가 알아서 합니다.',
+  ],
+  INELIGIBLE_REPLICA: [
+    '복제본이 동기화된 집합에 들어갈 수 없습니다.',
+    '브로커가 살아 있고 종료 중이 아닐 때까지 기다리세요.',
+  ],
+  NEW_LEADER_ELECTED: ['변경으로 다른 브로커가 리더가 되었습니다.', '클라이언트가 할 일은 없습니다.'],
+  OFFSET_MOVED_TO_TIERED_STORAGE: ['오프셋이 계층형 저장소에만 있습니다.', '거기서 읽으세요.'],
+  FENCED_MEMBER_EPOCH: [
+    '멤버의 에포크가 코디네이터가 아는 것과 다릅니다. 멤버가 차단되었습니다.',
+    '모든 파티션을 내놓고 다시 참가하세요.',
+  ],
+  UNRELEASED_INSTANCE_ID: [
+    '다른 멤버가 아직 이 group.instance.id를 쥐고 있습니다.',
+    '떠날 때까지 기다리거나 다른 ID를 고르세요.',
+  ],
+  UNSUPPORTED_ASSIGNOR: [
+    '그룹 코디네이터에 이 이름의 할당기가 없습니다.',
+    'group.consumer.assignors 가운데 하나를 고르세요.',
+  ],
+  STALE_MEMBER_EPOCH: [
+    '멤버의 에포크가 코디네이터가 아는 것보다 낮습니다.',
+    '마지막 하트비트의 에포크로 다시 시도하세요.',
+  ],
+  MISMATCHED_ENDPOINT_TYPE: [
+    '컨트롤러에 보낼 요청을 브로커에 보냈거나 그 반대입니다.',
+    '맞는 부트스트랩 주소를 쓰세요.',
+  ],
+  UNSUPPORTED_ENDPOINT_TYPE: ['여기서는 모르는 종류의 엔드포인트입니다.', '더 새로운 브로커를 쓰세요.'],
+  UNKNOWN_CONTROLLER_ID: ['이 ID의 컨트롤러가 없습니다.', 'ID를 확인하세요.'],
+  UNKNOWN_SUBSCRIPTION_ID: ['텔레메트리 구독이 오래되었습니다.', '구독을 다시 요청하세요.'],
+  TELEMETRY_TOO_LARGE: ['텔레메트리가 브로커가 받는 크기보다 큽니다.', '한 번에 더 적게 보내세요.'],
+  INVALID_REGISTRATION: ['브로커 등록이 규칙에 어긋납니다.', '컨트롤러의 로그를 읽으세요.'],
+  TRANSACTION_ABORTABLE: [
+    '트랜잭션을 마칠 수 없지만, 중단하면 안전합니다.',
+    '트랜잭션을 중단하고 새로 시작하세요.',
+  ],
+  INVALID_RECORD_STATE: [
+    '레코드가 확인할 수 있는 상태가 아닙니다.',
+    '전에 확인했거나 놓아주었거나 보관 처리된 것입니다.',
+  ],
+  SHARE_SESSION_NOT_FOUND: ['브로커가 이 share 세션을 기억하지 못합니다.', '새 세션을 시작하세요.'],
+  INVALID_SHARE_SESSION_EPOCH: ['이 요청은 share 세션의 다음 차례가 아닙니다.', '새 세션을 시작하세요.'],
+  FENCED_STATE_EPOCH: [
+    'share 파티션의 상태에 더 새로운 에포크가 있습니다.',
+    '클라이언트가 할 일은 없습니다.',
+  ],
+  INVALID_VOTER_KEY: ['투표자의 ID와 디렉터리 ID가 받는 쪽의 것과 다릅니다.', '둘 다 확인하세요.'],
+  DUPLICATE_VOTER: ['투표자가 이미 집합에 있습니다.', '더할 것이 없습니다.'],
+  VOTER_NOT_FOUND: ['투표자가 집합에 없습니다.', '뺄 것이 없습니다.'],
+  INVALID_REGULAR_EXPRESSION: ['패턴이 올바른 정규식이 아닙니다.', '패턴을 고치세요.'],
+  REBOOTSTRAP_REQUIRED: [
+    '클라이언트가 부트스트랩 주소부터 다시 시작해야 합니다.',
+    '할 일이 없습니다. 클라이언트가 알아서 합니다.',
+  ],
+  STREAMS_INVALID_TOPOLOGY: ['Streams 애플리케이션의 토폴로지가 규칙에 어긋납니다.', '토폴로지를 고치세요.'],
+  STREAMS_INVALID_TOPOLOGY_EPOCH: ['토폴로지의 에포크가 규칙에 어긋납니다.', '그룹의 에포크를 쓰세요.'],
+  STREAMS_TOPOLOGY_FENCED: [
+    '토폴로지의 에포크가 오래되었습니다.',
+    '더 새로운 토폴로지로 애플리케이션을 다시 시작하세요.',
+  ],
+  SHARE_SESSION_LIMIT_REACHED: ['브로커의 share 세션 수가 한계에 이르렀습니다.', '나중에 다시 시도하세요.'],
+  GROUP_DELETION_FAILED: ['그룹을 지우지 못했습니다.', '메시지를 읽고 다시 시도하세요.'],
+  STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED: [
+    '토폴로지의 설명을 저장하지 못했습니다.',
+    '나중에 다시 시도하세요.',
+  ],
+  CONTROLLER_ID_NOT_REGISTERED: ['이 ID로 등록된 컨트롤러가 없습니다.', 'ID를 확인하세요.'],
+};
+
+/** Korean templates for `kafkaMessage`. */
+export const kafkaMessagesKo: { readonly [key: string]: string } = Object.fromEntries(
+  Object.entries(ERRORS_KO).flatMap(([name, [description, hint]]) => [
+    [`kafka.${name}.description`, description],
+    [`kafka.${name}.hint`, hint],
+  ]),
+);
