@@ -42,7 +42,12 @@ export default {
       severity: 'error',
       from: {
         path: '^(core|renderer)/',
-        pathNot: `^(${NODE_FOLDERS.join('|')})/|^core/protocol/records/(compression|native-addon)`,
+        pathNot: [
+          `^(${NODE_FOLDERS.join('|')})/`,
+          // These use Node only for computation.
+          '^core/protocol/(compression/|records/native-addon)',
+          '^core/lab/producers/latency-histogram',
+        ],
       },
       to: { dependencyTypes: ['core'] },
     },

@@ -2,6 +2,7 @@
 
 import { Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import { createXxh3 } from '#core/base/xxh3.ts';
 import type { TopicConfig } from '#core/config/broker/topic-config.ts';
 import type { GroupCoordinator } from '#core/coordinator/group/group-coordinator.ts';
 import type { ProducerIdAllocator } from '#core/coordinator/transaction/producer-id-manager.ts';
@@ -49,6 +50,7 @@ export async function createBrokerComponents(
 ): Promise<BrokerComponents> {
   const { platform, bus, directory } = options;
   const { clock, disk, random } = platform;
+  const xxh3 = await createXxh3();
   const { state, warnings } = await loadClusterState(options);
   const file = new ClusterFile(disk, directory, state);
   const profile = VERSION_PROFILES[options.profile ?? '4.x'];
@@ -69,7 +71,7 @@ export async function createBrokerComponents(
   const replicas = new ReplicaManager(bus, topics, purgatory);
   const log = new LogPartitionWriter(topics, replicas);
   const groupSettings = new GroupSettings(file, settings);
-  const groups = createGroupCoordinator(options, { settings, groupSettings, topics, log });
+  const groups = createGroupCoordinator(options, { settings, groupSettings, topics, log, xxh3 });
   const markers = new MarkerWriter(clock, { topics, replicas, groups });
   const transactions = new TransactionCoordinator({
     clock,

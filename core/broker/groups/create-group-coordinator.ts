@@ -1,3 +1,4 @@
+import type { Xxh3 } from '#core/base/xxh3.ts';
 import type { MigrationPolicy } from '#core/coordinator/group/consumer/consumer-context.ts';
 import type { TopicMetadata } from '#core/coordinator/group/consumer/topic-image.ts';
 import { GroupCoordinator } from '#core/coordinator/group/group-coordinator.ts';
@@ -20,14 +21,16 @@ export function createGroupCoordinator(
     readonly groupSettings: GroupSettings;
     readonly topics: TopicCatalog;
     readonly log: LogPartitionWriter;
+    readonly xxh3: Xxh3;
   },
 ): GroupCoordinator {
-  const { settings, groupSettings, topics, log } = components;
+  const { settings, groupSettings, topics, log, xxh3 } = components;
   const config = settings.values;
   return new GroupCoordinator({
     clock: platform.clock,
     random: platform.random,
     bus,
+    xxh3,
     config: {
       initialRebalanceDelayMs: config['group.initial.rebalance.delay.ms'],
       minSessionTimeoutMs: config['group.min.session.timeout.ms'],

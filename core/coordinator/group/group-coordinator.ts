@@ -2,6 +2,7 @@ import type { Clock } from '#core/base/clock.ts';
 import { coordinatorPartition } from '#core/base/java-hash.ts';
 import type { Random } from '#core/base/random.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
+import type { Xxh3 } from '#core/base/xxh3.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { CoordinatorLog } from '../runtime/coordinator-log.ts';
@@ -63,6 +64,7 @@ export interface GroupCoordinatorDeps {
   /** Returns the actual partition count of __consumer_offsets. */
   readonly partitionCount: () => number;
   readonly topics: TopicImage;
+  readonly xxh3: Xxh3;
 }
 
 /**
@@ -93,6 +95,7 @@ export class GroupCoordinator {
           config: deps.config,
           timer,
           topics: deps.topics,
+          xxh3: deps.xxh3,
           versions: this.#versions,
           write: (operation) => this.#runtime.write(partition, operation),
         }),

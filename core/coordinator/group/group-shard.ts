@@ -1,5 +1,6 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { Random } from '#core/base/random.ts';
+import type { Xxh3 } from '#core/base/xxh3.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { CoordinatorOutcome } from '../runtime/coordinator-runtime.ts';
 import type {
@@ -51,6 +52,7 @@ export interface GroupShardDeps {
   readonly config: GroupShardConfig;
   readonly timer: CoordinatorTimer;
   readonly topics: TopicImage;
+  readonly xxh3: Xxh3;
   readonly versions: TopicVersions;
   /** Runs a write operation on this partition. */
   readonly write: <A>(operation: () => CoordinatorResult<GroupRecord, A>) => CoordinatorOutcome<A>;
@@ -85,7 +87,7 @@ export class GroupShard implements CoordinatorShard<GroupRecord> {
       rebalance: this.#rebalance,
       store: (group) => this.#storeClassic(group, getMemberAssignments(group)),
     });
-    const hashes = new MetadataHashes(topics);
+    const hashes = new MetadataHashes(topics, deps.xxh3);
     const write = (groupId: string, operation: () => GroupResult<null>): void => {
       this.#writeWithRetry(
         `write ${groupId}`,

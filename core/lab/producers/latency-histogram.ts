@@ -1,8 +1,6 @@
-const FIRST_BUCKET_MS = 0.01;
-const GROWTH = 1.01;
-/** Covers durations up to about three hours. */
-const BUCKETS = 2_100;
-const LOG_GROWTH = Math.log(GROWTH);
+import { createHistogram } from 'node:perf_hooks';
+
+const MICROS_PER_MS = 1000;
 
 /** Latency percentiles in milliseconds; all 0 if nothing was recorded. */
 export type LatencySummary = {
@@ -12,42 +10,17 @@ export type LatencySummary = {
   readonly max: number;
 };
 
-/** A fixed-size histogram with exponential buckets. Quantiles are accurate to about 1 %; the maximum is exact. */
+/** An HDR histogram of latencies, with microsecond resolution and three significant digits. */
 export class LatencyHistogram {
-  readonly #counts = new Uint32Array(BUCKETS);
-  #total = 0;
-  #maxMs = 0;
+  readonly #micros = createHistogram();
 
   record(ms: number): void {
-    const bucket = ms <= FIRST_BUCKET_MS ? 0 : Math.ceil(Math.log(ms / FIRST_BUCKET_MS) / LOG_GROWTH);
-    const index = Math.min(bucket, BUCKETS - 1);
-    this.#counts[index] = (this.#counts[index] as number) + 1;
-    this.#total++;
-    this.#maxMs = Math.max(this.#maxMs, ms);
-  }
-
-  /** Returns the latency in milliseconds at a quantile between 0 and 1. */
-  quantile(quantile: number): number {
-    const rank = quantile * this.#total;
-    let seen = 0;
-    for (let bucket = 0; bucket < BUCKETS; bucket++) {
-      seen += this.#counts[bucket] as number;
-      if (seen >= rank && seen > 0) return Math.min(FIRST_BUCKET_MS * GROWTH ** bucket, this.#maxMs);
-    }
-    return this.#maxMs;
+    // The histogram accepts only positive integers.
+    this.#micros.record(Math.max(1, Math.round(ms * MICROS_PER_MS)));
   }
 
   summary(): LatencySummary {
-    const [p50, p90, p99, max] = [this.quantile(0.5), this.quantile(0.9), this.quantile(0.99), this.#maxMs];
-    return {
-      p50: roundToMicros(p50),
-      p90: roundToMicros(p90),
-      p99: roundToMicros(p99),
-      max: roundToMicros(max),
-    };
+    const toMs = (percentile: number): number => this.#micros.percentile(percentile) / MICROS_PER_MS;
+    return { p50: toMs(50), p90: toMs(90), p99: toMs(99), max: toMs(100) };
   }
-}
-
-function roundToMicros(ms: number): number {
-  return Math.round(ms * 1000) / 1000;
 }

@@ -1,11 +1,11 @@
 /**
- * zstd (RFC 8878). Uses node:zlib on Node 22.15+ and Electron, otherwise an async-only native addon. The addon has no
- * output limit, so the size is bounded in advance from the frame structure. Concatenated frames are read as one stream.
+ * zstd (RFC 8878). Asynchronous compression uses `@mongodb-js/zstd`; everything else prefers node:zlib, which has zstd
+ * since Node 22.15. Each is the other's fallback (ADR 0019). Concatenated frames are read as one stream.
  * @see Kafka's `ZstdCompression`
  */
 import { promisify } from 'node:util';
 import zlib from 'node:zlib';
-import { loadNativeAddon } from '../records/native-addon.ts';
+import { loadNativeAddon, type NativeAddon } from '../records/native-addon.ts';
 import { CompressionError, corruptDataError, outputTooLargeError } from './compression-error.ts';
 import { checkOutputSize, outputLimitOptions, toCompressionError } from './gzip.ts';
 
@@ -22,9 +22,13 @@ const zlibAsync = isZstdSync
     }
   : undefined;
 
+type ZstdAddon = NativeAddon<typeof import('@mongodb-js/zstd')>;
+let addon: ZstdAddon | undefined;
+
 /** Loads the bindings directly because the package's entry point drops the compression level. */
-function loadBindings() {
-  return loadNativeAddon<typeof import('@mongodb-js/zstd')>('@mongodb-js/zstd/bindings.js').get();
+function loadAddon(): ZstdAddon {
+  addon ??= loadNativeAddon('@mongodb-js/zstd/bindings.js');
+  return addon;
 }
 
 function levelOptions(level: number): zlib.ZstdOptions {
@@ -38,8 +42,9 @@ export function compressZstd(bytes: Buffer, level = DEFAULT_LEVEL): Buffer {
 
 /** Compresses with zstd in the thread pool, on any runtime. */
 export async function compressZstdAsync(bytes: Buffer, level = DEFAULT_LEVEL): Promise<Buffer> {
-  if (zlibAsync !== undefined) return zlibAsync.compress(bytes, levelOptions(level));
-  return loadBindings().compress(bytes, level);
+  if (!loadAddon().isAvailable && zlibAsync !== undefined)
+    return zlibAsync.compress(bytes, levelOptions(level));
+  return loadAddon().get().compress(bytes, level);
 }
 
 /**
@@ -100,6 +105,7 @@ function concatParts(parts: readonly Buffer[]): Buffer {
  */
 const OUTPUT_BOUND_THRESHOLD = 268435456;
 
+/** The addon has no output limit, so the size is bounded in advance from the frame structure. */
 async function decompressWithAddon(
   bytes: Buffer,
   frames: readonly ZstdFrame[],
@@ -109,7 +115,7 @@ async function decompressWithAddon(
   const maxOutputSize = frames.reduce((sum, frame) => sum + frame.atMost, 0);
   if (declaredSize > maxSize || maxOutputSize > Math.max(maxSize, OUTPUT_BOUND_THRESHOLD))
     throw outputTooLargeError('zstd', maxSize);
-  const { decompress } = loadBindings();
+  const { decompress } = loadAddon().get();
   let output: Buffer;
   try {
     output = await decompress(bytes);

@@ -4,6 +4,7 @@
  * base64; `keyEncoding` and `valueEncoding` indicate which. A marker's key is written as COMMIT or ABORT.
  */
 
+import { stringify } from 'csv-stringify/sync';
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { isUtf8 } from '#core/base/utf8.ts';
@@ -209,12 +210,7 @@ function encodeBytes(bytes: Buffer | null): readonly [string | null, Encoding] {
 
 /** Formats a record as a CSV row in `COLUMNS` order. */
 function formatCsvRow(record: ExportedRecord): string {
-  const { offset, timestamp, verdict, producerId, epoch, sequence, key, value, headers } = record;
-  const { transactionFirstOffset, markerOffset, keyEncoding, valueEncoding } = record;
-  const headersCell = headers.length === 0 ? '[]' : quoteCsv(JSON.stringify(headers));
-  return `${offset},${timestamp},${verdict},${producerId},${epoch},${sequence},${transactionFirstOffset ?? ''},${markerOffset ?? ''},${quoteCsv(key ?? '')},${keyEncoding},${quoteCsv(value ?? '')},${valueEncoding},${headersCell}\r\n`;
-}
-
-function quoteCsv(text: string): string {
-  return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  const cells = COLUMNS.map((column) => record[column]);
+  // By default, a lone CR or LF is not quoted when rows end in CRLF.
+  return stringify([cells], { record_delimiter: 'windows', quoted_match: /[\r\n]/ });
 }

@@ -1,5 +1,6 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
+import { createXxh3 } from '#core/base/xxh3.ts';
 import type { TopicPartitions } from '#core/coordinator/group/consumer/assignment.ts';
 import { toOrderedPartitionEpochs } from '#core/coordinator/group/consumer/assignment.ts';
 import type { ConsumerGroupConfig } from '#core/coordinator/group/consumer/consumer-context.ts';
@@ -21,6 +22,8 @@ import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import { SeededRandom } from '../fakes/seeded-random.ts';
 import { FakeTopicImage } from './fake-topic-image.ts';
 import { InMemoryCoordinatorLog } from './in-memory-coordinator-log.ts';
+
+const xxh3 = await createXxh3();
 
 /** Returns Kafka's default consumer group config, with the group size limited to three members. */
 export function createConsumerGroupConfig(overrides: Partial<ConsumerGroupConfig> = {}): ConsumerGroupConfig {
@@ -227,5 +230,6 @@ function createCoordinator(harness: GroupHarness): GroupCoordinator {
     log: harness.log,
     partitionCount: () => 1,
     topics: harness.topics,
+    xxh3,
   });
 }

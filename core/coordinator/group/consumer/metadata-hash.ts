@@ -1,4 +1,4 @@
-import { xxh3 } from '#core/base/xxh3.ts';
+import type { Xxh3 } from '#core/base/xxh3.ts';
 import { uuidToBytes } from '#core/protocol/uuid.ts';
 import type { TopicImage, TopicMetadata } from './topic-image.ts';
 
@@ -12,11 +12,13 @@ const MAGIC = 0;
  */
 export class MetadataHashes {
   readonly #topics: TopicImage;
+  readonly #xxh3: Xxh3;
   /** Hashes by topic ID. An entry is valid while the partition count is unchanged. */
   readonly #cache = new Map<string, { readonly partitionCount: number; readonly hash: bigint }>();
 
-  constructor(topics: TopicImage) {
+  constructor(topics: TopicImage, xxh3: Xxh3) {
     this.#topics = topics;
+    this.#xxh3 = xxh3;
   }
 
   /** Returns the combined hash of the named topics that exist, or 0 if none does. */
@@ -27,13 +29,13 @@ export class MetadataHashes {
     topics.forEach((topic, i) => {
       bytes.writeBigInt64LE(this.#computeTopicHash(topic), 8 * i);
     });
-    return xxh3(bytes);
+    return this.#xxh3(bytes);
   }
 
   #computeTopicHash(topic: TopicMetadata): bigint {
     const cached = this.#cache.get(topic.id);
     if (cached?.partitionCount === topic.partitionCount) return cached.hash;
-    const hash = xxh3(serializeTopic(topic));
+    const hash = this.#xxh3(serializeTopic(topic));
     this.#cache.set(topic.id, { partitionCount: topic.partitionCount, hash });
     return hash;
   }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { LatencyHistogram } from '#core/lab/producers/latency-histogram.ts';
 
 describe('LatencyHistogram', () => {
-  test('returns quantiles within about 1% and the exact maximum', () => {
+  test('returns quantiles and the maximum within 0.1%', () => {
     const histogram = new LatencyHistogram();
     for (let ms = 1; ms <= 1_000; ms++) histogram.record(ms);
     const { p50, p90, p99, max } = histogram.summary();
@@ -10,20 +10,21 @@ describe('LatencyHistogram', () => {
       [p50, 500],
       [p90, 900],
       [p99, 990],
+      [max, 1_000],
     ] as const) {
-      expect(Math.abs(quantile - exact) / exact).toBeLessThan(0.011);
+      expect(Math.abs(quantile - exact) / exact).toBeLessThan(0.001);
     }
-    expect(max).toBe(1_000);
   });
 
   test('returns zeros when empty', () => {
     expect(new LatencyHistogram().summary()).toEqual({ p50: 0, p90: 0, p99: 0, max: 0 });
   });
 
-  test('accepts latencies outside the bucket range', () => {
+  test('accepts zero and very large latencies', () => {
     const histogram = new LatencyHistogram();
     histogram.record(0);
     histogram.record(1e12);
-    expect(histogram.summary()).toMatchObject({ p50: 0.01, max: 1e12 });
+    expect(histogram.summary().p50).toBe(0.001);
+    expect(histogram.summary().max / 1e12).toBeCloseTo(1);
   });
 });

@@ -1,8 +1,11 @@
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
+import { createXxh3 } from '#core/base/xxh3.ts';
 import { MetadataHashes } from '#core/coordinator/group/consumer/metadata-hash.ts';
 import type { TopicMetadata } from '#core/coordinator/group/consumer/topic-image.ts';
 import { FakeTopicImage } from '../../../../../support/coordinator/fake-topic-image.ts';
+
+const xxh3 = await createXxh3();
 
 const RECORDED = JSON.parse(
   fs.readFileSync(new URL('../../../../../fixtures/groups/metadata-hashes.json', import.meta.url), 'utf8'),
@@ -14,11 +17,14 @@ const sizes = ({ topics }: (typeof RECORDED)[number]): string =>
 test.each(RECORDED.map((row) => [sizes(row), row] as const))(
   "matches Kafka's metadata hash for topics with %s partitions",
   (_, { topics, hash }) => {
-    const hashes = new MetadataHashes({
-      byName: (name) => topics.find((topic) => topic.name === name),
-      byId: (id) => topics.find((topic) => topic.id === id),
-      all: () => topics,
-    });
+    const hashes = new MetadataHashes(
+      {
+        byName: (name) => topics.find((topic) => topic.name === name),
+        byId: (id) => topics.find((topic) => topic.id === id),
+        all: () => topics,
+      },
+      xxh3,
+    );
     expect(String(hashes.computeGroupHash(topics.map(({ name }) => name)))).toBe(hash);
   },
 );
@@ -26,7 +32,7 @@ test.each(RECORDED.map((row) => [sizes(row), row] as const))(
 test('ignores unknown topics and topic order', () => {
   const topics = new FakeTopicImage();
   topics.put('u', 3);
-  const hashes = new MetadataHashes(topics);
+  const hashes = new MetadataHashes(topics, xxh3);
   expect(hashes.computeGroupHash(['missing'])).toBe(0n);
   expect(hashes.computeGroupHash(['u', 't', 'missing'])).toBe(hashes.computeGroupHash(['t', 'u']));
   expect(hashes.computeGroupHash(['t'])).not.toBe(hashes.computeGroupHash(['u']));
@@ -34,7 +40,7 @@ test('ignores unknown topics and topic order', () => {
 
 test('changes the hash when the partition count changes', () => {
   const topics = new FakeTopicImage();
-  const hashes = new MetadataHashes(topics);
+  const hashes = new MetadataHashes(topics, xxh3);
   const before = hashes.computeGroupHash(['t']);
   const { id } = topics.put('t', 3);
   expect(hashes.computeGroupHash(['t'])).not.toBe(before);
