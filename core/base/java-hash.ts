@@ -14,6 +14,11 @@ export function coordinatorPartition(id: string, partitionCount: number): number
   return (hash === -2147483648 ? 0 : Math.abs(hash)) % partitionCount;
 }
 
+/** Computes Java's `Long.hashCode` for a safe integer. */
+export function javaLongHash(value: number): number {
+  return value ^ Math.floor(value / 2 ** 32);
+}
+
 /** Computes Kafka's `Uuid.hashCode` from the string form (base64url, 22 characters). */
 export function javaUuidHash(id: string): number {
   const bytes = Buffer.from(id, 'base64url');

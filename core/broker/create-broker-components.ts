@@ -11,6 +11,7 @@ import { ClusterFile, readClusterState } from '#core/log/directory/cluster-file.
 import { toLogDirectoryError } from '#core/log/directory/log-directory.ts';
 import { type ImportedState, importClusterState } from '#core/log/kraft/import-state.ts';
 import { LogManager } from '#core/log/log-manager.ts';
+import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { BrokerOptions } from './broker-options.ts';
 import { createGroupCoordinator } from './groups/create-group-coordinator.ts';
 import type { ServedApi } from './handler.ts';
@@ -31,7 +32,6 @@ import {
 } from './settings/unknown-settings.ts';
 import { TopicCatalog } from './topics/topic-catalog.ts';
 import { TopicCreation } from './topics/topic-creation.ts';
-import { CONSUMER_OFFSETS, TRANSACTION_STATE } from './topics/topic-names.ts';
 import { MarkerWriter } from './transactions/marker-writer.ts';
 import { TransactionVerification } from './transactions/transaction-verification.ts';
 import { VERSION_PROFILES } from './version-profile.ts';

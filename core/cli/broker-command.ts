@@ -18,6 +18,7 @@ import { EventBus } from '#core/events/event-bus.ts';
 import { formatDiskError } from '#core/host/disk-failure.ts';
 import { LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { ProgressLine } from './progress-line.ts';
 import { StartupReporter } from './startup-reporter.ts';
 
@@ -36,7 +37,7 @@ export interface BrokerArguments {
 const HEADLESS_DEFAULTS: { readonly [key: string]: string } = { 'num.partitions': '3' };
 
 /** Topics that the coordinators must load before they serve requests. */
-const COORDINATOR_TOPICS = ['__transaction_state', '__consumer_offsets'];
+const COORDINATOR_TOPICS = [TRANSACTION_STATE, CONSUMER_OFFSETS];
 
 const EXIT_OK = 0;
 const EXIT_FAILED = 1;

@@ -5,6 +5,7 @@ import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 
 /** Formats a log truncation as one line. */
 export function formatTruncation(event: EventPayload<'log.recovered'>, directory: string): string {
@@ -23,7 +24,7 @@ export function formatRecoveryProgress(recovering: EventPayload<'log.recovering'
 
 /** Formats a coordinator's failure to load a partition as one line. */
 function formatLoadFailure(failed: EventPayload<'coordinator.loadFailed'>): string {
-  const affected = failed.topic === '__transaction_state' ? 'transactional IDs' : 'groups';
+  const affected = failed.topic === TRANSACTION_STATE ? 'transactional IDs' : 'groups';
   return escapeUnprintable(
     `${partitionName(failed)} could not be loaded: ${failed.message}; its ${affected} are unavailable. Examine it with fencepost inspect`,
   );

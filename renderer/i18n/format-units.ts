@@ -3,27 +3,28 @@ import { formatId } from './format.ts';
 
 const grouped = new Intl.NumberFormat('en-US');
 
-/** Formats a size exactly up to 9,999 B, then in KB, MB or GB (powers of 1,024) with two decimals. */
-export function formatBytes(bytes: number): string {
-  if (bytes < 10_000) return `${grouped.format(bytes)} B`;
-  let value = bytes / 1024;
-  for (const unit of ['KB', 'MB']) {
-    if (value < 1000) return `${value.toFixed(2)} ${unit}`;
-    value /= 1024;
-  }
-  return `${value.toFixed(2)} GB`;
+function selectByteUnit(bytes: number): { readonly name: string; readonly size: number } {
+  if (bytes < 10_000) return { name: 'B', size: 1 };
+  if (bytes < 1000 * 1024) return { name: 'KiB', size: 1024 };
+  return bytes < 1000 * 1024 ** 2 ? { name: 'MiB', size: 1024 ** 2 } : { name: 'GiB', size: 1024 ** 3 };
 }
 
-/** Formats progress in bytes in the unit of the total, such as `0.26` and `1.75 GB`. */
+function formatInUnit(bytes: number, unitSize: number): string {
+  return unitSize === 1 ? grouped.format(bytes) : (bytes / unitSize).toFixed(2);
+}
+
+/** Formats a size exactly up to 9,999 B, then in KiB, MiB or GiB with two decimals. */
+export function formatBytes(bytes: number): string {
+  const { name, size } = selectByteUnit(bytes);
+  return `${formatInUnit(bytes, size)} ${name}`;
+}
+
+/** Formats progress in bytes in the unit of the total, such as `0.26` and `1.75 GiB`. */
 export function formatByteProgress(
   done: number,
   total: number,
 ): { readonly done: string; readonly total: string } {
-  const totalText = formatBytes(total);
-  const [number = '1'] = totalText.split(' ');
-  const unit = total / Number(number.replaceAll(',', ''));
-  const digits = number.includes('.') ? 2 : 0;
-  return { done: (done / Math.max(unit, 1)).toFixed(digits), total: totalText };
+  return { done: formatInUnit(done, selectByteUnit(total).size), total: formatBytes(total) };
 }
 
 /** Formats elapsed time as `00:06.33`, or as `1:02:06.33` from one hour. */

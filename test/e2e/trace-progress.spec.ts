@@ -63,7 +63,7 @@ test('the trace of a long transaction shows progress and can be cancelled', {
   await test.step('show progress and cancel with the button', async () => {
     await locateRow(end - 2).click();
     await page.keyboard.press('x');
-    await expect(page.getByRole('status').filter({ hasText: /Reading the logs.* of .*MB/ })).toBeVisible();
+    await expect(page.getByRole('status').filter({ hasText: /Reading the logs.* of .*MiB/ })).toBeVisible();
     await cancel.click();
     await expect(page.getByText('The trace was cancelled')).toBeVisible();
     expect(countCancels()).toBe(1);

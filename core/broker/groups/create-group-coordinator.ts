@@ -2,12 +2,12 @@ import type { Xxh3 } from '#core/base/xxh3.ts';
 import type { MigrationPolicy } from '#core/coordinator/group/consumer/consumer-context.ts';
 import type { TopicMetadata } from '#core/coordinator/group/consumer/topic-image.ts';
 import { GroupCoordinator } from '#core/coordinator/group/group-coordinator.ts';
+import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import type { BrokerOptions } from '../broker-options.ts';
 import type { LogPartitionWriter } from '../replica/log-partition-writer.ts';
 import type { BrokerSettings } from '../settings/broker-settings.ts';
 import type { GroupSettings } from '../settings/group-settings.ts';
 import type { Topic, TopicCatalog } from '../topics/topic-catalog.ts';
-import { CONSUMER_OFFSETS } from '../topics/topic-names.ts';
 
 /** Maximum wait of a new member's JoinGroup request. Not configurable in Kafka. */
 const NEW_MEMBER_JOIN_TIMEOUT_MS = 300_000;

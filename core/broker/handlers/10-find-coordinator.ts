@@ -7,11 +7,11 @@
  */
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { ERRORS, errorCode } from '#core/protocol/errors.ts';
+import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
 import { defineHandler } from '../handler.ts';
-import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '../topics/topic-names.ts';
 
 const BATCHED_SINCE = 4;
 const TOPIC_BY_KEY_TYPE: readonly string[] = [CONSUMER_OFFSETS, TRANSACTION_STATE];

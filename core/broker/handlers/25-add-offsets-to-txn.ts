@@ -3,11 +3,11 @@
  * PRODUCER_FENCED.
  */
 import { errorCode } from '#core/protocol/errors.ts';
+import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { AddOffsetsToTxn } from '#core/protocol/messages/25-add-offsets-to-txn.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
 import { defineHandler } from '../handler.ts';
-import { CONSUMER_OFFSETS } from '../topics/topic-names.ts';
 import { downgradeFencedError } from '../transactions/fenced-error.ts';
 
 const PRODUCER_FENCED_SINCE = 2;

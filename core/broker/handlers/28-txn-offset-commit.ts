@@ -6,13 +6,13 @@
  * supports TRANSACTION_ABORTABLE.
  */
 import type { ErrorName } from '#core/protocol/errors.ts';
+import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { TxnOffsetCommit } from '#core/protocol/messages/28-txn-offset-commit.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import { OffsetCommitTopics } from '../groups/offset-commit-topics.ts';
 import type { HandlerResult, RequestContext } from '../handler.ts';
 import { defineHandler } from '../handler.ts';
-import { CONSUMER_OFFSETS } from '../topics/topic-names.ts';
 import type { VerificationLookup } from '../transactions/transaction-verification.ts';
 
 type TxnOffsetCommitRequest = RequestData<typeof TxnOffsetCommit>;

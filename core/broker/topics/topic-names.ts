@@ -1,10 +1,9 @@
 /**
- * Topic name validation and the names of internal topics.
+ * Topic name validation.
  * @see Kafka's `Topic`
  */
+import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 
-export const CONSUMER_OFFSETS = '__consumer_offsets';
-export const TRANSACTION_STATE = '__transaction_state';
 /** The KRaft metadata topic. This broker has no controller, but the name is reserved. */
 export const CLUSTER_METADATA = '__cluster_metadata';
 

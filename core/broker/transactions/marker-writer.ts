@@ -4,10 +4,10 @@ import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { GroupCoordinator } from '#core/coordinator/group/group-coordinator.ts';
 import type { MarkerLog, TransactionMarkers } from '#core/coordinator/transaction/marker-log.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
+import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { buildMarkerBatch } from '#core/protocol/records/control-record.ts';
 import type { ReplicaManager } from '../replica/replica-manager.ts';
 import type { TopicCatalog } from '../topics/topic-catalog.ts';
-import { CONSUMER_OFFSETS } from '../topics/topic-names.ts';
 
 export interface MarkerWriterOptions {
   readonly topics: TopicCatalog;

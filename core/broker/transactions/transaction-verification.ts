@@ -5,9 +5,9 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import type { TransactionCoordinator } from '#core/coordinator/transaction/transaction-coordinator.ts';
 import type { CheckRecorder, ProduceCheck } from '#core/events/produce-checks.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { BrokerSettings } from '../settings/broker-settings.ts';
 import type { TopicCatalog } from '../topics/topic-catalog.ts';
-import { TRANSACTION_STATE } from '../topics/topic-names.ts';
 
 /**
  * The KIP-890 support of a request version. `abortableError` supports TRANSACTION_ABORTABLE; `implicitAdd` also adds

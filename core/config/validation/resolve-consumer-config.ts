@@ -1,3 +1,4 @@
+import type { Mutable } from '#core/base/mutable.ts';
 import type { ClientProfile } from '../client/client-profile.ts';
 import type { ConsumerConfig } from '../client/consumer-config.ts';
 import { CONSUMER_TABLES } from '../client/profile-tables.ts';
@@ -84,8 +85,6 @@ function requireDeserializers(
     if ((rawConfig[key] ?? null) === null) throw ConfigException.invalidValue(key, null, 'must be non-null.');
   }
 }
-
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 function parseConsumer(
   rawConfig: NullableRawConfig,

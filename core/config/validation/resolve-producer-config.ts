@@ -1,3 +1,4 @@
+import type { Mutable } from '#core/base/mutable.ts';
 import type { ClientProfile } from '../client/client-profile.ts';
 import type { ProducerConfig } from '../client/producer-config.ts';
 import { PRODUCER_TABLES } from '../client/profile-tables.ts';
@@ -81,7 +82,6 @@ export function resolveProducerClientId(
   return 'client.id' in rawConfig ? values['client.id'] : `producer-${values['transactional.id'] ?? number}`;
 }
 
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 type NoteLogger = (note: ConfigNote) => void;
 
 function requireSerializers(rawConfig: NullableRawConfig): void {

@@ -5,6 +5,7 @@ import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { Xxh3 } from '#core/base/xxh3.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
+import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import type { CoordinatorLog } from '../runtime/coordinator-log.ts';
 import type { CoordinatorOutcome } from '../runtime/coordinator-runtime.ts';
 import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
@@ -47,9 +48,6 @@ import {
   prepareOffsetDeletion,
 } from './offsets/offset-deletion.ts';
 
-/** The internal topic of groups and offsets. */
-export const OFFSETS_TOPIC = '__consumer_offsets';
-
 export interface GroupCoordinatorConfig extends GroupShardConfig {
   /** offset.metadata.max.bytes. */
   readonly offsetMetadataMaxSize: number;
@@ -84,7 +82,7 @@ export class GroupCoordinator {
       clock: deps.clock,
       bus: deps.bus,
       log: deps.log,
-      topic: OFFSETS_TOPIC,
+      topic: CONSUMER_OFFSETS,
       // Kafka's group coordinator writes sequence 0 in every batch, transactional or not.
       baseSequence: 0,
       createShard: ({ partition, timer }) =>

@@ -3,6 +3,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 import type { CoordinatorLog } from '../runtime/coordinator-log.ts';
 import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
@@ -18,8 +19,6 @@ import type { TransactionEntry } from './transaction-shard.ts';
 import { getPendingPartitions, TransactionShard } from './transaction-shard.ts';
 import type { TransactionState } from './transaction-state.ts';
 import { isPrepared } from './transaction-state.ts';
-
-export const TRANSACTION_TOPIC = '__transaction_state';
 
 /** The cause of a state transition, as reported in `txn.stateChanged` events. */
 export type TransactionCause =
@@ -76,7 +75,7 @@ export class TransactionStateManager {
       clock: init.clock,
       bus: init.bus,
       log: init.log,
-      topic: TRANSACTION_TOPIC,
+      topic: TRANSACTION_STATE,
       baseSequence: NONE,
       createShard: (context) =>
         new TransactionShard({ ...context, onLoaded: (shard) => this.#onLoaded(shard) }),

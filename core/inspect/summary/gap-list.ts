@@ -1,8 +1,7 @@
+import type { Mutable } from '#core/base/mutable.ts';
 import type { OffsetGap, OffsetGapCause } from '#core/lab-api/views/log-source-views.ts';
 
 const GAPS_PER_CAUSE_MAX = 1000;
-
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 const CONTROL_CAUSES: readonly OffsetGapCause[] = ['commit-marker', 'abort-marker', 'other-control'];
 

@@ -1,8 +1,7 @@
+import type { Mutable } from '#core/base/mutable.ts';
 import type { OffsetCounts, OffsetGap, OffsetGapCause } from '#core/lab-api/views/log-source-views.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
 import { GapList } from './gap-list.ts';
-
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** Maximum number of gaps held per producer ID while waiting for its marker. */
 const PENDING_MAX = 1000;

@@ -1,6 +1,7 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import { decodeStored } from '#core/protocol/schema/codec.ts';
 import { TransactionLogKey, TransactionLogValue } from '#core/protocol/stored/transaction-log.ts';
@@ -9,14 +10,13 @@ import type { SegmentFile } from '../read/partition-directory.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
 import { SegmentScanner } from '../scan/segment-scanner.ts';
 
-const STATE_TOPIC = '__transaction_state';
 const IDS_MAX = 200_000;
 /** A larger `__transaction_state` is skipped. The IDs are only labels and do not affect the counts. */
 const BYTES_MAX = 1 << 29;
 
 /** True for a partition of `__transaction_state`. */
 export function isTransactionStateLog({ topic }: PartitionFiles): boolean {
-  return topic === STATE_TOPIC;
+  return topic === TRANSACTION_STATE;
 }
 
 /**

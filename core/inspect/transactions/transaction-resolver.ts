@@ -1,3 +1,4 @@
+import type { Mutable } from '#core/base/mutable.ts';
 import { readControlKey, readMarkerValue } from '#core/protocol/records/control-record.ts';
 import type { InspectedBatch } from '../read/inspected-batch.ts';
 
@@ -21,8 +22,6 @@ export interface ControlRecordStatus {
   readonly verdict: string;
   readonly coordinatorEpoch: number | null;
 }
-
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /**
  * Groups a partition's batches into transactions. A marker commits or aborts everything that its producer ID wrote

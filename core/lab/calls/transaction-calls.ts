@@ -1,10 +1,9 @@
 import { Task } from '#core/base/task.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { Lab } from '../lab.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import { toTransactionView } from '../views/transaction-views.ts';
 import { type NamespaceHandlers, withSequence } from './handler-support.ts';
-
-const STATE_TOPIC = '__transaction_state';
 
 /** Returns the handlers of the `transactions.*` calls. */
 export function createTransactionCalls(lab: Lab): NamespaceHandlers<'transactions'> {
@@ -25,7 +24,7 @@ export function createTransactionCalls(lab: Lab): NamespaceHandlers<'transaction
     },
     'transactions.records': async ({ transactionalId }) => {
       const partition = lab.broker.transactions.partitionFor(transactionalId);
-      const log = lab.broker.topics.log({ topic: STATE_TOPIC, partition });
+      const log = lab.broker.topics.log({ topic: TRANSACTION_STATE, partition });
       if (log === undefined) return withSequence(bus, []);
       return withSequence(
         bus,

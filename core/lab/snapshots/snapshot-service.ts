@@ -13,6 +13,7 @@ import type {
   SnapshotScenario,
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { isEventSelected } from '#core/snapshot/archive/timeline.ts';
 import { verifyHistory } from '#core/snapshot/archive/verify-history.ts';
@@ -45,7 +46,6 @@ export interface SnapshotPlatform {
 }
 
 const OPEN_ARCHIVES_MAX = 16;
-const STATE_TOPIC = '__transaction_state';
 
 /**
  * Exports snapshot archives and parts of logs, and opens existing archives. Its temporary files are deleted when the
@@ -258,7 +258,7 @@ export class SnapshotService {
       topics: new Set([...broker.topics.all()].map(({ name }) => name)),
       findTopics: async (transactionalId) => {
         const partition = broker.transactions.partitionFor(transactionalId);
-        const log = broker.topics.log({ topic: STATE_TOPIC, partition });
+        const log = broker.topics.log({ topic: TRANSACTION_STATE, partition });
         const task = new Task({ clock: platform.clock });
         const records = log === undefined ? [] : await readTransactionRecords(log, transactionalId, task);
         if (records.length === 0) return undefined;

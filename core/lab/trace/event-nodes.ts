@@ -3,6 +3,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { TracePhase } from '#core/lab-api/views/trace-views.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
+import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { toBatchNodeId, toMarkerNodeId, toStateNodeId } from './log-nodes.ts';
 import { addProcesses, type ProcessNodes } from './process-nodes.ts';
 import {
@@ -252,7 +253,7 @@ function findEffect(
           effect: toMarkerNodeId(partitionLabel, baseOffset),
           matches: ({ data }) => data.api === 'WriteTxnMarkers',
         };
-      const apis = topic === '__consumer_offsets' ? ['TxnOffsetCommit'] : ['Produce'];
+      const apis = topic === CONSUMER_OFFSETS ? ['TxnOffsetCommit'] : ['Produce'];
       return {
         effect: toBatchNodeId(partitionLabel, baseOffset),
         matches: ({ data }) => apis.includes(data.api) && data.producerId === producerId,

@@ -5,12 +5,12 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { RecordStatus } from '#core/lab-api/views/lab-views.ts';
 import type { TraceTarget } from '#core/lab-api/views/trace-views.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { Marker } from '#core/protocol/records/control-record.ts';
 import { readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
 import type { toLogBytesRef } from './file-bytes.ts';
 import { findScanStart, scanBatchesFrom, tryReadMarker } from './scan-batches.ts';
-import { STATE_TOPIC } from './state-topic.ts';
 import type { TraceSource } from './trace-source.ts';
 import { decodeTransactionalId } from './transaction-history.ts';
 
@@ -157,7 +157,7 @@ async function readRecordPreview(
     while (cursor.next()) {
       if (head.baseOffset + cursor.offsetDelta === offset) {
         if (head.isControl) return EMPTY_PREVIEW;
-        const transactionalId = topic === STATE_TOPIC ? decodeTransactionalId(cursor.key) : null;
+        const transactionalId = topic === TRANSACTION_STATE ? decodeTransactionalId(cursor.key) : null;
         return { key: preview(cursor.key), value: preview(cursor.value), transactionalId };
       }
       const pause = cursor.index % YIELD_CHECK_INTERVAL === 0 ? task.yieldIfDue(0) : undefined;

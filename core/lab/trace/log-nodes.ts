@@ -4,12 +4,12 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import { decodeGroupRecord } from '#core/coordinator/group/group-records.ts';
 import type { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import type { TraceBytesRef } from '#core/lab-api/views/trace-views.ts';
+import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { addConsumers } from './consumer-nodes.ts';
 import { toLogBytesRef } from './file-bytes.ts';
 import { addAbortedIndex, addProducerState, toAbortIndexNodeId } from './index-nodes.ts';
 import type { PartitionTransaction, TracedBatch } from './partition-transaction.ts';
 import { findScanStart, scanBatchesFrom } from './scan-batches.ts';
-import { STATE_TOPIC } from './state-topic.ts';
 import { createTraceMessage, type TraceGraph, toRangeParams } from './trace-graph.ts';
 import type { TraceSource } from './trace-source.ts';
 import type { TracedStateRecord, TransactionHistory } from './transaction-history.ts';
@@ -18,7 +18,6 @@ import type { TracedStateRecord, TransactionHistory } from './transaction-histor
 const COLLAPSE_THRESHOLD = 3;
 /** Maximum nodes for committed offsets per partition. */
 const OFFSETS_MAX = 50;
-const OFFSETS_TOPIC = '__consumer_offsets';
 
 /** Returns the ID of the node for a `__transaction_state` record. */
 export const toStateNodeId = (partition: number, offset: number): string => `state ${partition} ${offset}`;
@@ -53,7 +52,7 @@ export function addCoordinatorStates(
           producerId: stateRecord.producerId,
           epoch: stateRecord.epoch,
           partitions: stateRecord.partitions.length,
-          place: `${STATE_TOPIC}-${stateRecord.partition}`,
+          place: `${TRANSACTION_STATE}-${stateRecord.partition}`,
           offset: stateRecord.offset,
         }),
         tone:
@@ -64,7 +63,7 @@ export function addCoordinatorStates(
               : 'normal',
         causes: cause === undefined ? [] : [cause],
         bytes: [toStateBytesRef(stateRecord)],
-        place: { topic: STATE_TOPIC, partition: stateRecord.partition },
+        place: { topic: TRANSACTION_STATE, partition: stateRecord.partition },
       }),
     );
   }
@@ -72,7 +71,7 @@ export function addCoordinatorStates(
 }
 
 function toStateBytesRef(stateRecord: TracedStateRecord): TraceBytesRef {
-  return toLogBytesRef({ topic: STATE_TOPIC, partition: stateRecord.partition }, stateRecord);
+  return toLogBytesRef({ topic: TRANSACTION_STATE, partition: stateRecord.partition }, stateRecord);
 }
 
 /**
@@ -92,7 +91,7 @@ export async function addPartition(
   const { files, marker } = partitionTxn;
   const partitionLabel = partitionName(files);
   const batchNodeIds = addBatches(graph, partitionTxn, states.ongoing);
-  if (files.topic === OFFSETS_TOPIC) await addOffsets(graph, source, partitionTxn, batchNodeIds);
+  if (files.topic === CONSUMER_OFFSETS) await addOffsets(graph, source, partitionTxn, batchNodeIds);
   let markerNodeId: string | undefined;
   if (marker !== null) {
     markerNodeId = graph.add({
@@ -115,7 +114,7 @@ export async function addPartition(
   }
   const index = await addAbortedIndex(graph, source, partitionTxn, markerNodeId);
   const hasSnapshot = addProducerState(graph, source, partitionTxn, markerNodeId ?? batchNodeIds.at(-1));
-  if (files.topic !== OFFSETS_TOPIC && partitionTxn.batchCount > 0) {
+  if (files.topic !== CONSUMER_OFFSETS && partitionTxn.batchCount > 0) {
     const write = batchNodeIds.slice(-1);
     const unindexed =
       marker === null || index === 'has' ? undefined : toAbortIndexNodeId(files, marker.baseOffset);

@@ -5,11 +5,11 @@
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import { findOffsetByTimestamp } from '#core/inspect/pages/index-lookup.ts';
 import type { LogPosition } from '#core/inspect/pages/walk-batches.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
 import { findOpenTransactionStart, scanTransactions, type TransactionCandidate } from './find-transaction.ts';
 import { type PartitionTransaction, readPartitionTransaction } from './partition-transaction.ts';
 import { beginPartitionSearch, findScanStart } from './scan-batches.ts';
-import { STATE_TOPIC } from './state-topic.ts';
 import type { TraceSource } from './trace-source.ts';
 import { matchesMarkerTime, type TransactionHistory } from './transaction-history.ts';
 
@@ -44,7 +44,7 @@ export async function findInOtherPartitions(
   const partitionTxns: PartitionTransaction[] = [];
   for (const files of source.logs.partitions) {
     const name = partitionName(files);
-    if (name === partitionName(primary.files) || files.topic === STATE_TOPIC) continue;
+    if (name === partitionName(primary.files) || files.topic === TRANSACTION_STATE) continue;
     if (parsePartitionName(name) === undefined || (partitionNames.size > 0 && !partitionNames.has(name)))
       continue;
     const partitionTxn = await findInPartition(source, files, query);

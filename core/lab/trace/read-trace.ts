@@ -9,6 +9,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { RecordStatus } from '#core/lab-api/views/lab-views.ts';
 import type { TraceTarget, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { addEvents } from './event-nodes.ts';
 import { findTracedRecord, type RecordTarget, type TracedRecord } from './find-record.ts';
 import { findTraceBounds } from './find-trace-bounds.ts';
@@ -24,7 +25,6 @@ import {
 import { findInOtherPartitions, findTransactionByHistory } from './other-partitions.ts';
 import { type PartitionTransaction, readPartitionTransaction } from './partition-transaction.ts';
 import { resolveStateRecord } from './resolve-state-record.ts';
-import { STATE_TOPIC } from './state-topic.ts';
 import { describeColumns } from './trace-columns.ts';
 import { TraceGraph } from './trace-graph.ts';
 import { tracePlainRecord } from './trace-plain-record.ts';
@@ -225,7 +225,7 @@ function findOriginNodeId(
   if (target.kind !== 'record') return null;
   const { topic, partition, offset } = target;
   const partitionLabel = partitionName(target);
-  if (topic === STATE_TOPIC) return toStateNodeId(partition, offset);
+  if (topic === TRANSACTION_STATE) return toStateNodeId(partition, offset);
   const batches = primary?.batches.filter(({ baseOffset }) => baseOffset <= offset) ?? [];
   return (
     [toOffsetNodeId(partitionLabel, offset), toMarkerNodeId(partitionLabel, offset)]

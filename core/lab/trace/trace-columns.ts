@@ -5,8 +5,8 @@ import type {
   TraceNode,
   TransactionTraceView,
 } from '#core/lab-api/views/trace-views.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { PartitionTransaction } from './partition-transaction.ts';
-import { STATE_TOPIC } from './state-topic.ts';
 import { createTraceMessage } from './trace-graph.ts';
 import type { TraceSource } from './trace-source.ts';
 import type { TransactionHistory } from './transaction-history.ts';
@@ -109,8 +109,10 @@ function explainMissingStates(
   { history, plainTopic }: TraceFindings,
 ): TraceMessage | null {
   if (plainTopic !== null)
-    return createTraceMessage(plainTopic === STATE_TOPIC ? 'missing.noTransactionYet' : 'missing.plain');
-  if (!logs.partitions.some(({ topic }) => topic === STATE_TOPIC))
+    return createTraceMessage(
+      plainTopic === TRANSACTION_STATE ? 'missing.noTransactionYet' : 'missing.plain',
+    );
+  if (!logs.partitions.some(({ topic }) => topic === TRANSACTION_STATE))
     return createTraceMessage('missing.noTransactionState');
   if (history === undefined || !history.records.some(({ state }) => state === 'Ongoing')) {
     return createTraceMessage('missing.transactionStateCompacted');

@@ -4,8 +4,8 @@ import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { LogSource, PartitionSource } from '#core/snapshot/compare/log-source.ts';
-import { STATE_TOPIC } from './state-topic.ts';
 
 export interface TraceEvents {
   /** Oldest first. */
@@ -27,5 +27,5 @@ export interface TraceSource {
 
 /** Returns true if a partition can contain transactional records, which excludes `__transaction_state`. */
 export function isDataPartition(files: PartitionSource): boolean {
-  return files.topic !== STATE_TOPIC && parsePartitionName(partitionName(files)) !== undefined;
+  return files.topic !== TRANSACTION_STATE && parsePartitionName(partitionName(files)) !== undefined;
 }

@@ -6,11 +6,11 @@ import {
 } from '#core/coordinator/transaction/transaction-record.ts';
 import type { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { recordTimestamp } from '#core/protocol/records/batch-reader.ts';
 import type { LogSource, PartitionSource } from '#core/snapshot/compare/log-source.ts';
 import type { ScannedTransaction } from '#core/snapshot/summary/summarize-partition.ts';
 import { findScanStart, scanBatchesFrom, type TraceScanSource } from './scan-batches.ts';
-import { STATE_TOPIC } from './state-topic.ts';
 
 /** Number of recent matching records that are always retained. Up to twice as many are buffered. */
 const RECORDS_MAX = 1_000;
@@ -62,7 +62,7 @@ export async function readStates(
   search: StateSearch,
 ): Promise<readonly TracedStateRecord[]> {
   for (const files of logs.partitions) {
-    if (files.topic !== STATE_TOPIC) continue;
+    if (files.topic !== TRANSACTION_STATE) continue;
     const records = await readPartition(source, files, search);
     if (records.length > 0) return records;
   }

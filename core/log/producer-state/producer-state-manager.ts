@@ -1,11 +1,11 @@
 import { requireNonNull } from '#core/base/assert.ts';
+import { hashMapCapacity, javaLongHash, toHashMapOrder } from '#core/base/java-hash.ts';
 import type { Marker } from '#core/protocol/records/control-record.ts';
 import { readMarker } from '#core/protocol/records/control-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 import type { LogSettings } from '../log-config.ts';
 import type { ActiveProducer } from '../log-types.ts';
-import { sortInJavaHashOrder } from './java-hash-order.ts';
 import { decodeProducerSnapshot, encodeProducerSnapshot } from './producer-snapshot.ts';
 import type { ProducerSnapshotFiles } from './producer-snapshot-files.ts';
 import { ProducerStateEntry } from './producer-state-entry.ts';
@@ -201,7 +201,11 @@ export class ProducerStateManager {
 
   /** Encodes the current state as a producer snapshot. */
   encode(): Buffer {
-    const order = sortInJavaHashOrder([...this.#entries.keys()], this.#peakEntryCount);
+    const order = toHashMapOrder(
+      [...this.#entries.keys()],
+      javaLongHash,
+      hashMapCapacity(this.#peakEntryCount),
+    );
     return encodeProducerSnapshot(
       order.map((producerId) => requireNonNull(this.#entries.get(producerId), 'producer id')),
     );

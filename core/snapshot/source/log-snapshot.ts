@@ -7,6 +7,7 @@ import type {
   SnapshotCheck,
   SnapshotPartitionView,
 } from '#core/lab-api/views/snapshot-views.ts';
+import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
 
 /** Bytes per read. Small enough that checksumming a chunk does not block the event loop. */
@@ -52,7 +53,7 @@ export class SnapshotChangedError extends MessageError {
 
 /** Returns true for a coordinator's topic. Its non-empty partitions are included in every snapshot. */
 export function isInternalTopic(topic: string): boolean {
-  return topic === '__transaction_state' || topic === '__consumer_offsets' || topic === '__share_group_state';
+  return topic === TRANSACTION_STATE || topic === CONSUMER_OFFSETS || topic === '__share_group_state';
 }
 
 /** Creates a snapshot entry from in-memory contents. */

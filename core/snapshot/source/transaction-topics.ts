@@ -2,10 +2,9 @@ import type { Disk } from '#core/base/disk.ts';
 import { decodeTransactionRecord } from '#core/coordinator/transaction/transaction-record.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import { SegmentReader } from '#core/inspect/read/segment-reader.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { assertPartitionReadable } from './assert-readable.ts';
 import { isInternalTopic } from './log-snapshot.ts';
-
-const STATE_TOPIC = '__transaction_state';
 
 /**
  * Returns the user topics that a transactional ID wrote to, according to the records retained in `__transaction_state`.
@@ -19,7 +18,7 @@ export async function findTransactionTopics(
 ): Promise<ReadonlySet<string> | undefined> {
   let topics: Set<string> | undefined;
   for (const files of findPartitions(disk, directory)) {
-    if (files.topic !== STATE_TOPIC) continue;
+    if (files.topic !== TRANSACTION_STATE) continue;
     assertPartitionReadable(disk, files);
     for (const { path, baseOffset } of files.segments) {
       await SegmentReader.withFile(disk, path, baseOffset, async (reader) => {

@@ -2,11 +2,10 @@ import type { Disk } from '#core/base/disk.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { TransactionMetadata } from '#core/coordinator/transaction/transaction-metadata.ts';
 import { decodeTransactionRecord } from '#core/coordinator/transaction/transaction-record.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { canReadSync, readRecords } from '#core/protocol/records/batch-reader.ts';
 import { iterateBatches } from './iterate-batches.ts';
 import type { PartitionSegments } from './summarize-partition.ts';
-
-const STATE_TOPIC = '__transaction_state';
 
 /** A partition's files; only those of `__transaction_state` are read. */
 export interface StateLog extends TopicPartition, PartitionSegments {}
@@ -22,7 +21,7 @@ export async function readTransactionMetadata(
 ): Promise<ReadonlyMap<string, TransactionMetadata>> {
   const states = new Map<string, TransactionMetadata>();
   for (const files of logs) {
-    if (files.topic !== STATE_TOPIC) continue;
+    if (files.topic !== TRANSACTION_STATE) continue;
     for (const { batch } of iterateBatches(disk, files)) {
       const pause = yieldIfDue();
       if (pause !== undefined) await pause;

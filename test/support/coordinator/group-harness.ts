@@ -6,7 +6,7 @@ import { toOrderedPartitionEpochs } from '#core/coordinator/group/consumer/assig
 import type { ConsumerGroupConfig } from '#core/coordinator/group/consumer/consumer-context.ts';
 import type { ConsumerHeartbeatRequest } from '#core/coordinator/group/consumer/consumer-requests.ts';
 import type { GroupCoordinatorConfig } from '#core/coordinator/group/group-coordinator.ts';
-import { GroupCoordinator, OFFSETS_TOPIC } from '#core/coordinator/group/group-coordinator.ts';
+import { GroupCoordinator } from '#core/coordinator/group/group-coordinator.ts';
 import type { GroupRecord } from '#core/coordinator/group/group-records.ts';
 import { decodeGroupRecord } from '#core/coordinator/group/group-records.ts';
 import type {
@@ -18,6 +18,7 @@ import { GroupError } from '#core/coordinator/group/group-result.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
+import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import { SeededRandom } from '../fakes/seeded-random.ts';
 import { FakeTopicImage } from './fake-topic-image.ts';
@@ -194,7 +195,7 @@ export class GroupHarness {
 
   /** Returns all group records in the log, in order. */
   records(): GroupRecord[] {
-    return [...this.log.readAll({ topic: OFFSETS_TOPIC, partition: 0 })]
+    return [...this.log.readAll({ topic: CONSUMER_OFFSETS, partition: 0 })]
       .filter((batch) => !batch.isControl)
       .flatMap((batch) => [...readRecords(batch)])
       .flatMap(({ key, value }) => decodeGroupRecord(key ?? Buffer.alloc(0), value) ?? []);

@@ -1,7 +1,7 @@
 import { SERVED_APIS } from '#core/broker/handlers/index.ts';
 import { readEmbeddedAssignment } from '#core/coordinator/group/embedded-protocol.ts';
-import { OFFSETS_TOPIC } from '#core/coordinator/group/group-coordinator.ts';
 import { createRecordParser } from '#core/inspect/dump/record-parser.ts';
+import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import type { ApiDefinition, EncodableRequest } from '#core/protocol/schema/api.ts';
@@ -229,7 +229,7 @@ export class GroupScenarioPlayer {
   /** Returns all records of group `g` in `kafka-dump-log` format. */
   records(): string[] {
     const { groups, logs } = this.#harness.broker;
-    const log = logs.get({ topic: OFFSETS_TOPIC, partition: groups.partitionFor('g') });
+    const log = logs.get({ topic: CONSUMER_OFFSETS, partition: groups.partitionFor('g') });
     const parse = createRecordParser('offsets');
     const lines: string[] = [];
     for (const batch of log?.batchesFrom(0) ?? []) {

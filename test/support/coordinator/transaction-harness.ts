@@ -10,12 +10,12 @@ import {
   decodeTransactionRecord,
   encodeTransactionRecord,
 } from '#core/coordinator/transaction/transaction-record.ts';
-import { TRANSACTION_TOPIC } from '#core/coordinator/transaction/transaction-state-manager.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload, EventType } from '#core/events/events.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import { InMemoryCoordinatorLog } from './in-memory-coordinator-log.ts';
@@ -130,12 +130,12 @@ export class TransactionHarness {
     const { key, value } = encodeTransactionRecord({ transactionalId, metadata, version });
     const timestamp = this.clock.nowMs();
     const batch = buildBatch({ records: [{ timestamp, key, value, headers: [] }] });
-    this.log.append({ topic: TRANSACTION_TOPIC, partition: 0 }, batch);
+    this.log.append({ topic: TRANSACTION_STATE, partition: 0 }, batch);
   }
 
   /** Returns the decoded records of a partition, with null for a tombstone. */
   records(partition = 0): (TransactionMetadata | null)[] {
-    return [...this.log.readAll({ topic: TRANSACTION_TOPIC, partition })].flatMap((batch) =>
+    return [...this.log.readAll({ topic: TRANSACTION_STATE, partition })].flatMap((batch) =>
       [...readRecords(batch)].map(({ key, value }) => {
         const record = key === null ? undefined : decodeTransactionRecord(key, value);
         return record?.metadata ?? null;

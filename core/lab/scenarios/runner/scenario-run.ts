@@ -1,4 +1,5 @@
 import type { Clock } from '#core/base/clock.ts';
+import type { Mutable } from '#core/base/mutable.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
 import type {
   ClaimConclusion,
@@ -23,8 +24,6 @@ export interface ScenarioRunOptions {
   readonly isInteractive: boolean;
   readonly onChange: () => void;
 }
-
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** The state of one scenario run: its steps, checks, quiz question and claim outcomes. */
 export class ScenarioRun {

@@ -1,4 +1,5 @@
 import { javaStringHash } from '#core/base/java-hash.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { DescribeConfigs } from '#core/protocol/messages/32-describe-configs.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
@@ -6,7 +7,7 @@ import { readRecentTransactionRecords } from '../../views/transaction-records.ts
 import { sendRawRequest } from '../raw-request.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
 import type { ScenarioContext } from '../runner/scenario-context.ts';
-import { findLastFrame, getStatePartition, TRANSACTION_STATE, toFrameRefs } from './transaction-helpers.ts';
+import { findLastFrame, getStatePartition, toFrameRefs } from './transaction-helpers.ts';
 
 /** IDs with their Java hash codes. The second is Integer.MIN_VALUE, which Kafka's `Utils.abs` maps to 0. */
 const KNOWN_HASHES = [

@@ -4,8 +4,8 @@ import { decodeTransactionRecord } from '#core/coordinator/transaction/transacti
 import type { InspectedBatch } from '#core/inspect/read/inspected-batch.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import { SegmentReader } from '#core/inspect/read/segment-reader.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { readControlKey } from '#core/protocol/records/control-record.ts';
-import { TRANSACTION_STATE } from './transaction-helpers.ts';
 
 /** The default transaction.state.log.num.partitions. */
 const STATE_PARTITIONS = 50;

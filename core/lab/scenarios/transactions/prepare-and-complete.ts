@@ -1,4 +1,5 @@
 import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
 import { formatValues } from '../producer-helpers.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../runner/scenario.ts';
@@ -10,7 +11,6 @@ import {
   getStatePartition,
   listStateRecords,
   runTransaction,
-  TRANSACTION_STATE,
   toFrameRefs,
   waitForCompletion,
 } from './transaction-helpers.ts';

@@ -4,6 +4,7 @@ import { LabError } from '#core/lab-api/lab-error.ts';
 import type { TransactionRecordView } from '#core/lab-api/views/lab-views.ts';
 import type { CheckLink } from '#core/lab-api/views/scenario-views.ts';
 import { errorName } from '#core/protocol/errors.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
@@ -11,8 +12,6 @@ import type { LabProcess } from '../../producers/lab-process.ts';
 import type { PlannedRecord } from '../../producers/producer-messages.ts';
 import { readRecentTransactionRecords } from '../../views/transaction-records.ts';
 import type { JournalFrame, ScenarioContext } from '../runner/scenario-context.ts';
-
-export const TRANSACTION_STATE = '__transaction_state';
 
 /** A marker with its offset and batch. */
 export type StoredMarker = Marker & { readonly offset: number; readonly batch: RecordBatch };

@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { hashMapCapacity, javaLongHash, toHashMapOrder } from '#core/base/java-hash.ts';
 import {
   deletedDirectoryName,
   isDeletedDirectoryName,
@@ -18,7 +19,6 @@ import { OffsetIndex } from '#core/log/indexes/offset-index.ts';
 import { TimeIndex } from '#core/log/indexes/time-index.ts';
 import { TransactionIndex } from '#core/log/indexes/transaction-index.ts';
 import { LeaderEpochCache } from '#core/log/leader-epoch-cache.ts';
-import { sortInJavaHashOrder } from '#core/log/producer-state/java-hash-order.ts';
 import {
   decodeProducerSnapshot,
   encodeProducerSnapshot,
@@ -185,10 +185,12 @@ describe('producer snapshot', () => {
   });
 
   test("orders producers as Java's HashMap does", () => {
-    expect(sortInJavaHashOrder([2000, 1000, 17, 1], 4)).toEqual([2000, 17, 1, 1000]);
+    expect(toHashMapOrder([2000, 1000, 17, 1], javaLongHash, hashMapCapacity(4))).toEqual([
+      2000, 17, 1, 1000,
+    ]);
     // The table has grown to 32 buckets and never shrinks, so 17 and 1 no longer collide.
-    expect(sortInJavaHashOrder([17, 1], 13)).toEqual([1, 17]);
-    expect(sortInJavaHashOrder([4294967296, 0], 2)).toEqual([0, 4294967296]);
+    expect(toHashMapOrder([17, 1], javaLongHash, hashMapCapacity(13))).toEqual([1, 17]);
+    expect(toHashMapOrder([4294967296, 0], javaLongHash, hashMapCapacity(2))).toEqual([0, 4294967296]);
   });
 });
 

@@ -52,9 +52,9 @@ describe('number formatting', () => {
       '0 B',
       '642 B',
       '9,999 B',
-      '9.77 KB',
-      '1.31 MB',
-      '2.04 GB',
+      '9.77 KiB',
+      '1.31 MiB',
+      '2.04 GiB',
     ]);
   });
 

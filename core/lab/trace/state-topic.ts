@@ -1,2 +1,0 @@
-/** The internal topic in which transaction coordinators store their state. */
-export const STATE_TOPIC = '__transaction_state';
