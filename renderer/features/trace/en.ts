@@ -57,7 +57,7 @@ export const traceEn = {
   'trace.missing.earlierWire': 'Requests from before Fencepost was restarted are not retained.',
   'trace.missing.forgotten': 'These events are too old and are no longer retained.',
   'trace.missing.framesForgotten':
-    'The bytes of some requests are unavailable: only the latest 32 MB are retained.',
+    'The bytes of some requests are unavailable: only the latest 32 MiB are retained.',
   'trace.missing.noTransactionState': '__transaction_state is not in this snapshot.',
   'trace.missing.transactionStateCompacted':
     'Compaction removed some or all of this transaction’s __transaction_state records.',

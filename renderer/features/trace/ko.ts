@@ -58,7 +58,7 @@ export const traceKo: Record<keyof typeof traceEn, string> = {
   'trace.missing.earlierProcess': '알 수 없음: Fencepost를 다시 시작하기 전에 기록되었습니다.',
   'trace.missing.earlierWire': 'Fencepost를 다시 시작하기 전의 요청은 보관하지 않습니다.',
   'trace.missing.forgotten': '오래된 이벤트여서 더 이상 보관하지 않습니다.',
-  'trace.missing.framesForgotten': '최근 32 MB만 보관하므로 일부 요청의 바이트는 볼 수 없습니다.',
+  'trace.missing.framesForgotten': '최근 32 MiB만 보관하므로 일부 요청의 바이트는 볼 수 없습니다.',
   'trace.missing.noTransactionState': '이 스냅샷에는 __transaction_state가 없습니다.',
   'trace.missing.transactionStateCompacted':
     '이 트랜잭션에 대한 __transaction_state 레코드가 일부 또는 모두 컴팩션으로 사라졌습니다.',
