@@ -2,7 +2,7 @@
 
 import { Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { createXxh3 } from '#core/base/xxh3.ts';
+import { loadXxh3 } from '#core/base/xxh3.ts';
 import type { TopicConfig } from '#core/config/broker/topic-config.ts';
 import type { GroupCoordinator } from '#core/coordinator/group/group-coordinator.ts';
 import type { ProducerIdAllocator } from '#core/coordinator/transaction/producer-id-manager.ts';
@@ -50,7 +50,7 @@ export async function createBrokerComponents(
 ): Promise<BrokerComponents> {
   const { platform, bus, directory } = options;
   const { clock, disk, random } = platform;
-  const xxh3 = await createXxh3();
+  const xxh3 = await loadXxh3();
   const { state, warnings } = await loadClusterState(options);
   const file = new ClusterFile(disk, directory, state);
   const profile = VERSION_PROFILES[options.profile ?? '4.x'];

@@ -1,6 +1,6 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { createXxh3 } from '#core/base/xxh3.ts';
+import { loadXxh3 } from '#core/base/xxh3.ts';
 import type { TopicPartitions } from '#core/coordinator/group/consumer/assignment.ts';
 import { toOrderedPartitionEpochs } from '#core/coordinator/group/consumer/assignment.ts';
 import type { ConsumerGroupConfig } from '#core/coordinator/group/consumer/consumer-context.ts';
@@ -24,7 +24,7 @@ import { SeededRandom } from '../fakes/seeded-random.ts';
 import { FakeTopicImage } from './fake-topic-image.ts';
 import { InMemoryCoordinatorLog } from './in-memory-coordinator-log.ts';
 
-const xxh3 = await createXxh3();
+const xxh3 = await loadXxh3();
 
 /** Returns Kafka's default consumer group config, with the group size limited to three members. */
 export function createConsumerGroupConfig(overrides: Partial<ConsumerGroupConfig> = {}): ConsumerGroupConfig {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { createXxh3 } from '#core/base/xxh3.ts';
+import { loadXxh3 } from '#core/base/xxh3.ts';
 
-const xxh3 = await createXxh3();
+const xxh3 = await loadXxh3();
 
 /** Hashes computed by hash4j 0.22 for `length` bytes, where byte i is (131 * i + 7) mod 256. */
 const VECTORS: readonly (readonly [length: number, hash: bigint])[] = [

@@ -1,11 +1,11 @@
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
-import { createXxh3 } from '#core/base/xxh3.ts';
+import { loadXxh3 } from '#core/base/xxh3.ts';
 import { MetadataHashes } from '#core/coordinator/group/consumer/metadata-hash.ts';
 import type { TopicMetadata } from '#core/coordinator/group/consumer/topic-image.ts';
 import { FakeTopicImage } from '../../../../../support/coordinator/fake-topic-image.ts';
 
-const xxh3 = await createXxh3();
+const xxh3 = await loadXxh3();
 
 const RECORDED = JSON.parse(
   fs.readFileSync(new URL('../../../../../fixtures/groups/metadata-hashes.json', import.meta.url), 'utf8'),
