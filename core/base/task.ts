@@ -1,4 +1,4 @@
-import { type Clock, sleep } from './clock.ts';
+import { type Cancel, type Clock, sleep } from './clock.ts';
 
 const DEFAULT_SLICE_MS = 3;
 const PROGRESS_INTERVAL_MS = 100;
@@ -13,21 +13,32 @@ export class TaskCancelledError extends Error {
 }
 
 /** Progress within one phase of a task. */
-export interface TaskProgress {
+export type TaskProgress = {
   readonly phase: 'logs' | 'timeline' | 'frames' | 'verify' | 'read' | 'records' | 'compare';
   readonly doneBytes: number;
   /** At least `doneBytes`, or −1 if unknown. */
   readonly totalBytes: number;
-}
+};
 
-export interface TaskOptions {
-  readonly clock: Clock;
+/** The caller's side of a task. */
+export interface TaskControl {
   /** Aborting it makes the task's next step throw `TaskCancelledError`. */
   readonly signal?: AbortSignal | undefined;
+  /** Called when a phase begins, and otherwise at most every 100 ms. */
+  readonly onProgress?: ((progress: TaskProgress) => void) | undefined;
+}
+
+interface TaskOptions extends TaskControl {
+  readonly clock: Clock;
   /** Time between yields to the event loop. Defaults to 3 ms. */
   readonly sliceMs?: number;
-  /** Called when a phase begins, and otherwise at most every 100 ms. */
-  readonly onProgress?: (progress: TaskProgress) => void;
+}
+
+/** Calls `listener` when `signal` is aborted, or immediately if it already is. */
+export function onAbort(signal: AbortSignal | undefined, listener: () => void): Cancel {
+  if (signal?.aborted) listener();
+  else signal?.addEventListener('abort', listener);
+  return () => signal?.removeEventListener('abort', listener);
 }
 
 /** The part of `Task` that a read loop needs. */

@@ -165,7 +165,7 @@ async function saveSnapshot(lab: Lab, view: ScenarioRunView, folder: string): Pr
   // Snapshots of earlier runs are kept.
   let path = resolve(folder, `${name}.fence`);
   for (let n = 2; lab.platform.disk.exists(path); n++) path = resolve(folder, `${name}-${n}.fence`);
-  await lab.snapshots.export(selection, { path, job: name, scenario });
+  await lab.snapshots.export(selection, { path, scenario });
 }
 
 /** @param ms Real elapsed time. The run may have advanced the lab's clock. */

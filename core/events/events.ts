@@ -285,23 +285,13 @@ export const EVENTS = {
     readonly revision: number;
   }>('A log source was opened, closed or updated.'),
   'inspect.progress': event<{
-    /** The ID of the log source being scanned, or `lab` for the broker's own directory. */
+    /** The ID of the log source being scanned. */
     readonly opened: string;
-    /** 'census' for a requested offset summary, or 'check' for the background integrity check. */
+    /** Always 'check': the background integrity check. */
     readonly doing: string;
     readonly doneBytes: number;
     readonly totalBytes: number;
   }>('A scan of log files reported progress.', 'high'),
-
-  'evidence.progressed': event<{
-    /** The job ID chosen by the window. */
-    readonly job: string;
-    /** 'logs', 'timeline', 'frames', 'verify', 'read', 'records', 'compare'. */
-    readonly phase: string;
-    readonly doneBytes: number;
-    /** −1 while it is not known. */
-    readonly totalBytes: number;
-  }>('An export, verification, import or comparison of log snapshots reported progress.', 'high'),
 
   'experiment.progressed': event<{
     readonly experiment: string;

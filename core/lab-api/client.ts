@@ -1,4 +1,5 @@
 import type { Cancel } from '#core/base/clock.ts';
+import { onAbort, type TaskControl } from '#core/base/task.ts';
 import type { EventBatch } from '#core/events/event-feed.ts';
 import type { CallName, InputOf, OutputOf } from './contract.ts';
 import { LabError, labError } from './lab-error.ts';
@@ -6,6 +7,8 @@ import { labMessage } from './lab-messages.ts';
 import type { LabTransport, ServerMessage, WindowMessage } from './transport.ts';
 
 interface PendingCall {
+  readonly onProgress: TaskControl['onProgress'];
+  readonly removeAbortListener: Cancel;
   readonly resolve: (value: never) => void;
   readonly reject: (error: LabError) => void;
 }
@@ -33,16 +36,22 @@ export class LabClient {
   }
 
   /**
-   * Makes a call and resolves with its result.
+   * Makes a call and resolves with its result. Aborting `signal` makes a cancellable call clean up and then fail
+   * with `CANCELLED`; other calls ignore it.
    *
    * @throws {LabError} If the call fails. The code is `DISCONNECTED` if the connection is closed.
    */
-  call<N extends CallName>(name: N, input: InputOf<N>): Promise<OutputOf<N>> {
+  call<N extends CallName>(
+    name: N,
+    input: InputOf<N>,
+    { signal, onProgress }: TaskControl = {},
+  ): Promise<OutputOf<N>> {
     if (this.#isClosed) return Promise.reject(createDisconnectedError());
     const id = this.#nextId++;
     return new Promise((resolve, reject) => {
-      this.#pending.set(id, { resolve, reject });
       this.#send({ kind: 'call', id, name, input });
+      const removeAbortListener = onAbort(signal, () => this.#send({ kind: 'cancel', id }));
+      this.#pending.set(id, { resolve, reject, onProgress, removeAbortListener });
     });
   }
 
@@ -80,7 +89,12 @@ export class LabClient {
       return;
     }
     const pending = this.#pending.get(message.id);
+    if (message.kind === 'progress') {
+      pending?.onProgress?.(message.progress);
+      return;
+    }
     this.#pending.delete(message.id);
+    pending?.removeAbortListener();
     if (message.ok) pending?.resolve(message.value as never);
     else pending?.reject(new LabError(message.failure));
   }
@@ -96,7 +110,10 @@ export class LabClient {
 
   #onClosed(): void {
     this.#isClosed = true;
-    for (const { reject } of this.#pending.values()) reject(createDisconnectedError());
+    for (const { reject, removeAbortListener } of this.#pending.values()) {
+      removeAbortListener();
+      reject(createDisconnectedError());
+    }
     this.#pending.clear();
     for (const listener of this.#closeListeners) listener();
   }

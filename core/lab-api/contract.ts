@@ -26,6 +26,7 @@ import {
   union,
   variant,
 } from 'valibot';
+import type { TaskControl } from '#core/base/task.ts';
 import { type Call, command, query } from './call.ts';
 import { integerBetween, OFFSET_MAX, partitionNumber, topic, transactionalId } from './common-schemas.ts';
 import { snapshotContract } from './snapshot-contract.ts';
@@ -250,12 +251,10 @@ export const labContract = {
    * later.
    */
   'opened.partitions': query(object(sourceRef)).returns<Sequenced<readonly SourcePartitionView[]>>(),
-  /** Computes the offset summary of a partition, or of all partitions if `topic` is null. Emits `inspect.progress`. */
+  /** Computes the offset summary of a partition, or of all partitions if `topic` is null. Cancellable. */
   'opened.summary': query(object({ ...sourceRef, ...maybePartition })).returns<
     Sequenced<OffsetSummaryView>
   >(),
-  /** Cancels a source's offset summary. The pending call fails with `CANCELLED`. */
-  'opened.cancel': command(object(sourceRef)).returns<null>(),
   /** Like `log.batches`, for a log source. Skips corrupt regions. */
   'opened.records': query(object({ ...sourcePartition, ...pageQuery })).returns<
     Sequenced<readonly BatchView[]>
@@ -287,9 +286,8 @@ export const labContract = {
   'opened.offsetGaps': query(object(sourcePartition)).returns<Sequenced<KnownGapsView | null>>(),
   /** Returns the next valid batch after a position, possibly in a later segment, or null. */
   'opened.nextBatch': query(batchPosition).returns<BatchPositionView | null>(),
-  /** Computes the offset summary for the lab's broker. Its `inspect.progress` events use the ID `lab`. */
+  /** Computes the offset summary for the lab's broker. Cancellable. */
   'summary.read': query(object(maybePartition)).returns<Sequenced<OffsetSummaryView>>(),
-  'summary.cancel': command(noInput).returns<null>(),
   'transactions.list': query(noInput).returns<Sequenced<readonly TransactionView[]>>(),
   /** Times out one open transaction now. The clock and other transactions are unaffected. */
   'transactions.skipToTimeout': command(object({ transactionalId })).returns<null>(),
@@ -330,7 +328,7 @@ export type CallName = keyof LabContract;
 export type InputOf<N extends CallName> = InferOutput<LabContract[N]['input']>;
 export type OutputOf<N extends CallName> = LabContract[N] extends Call<unknown, infer O> ? O : never;
 
-/** The server's implementation of the contract: one handler per call. */
+/** The server's implementation of the contract: one handler per call. Long calls pass `control` to their task. */
 export type LabHandlers = {
-  readonly [N in CallName]: (input: InputOf<N>) => Promise<OutputOf<N>> | OutputOf<N>;
+  readonly [N in CallName]: (input: InputOf<N>, control?: TaskControl) => Promise<OutputOf<N>> | OutputOf<N>;
 };

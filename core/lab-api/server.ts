@@ -2,9 +2,11 @@
  * The lab's RPC server. Accepts only calls declared in the contract, validates their inputs and starts handlers in
  * arrival order.
  */
+
 import { type GenericSchema, literal, number, object, safeParse, string, unknown, variant } from 'valibot';
 import type { Cancel } from '#core/base/clock.ts';
 import { verbatim } from '#core/base/message.ts';
+import type { TaskControl } from '#core/base/task.ts';
 import type { EventBatch, EventFeed } from '#core/events/event-feed.ts';
 import type { Json } from '#core/events/events.ts';
 import { type CallName, type LabHandlers, labContract } from './contract.ts';
@@ -16,6 +18,7 @@ import type { LabFailure } from './views/lab-views.ts';
 /** Schema of incoming messages. */
 const windowMessage = variant('kind', [
   object({ kind: literal('call'), id: number(), name: string(), input: unknown() }),
+  object({ kind: literal('cancel'), id: number() }),
   object({ kind: literal('subscribe'), sinceSeq: number() }),
   object({ kind: literal('unsubscribe') }),
   object({ kind: literal('ack') }),
@@ -35,14 +38,22 @@ export function serveLab(options: ServeOptions): Cancel {
   const { transport, handlers } = options;
   const send = (message: ServerMessage): void => transport.send(message as Json);
   const feed = options.openFeed((batch) => send({ kind: 'events', batch }));
+  const running = new Map<number, AbortController>();
 
   const handleCall = async (id: number, name: string, input: unknown): Promise<void> => {
+    const abort = new AbortController();
+    running.set(id, abort);
     try {
-      const value = await dispatch(handlers, name, input);
+      const value = await dispatch(handlers, name, input, {
+        signal: abort.signal,
+        onProgress: (progress) => send({ kind: 'progress', id, progress }),
+      });
       send({ kind: 'answer', id, ok: true, value });
     } catch (error) {
       const failure = error instanceof LabError ? error.failure : options.describeFailure(error);
       send({ kind: 'answer', id, ok: false, failure });
+    } finally {
+      running.delete(id);
     }
   };
 
@@ -52,6 +63,7 @@ export function serveLab(options: ServeOptions): Cancel {
     if (!parsed.success) return transport.close();
     const message = parsed.output;
     if (message.kind === 'call') void handleCall(message.id, message.name, message.input);
+    else if (message.kind === 'cancel') running.get(message.id)?.abort();
     else if (message.kind === 'subscribe') feed.start(message.sinceSeq);
     else if (message.kind === 'unsubscribe') feed.stop();
     else feed.acknowledge();
@@ -63,7 +75,12 @@ export function serveLab(options: ServeOptions): Cancel {
   };
 }
 
-function dispatch(handlers: LabHandlers, name: string, input: unknown): Promise<Json> | Json {
+function dispatch(
+  handlers: LabHandlers,
+  name: string,
+  input: unknown,
+  control: TaskControl,
+): Promise<Json> | Json {
   if (!Object.hasOwn(labContract, name)) {
     throw labError('UNKNOWN_CALL', labMessage('lab.unknownCall', { call: JSON.stringify(name) }));
   }
@@ -74,6 +91,6 @@ function dispatch(handlers: LabHandlers, name: string, input: unknown): Promise<
     const path = issue.path?.map((step) => String(step.key)).join('.') ?? 'input';
     throw labError('BAD_INPUT', verbatim(`${call}: ${path}: ${issue.message}`));
   }
-  const handler = handlers[call] as (input: Json) => Promise<Json> | Json;
-  return handler(parsed.output);
+  const handler = handlers[call] as (input: Json, control: TaskControl) => Promise<Json> | Json;
+  return handler(parsed.output, control);
 }

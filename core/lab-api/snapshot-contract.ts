@@ -36,7 +36,6 @@ const LIST_MAX = 10_000;
 
 const path = pipe(string(), minLength(1), maxLength(4096));
 const name = pipe(string(), minLength(1), maxLength(64));
-const job = { job: name };
 const archiveRef = { pack: name };
 /** An output path, or null to download the file in chunks, as a browser must. */
 const target = { path: nullable(path) };
@@ -64,7 +63,6 @@ export const snapshotContract = {
     object({
       ...selection,
       ...target,
-      ...job,
       scenario: nullable(
         object({
           id: pipe(string(), maxLength(200)),
@@ -81,7 +79,6 @@ export const snapshotContract = {
       partition: partitionNumber,
       opened: optional(name),
       ...target,
-      ...job,
       part: variant('kind', [
         object({ kind: literal('partition') }),
         object({ kind: literal('segment'), baseOffset: integerBetween(0, OFFSET_MAX) }),
@@ -94,8 +91,6 @@ export const snapshotContract = {
       ]),
     }),
   ).returns<ExportedFileView>(),
-  /** Cancels a job. `wasRunning` is false if the job is unknown or finished. */
-  'snapshots.cancel': command(object(job)).returns<{ readonly wasRunning: boolean }>(),
 
   /** Returns one chunk of a pending download. */
   'snapshots.downloadChunk': query(
@@ -119,7 +114,7 @@ export const snapshotContract = {
    * Verifies a snapshot archive from a path or an upload, extracts it to a temporary directory and opens it read-only.
    */
   'snapshots.open': command(
-    object({ ...job, path: nullable(path), upload: nullable(name) }),
+    object({ path: nullable(path), upload: nullable(name) }),
   ).returns<SnapshotArchiveView>(),
   'snapshots.list': query(null_()).returns<readonly SnapshotArchiveView[]>(),
   'snapshots.close': command(object(archiveRef)).returns<null>(),
@@ -128,15 +123,11 @@ export const snapshotContract = {
     object({ ...archiveRef, frame: integerBetween(1, OFFSET_MAX), side: picklist(['request', 'response']) }),
   ).returns<ByteView>(),
   /** Returns the changes from `a` to `b` in records, transaction statuses, epochs and segments. */
-  'snapshots.compare': query(object({ ...job, a: snapshot, b: snapshot })).returns<ComparisonView>(),
+  'snapshots.compare': query(object({ a: snapshot, b: snapshot })).returns<ComparisonView>(),
 
-  /**
-   * Traces the transaction of a record or transactional ID and reports missing data. Runs as a job because large logs
-   * are slow.
-   */
+  /** Traces the transaction of a record or transactional ID and reports missing data. Cancellable. */
   'trace.read': query(
     object({
-      ...job,
       source: snapshot,
       target: variant('kind', [
         object({

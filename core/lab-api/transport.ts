@@ -2,6 +2,7 @@
  * RPC messages and the transport interface. Transports treat messages as opaque: a MessagePort in Electron, a loopback
  * WebSocket in a browser, and in-memory queues in tests.
  */
+import type { TaskProgress } from '#core/base/task.ts';
 import type { EventBatch } from '#core/events/event-feed.ts';
 import type { Json } from '#core/events/events.ts';
 import type { LabFailure } from './views/lab-views.ts';
@@ -19,12 +20,14 @@ export type LabTransport = {
 /** A message from the renderer. `subscribe` replaces any earlier subscription; `ack` acknowledges one event batch. */
 export type WindowMessage =
   | { readonly kind: 'call'; readonly id: number; readonly name: string; readonly input: Json }
+  | { readonly kind: 'cancel'; readonly id: number }
   | { readonly kind: 'subscribe'; readonly sinceSeq: number }
   | { readonly kind: 'unsubscribe' }
   | { readonly kind: 'ack' };
 
-/** A message from the lab: a response or an event batch. */
+/** A message from the lab: a response, a call's progress or an event batch. */
 export type ServerMessage =
   | { readonly kind: 'answer'; readonly id: number; readonly ok: true; readonly value: Json }
   | { readonly kind: 'answer'; readonly id: number; readonly ok: false; readonly failure: LabFailure }
+  | { readonly kind: 'progress'; readonly id: number; readonly progress: TaskProgress }
   | { readonly kind: 'events'; readonly batch: EventBatch };

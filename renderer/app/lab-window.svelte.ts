@@ -366,10 +366,7 @@ export class LabWindow {
     if (batch.dropped > 0) areas.add('log').add('produce');
     this.announcer.handleEvents(batch);
     this.timeline.invalidate();
-    this.offsetSummary.handleEvents(batch);
     this.opened.handleEvents(batch);
-    this.trace.handleEvents(batch);
-    this.snapshots.handleEvents(batch);
     // An external write to the demo's topic transfers it to the sandbox.
     if (areas.has('topic') || areas.has('txn') || areas.has('log')) this.labStore.ownership.invalidate();
     if (areas.has('opened')) this.opened.groups.invalidate();

@@ -89,16 +89,15 @@ try {
   const client = new LabClient(windowEnd);
   await report('nothing', () => new Promise((resolve) => setTimeout(resolve, 1_000)));
   const topicPartition = { topic: 'big', partition: 0 };
-  const trace = (job: string, offset: number) =>
+  const trace = (offset: number) =>
     client.call('trace.read', {
-      job,
       source: { kind: 'path', path: resolveFolder('large') },
       target: { kind: 'record', ...topicPartition, offset },
     });
   // The first batch of each block of 64 is transactional.
   const blocks = Math.floor(large.nextOffset / (63 * 130 + 1));
   await report(`transaction trace in the middle of ${args.mb} MiB`, () =>
-    trace('x', (blocks >> 1) * (63 * 130 + 1)),
+    trace((blocks >> 1) * (63 * 130 + 1)),
   );
   const { id } = await client.call('opened.open', { path: resolveFolder('large') });
   await report('end offsets', () => client.call('opened.partitions', { id }));
@@ -139,7 +138,6 @@ try {
   for (const format of ['csv', 'json'] as const) {
     await report(`${part.toOffset} records as ${format}`, () =>
       client.call('snapshots.save', {
-        job: format,
         ...topicPartition,
         opened: id,
         part: { ...part, format },
@@ -149,7 +147,6 @@ try {
   }
   await report(`all records of the batch of ${args['batch-mb']} MiB as csv`, () =>
     client.call('snapshots.save', {
-      job: 'wide',
       topic: 'wide',
       partition: 0,
       opened: opened.id,
@@ -158,7 +155,7 @@ try {
     }),
   );
   fs.rmSync(path.join(large.directory, LOG.replace('.log', '.index')));
-  await report('transaction trace without an index', () => trace('y', (blocks >> 1) * (63 * 130 + 1)));
+  await report('transaction trace without an index', () => trace((blocks >> 1) * (63 * 130 + 1)));
   await stop();
   const data = await createUncleanDirectory();
   let restarted: Awaited<ReturnType<typeof startLab>> | undefined;

@@ -44,7 +44,7 @@ async function createSnapshot(path: string): Promise<void> {
     await produceWithRetry(large, 'orders', ['x'.repeat(300_000)]);
     await writing.stop();
     const selectAll = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
-    await running.lab.snapshots?.export(selectAll, { path, job: 'pack', scenario: null });
+    await running.lab.snapshots?.export(selectAll, { path, scenario: null });
   } finally {
     await running.stop();
   }

@@ -66,7 +66,7 @@ function print(text: string): void {
 type SnapshotCase = (path: string) => Promise<void>;
 
 async function exportLab({ lab }: RunningLab, path: string): Promise<void> {
-  await lab.snapshots?.export(SELECT_ALL, { path, job: path, scenario: null });
+  await lab.snapshots?.export(SELECT_ALL, { path, scenario: null });
 }
 
 /** Runs a callback against a new lab and stops the lab afterwards. */

@@ -48,7 +48,7 @@ test('the trace of a long transaction shows progress and can be cancelled', {
   const end = writeLongTransaction(folder);
   const sent: string[] = [];
   page.on('websocket', (socket) => socket.on('framesent', ({ payload }) => sent.push(String(payload))));
-  const countCancels = (): number => sent.filter((frame) => frame.includes('"snapshots.cancel"')).length;
+  const countCancels = (): number => sent.filter((frame) => frame.includes('"kind":"cancel"')).length;
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await page.keyboard.press('2');

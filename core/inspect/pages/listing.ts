@@ -217,7 +217,7 @@ function listIgnoredEntry(
       uncleanStart: 'passed-over',
     }),
   );
-  return { files, filesBySegment: new Map(), highWatermark: undefined, damages, signature: reason };
+  return { files, filesBySegment: new Map(), highWatermark: undefined, damages, signature: cause.text };
 }
 
 /**

@@ -1,9 +1,6 @@
 /**
  * View types for exporting, opening and comparing log snapshots (`.fence` archives). Sizes are in bytes and times in
  * milliseconds since the Unix epoch.
- *
- * The caller gives each long-running call a unique `job` ID, which `evidence.progressed` events carry.
- * `snapshots.cancel` makes the call fail with `CANCELLED` and removes any partial output.
  */
 import type { Json } from '#core/events/events.ts';
 

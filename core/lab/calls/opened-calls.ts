@@ -45,11 +45,8 @@ export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened' | 'summa
       return null;
     },
     'opened.partitions': ({ id }) => readWithSequence(bus, () => opened.get(id).partitions()),
-    'opened.summary': ({ id, ...filter }) => readWithSequence(bus, () => opened.summarize(id, filter)),
-    'opened.cancel': ({ id }) => {
-      opened.get(id).cancelSummary();
-      return null;
-    },
+    'opened.summary': ({ id, ...filter }, control) =>
+      readWithSequence(bus, () => opened.summarize(id, filter, control)),
     'opened.records': (input) =>
       readWithSequence(bus, () =>
         withPartition(
@@ -98,14 +95,10 @@ export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened' | 'summa
         return source.run((control) => findNextBatch(disk, listed.files, { segment, position, control }));
       }),
     'opened.offsetGaps': ({ id, ...location }) => withSequence(bus, opened.get(id).findKnownGaps(location)),
-    'summary.read': (filter) =>
+    'summary.read': (filter, control) =>
       readWithSequence(bus, () =>
-        opened.summarizeLab({ path: lab.directory, ...filter, known: collectBrokerOffsets(lab) }),
+        opened.summarizeLab({ path: lab.directory, ...filter, known: collectBrokerOffsets(lab) }, control),
       ),
-    'summary.cancel': () => {
-      opened.cancelLabSummary();
-      return null;
-    },
   };
 }
 

@@ -13,10 +13,9 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
   };
   return {
     'snapshots.plan': ({ path, ...selection }) => getService().plan(selection, path),
-    'snapshots.export': ({ path, job, scenario, ...selection }) =>
-      getService().export(selection, { path, job, scenario }),
-    'snapshots.save': ({ path, job, ...part }) => getService().save(part, { path, job }),
-    'snapshots.cancel': ({ job }) => ({ wasRunning: getService().jobs.cancel(job) }),
+    'snapshots.export': ({ path, scenario, ...selection }, control) =>
+      getService().export(selection, { path, control, scenario }),
+    'snapshots.save': ({ path, ...part }, control) => getService().save(part, { path, control }),
     'snapshots.downloadChunk': ({ download, position }) => getService().transfers.fetch(download, position),
     'snapshots.releaseTransfer': ({ download }) => {
       getService().transfers.drop(download);
@@ -26,7 +25,7 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
     'snapshots.uploadChunk': ({ upload, position, base64 }) => ({
       receivedBytes: getService().transfers.appendChunk(upload, position, Buffer.from(base64, 'base64')),
     }),
-    'snapshots.open': (input) => getService().open(input),
+    'snapshots.open': (input, control) => getService().open({ ...input, control }),
     'snapshots.list': () => getService().listArchives(),
     'snapshots.close': ({ pack }) => {
       getService().closeArchive(pack);
@@ -34,6 +33,6 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
     },
     'snapshots.frameBytes': ({ pack, frame, side }) =>
       getService().getArchive(pack).readFrameBytes(frame, side),
-    'snapshots.compare': (input) => compareSnapshotRefs(lab, getService(), input),
+    'snapshots.compare': (input, control) => compareSnapshotRefs(lab, getService(), { ...input, control }),
   };
 }

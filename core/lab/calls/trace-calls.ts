@@ -14,7 +14,7 @@ import type { NamespaceHandlers } from './handler-support.ts';
 export function createTraceCalls(lab: Lab): NamespaceHandlers<'trace'> {
   const { disk, clock } = lab.platform;
   return {
-    'trace.read': async ({ job, source, target }) => {
+    'trace.read': async ({ source, target }, control) => {
       const read = async (task: Task): Promise<TransactionTraceView> => {
         const logs = await resolveLogSource(lab, source, task.yieldIfDue);
         try {
@@ -25,8 +25,8 @@ export function createTraceCalls(lab: Lab): NamespaceHandlers<'trace'> {
       };
       try {
         return await (lab.snapshots === undefined
-          ? read(new Task({ clock }))
-          : lab.snapshots.jobs.run(job, read));
+          ? read(new Task({ clock, ...control }))
+          : lab.snapshots.jobs.run(control, read));
       } catch (error) {
         throw toSnapshotError(error, (reason) => labMessage('lab.traceFailed', { reason }));
       }

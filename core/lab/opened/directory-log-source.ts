@@ -284,10 +284,6 @@ export class DirectoryLogSource {
     }
   }
 
-  cancelSummary(): void {
-    this.#summaryScan?.cancel();
-  }
-
   async #readTransactionalIds(partitions: readonly PartitionFiles[]): Promise<void> {
     const { disk } = this.#options;
     const stateLogs = partitions.filter(isTransactionStateLog);

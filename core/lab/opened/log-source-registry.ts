@@ -2,7 +2,7 @@ import type { Cancel, Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
-import { TaskCancelledError, type TaskProgress } from '#core/base/task.ts';
+import { onAbort, TaskCancelledError, type TaskControl, type TaskProgress } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import { NotALogError, UnreadableError } from '#core/inspect/read/partition-files.ts';
 import { pathMessage } from '#core/inspect/read/path-messages.ts';
@@ -104,35 +104,37 @@ export class LogSourceRegistry {
   summarize(
     id: string,
     filter: Pick<OffsetSummaryOptions, 'topic' | 'partition'>,
+    control?: TaskControl,
   ): Promise<OffsetSummaryView> {
     const source = this.get(id);
     return withUserErrors(source.path, () =>
-      source.runSummary(() => this.#scan(id, { path: source.path, ...filter, depth: 'records' })),
+      source.runSummary(() => this.#scan({ path: source.path, ...filter, depth: 'records' }, control)),
     );
   }
 
   /** Like `summarize`, for the lab's own data directory. */
-  summarizeLab(options: Omit<OffsetSummaryOptions, 'depth'>): Promise<OffsetSummaryView> {
+  summarizeLab(
+    options: Omit<OffsetSummaryOptions, 'depth'>,
+    control?: TaskControl,
+  ): Promise<OffsetSummaryView> {
     this.#labSummaryScan?.cancel();
-    const running = this.#scan('lab', { ...options, depth: 'contents' });
+    const running = this.#scan({ ...options, depth: 'contents' }, control);
     this.#labSummaryScan = running;
     return withUserErrors(options.path, () => running.result);
   }
 
-  cancelLabSummary(): void {
-    this.#labSummaryScan?.cancel();
-  }
-
-  #scan(opened: string, options: OffsetSummaryOptions): RunningScan<OffsetSummaryView> {
-    const { scans, bus } = this.#options;
-    return scans.startSummary(options, ({ doneBytes, totalBytes }) =>
-      bus.publish('inspect.progress', { opened, doing: 'census', doneBytes, totalBytes }),
+  #scan(
+    options: OffsetSummaryOptions,
+    { signal, onProgress }: TaskControl = {},
+  ): RunningScan<OffsetSummaryView> {
+    const { result, cancel } = this.#options.scans.startSummary(options, (progress) =>
+      onProgress?.(progress),
     );
+    return { result: result.finally(onAbort(signal, cancel)), cancel };
   }
 
   async closeAll(): Promise<void> {
     for (const id of [...this.#sources.keys()]) this.close(id);
-    this.cancelLabSummary();
     await this.#options.scans.close();
   }
 

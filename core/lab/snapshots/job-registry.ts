@@ -1,59 +1,38 @@
-/** Tracks long-running jobs by caller-chosen name, publishes their progress and supports cancellation. */
-
 import type { Clock } from '#core/base/clock.ts';
-import { Task, TaskCancelledError } from '#core/base/task.ts';
-import type { EventBus } from '#core/events/event-bus.ts';
-import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { onAbort, Task, TaskCancelledError, type TaskControl } from '#core/base/task.ts';
 
+/** Tracks long-running jobs, so that shutdown can cancel them and wait for their cleanup. */
 export class JobRegistry {
   readonly #clock: Clock;
-  readonly #bus: EventBus;
-  readonly #running = new Map<
-    string,
-    { readonly abort: AbortController; readonly ended: Promise<unknown> }
-  >();
+  readonly #running = new Map<AbortController, Promise<unknown>>();
   #isClosed = false;
 
-  constructor(clock: Clock, bus: EventBus) {
+  constructor(clock: Clock) {
     this.#clock = clock;
-    this.#bus = bus;
   }
 
   /**
-   * Runs `action` under the name `job`.
-   * @throws {LabError} JOB_EXISTS if a running job has that name.
+   * Runs `action` with a task that either `control` or `close` can cancel.
+   * @throws {TaskCancelledError}
    */
-  async run<T>(job: string, action: (task: Task) => Promise<T>): Promise<T> {
+  async run<T>(control: TaskControl | undefined, action: (task: Task) => Promise<T>): Promise<T> {
     if (this.#isClosed) throw new TaskCancelledError();
-    if (this.#running.has(job)) throw labError('JOB_EXISTS', labMessage('lab.jobRunning', { job }));
     const abort = new AbortController();
-    const task = new Task({
-      clock: this.#clock,
-      signal: abort.signal,
-      onProgress: (progress) => this.#bus.publish('evidence.progressed', { job, ...progress }),
-    });
-    const running = action(task);
-    this.#running.set(job, { abort, ended: running.catch(() => undefined) });
+    const removeAbortListener = onAbort(control?.signal, () => abort.abort());
+    const running = action(new Task({ ...control, clock: this.#clock, signal: abort.signal }));
+    this.#running.set(abort, running);
     try {
       return await running;
     } finally {
-      this.#running.delete(job);
+      removeAbortListener();
+      this.#running.delete(abort);
     }
-  }
-
-  /** Cancels a job. Returns false if it is not running. */
-  cancel(job: string): boolean {
-    const running = this.#running.get(job);
-    running?.abort.abort();
-    return running !== undefined;
   }
 
   /** Cancels all jobs and rejects new ones. Resolves when every job has finished its cleanup. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    const running = [...this.#running.values()];
-    for (const { abort } of running) abort.abort();
-    await Promise.all(running.map(({ ended }) => ended));
+    for (const abort of this.#running.keys()) abort.abort();
+    await Promise.allSettled(this.#running.values());
   }
 }

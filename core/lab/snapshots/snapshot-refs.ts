@@ -1,3 +1,4 @@
+import type { TaskControl } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ComparisonView, SnapshotRef } from '#core/lab-api/views/snapshot-views.ts';
@@ -40,9 +41,9 @@ export async function resolveLogSource(
 export function compareSnapshotRefs(
   lab: Lab,
   service: SnapshotService,
-  request: { readonly job: string; readonly a: SnapshotRef; readonly b: SnapshotRef },
+  request: { readonly control?: TaskControl | undefined; readonly a: SnapshotRef; readonly b: SnapshotRef },
 ): Promise<ComparisonView> {
-  return service.jobs.run(request.job, async (task) => {
+  return service.jobs.run(request.control, async (task) => {
     const sources: LogSource[] = [];
     try {
       const a = await resolveLogSource(lab, request.a, task.yieldIfDue);

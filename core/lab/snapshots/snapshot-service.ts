@@ -1,7 +1,7 @@
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import { verbatim } from '#core/base/message.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
-import { Task } from '#core/base/task.ts';
+import { Task, type TaskControl } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -62,7 +62,7 @@ export class SnapshotService {
   constructor(lab: SnapshotServiceContext, host: SnapshotPlatform) {
     this.#lab = lab;
     this.#host = host;
-    this.jobs = new JobRegistry(lab.platform.clock, lab.bus);
+    this.jobs = new JobRegistry(lab.platform.clock);
     this.transfers = new FileTransfers(lab.platform.disk, host.makeFolder);
   }
 
@@ -116,7 +116,7 @@ export class SnapshotService {
     selection: SnapshotSelection,
     options: {
       readonly path: string | null;
-      readonly job: string;
+      readonly control?: TaskControl | undefined;
       readonly scenario: SnapshotScenario | null;
     },
   ): Promise<ExportedFileView> {
@@ -153,7 +153,7 @@ export class SnapshotService {
   /** Exports a partition, a segment or a record range to a file. */
   save(
     part: LogPartSelection,
-    options: { readonly path: string | null; readonly job: string },
+    options: { readonly path: string | null; readonly control?: TaskControl | undefined },
   ): Promise<ExportedFileView> {
     return this.#runExport(options, getExportFileName(part), async (path, task) => {
       return exportLogPart(this.#lab, this.#host.packing, { ...part, path, work: task });
@@ -161,11 +161,11 @@ export class SnapshotService {
   }
 
   open(options: {
-    readonly job: string;
+    readonly control?: TaskControl | undefined;
     readonly path: string | null;
     readonly upload: string | null;
   }): Promise<SnapshotArchiveView> {
-    const { job, upload } = options;
+    const { control, upload } = options;
     const received = upload === null ? null : this.transfers.getCompletedUpload(upload);
     const path = received?.path ?? (options.path === null ? null : normalizeSeparators(options.path));
     if (path === null) throw labError('BAD_INPUT', verbatim('evidence.open requires a path or an upload.'));
@@ -177,7 +177,7 @@ export class SnapshotService {
       );
     }
     const name = received?.name ?? path.slice(path.lastIndexOf('/') + 1);
-    return this.jobs.run(job, async (task) => {
+    return this.jobs.run(control, async (task) => {
       const { disk } = this.#lab.platform;
       const folder = this.#host.makeFolder();
       try {
@@ -217,7 +217,7 @@ export class SnapshotService {
 
   /** Runs `write` as a job. If `path` is null, it writes to a temporary file that the window can download. */
   async #runExport(
-    { path, job }: { readonly path: string | null; readonly job: string },
+    { path, control }: { readonly path: string | null; readonly control?: TaskControl | undefined },
     name: string,
     write: (
       path: string,
@@ -231,7 +231,7 @@ export class SnapshotService {
         : { download: null, path: normalizeSeparators(path) };
     const fileName = destination.path.slice(destination.path.lastIndexOf('/') + 1);
     try {
-      const checks = await this.jobs.run(job, (task) => write(destination.path, task));
+      const checks = await this.jobs.run(control, (task) => write(destination.path, task));
       return {
         path: destination.download === null ? destination.path : null,
         download: destination.download,

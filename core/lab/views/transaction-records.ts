@@ -41,7 +41,8 @@ export async function readTransactionRecords(
       const records = canReadSync(batch) ? readRecords(batch) : await readRecordsAsync(batch);
       if (!batch.isControl) addViews(views, { log, transactionalId, batch, records });
       if (views.length >= 2 * RECORDS_MAX) views.splice(0, views.length - RECORDS_MAX);
-      pause = getLastOffset(batch) + 1 < end ? task.yieldIfDue() : undefined;
+      if (getLastOffset(batch) + 1 >= end) break;
+      pause = task.yieldIfDue();
       if (pause === undefined) continue;
       next = getLastOffset(batch) + 1;
       break;

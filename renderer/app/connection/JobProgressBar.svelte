@@ -5,7 +5,6 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import Progress from '../../ui/Progress.svelte';
-  import { useLabWindow } from '../lab-window.svelte.ts';
   import type { BackgroundJob } from './background-job.svelte.ts';
 
   interface Props {
@@ -16,7 +15,6 @@
   }
 
   const { job, label, isLabelled = false }: Props = $props();
-  const labWindow = useLabWindow();
   const text = useText();
   const progress = $derived(job.progress);
   const fraction = $derived(
@@ -44,7 +42,7 @@
       {/if}
     </p>
     <Progress {label} value={fraction} />
-    <Button size="small" onclick={() => void labWindow.attempt(() => job.cancel())}>
+    <Button size="small" onclick={() => job.cancel()}>
       {text.t('action.cancel')}
     </Button>
   </div>

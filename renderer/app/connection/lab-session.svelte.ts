@@ -1,4 +1,5 @@
 import { describeError } from '#core/base/message.ts';
+import type { TaskControl } from '#core/base/task.ts';
 import { type EventBatchListener, LabClient } from '#core/lab-api/client.ts';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
@@ -73,9 +74,9 @@ export class LabSession {
    * @throws {LabError} If the lab rejects the call.
    * @throws {Error} If there is no connection.
    */
-  async call<N extends CallName>(name: N, input: InputOf<N>): Promise<OutputOf<N>> {
+  async call<N extends CallName>(name: N, input: InputOf<N>, control?: TaskControl): Promise<OutputOf<N>> {
     if (this.#client === undefined) throw new Error('The lab is not connected.');
-    return this.#client.call(name, input);
+    return this.#client.call(name, input, control);
   }
 
   async #connect(): Promise<void> {

@@ -1,3 +1,4 @@
+import type { TaskControl } from '#core/base/task.ts';
 import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
 import {
   type ComparisonView,
@@ -13,7 +14,7 @@ import {
 } from '#core/lab-api/views/snapshot-views.ts';
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { desktop } from '../../app/connection/desktop.ts';
-import type { LabEventBatch, LabSession } from '../../app/connection/lab-session.svelte.ts';
+import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 import { downloadFile, uploadFile } from './file-transfer.ts';
 
@@ -84,14 +85,10 @@ export class SnapshotsStore {
     this.archives = new LiveView<readonly SnapshotArchiveView[]>([], () =>
       session.call('snapshots.list', null),
     );
-    this.writing = new BackgroundJob(session);
-    this.saving = new BackgroundJob(session);
-    this.opening = new BackgroundJob(session);
-    this.comparing = new BackgroundJob(session);
-  }
-
-  handleEvents(batch: LabEventBatch): void {
-    for (const job of [this.writing, this.saving, this.opening, this.comparing]) job.handleEvents(batch);
+    this.writing = new BackgroundJob();
+    this.saving = new BackgroundJob();
+    this.opening = new BackgroundJob();
+    this.comparing = new BackgroundJob();
   }
 
   chooseTopics(topics: readonly string[]): void {
@@ -144,7 +141,7 @@ export class SnapshotsStore {
     this.written = null;
     this.written = await this.#write(
       this.writing,
-      (job) => this.#session.call('snapshots.export', { ...selection, path, job, scenario }),
+      (control) => this.#session.call('snapshots.export', { ...selection, path, scenario }, control),
       name,
     );
   }
@@ -154,17 +151,19 @@ export class SnapshotsStore {
     const path = await this.#chooseTarget(name);
     if (path === undefined || this.saving.isRunning) return null;
     this.savingName = name;
-    return this.#write(this.saving, (job) => this.#session.call('snapshots.save', { ...part, path, job }));
+    return this.#write(this.saving, (control) =>
+      this.#session.call('snapshots.save', { ...part, path }, control),
+    );
   }
 
   /** Runs a write job and downloads its result if needed. `fileName` overrides the download's default name. */
   #write(
     running: BackgroundJob,
-    call: (job: string) => Promise<ExportedFileView>,
+    call: (control: TaskControl) => Promise<ExportedFileView>,
     fileName?: string,
   ): Promise<ExportedFileView | null> {
-    return running.run(async (job) => {
-      const written = await call(job);
+    return running.run(async (control) => {
+      const written = await call(control);
       const { download, name } = written;
       if (download !== null) {
         const file = { download, name: fileName ?? name };
@@ -182,17 +181,19 @@ export class SnapshotsStore {
 
   /** Opens a snapshot archive. Returns null on failure or cancellation. */
   openPath(path: string): Promise<SnapshotArchiveView | null> {
-    return this.#open((job) => this.#session.call('snapshots.open', { job, path, upload: null }));
+    return this.#open((control) => this.#session.call('snapshots.open', { path, upload: null }, control));
   }
 
   openUpload(file: File): Promise<SnapshotArchiveView | null> {
-    return this.#open(async (job) => {
+    return this.#open(async (control) => {
       const upload = await uploadFile(this.#session, file, (progress) => this.opening.report(progress));
-      return this.#session.call('snapshots.open', { job, path: null, upload });
+      return this.#session.call('snapshots.open', { path: null, upload }, control);
     });
   }
 
-  async #open(call: (job: string) => Promise<SnapshotArchiveView>): Promise<SnapshotArchiveView | null> {
+  async #open(
+    call: (control: TaskControl) => Promise<SnapshotArchiveView>,
+  ): Promise<SnapshotArchiveView | null> {
     const pack = await this.opening.run(call);
     await this.archives.reload();
     if (pack === null) return null;
@@ -212,10 +213,10 @@ export class SnapshotsStore {
     const { sideA: a, sideB: b } = this;
     if (a === null || b === null) return;
     this.comparison = null;
-    this.comparison = await this.comparing.run(async (job) => ({
+    this.comparison = await this.comparing.run(async (control) => ({
       a,
       b,
-      view: await this.#session.call('snapshots.compare', { job, a, b }),
+      view: await this.#session.call('snapshots.compare', { a, b }, control),
     }));
   }
 

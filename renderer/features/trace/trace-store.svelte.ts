@@ -7,7 +7,7 @@ import type {
   TransactionTraceView,
 } from '#core/lab-api/views/trace-views.ts';
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
-import type { LabEventBatch, LabSession } from '../../app/connection/lab-session.svelte.ts';
+import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import type { OpenedLogsStore } from '../logs/opened/opened-logs-store.svelte.ts';
 import type { PartitionRef } from '../logs/partition-reader.ts';
 import type { SnapshotsStore } from '../snapshots/snapshots-store.svelte.ts';
@@ -30,7 +30,7 @@ export class TraceStore {
 
   constructor(session: LabSession, opened: OpenedLogsStore, snapshots: SnapshotsStore) {
     this.#session = session;
-    this.job = $state.raw(new BackgroundJob(session));
+    this.job = $state.raw(new BackgroundJob());
     this.#opened = opened;
     this.#snapshots = snapshots;
   }
@@ -64,7 +64,7 @@ export class TraceStore {
   async reload(): Promise<void> {
     const { query } = this;
     if (query === null) return;
-    const view = await this.job.run((job) => this.#session.call('trace.read', { job, ...query }));
+    const view = await this.job.run((control) => this.#session.call('trace.read', query, control));
     if (view !== null && this.query === query) this.view = view;
   }
 
@@ -73,14 +73,9 @@ export class TraceStore {
     this.query = null;
   }
 
-  handleEvents(batch: LabEventBatch): void {
-    this.job.handleEvents(batch);
-  }
-
   #reset(): void {
-    // The job is abandoned, so a failure to cancel it does not matter.
-    this.job.cancel().catch(() => undefined);
-    this.job = new BackgroundJob(this.#session);
+    this.job.cancel();
+    this.job = new BackgroundJob();
     this.view = null;
   }
 

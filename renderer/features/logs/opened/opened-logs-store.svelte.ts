@@ -65,7 +65,7 @@ export class OpenedLogsStore {
 
   handleEvents(batch: LabEventBatch): void {
     for (const event of batch.events) {
-      if (event.type !== 'inspect.progress' || event.data.doing !== 'check') continue;
+      if (event.type !== 'inspect.progress') continue;
       const { opened, doneBytes, totalBytes } = event.data;
       this.#progress = new Map(this.#progress).set(opened, { doneBytes, totalBytes });
     }

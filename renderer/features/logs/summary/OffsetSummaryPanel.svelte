@@ -42,7 +42,7 @@
         : text.t('offsetSummary.begins')}
     </p>
     <Progress label={text.t('offsetSummary.title')} value={fraction} />
-    <Button size="small" onclick={() => void labWindow.attempt(() => offsetSummary.cancel())}>
+    <Button size="small" onclick={() => offsetSummary.cancel()}>
       {text.t('action.cancel')}
     </Button>
   </div>

@@ -1,14 +1,11 @@
+import type { TaskControl } from '#core/base/task.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import type {
   OffsetGap,
   OffsetSummaryView,
   PartitionSummaryView,
 } from '#core/lab-api/views/log-source-views.ts';
-import {
-  type LabEventBatch,
-  type LabSession,
-  toLabFailure,
-} from '../../../app/connection/lab-session.svelte.ts';
+import { type LabSession, toLabFailure } from '../../../app/connection/lab-session.svelte.ts';
 import { isSamePartition, type PartitionRef } from '../partition-reader.ts';
 
 interface OffsetSummaryResult {
@@ -29,6 +26,7 @@ export class OffsetSummaryStore {
   #knownGaps: { readonly of: PartitionRef; readonly holes: readonly OffsetGap[] } | null = $state.raw(null);
   #highlighted: { readonly of: PartitionRef; readonly offset: number } | null = $state.raw(null);
   readonly #session: LabSession;
+  #abort = new AbortController();
 
   constructor(session: LabSession) {
     this.#session = session;
@@ -87,10 +85,20 @@ export class OffsetSummaryStore {
     this.totalBytes = 0;
     this.failure = null;
     this.wasCancelled = false;
+    this.#abort.abort();
+    this.#abort = new AbortController();
+    const control: TaskControl = {
+      signal: this.#abort.signal,
+      onProgress: ({ doneBytes, totalBytes }) => {
+        if (this.running !== target) return;
+        this.doneBytes = doneBytes;
+        this.totalBytes = totalBytes;
+      },
+    };
     try {
       const { value } = await (opened === undefined
-        ? this.#session.call('summary.read', { topic, partition })
-        : this.#session.call('opened.summary', { id: opened, topic, partition }));
+        ? this.#session.call('summary.read', { topic, partition }, control)
+        : this.#session.call('opened.summary', { id: opened, topic, partition }, control));
       if (this.running === target) this.#result = { of: target, view: value };
     } catch (error) {
       if (this.running !== target) return;
@@ -102,21 +110,7 @@ export class OffsetSummaryStore {
     }
   }
 
-  async cancel(): Promise<void> {
-    const { running } = this;
-    if (running === null) return;
-    if (running.opened === undefined) await this.#session.call('summary.cancel', null);
-    else await this.#session.call('opened.cancel', { id: running.opened });
-  }
-
-  handleEvents(batch: LabEventBatch): void {
-    const { running } = this;
-    if (running === null) return;
-    for (const event of batch.events) {
-      if (event.type !== 'inspect.progress' || event.data.doing !== 'census') continue;
-      if (event.data.opened !== (running.opened ?? 'lab')) continue;
-      this.doneBytes = event.data.doneBytes;
-      this.totalBytes = event.data.totalBytes;
-    }
+  cancel(): void {
+    this.#abort.abort();
   }
 }

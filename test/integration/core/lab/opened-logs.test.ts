@@ -391,6 +391,14 @@ describe("the lab's live logs", () => {
     expect(value.partitions).toMatchObject([
       { topic: 'counted', logEndOffset: 2, highWatermark: 2, lastStableOffset: 2, counts: { plain: 2 } },
     ]);
-    await client.call('summary.cancel', null);
+  });
+
+  test('cancels an offset summary through the signal of its call', async () => {
+    const summary = client.call(
+      'summary.read',
+      { topic: null, partition: 0 },
+      { signal: AbortSignal.abort() },
+    );
+    await expect(summary).rejects.toMatchObject({ failure: { code: 'CANCELLED' } });
   });
 });

@@ -12,6 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { TaskControl, TaskProgress } from '#core/base/task.ts';
 import type { RunningLab } from '#core/host/start-lab.ts';
 import { toTimelineItems } from '#core/lab/views/timeline-items.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
@@ -50,14 +51,14 @@ describe('the snapshot service', () => {
 
   function exportTo(
     path: string | null,
-    job: string,
     topics: readonly string[] = [],
+    control?: TaskControl,
   ): Promise<ExportedFileView> {
-    return client.call('snapshots.export', { ...EVERYTHING, topics, path, job, scenario: null });
+    return client.call('snapshots.export', { ...EVERYTHING, topics, path, scenario: null }, control);
   }
 
   async function withArchive<T>(path: string, use: (archive: SnapshotArchiveView) => Promise<T>): Promise<T> {
-    const archive = await client.call('snapshots.open', { job: 'open', path, upload: null });
+    const archive = await client.call('snapshots.open', { path, upload: null });
     try {
       return await use(archive);
     } finally {
@@ -69,7 +70,7 @@ describe('the snapshot service', () => {
     const liveSegment = join(running.lab.directory, 'orders-0', '00000000000000000000.log');
     const expectRejected = async (path: string, part: ExportScope, key: string): Promise<void> => {
       const before = existsSync(path) ? readFileSync(path) : null;
-      const request = { topic: 'orders', partition: 0, part, path, job: 'save' };
+      const request = { topic: 'orders', partition: 0, part, path };
       await expect(client.call('snapshots.save', request)).rejects.toMatchObject({
         failure: {
           code: 'TARGET_REFUSED',
@@ -87,7 +88,7 @@ describe('the snapshot service', () => {
       { kind: 'partition' },
       'lab.pack.kafkaPlace',
     );
-    await expect(exportTo(liveSegment, 'into itself')).rejects.toMatchObject({
+    await expect(exportTo(liveSegment)).rejects.toMatchObject({
       failure: { code: 'TARGET_REFUSED' },
     });
     const saved = join(folder, 'saved.log');
@@ -109,7 +110,7 @@ describe('the snapshot service', () => {
     const plan = await client.call('snapshots.plan', { ...EVERYTHING, topics: ['nowhere'], path: null });
     expect(plan.checks[0]).toEqual({ check: 'unknownTopic', outcome: 'bad', params: { topic: 'nowhere' } });
     const path = join(folder, 'nowhere.fence');
-    await expect(exportTo(path, 'nowhere', ['nowhere'])).rejects.toMatchObject({
+    await expect(exportTo(path, ['nowhere'])).rejects.toMatchObject({
       failure: { code: 'UNKNOWN_SELECTION' },
     });
     expect(existsSync(path)).toBe(false);
@@ -128,7 +129,7 @@ describe('the snapshot service', () => {
     async (parts, files) => {
       const path = join(folder, `${parts.join('-')}.fence`);
       const scenario = { id: 'a-run', definition: {}, verdicts: [{ ok: true }] };
-      const request = { ...EVERYTHING, parts, path, job: `parts ${parts}`, scenario };
+      const request = { ...EVERYTHING, parts, path, scenario };
       await client.call('snapshots.export', request);
       await withArchive(path, async (archive) => {
         expect(archive.selection.parts).toEqual(parts);
@@ -148,7 +149,7 @@ describe('the snapshot service', () => {
 
   it('rejects an export with no parts selected', async () => {
     const path = join(folder, 'nothing.fence');
-    const request = { ...EVERYTHING, parts: [], path, job: 'nothing', scenario: null };
+    const request = { ...EVERYTHING, parts: [], path, scenario: null };
     await expect(client.call('snapshots.export', request)).rejects.toMatchObject({
       failure: { says: { message: { key: 'lab.fail.nothingChosen' } } },
     });
@@ -157,7 +158,7 @@ describe('the snapshot service', () => {
 
   it('writes an archive that reopens with the same records, timeline and frames', async () => {
     const path = join(folder, 'orders.fence');
-    const written = await exportTo(path, 'export');
+    const written = await exportTo(path);
     expect(written.checks.at(-1)).toMatchObject({ check: 'checksumsAgree', outcome: 'good' });
     await withArchive(path, async (archive) => {
       expect(archive.partitions.find(({ topic }) => topic === 'orders')).toMatchObject({
@@ -183,7 +184,7 @@ describe('the snapshot service', () => {
 
   it('omits frames and events of unselected topics', async () => {
     const path = join(folder, 'chosen.fence');
-    await exportTo(path, 'chosen', ['orders']);
+    await exportTo(path, ['orders']);
     await withArchive(path, async ({ pack: archive, partitions }) => {
       expect(partitions.some(({ topic }) => topic === 'other')).toBe(false);
       const items = readTimeline(archive);
@@ -193,7 +194,7 @@ describe('the snapshot service', () => {
   });
 
   it('downloads and uploads an archive in chunks', async () => {
-    const { download, sizeBytes } = await exportTo(null, 'download');
+    const { download, sizeBytes } = await exportTo(null);
     const chunks: Buffer[] = [];
     for (let position = 0, isLast = false; !isLast; ) {
       const chunk = await client.call('snapshots.downloadChunk', { download: download ?? '', position });
@@ -221,7 +222,7 @@ describe('the snapshot service', () => {
       const base64 = downloaded.subarray(position, end).toString('base64');
       await client.call('snapshots.uploadChunk', { upload, position, base64 });
     }
-    const archive = await client.call('snapshots.open', { job: 'upload', path: null, upload });
+    const archive = await client.call('snapshots.open', { path: null, upload });
     expect(archive.partitions.some(({ topic }) => topic === 'orders')).toBe(true);
     await client.call('snapshots.close', { pack: archive.pack });
     expect(existsSync(archive.directory)).toBe(false);
@@ -233,23 +234,27 @@ describe('the snapshot service', () => {
     await expect(client.call('snapshots.uploadChunk', chunk)).rejects.toMatchObject({
       failure: { code: 'BAD_PIECE' },
     });
-    await expect(client.call('snapshots.open', { job: 'early', path: null, upload })).rejects.toMatchObject({
+    await expect(client.call('snapshots.open', { path: null, upload })).rejects.toMatchObject({
       failure: { code: 'NOT_ALL_THERE' },
     });
   });
 
   it('leaves no file when an export is cancelled', async () => {
     const path = join(folder, 'cancelled.fence');
-    const exporting = exportTo(path, 'long');
-    await client.call('snapshots.cancel', { job: 'long' });
+    const abort = new AbortController();
+    const exporting = exportTo(path, [], { signal: abort.signal });
+    abort.abort();
     await expect(exporting).rejects.toMatchObject({ failure: { code: 'CANCELLED' } });
     expect(readdirSync(folder).filter((name) => name.startsWith('cancelled'))).toEqual([]);
-    expect(await client.call('snapshots.cancel', { job: 'long' })).toEqual({ wasRunning: false });
   });
 
-  it('reports progress for each phase', () => {
-    const events = running.lab.journal.since(0).filter(({ type }) => type === 'evidence.progressed');
-    const phases = new Set(events.map(({ data }) => (data as { readonly phase: string }).phase));
+  it('reports progress for each phase', async () => {
+    const phases = new Set<string>();
+    const control: TaskControl = { onProgress: ({ phase }) => phases.add(phase) };
+    const path = join(folder, 'phases.fence');
+    await exportTo(path, [], control);
+    const { pack } = await client.call('snapshots.open', { path, upload: null }, control);
+    await client.call('snapshots.close', { pack });
     expect(phases).toEqual(new Set(['logs', 'timeline', 'frames', 'verify', 'read']));
   });
 
@@ -260,7 +265,6 @@ describe('the snapshot service', () => {
         partition: 0,
         part,
         path: join(folder, name),
-        job: name,
       });
       return readFileSync(join(folder, name));
     };
@@ -293,7 +297,6 @@ describe('the snapshot service', () => {
         opened: id,
         part,
         path: join(folder, name),
-        job: `opened ${name}`,
       });
     const records = { kind: 'records', format: 'csv', fromOffset: 0, toOffset: null } as const;
     expect((await save(records, 'cut.csv')).checks).toEqual([
@@ -311,12 +314,11 @@ describe('the snapshot service', () => {
     await client.call('opened.close', { id });
   });
 
-  it('includes the total size in the progress of a record export', () => {
-    const events = running.lab.journal
-      .since(0)
-      .flatMap((event) =>
-        event.type === 'evidence.progressed' && event.data.job === 'a.csv' ? [event.data] : [],
-      );
+  it('includes the total size in the progress of a record export', async () => {
+    const events: TaskProgress[] = [];
+    const part = { kind: 'records', format: 'csv', fromOffset: 0, toOffset: null } as const;
+    const request = { topic: 'orders', partition: 0, part, path: join(folder, 'progress.csv') };
+    await client.call('snapshots.save', request, { onProgress: (progress) => events.push(progress) });
     const bytes = statSync(join(running.lab.directory, 'orders-0', '00000000000000000000.log')).size;
     expect(events.map(({ phase, totalBytes }) => [phase, totalBytes])).toEqual(
       expect.arrayContaining([
@@ -329,28 +331,26 @@ describe('the snapshot service', () => {
   it('rejects a file that is not a snapshot archive, with the reason', async () => {
     const path = join(folder, 'text.fence');
     writeFileSync(path, 'this is not a pack, and has more than a few bytes');
-    await expect(client.call('snapshots.open', { job: 'no pack', path, upload: null })).rejects.toMatchObject(
-      {
-        failure: {
-          code: 'PACK_REFUSED',
-          message: 'text.fence was not opened: it is not a ZIP file, or its end is missing.',
-        },
+    await expect(client.call('snapshots.open', { path, upload: null })).rejects.toMatchObject({
+      failure: {
+        code: 'PACK_REFUSED',
+        message: 'text.fence was not opened: it is not a ZIP file, or its end is missing.',
       },
-    );
+    });
   });
 
   it('uses only the file name of a Windows path in error messages', async () => {
     const path = 'C:\\packs\\gone.fence';
-    await expect(client.call('snapshots.open', { job: 'gone', path, upload: null })).rejects.toMatchObject({
+    await expect(client.call('snapshots.open', { path, upload: null })).rejects.toMatchObject({
       failure: { message: 'gone.fence was not opened: there is no such file or folder.' },
     });
-    await expect(exportTo(path, 'gone')).rejects.toMatchObject({
+    await expect(exportTo(path)).rejects.toMatchObject({
       failure: { message: 'gone.fence was not written: there is no such file or folder.' },
     });
   });
 
   it('returns a hint when the output directory does not exist', async () => {
-    await expect(exportTo(join(folder, 'no', 'where.fence'), 'where')).rejects.toMatchObject({
+    await expect(exportTo(join(folder, 'no', 'where.fence'))).rejects.toMatchObject({
       failure: { code: 'NO_SUCH_FILE', hint: 'Choose another place.' },
     });
   });

@@ -54,7 +54,7 @@ describe('tracing in a running lab', () => {
     position: { readonly partition: number; readonly offset: number },
   ): Promise<TransactionTraceView> {
     const target = { kind: 'record', topic: demo.values.topic, ...position } as const;
-    return client.call('trace.read', { job: 'x', source, target });
+    return client.call('trace.read', { source, target });
   }
 
   function findNodes(view: TransactionTraceView, key: string): readonly TraceNode[] {
@@ -121,8 +121,8 @@ describe('tracing in a running lab', () => {
   it('has the same nodes in a snapshot archive, but no processes or requests in its log directory alone', async () => {
     const path = join(folder, 'demo.fence');
     const everything = { topics: [], transactionalIds: [], fromMs: null, toMs: null, scenario: null };
-    await client.call('snapshots.export', { ...everything, path, job: 'export' });
-    const archive = await client.call('snapshots.open', { job: 'open', path, upload: null });
+    await client.call('snapshots.export', { ...everything, path });
+    const archive = await client.call('snapshots.open', { path, upload: null });
     const { record } = zombie;
     const position = { partition: record?.partition ?? 0, offset: record?.offset ?? 0 };
     const fromArchive = await traceRecord({ kind: 'pack', pack: archive.pack }, position);

@@ -398,10 +398,12 @@ describe('an offset summary requested by the user', () => {
   test('lets the background check finish if it is cancelled', async () => {
     flipBits('9.log', 423, 0x10);
     const source = await open();
-    const counting = source.runSummary(() =>
-      scans.startSummary({ path: folder, topic: null, partition: 0, depth: 'records' }, () => undefined),
+    const scan = scans.startSummary(
+      { path: folder, topic: null, partition: 0, depth: 'records' },
+      () => undefined,
     );
-    source.cancelSummary();
+    const counting = source.runSummary(() => scan);
+    scan.cancel();
     await expect(counting).rejects.toThrow('cancelled');
     expect(formatCorruptions(await waitForCheck(source))).toHaveLength(1);
   });

@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { TaskCancelledError } from '#core/base/task.ts';
-import { EventBus } from '#core/events/event-bus.ts';
 import { JobRegistry } from '#core/lab/snapshots/job-registry.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 
 function createRegistry(): JobRegistry {
   const clock = new SimClock();
-  return new JobRegistry(clock, new EventBus(clock));
+  return new JobRegistry(clock);
 }
 
 describe('the job registry', () => {
@@ -21,7 +20,7 @@ describe('the job registry', () => {
       resume = resolve;
     });
     let isCleanedUp = false;
-    const job = jobs.run('export', async (task) => {
+    const job = jobs.run({}, async (task) => {
       await pause;
       try {
         task.throwIfCancelled();
@@ -43,6 +42,6 @@ describe('the job registry', () => {
   it('rejects new jobs after close', async () => {
     const jobs = createRegistry();
     await jobs.close();
-    await expect(jobs.run('late', () => Promise.resolve('written'))).rejects.toThrow(TaskCancelledError);
+    await expect(jobs.run({}, () => Promise.resolve('written'))).rejects.toThrow(TaskCancelledError);
   });
 });
