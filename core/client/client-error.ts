@@ -24,15 +24,15 @@ export const CLIENT_EXCEPTIONS = {
     error: 'UNKNOWN_SERVER_ERROR',
     retriable: false,
     isApiException: false,
-    description: 'The client cannot do this; the cause says why.',
-    hint: 'Read the cause.',
+    description: 'The client operation failed.',
+    hint: 'See the cause for details.',
   },
   AuthenticationException: {
     error: 'UNKNOWN_SERVER_ERROR',
     retriable: false,
     isApiException: true,
-    description: 'The request was given up because the client is not authorised.',
-    hint: 'Grant what the cause names.',
+    description: 'The request was abandoned because the client is not authorised.',
+    hint: 'Grant the permission named in the cause.',
   },
   BufferExhaustedException: {
     error: 'REQUEST_TIMED_OUT',
@@ -47,7 +47,7 @@ export const CLIENT_EXCEPTIONS = {
     retriable: false,
     isApiException: false,
     description:
-      'The offsets were not committed because the group has given the partitions to somebody else.',
+      'The offsets were not committed because the group reassigned the partitions to another member.',
     hint: 'Poll more often, or take fewer records at once; after a failed transaction abort it and seek back.',
   },
   InvalidOffsetException: {
@@ -55,13 +55,13 @@ export const CLIENT_EXCEPTIONS = {
     retriable: false,
     isApiException: true,
     description: 'A partition has no valid offset to read from.',
-    hint: 'Seek to one.',
+    hint: 'Seek to a valid offset.',
   },
   LogTruncationException: {
     error: 'UNKNOWN_SERVER_ERROR',
     retriable: false,
     isApiException: true,
-    description: 'The log was cut behind the position after a change of leader.',
+    description: 'The log was truncated below the consumer position after a leader change.',
     hint: 'Seek to an offset that exists.',
   },
   NoOffsetForPartitionException: {
@@ -91,7 +91,7 @@ export const CLIENT_EXCEPTIONS = {
     retriable: false,
     isApiException: false,
     description: 'wakeup() was called while the consumer waited.',
-    hint: 'Nothing; it is how a waiting consumer is stopped.',
+    hint: 'No action is needed: wakeup() interrupts a blocked consumer.',
   },
 } as const satisfies { readonly [exception: string]: ClientExceptionInfo };
 

@@ -25,7 +25,7 @@ export function parseClientRelease(version: string | undefined): ReleaseNumber {
   const release = match === null ? 0 : Number(match[1]) * 100 + Number(match[2]);
   if (release >= OLDEST_RELEASE && release <= LATEST_RELEASE) return release;
   throw new RangeError(
-    `There is no client version ${version}: give 2.x, 3.x, 4.x, or a release from 2.0 to 4.3.`,
+    `There is no client version ${version}: use 2.x, 3.x, 4.x, or a release from 2.0 to 4.3.`,
   );
 }
 

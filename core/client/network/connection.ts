@@ -140,7 +140,7 @@ export class Connection {
   #handleMalformedResponse(cause: Error): void {
     const oldest = this.#inFlight.shift();
     if (oldest !== undefined) {
-      const message = `The answer of node ${this.node.id} cannot be read: ${cause.message}`;
+      const message = `The response from node ${this.node.id} cannot be read: ${cause.message}`;
       this.#fail(oldest, new KafkaError('UNKNOWN_SERVER_ERROR', message, { cause }));
     }
     this.close('NETWORK_EXCEPTION');
