@@ -39,7 +39,7 @@ export class ProcessScanWorker implements ScanWorker {
         return;
       }
       this.#pending.set(id, { resolve, reject, onProgress });
-      this.#send({ kind: 'census', id, options });
+      this.#send({ kind: 'summary', id, options });
     });
     return { result, cancel: () => this.#cancel(id) };
   }
@@ -90,7 +90,7 @@ export class ProcessScanWorker implements ScanWorker {
       return;
     }
     this.#pending.delete(report.id);
-    if (report.kind === 'done') pending.resolve(report.census);
+    if (report.kind === 'done') pending.resolve(report.summary);
     else pending.reject(deserializeError(report));
     if (this.#pending.size === 0) this.#startIdleTimer();
   }

@@ -5,11 +5,11 @@ import type { OffsetSummaryView } from '#core/lab-api/views/log-source-views.ts'
 
 /** An IPC message to the scan process. */
 export type ScanProcessRequest =
-  | { readonly kind: 'census'; readonly id: number; readonly options: OffsetSummaryOptions }
+  | { readonly kind: 'summary'; readonly id: number; readonly options: OffsetSummaryOptions }
   | { readonly kind: 'cancel'; readonly id: number };
 
 /** An IPC message from the scan process. */
 export type ScanReport =
   | { readonly kind: 'progress'; readonly id: number; readonly progress: TaskProgress }
-  | { readonly kind: 'done'; readonly id: number; readonly census: OffsetSummaryView }
+  | { readonly kind: 'done'; readonly id: number; readonly summary: OffsetSummaryView }
   | { readonly kind: 'failed'; readonly id: number; readonly name: string; readonly message: Message };

@@ -17,7 +17,7 @@ function report(message: ScanReport): void {
   process.send?.(message);
 }
 
-async function run({ id, options }: Extract<ScanProcessRequest, { kind: 'census' }>): Promise<void> {
+async function run({ id, options }: Extract<ScanProcessRequest, { kind: 'summary' }>): Promise<void> {
   const abort = new AbortController();
   const task = new Task({
     signal: abort.signal,
@@ -27,7 +27,7 @@ async function run({ id, options }: Extract<ScanProcessRequest, { kind: 'census'
   });
   running.set(id, abort);
   try {
-    report({ kind: 'done', id, census: await computeOffsetSummary(platform, options, task) });
+    report({ kind: 'done', id, summary: await computeOffsetSummary(platform, options, task) });
   } catch (error) {
     const { name } = error instanceof Error ? error : new Error(String(error));
     report({ kind: 'failed', id, name, message: describeError(error) });

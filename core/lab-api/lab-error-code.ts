@@ -14,7 +14,6 @@ export type LabErrorCode =
   | 'EXPERIMENT_BUSY'
   | 'FAILED'
   | 'ILLEGAL_STATE'
-  | 'JOB_EXISTS'
   | 'LAB_BUG'
   | 'NOTHING_CHOSEN'
   | 'NOT_ABORTED'

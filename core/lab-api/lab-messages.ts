@@ -40,7 +40,6 @@ export const labMessage = defineMessages({
   'lab.invalidChunk': 'Upload {upload} expected a chunk at byte {position} of {size}.',
   'lab.uploadIncomplete': 'The upload is incomplete: received {received} of {size} bytes.',
   'lab.noUpload': 'Upload {upload} does not exist.',
-  'lab.jobRunning': 'Job {job} is already running.',
   'lab.frameNotCaptured': 'The log snapshot does not contain the {side} of frame {frame}.',
   'lab.incompletePacket': 'Packet {packet} of the capture is not a complete frame.',
   'lab.tooManySnapshots': 'Cannot open another log snapshot: {count} are already open.',

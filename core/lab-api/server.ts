@@ -48,10 +48,10 @@ export function serveLab(options: ServeOptions): Cancel {
         signal: abort.signal,
         onProgress: (progress) => send({ kind: 'progress', id, progress }),
       });
-      send({ kind: 'answer', id, ok: true, value });
+      send({ kind: 'response', id, ok: true, value });
     } catch (error) {
       const failure = error instanceof LabError ? error.failure : options.describeFailure(error);
-      send({ kind: 'answer', id, ok: false, failure });
+      send({ kind: 'response', id, ok: false, failure });
     } finally {
       running.delete(id);
     }

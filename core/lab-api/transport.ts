@@ -27,7 +27,7 @@ export type WindowMessage =
 
 /** A message from the lab: a response, a call's progress or an event batch. */
 export type ServerMessage =
-  | { readonly kind: 'answer'; readonly id: number; readonly ok: true; readonly value: Json }
-  | { readonly kind: 'answer'; readonly id: number; readonly ok: false; readonly failure: LabFailure }
+  | { readonly kind: 'response'; readonly id: number; readonly ok: true; readonly value: Json }
+  | { readonly kind: 'response'; readonly id: number; readonly ok: false; readonly failure: LabFailure }
   | { readonly kind: 'progress'; readonly id: number; readonly progress: TaskProgress }
   | { readonly kind: 'events'; readonly batch: EventBatch };

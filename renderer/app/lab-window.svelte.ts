@@ -109,7 +109,7 @@ export class LabWindow {
   /** Changing the area closes the transaction trace. */
   set area(area: Area) {
     this.#area = area;
-    if (this.selection.current?.kind === 'xrayNode') this.closeTrace();
+    if (this.selection.current?.kind === 'traceNode') this.closeTrace();
     else this.trace.close();
   }
 
@@ -197,8 +197,8 @@ export class LabWindow {
     if (selected?.kind === 'batch') await this.openBatch(selected, selected.baseOffset);
     if (selected?.kind === 'transaction') await this.openTransaction(selected.transactionalId);
     if (selected?.kind === 'state') await this.openTransaction(selected.state.transactionalId);
-    if (selected?.kind === 'rung') await this.openTransaction(selected.transactionalId);
-    if (selected?.kind === 'xrayNode') await this.#openNode(selected.node);
+    if (selected?.kind === 'epochEntry') await this.openTransaction(selected.transactionalId);
+    if (selected?.kind === 'traceNode') await this.#openNode(selected.node);
   }
 
   /** Opens the batch that a trace node refers to. */
@@ -227,7 +227,7 @@ export class LabWindow {
   /** Closes the transaction trace and restores the previous selection. */
   closeTrace(): void {
     this.trace.close();
-    this.selection.removeWhere(({ kind }) => kind === 'xrayNode');
+    this.selection.removeWhere(({ kind }) => kind === 'traceNode');
     if (this.#selectionBeforeTrace !== null) this.selection.select(this.#selectionBeforeTrace);
   }
 

@@ -11,15 +11,15 @@ export function formatErrorLabel(code: number): string {
 }
 
 /** Returns the display tone of an error code. Fencing errors, retriable errors and other errors each have their own. */
-export function getErrorTone(code: number): 'none' | 'refused' | 'open' | 'aborted' {
+export function getErrorTone(code: number): 'none' | 'rejected' | 'open' | 'aborted' {
   if (code === 0) return 'none';
   const name = errorName(code);
-  if (name === 'INVALID_PRODUCER_EPOCH' || name === 'PRODUCER_FENCED') return 'refused';
+  if (name === 'INVALID_PRODUCER_EPOCH' || name === 'PRODUCER_FENCED') return 'rejected';
   return ERRORS[name].retriable ? 'open' : 'aborted';
 }
 
 /** Returns the colour token for an error code. */
-export function getErrorColour(code: number): 'text-3' | 'v-refused' | 'v-open' | 'v-aborted' {
+export function getErrorColour(code: number): 'text-3' | 'v-rejected' | 'v-open' | 'v-aborted' {
   const tone = getErrorTone(code);
   return tone === 'none' ? 'text-3' : `v-${tone}`;
 }

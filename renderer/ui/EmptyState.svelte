@@ -28,7 +28,7 @@
     <svg width="76" height="40" viewBox="0 0 76 40" aria-hidden="true">
       <path class="rail" d="M0 14h76M0 22h76" />
       {#each [10, 38, 66] as x (x)}
-        <path class="picket" d="M{x - 6} 38V9l6-7 6 7v29z" />
+        <path class="marker" d="M{x - 6} 38V9l6-7 6 7v29z" />
       {/each}
     </svg>
   {/if}
@@ -75,7 +75,7 @@
     stroke-width: 2;
     stroke-dasharray: 3 5;
   }
-  .picket {
+  .marker {
     fill: var(--bg-2);
     stroke: var(--line-strong);
     stroke-width: 1.5;

@@ -12,12 +12,12 @@
     /** Content before the title, such as a back button. */
     readonly lead?: Snippet | undefined;
     /** Content directly after the subtitle. */
-    readonly beside?: Snippet | undefined;
+    readonly aside?: Snippet | undefined;
     /** Toolbar content, aligned right. */
     readonly children?: Snippet | undefined;
   }
 
-  const { title, subtitle, isMono = false, hint, lead, beside, children }: Props = $props();
+  const { title, subtitle, isMono = false, hint, lead, aside, children }: Props = $props();
 </script>
 
 <div class="head">
@@ -26,7 +26,7 @@
   {#if subtitle}
     <p class={{ mono: isMono }} title={hint}>{subtitle}</p>
   {/if}
-  {@render beside?.()}
+  {@render aside?.()}
   <span class="space"></span>
   {@render children?.()}
 </div>

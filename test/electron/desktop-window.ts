@@ -50,9 +50,9 @@ export class DesktopWindow {
   async stubOpenDialog(file: string | null): Promise<void> {
     await this.app.evaluate(({ dialog }, chosen) => {
       const result = { canceled: chosen === null, filePaths: chosen === null ? [] : [chosen] };
-      Object.assign(globalThis, { asked: null });
+      Object.assign(globalThis, { dialogOptions: null });
       dialog.showOpenDialog = ((_window: unknown, options: unknown) => {
-        Object.assign(globalThis, { asked: options });
+        Object.assign(globalThis, { dialogOptions: options });
         return Promise.resolve(result);
       }) as unknown as typeof dialog.showOpenDialog;
     }, file);
@@ -62,17 +62,17 @@ export class DesktopWindow {
   async stubSaveDialog(file: string | null): Promise<void> {
     await this.app.evaluate(({ dialog }, chosen) => {
       const result = { canceled: chosen === null, filePath: chosen ?? '' };
-      Object.assign(globalThis, { asked: null });
+      Object.assign(globalThis, { dialogOptions: null });
       dialog.showSaveDialog = ((_window: unknown, options: unknown) => {
-        Object.assign(globalThis, { asked: options });
+        Object.assign(globalThis, { dialogOptions: options });
         return Promise.resolve(result);
       }) as unknown as typeof dialog.showSaveDialog;
     }, file);
   }
 
   /** Returns the options of the last dialog, or null if none has opened since it was stubbed. */
-  asked(): Promise<{ readonly [option: string]: unknown } | null> {
-    return this.app.evaluate(() => (globalThis as { asked?: never }).asked ?? null);
+  readDialogOptions(): Promise<{ readonly [option: string]: unknown } | null> {
+    return this.app.evaluate(() => (globalThis as { dialogOptions?: never }).dialogOptions ?? null);
   }
 
   /** Clicks an item in the application menu. */

@@ -118,13 +118,13 @@ test("the menu and native dialogs follow the window's language", { tag: '@long' 
   await window.stubOpenDialog(null);
   await window.pressKeys('O', ['control']);
   await expect
-    .poll(async () => (await window.asked())?.['title'])
+    .poll(async () => (await window.readDialogOptions())?.['title'])
     .toBe('Kafka 파일이나 로그 스냅샷을 읽기 전용으로 열기');
   await page.getByRole('navigation').getByRole('button', { name: '스냅샷' }).click();
   await window.stubSaveDialog(null);
   await page.getByRole('button', { name: '이 실행 내보내기' }).click();
   await expect
-    .poll(() => window.asked())
+    .poll(() => window.readDialogOptions())
     .toMatchObject({
       title: '다른 이름으로 저장',
       filters: [{ name: '로그 스냅샷', extensions: ['fence'] }],

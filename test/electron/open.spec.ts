@@ -28,7 +28,7 @@ test('opens directories and every file type from the menu without modifying them
     await window.stubOpenDialog(LOG_DIRECTORY);
     await window.clickMenuItem('open-directory');
     await expect(window.logSource('data')).toBeVisible();
-    expect(await window.asked()).toMatchObject({ properties: ['openDirectory'] });
+    expect(await window.readDialogOptions()).toMatchObject({ properties: ['openDirectory'] });
     await expect(page.getByRole('grid', { name: 'Records of orders-0' })).toBeVisible();
   });
 
@@ -52,7 +52,7 @@ test('opens directories and every file type from the menu without modifying them
       await window.stubOpenDialog(path.join(LOG_DIRECTORY, file));
       await window.clickMenuItem('open-file');
       await expect(window.logSource(name)).toBeVisible();
-      expect(await window.asked()).toMatchObject({ properties: ['openFile', 'showHiddenFiles'] });
+      expect(await window.readDialogOptions()).toMatchObject({ properties: ['openFile', 'showHiddenFiles'] });
       if (name.endsWith('.log'))
         await expect(page.getByRole('grid', { name: 'Records of orders-0' })).toBeVisible();
       else await expect(page.getByRole('listbox', { name: /^Fields of / })).toBeVisible();
@@ -62,7 +62,7 @@ test('opens directories and every file type from the menu without modifying them
   await test.step('opens nothing if the dialog is cancelled', async () => {
     await window.stubOpenDialog(null);
     await window.clickMenuItem('open-file');
-    await expect.poll(() => window.asked()).not.toBeNull();
+    await expect.poll(() => window.readDialogOptions()).not.toBeNull();
     await expect(page.getByRole('dialog')).toHaveCount(0);
     await expect(page.getByRole('button', { name: /^Close / })).toHaveCount(2 + files.length);
   });

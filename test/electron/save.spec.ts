@@ -20,7 +20,7 @@ test('exports a snapshot to the chosen path and reopens it', {
   const exportTo = async (file: string | null): Promise<void> => {
     await window.stubSaveDialog(file);
     await page.getByRole('button', { name: 'Export this run' }).click();
-    await expect.poll(() => window.asked()).not.toBeNull();
+    await expect.poll(() => window.readDialogOptions()).not.toBeNull();
   };
   await labPage.step('Start producer A').click();
   await expect(labPage.step('Pause A')).toBeEnabled();
@@ -29,7 +29,7 @@ test('exports a snapshot to the chosen path and reopens it', {
   await test.step('writes nothing if the dialog is cancelled', async () => {
     const before = fs.readdirSync(desktop.folder);
     await exportTo(null);
-    expect(await window.asked()).toMatchObject({
+    expect(await window.readDialogOptions()).toMatchObject({
       filters: [{ name: 'Log snapshot', extensions: ['fence'] }],
       properties: ['createDirectory', 'showOverwriteConfirmation'],
     });
@@ -98,7 +98,7 @@ test('saves records, a segment and a partition to the chosen paths', { tag: '@lo
     await window.stubSaveDialog(file);
     await page.getByRole('button', { name: 'Save as a file' }).click();
     await page.getByRole('button', { name: choice }).click();
-    await expect.poll(() => window.asked()).not.toBeNull();
+    await expect.poll(() => window.readDialogOptions()).not.toBeNull();
   };
   const saveAndRead = async (choice: string | RegExp, name: string): Promise<Buffer> => {
     const file = desktop.path(name);

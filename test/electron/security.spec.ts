@@ -47,11 +47,11 @@ test('sandboxes the page, exposes only the preload API and blocks navigation', a
       document.body.append(script, frame);
       const fetched = await fetch('http://127.0.0.1:9092/').then(
         () => 'fetched',
-        () => 'refused',
+        () => 'rejected',
       );
       const file = await fetch('file:///etc/hostname').then(
         () => 'fetched',
-        () => 'refused',
+        () => 'rejected',
       );
       while (!violated.includes('frame-src')) await new Promise((resolve) => setTimeout(resolve, 10));
       script.remove();
@@ -61,8 +61,8 @@ test('sandboxes the page, exposes only the preload API and blocks navigation', a
     expect(outcome).toEqual({
       violated: ['connect-src', 'frame-src', 'script-src-elem'],
       isBroken: false,
-      fetched: 'refused',
-      file: 'refused',
+      fetched: 'rejected',
+      file: 'rejected',
     });
   });
 
@@ -156,7 +156,7 @@ test('the main process ignores IPC from other windows and reveals only paths tha
       return responses;
     });
     expect(results).toEqual([null, null, null]);
-    expect(await desktopWindow.asked()).toBeNull();
+    expect(await desktopWindow.readDialogOptions()).toBeNull();
     expect(await app.evaluate(({ Menu }) => Menu.getApplicationMenu()?.items.at(-1)?.label)).toBe('Help');
   });
 
@@ -170,13 +170,13 @@ test('the main process ignores IPC from other windows and reveals only paths tha
       ]);
     });
     expect(results).toEqual([null, null, null]);
-    expect(await desktopWindow.asked()).toBeNull();
+    expect(await desktopWindow.readDialogOptions()).toBeNull();
   });
 
   await test.step('strips directories from the suggested file name', async () => {
     const documents = await app.evaluate(({ app: electron }) => electron.getPath('documents'));
     await desktopWindow.page.evaluate(() => window.fencepost?.chooseTarget('../../../etc/passwd.fence'));
-    expect(await desktopWindow.asked()).toMatchObject({ defaultPath: path.join(documents, 'passwd.fence') });
+    expect(await desktopWindow.readDialogOptions()).toMatchObject({ defaultPath: path.join(documents, 'passwd.fence') });
   });
 
   await test.step('returns no path for a File constructed by the page', async () => {

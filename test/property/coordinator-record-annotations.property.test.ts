@@ -56,7 +56,7 @@ describe('annotating a coordinator record', () => {
             at += field.size;
           }
           expect(at).toBe(batch.length);
-          const messageKeys = fields.map(({ say }) => say.key);
+          const messageKeys = fields.map(({ description }) => description.key);
           expect(messageKeys).not.toContain('bytes.stored.rest');
           expect(messageKeys).not.toContain('bytes.record.value');
           expect(messageKeys.filter((entry) => en[entry] === undefined)).toEqual([]);
@@ -72,7 +72,7 @@ describe('annotating a coordinator record', () => {
         const batch = buildSingleRecordBatch(encodeStored(record.key, record.type, row as never), null);
         const { fields, stop } = annotateBatch(batch, undefined, topic);
         expect(stop).toBeNull();
-        expect(fields.find(({ name }) => name === 'records[0].valueLength')?.say).toMatchObject({
+        expect(fields.find(({ name }) => name === 'records[0].valueLength')?.description).toMatchObject({
           key: 'bytes.stored.tombstone',
           params: { name: record.value.name.replace(/Value$/, '') },
         });

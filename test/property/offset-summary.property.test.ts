@@ -20,7 +20,7 @@ interface BatchSpec {
   readonly kind: 'plain' | 'transactional' | 'commit' | 'abort';
   readonly producerId: number;
   readonly count: number;
-  readonly isThere: boolean;
+  readonly exists: boolean;
 }
 
 const batchSpecs = fc.array(
@@ -28,7 +28,7 @@ const batchSpecs = fc.array(
     kind: fc.constantFrom('plain' as const, 'transactional' as const, 'commit' as const, 'abort' as const),
     producerId: fc.integer({ min: 1, max: 3 }),
     count: fc.integer({ min: 1, max: 4 }),
-    isThere: fc.boolean(),
+    exists: fc.boolean(),
   }),
   { minLength: 1, maxLength: 30 },
 );
@@ -37,17 +37,17 @@ const batchSpecs = fc.array(
 function buildLog(specs: readonly BatchSpec[]): Buffer {
   let offset = 0;
   const batches: Buffer[] = [];
-  for (const [i, { kind, producerId, count, isThere }] of specs.entries()) {
+  for (const [i, { kind, producerId, count, exists }] of specs.entries()) {
     const bytes = encodeBatch({ kind, producerId, count });
     const batch = new RecordBatch(bytes);
     batch.baseOffset = offset;
     offset = batch.lastOffset + 1;
-    if (isThere || i === 0) batches.push(bytes);
+    if (exists || i === 0) batches.push(bytes);
   }
   return Buffer.concat(batches);
 }
 
-function encodeBatch({ kind, producerId, count }: Omit<BatchSpec, 'isThere'>): Buffer {
+function encodeBatch({ kind, producerId, count }: Omit<BatchSpec, 'exists'>): Buffer {
   if (kind === 'plain') return buildTestBatch({ count });
   if (kind === 'transactional') return buildTestBatch({ count, producerId, isTransactional: true });
   return buildTestMarker(kind === 'commit' ? 'COMMIT' : 'ABORT', { producerId });
@@ -78,7 +78,7 @@ test('counts every offset once and lists every gap when arbitrary batches are re
       const summary = await summarizeLog(buildLog(specs));
       expect(sumOffsets(summary).all).toBe(summary.logEndOffset);
       expect(summary.damages.filter(({ kind }) => kind !== 'side-file')).toEqual([]);
-      const retained = specs.filter(({ isThere }, i) => isThere || i === 0);
+      const retained = specs.filter(({ exists }, i) => exists || i === 0);
       const { plain, committed, aborted, open } = summary.counts;
       const data = retained.filter(({ kind }) => kind === 'plain' || kind === 'transactional');
       expect(plain + committed + aborted + open).toBe(data.reduce((sum, { count }) => sum + count, 0));

@@ -236,7 +236,7 @@ export class Dispatcher {
       case 'delay':
         await new Promise<void>((resolve) => this.#clock.schedule(action.delayMs, resolve));
         return undefined;
-      case 'answer':
+      case 'respond':
         return action.response;
       case 'drop':
         return 'never';

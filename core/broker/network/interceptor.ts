@@ -39,7 +39,7 @@ export interface CompletedExchange extends Exchange {
 export type InterceptAction =
   | { readonly kind: 'pass' }
   | { readonly kind: 'delay'; readonly delayMs: number }
-  | { readonly kind: 'answer'; readonly response: { readonly [field: string]: unknown } }
+  | { readonly kind: 'respond'; readonly response: { readonly [field: string]: unknown } }
   | { readonly kind: 'drop' }
   | { readonly kind: 'close' };
 

@@ -50,7 +50,7 @@ export interface ClientStartupError extends JavaExceptionChain {
 /** The result of the same configuration under another client profile. */
 export interface ProfileComparison {
   readonly profile: ClientProfile;
-  readonly refusal: ClientStartupError | null;
+  readonly startupError: ClientStartupError | null;
   readonly idempotence: IdempotenceStatus | null;
   readonly differs: readonly {
     readonly key: string;
@@ -62,7 +62,7 @@ export interface ProfileComparison {
 export interface ConfigAnalysis {
   readonly profile: ClientProfile;
   readonly release: string;
-  readonly refusal: ClientStartupError | null;
+  readonly startupError: ClientStartupError | null;
   readonly idempotence: IdempotenceStatus | null;
   readonly settings: readonly AnalyzedSetting[];
   readonly unknown: readonly UnknownSetting[];
@@ -109,7 +109,7 @@ export function analyzeConfig(
   return {
     profile,
     release: RELEASE_BY_PROFILE[profile],
-    refusal: current.refusal,
+    startupError: current.startupError,
     idempotence: current.started?.idempotence ?? null,
     settings: describeSettings(input, current),
     unknown: unknown.map((entry, index) => ({
@@ -133,7 +133,7 @@ export function analyzeConfig(
 interface ProfileResult {
   readonly profile: ClientProfile;
   readonly started: ResolvedClientConfig | null;
-  readonly refusal: ClientStartupError | null;
+  readonly startupError: ClientStartupError | null;
 }
 
 function evaluateProfile(input: ConfigInput, profile: ClientProfile): ProfileResult {
@@ -141,16 +141,16 @@ function evaluateProfile(input: ConfigInput, profile: ClientProfile): ProfileRes
   if (malformedLine !== null) {
     const sentence = 'Malformed \\uxxxx encoding.';
     const thrown = { exception: 'java.lang.IllegalArgumentException', sentence, cause: null };
-    return { profile, started: null, refusal: { ...thrown, key: null, line: malformedLine } };
+    return { profile, started: null, startupError: { ...thrown, key: null, line: malformedLine } };
   }
   try {
     const settings = Object.fromEntries([...given].map(([key, { value }]) => [key, value]));
-    return { profile, started: client.resolve(settings, profile), refusal: null };
+    return { profile, started: client.resolve(settings, profile), startupError: null };
   } catch (error) {
     if (!(error instanceof ConfigException)) throw error;
     const key = error.key ?? null;
     const line = key === null ? null : (given.get(key)?.line ?? null);
-    return { profile, started: null, refusal: { ...toJavaExceptionChain(error, client.name), key, line } };
+    return { profile, started: null, startupError: { ...toJavaExceptionChain(error, client.name), key, line } };
   }
 }
 
@@ -229,9 +229,9 @@ function compareProfiles(
   current: ProfileResult,
   other: ProfileResult,
 ): ProfileComparison {
-  const { profile, refusal, started: resolved } = other;
+  const { profile, startupError, started: resolved } = other;
   const idempotence = resolved?.idempotence ?? null;
-  if (resolved === null || current.started === null) return { profile, refusal, idempotence, differs: [] };
+  if (resolved === null || current.started === null) return { profile, startupError, idempotence, differs: [] };
   const currentValues = new Map(describeSettings(input, current).map(({ key, value }) => [key, value]));
   const otherValues = new Map(describeSettings(input, other).map(({ key, value }) => [key, value]));
   // Compare only settings that are explicitly set or that Fencepost's client implements.
@@ -241,5 +241,5 @@ function compareProfiles(
   const differs = keys
     .map((key) => ({ key, here: currentValues.get(key) ?? null, there: otherValues.get(key) ?? null }))
     .filter((candidate) => candidate.here !== candidate.there);
-  return { profile, refusal, idempotence, differs };
+  return { profile, startupError, idempotence, differs };
 }

@@ -34,7 +34,7 @@ export function decideAddPartitions(input: AddPartitionsInput): TransactionDecis
   if (error !== 'NONE') return { kind: 'reject', error };
   const isOpen = metadata.state === 'Ongoing';
   if (isOpen && partitions.every((partition) => includesPartition(metadata.partitions, partition))) {
-    return { kind: 'agree' };
+    return { kind: 'accept' };
   }
   return {
     kind: 'write',

@@ -89,7 +89,7 @@ function endTransactionWithTV2(
 function handleRetry({ state }: TransactionMetadata, commit: boolean): TransactionDecision {
   switch (state) {
     case commit ? 'CompleteCommit' : 'CompleteAbort':
-      return { kind: 'agree' };
+      return { kind: 'accept' };
     case commit ? 'PrepareCommit' : 'PrepareAbort':
       return { kind: 'reject', error: 'CONCURRENT_TRANSACTIONS' };
     default:

@@ -145,7 +145,7 @@ export class TransactionCoordinator {
         allocate,
       });
       mustFence = decision.kind === 'fence';
-      return decision.kind === 'fence' ? { kind: 'agree' } : decision;
+      return decision.kind === 'fence' ? { kind: 'accept' } : decision;
     });
     if (!mustFence) return this.#buildResponse(requestInfo, result, result.entry?.metadata);
     const error = this.#stateManager.fence(partition, transactionalId, 'fence');

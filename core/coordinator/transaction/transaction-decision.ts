@@ -11,4 +11,4 @@ export type AllocateProducerId = () => number | undefined;
 export type TransactionDecision =
   | { readonly kind: 'write'; readonly next: TransactionMetadata }
   | { readonly kind: 'reject'; readonly error: Exclude<ErrorName, 'NONE'> }
-  | { readonly kind: 'agree' };
+  | { readonly kind: 'accept' };

@@ -119,7 +119,7 @@ export class TransactionStateManager {
   ): ErrorName {
     const transactionVersion = this.#init.transactionVersion();
     const result = this.run(partition, transactionalId, cause, (entry) => {
-      if (entry === undefined || !shouldFence(entry)) return { kind: 'agree' };
+      if (entry === undefined || !shouldFence(entry)) return { kind: 'accept' };
       const nowMs = this.#init.clock.nowMs();
       const allocate = (): number | undefined => this.#init.producerIds.next();
       return decideEpochFence({ entry, transactionVersion, nowMs, allocate });
@@ -184,7 +184,7 @@ export class TransactionStateManager {
 
   #complete(shard: TransactionShard, transactionalId: string): ErrorName {
     return this.run(shard.partition, transactionalId, 'markersWritten', (entry) =>
-      entry?.completion === undefined ? { kind: 'agree' } : { kind: 'write', next: entry.completion },
+      entry?.completion === undefined ? { kind: 'accept' } : { kind: 'write', next: entry.completion },
     ).error;
   }
 

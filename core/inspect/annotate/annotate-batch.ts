@@ -63,7 +63,7 @@ function annotateHeader(annotator: ByteAnnotator, batch: RecordBatch): void {
   const kind = batch.isControl ? 'marker' : 'data';
   annotator.readField(
     (r) => r.int64(),
-    (value) => ({ name: 'baseOffset', type: 'int64', value, say: 'batch.baseOffset' }),
+    (value) => ({ name: 'baseOffset', type: 'int64', value, description: 'batch.baseOffset' }),
   );
   annotator.readField(
     (r) => r.int32(),
@@ -71,17 +71,17 @@ function annotateHeader(annotator: ByteAnnotator, batch: RecordBatch): void {
       name: 'batchLength',
       type: 'int32',
       value,
-      say: 'batch.batchLength',
+      description: 'batch.batchLength',
       params: { total: value + BATCH_LOG_OVERHEAD },
     }),
   );
   annotator.readField(
     (r) => r.int32(),
-    (value) => ({ name: 'partitionLeaderEpoch', type: 'int32', value, say: 'batch.partitionLeaderEpoch' }),
+    (value) => ({ name: 'partitionLeaderEpoch', type: 'int32', value, description: 'batch.partitionLeaderEpoch' }),
   );
   annotator.readField(
     (r) => r.int8(),
-    (value) => ({ name: 'magic', type: 'int8', value, say: 'batch.magic' }),
+    (value) => ({ name: 'magic', type: 'int8', value, description: 'batch.magic' }),
   );
   annotator.readField(
     (r) => r.uint32(),
@@ -94,7 +94,7 @@ function annotateHeader(annotator: ByteAnnotator, batch: RecordBatch): void {
       name: 'lastOffsetDelta',
       type: 'int32',
       value,
-      say: 'batch.lastOffsetDelta',
+      description: 'batch.lastOffsetDelta',
       params: { lastOffset: batch.lastOffset },
     }),
   );
@@ -104,24 +104,24 @@ function annotateHeader(annotator: ByteAnnotator, batch: RecordBatch): void {
       name: 'baseTimestamp',
       type: 'int64',
       value,
-      say: batch.hasDeleteHorizon ? 'batch.deleteHorizon' : 'batch.baseTimestamp',
+      description: batch.hasDeleteHorizon ? 'batch.deleteHorizon' : 'batch.baseTimestamp',
     }),
   );
   annotator.readField(
     (r) => r.int64(),
-    (value) => ({ name: 'maxTimestamp', type: 'int64', value, say: 'batch.maxTimestamp' }),
+    (value) => ({ name: 'maxTimestamp', type: 'int64', value, description: 'batch.maxTimestamp' }),
   );
   annotateProducer(annotator, batch, kind);
   annotator.readField(
     (r) => r.int32(),
-    (value) => ({ name: 'recordCount', type: 'int32', value, say: 'batch.recordCount' }),
+    (value) => ({ name: 'recordCount', type: 'int32', value, description: 'batch.recordCount' }),
   );
 }
 
-function describeChecksum(batch: RecordBatch): Pick<FieldInfo, 'say' | 'params'> {
-  if (batch.size > batch.bytes.length) return { say: 'batch.crcUnread' };
-  if (batch.size === batch.bytes.length && batch.isCrcValid) return { say: 'batch.crc' };
-  return { say: 'batch.crcWrong', params: { computed: formatHex(batch.computeCrc()) } };
+function describeChecksum(batch: RecordBatch): Pick<FieldInfo, 'description' | 'params'> {
+  if (batch.size > batch.bytes.length) return { description: 'batch.crcUnread' };
+  if (batch.size === batch.bytes.length && batch.isCrcValid) return { description: 'batch.crc' };
+  return { description: 'batch.crcWrong', params: { computed: formatHex(batch.computeCrc()) } };
 }
 
 function annotateAttributes(annotator: ByteAnnotator, batch: RecordBatch): void {
@@ -132,7 +132,7 @@ function annotateAttributes(annotator: ByteAnnotator, batch: RecordBatch): void 
       name: 'attributes',
       type: 'int16',
       value: `0x${(value & 0xffff).toString(16).padStart(4, '0')}`,
-      say: batch.isControl ? 'batch.attributesControl' : messageKey,
+      description: batch.isControl ? 'batch.attributesControl' : messageKey,
       params: {
         codec: codecName(batch.codec) ?? `codec ${batch.codec}`,
         timestampType: batch.isLogAppendTime ? 'LogAppendTime' : 'CreateTime',
@@ -150,7 +150,7 @@ function annotateProducer(annotator: ByteAnnotator, batch: RecordBatch, kind: 'm
       name: 'producerId',
       type: 'int64',
       value,
-      say: hasProducer ? 'batch.producerId' : 'batch.noProducerId',
+      description: hasProducer ? 'batch.producerId' : 'batch.noProducerId',
     }),
   );
   const epochMessageKey = kind === 'marker' ? 'batch.markerEpoch' : 'batch.producerEpoch';
@@ -160,7 +160,7 @@ function annotateProducer(annotator: ByteAnnotator, batch: RecordBatch, kind: 'm
       name: 'producerEpoch',
       type: 'int16',
       value,
-      say: hasProducer ? epochMessageKey : 'batch.noProducerId',
+      description: hasProducer ? epochMessageKey : 'batch.noProducerId',
       isDeciding: true,
     }),
   );
@@ -172,7 +172,7 @@ function annotateProducer(annotator: ByteAnnotator, batch: RecordBatch, kind: 'm
       name: 'baseSequence',
       type: 'int32',
       value,
-      say: hasProducer ? sequenceMessageKey : 'batch.noProducerId',
+      description: hasProducer ? sequenceMessageKey : 'batch.noProducerId',
       params: { last: batch.lastSequence },
       isDeciding: true,
     }),
@@ -189,7 +189,7 @@ function annotateCompressed(annotator: ByteAnnotator, batch: RecordBatch): void 
       name: 'records',
       type: codec,
       value: `${value.length} bytes`,
-      say: 'batch.compressed',
+      description: 'batch.compressed',
       params: { codec, size: value.length, count: batch.recordCount },
     }),
   );

@@ -68,7 +68,7 @@ class FrameCursor {
         name,
         type: this.#codec,
         value,
-        say: `codec.${messageKey}`,
+        description: `codec.${messageKey}`,
         params: { codec: this.#codec, ...params },
         depth: 1,
       });

@@ -74,7 +74,7 @@ function annotateKey(
       name: name('type'),
       type: 'int16',
       value,
-      say: record === undefined ? 'stored.unknownType' : 'stored.type',
+      description: record === undefined ? 'stored.unknownType' : 'stored.type',
       params: record === undefined ? {} : { name: getRecordName(record) },
       isDeciding: true,
       depth,
@@ -99,7 +99,7 @@ function annotateValue(
       name: name('version'),
       type: 'int16',
       value,
-      say: value < min || value > max ? 'stored.unknownVersion' : 'stored.version',
+      description: value < min || value > max ? 'stored.unknownVersion' : 'stored.version',
       params: { min, max },
       depth,
     }),
@@ -119,7 +119,7 @@ function annotateRemainder(
   const reached = at === undefined ? reader.offset : Math.max(reader.offset, at.at + at.size);
   if (reached < end) {
     const rest = { name: name('rest'), type: 'bytes', value: end - reached, depth } as const;
-    annotator.addField(reached, end - reached, { ...rest, say: 'stored.rest' });
+    annotator.addField(reached, end - reached, { ...rest, description: 'stored.rest' });
   }
   reader.offset = end;
 }
@@ -150,14 +150,14 @@ function addSpan(annotator: ByteAnnotator, span: FieldSpan, { name, depth }: Coo
   });
 }
 
-function describeField({ name, value }: FieldSpan): Pick<FieldInfo, 'say' | 'params'> {
+function describeField({ name, value }: FieldSpan): Pick<FieldInfo, 'description' | 'params'> {
   if (name === 'transactionStatus')
-    return { say: 'stored.transactionStatus', params: { name: formatTransactionState(Number(value)) } };
+    return { description: 'stored.transactionStatus', params: { name: formatTransactionState(Number(value)) } };
   if (name === 'state')
-    return { say: 'stored.memberState', params: { name: formatMemberState(String(value)) } };
+    return { description: 'stored.memberState', params: { name: formatMemberState(String(value)) } };
   const [, base = name, index] = /^(.*?)(?:\[(\d+)\])?$/.exec(name) ?? [];
-  if (index !== undefined) return { say: 'stored.item', params: { name: base, number: Number(index) + 1 } };
-  return isStoredField(base) ? { say: `stored.is.${base}` } : { say: 'stored.field', params: { name } };
+  if (index !== undefined) return { description: 'stored.item', params: { name: base, number: Number(index) + 1 } };
+  return isStoredField(base) ? { description: `stored.is.${base}` } : { description: 'stored.field', params: { name } };
 }
 
 /**
@@ -192,12 +192,12 @@ function annotateEmbedded(
   };
   annotator.addField(span.at, start - span.at, {
     ...length,
-    say: 'stored.field',
+    description: 'stored.field',
     params: { name: 'length' },
     depth: at,
   });
   const head = { name: nestedName('version'), type: 'int16', value: version, depth: at + 1 };
-  annotator.addField(start, 2, { ...head, say: 'stored.field', params: { name: 'version' } });
+  annotator.addField(start, 2, { ...head, description: 'stored.field', params: { name: 'version' } });
   for (const field of read.fields) addSpan(annotator, field, { name: nestedName, depth: at + 1 });
   return true;
 }

@@ -39,7 +39,7 @@ const ABSENT_VALUES: { readonly [field: string]: ByteMessageId } = {
 type DescribeField<T> = (
   name: keyof T & string,
   value: number,
-) => Pick<FieldInfo, 'say'> & Partial<FieldInfo>;
+) => Pick<FieldInfo, 'description'> & Partial<FieldInfo>;
 
 /** Location of the bytes being annotated. */
 export interface FileContext {
@@ -73,13 +73,13 @@ function walkFile(
   switch (kind) {
     case 'index':
       annotateIndex(annotator, OFFSET_INDEX_ENTRY, (name, value) => ({
-        say: `index.${name}`,
+        description: `index.${name}`,
         params: toParams(name, value),
       }));
       break;
     case 'timeindex':
       annotateIndex(annotator, TIME_INDEX_ENTRY, (name, value) => ({
-        say: `timeindex.${name}`,
+        description: `timeindex.${name}`,
         params: toParams(name, value),
       }));
       break;
@@ -87,7 +87,7 @@ function walkFile(
       annotateIndex(annotator, TXN_INDEX_ENTRY, (name, value) => {
         if (name === 'version' && value !== TXN_INDEX_VERSION)
           annotator.reader.fail(`entry of version ${value}`);
-        return { say: `txnindex.${name}`, isDeciding: name !== 'version' && name !== 'lastStableOffset' };
+        return { description: `txnindex.${name}`, isDeciding: name !== 'version' && name !== 'lastStableOffset' };
       });
       break;
     case 'snapshot':
@@ -143,15 +143,15 @@ function annotateProducerSnapshot(annotator: ByteAnnotator, { position }: FileCo
   let count = Number.POSITIVE_INFINITY;
   if (position === 0) {
     annotateEntry(annotator, PRODUCER_SNAPSHOT_HEADER, '', (name, value) => {
-      if (name === 'producerEntries') return { say: 'snapshot.count' };
+      if (name === 'producerEntries') return { description: 'snapshot.count' };
       if (name === 'version') {
         if (value !== PRODUCER_SNAPSHOT_VERSION) reader.fail(`producer snapshot of version ${value}`);
-        return { say: 'snapshot.version' };
+        return { description: 'snapshot.version' };
       }
       const computed = computeProducerSnapshotCrc(reader.buffer);
       return {
         value: formatChecksum(value),
-        say: value === computed ? 'snapshot.crc' : 'snapshot.crcWrong',
+        description: value === computed ? 'snapshot.crc' : 'snapshot.crcWrong',
         params: { computed: formatChecksum(computed) },
       };
     });
@@ -159,7 +159,7 @@ function annotateProducerSnapshot(annotator: ByteAnnotator, { position }: FileCo
   }
   for (let i = 0; i < count && reader.remaining > 0; i++) {
     annotateEntry(annotator, PRODUCER_SNAPSHOT_ENTRY, `[${i}].`, (name, value) => ({
-      say: (value < 0 ? ABSENT_VALUES[name] : undefined) ?? `snapshot.${name}`,
+      description: (value < 0 ? ABSENT_VALUES[name] : undefined) ?? `snapshot.${name}`,
       isDeciding: name === 'producerEpoch' || name === 'currentTxnFirstOffset',
       depth: 1,
     }));

@@ -50,22 +50,22 @@ export function annotateFrame(
 function annotateRequestHeader(annotator: ByteAnnotator, api: ApiDefinition, version: number): void {
   annotator.readField(
     (r) => r.int16(),
-    (value) => ({ name: 'apiKey', type: 'int16', value, say: 'frame.apiKey', params: { api: api.name } }),
+    (value) => ({ name: 'apiKey', type: 'int16', value, description: 'frame.apiKey', params: { api: api.name } }),
   );
   annotator.readField(
     (r) => r.int16(),
-    (value) => ({ name: 'apiVersion', type: 'int16', value, say: 'frame.apiVersion' }),
+    (value) => ({ name: 'apiVersion', type: 'int16', value, description: 'frame.apiVersion' }),
   );
   annotator.readField(
     (r) => r.int32(),
-    (value) => ({ name: 'correlationId', type: 'int32', value, say: 'frame.correlationId' }),
+    (value) => ({ name: 'correlationId', type: 'int32', value, description: 'frame.correlationId' }),
   );
   annotator.readField(
     (r) => {
       const size = r.int16();
       return size < 0 ? 'null' : r.text(size);
     },
-    (value) => ({ name: 'clientId', type: 'string', value, say: 'frame.clientId' }),
+    (value) => ({ name: 'clientId', type: 'string', value, description: 'frame.clientId' }),
   );
   if (isFlexible(api, version)) annotateTaggedFields(annotator);
 }
@@ -73,7 +73,7 @@ function annotateRequestHeader(annotator: ByteAnnotator, api: ApiDefinition, ver
 function annotateResponseHeader(annotator: ByteAnnotator, api: ApiDefinition, version: number): void {
   annotator.readField(
     (r) => r.int32(),
-    (value) => ({ name: 'correlationId', type: 'int32', value, say: 'frame.correlationId' }),
+    (value) => ({ name: 'correlationId', type: 'int32', value, description: 'frame.correlationId' }),
   );
   if (hasFlexibleResponseHeader(api, version)) annotateTaggedFields(annotator);
 }
@@ -88,7 +88,7 @@ function annotateTaggedFields(annotator: ByteAnnotator): void {
       }
       return count;
     },
-    (value) => ({ name: 'headerTags', type: 'unsigned varint', value, say: 'frame.tags' }),
+    (value) => ({ name: 'headerTags', type: 'unsigned varint', value, description: 'frame.tags' }),
   );
 }
 
@@ -103,7 +103,7 @@ function toByteField({ name, value, ...span }: FieldSpan): ByteField {
     name,
     value: isError ? `${value} ${errorName(Number(value))}` : value,
     isDeciding: HIGHLIGHTED_FIELDS.test(name),
-    say: isError
+    description: isError
       ? { key: 'bytes.frame.errorCode', params: { value, name: errorName(Number(value)) } }
       : { key: 'bytes.frame.field', params: {} },
   };

@@ -63,7 +63,7 @@ function annotateMessage(annotator: ByteAnnotator, { prefix, topic, offsetBase }
   );
   annotator.readField(
     (r) => r.int32(),
-    (value) => ({ name: name('size'), type: 'int32', value, say: 'legacy.size' }),
+    (value) => ({ name: name('size'), type: 'int32', value, description: 'legacy.size' }),
   );
   const computed = formatHex(message.computeCrc());
   annotator.readField(
@@ -72,13 +72,13 @@ function annotateMessage(annotator: ByteAnnotator, { prefix, topic, offsetBase }
       name: name('crc'),
       type: 'uint32',
       value: formatHex(value),
-      say: message.isCrcValid ? 'legacy.crc' : 'legacy.crcWrong',
+      description: message.isCrcValid ? 'legacy.crc' : 'legacy.crcWrong',
       params: { computed },
     }),
   );
   annotator.readField(
     (r) => r.int8(),
-    (value) => ({ name: name('magic'), type: 'int8', value, say: 'legacy.magic' }),
+    (value) => ({ name: name('magic'), type: 'int8', value, description: 'legacy.magic' }),
   );
   const timestampType = message.isLogAppendTime ? 'LogAppendTime' : 'CreateTime';
   annotator.readField(
@@ -87,7 +87,7 @@ function annotateMessage(annotator: ByteAnnotator, { prefix, topic, offsetBase }
       name: name('attributes'),
       type: 'int8',
       value: `0x${(value & 0xff).toString(16).padStart(2, '0')}`,
-      say: 'legacy.attributes',
+      description: 'legacy.attributes',
       params: { codec, timestampType: message.magic === 0 ? 'NoTimestampType' : timestampType },
       isDeciding: true,
     }),
@@ -95,15 +95,15 @@ function annotateMessage(annotator: ByteAnnotator, { prefix, topic, offsetBase }
   if (message.magic > 0)
     annotator.readField(
       (r) => r.int64(),
-      (value) => ({ name: name('timestamp'), type: 'int64', value, say: 'legacy.timestamp' }),
+      (value) => ({ name: name('timestamp'), type: 'int64', value, description: 'legacy.timestamp' }),
     );
   annotateContent(annotator, { name, codec, known: findRecordSchemas(topic) });
 }
 
-function describeOffset(offset: number, base: number | null): Pick<FieldInfo, 'say' | 'params'> {
-  if (base === null) return { say: 'legacy.offset' };
-  if (base === 0) return { say: 'legacy.innerOffset' };
-  return { say: 'legacy.relativeOffset', params: { offset: base + offset, base } };
+function describeOffset(offset: number, base: number | null): Pick<FieldInfo, 'description' | 'params'> {
+  if (base === null) return { description: 'legacy.offset' };
+  if (base === 0) return { description: 'legacy.innerOffset' };
+  return { description: 'legacy.relativeOffset', params: { offset: base + offset, base } };
 }
 
 interface ContentContext {
@@ -121,7 +121,7 @@ function annotateContent(annotator: ByteAnnotator, { name, codec, known }: Conte
         name: name(`${field}Size`),
         type: 'int32',
         value,
-        say: value < 0 ? `record.${field}Null` : `record.${field}Length`,
+        description: value < 0 ? `record.${field}Null` : `record.${field}Length`,
       }),
     );
     if (size < 0) continue;
@@ -140,7 +140,7 @@ function annotateContent(annotator: ByteAnnotator, { name, codec, known }: Conte
         name: name(field),
         type: 'bytes',
         value: preview(bytes) ?? 'null',
-        say: isCompressed ? 'legacy.compressed' : `record.${field}`,
+        description: isCompressed ? 'legacy.compressed' : `record.${field}`,
         params: { codec, size },
       }),
     );

@@ -49,18 +49,18 @@ function annotateRecord(
     name: name('length'),
     type: 'varint',
     value,
-    say: 'record.length',
+    description: 'record.length',
     depth,
   }));
   annotator.readField(
     (r) => r.int8(),
-    (value) => ({ name: name('attributes'), type: 'int8', value, say: 'record.attributes', depth }),
+    (value) => ({ name: name('attributes'), type: 'int8', value, description: 'record.attributes', depth }),
   );
   annotator.readField(readVarlong, (value) => ({
     name: name('timestampDelta'),
     type: 'varlong',
     value,
-    say: 'record.timestampDelta',
+    description: 'record.timestampDelta',
     params: { timestamp: batch.isLogAppendTime ? batch.maxTimestamp : batch.baseTimestamp + value },
     depth,
   }));
@@ -68,7 +68,7 @@ function annotateRecord(
     name: name('offsetDelta'),
     type: 'varint',
     value,
-    say: 'record.offsetDelta',
+    description: 'record.offsetDelta',
     params: { offset: batch.baseOffset + value },
     depth,
   }));
@@ -103,7 +103,7 @@ function annotateContent(
         name: name(field),
         type: 'bytes',
         value: preview(bytes) ?? 'null',
-        say: `record.${field}`,
+        description: `record.${field}`,
         depth,
       }),
     );
@@ -115,10 +115,10 @@ function describeLength(
   field: 'key' | 'value',
   size: number,
   record: CoordinatorRecordType | undefined,
-): Pick<FieldInfo, 'say' | 'params'> {
-  if (size >= 0) return { say: `record.${field}Length` };
-  if (field === 'key' || record === undefined) return { say: `record.${field}Null` };
-  return { say: 'stored.tombstone', params: { name: record.value.name.replace(/Value$/, '') } };
+): Pick<FieldInfo, 'description' | 'params'> {
+  if (size >= 0) return { description: `record.${field}Length` };
+  if (field === 'key' || record === undefined) return { description: `record.${field}Null` };
+  return { description: 'stored.tombstone', params: { name: record.value.name.replace(/Value$/, '') } };
 }
 
 function annotateControl(annotator: ByteAnnotator, name: (field: string) => string, depth: number): void {
@@ -126,12 +126,12 @@ function annotateControl(annotator: ByteAnnotator, name: (field: string) => stri
     name: name('keyLength'),
     type: 'varint',
     value,
-    say: 'record.keyLength',
+    description: 'record.keyLength',
     depth,
   }));
   annotator.readField(
     (r) => r.int16(),
-    (value) => ({ name: name('key.version'), type: 'int16', value, say: 'control.keyVersion', depth }),
+    (value) => ({ name: name('key.version'), type: 'int16', value, description: 'control.keyVersion', depth }),
   );
   const type = annotator.readField(
     (r) => r.int16(),
@@ -139,7 +139,7 @@ function annotateControl(annotator: ByteAnnotator, name: (field: string) => stri
       name: name('key.type'),
       type: 'int16',
       value,
-      say: describeControlType(value),
+      description: describeControlType(value),
       params: { name: CONTROL_TYPES[value] ?? 'UNKNOWN' },
       isDeciding: true,
       depth,
@@ -149,20 +149,20 @@ function annotateControl(annotator: ByteAnnotator, name: (field: string) => stri
     name: name('valueLength'),
     type: 'varint',
     value,
-    say: value < 0 ? 'record.valueNull' : 'record.valueLength',
+    description: value < 0 ? 'record.valueNull' : 'record.valueLength',
     depth,
   }));
   if (type > 1 || size < 0) {
     if (size > 0)
       annotator.readField(
         (r) => r.view(size),
-        () => ({ name: name('value'), type: 'bytes', value: `${size} bytes`, say: 'record.value', depth }),
+        () => ({ name: name('value'), type: 'bytes', value: `${size} bytes`, description: 'record.value', depth }),
       );
     return;
   }
   annotator.readField(
     (r) => r.int16(),
-    (value) => ({ name: name('value.version'), type: 'int16', value, say: 'control.valueVersion', depth }),
+    (value) => ({ name: name('value.version'), type: 'int16', value, description: 'control.valueVersion', depth }),
   );
   annotator.readField(
     (r) => r.int32(),
@@ -170,7 +170,7 @@ function annotateControl(annotator: ByteAnnotator, name: (field: string) => stri
       name: name('value.coordinatorEpoch'),
       type: 'int32',
       value,
-      say: 'control.coordinatorEpoch',
+      description: 'control.coordinatorEpoch',
       isDeciding: true,
       depth,
     }),
@@ -187,7 +187,7 @@ function annotateHeaders(annotator: ByteAnnotator, name: (field: string) => stri
     name: name('headerCount'),
     type: 'varint',
     value,
-    say: 'record.headerCount',
+    description: 'record.headerCount',
     depth,
   }));
   for (let i = 0; i < count; i++) {
@@ -196,7 +196,7 @@ function annotateHeaders(annotator: ByteAnnotator, name: (field: string) => stri
       name: header('keyLength'),
       type: 'varint',
       value,
-      say: 'record.headerKeyLength',
+      description: 'record.headerKeyLength',
       depth,
     }));
     annotator.readField(
@@ -205,7 +205,7 @@ function annotateHeaders(annotator: ByteAnnotator, name: (field: string) => stri
         name: header('key'),
         type: 'utf8',
         value: preview(bytes) ?? '',
-        say: 'record.headerKey',
+        description: 'record.headerKey',
         depth,
       }),
     );
@@ -213,7 +213,7 @@ function annotateHeaders(annotator: ByteAnnotator, name: (field: string) => stri
       name: header('valueLength'),
       type: 'varint',
       value,
-      say: 'record.headerValueLength',
+      description: 'record.headerValueLength',
       depth,
     }));
     if (valueSize < 0) continue;
@@ -223,7 +223,7 @@ function annotateHeaders(annotator: ByteAnnotator, name: (field: string) => stri
         name: header('value'),
         type: 'bytes',
         value: preview(bytes) ?? 'null',
-        say: 'record.headerValue',
+        description: 'record.headerValue',
         depth,
       }),
     );

@@ -19,16 +19,16 @@ function forEachLine(annotator: ByteAnnotator, visit: LineVisitor): void {
 export function annotateLeaderEpochs(annotator: ByteAnnotator): void {
   forEachLine(annotator, (text, i, at, size) => {
     if (i === 0)
-      annotator.addField(at, size, { name: 'version', type: 'text', value: text, say: 'epochs.version' });
+      annotator.addField(at, size, { name: 'version', type: 'text', value: text, description: 'epochs.version' });
     else if (i === 1)
-      annotator.addField(at, size, { name: 'count', type: 'text', value: text, say: 'epochs.count' });
+      annotator.addField(at, size, { name: 'count', type: 'text', value: text, description: 'epochs.count' });
     else {
       const [epoch = '', startOffset = ''] = splitFields(text);
       annotator.addField(at, size, {
         name: startOffset === '' ? `[${i - 2}]` : `epoch ${epoch}`,
         type: 'text',
         value: startOffset === '' ? text : startOffset,
-        say: 'epochs.entry',
+        description: 'epochs.entry',
         params: { epoch, startOffset },
       });
     }
@@ -39,16 +39,16 @@ export function annotateLeaderEpochs(annotator: ByteAnnotator): void {
 export function annotateOffsetCheckpoint(annotator: ByteAnnotator): void {
   forEachLine(annotator, (text, i, at, size) => {
     if (i === 0)
-      annotator.addField(at, size, { name: 'version', type: 'text', value: text, say: 'checkpoint.version' });
+      annotator.addField(at, size, { name: 'version', type: 'text', value: text, description: 'checkpoint.version' });
     else if (i === 1)
-      annotator.addField(at, size, { name: 'count', type: 'text', value: text, say: 'checkpoint.count' });
+      annotator.addField(at, size, { name: 'count', type: 'text', value: text, description: 'checkpoint.count' });
     else {
       const [topic = '', partition = '', offset = ''] = splitFields(text);
       annotator.addField(at, size, {
         name: offset === '' ? `[${i - 2}]` : `${topic}-${partition}`,
         type: 'text',
         value: offset === '' ? text : offset,
-        say: 'checkpoint.entry',
+        description: 'checkpoint.entry',
         params: { topic, partition, offset },
         isDeciding: true,
       });
@@ -64,7 +64,7 @@ export function annotatePartitionMetadata(annotator: ByteAnnotator): void {
       name,
       type: 'text',
       value,
-      say: i === 0 ? 'metadata.version' : 'metadata.topicId',
+      description: i === 0 ? 'metadata.version' : 'metadata.topicId',
     });
   });
 }
@@ -73,7 +73,7 @@ export function annotatePartitionMetadata(annotator: ByteAnnotator): void {
 export function annotateProperties(annotator: ByteAnnotator): void {
   forEachLine(annotator, (text, _, at, size) => {
     if (text.startsWith('#') || !text.includes('=')) {
-      annotator.addField(at, size, { name: 'comment', type: 'text', value: text, say: 'properties.comment' });
+      annotator.addField(at, size, { name: 'comment', type: 'text', value: text, description: 'properties.comment' });
       return;
     }
     const equals = text.indexOf('=');
@@ -81,7 +81,7 @@ export function annotateProperties(annotator: ByteAnnotator): void {
       name: text.slice(0, equals),
       type: 'text',
       value: text.slice(equals + 1),
-      say: 'properties.entry',
+      description: 'properties.entry',
       params: { name: text.slice(0, equals) },
       isDeciding: true,
     });
@@ -91,6 +91,6 @@ export function annotateProperties(annotator: ByteAnnotator): void {
 /** Annotates the clean shutdown marker, `.kafka_cleanshutdown`. */
 export function annotateCleanShutdown(annotator: ByteAnnotator): void {
   forEachLine(annotator, (text, _, at, size) => {
-    annotator.addField(at, size, { name: 'text', type: 'text', value: text, say: 'cleanShutdown.text' });
+    annotator.addField(at, size, { name: 'text', type: 'text', value: text, description: 'cleanShutdown.text' });
   });
 }

@@ -60,7 +60,7 @@ export function createMismatchStop(at: number, expected: string, found: string):
 }
 
 function toTruncatedField({ at, size, depth, name, type }: ByteField, available: Buffer): ByteField {
-  const say = { key: 'bytes.batch.cutField', params: { there: available.length, size, name } } as const;
+  const description = { key: 'bytes.batch.cutField', params: { there: available.length, size, name } } as const;
   return {
     at,
     size: available.length,
@@ -69,7 +69,7 @@ function toTruncatedField({ at, size, depth, name, type }: ByteField, available:
     type,
     value: available.toString('hex', 0, 16),
     isDeciding: false,
-    say,
+    description,
   };
 }
 
@@ -80,7 +80,7 @@ export function appendTruncatedField(bytes: Buffer, { fields, stop }: ByteAnnota
   if (stop === null || last === undefined || at >= bytes.length) return { fields, stop };
   const available = bytes.subarray(at);
   const name = getNextFieldName(last.name);
-  const say = { key: 'bytes.batch.cutRest', params: { there: available.length, name } } as const;
+  const description = { key: 'bytes.batch.cutRest', params: { there: available.length, name } } as const;
   const value = available.toString('hex', 0, 16);
   const { depth } = last;
   const truncated: ByteField = {
@@ -91,7 +91,7 @@ export function appendTruncatedField(bytes: Buffer, { fields, stop }: ByteAnnota
     type: 'bytes',
     value,
     isDeciding: false,
-    say,
+    description,
   };
   return { fields: [...fields, truncated], stop: { ...stop, at } };
 }

@@ -13,7 +13,7 @@ export interface FieldInfo {
   readonly type: string;
   readonly value: string | number;
   /** Message key without its `bytes.` prefix. */
-  readonly say: ByteMessageId;
+  readonly description: ByteMessageId;
   readonly params?: FieldMessageParams;
   readonly isDeciding?: boolean;
   readonly depth?: number;
@@ -61,7 +61,7 @@ export class ByteAnnotator {
       type: info.type,
       value: String(info.value),
       ...(info.isDeciding === true ? { isDeciding: true } : {}),
-      say: { key: `bytes.${info.say}`, params: info.params ?? {} },
+      description: { key: `bytes.${info.description}`, params: info.params ?? {} },
     });
   }
 

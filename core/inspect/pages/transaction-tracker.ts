@@ -60,7 +60,7 @@ export class TransactionTracker {
     const { isTransactional, isControl } = head;
     const batch = toView(head, segment, marker);
     // A data batch or marker that compaction emptied neither begins nor ends a transaction.
-    if (head.count === 0) batch.verdict = 'hole';
+    if (head.count === 0) batch.verdict = 'gap';
     else if (marker !== undefined) {
       batch.verdict = marker.type === 'COMMIT' ? 'marker-commit' : 'marker-abort';
       if (isTransactional) this.#end(batch, marker);

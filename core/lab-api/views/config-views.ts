@@ -162,7 +162,7 @@ export type ConfigFindingView = {
 /** The result for the same configuration in another client version. */
 export type VersionComparisonView = {
   readonly profile: ClientProfile;
-  readonly refusal: ConfigErrorView | null;
+  readonly startupError: ConfigErrorView | null;
   readonly idempotence: IdempotenceView | null;
   /** Effective settings that differ between the selected version (`here`) and this one (`there`). */
   readonly differs: readonly {
@@ -177,7 +177,7 @@ export type ConfigExaminationView = {
   /** The emulated Java client release. */
   readonly release: string;
   /** Null if the configuration is valid. */
-  readonly refusal: ConfigErrorView | null;
+  readonly startupError: ConfigErrorView | null;
   /** Null if the configuration is invalid. */
   readonly idempotence: IdempotenceView | null;
   /** All settings of this version, sorted by name. If the configuration is invalid, no overrides are applied. */

@@ -56,16 +56,16 @@ export type RecordStatus =
   | 'aborted'
   | 'marker-commit'
   | 'marker-abort'
-  | 'refused'
+  | 'rejected'
   | 'duplicate'
-  | 'hole';
+  | 'gap';
 
 export type ProcessState = 'notStarted' | 'starting' | 'running' | 'frozen' | 'fenced' | 'dead';
 
 export type OutputLine = {
   readonly atMs: number;
   readonly text: string;
-  readonly tone: 'normal' | 'signal' | 'good' | 'refused';
+  readonly tone: 'normal' | 'signal' | 'good' | 'rejected';
   /** Frame number of the related request, if known. */
   readonly frame: number | null;
 };
@@ -122,8 +122,8 @@ export type ProcessView = {
   readonly endedAtMs: number | null;
   readonly exit: { readonly code: number | null; readonly signal: string | null } | null;
   readonly settings: ProducerSettings;
-  readonly believes: ProducerStatusView | null;
-  readonly brokerKnows: ProducerStatusView | null;
+  readonly clientState: ProducerStatusView | null;
+  readonly coordinatorState: ProducerStatusView | null;
   /** The transaction that this process started, while the coordinator holds it open. It outlives a killed process. */
   readonly openTransaction: Pick<TransactionView, 'startedAtMs' | 'timeoutMs'> | null;
   readonly pauseMethod: 'signal' | 'pipe';
@@ -279,8 +279,8 @@ export type LaneView = PartitionView & {
   /** Offset of the first entry in `batches`. Earlier batches are not drawn. */
   readonly fromOffset: number;
   readonly batches: readonly BatchView[];
-  readonly refused: readonly RejectedWriteView[];
-  readonly readers: readonly ConsumerView[];
+  readonly rejectedWrites: readonly RejectedWriteView[];
+  readonly consumers: readonly ConsumerView[];
 };
 
 /** One entry in the epoch history of a transactional ID. */
@@ -299,7 +299,7 @@ export type EpochHistoryEntry = {
     | 'unknown';
   readonly process: string | null;
   /** The processes that hold this epoch. */
-  readonly standing: readonly string[];
+  readonly holders: readonly string[];
 };
 
 export type TransactionView = {
@@ -317,7 +317,7 @@ export type TransactionView = {
   readonly coordinatorEpoch: number;
   readonly clientTransactionVersion: number;
   readonly processes: readonly string[];
-  readonly ladder: readonly EpochHistoryEntry[];
+  readonly epochHistory: readonly EpochHistoryEntry[];
 };
 
 /** One record of __transaction_state, decoded. */
@@ -355,7 +355,7 @@ export type ByteField = {
   /** Whether the field is highlighted as significant: epoch, sequence number, attributes or marker type. */
   readonly isDeciding?: boolean;
   /** The translatable description of this value. `name`, `type` and `value` are implicit parameters. */
-  readonly say: {
+  readonly description: {
     readonly key: ByteMessageKey;
     readonly params: { readonly [name: string]: string | number };
   };
@@ -433,7 +433,7 @@ export type TimelineItem =
       readonly lastOffset: number;
       readonly producerId: number;
       readonly producerEpoch: number;
-      readonly mark: 'plain' | 'transactional' | 'marker-commit' | 'marker-abort' | 'refused' | 'duplicate';
+      readonly mark: 'plain' | 'transactional' | 'marker-commit' | 'marker-abort' | 'rejected' | 'duplicate';
       readonly atMs: number;
       readonly seq: number;
     };

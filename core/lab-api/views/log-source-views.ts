@@ -37,7 +37,7 @@ export type LogSourceView = {
   readonly openedAtMs: number;
   readonly revision: number;
   /** False if the path no longer exists. Data that was already loaded is kept. */
-  readonly isThere: boolean;
+  readonly exists: boolean;
   readonly partitionCount: number;
   readonly sizeBytes: number;
   /** Top-level files such as checkpoints, or the opened file itself. */

@@ -16,7 +16,7 @@ export type TraceTarget =
       readonly epoch: number;
     };
 
-export type TraceColumn = 'process' | 'wire' | 'coordinator' | 'partition' | 'reader';
+export type TraceColumn = 'process' | 'requests' | 'coordinator' | 'partition' | 'consumer';
 
 /** The phase of a transaction: obtaining an epoch, writing, or ending. */
 export type TracePhase = 'start' | 'write' | 'end';
@@ -51,8 +51,8 @@ export type TraceNode = {
   /** Time of the last event, if the node merges `count` identical events. */
   readonly lastAtMs: number | null;
   readonly count: number;
-  readonly say: TraceMessage;
-  readonly tone: 'normal' | 'signal' | 'good' | 'refused';
+  readonly description: TraceMessage;
+  readonly tone: 'normal' | 'signal' | 'good' | 'rejected';
   /** IDs of the nodes that caused this one. They precede it in `nodes`. */
   readonly causes: readonly string[];
   readonly bytes: readonly TraceBytesRef[];

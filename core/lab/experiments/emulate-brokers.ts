@@ -29,6 +29,6 @@ export function emulateBrokers(broker: Broker, clientIds: ReadonlySet<string | n
         leaderId: FIRST_NODE + (partition.partitionIndex % count),
       })),
     }));
-    return { kind: 'answer', response: { ...metadata, brokers: [...metadata.brokers, ...nodes], topics } };
+    return { kind: 'respond', response: { ...metadata, brokers: [...metadata.brokers, ...nodes], topics } };
   });
 }

@@ -5,7 +5,7 @@ import type { EpochHistoryEntry } from '#core/lab-api/views/lab-views.ts';
 /** Entries retained per transactional ID; the oldest are evicted. */
 const ENTRIES_MAX = 200;
 
-interface RecordedEpoch extends Omit<EpochHistoryEntry, 'standing' | 'process'> {
+interface RecordedEpoch extends Omit<EpochHistoryEntry, 'holders' | 'process'> {
   process: string | null;
 }
 
@@ -44,7 +44,7 @@ export class EpochHistory {
   }
 
   /** Returns the epochs of a transactional ID, oldest first. */
-  list(transactionalId: string): readonly Omit<EpochHistoryEntry, 'standing'>[] {
+  list(transactionalId: string): readonly Omit<EpochHistoryEntry, 'holders'>[] {
     return this.#entriesById.get(transactionalId) ?? [];
   }
 

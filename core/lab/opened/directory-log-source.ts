@@ -104,7 +104,7 @@ export class DirectoryLogSource {
       kind,
       openedAtMs: this.openedAtMs,
       revision: this.revision,
-      isThere: this.#exists,
+      exists: this.#exists,
       partitionCount: partitions.length,
       sizeBytes,
       files: files.map((file) => ({ ...file, damage: this.#fileCorruptions.get(file.name) ?? null })),

@@ -283,7 +283,7 @@ export class LabProcess implements ProcessListener {
     this.#resolveEnded();
   }
 
-  view(brokerState: Pick<ProcessView, 'brokerKnows' | 'openTransaction'>): ProcessView {
+  view(brokerState: Pick<ProcessView, 'coordinatorState' | 'openTransaction'>): ProcessView {
     const reported = this.#reportedState;
     return {
       id: this.id,
@@ -296,7 +296,7 @@ export class LabProcess implements ProcessListener {
       endedAtMs: this.#endedAtMs,
       exit: this.#exit === null ? null : { code: this.#exit.code, signal: this.#exit.signal },
       settings: this.settings,
-      believes:
+      clientState:
         reported === undefined || reported.producerId < 0
           ? null
           : {
@@ -341,7 +341,7 @@ export class LabProcess implements ProcessListener {
 
   #print(text: string, stream: 'stdout' | 'stderr' = 'stdout'): void {
     const frame = this.#findFrame(this.clientId, text);
-    const tone = stream === 'stderr' ? 'refused' : classifyOutputLine(text);
+    const tone = stream === 'stderr' ? 'rejected' : classifyOutputLine(text);
     this.#output.push({ atMs: this.#clock.nowMs(), text, tone, frame });
     if (this.#output.length > LINES_MAX) this.#output.shift();
     this.#bus.publish('process.output', { process: this.id, text });

@@ -4,7 +4,7 @@ import type { OutputLine } from '#core/lab-api/views/lab-views.ts';
 export function classifyOutputLine(text: string): OutputLine['tone'] {
   if (/^(SIG[A-Z]+|pause|resume): /.test(text)) return 'signal';
   if (/^txn \d+ committed/.test(text)) return 'good';
-  if (/Exception|^[A-Za-z]+: -?\d+ [A-Z_]+$/.test(text)) return 'refused';
+  if (/Exception|^[A-Za-z]+: -?\d+ [A-Z_]+$/.test(text)) return 'rejected';
   return 'normal';
 }
 

@@ -168,7 +168,7 @@ export class SnapshotService {
     const { control, upload } = options;
     const received = upload === null ? null : this.transfers.getCompletedUpload(upload);
     const path = received?.path ?? (options.path === null ? null : normalizeSeparators(options.path));
-    if (path === null) throw labError('BAD_INPUT', verbatim('evidence.open requires a path or an upload.'));
+    if (path === null) throw labError('BAD_INPUT', verbatim('snapshots.open requires a path or an upload.'));
     if (this.#archives.size >= OPEN_ARCHIVES_MAX) {
       throw labError(
         'TOO_MANY_PACKS',

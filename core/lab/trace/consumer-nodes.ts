@@ -28,14 +28,14 @@ export async function addConsumers(
   const { files, lastOffset, markerOffset, outcome, causes } = records;
   const partitionLabel = partitionName(files);
   const firstOffset = Math.max(records.firstOffset, files.checkpointedLogStart);
-  const add = (key: TraceMessageId, tone: TraceNode['tone'], params: TraceNode['say']['params']): void => {
-    const chapter = key === 'reader.uncommittedGets' ? 'write' : 'end';
+  const add = (key: TraceMessageId, tone: TraceNode['tone'], params: TraceNode['description']['params']): void => {
+    const chapter = key === 'consumer.uncommittedGets' ? 'write' : 'end';
     graph.add({
       id: `${key} ${partitionLabel}`,
-      column: 'reader',
+      column: 'consumer',
       chapter,
       atMs: null,
-      say: createTraceMessage(key, { place: partitionLabel, ...params }),
+      description: createTraceMessage(key, { place: partitionLabel, ...params }),
       tone,
       causes: causes[chapter],
       place: { topic: files.topic, partition: files.partition },
@@ -45,22 +45,22 @@ export async function addConsumers(
     if (firstOffset < endOffset)
       add(key, tone, toRangeParams({ firstOffset, lastOffset: Math.min(lastOffset, endOffset - 1) }));
   };
-  if (firstOffset > lastOffset) return add('reader.belowLogStart', 'signal', { logStartOffset: firstOffset });
+  if (firstOffset > lastOffset) return add('consumer.belowLogStart', 'signal', { logStartOffset: firstOffset });
 
   const highWatermark = findCheckpointedHighWatermark(source, files) ?? Number.POSITIVE_INFINITY;
-  addBelow(highWatermark, 'reader.uncommittedGets', 'normal');
+  addBelow(highWatermark, 'consumer.uncommittedGets', 'normal');
   const isReplicated = (markerOffset ?? lastOffset) < highWatermark;
-  if (!isReplicated) add('reader.aboveHighWatermark', 'signal', { highWatermark });
+  if (!isReplicated) add('consumer.aboveHighWatermark', 'signal', { highWatermark });
   // Finding the LSO may scan the log, and an indexed abort is skipped wherever the LSO is.
-  if (outcome === 'aborted') return addBelow(lastOffset + 1, 'reader.committedSkips', 'refused');
+  if (outcome === 'aborted') return addBelow(lastOffset + 1, 'consumer.committedSkips', 'rejected');
   if (!isReplicated && outcome !== 'open') return;
 
   const lastStableOffset =
     files.lastStableOffset ??
     (await findLastStableOffset(source.disk, files, beginPartitionSearch(source, files)));
-  if (outcome === 'abortedUnindexed') addBelow(lastStableOffset, 'reader.committedGetsAborted', 'signal');
-  else if (outcome !== 'open') addBelow(lastStableOffset, 'reader.committedGets', 'good');
-  if (lastOffset >= lastStableOffset) add('reader.committedWaits', 'signal', { lastStableOffset });
+  if (outcome === 'abortedUnindexed') addBelow(lastStableOffset, 'consumer.committedGetsAborted', 'signal');
+  else if (outcome !== 'open') addBelow(lastStableOffset, 'consumer.committedGets', 'good');
+  if (lastOffset >= lastStableOffset) add('consumer.committedWaits', 'signal', { lastStableOffset });
 }
 
 /** Returns undefined for the running broker, whose high watermark is always its log end offset. */

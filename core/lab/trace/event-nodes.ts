@@ -88,16 +88,16 @@ function addFrames(
     };
     graph.add({
       id: toFrameNodeId(data.frame),
-      column: 'wire',
+      column: 'requests',
       chapter: findApiPhase(data.api) ?? getPhaseAt(seq, bounds),
       atMs: data.receivedAtMs,
       lastAtMs: last.data.receivedAtMs,
       count: group.length,
-      say: createTraceMessage(
-        data.responseSize < 0 ? 'wire.unanswered' : code === 0 ? 'wire.exchange' : 'wire.refused',
+      description: createTraceMessage(
+        data.responseSize < 0 ? 'requests.noResponse' : code === 0 ? 'requests.exchange' : 'requests.rejected',
         params,
       ),
-      tone: isRejected ? 'refused' : 'normal',
+      tone: isRejected ? 'rejected' : 'normal',
       causes: cause === undefined ? [] : [cause],
       bytes: group
         .filter(({ data: { frame } }) => lab.hasFrame(frame))
@@ -140,7 +140,7 @@ function addRejectionOrDuplicate(graph: TraceGraph, event: AnyEvent, bounds: Tra
       column: 'coordinator',
       chapter: getPhaseAt(event.seq, bounds),
       atMs: event.atMs,
-      say: createTraceMessage('coordinator.refused', {
+      description: createTraceMessage('coordinator.rejected', {
         api,
         epoch: producerEpoch,
         currentEpoch,
@@ -148,7 +148,7 @@ function addRejectionOrDuplicate(graph: TraceGraph, event: AnyEvent, bounds: Tra
         code: errorCode,
         error: errorName(errorCode),
       }),
-      tone: 'refused',
+      tone: 'rejected',
     });
   }
   if (event.type !== 'log.duplicate' || event.data.producerId !== bounds.producerId) return;
@@ -158,7 +158,7 @@ function addRejectionOrDuplicate(graph: TraceGraph, event: AnyEvent, bounds: Tra
     column: 'partition',
     chapter: getPhaseAt(event.seq, bounds),
     atMs: event.atMs,
-    say: createTraceMessage('partition.duplicate', {
+    description: createTraceMessage('partition.duplicate', {
       place: partitionName({ topic, partition }),
       epoch: producerEpoch,
       sequence: baseSequence,
@@ -181,13 +181,13 @@ function addRejectedWrites(graph: TraceGraph, { seq, atMs, data }: FrameEvent, b
       column: 'partition',
       chapter: getPhaseAt(seq, bounds),
       atMs,
-      say: createTraceMessage('partition.refused', {
+      description: createTraceMessage('partition.rejected', {
         place: partitionLabel,
         epoch: data.producerEpoch,
         code,
         error,
       }),
-      tone: 'refused',
+      tone: 'rejected',
       causes: [toFrameNodeId(data.frame)],
       place: { topic, partition },
     });

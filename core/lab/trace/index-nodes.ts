@@ -49,15 +49,15 @@ export async function addAbortedIndex(
     const why = explainMissingEntry(disk, path);
     graph.add({
       ...node,
-      say: createTraceMessage('partition.noAbortedIndex', { place: partitionLabel, why }),
-      tone: 'refused',
+      description: createTraceMessage('partition.noAbortedIndex', { place: partitionLabel, why }),
+      tone: 'rejected',
     });
     return why;
   }
   const { position, firstOffset, lastStableOffset } = entry;
   graph.add({
     ...node,
-    say: createTraceMessage('partition.abortedIndex', {
+    description: createTraceMessage('partition.abortedIndex', {
       place: partitionLabel,
       firstOffset,
       lastOffset: marker.baseOffset,
@@ -135,7 +135,7 @@ export function addProducerState(
     column: 'partition',
     chapter: 'end',
     atMs: null,
-    say: createTraceMessage('partition.producerState', {
+    description: createTraceMessage('partition.producerState', {
       place: partitionLabel,
       snapshot: snapshotOffset,
       epoch: entry.producerEpoch,

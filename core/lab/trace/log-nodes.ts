@@ -47,7 +47,7 @@ export function addCoordinatorStates(
         column: 'coordinator',
         chapter,
         atMs: stateRecord.timestampMs,
-        say: createTraceMessage('coordinator.recorded', {
+        description: createTraceMessage('coordinator.recorded', {
           state: stateRecord.state,
           producerId: stateRecord.producerId,
           epoch: stateRecord.epoch,
@@ -99,13 +99,13 @@ export async function addPartition(
       column: 'partition',
       chapter: 'end',
       atMs: marker.timestampMs,
-      say: createTraceMessage(marker.type === 'COMMIT' ? 'partition.commitMarker' : 'partition.abortMarker', {
+      description: createTraceMessage(marker.type === 'COMMIT' ? 'partition.commitMarker' : 'partition.abortMarker', {
         place: partitionLabel,
         offset: marker.baseOffset,
         epoch: marker.epoch,
         coordinatorEpoch: marker.coordinatorEpoch,
       }),
-      tone: marker.type === 'COMMIT' ? 'good' : 'refused',
+      tone: marker.type === 'COMMIT' ? 'good' : 'rejected',
       causes: [...(states.decided === undefined ? [] : [states.decided]), ...batchNodeIds],
       bytes: [toLogBytesRef(files, marker)],
       place: { topic: files.topic, partition: files.partition },
@@ -150,7 +150,7 @@ function addBatches(
         ...common,
         id: toBatchNodeId(partitionLabel, batch.baseOffset),
         atMs: batch.timestampMs,
-        say: createWriteMessage(partitionLabel, batch),
+        description: createWriteMessage(partitionLabel, batch),
         bytes: [toLogBytesRef(files, batch)],
       }),
     );
@@ -164,7 +164,7 @@ function addBatches(
       atMs: first.timestampMs,
       lastAtMs: partitionTxn.lastTimestampMs,
       count: batchCount,
-      say: createWriteMessage(partitionLabel, {
+      description: createWriteMessage(partitionLabel, {
         baseOffset: transaction.firstOffset,
         lastOffset: transaction.lastOffset,
         records: transaction.records,
@@ -207,7 +207,7 @@ async function addOffsets(
       chapter: 'write',
       atMs: offset.timestampMs,
       count: Math.max(1, count - OFFSETS_MAX + 1),
-      say: createTraceMessage('coordinator.offsets', {
+      description: createTraceMessage('coordinator.offsets', {
         ...offset.params,
         outcome: partitionTxn.transaction.outcome,
       }),

@@ -47,7 +47,7 @@ export function addProcesses(
 function toProcessNode(
   event: AnyEvent,
   processes: ReadonlySet<string>,
-): (Pick<TraceNode, 'say' | 'tone'> & { readonly process: string }) | undefined {
+): (Pick<TraceNode, 'description' | 'tone'> & { readonly process: string }) | undefined {
   const data = event.data as { readonly process?: unknown };
   if (typeof data.process !== 'string' || !processes.has(data.process)) return undefined;
   const { process } = data;
@@ -57,13 +57,13 @@ function toProcessNode(
       return {
         process,
         tone: 'normal',
-        say: createTraceMessage('process.started', { process: label, osPid: event.data.osPid }),
+        description: createTraceMessage('process.started', { process: label, osPid: event.data.osPid }),
       };
     case 'process.output':
       return {
         process,
         tone: 'normal',
-        say: createTraceMessage('process.said', { process: label, text: event.data.text }),
+        description: createTraceMessage('process.said', { process: label, text: event.data.text }),
       };
     case 'process.stateChanged':
       return toStateNode(event.data, process);
@@ -79,27 +79,27 @@ function toStateNode({ state, signal }: LabEvent<'process.stateChanged'>['data']
       return {
         process,
         tone: 'signal',
-        say: createTraceMessage('process.frozen', { process: label }),
+        description: createTraceMessage('process.frozen', { process: label }),
       } as const;
     case 'running':
       return {
         process,
         tone: 'normal',
-        say: createTraceMessage('process.thawed', { process: label }),
+        description: createTraceMessage('process.thawed', { process: label }),
       } as const;
     case 'fenced':
       return {
         process,
-        tone: 'refused',
-        say: createTraceMessage('process.fenced', { process: label }),
+        tone: 'rejected',
+        description: createTraceMessage('process.fenced', { process: label }),
       } as const;
     case 'dead':
       return signal === null
-        ? ({ process, tone: 'normal', say: createTraceMessage('process.ended', { process: label }) } as const)
+        ? ({ process, tone: 'normal', description: createTraceMessage('process.ended', { process: label }) } as const)
         : ({
             process,
-            tone: 'refused',
-            say: createTraceMessage('process.killed', { process: label, signal }),
+            tone: 'rejected',
+            description: createTraceMessage('process.killed', { process: label, signal }),
           } as const);
     default:
       return undefined;

@@ -47,10 +47,10 @@ export function describeColumns(
       explainMissingProcesses(source, findings, count('process')),
       count('process') === 0,
     ),
-    describeColumn('wire', explainMissingRequests(source, findings), count('wire') === 0),
+    describeColumn('requests', explainMissingRequests(source, findings), count('requests') === 0),
     describeColumn('coordinator', explainMissingStates(source, findings), count('coordinator') === 0),
     describeColumn('partition', explainMissingPartitionData(findings), false),
-    describeColumn('reader', null, false),
+    describeColumn('consumer', null, false),
   ];
 }
 
@@ -73,7 +73,7 @@ function explainMissingPartitionData({
   const incomplete = missingFiles.find(({ files }) => files.length > 0);
   return incomplete === undefined
     ? null
-    : createTraceMessage('missing.beside', { place: incomplete.place, files: incomplete.files.join(', ') });
+    : createTraceMessage('missing.auxiliaryFiles', { place: incomplete.place, files: incomplete.files.join(', ') });
 }
 
 function explainMissingProcesses(
@@ -94,7 +94,7 @@ function explainMissingRequests(
   { nodes, isWriteRecorded }: TraceFindings,
 ): TraceMessage | null {
   if (lab === null) return createTraceMessage('missing.notInSnapshot');
-  const requestNodes = nodes.filter(({ column }) => column === 'wire');
+  const requestNodes = nodes.filter(({ column }) => column === 'requests');
   if (requestNodes.length === 0)
     return createTraceMessage(
       lab.isComplete && !isWriteRecorded ? 'missing.earlierWire' : 'missing.forgotten',

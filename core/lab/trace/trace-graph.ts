@@ -1,10 +1,10 @@
 import type { TraceMessageId } from '#core/lab-api/views/trace-messages.ts';
 import type { TraceColumn, TraceMessage, TraceNode } from '#core/lab-api/views/trace-views.ts';
 
-const COLUMNS: readonly TraceColumn[] = ['process', 'wire', 'coordinator', 'partition', 'reader'];
+const COLUMNS: readonly TraceColumn[] = ['process', 'requests', 'coordinator', 'partition', 'consumer'];
 
-export type TraceNodeInit = Pick<TraceNode, 'id' | 'column' | 'chapter' | 'atMs' | 'say'> &
-  Partial<Omit<TraceNode, 'id' | 'column' | 'chapter' | 'atMs' | 'say'>>;
+export type TraceNodeInit = Pick<TraceNode, 'id' | 'column' | 'chapter' | 'atMs' | 'description'> &
+  Partial<Omit<TraceNode, 'id' | 'column' | 'chapter' | 'atMs' | 'description'>>;
 
 /** The acyclic cause-and-effect graph of a transaction trace. */
 export class TraceGraph {

@@ -23,7 +23,7 @@ export async function tracePlainRecord(
     column: 'partition',
     chapter: 'write',
     atMs: found.timestampMs < 0 ? null : found.timestampMs,
-    say: createTraceMessage('partition.wrotePlain', {
+    description: createTraceMessage('partition.wrotePlain', {
       place: partitionLabel,
       ...toRangeParams({ firstOffset: found.batch.baseOffset, lastOffset: found.batch.lastOffset }),
       records: found.batch.records,

@@ -47,8 +47,8 @@ export class LaneViews {
       ...view,
       fromOffset: first,
       batches,
-      refused: rejectedWrites.list(topic, partition),
-      readers: consumers.views(log, first),
+      rejectedWrites: rejectedWrites.list(topic, partition),
+      consumers: consumers.views(log, first),
     };
   }
 

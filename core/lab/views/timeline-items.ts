@@ -21,7 +21,7 @@ export function toTimelineItems(event: AnyEvent, findProcessId: ProcessLookup): 
     case 'produce.rejected': {
       const { topic, partition, producerId, producerEpoch } = event.data;
       const position = { topic, partition, baseOffset: -1, lastOffset: -1 };
-      return [{ kind: 'append', id, seq, atMs, ...position, producerId, producerEpoch, mark: 'refused' }];
+      return [{ kind: 'append', id, seq, atMs, ...position, producerId, producerEpoch, mark: 'rejected' }];
     }
     case 'txn.stateChanged': {
       const { transactionalId, to, producerEpoch, producerId, cause } = event.data;

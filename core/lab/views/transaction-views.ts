@@ -26,7 +26,7 @@ export function toTransactionView(
     coordinatorEpoch: transaction.coordinatorEpoch,
     clientTransactionVersion: transaction.clientTransactionVersion,
     processes: instances.map((process) => process.id),
-    ladder: listEpochEntries(transaction, epochHistory, instances),
+    epochHistory: listEpochEntries(transaction, epochHistory, instances),
   };
 }
 
@@ -46,7 +46,7 @@ function listEpochEntries(
   } as const;
   return (recorded.length > 0 ? recorded : [fallback]).map((entry) => ({
     ...entry,
-    standing: processes
+    holders: processes
       .filter(
         ({ reportedState }) =>
           reportedState?.producerId === entry.producerId && reportedState.producerEpoch === entry.epoch,
@@ -63,12 +63,12 @@ export function toProcessView(
 ): ProcessView {
   const { transactionalId } = process.settings;
   const transaction = transactionalId === null ? undefined : lookUp(transactionalId);
-  if (transaction === undefined) return process.view({ brokerKnows: null, openTransaction: null });
+  if (transaction === undefined) return process.view({ coordinatorState: null, openTransaction: null });
   const { producerId, producerEpoch: epoch, state, startedAtMs, timeoutMs } = transaction;
   const lastMarker = history.findLastMarker(process.reportedState?.producerId ?? producerId, process.id);
   const isOwnTransaction = state === 'Ongoing' && history.findProcessId(producerId, epoch) === process.id;
   return process.view({
-    brokerKnows: { producerId, epoch, transaction: state, lastMarker },
+    coordinatorState: { producerId, epoch, transaction: state, lastMarker },
     openTransaction: isOwnTransaction ? { startedAtMs, timeoutMs } : null,
   });
 }

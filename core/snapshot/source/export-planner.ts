@@ -21,7 +21,7 @@ import { countTrustedSegments } from '../summary/trusted-segments.ts';
 export interface ExportRange {
   readonly files: PartitionFiles;
   /** Summary of the log up to the first corruption. */
-  readonly survey: PartitionScanSummary;
+  readonly summary: PartitionScanSummary;
   readonly logEndOffset: number;
   readonly lastStableOffset: number;
   /** Bytes to export from each segment, in order. Excluded segments have no entry. */
@@ -39,8 +39,8 @@ export interface ExportRange {
 interface PartitionScan {
   readonly disk: Disk;
   readonly files: PartitionFiles;
-  readonly survey: PartitionScanSummary;
-  readonly census: PartitionSummaryView;
+  readonly summary: PartitionScanSummary;
+  readonly offsetSummary: PartitionSummaryView;
   readonly yieldIfDue: (bytes: number) => Promise<void> | undefined;
 }
 
@@ -61,7 +61,7 @@ export function createExportPlanner(
       yieldIfDue: work.yieldIfDue,
     });
     const offsetSummary = await summarizeOffsets(files, { yieldIfDue: onBytesRead });
-    const scan = { disk, files, survey: summary, census: offsetSummary, yieldIfDue: onBytesRead };
+    const scan = { disk, files, summary, offsetSummary, yieldIfDue: onBytesRead };
     return isClean
       ? planAfterCleanShutdown(scan)
       : planAfterCrash(scan, recoveryPoints.get(partitionName(files)) ?? 0, work);
@@ -71,8 +71,8 @@ export function createExportPlanner(
 async function planAfterCleanShutdown({
   disk,
   files,
-  survey: summary,
-  census: offsetSummary,
+  summary,
+  offsetSummary,
   yieldIfDue: onBytesRead,
 }: PartitionScan): Promise<ExportRange> {
   const { segments } = files;
@@ -85,7 +85,7 @@ async function planAfterCleanShutdown({
     : await findCorruptLogEnds(disk, files, { logEndOffset, yieldIfDue: onBytesRead });
   return {
     files,
-    survey: summary,
+    summary,
     logEndOffset: ends.logEndOffset,
     lastStableOffset: ends.lastStableOffset,
     keptBytes: segments.map(({ size }) => size),
@@ -97,7 +97,7 @@ async function planAfterCleanShutdown({
 }
 
 async function planAfterCrash(
-  { disk, files, survey: summary, census: offsetSummary, yieldIfDue: onBytesRead }: PartitionScan,
+  { disk, files, summary, offsetSummary, yieldIfDue: onBytesRead }: PartitionScan,
   recoveryPoint: number,
   { yieldIfDue }: Task,
 ): Promise<ExportRange> {
@@ -122,7 +122,7 @@ async function planAfterCrash(
   ];
   return {
     files,
-    survey: summary,
+    summary,
     logEndOffset: ends.logEndOffset,
     lastStableOffset: ends.lastStableOffset,
     keptBytes,

@@ -116,7 +116,7 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
       ranges.map(({ files }) => files),
     ),
     ...checkIncompleteTransactions(
-      ranges.flatMap(({ survey: summary }) => summary.openProducers),
+      ranges.flatMap(({ summary }) => summary.openProducers),
       decided,
     ),
     ...ranges.flatMap(({ truncations }) => truncations),
@@ -169,14 +169,14 @@ function isMetadataTopic(topic: string): boolean {
 }
 
 /** Returns the part of a partition before its first corruption. */
-function toValidPrefix({ files, survey: summary }: ExportRange): ScannedLog {
+function toValidPrefix({ files, summary }: ExportRange): ScannedLog {
   const segments = files.segments
     .slice(0, summary.validBytes.length)
     .map((segment, i) => ({ ...segment, size: summary.validBytes[i] ?? 0 }));
   return { ...files, segments, openProducers: summary.openProducers };
 }
 
-function toManifestPartition({ files, survey: summary, ...planned }: ExportRange): SnapshotPartitionView {
+function toManifestPartition({ files, summary, ...planned }: ExportRange): SnapshotPartitionView {
   return {
     topic: files.topic,
     partition: files.partition,
@@ -191,7 +191,7 @@ function toManifestPartition({ files, survey: summary, ...planned }: ExportRange
 
 function toCheckpointedPartition({
   files,
-  survey: summary,
+  summary,
   logEndOffset,
 }: ExportRange): CheckpointedPartition {
   return {

@@ -13,8 +13,8 @@ import type { Ticker } from './ticker.svelte.ts';
 /** A batch of events, as the lab sends it. */
 export type LabEventBatch = Parameters<EventBatchListener>[0];
 
-/** The connection state. `noKey`: the URL has no access key. `refused`: the first connection attempt failed. */
-export type LabConnectionState = 'connecting' | 'connected' | 'lost' | 'refused' | 'noKey';
+/** The connection state. `noKey`: the URL has no access key. `rejected`: the first connection attempt failed. */
+export type LabConnectionState = 'connecting' | 'connected' | 'lost' | 'rejected' | 'noKey';
 
 const RETRY_INITIAL_MS = 400;
 const RETRY_MAX_MS = 4000;
@@ -90,7 +90,7 @@ export class LabSession {
       this.connectionState = 'connected';
     } catch {
       if (this.#wasConnected) this.#onLost();
-      else this.connectionState = 'refused';
+      else this.connectionState = 'rejected';
     }
   }
 

@@ -46,11 +46,11 @@
     <ClaimDetails claim={selected.claim} />
   {:else if selected.kind === 'pack'}
     <ArchiveDetails pack={selected.pack} />
-  {:else if selected.kind === 'xrayNode'}
+  {:else if selected.kind === 'traceNode'}
     <TraceNodeDetails id={selected.node} />
-  {:else if selected.kind === 'refusal'}
+  {:else if selected.kind === 'rejectedWrite'}
     <RejectedWritePanel {selected} />
-  {:else if selected.kind === 'rung'}
+  {:else if selected.kind === 'epochEntry'}
     <EpochDetails {selected} />
   {:else if selected.kind === 'frame'}
     <RequestDetails frame={selected.frame} />

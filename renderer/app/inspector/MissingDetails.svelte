@@ -12,5 +12,5 @@
   const text = useText();
 </script>
 
-<InspectorHeader glyph="hole" {title} />
+<InspectorHeader glyph="gap" {title} />
 <EmptyState title={text.t('inspector.gone')} text={text.t('inspector.gone.body')} />

@@ -23,10 +23,10 @@ export type SelectedItem =
     }
   | { readonly kind: 'pack'; readonly pack: string }
   /** A node of the open transaction trace. */
-  | { readonly kind: 'xrayNode'; readonly node: string }
-  | { readonly kind: 'refusal'; readonly topic: string; readonly partition: number; readonly id: number }
+  | { readonly kind: 'traceNode'; readonly node: string }
+  | { readonly kind: 'rejectedWrite'; readonly topic: string; readonly partition: number; readonly id: number }
   | {
-      readonly kind: 'rung';
+      readonly kind: 'epochEntry';
       readonly transactionalId: string;
       readonly producerId: number;
       readonly epoch: number;
@@ -49,14 +49,14 @@ export function getSelectionKey(selected: SelectedItem): string {
       return `transaction ${selected.transactionalId}`;
     case 'batch':
       return `batch ${selected.opened ?? ''} ${selected.topic}-${selected.partition} ${selected.baseOffset}`;
-    case 'xrayNode':
+    case 'traceNode':
       return `xray ${selected.node}`;
     case 'pack':
       return `pack ${selected.pack}`;
-    case 'refusal':
-      return `refusal ${selected.id}`;
-    case 'rung':
-      return `rung ${selected.transactionalId} ${selected.producerId} ${selected.epoch}`;
+    case 'rejectedWrite':
+      return `rejectedWrite ${selected.id}`;
+    case 'epochEntry':
+      return `epochEntry ${selected.transactionalId} ${selected.producerId} ${selected.epoch}`;
   }
 }
 

@@ -22,7 +22,7 @@
 <div class="start">
   {#if session.connectionState === 'noKey'}
     <ErrorBlock title={text.t('connection.noKey.title')} text={text.t('connection.noKey')} />
-  {:else if session.connectionState === 'refused'}
+  {:else if session.connectionState === 'rejected'}
     <ErrorBlock title={text.t('connection.rejected.title')} text={text.t('connection.rejected')} />
   {:else}
     <Progress label={text.t(isStarting ? 'start.broker' : 'connection.connecting')} value={null} />

@@ -7,18 +7,18 @@
 
   interface Props {
     /** Oldest first. */
-    readonly rungs: readonly EpochHistoryEntry[];
+    readonly entries: readonly EpochHistoryEntry[];
     /** Minimum number of rows. Placeholders fill the rest, so that the layout does not shift during the demo. */
-    readonly rungsAtLeast?: number;
+    readonly minEntries?: number;
     /** Available height in pixels. A row is at most 30 px high. */
     readonly height?: number | undefined;
     readonly isSelected?: (entry: EpochHistoryEntry) => boolean;
     readonly onOpen?: ((entry: EpochHistoryEntry) => void) | undefined;
   }
 
-  const { rungs, rungsAtLeast = 1, height, isSelected = () => false, onOpen }: Props = $props();
+  const { entries, minEntries = 1, height, isSelected = () => false, onOpen }: Props = $props();
   const text = useText();
-  const rows = $derived(layoutEpochHistory(rungs, rungsAtLeast));
+  const rows = $derived(layoutEpochHistory(entries, minEntries));
   const rowHeight = $derived(height === undefined ? 26 : getEpochRowHeight(rows.length, height));
 
   function formatCause(entry: EpochHistoryEntry): string {
@@ -28,11 +28,11 @@
   }
 
   function formatAccessibleName(entry: EpochHistoryEntry): string {
-    const holders = entry.standing.map(toProcessLabel).join(', ') || 'none';
+    const holders = entry.holders.map(toProcessLabel).join(', ') || 'none';
     return text.t('epochHistory.entryName', {
       epoch: entry.epoch,
       cause: formatCause(entry),
-      standing: holders,
+      holders,
     });
   }
 
@@ -41,20 +41,20 @@
 
 {#snippet holderList(holders: readonly EpochHolder[])}
   {#each holders as holder (holder.process)}
-    <span class={['person', { stale: holder.isStale }]}>{toProcessLabel(holder.process)}</span>
+    <span class={['holder', { stale: holder.isStale }]}>{toProcessLabel(holder.process)}</span>
   {/each}
 {/snippet}
 
 {#snippet entryContent(entry: EpochHistoryEntry, holders: readonly EpochHolder[])}
-  <span class="step"><span class="rung"></span><b>{entry.epoch}</b></span>
+  <span class="step"><span class="tick"></span><b>{entry.epoch}</b></span>
   <span class="cause" title={formatCause(entry)}>{formatCause(entry)}</span>
   {@render holderList(holders)}
 {/snippet}
 
-<ol class="ladder" aria-label={text.t('epochHistory.name')} style:--row="{rowHeight}px">
+<ol class="epoch-history" aria-label={text.t('epochHistory.name')} style:--row="{rowHeight}px">
   {#each rows as row (row.key)}
     <li>
-      {#if row.kind === 'rung'}
+      {#if row.kind === 'epochEntry'}
         {@const classes = [
           'row',
           { top: row.isTop, fence: isFencingBump(row.entry), selected: isSelected(row.entry) },
@@ -66,14 +66,14 @@
             aria-label={formatAccessibleName(row.entry)}
             onclick={() => onOpen(row.entry)}
           >
-            {@render entryContent(row.entry, row.standing)}
+            {@render entryContent(row.entry, row.holders)}
           </button>
         {:else}
-          <div class={classes}>{@render entryContent(row.entry, row.standing)}</div>
+          <div class={classes}>{@render entryContent(row.entry, row.holders)}</div>
         {/if}
       {:else if row.kind === 'toCome'}
         <div class="row coming" aria-hidden="true">
-          <span class="step"><span class="rung"></span></span>
+          <span class="step"><span class="tick"></span></span>
         </div>
       {:else if row.kind === 'fold'}
         <div class="row fold">
@@ -86,7 +86,7 @@
           <span class="cause">
             {text.t('epochHistory.earlierProducerId', { producerId: row.producerId, count: row.count })}
           </span>
-          {@render holderList(row.standing)}
+          {@render holderList(row.holders)}
         </div>
       {/if}
     </li>
@@ -94,13 +94,13 @@
 </ol>
 
 <style>
-  .ladder {
+  .epoch-history {
     position: relative;
     width: 100%;
     padding: 4px 0;
   }
-  .ladder::before,
-  .ladder::after {
+  .epoch-history::before,
+  .epoch-history::after {
     position: absolute;
     top: 2px;
     bottom: 2px;
@@ -110,7 +110,7 @@
     background: var(--post-dim);
     content: "";
   }
-  .ladder::after {
+  .epoch-history::after {
     left: 42.5px;
   }
   .row {
@@ -141,7 +141,7 @@
     height: 100%;
     margin-right: 9px;
   }
-  .rung {
+  .tick {
     position: absolute;
     right: 0;
     left: 0;
@@ -161,7 +161,7 @@
     color: var(--text-1);
     font: var(--fw-strong) 11px / 1 var(--font-mono);
   }
-  .top .rung {
+  .top .tick {
     height: 4px;
     background: var(--post);
   }
@@ -171,17 +171,17 @@
     color: var(--post-ink);
   }
   .fence {
-    color: var(--v-refused);
+    color: var(--v-rejected);
   }
-  .fence .rung {
-    background: var(--v-refused);
+  .fence .tick {
+    background: var(--v-rejected);
   }
   .fence b {
-    border-color: var(--v-refused);
+    border-color: var(--v-rejected);
     background: var(--bg-2);
-    color: var(--v-refused);
+    color: var(--v-rejected);
   }
-  .coming .rung {
+  .coming .tick {
     height: 0;
     border-top: 1.5px dashed var(--line-strong);
     background: none;
@@ -204,7 +204,7 @@
     text-decoration: underline;
     text-underline-offset: 2px;
   }
-  .person {
+  .holder {
     display: grid;
     flex: none;
     place-items: center;
@@ -217,8 +217,8 @@
     font: var(--fw-strong) 11px / 1 var(--font-mono);
   }
   .stale {
-    border: 1.6px dashed var(--v-refused);
+    border: 1.6px dashed var(--v-rejected);
     background: var(--bg-2);
-    color: var(--v-refused);
+    color: var(--v-rejected);
   }
 </style>

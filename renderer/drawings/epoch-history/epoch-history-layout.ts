@@ -9,11 +9,11 @@ export interface EpochHolder {
 
 export type EpochHistoryRow =
   | {
-      readonly kind: 'rung';
+      readonly kind: 'epochEntry';
       readonly key: string;
       readonly entry: EpochHistoryEntry;
       readonly isTop: boolean;
-      readonly standing: readonly EpochHolder[];
+      readonly holders: readonly EpochHolder[];
     }
   | { readonly kind: 'toCome'; readonly key: string }
   /** A collapsed range of entries. */
@@ -24,7 +24,7 @@ export type EpochHistoryRow =
       readonly key: string;
       readonly producerId: number;
       readonly count: number;
-      readonly standing: readonly EpochHolder[];
+      readonly holders: readonly EpochHolder[];
     };
 
 /** Longer histories are collapsed in the middle. */
@@ -58,7 +58,7 @@ function collapseEntries(entries: readonly EpochHistoryEntry[]): EpochHistoryRow
     entries.length <= ENTRIES_MAX ||
     index > top - KEPT_AT_TOP ||
     index < KEPT_AT_BOTTOM ||
-    entry.standing.length > 0;
+    entry.holders.length > 0;
   const rows: EpochHistoryRow[] = [];
   for (let index = top; index >= 0; index--) {
     const entry = entries[index];
@@ -66,11 +66,11 @@ function collapseEntries(entries: readonly EpochHistoryEntry[]): EpochHistoryRow
     const last = rows.at(-1);
     if (isKept(entry, index)) {
       rows.push({
-        kind: 'rung',
+        kind: 'epochEntry',
         key: `${entry.producerId}:${entry.epoch}:${index}`,
         entry,
         isTop: index === top,
-        standing: entry.standing.map((process) => ({ process, isStale: index !== top })),
+        holders: entry.holders.map((process) => ({ process, isStale: index !== top })),
       });
     } else if (last?.kind === 'fold') {
       rows[rows.length - 1] = { ...last, count: last.count + 1 };
@@ -97,7 +97,7 @@ function collapseEarlierProducerIds(
     key: `earlier${producerId}`,
     producerId,
     count: list.length,
-    standing: list.flatMap((entry) => entry.standing.map((process) => ({ process, isStale: true }))),
+    holders: list.flatMap((entry) => entry.holders.map((process) => ({ process, isStale: true }))),
   }));
 }
 

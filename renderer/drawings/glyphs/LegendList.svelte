@@ -10,7 +10,7 @@
   }
 
   const {
-    items = ['plain', 'open', 'committed', 'aborted', 'marker-commit', 'marker-abort', 'refused'],
+    items = ['plain', 'open', 'committed', 'aborted', 'marker-commit', 'marker-abort', 'rejected'],
     layout = 'row',
   }: Props = $props();
   const text = useText();

@@ -5,12 +5,12 @@
   interface Props {
     /** Kafka's state name, such as `Ongoing` or `PrepareCommit`. */
     readonly state: string;
-    readonly hasWord?: boolean;
+    readonly hasLabel?: boolean;
     /** Marks a state that the coordinator has not yet written to its log. */
     readonly isPending?: boolean;
   }
 
-  const { state, hasWord = true, isPending = false }: Props = $props();
+  const { state, hasLabel = true, isPending = false }: Props = $props();
   const stateStyle = $derived(getStateStyle(state));
 </script>
 
@@ -33,7 +33,7 @@
       <path d="M0 3h8v2H0z" fill="currentColor" />
     {/if}
   </svg>
-  {#if hasWord}
+  {#if hasLabel}
     <span>{state}</span>
   {/if}
 </span>

@@ -45,7 +45,7 @@ export const GLYPH_SHAPES: Readonly<Record<GlyphName, readonly GlyphShape[]>> = 
     { d: 'M4.2 11.3V2h3.6v9.3z', stroke: 'ink', width: 1.4 },
     { d: 'M1.5 4.5l9 4M10.5 4.5l-9 4', stroke: 'ink', width: 1.5 },
   ],
-  refused: [
+  rejected: [
     { d: createCirclePath(6, 6, 4.6), stroke: 'ink', width: 1.5 },
     { d: 'M3.2 6h5.6', stroke: 'ink', width: 2 },
   ],
@@ -53,7 +53,7 @@ export const GLYPH_SHAPES: Readonly<Record<GlyphName, readonly GlyphShape[]>> = 
     { d: createSquarePath(1, 1, 7, 1.5), stroke: 'ink', width: 1.3 },
     { d: createSquarePath(4, 4, 7, 1.5), fill: 'ink' },
   ],
-  hole: [{ d: createSquarePath(1.5, 1.5, 9, 2), stroke: 'ink', width: 1.2, dash: '1.2 2' }],
+  gap: [{ d: createSquarePath(1.5, 1.5, 9, 2), stroke: 'ink', width: 1.2, dash: '1.2 2' }],
   notStarted: RING,
   starting: [{ d: createCirclePath(6, 6, 3.8), stroke: 'ink', width: 1.4, dash: '3 2' }],
   running: [{ d: 'M3.5 2.2v7.6L10 6z', fill: 'ink' }],

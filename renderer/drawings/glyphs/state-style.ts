@@ -12,7 +12,7 @@ const STATE_STYLES: Readonly<Record<string, StateStyle>> = {
   CompleteCommit: { colour: 'v-committed', shape: 'filled' },
   PrepareAbort: { colour: 'v-aborted', shape: 'outlined' },
   CompleteAbort: { colour: 'v-aborted', shape: 'slashed' },
-  PrepareEpochFence: { colour: 'v-refused', shape: 'dotted' },
+  PrepareEpochFence: { colour: 'v-rejected', shape: 'dotted' },
   Dead: { colour: 's-dead', shape: 'dash' },
 };
 

@@ -36,7 +36,7 @@
     readonly selected?: number | null | undefined;
     readonly onSelect?: (field: number | null) => void;
     /** Returns the localised description of a field. */
-    readonly say: (field: ByteField) => string;
+    readonly describeField: (field: ByteField) => string;
     /** Offset of the record to select when a compressed block is opened. */
     readonly offset?: number | null;
     /** Called on Escape at the top level of the field list. */
@@ -49,7 +49,7 @@
     bytes,
     selected,
     onSelect,
-    say,
+    describeField,
     offset = null,
     onLeave,
     hasFilePositions = false,
@@ -169,7 +169,7 @@
     const isAll = event.shiftKey && !isMod;
     if (letter !== 'c' && form === undefined) return false;
     if (field === null && !isAll) return true;
-    const source = { bytes: view, field: isAll ? null : field, say };
+    const source = { bytes: view, field: isAll ? null : field, describeField };
     const plain =
       field !== null && !isAll ? `${field.name} = ${field.value}` : formatForClipboard(source, 'text');
     void copier.copy(form === undefined ? plain : formatForClipboard(source, form), 'key');
@@ -273,7 +273,7 @@
     bytes={view}
     field={highlightedField}
     chosen={chosen === null ? null : (view.fields[chosen] ?? null)}
-    {say}
+    {describeField}
     isInside={isDecompressed}
     isCopied={copier.isCopied('key')}
     turnInside={bytes.inside === undefined ? undefined : () => toggleDecompressed()}

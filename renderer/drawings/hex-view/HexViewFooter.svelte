@@ -13,7 +13,7 @@
     readonly bytes: ByteView;
     readonly field: ByteField | undefined;
     readonly chosen: ByteField | null;
-    readonly say: (field: ByteField) => string;
+    readonly describeField: (field: ByteField) => string;
     /** Toggles the decompressed view. Undefined if there is none. */
     readonly turnInside?: (() => void) | undefined;
     readonly isInside: boolean;
@@ -21,7 +21,7 @@
     readonly isCopied: boolean;
   }
 
-  const { bytes, field, chosen, say, turnInside, isInside, isCopied }: Props = $props();
+  const { bytes, field, chosen, describeField, turnInside, isInside, isCopied }: Props = $props();
   const text = useText();
   const part = $derived(getTruncationSizes(bytes));
   const bits = $derived.by(() => {
@@ -32,12 +32,12 @@
   });
 </script>
 
-<div class="say">
+<div class="description">
   <div class="words" aria-live="polite">
     {#if field}
       <span class="mono"><b>{field.name}</b> = {field.value}</span>
       <p>
-        {say(field)}
+        {describeField(field)}
         {#if bits}
           <span class="bits">{bits}</span>
         {/if}
@@ -58,11 +58,11 @@
   {#if turnInside}
     <Button size="small" isPressed={isInside} onclick={turnInside}>{text.t('hexView.inside')}</Button>
   {/if}
-  <CopyMenu copied={{ bytes, field: chosen, say }} />
+  <CopyMenu copied={{ bytes, field: chosen, describeField }} />
 </div>
 
 <style>
-  .say {
+  .description {
     display: flex;
     flex: none;
     gap: 12px;

@@ -10,7 +10,7 @@ export interface CopySource {
   /** Null copies all shown bytes. */
   readonly field: ByteField | null;
   /** Returns the localised description of a field. */
-  readonly say: (field: ByteField) => string;
+  readonly describeField: (field: ByteField) => string;
 }
 
 const BYTES_PER_LINE = 16;
@@ -38,7 +38,7 @@ function formatHex({ bytes, field }: CopySource): string {
   return lines.join('\n');
 }
 
-function formatJson({ bytes, field, say }: CopySource): string {
+function formatJson({ bytes, field, describeField }: CopySource): string {
   const toJson = (item: ByteField) => ({
     name: item.name,
     type: item.type,
@@ -46,7 +46,7 @@ function formatJson({ bytes, field, say }: CopySource): string {
     position: bytes.position + item.at,
     size: item.size,
     hex: formatHexRange(bytes, item.at, item.size),
-    says: say(item),
+    says: describeField(item),
   });
   if (field !== null) return JSON.stringify(toJson(field), null, 2);
   const { file, position, hex, fields, stop } = bytes;
@@ -62,13 +62,13 @@ function formatJson({ bytes, field, say }: CopySource): string {
 }
 
 /** Formats one line per field: position, name, type, value, bytes and description. */
-function formatAnnotated({ bytes, field, say }: CopySource): string {
+function formatAnnotated({ bytes, field, describeField }: CopySource): string {
   const formatLine = (item: ByteField): string => {
     const hex = formatHexRange(bytes, item.at, Math.min(item.size, BYTES_PER_LINE));
     const ellipsis = item.size > BYTES_PER_LINE ? ` … ${item.size}` : '';
     const indent = '  '.repeat(item.depth);
     const position = String(bytes.position + item.at).padStart(8);
-    return `${position}  ${indent}${item.name}:${item.type} = ${item.value}  [${hex}${ellipsis}]  ${say(item)}`;
+    return `${position}  ${indent}${item.name}:${item.type} = ${item.value}  [${hex}${ellipsis}]  ${describeField(item)}`;
   };
   return (field === null ? bytes.fields : [field]).map(formatLine).join('\n');
 }

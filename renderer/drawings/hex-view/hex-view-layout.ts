@@ -98,8 +98,8 @@ function getElementPrefix(field: ByteField | undefined): string {
 }
 
 /** Returns whether a field is part of a compressed block. */
-export function isCompressedField({ say }: ByteField): boolean {
-  return say.key.startsWith('bytes.codec.') || say.key.endsWith('.compressed');
+export function isCompressedField({ description }: ByteField): boolean {
+  return description.key.startsWith('bytes.codec.') || description.key.endsWith('.compressed');
 }
 
 /** Message keys of the fields that determine a record's offset. */
@@ -110,7 +110,7 @@ const RECORD_OFFSETS: ReadonlySet<string> = new Set([
 
 /** Returns the index of the first field of the record at an offset, or undefined if there is none. */
 export function findRecordField(fields: readonly ByteField[], offset: number): number | undefined {
-  const at = fields.findIndex(({ value, say: { key, params } }) => {
+  const at = fields.findIndex(({ value, description: { key, params } }) => {
     if (key === 'bytes.legacy.innerOffset') return value === String(offset);
     return RECORD_OFFSETS.has(key) && params['offset'] === offset;
   });

@@ -14,13 +14,13 @@
     /** Whether records are arriving too fast to animate. */
     readonly isBurst: boolean;
     /** Whether a new marker is animating in, which delays the transitions of flags and transaction spans. */
-    readonly hasNewPost: boolean;
+    readonly hasNewMarker: boolean;
     /** Visible width of the track in pixels. */
     readonly width: number;
     readonly scrollLeft: number;
   }
 
-  const { part, hatchId, motion, isBurst, hasNewPost, width, scrollLeft }: Props = $props();
+  const { part, hatchId, motion, isBurst, hasNewMarker, width, scrollLeft }: Props = $props();
   const scene = $derived(part.scene);
 </script>
 
@@ -30,7 +30,7 @@
   </div>
 {:else}
   <svg
-    class={{ settling: hasNewPost, still: isBurst, scrolls: scene.trackWidth > width + 1 }}
+    class={{ settling: hasNewMarker, still: isBurst, scrolls: scene.trackWidth > width + 1 }}
     width={scene.trackWidth}
     height={scene.height}
     aria-hidden="true"
@@ -55,7 +55,7 @@
       <g><Marks marks={scene.barrier} {hatchId} /></g>
     {/if}
     {#each scene.rejections as group (group.key)}
-      <g {@attach group.key === 'refusalWords' ? undefined : motion.getAttachment('refuse', 0)}>
+      <g {@attach group.key === 'rejectionLabels' ? undefined : motion.getAttachment('reject', 0)}>
         <Marks marks={group.marks} {hatchId} />
       </g>
     {/each}

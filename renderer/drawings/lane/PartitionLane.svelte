@@ -25,12 +25,12 @@
     readonly cellCount?: number | undefined;
     /** Fixed width of one offset in pixels. Overrides the fitted width. */
     readonly cellWidth?: number | undefined;
-    readonly hasReaders?: boolean;
+    readonly hasConsumers?: boolean;
     readonly isSelected?: (target: LaneTarget) => boolean;
     /** Whether a batch belongs to the same transaction as the selection. */
     readonly isLinked?: (batch: BatchView) => boolean;
     /** Rejected writes to draw. Defaults to all those in `lane`. */
-    readonly refused?: readonly RejectedWriteView[] | undefined;
+    readonly rejectedWrites?: readonly RejectedWriteView[] | undefined;
     /** A batch that is about to be sent. */
     readonly incoming?: IncomingBatch | null;
     readonly onSelect?: ((target: LaneTarget) => void) | undefined;
@@ -45,10 +45,10 @@
     size = 'normal',
     cellCount,
     cellWidth,
-    hasReaders = true,
+    hasConsumers = true,
     isSelected = () => false,
     isLinked = () => false,
-    refused,
+    rejectedWrites,
     incoming = null,
     onSelect,
     onOpen,
@@ -71,10 +71,10 @@
 
   const name = $derived(`${lane.topic}-${lane.partition}`);
   const scene = $derived(
-    layoutLane(lane, { size, width, t: text.t, hasReaders, cellCount, cellWidth, refused, incoming }),
+    layoutLane(lane, { size, width, t: text.t, hasConsumers, cellCount, cellWidth, rejectedWrites, incoming }),
   );
   const consumerNames = $derived(
-    (hasReaders ? lane.readers : []).map(({ isolation, deliveredCount, countedFrom, waitsAt }) =>
+    (hasConsumers ? lane.consumers : []).map(({ isolation, deliveredCount, countedFrom, waitsAt }) =>
       text.t('lane.consumerName', {
         partition: name,
         isolation,
@@ -94,7 +94,7 @@
     motion.observe({
       name,
       logEndOffset: lane.logEndOffset,
-      rejectedCount: (refused ?? lane.refused).at(-1)?.ordinal ?? 0,
+      rejectedCount: (rejectedWrites ?? lane.rejectedWrites).at(-1)?.ordinal ?? 0,
       nowMs: performance.now(),
     });
     isBurst = motion.isBurst;
@@ -143,7 +143,7 @@
 
 <div class="lane" bind:clientWidth={width} style:height="{scene.height + (scrolls ? SCROLLBAR_HEIGHT : 0)}px">
   {#if width > 0}
-    <span class="says" id="{hatchId}-says">
+    <span class="descriptions" id="{hatchId}-says">
       {text.t('lane.name', {
         partition: name,
         lso: lane.lastStableOffset,
@@ -152,10 +152,10 @@
       })}
     </span>
     {#each consumerNames as consumerName}
-      <span class="says" role="img" aria-label={consumerName}></span>
+      <span class="descriptions" role="img" aria-label={consumerName}></span>
     {/each}
     <svg class="label" width={scene.labelWidth} height={scene.height} aria-hidden="true">
-      <title>{hasReaders ? [...consumerNames, text.t('lane.consumersHint')].join('\n') : name}</title>
+      <title>{hasConsumers ? [...consumerNames, text.t('lane.consumersHint')].join('\n') : name}</title>
       <Marks marks={scene.label} {hatchId} />
     </svg>
     <div class={['scroller', { scrolls }]} bind:this={scroller} onscroll={onScroll}>
@@ -165,7 +165,7 @@
           {hatchId}
           {motion}
           {isBurst}
-          hasNewPost={hasNewMarker}
+          {hasNewMarker}
           width={visibleWidth}
           {scrollLeft}
         />

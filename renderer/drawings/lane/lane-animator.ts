@@ -1,5 +1,5 @@
 /** The animation for an appended record, an appended marker or a rejected write. */
-export type LaneAnimation = 'land' | 'drive' | 'refuse';
+export type LaneAnimation = 'land' | 'drive' | 'reject';
 
 const BURST_RECORDS = 20;
 const BURST_MS = 1000;
@@ -17,7 +17,7 @@ const ANIMATIONS: Readonly<
     easing: '--ease-drive',
     frames: [{ opacity: 0, transform: 'translateY(-22px)' }, {}],
   },
-  refuse: {
+  reject: {
     duration: '--ms-4',
     easing: '--ease-inout',
     frames: [
@@ -84,7 +84,7 @@ export class LaneAnimator {
     let attachment = this.#attachments.get(key);
     if (attachment === undefined) {
       attachment = (node) => {
-        const isNew = animation === 'refuse' ? this.#hasNewRejection : this.isFresh(offset);
+        const isNew = animation === 'reject' ? this.#hasNewRejection : this.isFresh(offset);
         if (isNew) animate(node, animation);
       };
       this.#attachments.set(key, attachment);

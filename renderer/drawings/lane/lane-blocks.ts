@@ -18,7 +18,7 @@ const CELL_STYLES: Readonly<Partial<Record<RecordStatus, { fill?: string; width:
     open: { fill: 'bg-2', width: 1.4, dash: '4 3' },
     committed: { fill: GLYPH_BACKGROUNDS.committed, width: 1.4 },
     aborted: { fill: 'hatch-aborted', width: 1.2 },
-    refused: { fill: GLYPH_BACKGROUNDS.refused, width: 1.4, dash: '2 3' },
+    rejected: { fill: GLYPH_BACKGROUNDS.rejected, width: 1.4, dash: '2 3' },
     duplicate: { fill: GLYPH_BACKGROUNDS.duplicate, width: 1.4, dash: '2 3' },
   };
 
@@ -102,7 +102,7 @@ function drawKey(
     text,
     size,
     weight: 500,
-    fill: isOnHatch || cell.verdict === 'refused' ? GLYPH_COLOURS[cell.verdict] : 'text-1',
+    fill: isOnHatch || cell.verdict === 'rejected' ? GLYPH_COLOURS[cell.verdict] : 'text-1',
     ...(isOnHatch ? { isStruck: true } : {}),
   };
   if (!isOnHatch) return [label];
@@ -179,7 +179,7 @@ function drawBatch(
     return drawCell(context, {
       x: column.x + inset,
       width: context.cellWidth - inset - (isLast ? BATCH_GAP : 0),
-      verdict: column.record === null ? 'hole' : batch.verdict,
+      verdict: column.record === null ? 'gap' : batch.verdict,
       isFirst,
       isLast,
       text: column.record === null ? null : (column.record.key ?? column.record.value),
@@ -192,7 +192,7 @@ function drawGap(context: LaneContext, column: LaneColumn): Mark[] {
   return drawCell(context, {
     x: column.x + 1,
     width: context.cellWidth - 1 - BATCH_GAP,
-    verdict: 'hole',
+    verdict: 'gap',
     isFirst: true,
     isLast: true,
     text: count > 1 ? `×${count}` : null,

@@ -38,7 +38,7 @@ export function layoutCells(context: LaneContext): LaneCell[] {
       width: box.width - BATCH_GAP + 1,
       height: geometry.blockHeight,
       name: formatRejectionName(context.name, newest, context.t),
-      target: { kind: 'refused', refused: newest },
+      target: { kind: 'rejected', write: newest },
       isMarker: false,
       isJoined: false,
     });

@@ -35,22 +35,22 @@ export interface LaneLayoutOptions {
   /** Width of the lane in pixels, including the label column. */
   readonly width: number;
   readonly t: Translate;
-  readonly hasReaders?: boolean;
+  readonly hasConsumers?: boolean;
   /** Number of cells to fit. Defaults to the lane's own count. */
   readonly cellCount?: number | undefined;
   /** Fixed width of one offset in pixels, at least 4. Overrides the fitted width. */
   readonly cellWidth?: number | undefined;
-  readonly refused?: readonly RejectedWriteView[] | undefined;
+  readonly rejectedWrites?: readonly RejectedWriteView[] | undefined;
   readonly incoming?: IncomingBatch | null;
 }
 
 /** Returns the number of cells a lane needs for its offsets, a rejected write and the log end flag. */
 export function countLaneCells(
   lane: LaneView,
-  options: { readonly refused: readonly RejectedWriteView[]; readonly hasIncoming: boolean },
+  options: { readonly rejectedWrites: readonly RejectedWriteView[]; readonly hasIncoming: boolean },
 ): number {
   const columns = new LaneColumns(lane.batches, lane, 1);
-  const newest = options.refused.at(-1);
+  const newest = options.rejectedWrites.at(-1);
   const beyond = newest ? Math.min(3, Math.max(1, newest.recordCount ?? 1)) + REJECTED_WRITE_CELLS - 2 : 1;
   return columns.columns.length + Math.max(beyond, options.hasIncoming ? 3.2 : 1);
 }
@@ -60,12 +60,12 @@ export function countLaneCells(
  * the labels stay fixed while the track scrolls. Positions along the track come from `LaneColumns`.
  */
 export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScene {
-  const { size, width, t, hasReaders = true, incoming = null } = options;
-  const rejectedWrites = options.refused ?? lane.refused;
+  const { size, width, t, hasConsumers = true, incoming = null } = options;
+  const rejectedWrites = options.rejectedWrites ?? lane.rejectedWrites;
   const geometry = LANE_GEOMETRY[size];
   const left = getLabelWidth(width) + measureLongCounts(lane);
   const cells =
-    options.cellCount ?? countLaneCells(lane, { refused: rejectedWrites, hasIncoming: incoming !== null });
+    options.cellCount ?? countLaneCells(lane, { rejectedWrites, hasIncoming: incoming !== null });
   const visible = Math.max(0, width - left);
   const cellWidth = Math.max(4, options.cellWidth ?? fitCellWidth({ trackWidth: visible, cells }));
   const columns = new LaneColumns(lane.batches, lane, cellWidth);
@@ -77,15 +77,15 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
     geometry,
     cellWidth,
     trackWidth: needed > visible + 1 ? needed : visible,
-    hasConsumers: hasReaders,
+    hasConsumers,
     rejectedWrites,
     incoming,
     t,
   };
-  const consumersBottom = hasReaders ? geometry.consumerY[1] + geometry.consumerHeight : geometry.offsetY + 4;
+  const consumersBottom = hasConsumers ? geometry.consumerY[1] + geometry.consumerHeight : geometry.offsetY + 4;
   const tabs = drawSegmentTabs(context, consumersBottom + 2);
   const { blocks, gaps } = layoutBlocks(context);
-  const base = hasReaders ? geometry.height : geometry.offsetY + 8;
+  const base = hasConsumers ? geometry.height : geometry.offsetY + 8;
   return {
     height: base + (tabs.length > 0 ? SEGMENT_BAR_HEIGHT : 0),
     labelWidth: left,
@@ -96,7 +96,7 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
     spans: drawTransactionSpans(context, groupTransactions(lane.batches, lane.logEndOffset)),
     blocks,
     rows: [...drawOffsets(context), ...drawConsumerRows(context), ...tabs],
-    flags: layoutFlags(context, hasReaders ? consumersBottom : geometry.blockY + geometry.blockHeight + 4),
+    flags: layoutFlags(context, hasConsumers ? consumersBottom : geometry.blockY + geometry.blockHeight + 4),
     barrier: drawBarrier(context),
     rejections: drawRejectedWrite(context),
     incoming: drawIncomingBatch(context),
@@ -105,8 +105,8 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
 }
 
 /** Returns the extra label width for counts of more than three digits. Counts are never abbreviated, so they stay comparable. */
-function measureLongCounts({ readers }: LaneView): number {
-  const widths = readers.map((consumer) =>
+function measureLongCounts({ consumers }: LaneView): number {
+  const widths = consumers.map((consumer) =>
     measureText(formatReceived(consumer).slice(3), { size: 10.5, weight: 600 }),
   );
   return Math.ceil(Math.max(0, ...widths));
@@ -141,9 +141,9 @@ function drawLabels(context: LaneContext, left: number): Mark[] {
     kind: 'text',
     x: 0,
     y: geometry.offsetY,
-    text: lane.readers.some(({ deliveredCount }) => deliveredCount === 'failed')
+    text: lane.consumers.some(({ deliveredCount }) => deliveredCount === 'failed')
       ? t('lane.consumerFailed')
-      : t('lane.received', { from: lane.readers[0]?.countedFrom ?? 'start' }),
+      : t('lane.received', { from: lane.consumers[0]?.countedFrom ?? 'start' }),
     size: 10.5,
     fill: 'text-3',
     font: 'ui',

@@ -46,10 +46,10 @@ export function drawBarrier(context: LaneContext): Mark[] {
       (dx): Mark => ({
         kind: 'path',
         d: `M${x + dx} ${end}V${railY - 4}l3-5 3 5V${end}z`,
-        fill: 'v-refused',
+        fill: 'v-rejected',
       }),
     ),
-    { kind: 'path', d: rails, stroke: 'v-refused', width: 3 },
+    { kind: 'path', d: rails, stroke: 'v-rejected', width: 3 },
     { kind: 'path', d: rails, stroke: 'bg-2', width: 0.8 },
   ];
 }
@@ -69,7 +69,7 @@ export function drawRejectedWrite(context: LaneContext): MarkGroup[] {
       ...drawCell(context, {
         x: box.x + index * (cellWidth - 1),
         width: cellWidth - (isLast ? BATCH_GAP : 0),
-        verdict: 'refused',
+        verdict: 'rejected',
         isFirst: index === 0,
         isLast,
         text: isLast && rest > 0 ? `+${rest + 1}` : (newest.keys[index] ?? null),
@@ -85,11 +85,11 @@ export function drawRejectedWrite(context: LaneContext): MarkGroup[] {
     y: geometry.blockY - 6,
     text: label,
     ...style,
-    fill: 'v-refused',
+    fill: 'v-rejected',
   });
   return [
     { key: `r${newest.id}`, marks, x: box.x, width: box.width },
-    { key: 'refusalWords', marks: drawCaption(context), x: box.x - BARRIER_WIDTH, width: 180 },
+    { key: 'rejectionLabels', marks: drawCaption(context), x: box.x - BARRIER_WIDTH, width: 180 },
   ];
 }
 
@@ -109,7 +109,7 @@ function drawCaption(context: LaneContext): Mark[] {
   ];
   const fits = (line: string): boolean => findFittingLabel([line], trackWidth - x, style) === line;
   const [text = String(code), wrapped] = layouts.find((lines) => lines.every(fits)) ?? [];
-  const marks: Mark[] = [{ kind: 'text', x, y: geometry.offsetY + 1, text, fill: 'v-refused', ...style }];
+  const marks: Mark[] = [{ kind: 'text', x, y: geometry.offsetY + 1, text, fill: 'v-rejected', ...style }];
   if (!context.hasConsumers) return marks;
   const notes = [
     t('lane.notAppended'),
@@ -120,7 +120,7 @@ function drawCaption(context: LaneContext): Mark[] {
     const y = geometry.consumerY[index as 0 | 1] + geometry.consumerHeight / 2 + 4.5;
     const rowStyle =
       row === wrapped
-        ? ({ ...style, fill: 'v-refused' } as const)
+        ? ({ ...style, fill: 'v-rejected' } as const)
         : ({ size: SMALL, fill: 'text-3' } as const);
     marks.push({ kind: 'text', x, y, text: row, ...rowStyle });
   });
@@ -147,7 +147,7 @@ export function drawIncomingBatch(context: LaneContext): Mark[] {
       ...drawCell(context, {
         x: x + index * cellWidth,
         width: cellWidth - (isLast ? BATCH_GAP : 0),
-        verdict: 'hole',
+        verdict: 'gap',
         isFirst: index === 0,
         isLast,
         text: incoming.keys[index] ?? null,

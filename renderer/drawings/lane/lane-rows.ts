@@ -40,7 +40,7 @@ export function findConsumer(
   context: LaneContext,
   isolation: ConsumerView['isolation'],
 ): ConsumerView | undefined {
-  return context.lane.readers.find((consumer) => consumer.isolation === isolation);
+  return context.lane.consumers.find((consumer) => consumer.isolation === isolation);
 }
 
 /** Draws a row per consumer that shows the records it received, skipped or is waiting for. */

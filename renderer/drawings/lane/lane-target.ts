@@ -3,7 +3,7 @@ import type { BatchView, RejectedWriteView } from '#core/lab-api/views/lab-views
 
 export type LaneTarget =
   | { readonly kind: 'batch'; readonly batch: BatchView; readonly offset: number }
-  | { readonly kind: 'refused'; readonly refused: RejectedWriteView };
+  | { readonly kind: 'rejected'; readonly write: RejectedWriteView };
 
 /** Heights of a lane: 113, 129 or 163 px. */
 export type LaneSize = 'compact' | 'normal' | 'large';

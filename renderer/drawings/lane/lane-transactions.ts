@@ -27,7 +27,7 @@ export function groupTransactions(batches: readonly BatchView[], logEndOffset: n
     const markerOffset = batch.marker === null ? batch.markerOffset : batch.baseOffset;
     const key = `${batch.producerId}:${batch.transactionFirstOffset ?? markerOffset}`;
     const first = groups.get(key)?.first ?? getFirstOffset(batch);
-    if (first === null || batch.verdict === 'hole') continue;
+    if (first === null || batch.verdict === 'gap') continue;
     let group = groups.get(key);
     if (group === undefined) {
       group = { data: [], marker: null, first };

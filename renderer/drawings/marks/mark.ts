@@ -11,13 +11,13 @@ export type Paint = string;
 export const HATCHES = {
   'hatch-aborted': { colour: 'v-aborted', spacing: 5, width: 1.6, opacity: 0.42, angle: -45, ground: null },
   'hatch-waiting': { colour: 'v-open', spacing: 7, width: 1.2, opacity: 0.5, angle: 45, ground: null },
-  'hatch-frozen': {
-    colour: 's-frozen',
+  'hatch-paused': {
+    colour: 's-paused',
     spacing: 6,
     width: 2.4,
     opacity: 1,
     angle: 45,
-    ground: 's-frozen-wash',
+    ground: 's-paused-wash',
   },
   'hatch-broken': { colour: 'v-aborted', spacing: 6, width: 2, opacity: 0.6, angle: 45, ground: null },
 } as const;

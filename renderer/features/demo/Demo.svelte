@@ -62,7 +62,7 @@
     gap: 16px;
   }
   h1 {
-    font-size: var(--fs-say);
+    font-size: var(--fs-headline);
     font-weight: var(--fw-strong);
     line-height: 1.25;
     letter-spacing: -0.015em;

@@ -26,12 +26,12 @@
   const OFFSETS = 11;
   /** Sizes with which both partitions fit, by the window height above the timeline in CSS pixels. */
   const LAYOUTS = [
-    { minHeight: 870, laneSize: 'large', lineCount: 5, ladderHeight: 160 },
-    { minHeight: 810, laneSize: 'normal', lineCount: 5, ladderHeight: 150 },
-    { minHeight: 730, laneSize: 'compact', lineCount: 4, ladderHeight: 140 },
-    { minHeight: 675, laneSize: 'compact', lineCount: 3, ladderHeight: 130 },
+    { minHeight: 870, laneSize: 'large', lineCount: 5, epochHistoryHeight: 160 },
+    { minHeight: 810, laneSize: 'normal', lineCount: 5, epochHistoryHeight: 150 },
+    { minHeight: 730, laneSize: 'compact', lineCount: 4, epochHistoryHeight: 140 },
+    { minHeight: 675, laneSize: 'compact', lineCount: 3, epochHistoryHeight: 130 },
   ] as const;
-  const SMALLEST = { laneSize: 'compact', lineCount: 2, ladderHeight: 110 } as const;
+  const SMALLEST = { laneSize: 'compact', lineCount: 2, epochHistoryHeight: 110 } as const;
   const EXPECTED_EPOCHS = { 0: 3, 1: 3, 2: 5 } as const;
 
   const { processes, lanes, transaction } = $derived(demo.scene);
@@ -49,7 +49,7 @@
   const extraCells = $derived(Math.max(0, (lanes[0]?.logEndOffset ?? 0) - OFFSETS));
   const nowMs = $derived(demo.checkpoint?.atMs ?? ticker.nowMs);
   const height = $derived(layout.height / layout.zoom - layout.getTimelineHeight(labWindow.area));
-  const { laneSize, lineCount, ladderHeight } = $derived(
+  const { laneSize, lineCount, epochHistoryHeight } = $derived(
     LAYOUTS.find(({ minHeight }) => height >= minHeight) ?? SMALLEST,
   );
   const isCompact = $derived(laneSize === 'compact');
@@ -69,7 +69,7 @@
   }
 
   function isEpochSelected(producerId: number, epoch: number): boolean {
-    const entry = { kind: 'rung', transactionalId, producerId, epoch } as const;
+    const entry = { kind: 'epochEntry', transactionalId, producerId, epoch } as const;
     return selection.current !== null && getSelectionKey(selection.current) === getSelectionKey(entry);
   }
 </script>
@@ -97,15 +97,15 @@
     title={text.t('demo.epochHistory')}
     subtitle={transaction ? text.t('timeline.pid', { producerId: transaction.producerId }) : ''}
   >
-    <div class="ladder">
+    <div class="epoch-history">
       <EpochHistory
-        rungs={transaction?.ladder ?? []}
-        rungsAtLeast={EXPECTED_EPOCHS[version]}
-        height={ladderHeight}
+        entries={transaction?.epochHistory ?? []}
+        minEntries={EXPECTED_EPOCHS[version]}
+        height={epochHistoryHeight}
         isSelected={(entry) => isEpochSelected(entry.producerId, entry.epoch)}
         onOpen={(entry) =>
           selection.select({
-            kind: 'rung',
+            kind: 'epochEntry',
             transactionalId,
             producerId: entry.producerId,
             epoch: entry.epoch,
@@ -132,7 +132,7 @@
     grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) clamp(238px, 25%, 264px);
     gap: var(--gutter);
   }
-  .ladder {
+  .epoch-history {
     display: flex;
     flex: 1;
     align-items: flex-end;

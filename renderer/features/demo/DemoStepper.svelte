@@ -48,7 +48,7 @@
         >
           <svg width="16" height="26" viewBox="-8 0 16 26" aria-hidden="true">
             {#if isDone || isCurrent}
-              <path class="picket" d="M-7 25V8l7-8 7 8v17z" />
+              <path class="marker" d="M-7 25V8l7-8 7 8v17z" />
             {:else}
               <path class="outline" d="M-5.5 24.5v-16l5.5-6.5 5.5 6.5v16z" />
             {/if}
@@ -130,7 +130,7 @@
   button:disabled {
     cursor: default;
   }
-  .picket {
+  .marker {
     fill: var(--post);
   }
   .outline {

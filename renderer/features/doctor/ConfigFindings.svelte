@@ -32,7 +32,7 @@
       {/each}
       {#each result.unknown.slice(0, LISTED_MAX) as unknown, i (i)}
         <li>
-          <Glyph name="hole" size={12} />
+          <Glyph name="gap" size={12} />
           <div>
             <b class="mono">{unknown.key}</b>
             <span>{text.t(`doctor.unknown.${unknown.reason}`)}</span>
@@ -44,7 +44,7 @@
       {/each}
       {#if result.unknown.length > LISTED_MAX}
         <li>
-          <Glyph name="hole" size={12} />
+          <Glyph name="gap" size={12} />
           <div>
             <span>{text.t('doctor.unknown.more', { count: result.unknown.length - LISTED_MAX })}</span>
           </div>

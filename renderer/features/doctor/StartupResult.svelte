@@ -20,21 +20,21 @@
   }
 </script>
 
-<section class={{ refused: result.refusal !== null }} aria-live="polite">
+<section class={{ rejected: result.startupError !== null }} aria-live="polite">
   <h2>
-    <Glyph name={result.refusal === null ? 'holds' : 'fails'} size={14} />
-    {text.t(result.refusal === null ? 'doctor.starts' : 'doctor.rejected', { release: result.release })}
+    <Glyph name={result.startupError === null ? 'holds' : 'fails'} size={14} />
+    {text.t(result.startupError === null ? 'doctor.starts' : 'doctor.rejected', { release: result.release })}
   </h2>
-  {#if result.refusal}
-    <code>{result.refusal.exception}: {result.refusal.sentence}</code>
-    {#if result.refusal.cause}
-      <code>Caused by: {result.refusal.cause.exception}: {result.refusal.cause.sentence}</code>
+  {#if result.startupError}
+    <code>{result.startupError.exception}: {result.startupError.sentence}</code>
+    {#if result.startupError.cause}
+      <code>Caused by: {result.startupError.cause.exception}: {result.startupError.cause.sentence}</code>
     {/if}
-    {#if result.refusal.root}
-      <code>Caused by: {result.refusal.root.exception}: {result.refusal.root.sentence}</code>
+    {#if result.startupError.root}
+      <code>Caused by: {result.startupError.root.exception}: {result.startupError.root.sentence}</code>
     {/if}
-    {#if result.refusal.line !== null}
-      <p>{text.t('doctor.onLine', { line: result.refusal.line })}</p>
+    {#if result.startupError.line !== null}
+      <p>{text.t('doctor.onLine', { line: result.startupError.line })}</p>
     {/if}
   {:else if result.idempotence}
     <p class="idempotence">
@@ -48,7 +48,7 @@
         <button type="button" class="mono" onclick={() => doctor.selectProfile(other.profile)}>
           {other.profile}
         </button>
-        {#if other.refusal}
+        {#if other.startupError}
           <Glyph name="fails" size={12} /> {text.t('doctor.elsewhere.rejected')}
         {:else}
           {#if other.idempotence}
@@ -77,7 +77,7 @@
     border-radius: var(--r-3);
     background: var(--bg-2);
   }
-  .refused {
+  .rejected {
     border-color: var(--v-aborted);
   }
   h2 {

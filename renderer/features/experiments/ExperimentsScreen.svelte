@@ -25,7 +25,7 @@
 </script>
 
 <ScreenHeader title={text.t('area.experiments')}>
-  {#snippet beside()}
+  {#snippet aside()}
     <SegmentedControl
       label={text.t('experiments.which')}
       options={TABS.map((value) => ({ value, label: text.t(`experiments.name.${value}`) }))}

@@ -22,13 +22,13 @@
   function isSelected(lane: LaneView, target: LaneTarget): boolean {
     if (target.kind === 'batch') return inspected.isSelected(lane, target.batch);
     const selected = selection.current;
-    return selected?.kind === 'refusal' && selected.id === target.refused.id;
+    return selected?.kind === 'rejectedWrite' && selected.id === target.write.id;
   }
 
   function select(lane: LaneView, target: LaneTarget): void {
     const { topic, partition } = lane;
-    if (target.kind === 'refused') {
-      selection.select({ kind: 'refusal', topic, partition, id: target.refused.id });
+    if (target.kind === 'rejected') {
+      selection.select({ kind: 'rejectedWrite', topic, partition, id: target.write.id });
     } else {
       const { baseOffset } = target.batch;
       selection.select({ kind: 'batch', topic, partition, baseOffset, offset: target.offset });

@@ -27,7 +27,7 @@
       error = text.t('jump.bad', { text: input.trim() });
       return;
     }
-    if (logs.mode === 'census') logs.mode = 'records';
+    if (logs.mode === 'summary') logs.mode = 'records';
     await labWindow.attempt(async () => {
       const batch =
         target.kind === 'offset'

@@ -66,7 +66,7 @@
       {#if logs.openedPartition}
         <PartialCheckNotice partition={logs.openedPartition} />
       {/if}
-      {#if logs.mode !== 'census' && partition.segments.length > 0}
+      {#if logs.mode !== 'summary' && partition.segments.length > 0}
         <SegmentsPanel {partition} damages={corruptions} />
       {/if}
       <RecordsPanel {partition} />

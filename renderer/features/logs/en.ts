@@ -69,9 +69,9 @@ export const logsEn = {
     'Commits the records, if any, that PID {pid} had open in this partition. Other producers’ transactions are not affected.',
   'inspector.why.marker-abort':
     'Aborts the records, if any, that PID {pid} had open in this partition. Other producers’ transactions are not affected.',
-  'inspector.why.refused': 'The batch was rejected and not appended.',
+  'inspector.why.rejected': 'The batch was rejected and not appended.',
   'inspector.why.duplicate': 'A retry of a batch already in the log. It was not appended again.',
-  'inspector.why.hole': 'Only the batch header remains.',
+  'inspector.why.gap': 'Only the batch header remains.',
   'inspector.visibility.both': 'read_committed and read_uncommitted consumers both receive it.',
   'inspector.visibility.aborted': 'read_committed never receives it; read_uncommitted does.',
   'inspector.visibility.aboveLso':

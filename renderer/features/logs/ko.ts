@@ -69,9 +69,9 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
     '이 파티션에 PID {pid}의 진행 중인 트랜잭션 레코드가 있으면 커밋합니다. 다른 프로듀서의 트랜잭션에는 영향이 없습니다.',
   'inspector.why.marker-abort':
     '이 파티션에 PID {pid}의 진행 중인 트랜잭션 레코드가 있으면 중단 처리합니다. 다른 프로듀서의 트랜잭션에는 영향이 없습니다.',
-  'inspector.why.refused': '배치가 거부되어 기록되지 않았습니다.',
+  'inspector.why.rejected': '배치가 거부되어 기록되지 않았습니다.',
   'inspector.why.duplicate': '재전송된 배치이며 로그에는 한 번만 기록되었습니다.',
-  'inspector.why.hole': '배치 헤더만 남아 있습니다.',
+  'inspector.why.gap': '배치 헤더만 남아 있습니다.',
   'inspector.visibility.both': 'read_committed와 read_uncommitted 컨슈머 모두 받습니다.',
   'inspector.visibility.aborted': 'read_committed는 받지 않고 read_uncommitted만 받습니다.',
   'inspector.visibility.aboveLso':

@@ -19,12 +19,12 @@ import {
 import { getSearchableKeys, parseRecordFilter } from './table/record-filter.ts';
 
 /**
- * The content of the hex view. The `place` kind is a byte position in an opened segment, which may hold a corrupt
+ * The content of the hex view. The `position` kind is a byte position in an opened segment, which may hold a corrupt
  * batch.
  */
 export type HexViewTarget =
   | { readonly kind: 'batch'; readonly baseOffset: number }
-  | { readonly kind: 'place'; readonly segment: number; readonly position: number }
+  | { readonly kind: 'position'; readonly segment: number; readonly position: number }
   | { readonly kind: 'file'; readonly segment: number; readonly file: FileKind; readonly name: string };
 
 /** A file of an opened folder that belongs to no partition. */
@@ -33,7 +33,7 @@ export interface StandaloneFileRef {
   readonly file: string;
 }
 
-export type LogsMode = 'records' | 'batches' | 'census';
+export type LogsMode = 'records' | 'batches' | 'summary';
 
 const REFRESH_INTERVAL_MS = 200;
 
@@ -120,7 +120,7 @@ export class LogsStore {
 
   set mode(mode: LogsMode) {
     this.#mode = mode;
-    if (mode === 'census' || mode === this.#unit) return;
+    if (mode === 'summary' || mode === this.#unit) return;
     this.#unit = mode;
     void this.scroll.reread();
   }
@@ -206,7 +206,7 @@ export class LogsStore {
     this.hasReadFailed = false;
     this.filtered.clear();
     const reading = this.scroll.restart();
-    if (this.mode === 'census') this.mode = 'records';
+    if (this.mode === 'summary') this.mode = 'records';
     return reading;
   }
 
@@ -292,7 +292,7 @@ export class LogsStore {
     if (source.kind === 'file') {
       return log.readFileBytes({ segment: source.segment, kind: source.file, name: source.name });
     }
-    if (source.kind === 'place') return log.readBatchBytes({ ...source, baseOffset: -1 });
+    if (source.kind === 'position') return log.readBatchBytes({ ...source, baseOffset: -1 });
     const target = await this.#locateBatch(log, source.baseOffset);
     return target === null ? null : log.readBatchBytes(target);
   }

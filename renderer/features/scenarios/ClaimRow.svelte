@@ -56,7 +56,7 @@
   onkeydown={onKeyDown}
 >
   <span class="id mono">{claim}</span>
-  <span class="says">{messages?.short ?? messages?.says ?? ''}</span>
+  <span class="descriptions">{messages?.short ?? messages?.says ?? ''}</span>
   {#if running}
     <Chip glyph="waiting" label={text.t('scenarios.step', { step, count: running.steps.length })} />
   {:else}

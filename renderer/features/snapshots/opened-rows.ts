@@ -48,7 +48,7 @@ function toSourceRow(
     .find(({ kind }) => !FILE_LEVEL_KINDS.has(kind));
   const hasCorruptFile =
     view.files.some((file) => file.damage !== null) || partitions.some(({ damages }) => damages.length > 0);
-  const state: OpenedRow['state'] = !view.isThere
+  const state: OpenedRow['state'] = !view.exists
     ? { glyph: 'notRun', label: text.t('snapshots.state.gone') }
     : corruption !== undefined
       ? { glyph: 'fails', label: text.t('snapshots.state.damaged', { byte: corruption.position }) }

@@ -11,7 +11,7 @@ function listSelectionFilters(labWindow: LabWindow): readonly TimelineFilter[] {
     case 'process':
       return [{ kind: 'process', process: selected.process }];
     case 'transaction':
-    case 'rung':
+    case 'epochEntry':
       return [{ kind: 'transactionalId', transactionalId: selected.transactionalId }];
     case 'state':
       return [{ kind: 'transactionalId', transactionalId: selected.state.transactionalId }];
@@ -21,7 +21,7 @@ function listSelectionFilters(labWindow: LabWindow): readonly TimelineFilter[] {
       // Opened files have no timeline events.
       if (selected.opened !== undefined) return [];
       return [{ kind: 'partition', partition: `${selected.topic}-${selected.partition}` }];
-    case 'refusal':
+    case 'rejectedWrite':
       return [{ kind: 'partition', partition: `${selected.topic}-${selected.partition}` }];
     default:
       return [];

@@ -38,7 +38,7 @@ export function formatItemKind(item: TimelineItem, t: Translate): string {
     case 'state':
       return t('timeline.kindState');
     case 'append':
-      return t(item.mark === 'refused' ? 'glyph.refused' : 'timeline.kindAppend');
+      return t(item.mark === 'rejected' ? 'glyph.rejected' : 'timeline.kindAppend');
   }
 }
 
@@ -85,7 +85,7 @@ export function formatTimelineItem(item: TimelineItem, t: Translate): string {
       const mark = item.mark === 'transactional' ? t('timeline.transactional') : t(`glyph.${item.mark}`);
       return t('timeline.describeAppend', {
         mark,
-        hasOffsets: item.baseOffset >= 0 && item.mark !== 'refused' ? 'yes' : 'no',
+        hasOffsets: item.baseOffset >= 0 && item.mark !== 'rejected' ? 'yes' : 'no',
         offsets: formatOffsets(item.baseOffset, item.lastOffset),
         hasProducer: item.producerId >= 0 ? 'yes' : 'no',
         producerId: item.producerId,

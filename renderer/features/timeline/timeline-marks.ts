@@ -104,9 +104,9 @@ function drawPausedSpan(
 ): Mark[] {
   const { a, w } = bounds;
   const { y } = context;
-  const marks: Mark[] = [{ kind: 'rect', x: a, y: y - 5, w, h: 10, radius: 1.5, fill: 'hatch-frozen' }];
+  const marks: Mark[] = [{ kind: 'rect', x: a, y: y - 5, w, h: 10, radius: 1.5, fill: 'hatch-paused' }];
   for (const x of span.toMs === null ? [a] : [a, a + w]) {
-    marks.push({ kind: 'line', x1: x, x2: x, y1: y - 7, y2: y + 7, stroke: 's-frozen', width: 2 });
+    marks.push({ kind: 'line', x1: x, x2: x, y1: y - 7, y2: y + 7, stroke: 's-paused', width: 2 });
   }
   const seconds = formatSeconds((span.toMs ?? context.nowMs) - span.fromMs);
   const text = context.t('timeline.paused', { seconds });
@@ -115,7 +115,7 @@ function drawPausedSpan(
     const centre = a + w / 2;
     marks.push(
       { kind: 'rect', x: centre - textW / 2, y: y - 6, w: textW, h: 12, radius: 2, fill: 'bg-0' },
-      { kind: 'text', x: centre, y: y + 3.5, text, size: SMALL, fill: 's-frozen', anchor: 'middle' },
+      { kind: 'text', x: centre, y: y + 3.5, text, size: SMALL, fill: 's-paused', anchor: 'middle' },
     );
   }
   return marks;
@@ -225,9 +225,9 @@ function drawAppend(status: RecordStatus, x: number, y: number): Mark[] {
       return [
         { kind: 'path', d: `M${x - 2.2} ${y + 5}V${y - 3}l2.2-4 2.2 4V${y + 5}z`, fill, stroke, width: 1.3 },
       ];
-    case 'refused':
+    case 'rejected':
     case 'duplicate':
-    case 'hole':
+    case 'gap':
       return [{ kind: 'glyph', name: status, x: x - 6, y: y - 6, size: 12 }];
     default: {
       const dash = status === 'open' ? { dash: '2 1.5' } : {};

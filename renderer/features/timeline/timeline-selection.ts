@@ -13,7 +13,7 @@ export function toSelection(item: TimelineItem): SelectedItem {
       return { kind: 'state', state: item };
     case 'append': {
       const { topic, partition, baseOffset } = item;
-      if (item.mark === 'refused') return { kind: 'refusal', topic, partition, id: item.seq };
+      if (item.mark === 'rejected') return { kind: 'rejectedWrite', topic, partition, id: item.seq };
       return { kind: 'batch', topic, partition, baseOffset, offset: baseOffset };
     }
   }
@@ -28,19 +28,19 @@ function matchesSelection(selected: SelectedItem, item: TimelineItem): boolean {
     case 'batch':
       return (
         item.kind === 'append' &&
-        item.mark !== 'refused' &&
+        item.mark !== 'rejected' &&
         item.topic === selected.topic &&
         item.partition === selected.partition &&
         item.baseOffset === selected.baseOffset
       );
-    case 'refusal':
+    case 'rejectedWrite':
       return item.seq === selected.id;
     case 'process':
     case 'transaction':
-    case 'rung':
+    case 'epochEntry':
     case 'claim':
     case 'pack':
-    case 'xrayNode':
+    case 'traceNode':
       return false;
   }
 }

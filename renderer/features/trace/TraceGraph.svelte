@@ -28,7 +28,7 @@
   /** Allows long Kafka identifiers to wrap after an underscore. */
   const BREAKABLE = '_\u200b';
   const layout = $derived(layoutTrace(view.nodes, width - PADDING));
-  const selected = $derived(selection.current?.kind === 'xrayNode' ? selection.current.node : null);
+  const selected = $derived(selection.current?.kind === 'traceNode' ? selection.current.node : null);
   /** The selected node or, by default, the node of the record that the trace was opened from. */
   const highlighted = $derived(
     [selected, view.origin].find((id) => view.nodes.some((node) => node.id === id)) ?? null,
@@ -72,7 +72,7 @@
   }
 
   function select(id: string): void {
-    selection.select({ kind: 'xrayNode', node: id });
+    selection.select({ kind: 'traceNode', node: id });
   }
 
   function findNodeForKey(node: TraceNode, key: string): string | undefined {
@@ -153,7 +153,7 @@
         class={[
           'node',
           {
-            refused: getNodeGlyph(node, view.outcome) === 'refused',
+            rejected: getNodeGlyph(node, view.outcome) === 'rejected',
             origin: node.id === highlighted,
             selected: node.id === selected,
             related: related.has(node.id),
@@ -276,11 +276,11 @@
   .node:hover {
     background: var(--bg-4);
   }
-  .refused {
-    border-color: var(--v-refused);
+  .rejected {
+    border-color: var(--v-rejected);
   }
-  .refused b {
-    color: var(--v-refused);
+  .rejected b {
+    color: var(--v-rejected);
   }
   .related {
     border-color: var(--chalk-line);

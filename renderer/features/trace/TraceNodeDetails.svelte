@@ -64,7 +64,7 @@
   <ul>
     {#each nodes as item (item.id)}
       <li>
-        <button type="button" onclick={() => selection.select({ kind: 'xrayNode', node: item.id })}>
+        <button type="button" onclick={() => selection.select({ kind: 'traceNode', node: item.id })}>
           {formatTraceNode(item, text)}
         </button>
       </li>
@@ -146,7 +146,7 @@
       />
       {#if shown}
         <div class="ruler">
-          <HexView bytes={shown} say={(field: ByteField) => formatFieldDescription(field, text)} />
+          <HexView bytes={shown} describeField={(field: ByteField) => formatFieldDescription(field, text)} />
         </div>
       {/if}
       {#if bytes?.kind === 'file' && bytes.baseOffset !== null}

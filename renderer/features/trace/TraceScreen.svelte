@@ -56,7 +56,7 @@
       onclick={() => labWindow.closeTrace()}
     />
   {/snippet}
-  {#snippet beside()}
+  {#snippet aside()}
     {#if view}
       <Chip glyph={view.outcome} />
     {/if}

@@ -7,15 +7,15 @@ export const traceEn = {
   'trace.process.fenced': '{process} is fenced.',
   'trace.process.ended': '{process} has exited.',
   'trace.process.killed': '{process} is killed by {signal}.',
-  'trace.wire.exchange':
+  'trace.requests.exchange':
     '{api} v{version}, correlation ID {correlationId}{epoch, plural, =-1 {} other {, epoch {epoch}}}: completed in {tookMs} ms.',
-  'trace.wire.refused':
+  'trace.requests.rejected':
     '{api} v{version}, correlation ID {correlationId}{epoch, plural, =-1 {} other {, epoch {epoch}}}: returned {code} {error}.',
-  'trace.wire.unanswered':
+  'trace.requests.noResponse':
     '{api} v{version}, correlation ID {correlationId}{epoch, plural, =-1 {} other {, epoch {epoch}}}: no response.',
   'trace.coordinator.recorded':
     '{state}: producer ID {producerId}, epoch {epoch}, {partitions, plural, =0 {no partition} one {# partition} other {# partitions}}. Written to {place} at offset {offset}.',
-  'trace.coordinator.refused':
+  'trace.coordinator.rejected':
     'The coordinator rejects {api}{epoch, plural, =-1 {} other { with epoch {epoch}}}{currentEpoch, plural, =-1 {} other { (state {state}, current epoch {currentEpoch})}}: {code} {error}.{code, plural, =90 { Produce and older request versions return this as INVALID_PRODUCER_EPOCH.} other {}}',
   'trace.coordinator.offsets':
     'Group {group} commits offset {offset} of {place}; {outcome, select, committed {the COMMIT marker made it effective} aborted {the ABORT marker discarded it} other {it takes effect with a COMMIT marker}}.',
@@ -27,7 +27,7 @@ export const traceEn = {
     '{place}: COMMIT marker at offset {offset}, epoch {epoch}, coordinator epoch {coordinatorEpoch}.',
   'trace.partition.abortMarker':
     '{place}: ABORT marker at offset {offset}, epoch {epoch}, coordinator epoch {coordinatorEpoch}.',
-  'trace.partition.refused':
+  'trace.partition.rejected':
     '{place} rejects a batch with epoch {epoch}: {code} {error}. Nothing is written.',
   'trace.partition.duplicate':
     '{place} has the batch with epoch {epoch} and sequence {sequence} already. Nothing is written.',
@@ -37,19 +37,19 @@ export const traceEn = {
     '{place}: the transaction index {why, select, gone {is missing} cut {is truncated and has no entry for this abort} other {has no entry for this abort}}. Without the entry, read_committed consumers cannot skip the records.',
   'trace.partition.producerState':
     '{place}: the producer snapshot at offset {snapshot} stores epoch {epoch} and sequence {lastSequence}{openSince, plural, =-1 {, no open transaction} other {, transaction open since offset {openSince}}}.',
-  'trace.reader.committedGets':
+  'trace.consumer.committedGets':
     '{place}: read_committed receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}}.',
-  'trace.reader.committedSkips':
+  'trace.consumer.committedSkips':
     '{place}: read_committed never receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}}.',
-  'trace.reader.committedGetsAborted':
+  'trace.consumer.committedGetsAborted':
     '{place}: read_committed also receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}} until the broker rebuilds the transaction index.',
-  'trace.reader.committedWaits':
+  'trace.consumer.committedWaits':
     '{place}: read_committed waits at the last stable offset {lastStableOffset} and receives nothing from that offset on yet.',
-  'trace.reader.uncommittedGets':
+  'trace.consumer.uncommittedGets':
     '{place}: read_uncommitted receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}}.',
-  'trace.reader.belowLogStart':
+  'trace.consumer.belowLogStart':
     '{place}: below the log start offset {logStartOffset}, so no consumer can fetch it any more.',
-  'trace.reader.aboveHighWatermark':
+  'trace.consumer.aboveHighWatermark':
     '{place}: the checkpointed high watermark is {highWatermark}. Records and markers from that offset on take effect for consumers only once it advances.',
   'trace.missing.notInSnapshot': 'Not in this snapshot.',
   'trace.missing.noProcess': 'Not written by a producer process of this lab.',
@@ -65,7 +65,7 @@ export const traceEn = {
   'trace.missing.recordsGone':
     'Only the marker remains. The transaction’s records were deleted, compacted or never written.',
   'trace.missing.damaged': 'The log is corrupt between the transaction’s first record and its marker.',
-  'trace.missing.beside': '{place}: missing {files}, so the trace is incomplete.',
+  'trace.missing.auxiliaryFiles': '{place}: missing {files}, so the trace is incomplete.',
   'trace.missing.partitions':
     '{place}{count, plural, =1 {} other { (# partitions in all)}}: listed by the coordinator, but no record or marker of this transaction was found.',
   'trace.missing.plain': 'Non-transactional writes do not involve the coordinator.',
@@ -79,10 +79,10 @@ export const traceEn = {
   'traceView.ofPlain': '{partition}, offset {offset}',
   'traceView.facts': 'Events, from cause to effect',
   'traceView.column.process': 'Process',
-  'traceView.column.wire': 'Requests',
+  'traceView.column.requests': 'Requests',
   'traceView.column.coordinator': 'Coordinator',
   'traceView.column.partition': 'Partitions',
-  'traceView.column.reader': 'Consumers',
+  'traceView.column.consumer': 'Consumers',
   'traceView.chapter.start': 'init',
   'traceView.chapter.write': 'write',
   'traceView.chapter.end': 'end',

@@ -10,41 +10,41 @@ const GLYPHS: { readonly [key: string]: GlyphName } = {
   'process.fenced': 'fenced',
   'process.ended': 'dead',
   'process.killed': 'dead',
-  'wire.refused': 'refused',
-  'wire.unanswered': 'waiting',
-  'coordinator.refused': 'refused',
+  'requests.rejected': 'rejected',
+  'requests.noResponse': 'waiting',
+  'coordinator.rejected': 'rejected',
   'coordinator.offsets': 'open',
   'partition.wrotePlain': 'plain',
   'partition.commitMarker': 'marker-commit',
   'partition.abortMarker': 'marker-abort',
-  'partition.refused': 'refused',
+  'partition.rejected': 'rejected',
   'partition.duplicate': 'duplicate',
   'partition.abortedIndex': 'aborted',
   'partition.noAbortedIndex': 'fails',
-  'reader.committedGets': 'holds',
-  'reader.committedSkips': 'hole',
-  'reader.committedGetsAborted': 'fails',
-  'reader.committedWaits': 'waiting',
-  'reader.uncommittedGets': 'holds',
-  'reader.belowLogStart': 'hole',
-  'reader.aboveHighWatermark': 'waiting',
+  'consumer.committedGets': 'holds',
+  'consumer.committedSkips': 'gap',
+  'consumer.committedGetsAborted': 'fails',
+  'consumer.committedWaits': 'waiting',
+  'consumer.uncommittedGets': 'holds',
+  'consumer.belowLogStart': 'gap',
+  'consumer.aboveHighWatermark': 'waiting',
 };
 
 /** Returns a node's glyph: by outcome for a write, by state for a coordinator record, and otherwise by message key. */
-export function getNodeGlyph({ say, tone }: TraceNode, outcome: TransactionTraceView['outcome']): GlyphName {
-  if (say.key === 'partition.wrote') return outcome;
-  if (say.key === 'coordinator.recorded') {
-    const state = String(say.params['state'] ?? '');
+export function getNodeGlyph({ description, tone }: TraceNode, outcome: TransactionTraceView['outcome']): GlyphName {
+  if (description.key === 'partition.wrote') return outcome;
+  if (description.key === 'coordinator.recorded') {
+    const state = String(description.params['state'] ?? '');
     if (state.endsWith('Commit')) return 'committed';
     if (state.endsWith('Abort')) return 'aborted';
     return state === 'Ongoing' ? 'open' : 'notRun';
   }
-  return GLYPHS[say.key] ?? (tone === 'refused' ? 'refused' : 'notRun');
+  return GLYPHS[description.key] ?? (tone === 'rejected' ? 'rejected' : 'notRun');
 }
 
 /** Returns the localised description of a trace node. */
-export function formatTraceNode({ say }: TraceNode, text: Translator): string {
-  return text.t(`trace.${say.key}`, say.params);
+export function formatTraceNode({ description }: TraceNode, text: Translator): string {
+  return text.t(`trace.${description.key}`, description.params);
 }
 
 /** Splits a description into a short heading and the remainder, at the first colon or comma. */

@@ -3,10 +3,10 @@ import type { TraceColumn, TraceNode, TracePhase } from '#core/lab-api/views/tra
 
 export const TRACE_COLUMNS: readonly TraceColumn[] = [
   'process',
-  'wire',
+  'requests',
   'coordinator',
   'partition',
-  'reader',
+  'consumer',
 ];
 export const TRACE_TIME_WIDTH = 88;
 /** Height of a node without its description lines. */

@@ -20,7 +20,7 @@ export function toTraceTarget(
       const isInside = batch !== null && offset >= batch.baseOffset && offset <= batch.lastOffset;
       return { kind: 'record', topic, partition, offset: isInside ? offset : baseOffset };
     }
-    case 'rung': {
+    case 'epochEntry': {
       const { transactionalId, producerId, epoch } = selected;
       return { kind: 'transaction', transactionalId, producerId, epoch };
     }

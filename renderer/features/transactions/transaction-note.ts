@@ -34,7 +34,7 @@ export function formatTransactionNote(
     (process) => process.state === 'frozen' && transaction.processes.includes(process.id),
   );
   if (isPaused) return text.t('transactions.note.paused');
-  const cause = transaction.ladder.at(-1)?.cause;
+  const cause = transaction.epochHistory.at(-1)?.cause;
   switch (transaction.state) {
     case 'Empty':
       return text.t('transactions.note.empty');

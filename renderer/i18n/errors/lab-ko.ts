@@ -43,7 +43,6 @@ export const labMessagesKo: Translation<typeof labMessage> = {
     '업로드({upload})의 청크가 올바르지 않습니다. {size}바이트 중 {position}번 바이트부터 보내야 합니다.',
   'lab.uploadIncomplete': '업로드가 완료되지 않았습니다. {size}바이트 중 {received}바이트를 받았습니다.',
   'lab.noUpload': '업로드({upload})를 찾을 수 없습니다.',
-  'lab.jobRunning': '{job} 작업이 이미 실행 중입니다.',
   'lab.frameNotCaptured': '로그 스냅샷에 {frame}번 프레임의 데이터({side})가 없습니다.',
   'lab.incompletePacket': '캡처의 {packet}번 패킷은 완전한 프레임이 아닙니다.',
   'lab.tooManySnapshots': '로그 스냅샷 {count}개가 이미 열려 있어 더 열 수 없습니다.',

@@ -180,8 +180,8 @@ export function buildLaneViews(runStep: ZombieRunStep): readonly LaneView[] {
       })),
       fromOffset: 0,
       batches,
-      refused: partition === 0 ? listRejectedWrites(runStep) : [],
-      readers: buildConsumerViews(batches, lastStableOffset, end),
+      rejectedWrites: partition === 0 ? listRejectedWrites(runStep) : [],
+      consumers: buildConsumerViews(batches, lastStableOffset, end),
     };
   });
 }
@@ -208,13 +208,13 @@ export function buildTransactionViews(runStep: ZombieRunStep): readonly Transact
       coordinatorEpoch: 0,
       clientTransactionVersion: run.version,
       processes: [...processes],
-      ladder: filterUpToStep(runStep, run.rungs).map((entry) => ({
+      epochHistory: filterUpToStep(runStep, run.rungs).map((entry) => ({
         producerId: PRODUCER_ID,
         epoch: entry.epoch,
         atMs: startedAtMs + entry.atMs,
         cause: entry.cause,
         process: entry.process,
-        standing: processes.filter((letter) => clientEpochs[letter] === entry.epoch),
+        holders: processes.filter((letter) => clientEpochs[letter] === entry.epoch),
       })),
     },
   ];
@@ -293,7 +293,7 @@ export function buildTimelineItems(runStep: ZombieRunStep): readonly TimelineIte
       lastOffset: 12,
       producerId: PRODUCER_ID,
       producerEpoch: entry.producerEpoch,
-      mark: 'refused' as const,
+      mark: 'rejected' as const,
       atMs: entry.atMs,
     })),
   ];

@@ -70,7 +70,7 @@ interface ContrastPair {
 }
 
 const BACKGROUNDS = ['bg-0', 'bg-1', 'bg-2', 'bg-3', 'bg-well'];
-const STATUS_TOKENS = ['v-plain', 'v-open', 'v-committed', 'v-aborted', 'v-refused', 'v-duplicate'];
+const STATUS_TOKENS = ['v-plain', 'v-open', 'v-committed', 'v-aborted', 'v-rejected', 'v-duplicate'];
 
 function listContrastPairs(): ContrastPair[] {
   const text = (front: string, ground: string, wash?: string): ContrastPair => ({
@@ -101,7 +101,7 @@ function listContrastPairs(): ContrastPair[] {
       text('text-2', 'bg-2', `${status}-wash`),
       text('v-on', status),
     ]),
-    ...['s-frozen', 's-fenced', 's-dead'].flatMap((state) => [
+    ...['s-paused', 's-fenced', 's-dead'].flatMap((state) => [
       text(state, 'bg-2', `${state}-wash`),
       text(state, 'bg-1'),
     ]),

@@ -57,7 +57,7 @@ export function rejectProduce(
   const cancel = context.onRequest(PRODUCE, clientId, (exchange) => {
     if (++count < number) return PASS;
     cancel();
-    return { kind: 'answer', response: createErrorResponse(exchange, error) };
+    return { kind: 'respond', response: createErrorResponse(exchange, error) };
   });
 }
 

@@ -29,7 +29,7 @@
     committed: 'committed',
     recovered: 'committed',
     zombie: 'running',
-    rejected: 'refused',
+    rejected: 'rejected',
   };
 
   const { transactionalId, producer } = $derived(view.values);

@@ -79,12 +79,12 @@
     />
   </InspectorSection>
   <InspectorSection title={text.t('inspector.producerView')}>
-    <KeyValueList rows={listProducerStateRows(process.believes, text.t('inspector.clientState'), text)} />
+    <KeyValueList rows={listProducerStateRows(process.clientState, text.t('inspector.clientState'), text)} />
   </InspectorSection>
   {#if process.settings.transactionalId !== null}
     <InspectorSection title={text.t('inspector.coordinatorView')}>
       <KeyValueList
-        rows={listProducerStateRows(process.brokerKnows, text.t('inspector.coordinatorState'), text)}
+        rows={listProducerStateRows(process.coordinatorState, text.t('inspector.coordinatorState'), text)}
       />
     </InspectorSection>
   {/if}
@@ -144,12 +144,12 @@
     color: var(--text-2);
   }
   .signal span {
-    color: var(--s-frozen);
+    color: var(--s-paused);
   }
   .good :is(span, button) {
     color: var(--v-committed);
   }
-  .refused :is(span, button) {
-    color: var(--v-refused);
+  .rejected :is(span, button) {
+    color: var(--v-rejected);
   }
 </style>

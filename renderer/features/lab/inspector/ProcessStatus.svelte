@@ -14,7 +14,7 @@
   const { process, transactions }: Props = $props();
   const text = useText();
   const transaction = $derived(transactions.find(({ processes }) => processes.includes(process.id)));
-  const status = $derived(classifyProcess(process, transaction?.ladder.at(-1)));
+  const status = $derived(classifyProcess(process, transaction?.epochHistory.at(-1)));
 </script>
 
 <p class={status}>{text.t(`processStatus.${status}`, { process: toProcessLabel(process.id) })}</p>
@@ -26,6 +26,6 @@
   }
   .zombie,
   .fatal {
-    color: var(--v-refused);
+    color: var(--v-rejected);
   }
 </style>

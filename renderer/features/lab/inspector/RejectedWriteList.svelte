@@ -17,8 +17,8 @@
     <li>
       <button
         type="button"
-        aria-current={selection.current?.kind === 'refusal' && selection.current.id === id}
-        onclick={() => selection.select({ kind: 'refusal', topic, partition, id })}
+        aria-current={selection.current?.kind === 'rejectedWrite' && selection.current.id === id}
+        onclick={() => selection.select({ kind: 'rejectedWrite', topic, partition, id })}
       >
         {`${topic}-${partition} #${ordinal}`} <span>{formatErrorLabel(errorCode)}</span>
       </button>
@@ -46,6 +46,6 @@
     background: var(--bg-3);
   }
   span {
-    color: var(--v-refused);
+    color: var(--v-rejected);
   }
 </style>

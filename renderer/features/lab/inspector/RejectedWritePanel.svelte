@@ -26,7 +26,7 @@
   import RejectedWriteList from './RejectedWriteList.svelte';
 
   interface Props {
-    readonly selected: Extract<SelectedItem, { kind: 'refusal' }>;
+    readonly selected: Extract<SelectedItem, { kind: 'rejectedWrite' }>;
   }
 
   const FENCED_REQUESTS_MAX = 6;
@@ -41,7 +41,7 @@
   const partitionWrites = $derived(
     labStore.lanes.value.find(
       (lane) => lane.topic === selected.topic && lane.partition === selected.partition,
-    )?.refused ?? [],
+    )?.rejectedWrites ?? [],
   );
 
   function createRow(label: string, value: string | null): KeyValueRow {
@@ -80,7 +80,7 @@
       (frame) =>
         frame.producerId === write.producerId &&
         frame.producerEpoch === write.producerEpoch &&
-        getErrorTone(frame.errorCode) === 'refused',
+        getErrorTone(frame.errorCode) === 'rejected',
     );
   }
 </script>
@@ -91,7 +91,7 @@
   {:else}
     {@const fencedRequests = write.currentEpoch === null ? [] : findFencedRequests(write)}
     {@const failedCheck = write.isInjected ? undefined : write.checks.at(-1)}
-    <InspectorHeader glyph="refused" title={text.t('rejection.title')} />
+    <InspectorHeader glyph="rejected" title={text.t('rejection.title')} />
     <InspectorSection>
       <b class="mono">{formatErrorLabel(write.errorCode)}</b>
       {#if failedCheck?.outcome === 'failed'}
@@ -117,7 +117,7 @@
         {#each write.checks as check (check.check)}
           <li class={check.outcome}>
             <span class="dot"
-              ><Glyph name={check.outcome === 'passed' ? 'holds' : 'refused'} size={12} isInherited /></span
+              ><Glyph name={check.outcome === 'passed' ? 'holds' : 'rejected'} size={12} isInherited /></span
             >
             <div>
               <b>{text.t(`rejection.check.${check.check}`)}</b>
@@ -194,8 +194,8 @@
     color: var(--v-committed);
   }
   .failed .dot {
-    background: color-mix(in srgb, var(--v-refused) 22%, var(--bg-2));
-    color: var(--v-refused);
+    background: color-mix(in srgb, var(--v-rejected) 22%, var(--bg-2));
+    color: var(--v-rejected);
   }
   b {
     color: var(--text-1);
@@ -209,6 +209,6 @@
     overflow-wrap: anywhere;
   }
   .failed code {
-    color: var(--v-refused);
+    color: var(--v-rejected);
   }
 </style>

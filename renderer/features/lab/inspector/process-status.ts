@@ -36,19 +36,19 @@ export function classifyProcess(
 }
 
 function classifyStaleEpoch(
-  { id, believes }: ProcessView,
+  { id, clientState }: ProcessView,
   current: EpochHistoryEntry | undefined,
 ): ProcessStatus | undefined {
-  if (believes === null || current === undefined) return undefined;
-  const lag = current.producerId === believes.producerId ? current.epoch - believes.epoch : Infinity;
+  if (clientState === null || current === undefined) return undefined;
+  const lag = current.producerId === clientState.producerId ? current.epoch - clientState.epoch : Infinity;
   // A producer that raised the epoch itself is not stale; it has only not processed the response yet.
   if (lag <= 0 || current.process === id) return undefined;
   return lag === 1 && current.cause === 'timeout' ? 'timedOut' : 'zombie';
 }
 
-function classifyRunning({ settings, believes, openTransaction }: ProcessView): ProcessStatus {
+function classifyRunning({ settings, clientState, openTransaction }: ProcessView): ProcessStatus {
   if (settings.transactionalId === null) return 'nonTransactional';
-  if (believes?.transaction === 'ABORTABLE_ERROR') return 'mustAbort';
+  if (clientState?.transaction === 'ABORTABLE_ERROR') return 'mustAbort';
   if (openTransaction !== null) return 'inTransaction';
-  return believes?.transaction === 'IN_TRANSACTION' ? 'begunLocally' : 'idle';
+  return clientState?.transaction === 'IN_TRANSACTION' ? 'begunLocally' : 'idle';
 }

@@ -94,7 +94,7 @@
   {#if isStarted}
     <p class="ids">
       <b title={text.t('process.pidHint')}>
-        {text.t('process.pid', { pid: process.believes?.producerId ?? text.t('process.nothing') })}
+        {text.t('process.pid', { pid: process.clientState?.producerId ?? text.t('process.nothing') })}
       </b>
       <span title={transactionalId}>
         {transactionalId === null
@@ -108,7 +108,7 @@
       lines={process.output}
       {startedAtMs}
       {lineCount}
-      isFrozen={process.state === 'frozen'}
+      isPaused={process.state === 'frozen'}
       silence={process.state === 'frozen' && layout === 'demo' ? text.t('process.silent', { seconds }) : null}
       {isCompact}
       {onOpenFrame}
@@ -251,13 +251,13 @@
     color: var(--text-3);
   }
   .frozen {
-    border-color: color-mix(in srgb, var(--s-frozen) 55%, var(--line));
+    border-color: color-mix(in srgb, var(--s-paused) 55%, var(--line));
   }
   .frozen header {
-    background: var(--s-frozen-wash);
+    background: var(--s-paused-wash);
   }
   .frozen .badge {
-    background: var(--s-frozen);
+    background: var(--s-paused);
     color: var(--v-on);
   }
   .fenced {

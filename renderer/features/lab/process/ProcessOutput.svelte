@@ -11,14 +11,14 @@
     readonly lines: readonly OutputLine[];
     readonly startedAtMs: number;
     readonly lineCount: number;
-    readonly isFrozen: boolean;
+    readonly isPaused: boolean;
     /** A status line shown after the output, such as the time spent paused. */
     readonly silence: string | null;
     readonly isCompact: boolean;
     readonly onOpenFrame: ((frame: number) => void) | undefined;
   }
 
-  const { label, lines, startedAtMs, lineCount, isFrozen, silence, isCompact, onOpenFrame }: Props = $props();
+  const { label, lines, startedAtMs, lineCount, isPaused, silence, isCompact, onOpenFrame }: Props = $props();
 
   const shown = $derived.by(() => {
     const count = Math.max(1, silence === null ? lineCount : lineCount - 1);
@@ -46,13 +46,13 @@
   let sweeps = $state(false);
   let wasPaused: boolean | undefined;
   $effect.pre(() => {
-    sweeps = isFrozen && wasPaused === false;
-    wasPaused = isFrozen;
+    sweeps = isPaused && wasPaused === false;
+    wasPaused = isPaused;
   });
 </script>
 
 <div class={['output', { compact: isCompact }]} style:--lines={lineCount}>
-  {#if isFrozen}
+  {#if isPaused}
     <div class={['hatch', { sweeps }]}></div>
   {/if}
   <ol bind:this={list} aria-label={label}>
@@ -100,7 +100,7 @@
   .hatch {
     position: absolute;
     inset: 0;
-    background: repeating-linear-gradient(45deg, transparent 0 9px, var(--s-frozen-wash) 9px 11px);
+    background: repeating-linear-gradient(45deg, transparent 0 9px, var(--s-paused-wash) 9px 11px);
     pointer-events: none;
   }
   .sweeps {
@@ -150,10 +150,10 @@
   .good {
     color: var(--v-committed);
   }
-  .refused {
-    color: var(--v-refused);
+  .rejected {
+    color: var(--v-rejected);
   }
   .signal {
-    color: var(--s-frozen);
+    color: var(--s-paused);
   }
 </style>

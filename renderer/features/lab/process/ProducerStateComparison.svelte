@@ -13,13 +13,13 @@
 
   const { process, isTall }: Props = $props();
   const text = useText();
-  const isStale = $derived(hasEpochMismatch(process.believes, process.brokerKnows));
+  const isStale = $derived(hasEpochMismatch(process.clientState, process.coordinatorState));
 </script>
 
-{#snippet column(title: string, producerState: ProcessView['believes'], classes: { readonly wrong: boolean })}
+{#snippet column(title: string, producerState: ProcessView['clientState'], classes: { readonly wrong: boolean })}
   <div class={['half', classes]}>
     <span class="title">{title}</span>
-    <span class="standing">
+    <span class="state-values">
       {#if producerState}
         <b>{text.t('process.epoch', { epoch: producerState.epoch })}</b>
         <span>{formatProducerState(producerState, text.t)}</span>
@@ -31,10 +31,10 @@
 {/snippet}
 
 <div class={['truth', { tall: isTall }]}>
-  {@render column(text.t('process.producerView', { id: toProcessLabel(process.id) }), process.believes, {
+  {@render column(text.t('process.producerView', { id: toProcessLabel(process.id) }), process.clientState, {
     wrong: isStale,
   })}
-  {@render column(text.t('process.coordinatorView'), process.brokerKnows, { wrong: false })}
+  {@render column(text.t('process.coordinatorView'), process.coordinatorState, { wrong: false })}
 </div>
 
 <style>
@@ -59,7 +59,7 @@
     color: var(--text-3);
     font-size: var(--fs-micro);
   }
-  .standing {
+  .state-values {
     display: flex;
     flex-wrap: wrap;
     gap: 0 7px;
@@ -73,25 +73,25 @@
     font-weight: var(--fw-strong);
   }
   .wrong {
-    background: var(--v-refused-wash);
+    background: var(--v-rejected-wash);
   }
   .wrong b {
-    color: var(--v-refused);
+    color: var(--v-rejected);
   }
   .tall .half {
     padding-block: 4px 5px;
   }
-  .tall .standing {
+  .tall .state-values {
     height: auto;
   }
   @container (max-width: 350px) {
     .half {
       padding-inline: 8px;
     }
-    .standing {
+    .state-values {
       gap: 0 5px;
     }
-    .standing > span {
+    .state-values > span {
       overflow: hidden;
       font-size: var(--fs-micro);
       text-overflow: ellipsis;

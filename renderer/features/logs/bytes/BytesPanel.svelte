@@ -39,8 +39,8 @@
     return partition.segments.find((candidate) => candidate.baseOffset === base) ?? partition.segments.at(-1);
   });
   const tabs = $derived([
-    ...(logs.loadedSource?.kind === 'place'
-      ? [{ id: 'place', label: text.t('logs.tab.position', { byte: logs.loadedSource.position }) }]
+    ...(logs.loadedSource?.kind === 'position'
+      ? [{ id: 'position', label: text.t('logs.tab.position', { byte: logs.loadedSource.position }) }]
       : []),
     {
       id: 'batch',
@@ -82,7 +82,7 @@
 
   function selectTab(id: string): void {
     void labWindow.attempt(async () => {
-      if (id === 'place') return;
+      if (id === 'position') return;
       if (id !== 'batch') {
         const file = segment?.files.find((candidate) => candidate.name === id);
         if (segment === undefined || file === undefined) return;
@@ -95,7 +95,7 @@
 </script>
 
 <div
-  class={['bytes', { place: logs.loadedSource?.kind === 'place' }]}
+  class={['bytes', { position: logs.loadedSource?.kind === 'position' }]}
   style:--range-digits={range.length + 1}
   data-log-bytes
 >
@@ -110,7 +110,7 @@
     {#if bytes === null}
       <EmptyState title={text.t(logs.hasReadFailed ? 'logs.hexViewFailed' : 'logs.hexViewEmpty')} />
     {:else}
-      {#if bytes.stop && logs.loadedSource?.kind !== 'place'}
+      {#if bytes.stop && logs.loadedSource?.kind !== 'position'}
         <ErrorBlock
           isBar
           title={text.t('hexView.stopped', { at: bytes.position + bytes.stop.at })}
@@ -123,8 +123,8 @@
         offset={selectedOffset}
         onLeave={focusRows}
         onSelect={(field) => (selectedField = field)}
-        hasFilePositions={logs.loadedSource?.kind === 'place'}
-        say={(field: ByteField) => formatFieldDescription(field, text)}
+        hasFilePositions={logs.loadedSource?.kind === 'position'}
+        describeField={(field: ByteField) => formatFieldDescription(field, text)}
       />
     {/if}
   </Panel>
@@ -155,7 +155,7 @@
     flex-basis: 300px;
   }
   /* When corrupt bytes are shown, take space from the record table. */
-  .bytes.place {
+  .bytes.position {
     flex: 3 1 0;
     min-height: 200px;
   }

@@ -86,7 +86,7 @@
   />
   <InspectorSection>
     <div><Chip glyph={batch.verdict} /></div>
-    <p class="say">
+    <p class="description">
       <RecordStatus source={selected} {batch} offset={selected.offset} />
     </p>
     <div class="buttons">
@@ -239,7 +239,7 @@
 {/if}
 
 <style>
-  .say {
+  .description {
     font-size: var(--fs-read);
     line-height: var(--lh-read);
   }

@@ -80,7 +80,7 @@
   }
 
   function showBytes({ segment, position }: { readonly segment: number; readonly position: number }): void {
-    void labWindow.attempt(() => logs.showBytes({ kind: 'place', segment, position }));
+    void labWindow.attempt(() => logs.showBytes({ kind: 'position', segment, position }));
   }
 
   function goToNextBatch({ segment, position }: CorruptionView): void {
@@ -131,7 +131,7 @@
           >{text.t('corruption.search')}</Button
         >
       {/if}
-      <div class="beside">
+      <div class="aside">
         {#if damages.length > 1}
           <Button size="small" kind="quiet" onclick={showNext}>
             {text.t('corruption.more', { count: damages.length - 1 })}
@@ -183,7 +183,7 @@
     gap: 4px;
     align-items: stretch;
   }
-  .beside {
+  .aside {
     display: flex;
     gap: 4px;
     justify-content: flex-end;

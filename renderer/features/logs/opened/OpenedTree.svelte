@@ -45,7 +45,7 @@
   /** Returns the integrity check's status label, or null if the check is complete or brief. */
   function formatCheckStatus({ view }: OpenedGroup): string | null {
     const check = opened.getCheck(view.id);
-    if (check === null || !view.isThere) return null;
+    if (check === null || !view.exists) return null;
     const { state, doneBytes, totalBytes } = check;
     if (state === 'too-large') return text.t('opened.onlyEnds');
     if (state === 'failed') return text.t('opened.notChecked');
@@ -70,7 +70,7 @@
       onclick={() => void labWindow.attempt(() => opener.close(group.view.id))}
     />
   </div>
-  {#if !group.view.isThere}
+  {#if !group.view.exists}
     <p>{text.t('opened.gone')}</p>
   {:else if group.view.isCleanlyStopped === false}
     <p>{text.t('opened.uncleanShutdown')}</p>

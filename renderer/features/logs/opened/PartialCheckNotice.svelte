@@ -19,7 +19,7 @@
   );
 
   function startScan(): void {
-    logs.mode = 'census';
+    logs.mode = 'summary';
     void offsetSummary.scan(partition);
   }
 </script>

@@ -16,14 +16,14 @@ export type LogRow = RowSpan &
         readonly recordIndex: number | null;
       }
     | { readonly kind: 'batch'; readonly key: string; readonly offset: number; readonly batch: BatchView }
-    | { readonly kind: 'hole'; readonly key: string }
+    | { readonly kind: 'gap'; readonly key: string }
     | { readonly kind: 'lso'; readonly key: string; readonly offset: number }
   );
 
 type RowOf<Kind extends LogRow['kind']> = Extract<LogRow, { readonly kind: Kind }>;
 export type RecordRow = RowOf<'record'>;
 export type BatchRow = RowOf<'batch'>;
-export type GapRow = RowOf<'hole'>;
+export type GapRow = RowOf<'gap'>;
 
 /** Keeps row objects stable, so that loading more batches does not re-render existing rows. */
 const rowCache = new WeakMap<BatchView, readonly RecordRow[]>();
@@ -100,7 +100,7 @@ export function buildLogRows(loaded: LoadedRange, options: LogRowsOptions): read
 }
 
 function createGapRow(first: number, last: number): GapRow {
-  return { kind: 'hole', key: `hole ${first}`, first, last };
+  return { kind: 'gap', key: `gap ${first}`, first, last };
 }
 
 function createLsoRow(offset: number): LogRow {

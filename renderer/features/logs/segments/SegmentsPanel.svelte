@@ -30,7 +30,7 @@
   }
 
   function showCorruption({ segment, position }: CorruptionView): void {
-    void labWindow.attempt(() => logs.showBytes({ kind: 'place', segment, position }));
+    void labWindow.attempt(() => logs.showBytes({ kind: 'position', segment, position }));
   }
 
   function openFile({ segment, name }: { readonly segment: SegmentView; readonly name: string }): void {

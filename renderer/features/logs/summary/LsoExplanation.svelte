@@ -6,17 +6,17 @@
   import type { PartitionRef } from '../partition-reader.ts';
 
   interface Props {
-    readonly census: PartitionSummaryView;
+    readonly summary: PartitionSummaryView;
     readonly partition: PartitionRef;
   }
 
-  const { census, partition }: Props = $props();
+  const { summary, partition }: Props = $props();
   const labWindow = useLabWindow();
   const text = useText();
-  const blocker = $derived(census.pinnedBy);
+  const blocker = $derived(summary.pinnedBy);
 
   const explanation = $derived.by(() => {
-    const { lastStableOffset: lso, highWatermark: hw, logEndOffset } = census;
+    const { lastStableOffset: lso, highWatermark: hw, logEndOffset } = summary;
     if (blocker !== null) {
       const { producerId: pid, producerEpoch: epoch, transactionalId: id, firstOffset: first } = blocker;
       const who =

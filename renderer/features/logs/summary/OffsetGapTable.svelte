@@ -60,7 +60,7 @@
     const { segment, position } = gap;
     if (segment === null || position === null) return;
     if (gap.cause === 'damaged' || partition.opened !== undefined) {
-      void labWindow.attempt(() => labWindow.logs.showBytes({ kind: 'place', segment, position }));
+      void labWindow.attempt(() => labWindow.logs.showBytes({ kind: 'position', segment, position }));
     } else {
       void labWindow.attempt(() => labWindow.logs.showBytes({ kind: 'batch', baseOffset: gap.fromOffset }));
     }

@@ -7,12 +7,12 @@
   import { listOffsetKinds } from './offset-kinds.ts';
 
   interface Props {
-    readonly census: PartitionSummaryView;
+    readonly summary: PartitionSummaryView;
   }
 
-  const { census }: Props = $props();
+  const { summary }: Props = $props();
   const text = useText();
-  const shares = $derived(listOffsetKinds(census.counts));
+  const shares = $derived(listOffsetKinds(summary.counts));
   const total = $derived(shares.reduce((sum, { count }) => sum + count, 0));
 </script>
 
@@ -20,7 +20,7 @@
   <p>{text.t('offsetSummary.empty')}</p>
 {:else}
   <p>
-    {text.t('offsetSummary.of', { offsets: total, from: census.fromOffset, to: census.logEndOffset - 1 })}
+    {text.t('offsetSummary.of', { offsets: total, from: summary.fromOffset, to: summary.logEndOffset - 1 })}
   </p>
   <div class="bar" aria-hidden="true">
     {#each shares as { kind, count, look } (kind)}

@@ -66,9 +66,9 @@
   {/if}
 {:else}
   {@const summary = result.partition}
-  <div class="census">
+  <div class="summary">
     <div class="top">
-      <OffsetSummaryBar census={summary} />
+      <OffsetSummaryBar {summary} />
       <div class="again">
         <span>
           {text.t('offsetSummary.took', {
@@ -81,7 +81,7 @@
         </Button>
       </div>
     </div>
-    <LsoExplanation census={summary} {partition} />
+    <LsoExplanation {summary} {partition} />
     <div class="lists">
       <section aria-label={text.t('offsetSummary.gaps')}>
         <h3>{text.t('offsetSummary.gaps')}</h3>
@@ -105,7 +105,7 @@
     padding: 32px 12px;
     color: var(--text-2);
   }
-  .census {
+  .summary {
     display: flex;
     flex-direction: column;
     height: 100%;

@@ -20,13 +20,13 @@ export const OFFSET_KINDS: { readonly [K in OffsetKind]: OffsetKindStyle } = {
   aborted: { glyph: 'aborted', colour: 'v-aborted', isHatched: true },
   commitMarkers: { glyph: 'marker-commit', colour: 'post', isHatched: false },
   abortMarkers: { glyph: 'marker-abort', colour: 'post-dim', isHatched: true },
-  otherControl: { glyph: 'hole', colour: 'text-3', isHatched: false },
-  compacted: { glyph: 'hole', colour: 'line-control', isHatched: true },
-  compactedAborted: { glyph: 'hole', colour: 'v-aborted', isHatched: true },
-  compactedMarkers: { glyph: 'hole', colour: 'post-dim', isHatched: true },
-  deleted: { glyph: 'hole', colour: 'line-strong', isHatched: true },
+  otherControl: { glyph: 'gap', colour: 'text-3', isHatched: false },
+  compacted: { glyph: 'gap', colour: 'line-control', isHatched: true },
+  compactedAborted: { glyph: 'gap', colour: 'v-aborted', isHatched: true },
+  compactedMarkers: { glyph: 'gap', colour: 'post-dim', isHatched: true },
+  deleted: { glyph: 'gap', colour: 'line-strong', isHatched: true },
   damaged: { glyph: 'fails', colour: 'v-aborted', isHatched: true },
-  missing: { glyph: 'fails', colour: 'v-refused', isHatched: true },
+  missing: { glyph: 'fails', colour: 'v-rejected', isHatched: true },
 };
 
 export interface OffsetKindCount {
@@ -46,11 +46,11 @@ export function listOffsetKinds(counts: OffsetCounts): readonly OffsetKindCount[
 export const GAP_GLYPHS: { readonly [C in OffsetGapCause]: GlyphName } = {
   'commit-marker': 'marker-commit',
   'abort-marker': 'marker-abort',
-  'other-control': 'hole',
-  compacted: 'hole',
-  'compacted-aborted': 'hole',
-  'compacted-marker': 'hole',
-  deleted: 'hole',
+  'other-control': 'gap',
+  compacted: 'gap',
+  'compacted-aborted': 'gap',
+  'compacted-marker': 'gap',
+  deleted: 'gap',
   damaged: 'fails',
   missing: 'fails',
 };

@@ -61,7 +61,7 @@
 
   /** Opens the offset summary at a gap. */
   function showCause({ first }: GapRow): void {
-    logs.mode = 'census';
+    logs.mode = 'summary';
     void offsetSummary.explainOffset(partition, first);
   }
 
@@ -97,7 +97,7 @@
     onSelect={select}
     onOpen={open}
     causeOf={(gap) => formatGapCause(gap, gaps, text)}
-    onHole={showCause}
+    onGap={showCause}
     {empty}
   />
 {/if}

@@ -32,7 +32,7 @@
     /** Describes the cause of an offset gap. */
     readonly causeOf: (gap: GapRow) => string;
     /** Called on Enter or a double click on an offset gap. */
-    readonly onHole: (gap: GapRow) => void;
+    readonly onGap: (gap: GapRow) => void;
     readonly empty: Snippet;
   }
 
@@ -47,7 +47,7 @@
     onSelect,
     onOpen,
     causeOf,
-    onHole,
+    onGap,
     empty,
   }: Props = $props();
 
@@ -130,7 +130,7 @@
   }
 
   function open(row: LogRow): void {
-    if (row.kind === 'hole') onHole(row);
+    if (row.kind === 'gap') onGap(row);
     else if (isRow(row)) onOpen(row);
   }
 
@@ -211,7 +211,7 @@
                   <tr class="line">
                     <td colspan={columns.length}><LsoDivider offset={row.offset} /></td>
                   </tr>
-                {:else if row.kind === 'hole'}
+                {:else if row.kind === 'gap'}
                   <OffsetGapRow
                     {row}
                     cause={causeOf(row)}

@@ -21,7 +21,7 @@
   <td colspan={columnCount}>
     <div>
       <span class="mono">{formatOffsets(row.first, row.last)}</span>
-      <Chip glyph="hole" isFlat />
+      <Chip glyph="gap" isFlat />
       <span>{cause}</span>
     </div>
   </td>

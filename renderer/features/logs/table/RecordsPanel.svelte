@@ -36,7 +36,7 @@
     return text.t('logs.filterBadStatus', { term, verdicts: STATUS_FILTER_VALUES.join(', ') });
   }
 
-  const isOffsetSummary = $derived(logs.mode === 'census');
+  const isOffsetSummary = $derived(logs.mode === 'summary');
   const summary = $derived.by(() => {
     const { lastStableOffset, logStartOffset, logEndOffset } = partition;
     const { batches } = logs;
@@ -70,7 +70,7 @@
   {/if}
 {/snippet}
 
-<div class={['records', { behind: logs.source?.kind === 'place' }]} data-log-rows>
+<div class={['records', { behind: logs.source?.kind === 'position' }]} data-log-rows>
   <Panel
     title={text.t(isOffsetSummary ? 'offsetSummary.title' : 'logs.records')}
     subtitle={isOffsetSummary ? undefined : summary}
@@ -105,7 +105,7 @@
         options={[
           { value: 'records', label: text.t('logs.records') },
           { value: 'batches', label: text.t('logs.batches') },
-          { value: 'census', label: text.t('offsetSummary.mode') },
+          { value: 'summary', label: text.t('offsetSummary.mode') },
         ]}
         value={logs.mode}
         onChange={(mode) => (logs.mode = mode)}
@@ -136,7 +136,7 @@
         />
       </div>
     {/if}
-    {#if logs.mode === 'census'}
+    {#if logs.mode === 'summary'}
       <OffsetSummaryPanel {partition} />
     {:else if logs.mode === 'records'}
       <RecordTable {partition} {empty} />

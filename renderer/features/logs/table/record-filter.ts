@@ -28,7 +28,7 @@ const STATUSES_BY_NAME: { readonly [word: string]: readonly RecordStatus[] } = {
   abort: ['marker-abort'],
   marker: ['marker-commit', 'marker-abort'],
   duplicate: ['duplicate'],
-  hole: ['hole'],
+  gap: ['gap'],
 };
 
 /** The values accepted by the `verdict:` term. */

@@ -37,7 +37,7 @@
   </InspectorSection>
 {:else}
   <InspectorSection>
-    <p class="says">{messages?.says ?? claim}</p>
+    <p class="descriptions">{messages?.says ?? claim}</p>
     <div><Chip glyph={status} /></div>
   </InspectorSection>
   {#if messages?.truth && runs.length > 0}

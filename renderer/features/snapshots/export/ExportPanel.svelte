@@ -80,7 +80,7 @@
 </script>
 
 <Panel title={text.t('snapshots.contents')} isFilled isLoading={!snapshots.plan.isLoaded}>
-  <div class={['asked', { compact: layout.density === 'compact' }]}>
+  <div class={['form', { compact: layout.density === 'compact' }]}>
     <div class="choices">
       <MultiSelect
         label={text.t('snapshots.topics')}
@@ -156,7 +156,7 @@
 
 <style>
   /* The options scroll when space is short, so that the checks and progress stay visible. */
-  .asked {
+  .form {
     flex: 0 1 auto;
     min-height: 120px;
     overflow: auto;

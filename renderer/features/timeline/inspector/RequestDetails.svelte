@@ -41,7 +41,7 @@
   <KeyValueList
     rows={[
       {
-        key: 'answer',
+        key: 'response',
         label: text.t('inspector.response'),
         value: hasResponse ? formatErrorLabel(frame.errorCode) : text.t('inspector.noResponse'),
         isMono: true,
@@ -102,7 +102,7 @@
   />
   {#if bytes.view}
     <div class="ruler">
-      <HexView bytes={bytes.view} say={(field: ByteField) => formatFieldDescription(field, text)} />
+      <HexView bytes={bytes.view} describeField={(field: ByteField) => formatFieldDescription(field, text)} />
     </div>
   {/if}
 </InspectorSection>

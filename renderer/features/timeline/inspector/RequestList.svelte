@@ -66,8 +66,8 @@
   .code {
     color: var(--text-3);
   }
-  .refused {
-    color: var(--v-refused);
+  .rejected {
+    color: var(--v-rejected);
   }
   .open {
     color: var(--v-open);

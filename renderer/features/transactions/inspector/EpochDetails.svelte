@@ -12,7 +12,7 @@
   import ProcessStatus from '../../lab/inspector/ProcessStatus.svelte';
 
   interface Props {
-    readonly selected: Extract<SelectedItem, { kind: 'rung' }>;
+    readonly selected: Extract<SelectedItem, { kind: 'epochEntry' }>;
   }
 
   const { selected }: Props = $props();
@@ -21,11 +21,11 @@
   const text = useText();
   const transaction = $derived(transactions.find(selected.transactionalId));
   const entry = $derived(
-    transaction?.ladder.find(
+    transaction?.epochHistory.find(
       (candidate) => candidate.epoch === selected.epoch && candidate.producerId === selected.producerId,
     ) ?? null,
   );
-  const holders = $derived(entry?.standing.flatMap((id) => labWindow.labStore.findProcess(id) ?? []) ?? []);
+  const holders = $derived(entry?.holders.flatMap((id) => labWindow.labStore.findProcess(id) ?? []) ?? []);
 </script>
 
 {#if entry === null}
@@ -58,9 +58,9 @@
         createProducerRow(entry.producerId, entry.epoch, text),
         createTimeRow(entry.atMs, labWindow.runStartMs, text),
         {
-          key: 'standing',
+          key: 'holders',
           label: text.t('inspector.epoch.heldBy'),
-          value: entry.standing.map(toProcessLabel).join(', ') || text.t('word.none'),
+          value: entry.holders.map(toProcessLabel).join(', ') || text.t('word.none'),
           isMono: true,
         },
       ]}

@@ -39,10 +39,10 @@
   </InspectorSection>
   <InspectorSection title={text.t('demo.epochHistory')}>
     <EpochHistory
-      rungs={transaction.ladder}
-      height={Math.max(2, Math.min(9, transaction.ladder.length)) * EPOCH_ROW_HEIGHT + 8}
+      entries={transaction.epochHistory}
+      height={Math.max(2, Math.min(9, transaction.epochHistory.length)) * EPOCH_ROW_HEIGHT + 8}
       onOpen={({ producerId, epoch }) =>
-        selection.select({ kind: 'rung', transactionalId, producerId, epoch })}
+        selection.select({ kind: 'epochEntry', transactionalId, producerId, epoch })}
     />
   </InspectorSection>
   <InspectorSection title={text.t('inspector.describe')}>

@@ -66,10 +66,10 @@ describe('a lab restarted on an existing data directory', () => {
     const reasons = view.columns.map(({ column, reason }) => [column, reason?.key ?? null]);
     expect(reasons).toEqual([
       ['process', 'missing.earlierProcess'],
-      ['wire', 'missing.earlierWire'],
+      ['requests', 'missing.earlierWire'],
       ['coordinator', null],
       ['partition', null],
-      ['reader', null],
+      ['consumer', null],
     ]);
   });
 });

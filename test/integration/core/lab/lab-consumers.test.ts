@@ -30,7 +30,7 @@ function createTopic(lab: Lab, name: string, count: number): void {
 
 async function readCounts(lab: Lab) {
   const { value } = await createLogCalls(lab)['log.lanes']({ topics: [], recordsMax: 1 });
-  return value.map(({ readers }) => readers.map(({ deliveredCount }) => deliveredCount));
+  return value.map(({ consumers }) => consumers.map(({ deliveredCount }) => deliveredCount));
 }
 
 async function expectCounts(lab: Lab, counts: readonly (number | 'failed')[]): Promise<void> {

@@ -73,7 +73,7 @@ describe('an opened log directory', () => {
       kind: 'log-directory',
       path: data,
       partitionCount: recordedReports.length,
-      isThere: true,
+      exists: true,
       isCleanlyStopped: true,
     });
     expect(opened.clusterId).toMatch(/^.{22}$/);
@@ -194,7 +194,7 @@ describe('an opened log directory', () => {
     ).rejects.toMatchObject({
       message: `${data} cannot be read: it was removed meanwhile; read the folder again`,
     });
-    expect((await running.lab.opened.refresh(opened.id)).isThere).toBe(false);
+    expect((await running.lab.opened.refresh(opened.id)).exists).toBe(false);
     unsubscribe();
     const changes = events.filter(({ type }) => type === 'opened.changed').map(({ data }) => data);
     expect(changes).toContainEqual({ opened: opened.id, what: 'files', revision: 2 });
@@ -353,7 +353,7 @@ describe('opening a single file', () => {
     const { id } = await client.call('opened.open', { path: `${data}/${name}` });
     const file = path.basename(name);
     const bytes = await client.call('opened.fileBytes', { id, topic: null, partition: 0, file, position: 0 });
-    expect(bytes.fields.map((field) => field.say.key)).toContain(messageKey);
+    expect(bytes.fields.map((field) => field.description.key)).toContain(messageKey);
     expect(bytes.stop).toBeNull();
   });
 

@@ -23,7 +23,7 @@ describe('a sandbox producer', () => {
     expect(ready?.can).toEqual(['pause', 'kill', 'close', 'startSecondInstance', 'begin']);
 
     const begun = await client.call('producers.begin', { process: 'A' });
-    expect(begun.believes?.transaction).toBe('IN_TRANSACTION');
+    expect(begun.clientState?.transaction).toBe('IN_TRANSACTION');
     await expect(client.call('producers.begin', { process: 'A' })).rejects.toMatchObject({
       failure: { code: 'NOT_NOW', message: 'A cannot begin: it is running, IN_TRANSACTION.' },
     });

@@ -21,6 +21,6 @@ describe.each(['SSL', 'ssl', 'SASL_PLAINTEXT', 'SASL_SSL'])('security.protocol=%
 
   test('passes config analysis, because Java accepts it', () => {
     const lines = Object.entries(config).map(([key, value]) => `${key}=${value}`);
-    expect(analyzeConfig(lines.join('\n'), '4.x').refusal).toBeNull();
+    expect(analyzeConfig(lines.join('\n'), '4.x').startupError).toBeNull();
   });
 });

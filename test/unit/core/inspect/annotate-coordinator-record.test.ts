@@ -51,13 +51,13 @@ describe('annotation of internal topic records', () => {
     const topics = ['__transaction_state', '__consumer_offsets'];
     for (const fields of (await Promise.all(topics.map(annotateTopic))).flat()) {
       let type = 0;
-      for (const { name, say, value } of fields) {
+      for (const { name, description, value } of fields) {
         if (/records\[\d+\]\.key\.type$/.test(name)) {
           type = Number(value);
           types.add(value);
         }
         const isOther = type >= FIRST_SHARE_OR_STREAMS_TYPE && type !== REGEX_RECORD_TYPE;
-        if (say.key === 'bytes.stored.field' && !isOther && !/\.(unknown )?tag \d+$/.test(name))
+        if (description.key === 'bytes.stored.field' && !isOther && !/\.(unknown )?tag \d+$/.test(name))
           undescribed.add(name);
       }
     }
@@ -76,7 +76,7 @@ describe('annotation of internal topic records', () => {
       const batch = buildBatch({ records: [{ timestamp: 1, key, value, headers: [] }] });
       return annotateBatch(batch, undefined, '__transaction_state')
         .fields.filter(({ name }) => /\.(key|value)\b/.test(name) || name.endsWith('.value'))
-        .map(({ name, say }) => `${name.replace('records[0].', '')} ${say.key.replace('bytes.', '')}`);
+        .map(({ name, description }) => `${name.replace('records[0].', '')} ${description.key.replace('bytes.', '')}`);
     };
     expect(descriptions(Buffer.from('0063ffff', 'hex'), Buffer.from('0001', 'hex'))).toEqual([
       'key.type stored.unknownType',
@@ -123,7 +123,7 @@ describe('annotation of compressed legacy messages', () => {
     const descriptions = new Set<string>();
     for (const bytes of readMessages('magic0-0')) {
       const { fields, inside } = await explainBatch(bytes, { ...EXPLAIN, topic: null });
-      for (const { say } of [...fields, ...(inside?.fields ?? [])]) descriptions.add(say.key);
+      for (const { description } of [...fields, ...(inside?.fields ?? [])]) descriptions.add(description.key);
     }
     expect([...descriptions]).toEqual(
       expect.arrayContaining(['bytes.legacy.innerOffset', 'bytes.codec.headerChecksumOld']),
@@ -136,9 +136,9 @@ describe('annotation of compressed legacy messages', () => {
     const checksums = new Set<string>();
     for (const bytes of readMessages('magic1-0')) {
       const { fields, inside } = await explainBatch(bytes, { ...EXPLAIN, topic: null });
-      for (const { say } of fields) if (say.key.includes('headerChecksum')) checksums.add(say.key);
-      const relative = inside?.fields.filter(({ say }) => say.key === 'bytes.legacy.relativeOffset') ?? [];
-      const last = relative.at(-1)?.say.params['offset'];
+      for (const { description } of fields) if (description.key.includes('headerChecksum')) checksums.add(description.key);
+      const relative = inside?.fields.filter(({ description }) => description.key === 'bytes.legacy.relativeOffset') ?? [];
+      const last = relative.at(-1)?.description.params['offset'];
       if (last !== undefined) expect(String(last)).toBe(fields[0]?.value);
     }
     expect([...checksums]).toEqual(['bytes.codec.headerChecksum']);

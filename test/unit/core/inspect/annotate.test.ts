@@ -45,7 +45,7 @@ describe('annotateBatch', () => {
       const annotated = annotateBatch(batch.batchBytes);
       expect(annotated.stop).toBeNull();
       expect(measureCoverage(annotated)).toEqual({ from: 0, to: batch.size, isTiled: true });
-      expect(annotated.fields.filter(({ say }) => en[say.key] === undefined)).toEqual([]);
+      expect(annotated.fields.filter(({ description }) => en[description.key] === undefined)).toEqual([]);
     }
   });
 
@@ -53,7 +53,7 @@ describe('annotateBatch', () => {
     const [batch] = iterateBatches(fs.readFileSync(LOGS[1] as string));
     const bytes = Buffer.from(batch?.batchBytes ?? []);
     bytes[bytes.length - 2] = (bytes[bytes.length - 2] as number) ^ 1;
-    expect(annotateBatch(bytes).fields.find(({ name }) => name === 'crc')?.say.key).toBe(
+    expect(annotateBatch(bytes).fields.find(({ name }) => name === 'crc')?.description.key).toBe(
       'bytes.batch.crcWrong',
     );
     expect(annotateBatch(bytes.subarray(0, 70)).stop).not.toBeNull();
@@ -66,11 +66,11 @@ describe('annotateBatch', () => {
     const names = fields.map(({ name }) => name);
     expect(names).toEqual(whole.slice(0, names.length).map(({ name }) => name));
     expect(fields.at(-1)).toMatchObject({ name: 'baseTimestamp', at: 27, size: 3, type: 'int64' });
-    expect(fields.at(-1)?.say).toEqual({
+    expect(fields.at(-1)?.description).toEqual({
       key: 'bytes.batch.cutField',
       params: { there: 3, size: 8, name: 'baseTimestamp' },
     });
-    expect(fields.find(({ name }) => name === 'crc')?.say.key).toBe('bytes.batch.crcUnread');
+    expect(fields.find(({ name }) => name === 'crc')?.description.key).toBe('bytes.batch.crcUnread');
     expect(stop).toMatchObject({
       at: 27,
       expected: { key: 'lab.damage.header', params: { size: '61' } },
@@ -97,7 +97,7 @@ describe('annotateBatch', () => {
       });
       expect({ size, key: stop?.found.key }).not.toEqual({ size, key: 'verbatim' });
       expect(stop?.at).toBeLessThanOrEqual(size);
-      expect(fields.filter(({ say }) => en[say.key] === undefined)).toEqual([]);
+      expect(fields.filter(({ description }) => en[description.key] === undefined)).toEqual([]);
     }
   });
 
@@ -116,7 +116,7 @@ describe('annotateBatch', () => {
   test('shows the type and coordinator epoch of a marker', () => {
     const marker = [...iterateBatches(fs.readFileSync(LOGS[1] as string))].find(({ isControl }) => isControl);
     const annotated = annotateBatch(marker?.batchBytes ?? Buffer.alloc(0));
-    expect(annotated.fields.map(({ say }) => say.key)).toContain('bytes.control.commit');
+    expect(annotated.fields.map(({ description }) => description.key)).toContain('bytes.control.commit');
     expect(getFieldValue(annotated, 'records[0].value.coordinatorEpoch')).toBe('0');
   });
 });
@@ -151,7 +151,7 @@ describe('annotation of auxiliary files', () => {
     bytes.writeInt32BE(-1, 10 + 34);
     bytes.writeBigInt64BE(-1n, 10 + 38);
     const { fields } = annotateFile('snapshot', bytes, { baseOffset: 0, position: 0 });
-    const sentinelKeys = fields.filter(({ value }) => value === '-1').map(({ say }) => say.key);
+    const sentinelKeys = fields.filter(({ value }) => value === '-1').map(({ description }) => description.key);
     expect(sentinelKeys).toEqual([
       'bytes.snapshot.noSequence',
       'bytes.snapshot.noOffset',
@@ -235,7 +235,7 @@ describe('explainBatch', () => {
           isTiled: true,
           isWhole: true,
         });
-        expect(annotation.fields.filter(({ say }) => en[say.key] === undefined)).toEqual([]);
+        expect(annotation.fields.filter(({ description }) => en[description.key] === undefined)).toEqual([]);
       }
       if (inside !== undefined) codecs.add(inside.file);
     }
@@ -249,8 +249,8 @@ describe('explainBatch', () => {
       const { fields } = await explainBatch(bytes, { shownMax: 65536, topic, yieldIfDue: () => undefined });
       const seen = names.get(topic) ?? new Set();
       names.set(topic, seen);
-      for (const { say, params } of fields.map(({ say }) => ({ say: say.key, params: say.params })))
-        seen.add(`${say} ${params['name'] ?? ''}`);
+      for (const { description, params } of fields.map(({ description }) => ({ description: description.key, params: description.params })))
+        seen.add(`${description} ${params['name'] ?? ''}`);
     }
     const transactions = [...(names.get('__transaction_state') ?? [])];
     for (const state of ['Empty', 'Ongoing', 'PrepareCommit', 'CompleteAbort'])
@@ -291,6 +291,6 @@ describe('the small files of a log directory', () => {
     const bytes = fs.readFileSync(`${directory}/${name}`);
     const annotated = annotateFile(kind, bytes, { baseOffset: 0, position: 0 });
     expect(measureCoverage(annotated)).toEqual({ from: 0, to: bytes.length, isTiled: true });
-    expect(annotated.fields.filter(({ say }) => en[say.key] === undefined)).toEqual([]);
+    expect(annotated.fields.filter(({ description }) => en[description.key] === undefined)).toEqual([]);
   });
 });

@@ -12,7 +12,7 @@ function createEntry(epoch: number, options: Partial<EpochHistoryEntry> = {}): E
     atMs: 0,
     cause: 'endTxnCommit',
     process: 'A',
-    standing: [],
+    holders: [],
     ...options,
   };
 }
@@ -20,7 +20,7 @@ function createEntry(epoch: number, options: Partial<EpochHistoryEntry> = {}): E
 describe('the epoch history layout', () => {
   it('lists epochs newest first, below placeholders for future epochs', () => {
     const rows = layoutEpochHistory([createEntry(0), createEntry(1)], 4);
-    expect(rows.map((row) => (row.kind === 'rung' ? row.entry.epoch : row.kind))).toEqual([
+    expect(rows.map((row) => (row.kind === 'epochEntry' ? row.entry.epoch : row.kind))).toEqual([
       'toCome',
       'toCome',
       1,
@@ -30,10 +30,10 @@ describe('the epoch history layout', () => {
 
   it('marks a process that holds an older epoch as stale', () => {
     const rows = layoutEpochHistory(
-      [createEntry(0, { standing: ['A'] }), createEntry(1, { standing: ['B'] })],
+      [createEntry(0, { holders: ['A'] }), createEntry(1, { holders: ['B'] })],
       1,
     );
-    expect(rows.flatMap((row) => (row.kind === 'rung' ? row.standing : []))).toEqual([
+    expect(rows.flatMap((row) => (row.kind === 'epochEntry' ? row.holders : []))).toEqual([
       { process: 'B', isStale: false },
       { process: 'A', isStale: true },
     ]);
@@ -45,32 +45,32 @@ describe('the epoch history layout', () => {
         Array.from({ length: count }, (_, epoch) => createEntry(epoch)),
         1,
       );
-    expect(createRows(9).every((row) => row.kind === 'rung')).toBe(true);
+    expect(createRows(9).every((row) => row.kind === 'epochEntry')).toBe(true);
     expect(createRows(33).map((row) => (row.kind === 'fold' ? `fold ${row.count}` : row.kind))).toEqual([
-      'rung',
-      'rung',
-      'rung',
-      'rung',
+      'epochEntry',
+      'epochEntry',
+      'epochEntry',
+      'epochEntry',
       'fold 27',
-      'rung',
-      'rung',
+      'epochEntry',
+      'epochEntry',
     ]);
   });
 
   it('does not collapse an epoch that a process still holds', () => {
     const entries = Array.from({ length: 20 }, (_, epoch) =>
-      createEntry(epoch, epoch === 8 ? { standing: ['A'] } : {}),
+      createEntry(epoch, epoch === 8 ? { holders: ['A'] } : {}),
     );
     const rows = layoutEpochHistory(entries, 1);
     expect(rows.filter((row) => row.kind === 'fold').map((row) => row.kind === 'fold' && row.count)).toEqual([
       7, 6,
     ]);
-    expect(rows.some((row) => row.kind === 'rung' && row.entry.epoch === 8)).toBe(true);
+    expect(rows.some((row) => row.kind === 'epochEntry' && row.entry.epoch === 8)).toBe(true);
   });
 
   it('collapses an earlier producer ID into one row with the processes that still use it', () => {
     const rows = layoutEpochHistory(
-      [createEntry(0), createEntry(1, { standing: ['A'] }), createEntry(0, { producerId: 1001 })],
+      [createEntry(0), createEntry(1, { holders: ['A'] }), createEntry(0, { producerId: 1001 })],
       1,
     );
     expect(rows.at(-1)).toEqual({
@@ -78,7 +78,7 @@ describe('the epoch history layout', () => {
       key: 'earlier1000',
       producerId: 1000,
       count: 2,
-      standing: [{ process: 'A', isStale: true }],
+      holders: [{ process: 'A', isStale: true }],
     });
   });
 

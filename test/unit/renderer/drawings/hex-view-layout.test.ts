@@ -25,7 +25,7 @@ function createField(at: number, size: number, depth = 0): ByteField {
     type: 'int8',
     value: '0',
     isDeciding: false,
-    say: { key: 'bytes.batch.magic', params: {} },
+    description: { key: 'bytes.batch.magic', params: {} },
   };
 }
 
@@ -120,7 +120,7 @@ describe('navigation in the field list', () => {
   const createNamedField = (name: string, offset?: number): ByteField => ({
     ...createField(0, 1),
     name,
-    say:
+    description:
       offset === undefined
         ? { key: 'bytes.batch.magic', params: {} }
         : { key: 'bytes.record.offsetDelta', params: { offset } },
@@ -160,7 +160,7 @@ describe('navigation in the field list', () => {
     const inner: ByteField = {
       ...createNamedField('messages[1].offset'),
       value: '10',
-      say: { key: 'bytes.legacy.innerOffset', params: {} },
+      description: { key: 'bytes.legacy.innerOffset', params: {} },
     };
     expect(findRecordField([createNamedField('messages[0].size'), inner], 10)).toBe(1);
   });

@@ -148,16 +148,16 @@ describe('accessible cell names', () => {
   });
 
   it('include the latest rejected write', () => {
-    const { cells } = layoutLane(demoLane({ refused: [rejectedWrite()] }), OPTIONS);
+    const { cells } = layoutLane(demoLane({ rejectedWrites: [rejectedWrite()] }), OPTIONS);
     expect(cells.at(-1)?.name).toBe(
       'orders-0, rejected with 47, not appended, 2 records, A epoch 1, current epoch 4',
     );
-    expect(cells.at(-1)?.target?.kind).toBe('refused');
+    expect(cells.at(-1)?.target?.kind).toBe('rejected');
   });
 
   it('compare epochs only when fencing caused the rejection', () => {
     const caption = (currentEpoch: number | null): string[] =>
-      layoutLane(demoLane({ refused: [{ ...rejectedWrite(), currentEpoch }] }), OPTIONS).rejections.flatMap(
+      layoutLane(demoLane({ rejectedWrites: [{ ...rejectedWrite(), currentEpoch }] }), OPTIONS).rejections.flatMap(
         ({ marks }) => marks.flatMap((mark) => (mark.kind === 'text' ? [mark.text] : [])),
       );
     expect(caption(4)).toContain('A, epoch 1 < 4');
@@ -192,7 +192,7 @@ describe('keyboard navigation in a lane', () => {
 describe('transaction spans', () => {
   it('ignore emptied batches and do not need a known first offset', () => {
     const data = { verdict: 'committed', transactionFirstOffset: null, markerOffset: 3 } as const;
-    const emptied = transactionalBatch(0, { verdict: 'hole', transactionFirstOffset: null });
+    const emptied = transactionalBatch(0, { verdict: 'gap', transactionFirstOffset: null });
     const batches = [
       emptied,
       transactionalBatch(1, data),
@@ -280,7 +280,7 @@ describe('LSO, HW and LEO flags', () => {
 });
 
 describe('consumer rows', () => {
-  const readers = [
+  const consumers = [
     createConsumerView('read_committed', {
       position: 5,
       delivered: [0, 1, 2, 3],
@@ -295,7 +295,7 @@ describe('consumer rows', () => {
   ];
 
   it('show the number of received records in the label column', () => {
-    const scene = layoutLane(demoLane({ readers }), OPTIONS);
+    const scene = layoutLane(demoLane({ consumers }), OPTIONS);
     expect(collectTexts(scene.label)).toEqual([
       'orders-0',
       '642 B on disk',
@@ -316,7 +316,7 @@ describe('consumer rows', () => {
   ] as const)('show the count %s as %s without overlapping the name', (deliveredCount, shown) => {
     const many = [createConsumerView('read_uncommitted', { position: 351, delivered: [], deliveredCount })];
     for (const width of [899, 1014]) {
-      const { label } = layoutLane(demoLane({ readers: many }), { ...OPTIONS, width });
+      const { label } = layoutLane(demoLane({ consumers: many }), { ...OPTIONS, width });
       const [name, count] = ['read_uncommitted', shown].map((text) =>
         label.findLast((mark) => mark.kind === 'text' && mark.text === text),
       );
@@ -327,7 +327,7 @@ describe('consumer rows', () => {
   });
 
   it('show one waiting bar at the last stable offset', () => {
-    const scene = layoutLane(demoLane({ readers, lastStableOffset: 5 }), OPTIONS);
+    const scene = layoutLane(demoLane({ consumers, lastStableOffset: 5 }), OPTIONS);
     const marks = scene.rows.flatMap((group) => group.marks);
     expect(collectTexts(marks)).toContain('waits at LSO 5');
     expect(marks.filter((mark) => mark.kind === 'rect' && mark.fill === 'hatch-waiting')).toHaveLength(1);
@@ -337,7 +337,7 @@ describe('consumer rows', () => {
     const past = [
       createConsumerView('read_committed', { position: 8, delivered: [0, 1, 2, 3], deliveredCount: 4 }),
     ];
-    const marks = layoutLane(demoLane({ readers: past }), OPTIONS).rows.flatMap((group) => group.marks);
+    const marks = layoutLane(demoLane({ consumers: past }), OPTIONS).rows.flatMap((group) => group.marks);
     expect(collectTexts(marks).filter((text) => text === 'skips')).toHaveLength(1);
     expect(marks.filter((mark) => mark.kind === 'line' && mark.stroke === 'v-aborted')).toHaveLength(2);
   });
@@ -345,8 +345,8 @@ describe('consumer rows', () => {
 
 describe('a rejected write', () => {
   it('is drawn after a barrier, with its keys, epochs and error code', () => {
-    const scene = layoutLane(demoLane({ refused: [rejectedWrite()] }), OPTIONS);
-    expect(scene.barrier.filter((mark) => mark.kind === 'path' && mark.fill === 'v-refused')).toHaveLength(3);
+    const scene = layoutLane(demoLane({ rejectedWrites: [rejectedWrite()] }), OPTIONS);
+    expect(scene.barrier.filter((mark) => mark.kind === 'path' && mark.fill === 'v-rejected')).toHaveLength(3);
     expect(collectTexts(scene.rejections.flatMap((group) => group.marks))).toEqual([
       'o-23',
       'o-24',
@@ -357,7 +357,7 @@ describe('a rejected write', () => {
   });
 
   it('wraps the error name in a narrow lane', () => {
-    const scene = layoutLane(demoLane({ refused: [rejectedWrite()] }), { ...OPTIONS, width: 620 });
+    const scene = layoutLane(demoLane({ rejectedWrites: [rejectedWrite()] }), { ...OPTIONS, width: 620 });
     expect(collectTexts(scene.rejections.flatMap((group) => group.marks)).join('|')).toMatch(
       /47 INVALID_\|PRODUCER_EPOCH/,
     );
@@ -365,7 +365,7 @@ describe('a rejected write', () => {
 
   it('shows the number of earlier rejections', () => {
     const scene = layoutLane(
-      demoLane({ refused: [rejectedWrite(), rejectedWrite({ ordinal: 2, atMs: 2 })] }),
+      demoLane({ rejectedWrites: [rejectedWrite(), rejectedWrite({ ordinal: 2, atMs: 2 })] }),
       OPTIONS,
     );
     expect(collectTexts(scene.rejections.flatMap((group) => group.marks))).toContain('1 more rejected');
@@ -374,7 +374,7 @@ describe('a rejected write', () => {
 
 describe('drawing marks', () => {
   it('use only tokens and hatch patterns, never colour literals', () => {
-    const scene = layoutLane(demoLane({ refused: [rejectedWrite()], lastStableOffset: 5 }), OPTIONS);
+    const scene = layoutLane(demoLane({ rejectedWrites: [rejectedWrite()], lastStableOffset: 5 }), OPTIONS);
     for (const mark of collectMarks(scene)) {
       for (const paint of ['fill', 'stroke'] as const) {
         const value = paint in mark ? (mark as Record<string, unknown>)[paint] : undefined;

@@ -86,9 +86,9 @@ describe('glyphs', () => {
       'aborted',
       'marker-commit',
       'marker-abort',
-      'refused',
+      'rejected',
       'duplicate',
-      'hole',
+      'gap',
     ] as const;
     const shapes = statuses.map((name) => JSON.stringify(GLYPH_SHAPES[name]));
     expect(new Set(shapes).size).toBe(statuses.length);
@@ -108,8 +108,8 @@ describe('error labels', () => {
   it('are coloured by error category', () => {
     expect([0, 47, 90, 51, 10].map(getErrorColour)).toEqual([
       'text-3',
-      'v-refused',
-      'v-refused',
+      'v-rejected',
+      'v-rejected',
       'v-open',
       'v-aborted',
     ]);

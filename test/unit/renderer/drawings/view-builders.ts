@@ -104,8 +104,8 @@ export function lane(batches: readonly BatchView[], options: Partial<LaneView> =
     openTransactions: [],
     fromOffset: batches[0]?.baseOffset ?? 0,
     batches,
-    refused: [],
-    readers: [],
+    rejectedWrites: [],
+    consumers: [],
     ...options,
   };
 }

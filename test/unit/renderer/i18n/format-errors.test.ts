@@ -103,7 +103,7 @@ describe('localised error messages', () => {
       type: 'int16',
       value: '47 INVALID_PRODUCER_EPOCH',
       isDeciding: true,
-      say: { key: 'bytes.frame.errorCode', params: { value: 47, name: 'INVALID_PRODUCER_EPOCH' } },
+      description: { key: 'bytes.frame.errorCode', params: { value: 47, name: 'INVALID_PRODUCER_EPOCH' } },
     };
     expect(formatFieldDescription(field, english)).toBe(
       "Error 47, INVALID_PRODUCER_EPOCH. The producer's epoch is not the current one at the partition or the coordinator.",

@@ -169,7 +169,7 @@ describe('an internal broker error', () => {
     expect((await client.request(EndTxn, 5, endTxn)).errorCode).toBe(-1);
     stop();
     const response = { errorCode: 99_999 };
-    harness.broker.interceptor.onRequest(EndTxn.key, () => ({ kind: 'answer', response }));
+    harness.broker.interceptor.onRequest(EndTxn.key, () => ({ kind: 'respond', response }));
     expect((await client.request(EndTxn, 5, endTxn)).errorCode).toBe(-1);
     const failures = harness.listEvents('broker.handlerFailed');
     expect(failures.map(({ api }) => api)).toEqual(['EndTxn', 'EndTxn']);
@@ -192,7 +192,7 @@ describe('interceptor hooks', () => {
   test('can respond instead of the handler', async () => {
     const client = await harness.connect();
     const stop = harness.broker.interceptor.onRequest(EndTxn.key, () => ({
-      kind: 'answer',
+      kind: 'respond',
       response: { errorCode: 51 },
     }));
     expect((await client.request(EndTxn, 4, endTxn)).errorCode).toBe(51);

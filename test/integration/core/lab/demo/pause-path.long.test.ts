@@ -61,7 +61,7 @@ describe.each<TransactionVersion>([1, 2])(
         '8 committed B',
         expect.stringMatching(/^10 marker-commit B$/),
       ]);
-      expect(first.refused).toMatchObject([
+      expect(first.rejectedWrites).toMatchObject([
         {
           errorCode: 47,
           process: view.processes.A,
@@ -70,7 +70,7 @@ describe.each<TransactionVersion>([1, 2])(
           producerEpoch: view.values.rejectedEpoch,
         },
       ]);
-      expect(first.readers.map(({ isolation, delivered }) => [isolation, delivered])).toEqual([
+      expect(first.consumers.map(({ isolation, delivered }) => [isolation, delivered])).toEqual([
         ['read_committed', [0, 1, 2, 3, 8, 9]],
         ['read_uncommitted', [0, 1, 2, 3, 5, 6, 8, 9]],
       ]);
@@ -79,7 +79,7 @@ describe.each<TransactionVersion>([1, 2])(
 
     it('explains the rejected write with the checks that the broker recorded', async () => {
       const { value: lanes } = await client.call('log.lanes', { topics: ['demo-orders'], recordsMax: 1 });
-      const write = await client.call('log.rejectedWrite', { id: lanes[0]?.refused[0]?.id ?? 0 });
+      const write = await client.call('log.rejectedWrite', { id: lanes[0]?.rejectedWrites[0]?.id ?? 0 });
       expect(write).toMatchObject({ recordCount: 2, process: view.processes.A, returnedErrorCode: 47 });
       expect(write?.checks.at(-1)).toMatchObject({ check: 'epochBeforeVerification', outcome: 'failed' });
       const bytes = await client.call('requests.frameBytes', { frame: write?.frame ?? 0, side: 'request' });
@@ -93,9 +93,9 @@ describe.each<TransactionVersion>([1, 2])(
       expect(a).toMatchObject({
         id: view.processes.A,
         state: 'fenced',
-        believes: { epoch: view.values.rejectedEpoch },
+        clientState: { epoch: view.values.rejectedEpoch },
       });
-      expect(a?.brokerKnows?.epoch).toBe(view.values.requiredEpoch);
+      expect(a?.coordinatorState?.epoch).toBe(view.values.requiredEpoch);
       expect(a?.output.map((line) => line.text)).toEqual(
         expect.arrayContaining([
           'SIGSTOP: stopped, transaction open',
@@ -105,16 +105,16 @@ describe.each<TransactionVersion>([1, 2])(
         ]),
       );
       const rejectionLine = a?.output.find((line) => line.text.startsWith('Produce: 47'));
-      expect(rejectionLine).toMatchObject({ tone: 'refused', frame: expect.any(Number) });
+      expect(rejectionLine).toMatchObject({ tone: 'rejected', frame: expect.any(Number) });
       expect(b).toMatchObject({ id: view.processes.B, state: 'running' });
       const first = { topic: 'demo-orders', partition: 0 };
-      expect(a?.brokerKnows?.lastMarker).toEqual({ type: 'ABORT', cause: 'fence', ...first, offset: 7 });
-      expect(b?.brokerKnows?.lastMarker).toEqual({ type: 'COMMIT', cause: 'commit', ...first, offset: 10 });
+      expect(a?.coordinatorState?.lastMarker).toEqual({ type: 'ABORT', cause: 'fence', ...first, offset: 7 });
+      expect(b?.coordinatorState?.lastMarker).toEqual({ type: 'COMMIT', cause: 'commit', ...first, offset: 10 });
     });
 
     it('records the cause of each epoch', async () => {
       const { value: transactions } = await client.call('transactions.list', null);
-      const epochEntries = transactions[0]?.ladder.map(
+      const epochEntries = transactions[0]?.epochHistory.map(
         ({ epoch, cause, process }) => `${epoch} ${cause} ${toProcessLabel(process)}`,
       );
       expect(epochEntries).toEqual(
@@ -147,12 +147,12 @@ describe.each<TransactionVersion>([1, 2])(
         ['demo-orders', 0, 11],
         ['demo-orders', 1, 7],
       ]);
-      expect(lanes[0]?.refused).toHaveLength(1);
-      expect(lanes[0]?.readers.map(({ deliveredCount }) => deliveredCount)).toEqual([6, 8]);
+      expect(lanes[0]?.rejectedWrites).toHaveLength(1);
+      expect(lanes[0]?.consumers.map(({ deliveredCount }) => deliveredCount)).toEqual([6, 8]);
       const { value: transactions } = await client.call('transactions.list', null);
       const epochHistory = transactions.find(
         (transaction) => transaction.transactionalId === 'demo-order-service',
-      )?.ladder;
+      )?.epochHistory;
       expect(new Set(epochHistory?.map(({ process }) => process))).toEqual(
         new Set(Object.values((await running.lab.demo.describe()).processes)),
       );

@@ -58,17 +58,17 @@ describe('tracing in a running lab', () => {
   }
 
   function findNodes(view: TransactionTraceView, key: string): readonly TraceNode[] {
-    return view.nodes.filter(({ say }) => say.key === key);
+    return view.nodes.filter(({ description }) => description.key === key);
   }
 
   it('has complete data in every column', () => {
     expect(zombie.outcome).toBe('aborted');
     expect(zombie.columns.map(({ column, known }) => [column, known])).toEqual([
       ['process', 'all'],
-      ['wire', 'all'],
+      ['requests', 'all'],
       ['coordinator', 'all'],
       ['partition', 'all'],
-      ['reader', 'all'],
+      ['consumer', 'all'],
     ]);
   });
 
@@ -79,17 +79,17 @@ describe('tracing in a running lab', () => {
 
   it('shows that the producer was resumed and then rejected by the partition and the coordinator', () => {
     const byId = new Map(zombie.nodes.map((node) => [node.id, node]));
-    const rejectedRequests = findNodes(zombie, 'wire.refused');
-    expect(rejectedRequests.map(({ say }) => [say.params['api'], say.params['code']])).toEqual(
+    const rejectedRequests = findNodes(zombie, 'requests.rejected');
+    expect(rejectedRequests.map(({ description }) => [description.params['api'], description.params['code']])).toEqual(
       expect.arrayContaining([
         ['Produce', 47],
         ['EndTxn', 90],
       ]),
     );
-    const rejectedWrites = findNodes(zombie, 'partition.refused');
+    const rejectedWrites = findNodes(zombie, 'partition.rejected');
     expect(rejectedWrites.length).toBeGreaterThan(0);
     for (const { causes } of rejectedWrites) {
-      expect(causes.map((id) => byId.get(id)?.say.params['api'])).toEqual(['Produce']);
+      expect(causes.map((id) => byId.get(id)?.description.params['api'])).toEqual(['Produce']);
     }
     expect(findNodes(zombie, 'process.thawed').map(({ process }) => process)).toContain(demo.processes.A);
   });
@@ -97,12 +97,12 @@ describe('tracing in a running lab', () => {
   it('links the request, records, coordinator decision, marker and consumers in causal order', () => {
     const byId = new Map(zombie.nodes.map((node) => [node.id, node]));
     const listCauses = (node: TraceNode | undefined): readonly string[] =>
-      (node?.causes ?? []).map((id) => byId.get(id)?.say.key ?? '?');
+      (node?.causes ?? []).map((id) => byId.get(id)?.description.key ?? '?');
     const [wrote] = findNodes(zombie, 'partition.wrote');
-    expect(listCauses(wrote)).toEqual(expect.arrayContaining(['wire.exchange', 'coordinator.recorded']));
+    expect(listCauses(wrote)).toEqual(expect.arrayContaining(['requests.exchange', 'coordinator.recorded']));
     const [marker] = findNodes(zombie, 'partition.abortMarker');
     expect(listCauses(marker)).toEqual(expect.arrayContaining(['coordinator.recorded', 'partition.wrote']));
-    const [skips] = findNodes(zombie, 'reader.committedSkips');
+    const [skips] = findNodes(zombie, 'consumer.committedSkips');
     expect(listCauses(skips)).toEqual(['partition.abortMarker']);
     const position = new Map(zombie.nodes.map(({ id }, index) => [id, index]));
     for (const { id, causes } of zombie.nodes) {
@@ -111,7 +111,7 @@ describe('tracing in a running lab', () => {
   });
 
   it('references request frames that wire.frameBytes can read', async () => {
-    const [produce] = findNodes(zombie, 'wire.exchange').filter(({ say }) => say.params['api'] === 'Produce');
+    const [produce] = findNodes(zombie, 'requests.exchange').filter(({ description }) => description.params['api'] === 'Produce');
     const [request] = produce?.bytes ?? [];
     if (request?.kind !== 'frame') throw new Error('no frame');
     const { frame, side } = request;
@@ -133,14 +133,14 @@ describe('tracing in a running lab', () => {
     expect(fromFiles.outcome).toBe('aborted');
     expect(fromFiles.columns.filter(({ known }) => known === 'nothing').map(({ column }) => column)).toEqual([
       'process',
-      'wire',
+      'requests',
     ]);
   });
 
   it('shows the records of a committed transaction as delivered', async () => {
     const view = await traceRecord(LIVE_LAB, await findOffsetByStatus('committed'));
     expect(view.outcome).toBe('committed');
-    expect(findNodes(view, 'reader.committedGets').length).toBeGreaterThan(0);
-    expect(findNodes(view, 'wire.exchange').some(({ say }) => say.params['api'] === 'EndTxn')).toBe(true);
+    expect(findNodes(view, 'consumer.committedGets').length).toBeGreaterThan(0);
+    expect(findNodes(view, 'requests.exchange').some(({ description }) => description.params['api'] === 'EndTxn')).toBe(true);
   });
 });

@@ -8,7 +8,7 @@ async function classifyAll({ calls }: SandboxLab): Promise<readonly string[]> {
   return (await calls['producers.list'](null)).value.map((process) =>
     classifyProcess(
       process,
-      transactions.find(({ processes }) => processes.includes(process.id))?.ladder.at(-1),
+      transactions.find(({ processes }) => processes.includes(process.id))?.epochHistory.at(-1),
     ),
   );
 }

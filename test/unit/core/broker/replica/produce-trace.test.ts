@@ -11,7 +11,7 @@ const TOPIC = {
   topicConfig: { 'max.message.bytes': '200', 'message.timestamp.type': 'LogAppendTime' },
 };
 const INJECTED = {
-  kind: 'answer',
+  kind: 'respond',
   response: { responses: [{ name: 't', partitionResponses: [{ index: 0, errorCode: 19, baseOffset: -1 }] }] },
 } as const;
 

@@ -21,8 +21,8 @@ describe('idempotence', () => {
   });
 
   test('is disabled with a warning when the default conflicts with other configs (C27)', () => {
-    const { refusal, idempotence, notes, findings } = analyze('acks=1\nretries=0');
-    expect(refusal).toBeNull();
+    const { startupError, idempotence, notes, findings } = analyze('acks=1\nretries=0');
+    expect(startupError).toBeNull();
     expect(idempotence).toEqual({ isOn: false, reason: 'disabled', because: ['retries', 'acks'] });
     expect(notes.map(({ sentence }) => sentence)).toEqual([
       'Idempotence will be disabled because retries is set to 0.',
@@ -49,8 +49,8 @@ describe('idempotence', () => {
       'max.in.flight.requests.per.connection',
     ],
   ])("fails with Java's message when explicitly enabled together with %s (C26)", (line, sentence, key) => {
-    const { refusal, idempotence } = analyze(`enable.idempotence=true\n${line}`);
-    expect(refusal).toEqual({
+    const { startupError, idempotence } = analyze(`enable.idempotence=true\n${line}`);
+    expect(startupError).toEqual({
       exception: 'org.apache.kafka.common.config.ConfigException',
       sentence,
       cause: null,
@@ -62,8 +62,8 @@ describe('idempotence', () => {
 
   test('with six in-flight requests fails in 4.x, is disabled in 3.x and is off by default in 2.x', () => {
     const text = 'max.in.flight.requests.per.connection=6';
-    const { refusal, elsewhere } = analyze(text);
-    expect(refusal?.sentence).toMatch(/must be set to at most 5/);
+    const { startupError, elsewhere } = analyze(text);
+    expect(startupError?.sentence).toMatch(/must be set to at most 5/);
     expect(elsewhere.map(({ profile, idempotence }) => [profile, idempotence?.reason])).toEqual([
       ['2.x', 'default-off'],
       ['3.x', 'disabled'],
@@ -124,7 +124,7 @@ describe('effective configs', () => {
       value: '200005',
       source: 'changed',
     });
-    expect(analyze('delivery.timeout.ms=100').refusal).toMatchObject({
+    expect(analyze('delivery.timeout.ms=100').startupError).toMatchObject({
       exception: 'org.apache.kafka.common.KafkaException',
       sentence: 'Failed to construct kafka producer',
       cause: {
@@ -150,9 +150,9 @@ describe('unknown config keys', () => {
     ['partitioner.ignore.keys=true', '2.x', 'later', null],
     ['auto.include.jmx.reporter=true', '4.x', 'earlier', null],
   ] as const)('classifies %s for %s as %s and suggests %s', (line, profile, reason, nearest) => {
-    const { unknown, refusal } = analyze(line, profile);
+    const { unknown, startupError } = analyze(line, profile);
     expect(unknown).toMatchObject([{ reason, nearest, line: 4 }]);
-    expect(refusal).toBeNull();
+    expect(startupError).toBeNull();
   });
 });
 
@@ -177,8 +177,8 @@ describe('findings that the Java client does not report', () => {
   });
 
   test('reports that unconfigured serializers must be passed to the constructor', () => {
-    const { refusal, findings } = analyzeConfig('bootstrap.servers=localhost:9092', '4.x');
-    expect(refusal).toBeNull();
+    const { startupError, findings } = analyzeConfig('bootstrap.servers=localhost:9092', '4.x');
+    expect(startupError).toBeNull();
     expect(findings.map(({ params }) => params['sentence'])).toEqual([
       'Invalid value null for configuration key.serializer: must be non-null.',
       'Invalid value null for configuration value.serializer: must be non-null.',
@@ -191,24 +191,24 @@ describe('comparison with other client versions', () => {
     const { elsewhere } = analyze('');
     expect(elsewhere[1]).toMatchObject({
       profile: '3.x',
-      refusal: null,
+      startupError: null,
       differs: [{ key: 'linger.ms', here: '5', there: '0' }],
     });
     expect(elsewhere[0]?.differs).toContainEqual({ key: 'acks', here: 'all', there: '1' });
   });
 
   test('reports configs that only other versions reject', () => {
-    const { refusal, elsewhere } = analyze(
+    const { startupError, elsewhere } = analyze(
       'partitioner.class=org.apache.kafka.clients.producer.UniformStickyPartitioner\nclient.dns.lookup=default',
       '2.x',
     );
-    expect(refusal).toBeNull();
-    expect(elsewhere.map((each) => each.refusal?.key)).toEqual(['client.dns.lookup', 'client.dns.lookup']);
+    expect(startupError).toBeNull();
+    expect(elsewhere.map((each) => each.startupError?.key)).toEqual(['client.dns.lookup', 'client.dns.lookup']);
   });
 });
 
 test('rejects properties with a malformed Unicode escape', () => {
-  expect(analyze('linger.ms=\\u12').refusal).toMatchObject({
+  expect(analyze('linger.ms=\\u12').startupError).toMatchObject({
     exception: 'java.lang.IllegalArgumentException',
     sentence: 'Malformed \\uxxxx encoding.',
     line: 4,
@@ -238,7 +238,7 @@ describe('checks that need a network or a login', () => {
 
   test('reports a well-formed JAAS config as untested', () => {
     const jaas = 'sasl.jaas.config=com.example.Login required user="u";';
-    expect(analyze(SASL + jaas).refusal).toBeNull();
+    expect(analyze(SASL + jaas).startupError).toBeNull();
     expect(getFinding(BASE + SASL + jaas, 'jaas-untried')).toMatchObject({
       params: { module: 'com.example.Login' },
     });
@@ -252,8 +252,8 @@ describe('checks that need a network or a login', () => {
   });
 
   test("rejects a malformed JAAS config with Java's exception chain", () => {
-    const { refusal } = analyze(`${SASL}sasl.jaas.config=com.example.Login required user="u"`);
-    expect(refusal).toEqual({
+    const { startupError } = analyze(`${SASL}sasl.jaas.config=com.example.Login required user="u"`);
+    expect(startupError).toEqual({
       exception: 'org.apache.kafka.common.KafkaException',
       sentence: 'Failed to construct kafka producer',
       cause: {
@@ -274,8 +274,8 @@ describe('a byte order mark', () => {
   test.each(['\ufeff', '\u00ef\u00bb\u00bf'])(
     'is reported as becoming part of the first key (%j)',
     (mark) => {
-      const { refusal, unknown, findings } = analyzeConfig(`${mark}${BASE}`, '4.x');
-      expect(refusal?.sentence).toBe(
+      const { startupError, unknown, findings } = analyzeConfig(`${mark}${BASE}`, '4.x');
+      expect(startupError?.sentence).toBe(
         'Missing required configuration "bootstrap.servers" which has no default value.',
       );
       expect(unknown).toMatchObject([{ key: `${mark}bootstrap.servers`, nearest: 'bootstrap.servers' }]);
@@ -300,8 +300,8 @@ describe('consumer config analysis', () => {
     analyzeConfig(CONSUMER_BASE + lines, profile, 'consumer');
 
   test('lists consumer configs with the default of each client version', () => {
-    const { settings, refusal, idempotence } = analyze('');
-    expect([refusal, idempotence]).toEqual([null, null]);
+    const { settings, startupError, idempotence } = analyze('');
+    expect([startupError, idempotence]).toEqual([null, null]);
     expect(settings.find(({ key }) => key === 'session.timeout.ms')).toMatchObject({
       value: '45000',
       defaults: { '2.x': { value: '10000' }, '3.x': { value: '45000' }, '4.x': { value: '45000' } },
@@ -311,12 +311,12 @@ describe('consumer config analysis', () => {
   });
 
   test("rejects invalid configs with the Java consumer's messages", () => {
-    expect(analyze('group.protocol=consumer\nsession.timeout.ms=10000').refusal).toMatchObject({
+    expect(analyze('group.protocol=consumer\nsession.timeout.ms=10000').startupError).toMatchObject({
       exception: 'org.apache.kafka.common.config.ConfigException',
       sentence: 'session.timeout.ms cannot be set when group.protocol=CONSUMER',
       line: 4,
     });
-    expect(analyze('session.timeout.ms=3000').refusal).toMatchObject({
+    expect(analyze('session.timeout.ms=3000').startupError).toMatchObject({
       sentence: 'Failed to construct kafka consumer',
       cause: { sentence: 'Heartbeat must be set lower than the session timeout' },
     });

@@ -59,7 +59,7 @@ function describeDecision(entry: TransactionEntry | undefined, options: EndOptio
     allocate: () => 1000,
   });
   if (decision.kind === 'reject') return decision.error;
-  if (decision.kind === 'agree') return 'agreed';
+  if (decision.kind === 'accept') return 'agreed';
   return `${decision.next.state}/${decision.next.producerEpoch}`;
 }
 

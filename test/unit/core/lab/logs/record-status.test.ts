@@ -116,9 +116,9 @@ async function createTracer(directory: string) {
     const { nodes } = await readTrace(source, { kind: 'record', topic, partition, offset });
     return nodes
       .filter(
-        ({ column, place }) => column === 'reader' && place?.topic === topic && place.partition === partition,
+        ({ column, place }) => column === 'consumer' && place?.topic === topic && place.partition === partition,
       )
-      .map(({ say }) => say);
+      .map(({ description }) => description);
   };
 }
 
@@ -152,8 +152,8 @@ describe('the status of a record', () => {
                 Number(params['firstOffset']) <= offset &&
                 offset <= Number(params['lastOffset']),
             );
-          expect(covers('reader.uncommittedGets')).toBe(true);
-          expect(covers('reader.committedGets'), `${partitionName(recorded)}@${offset}`).toBe(
+          expect(covers('consumer.uncommittedGets')).toBe(true);
+          expect(covers('consumer.committedGets'), `${partitionName(recorded)}@${offset}`).toBe(
             recorded.read_committed.offsets.includes(offset),
           );
         }
@@ -186,7 +186,7 @@ describe('the status of a record', () => {
     fs.writeFileSync(`${directory}/replication-offset-checkpoint`, '0\n1\norders 0 0\n');
     expect((await openPartition(directory, ORDERS_0))[0]?.visibility).toBe('aboveHw');
     expect(await (await createTracer(directory))(ORDERS_0, 0)).toMatchObject([
-      { key: 'reader.aboveHighWatermark' },
+      { key: 'consumer.aboveHighWatermark' },
     ]);
   });
 

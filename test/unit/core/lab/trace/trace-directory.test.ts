@@ -35,9 +35,9 @@ function readNodeBytes(directory: string, node: TraceNode): readonly Buffer[] {
 
 function expectCausalOrder({ nodes }: TransactionTraceView): void {
   const seen = new Set<string>();
-  for (const { id, causes, say } of nodes) {
+  for (const { id, causes, description } of nodes) {
     expect(causes.filter((cause) => !seen.has(cause))).toEqual([]);
-    expect(en[`trace.${say.key}`]).toBeDefined();
+    expect(en[`trace.${description.key}`]).toBeDefined();
     seen.add(id);
   }
   expect(seen.size).toBe(nodes.length);
@@ -59,12 +59,12 @@ describe.each(['log-dirs/txn-basic', 'log-dirs/rolled', 'log-dirs/compacted', 'l
           expect(view.record?.verdict, `${topic}-${partition} ${record.offset}`).toBe(record.verdict);
           if (record.verdict !== 'committed' && record.verdict !== 'aborted') continue;
           const marker = view.nodes.find(
-            ({ say, place: recordRef }) =>
-              say.key === `partition.${record.verdict === 'committed' ? 'commit' : 'abort'}Marker` &&
+            ({ description, place: recordRef }) =>
+              description.key === `partition.${record.verdict === 'committed' ? 'commit' : 'abort'}Marker` &&
               recordRef?.topic === topic &&
               recordRef.partition === partition,
           );
-          expect(marker?.say.params['offset']).toBe(record.markerOffset);
+          expect(marker?.description.params['offset']).toBe(record.markerOffset);
         }
       }
     });
@@ -94,24 +94,24 @@ describe('tracing in a copied log directory', () => {
     const { producerId, ...recordRef } = await findAbortedRecord();
     const view = await readTrace(await openFixture('log-dirs/txn-basic'), { kind: 'record', ...recordRef });
     expect(view.outcome).toBe('aborted');
-    const keys = view.nodes.map(({ say }) => say.key);
+    const keys = view.nodes.map(({ description }) => description.key);
     for (const key of [
       'coordinator.recorded',
       'partition.wrote',
       'partition.abortMarker',
       'partition.abortedIndex',
       'partition.producerState',
-      'reader.committedSkips',
-      'reader.uncommittedGets',
+      'consumer.committedSkips',
+      'consumer.uncommittedGets',
     ]) {
       expect(keys).toContain(key);
     }
-    const wrote = view.nodes.find(({ say }) => say.key === 'partition.wrote');
+    const wrote = view.nodes.find(({ description }) => description.key === 'partition.wrote');
     const [batch] = readNodeBytes(directory, wrote as TraceNode);
     expect(Number(batch?.readBigInt64BE(43))).toBe(producerId);
-    const indexed = view.nodes.find(({ say }) => say.key === 'partition.abortedIndex');
+    const indexed = view.nodes.find(({ description }) => description.key === 'partition.abortedIndex');
     expect(Number(readNodeBytes(directory, indexed as TraceNode)[0]?.readBigInt64BE(2))).toBe(producerId);
-    const snapshot = view.nodes.find(({ say }) => say.key === 'partition.producerState');
+    const snapshot = view.nodes.find(({ description }) => description.key === 'partition.producerState');
     expect(Number(readNodeBytes(directory, snapshot as TraceNode)[0]?.readBigInt64BE(0))).toBe(producerId);
   });
 
@@ -123,7 +123,7 @@ describe('tracing in a copied log directory', () => {
     });
     expect(columns.filter(({ known }) => known === 'nothing')).toEqual([
       { column: 'process', known: 'nothing', reason: { key: 'missing.notInSnapshot', params: {} } },
-      { column: 'wire', known: 'nothing', reason: { key: 'missing.notInSnapshot', params: {} } },
+      { column: 'requests', known: 'nothing', reason: { key: 'missing.notInSnapshot', params: {} } },
     ]);
   });
 
@@ -146,7 +146,7 @@ describe('tracing in a copied log directory', () => {
     const { producerId: _, ...recordRef } = await findAbortedRecord();
     const view = await readTrace(await openDirectory(copy), { kind: 'record', ...recordRef });
     rmSync(copy, { recursive: true });
-    expect(view.nodes.find(({ say }) => say.key === 'partition.noAbortedIndex')?.tone).toBe('refused');
+    expect(view.nodes.find(({ description }) => description.key === 'partition.noAbortedIndex')?.tone).toBe('rejected');
   });
 
   it('traces by transactional ID', async () => {
@@ -162,7 +162,7 @@ describe('tracing in a copied log directory', () => {
     } as const;
     const byId = await readTrace(source, target);
     expect(byId).toMatchObject({ transactionalId, producerId, epoch, record: null });
-    expect(byId.nodes.map(({ say }) => say.key)).toContain('coordinator.recorded');
+    expect(byId.nodes.map(({ description }) => description.key)).toContain('coordinator.recorded');
   });
 
   it('rejects an offset that has no record', async () => {

@@ -53,7 +53,7 @@ async function traceDirectory(
 }
 
 function findNodes(view: TransactionTraceView, key: string): readonly TraceNode[] {
-  return view.nodes.filter(({ say }) => say.key === key);
+  return view.nodes.filter(({ description }) => description.key === key);
 }
 
 function findPartitionColumn({
@@ -138,7 +138,7 @@ describe('tracing in a large log', () => {
     const progress = new CountingProgress();
     const view = await traceDirectory(directory, ordersRecord(20_002), progress);
     expect(view.outcome).toBe('committed');
-    expect(findNodes(view, 'partition.wrote')[0]?.say.params).toMatchObject({
+    expect(findNodes(view, 'partition.wrote')[0]?.description.params).toMatchObject({
       firstOffset: 20_002,
       records: 1,
     });
@@ -149,11 +149,11 @@ describe('tracing in a large log', () => {
   it('finds the start of a transaction when the previous marker is far away', async () => {
     await writeLargeLog();
     const view = await traceDirectory(directory, ordersRecord(20_003));
-    expect(findNodes(view, 'partition.wrote')[0]?.say.params).toMatchObject({
+    expect(findNodes(view, 'partition.wrote')[0]?.description.params).toMatchObject({
       firstOffset: 20_002,
       records: 3,
     });
-    expect(findNodes(view, 'partition.commitMarker')[0]?.say.params['offset']).toBe(20_005);
+    expect(findNodes(view, 'partition.commitMarker')[0]?.description.params['offset']).toBe(20_005);
   });
 
   it('ignores a producer snapshot whose open transaction is not in the log', async () => {
@@ -196,7 +196,7 @@ describe('tracing in a large log', () => {
     const view = await traceDirectory(directory, ordersRecord(1_000));
     const [wrote, ...others] = findNodes(view, 'partition.wrote');
     expect(others).toEqual([]);
-    expect(wrote).toMatchObject({ count: 2_000, say: { params: { records: 2_000, lastOffset: 1_999 } } });
+    expect(wrote).toMatchObject({ count: 2_000, description: { params: { records: 2_000, lastOffset: 1_999 } } });
     expect(wrote?.bytes).toHaveLength(3);
     expect(JSON.stringify(view).length).toBeLessThan(8_000);
   });
@@ -240,7 +240,7 @@ describe('tracing a single record', () => {
     });
     const view = await traceDirectory(directory, ordersRecord(2));
     expect(view).toMatchObject({ outcome: 'aborted', record: { verdict: 'marker-abort', key: null } });
-    expect(findNodes(view, 'partition.wrote')[0]?.say.params).toMatchObject({
+    expect(findNodes(view, 'partition.wrote')[0]?.description.params).toMatchObject({
       firstOffset: 0,
       lastOffset: 1,
     });
@@ -253,8 +253,8 @@ describe('tracing a single record', () => {
     });
     const view = await traceDirectory(directory, ordersRecord(1));
     expect(view).toMatchObject({ outcome: 'aborted', record: { verdict: 'marker-abort' } });
-    expect(view.nodes.map(({ say }) => say.key)).toContain('partition.abortMarker');
-    expect(view.nodes.filter(({ column }) => column === 'reader')).toEqual([]);
+    expect(view.nodes.map(({ description }) => description.key)).toContain('partition.abortMarker');
+    expect(view.nodes.filter(({ column }) => column === 'consumer')).toEqual([]);
     expect(findPartitionColumn(view)?.reason?.key).toBe('missing.recordsGone');
   });
 
@@ -275,7 +275,7 @@ describe('tracing a single record', () => {
     });
     const view = await traceDirectory(directory, ordersRecord(2));
     expect(view).toMatchObject({ outcome: 'aborted', epoch: 1 });
-    expect(findNodes(view, 'partition.wrote')[0]?.say.params).toMatchObject({
+    expect(findNodes(view, 'partition.wrote')[0]?.description.params).toMatchObject({
       firstOffset: 2,
       lastOffset: 2,
     });

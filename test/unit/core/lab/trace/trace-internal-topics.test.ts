@@ -19,7 +19,7 @@ async function traceDirectory(directory: string, target: TraceTarget): Promise<T
 }
 
 function listMessageKeys({ nodes }: TransactionTraceView, column: string): readonly string[] {
-  return nodes.filter((node) => node.column === column).map(({ say }) => say.key);
+  return nodes.filter((node) => node.column === column).map(({ description }) => description.key);
 }
 
 describe('tracing a __transaction_state record', () => {
@@ -32,7 +32,7 @@ describe('tracing a __transaction_state record', () => {
       for (const { offset } of records) {
         const view = await traceDirectory(data, { kind: 'record', topic, partition, offset });
         const originNode = view.nodes.find(({ id }) => id === view.origin);
-        views.push({ view, state: String(originNode?.say.params['state'] ?? '') });
+        views.push({ view, state: String(originNode?.description.params['state'] ?? '') });
       }
     }
   });
@@ -46,7 +46,7 @@ describe('tracing a __transaction_state record', () => {
       expect(listMessageKeys(view, 'partition')).toContain('partition.wrote');
       // A transaction that only commits offsets delivers nothing to consumers.
       const hasData = view.nodes.some(({ place }) => place !== null && !place.topic.startsWith('__'));
-      expect(listMessageKeys(view, 'reader').length > 0).toBe(hasData);
+      expect(listMessageKeys(view, 'consumer').length > 0).toBe(hasData);
     }
   });
 
@@ -101,7 +101,7 @@ describe('tracing a transactional __consumer_offsets record', () => {
         expect(view.transactionalId).not.toBeNull();
         expect(listMessageKeys(view, 'coordinator')).toContain('coordinator.recorded');
         const originNode = view.nodes.find(({ id }) => id === view.origin);
-        expect(originNode?.say).toMatchObject({ key: 'coordinator.offsets', params: { outcome: verdict } });
+        expect(originNode?.description).toMatchObject({ key: 'coordinator.offsets', params: { outcome: verdict } });
         tracedCount++;
       }
     }

@@ -57,8 +57,8 @@ async function traceAbortedBatch(): Promise<TransactionTraceView> {
 }
 
 function findReadCommittedKey({ nodes }: TransactionTraceView): string | undefined {
-  return nodes.find(({ say, place }) => say.key.startsWith('reader.committed') && place?.topic === 'orders')
-    ?.say.key;
+  return nodes.find(({ description, place }) => description.key.startsWith('consumer.committed') && place?.topic === 'orders')
+    ?.description.key;
 }
 
 function findPartitionColumn({
@@ -71,7 +71,7 @@ describe('tracing an aborted transaction', () => {
   it('shows that read_committed skips it when it is in the transaction index', async () => {
     copyWithout();
     expect((await findAbortedBatch()).isAbortUnindexed).toBeUndefined();
-    expect(findReadCommittedKey(await traceAbortedBatch())).toBe('reader.committedSkips');
+    expect(findReadCommittedKey(await traceAbortedBatch())).toBe('consumer.committedSkips');
     expect(findPartitionColumn(await traceAbortedBatch())).toMatchObject({ known: 'all' });
   });
 
@@ -79,12 +79,12 @@ describe('tracing an aborted transaction', () => {
     copyWithout('.txnindex');
     expect((await findAbortedBatch()).isAbortUnindexed).toBe(true);
     const view = await traceAbortedBatch();
-    expect(findReadCommittedKey(view)).toBe('reader.committedGetsAborted');
-    const node = view.nodes.find(({ say }) => say.key === 'partition.noAbortedIndex');
-    expect(node?.say.params).toMatchObject({ why: 'gone' });
+    expect(findReadCommittedKey(view)).toBe('consumer.committedGetsAborted');
+    const node = view.nodes.find(({ description }) => description.key === 'partition.noAbortedIndex');
+    expect(node?.description.params).toMatchObject({ why: 'gone' });
     expect(findPartitionColumn(view)).toMatchObject({
       known: 'part',
-      reason: { key: 'missing.beside', params: { files: '.txnindex' } },
+      reason: { key: 'missing.auxiliaryFiles', params: { files: '.txnindex' } },
     });
   });
 
@@ -96,9 +96,9 @@ describe('tracing an aborted transaction', () => {
     }
     expect((await findAbortedBatch()).isAbortUnindexed).toBe(true);
     const view = await traceAbortedBatch();
-    expect(findReadCommittedKey(view)).toBe('reader.committedGetsAborted');
-    const node = view.nodes.find(({ say }) => say.key === 'partition.noAbortedIndex');
-    expect(node?.say.params).toMatchObject({ why: 'cut' });
+    expect(findReadCommittedKey(view)).toBe('consumer.committedGetsAborted');
+    const node = view.nodes.find(({ description }) => description.key === 'partition.noAbortedIndex');
+    expect(node?.description.params).toMatchObject({ why: 'cut' });
   });
 
   it('reports both files when the index and the producer snapshot are missing', async () => {

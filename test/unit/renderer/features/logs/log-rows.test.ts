@@ -12,8 +12,8 @@ const RANGE = { start: 0, end: 20 };
 
 function formatRow(row: LogRow): string {
   switch (row.kind) {
-    case 'hole':
-      return `hole ${row.first}..${row.last}`;
+    case 'gap':
+      return `gap ${row.first}..${row.last}`;
     case 'lso':
       return `LSO ${row.offset}`;
     case 'batch':
@@ -53,13 +53,13 @@ describe('log table rows', () => {
     expect(formatRows(BATCHES)).toEqual([
       '0',
       '1',
-      'hole 2..3',
+      'gap 2..3',
       '4',
       '5 marker',
-      'hole 6..7',
+      'gap 6..7',
       '8',
       '9',
-      'hole 10..19',
+      'gap 10..19',
     ]);
   });
 
@@ -69,7 +69,7 @@ describe('log table rows', () => {
 
   test('has one row per batch in batch mode', () => {
     expect(formatRows(BATCHES, { unit: 'batches', to: 9 })).toEqual(
-      ['0..1', 'hole 2..3', '4', '5', 'hole 6..7', '8..9'].map((name) =>
+      ['0..1', 'gap 2..3', '4', '5', 'gap 6..7', '8..9'].map((name) =>
         name.includes('.') ? name : `${name}..${name}`,
       ),
     );
@@ -77,13 +77,13 @@ describe('log table rows', () => {
 
   test('shows gaps for compacted records and for empty batches', () => {
     const compacted = batch(0, { records: [record(1, 'b'), record(4, 'e')], lastOffset: 5 });
-    const emptied = batch(6, { records: [], lastOffset: 8, verdict: 'hole' });
+    const emptied = batch(6, { records: [], lastOffset: 8, verdict: 'gap' });
     expect(formatRows([compacted, emptied], { to: 8 })).toEqual([
-      'hole 0..0',
+      'gap 0..0',
       '1',
-      'hole 2..3',
+      'gap 2..3',
       '4',
-      'hole 5..8',
+      'gap 5..8',
     ]);
   });
 
@@ -102,13 +102,13 @@ describe('log table rows', () => {
       { unit: 'records', range: { start: 0, end: 700 }, isNewestFirst: false, lastStableOffset: null },
     );
     expect(rows.map(formatRow)).toEqual([
-      'hole 299..299',
+      'gap 299..299',
       '300',
-      'hole 301..301',
+      'gap 301..301',
       '302',
-      'hole 303..303',
+      'gap 303..303',
       '304',
-      'hole 305..305',
+      'gap 305..305',
     ]);
     const records = rows.filter((row) => row.kind === 'record');
     expect(records.map(({ key }) => key)).toEqual(['100:190', '100:191', '100:192']);
@@ -117,7 +117,7 @@ describe('log table rows', () => {
 
   test('inserts the LSO divider before the first unstable record', () => {
     expect(formatRows(BATCHES, { to: 9, lastStableOffset: 8 }).slice(-4)).toEqual([
-      'hole 6..7',
+      'gap 6..7',
       'LSO 8',
       '8',
       '9',

@@ -309,7 +309,7 @@ describe('text alternatives for timeline items', () => {
       appendItem(1, 'transactional', { baseOffset: 5, lastOffset: 6, producerEpoch: 1 }),
       'transactional records at 5..6, PID 1000, epoch 1',
     ],
-    [appendItem(1, 'refused', { baseOffset: -1, producerEpoch: 1 }), 'rejected, PID 1000, epoch 1'],
+    [appendItem(1, 'rejected', { baseOffset: -1, producerEpoch: 1 }), 'rejected, PID 1000, epoch 1'],
     [appendItem(1, 'plain', { baseOffset: 3, lastOffset: 3, producerId: -1 }), 'plain at 3'],
   ])('formats item %#', (item, expected) => {
     expect(formatTimelineItem(item, t)).toBe(expected);

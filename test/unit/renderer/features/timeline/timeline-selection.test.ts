@@ -33,7 +33,7 @@ describe('timeline selection', () => {
   });
 
   it('selects a rejected write as a rejection, not as a batch', () => {
-    const rejected = items.find((item) => item.kind === 'append' && item.mark === 'refused');
-    expect(rejected && toSelection(rejected).kind).toBe('refusal');
+    const rejected = items.find((item) => item.kind === 'append' && item.mark === 'rejected');
+    expect(rejected && toSelection(rejected).kind).toBe('rejectedWrite');
   });
 });

@@ -14,7 +14,7 @@ function createNode(id: string, overrides: Partial<TraceNode> = {}): TraceNode {
     atMs: 0,
     lastAtMs: null,
     count: 1,
-    say: { key: 'process.frozen', params: { process: 'A' } },
+    description: { key: 'process.frozen', params: { process: 'A' } },
     tone: 'normal',
     causes: [],
     bytes: [],
@@ -26,7 +26,7 @@ function createNode(id: string, overrides: Partial<TraceNode> = {}): TraceNode {
 
 const NODES = [
   createNode('call'),
-  createNode('frame', { column: 'wire', chapter: 'write', causes: ['call'] }),
+  createNode('frame', { column: 'requests', chapter: 'write', causes: ['call'] }),
   createNode('batch', { column: 'partition', chapter: 'write', causes: ['frame'] }),
   createNode('state', { column: 'coordinator', chapter: 'write', causes: ['frame'] }),
   createNode('marker', { column: 'partition', chapter: 'end', causes: ['batch', 'state'] }),
