@@ -88,7 +88,7 @@
     <header class="title" data-region><TitleBar /></header>
     <NavigationRail />
     <main data-region tabindex="-1">
-      <div class="stage">
+      <div class="workspace">
         <StatusBanners />
         {#if !isReady}
           <StartScreen />
@@ -183,7 +183,7 @@
     min-height: 0;
     outline-offset: -3px;
   }
-  .stage {
+  .workspace {
     display: flex;
     flex: 1;
     flex-direction: column;
@@ -224,10 +224,10 @@
     background: var(--bg-0);
   }
   @media (max-width: 1023px), (max-height: 639px) {
-    .stage {
+    .workspace {
       min-height: 0;
     }
-    .stage > :global(*) {
+    .workspace > :global(*) {
       flex-shrink: 0;
     }
   }

@@ -19,7 +19,9 @@ export function getErrorTone(code: number): 'none' | 'rejected' | 'open' | 'abor
 }
 
 /** Returns the colour token for an error code. */
-export function getErrorColour(code: number): 'text-3' | 'v-rejected' | 'v-open' | 'v-aborted' {
+export function getErrorColour(
+  code: number,
+): 'text-3' | 'status-rejected' | 'status-open' | 'status-aborted' {
   const tone = getErrorTone(code);
-  return tone === 'none' ? 'text-3' : `v-${tone}`;
+  return tone === 'none' ? 'text-3' : `status-${tone}`;
 }

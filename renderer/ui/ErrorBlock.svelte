@@ -27,7 +27,7 @@
 
 <div class={['error', { bar: isBar }]} role="alert">
   <Glyph name={glyph} size={isBar ? 16 : 24} />
-  <div class="words">
+  <div class="message">
     <b>{title}</b>
     {#if machineText}
       <p class="mono">{machineText}</p>
@@ -55,7 +55,7 @@
     padding: 16px 20px;
     text-align: center;
   }
-  .words {
+  .message {
     min-width: 0;
   }
   b {
@@ -84,12 +84,12 @@
     justify-content: flex-start;
     gap: 12px;
     padding: 12px 14px;
-    border: 1px solid color-mix(in srgb, var(--v-aborted) 55%, var(--line));
+    border: 1px solid color-mix(in srgb, var(--status-aborted) 55%, var(--line));
     border-radius: var(--r-3);
-    background: var(--v-aborted-wash);
+    background: var(--status-aborted-tint);
     text-align: left;
   }
-  .bar .words {
+  .bar .message {
     flex: 1;
   }
   .bar p {

@@ -78,7 +78,7 @@
     padding: 0;
     border: 0;
     background: none;
-    color: var(--chalk);
+    color: var(--accent);
     font: inherit;
     text-align: left;
     cursor: pointer;

@@ -26,7 +26,7 @@
   aria-valuenow={percent}
   aria-valuetext={state === 'running' ? undefined : text.t(state === 'done' ? 'ui.done' : 'ui.cancelled')}
 >
-  <span class="fence">
+  <span class="segments">
     {#each Array.from({ length: SEGMENT_COUNT }, (_, index) => index) as index (index)}
       <i class={{ on: isIndeterminate ? index < 3 : index < filled }}></i>
     {/each}
@@ -42,7 +42,7 @@
     align-items: center;
     gap: 10px;
   }
-  .fence {
+  .segments {
     display: flex;
     gap: 5px;
     align-items: flex-end;
@@ -60,7 +60,7 @@
   .on {
     position: relative;
     z-index: 1;
-    background: var(--post);
+    background: var(--brand);
   }
   .cancelled .on {
     background: var(--line-control);

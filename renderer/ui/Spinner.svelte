@@ -8,10 +8,10 @@
   const { width = 40 }: Props = $props();
 </script>
 
-<span class="pickets" style:width="{width}px" aria-hidden="true"><i></i><i></i><i></i></span>
+<span class="spinner" style:width="{width}px" aria-hidden="true"><i></i><i></i><i></i></span>
 
 <style>
-  .pickets {
+  .spinner {
     position: relative;
     display: inline-flex;
     gap: 3px;

@@ -134,8 +134,8 @@
     color: var(--text-3);
   }
   .palette :global(.palette-item[data-selected]) {
-    background: var(--chalk-wash);
-    box-shadow: inset 2px 0 0 var(--chalk);
+    background: var(--accent-tint);
+    box-shadow: inset 2px 0 0 var(--accent);
   }
   .hint {
     margin-left: auto;

@@ -62,7 +62,7 @@
     color: var(--text-1);
   }
   [aria-current="page"] :global(svg) {
-    color: var(--post);
+    color: var(--brand);
   }
   span {
     white-space: nowrap;

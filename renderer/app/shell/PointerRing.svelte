@@ -16,9 +16,9 @@
     width: 36px;
     height: 36px;
     margin: -18px 0 0 -18px;
-    border: 2px solid var(--chalk);
+    border: 2px solid var(--accent);
     border-radius: 50%;
-    background: var(--chalk-wash);
+    background: var(--accent-tint);
     pointer-events: none;
   }
 </style>

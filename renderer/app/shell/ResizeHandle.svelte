@@ -93,6 +93,6 @@
   }
   .dragging::after,
   .edge:focus-visible::after {
-    background: var(--chalk);
+    background: var(--accent);
   }
 </style>

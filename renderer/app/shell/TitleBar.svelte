@@ -110,10 +110,10 @@
     width: 7px;
     height: 7px;
     border-radius: 50%;
-    background: var(--v-aborted);
+    background: var(--status-aborted);
   }
   i.up {
-    background: var(--s-running);
+    background: var(--process-running);
   }
   .space {
     flex: 1;

@@ -35,6 +35,6 @@
     letter-spacing: -0.01em;
   }
   svg {
-    color: var(--post);
+    color: var(--brand);
   }
 </style>

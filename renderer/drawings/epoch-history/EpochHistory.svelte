@@ -57,7 +57,7 @@
       {#if row.kind === 'epochEntry'}
         {@const classes = [
           'row',
-          { top: row.isTop, fence: isFencingBump(row.entry), selected: isSelected(row.entry) },
+          { top: row.isTop, fencing: isFencingBump(row.entry), selected: isSelected(row.entry) },
         ]}
         {#if onOpen}
           <button
@@ -72,7 +72,7 @@
           <div class={classes}>{@render entryContent(row.entry, row.holders)}</div>
         {/if}
       {:else if row.kind === 'toCome'}
-        <div class="row coming" aria-hidden="true">
+        <div class="row upcoming" aria-hidden="true">
           <span class="step"><span class="tick"></span></span>
         </div>
       {:else if row.kind === 'fold'}
@@ -107,7 +107,7 @@
     left: 10.5px;
     width: 3px;
     border-radius: 2px;
-    background: var(--post-dim);
+    background: var(--brand-dim);
     content: "";
   }
   .epoch-history::after {
@@ -146,7 +146,7 @@
     right: 0;
     left: 0;
     height: 2.6px;
-    background: var(--post-dim);
+    background: var(--brand-dim);
   }
   b {
     position: relative;
@@ -155,7 +155,7 @@
     min-width: 18px;
     height: 16px;
     padding: 0 3px 1px;
-    border: 1.3px solid var(--post-dim);
+    border: 1.3px solid var(--brand-dim);
     border-radius: 3px;
     background: var(--bg-2);
     color: var(--text-1);
@@ -163,25 +163,25 @@
   }
   .top .tick {
     height: 4px;
-    background: var(--post);
+    background: var(--brand);
   }
   .top b {
-    border-color: var(--post);
-    background: var(--post);
-    color: var(--post-ink);
+    border-color: var(--brand);
+    background: var(--brand);
+    color: var(--brand-text);
   }
-  .fence {
-    color: var(--v-rejected);
+  .fencing {
+    color: var(--status-rejected);
   }
-  .fence .tick {
-    background: var(--v-rejected);
+  .fencing .tick {
+    background: var(--status-rejected);
   }
-  .fence b {
-    border-color: var(--v-rejected);
+  .fencing b {
+    border-color: var(--status-rejected);
     background: var(--bg-2);
-    color: var(--v-rejected);
+    color: var(--status-rejected);
   }
-  .coming .tick {
+  .upcoming .tick {
     height: 0;
     border-top: 1.5px dashed var(--line-strong);
     background: none;
@@ -190,8 +190,8 @@
     color: var(--text-3);
   }
   .selected {
-    background: var(--chalk-wash);
-    box-shadow: inset 2px 0 0 var(--chalk);
+    background: var(--accent-tint);
+    box-shadow: inset 2px 0 0 var(--accent);
   }
   .cause {
     flex: 1;
@@ -217,8 +217,8 @@
     font: var(--fw-strong) 11px / 1 var(--font-mono);
   }
   .stale {
-    border: 1.6px dashed var(--v-rejected);
+    border: 1.6px dashed var(--status-rejected);
     background: var(--bg-2);
-    color: var(--v-rejected);
+    color: var(--status-rejected);
   }
 </style>

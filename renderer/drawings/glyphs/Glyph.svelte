@@ -14,7 +14,7 @@
   const { name, size = 12, isInherited = false }: Props = $props();
 
   const toSvgPaint = (role: 'ink' | 'cut' | undefined) =>
-    role === 'ink' ? 'currentColor' : role === 'cut' ? 'var(--v-on)' : 'none';
+    role === 'ink' ? 'currentColor' : role === 'cut' ? 'var(--status-on)' : 'none';
 </script>
 
 <svg

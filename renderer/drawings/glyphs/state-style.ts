@@ -7,13 +7,13 @@ export interface StateStyle {
 
 const STATE_STYLES: Readonly<Record<string, StateStyle>> = {
   Empty: { colour: 'text-3', shape: 'ring' },
-  Ongoing: { colour: 'v-open', shape: 'dashed' },
-  PrepareCommit: { colour: 'v-committed', shape: 'outlined' },
-  CompleteCommit: { colour: 'v-committed', shape: 'filled' },
-  PrepareAbort: { colour: 'v-aborted', shape: 'outlined' },
-  CompleteAbort: { colour: 'v-aborted', shape: 'slashed' },
-  PrepareEpochFence: { colour: 'v-rejected', shape: 'dotted' },
-  Dead: { colour: 's-dead', shape: 'dash' },
+  Ongoing: { colour: 'status-open', shape: 'dashed' },
+  PrepareCommit: { colour: 'status-committed', shape: 'outlined' },
+  CompleteCommit: { colour: 'status-committed', shape: 'filled' },
+  PrepareAbort: { colour: 'status-aborted', shape: 'outlined' },
+  CompleteAbort: { colour: 'status-aborted', shape: 'slashed' },
+  PrepareEpochFence: { colour: 'status-rejected', shape: 'dotted' },
+  Dead: { colour: 'process-dead', shape: 'dash' },
 };
 
 const UNKNOWN: StateStyle = { colour: 'text-3', shape: 'dash' };

@@ -121,7 +121,7 @@
       <!-- biome-ignore lint/a11y/useKeyWithClickEvents: keys are handled by the list, which has the focus -->
       <div
         id="{id}-{index}"
-        class={['field', { lit: index === lit, deciding: field.isDeciding }]}
+        class={['field', { highlighted: index === lit, important: field.isDeciding }]}
         role="option"
         tabindex="-1"
         aria-selected={index === chosen}
@@ -207,7 +207,7 @@
   .value {
     color: var(--text-1);
   }
-  .deciding .name {
+  .important .name {
     color: var(--text-1);
     font-weight: var(--fw-medium);
   }
@@ -223,12 +223,12 @@
   [data-tint="4"] {
     border-left-color: var(--byte-4);
   }
-  .lit {
-    border-left-color: var(--chalk);
-    background: var(--chalk-wash);
+  .highlighted {
+    border-left-color: var(--accent);
+    background: var(--accent-tint);
   }
-  .lit .name {
-    color: var(--chalk);
+  .highlighted .name {
+    color: var(--accent);
   }
   .field[aria-selected="true"] .name {
     font-weight: var(--fw-strong);

@@ -161,20 +161,20 @@
     background: var(--byte-4);
   }
   .bytes .broken {
-    background: repeating-linear-gradient(45deg, var(--v-aborted-wash) 0 3px, transparent 3px 6px);
-    color: var(--v-aborted);
+    background: repeating-linear-gradient(45deg, var(--status-aborted-tint) 0 3px, transparent 3px 6px);
+    color: var(--status-aborted);
   }
   .bytes .first {
-    box-shadow: inset 0 0 0 1.5px var(--v-aborted);
+    box-shadow: inset 0 0 0 1.5px var(--status-aborted);
   }
   .bytes .on {
-    background: var(--chalk);
-    color: var(--chalk-ink);
+    background: var(--accent);
+    color: var(--accent-text);
     font-weight: var(--fw-strong);
   }
   .bytes .broken.on {
-    background: var(--v-aborted);
-    color: var(--v-on);
+    background: var(--status-aborted);
+    color: var(--status-on);
   }
   .hex:focus-visible .cursor {
     outline: 2px solid var(--text-1);
@@ -186,7 +186,7 @@
     color: var(--text-3);
   }
   .text .on {
-    color: var(--chalk);
+    color: var(--accent);
     font-weight: var(--fw-strong);
   }
   @container (max-width: 900px) {

@@ -227,7 +227,7 @@
   );
 </script>
 
-<div class="ruler" bind:clientWidth={width}>
+<div class="hex-view" bind:clientWidth={width}>
   <div class="panes">
     <HexPane
       bind:this={hexPane}
@@ -281,7 +281,7 @@
 </div>
 
 <style>
-  .ruler {
+  .hex-view {
     display: flex;
     flex: 1;
     flex-direction: column;

@@ -33,7 +33,7 @@
 </script>
 
 <div class="description">
-  <div class="words" aria-live="polite">
+  <div class="message" aria-live="polite">
     {#if field}
       <span class="mono"><b>{field.name}</b> = {field.value}</span>
       <p>
@@ -75,7 +75,7 @@
     color: var(--text-2);
     font-size: var(--fs-read);
   }
-  .words {
+  .message {
     display: flex;
     flex: 1;
     gap: 2px 18px;
@@ -91,7 +91,7 @@
     overflow-wrap: anywhere;
   }
   b {
-    color: var(--chalk);
+    color: var(--accent);
     font-weight: var(--fw-strong);
   }
   p {
@@ -104,7 +104,7 @@
     font: var(--fs-dense) / var(--lh-base) var(--font-mono);
   }
   .stopped {
-    color: var(--v-aborted);
+    color: var(--status-aborted);
   }
   .part:empty {
     display: none;
@@ -116,7 +116,7 @@
     font-size: var(--fs-base);
   }
   @container (max-width: 660px) {
-    .words {
+    .message {
       flex-direction: column;
     }
     .mono {

@@ -41,7 +41,7 @@
       <g><Marks marks={group.marks} {hatchId} /></g>
     {/each}
     {#each part.blocks as block (block.key)}
-      <g {@attach motion.getAttachment(block.kind === 'post' ? 'drive' : 'land', block.batch.baseOffset)}>
+      <g {@attach motion.getAttachment(block.kind === 'marker' ? 'drive' : 'land', block.batch.baseOffset)}>
         <Marks marks={block.marks} {hatchId} />
       </g>
     {/each}

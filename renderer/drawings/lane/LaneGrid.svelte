@@ -128,16 +128,16 @@
     cursor: pointer;
   }
   .cell:hover {
-    outline: 1px solid var(--chalk);
+    outline: 1px solid var(--accent);
     outline-offset: -1px;
   }
   .cell:focus-visible {
     z-index: 1;
-    outline: 2px solid var(--chalk);
+    outline: 2px solid var(--accent);
     outline-offset: 1px;
   }
   .selected {
-    box-shadow: inset 0 0 0 2.4px var(--chalk);
+    box-shadow: inset 0 0 0 2.4px var(--accent);
   }
   .marker.selected {
     box-shadow: none;
@@ -149,7 +149,7 @@
     bottom: -5px;
     left: 2px;
     height: 2px;
-    background: var(--chalk);
+    background: var(--accent);
     content: "";
   }
   .marker.linked::after,

@@ -14,7 +14,7 @@ const ANIMATIONS: Readonly<
   },
   drive: {
     duration: '--ms-3',
-    easing: '--ease-drive',
+    easing: '--ease-overshoot',
     frames: [{ opacity: 0, transform: 'translateY(-22px)' }, {}],
   },
   reject: {

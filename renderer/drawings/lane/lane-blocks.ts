@@ -149,7 +149,7 @@ function createBlocks(
     const x = run[0]?.x ?? 0;
     const bounds = { key: String(batch.baseOffset), x, width: run.length * context.cellWidth };
     const group = createLazyGroup(bounds, () => drawMarker(context, x, batch));
-    return [Object.assign(group, { kind: 'post' as const, batch })];
+    return [Object.assign(group, { kind: 'marker' as const, batch })];
   }
   const blocks: LaneBlock[] = [];
   for (let from = 0; from < run.length; from += PART_CELLS) {
@@ -211,7 +211,7 @@ function drawMarker(context: LaneContext, x: number, batch: LaneBlock['batch']):
   const top = geometry.railY - 13;
   const end = geometry.blockY + geometry.blockHeight + 4;
   const isCommit = batch.marker?.type === 'COMMIT';
-  const colour = isCommit ? 'v-committed' : 'v-aborted';
+  const colour = isCommit ? 'status-committed' : 'status-aborted';
   const marks = isCommit
     ? drawCommitMarker(left, top, end, geometry.railY)
     : drawAbortMarker(left, top, end, geometry.railY);
@@ -242,8 +242,8 @@ function drawMarker(context: LaneContext, x: number, batch: LaneBlock['batch']):
 /** Draws a COMMIT marker: a filled bar with a pointed, coloured tip. */
 function drawCommitMarker(x: number, top: number, end: number, railY: number): Mark[] {
   return [
-    { kind: 'path', d: `M${x} ${end}V${top + 10}l7.5-10 7.5 10V${end}z`, fill: 'post' },
-    { kind: 'path', d: `M${x} ${top + 10}l7.5-10 7.5 10v4h-15z`, fill: 'v-committed' },
+    { kind: 'path', d: `M${x} ${end}V${top + 10}l7.5-10 7.5 10V${end}z`, fill: 'brand' },
+    { kind: 'path', d: `M${x} ${top + 10}l7.5-10 7.5 10v4h-15z`, fill: 'status-committed' },
     { kind: 'path', d: createCirclePath(x + 7.5, railY + 4, 1.3), fill: 'bg-2' },
   ];
 }
@@ -255,13 +255,13 @@ function drawAbortMarker(x: number, top: number, end: number, railY: number): Ma
       kind: 'path',
       d: `M${x + 0.8} ${end}V${top + 5}l4-2 2.5 3 3-4 2.9 2V${end}z`,
       fill: 'bg-2',
-      stroke: 'post',
+      stroke: 'brand',
       width: 1.6,
     },
     {
       kind: 'path',
       d: `M${x - 3.5} ${railY - 2}l21 13M${x + 17.5} ${railY - 2}l-21 13`,
-      stroke: 'v-aborted',
+      stroke: 'status-aborted',
       width: 2.6,
       hasRoundCaps: true,
     },

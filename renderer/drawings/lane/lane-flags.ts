@@ -64,7 +64,7 @@ function drawFlag(
     x2: 0,
     y1: y,
     y2: bottom,
-    stroke: plan.isPennant ? 'f-lso' : 'f-leo',
+    stroke: plan.isPennant ? 'offset-lso' : 'offset-leo',
     width: plan.isPennant ? 1.8 : 1.2,
     ...(plan.isPennant ? {} : { dash: '1 3' }),
     hasRoundCaps: true,
@@ -73,7 +73,7 @@ function drawFlag(
     ? {
         kind: 'path',
         d: `M0 ${y}h${toward * w}l${-toward * 5} 7.5 ${toward * 5} 7.5h${-toward * w}z`,
-        fill: 'f-lso',
+        fill: 'offset-lso',
       }
     : { kind: 'path', d: `M0 ${y + 0.5}h${toward * w}v${HEIGHT - 1}h${-toward * w}z`, fill: 'bg-4' };
   return [
@@ -84,7 +84,7 @@ function drawFlag(
       x: fliesLeft ? 6 - w : 6,
       y: y + 11,
       text: formatLabel(plan),
-      fill: plan.isPennant ? 'v-on' : 'text-1',
+      fill: plan.isPennant ? 'status-on' : 'text-1',
       ...STYLE,
     },
   ];

@@ -64,8 +64,7 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
   const rejectedWrites = options.rejectedWrites ?? lane.rejectedWrites;
   const geometry = LANE_GEOMETRY[size];
   const left = getLabelWidth(width) + measureLongCounts(lane);
-  const cells =
-    options.cellCount ?? countLaneCells(lane, { rejectedWrites, hasIncoming: incoming !== null });
+  const cells = options.cellCount ?? countLaneCells(lane, { rejectedWrites, hasIncoming: incoming !== null });
   const visible = Math.max(0, width - left);
   const cellWidth = Math.max(4, options.cellWidth ?? fitCellWidth({ trackWidth: visible, cells }));
   const columns = new LaneColumns(lane.batches, lane, cellWidth);
@@ -82,7 +81,9 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
     incoming,
     t,
   };
-  const consumersBottom = hasConsumers ? geometry.consumerY[1] + geometry.consumerHeight : geometry.offsetY + 4;
+  const consumersBottom = hasConsumers
+    ? geometry.consumerY[1] + geometry.consumerHeight
+    : geometry.offsetY + 4;
   const tabs = drawSegmentTabs(context, consumersBottom + 2);
   const { blocks, gaps } = layoutBlocks(context);
   const base = hasConsumers ? geometry.height : geometry.offsetY + 8;
@@ -206,7 +207,7 @@ function drawBackground(context: LaneContext): Mark[] {
       y: geometry.railY - 3,
       w: columns.getX(lane.logEndOffset) - x + 1,
       h: end - geometry.railY + 3,
-      fill: 'v-open-wash',
+      fill: 'status-open-tint',
       opacity: 0.75,
     });
   }

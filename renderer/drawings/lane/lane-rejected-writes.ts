@@ -46,10 +46,10 @@ export function drawBarrier(context: LaneContext): Mark[] {
       (dx): Mark => ({
         kind: 'path',
         d: `M${x + dx} ${end}V${railY - 4}l3-5 3 5V${end}z`,
-        fill: 'v-rejected',
+        fill: 'status-rejected',
       }),
     ),
-    { kind: 'path', d: rails, stroke: 'v-rejected', width: 3 },
+    { kind: 'path', d: rails, stroke: 'status-rejected', width: 3 },
     { kind: 'path', d: rails, stroke: 'bg-2', width: 0.8 },
   ];
 }
@@ -85,7 +85,7 @@ export function drawRejectedWrite(context: LaneContext): MarkGroup[] {
     y: geometry.blockY - 6,
     text: label,
     ...style,
-    fill: 'v-rejected',
+    fill: 'status-rejected',
   });
   return [
     { key: `r${newest.id}`, marks, x: box.x, width: box.width },
@@ -109,7 +109,9 @@ function drawCaption(context: LaneContext): Mark[] {
   ];
   const fits = (line: string): boolean => findFittingLabel([line], trackWidth - x, style) === line;
   const [text = String(code), wrapped] = layouts.find((lines) => lines.every(fits)) ?? [];
-  const marks: Mark[] = [{ kind: 'text', x, y: geometry.offsetY + 1, text, fill: 'v-rejected', ...style }];
+  const marks: Mark[] = [
+    { kind: 'text', x, y: geometry.offsetY + 1, text, fill: 'status-rejected', ...style },
+  ];
   if (!context.hasConsumers) return marks;
   const notes = [
     t('lane.notAppended'),
@@ -120,7 +122,7 @@ function drawCaption(context: LaneContext): Mark[] {
     const y = geometry.consumerY[index as 0 | 1] + geometry.consumerHeight / 2 + 4.5;
     const rowStyle =
       row === wrapped
-        ? ({ ...style, fill: 'v-rejected' } as const)
+        ? ({ ...style, fill: 'status-rejected' } as const)
         : ({ size: SMALL, fill: 'text-3' } as const);
     marks.push({ kind: 'text', x, y, text: row, ...rowStyle });
   });

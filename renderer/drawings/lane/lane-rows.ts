@@ -106,7 +106,7 @@ function drawDelivered(context: LaneContext, { column, y }: ConsumerCell): Mark[
   const w = Math.max(1, cellWidth - 5);
   const x = column.x + 1;
   const middle = y + geometry.consumerHeight / 2;
-  const fill = isUncertain ? `v-${status}-wash` : 'bg-4';
+  const fill = isUncertain ? `status-${status}-tint` : 'bg-4';
   const marks: Mark[] = [{ kind: 'rect', x, y, w, h: geometry.consumerHeight, radius: 2, fill }];
   if (cellWidth < CELL_WIDTH_MIN) return marks;
   const key = column.record?.key ?? column.record?.value ?? '';
@@ -117,7 +117,7 @@ function drawDelivered(context: LaneContext, { column, y }: ConsumerCell): Mark[
     y: middle + 3.7,
     text: fitText(key, w - (hasGlyph ? 21 : 9), { size: SMALL }),
     size: SMALL,
-    fill: isUncertain ? `v-${status}` : 'text-1',
+    fill: isUncertain ? `status-${status}` : 'text-1',
   });
   if (hasGlyph) marks.push({ kind: 'glyph', name: status, x: x + w - 13, y: middle - 4.5, size: 9 });
   return marks;
@@ -134,7 +134,7 @@ function drawSkipped(context: LaneContext, { column, y, isFirst }: ConsumerCell)
       x2: x + w - 2,
       y1: middle,
       y2: middle,
-      stroke: 'v-aborted',
+      stroke: 'status-aborted',
       width: 1.2,
       dash: '2 3',
     },
@@ -151,7 +151,7 @@ function drawSkipped(context: LaneContext, { column, y, isFirst }: ConsumerCell)
         h: context.geometry.consumerHeight - 2,
         fill: 'bg-2',
       },
-      { kind: 'text', x: column.x + 8, y: middle + 3.7, text, size: SMALL, fill: 'v-aborted' },
+      { kind: 'text', x: column.x + 8, y: middle + 3.7, text, size: SMALL, fill: 'status-aborted' },
     );
   }
   return marks;
@@ -174,7 +174,7 @@ function drawWaitingRange(
       h: geometry.consumerHeight - 2,
       radius: 2,
       fill: 'hatch-waiting',
-      stroke: 'v-open',
+      stroke: 'status-open',
       width: 1,
       dash: '3 3',
     },
@@ -192,7 +192,7 @@ function drawWaitingRange(
         h: geometry.consumerHeight - 4,
         fill: 'bg-2',
       },
-      { kind: 'text', x: x + 9, y: middle + 3.7, text, size: SMALL, fill: 'v-open' },
+      { kind: 'text', x: x + 9, y: middle + 3.7, text, size: SMALL, fill: 'status-open' },
     );
   }
   return { key: `wait${y}`, x, width: w, marks };

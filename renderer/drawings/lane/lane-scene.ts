@@ -38,7 +38,7 @@ export interface MarkGroup {
 }
 
 export interface LaneBlock extends MarkGroup {
-  readonly kind: 'batch' | 'post';
+  readonly kind: 'batch' | 'marker';
   readonly batch: BatchView;
 }
 

@@ -9,7 +9,7 @@ const RAIL_DISTANCE = 4.5;
 const RAISED_BY = 15;
 const LEVEL_STEP = 5;
 const OPEN_DASH = '5 4';
-const COLOURS = { open: 'v-open', committed: 'v-committed', aborted: 'v-aborted' } as const;
+const COLOURS = { open: 'status-open', committed: 'status-committed', aborted: 'status-aborted' } as const;
 const LABEL_STYLE = { size: 11.5, font: 'ui', weight: 500 } as const;
 
 /**
@@ -113,7 +113,7 @@ function drawSlashes(x1: number, x2: number, railY: number): Mark[] {
         x2: x + 3.5,
         y1: railY + 7,
         y2: railY - 3,
-        stroke: 'v-aborted',
+        stroke: 'status-aborted',
         width: 1.5,
       },
     ];

@@ -76,7 +76,11 @@
         <path
           d={shape.d}
           fill={shape.fill ? 'currentColor' : 'none'}
-          stroke={shape.stroke === 'ink' ? 'currentColor' : shape.stroke === 'cut' ? 'var(--v-on)' : 'none'}
+          stroke={shape.stroke === 'ink'
+            ? 'currentColor'
+            : shape.stroke === 'cut'
+              ? 'var(--status-on)'
+              : 'none'}
           stroke-width={shape.width}
           stroke-dasharray={shape.dash}
           stroke-linecap={shape.dash ? 'butt' : 'round'}

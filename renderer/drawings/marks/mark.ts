@@ -9,17 +9,24 @@ export type Paint = string;
 
 /** Hatch patterns that can be used as a `Paint`. */
 export const HATCHES = {
-  'hatch-aborted': { colour: 'v-aborted', spacing: 5, width: 1.6, opacity: 0.42, angle: -45, ground: null },
-  'hatch-waiting': { colour: 'v-open', spacing: 7, width: 1.2, opacity: 0.5, angle: 45, ground: null },
+  'hatch-aborted': {
+    colour: 'status-aborted',
+    spacing: 5,
+    width: 1.6,
+    opacity: 0.42,
+    angle: -45,
+    ground: null,
+  },
+  'hatch-waiting': { colour: 'status-open', spacing: 7, width: 1.2, opacity: 0.5, angle: 45, ground: null },
   'hatch-paused': {
-    colour: 's-paused',
+    colour: 'process-paused',
     spacing: 6,
     width: 2.4,
     opacity: 1,
     angle: 45,
-    ground: 's-paused-wash',
+    ground: 'process-paused-tint',
   },
-  'hatch-broken': { colour: 'v-aborted', spacing: 6, width: 2, opacity: 0.6, angle: 45, ground: null },
+  'hatch-broken': { colour: 'status-aborted', spacing: 6, width: 2, opacity: 0.6, angle: 45, ground: null },
 } as const;
 
 export type HatchName = keyof typeof HATCHES;

@@ -144,7 +144,7 @@ function paintGlyph(
       context.fill(path);
     }
     if (shape.stroke) {
-      context.strokeStyle = shape.stroke === 'ink' ? ink : palette.resolveToken('v-on');
+      context.strokeStyle = shape.stroke === 'ink' ? ink : palette.resolveToken('status-on');
       context.lineWidth = shape.width ?? 1;
       context.lineCap = shape.dash === undefined ? 'round' : 'butt';
       context.setLineDash(shape.dash === undefined ? [] : shape.dash.split(' ').map(Number));

@@ -77,7 +77,7 @@
     text-wrap: pretty;
   }
   .first h1 {
-    font-size: var(--fs-stage);
+    font-size: var(--fs-display);
     line-height: 1.2;
     letter-spacing: -0.02em;
   }

@@ -76,7 +76,7 @@
     left: 0;
   }
   line.done {
-    stroke: var(--post);
+    stroke: var(--brand);
     stroke-width: 2;
   }
   .ahead {
@@ -131,7 +131,7 @@
     cursor: default;
   }
   .marker {
-    fill: var(--post);
+    fill: var(--brand);
   }
   .outline {
     fill: var(--bg-1);
@@ -140,7 +140,7 @@
   }
   .check {
     fill: none;
-    stroke: var(--post-ink);
+    stroke: var(--brand-text);
     stroke-width: 1.7;
     stroke-linecap: round;
     stroke-linejoin: round;
@@ -151,6 +151,6 @@
     text-anchor: middle;
   }
   .current text {
-    fill: var(--post-ink);
+    fill: var(--brand-text);
   }
 </style>

@@ -78,7 +78,7 @@
     background: var(--bg-2);
   }
   .rejected {
-    border-color: var(--v-aborted);
+    border-color: var(--status-aborted);
   }
   h2 {
     display: flex;
@@ -88,7 +88,7 @@
     font-weight: var(--fw-strong);
   }
   code {
-    color: var(--v-aborted);
+    color: var(--status-aborted);
     font-size: var(--fs-dense);
     overflow-wrap: anywhere;
     user-select: text;
@@ -112,7 +112,7 @@
     padding: 0;
     border: 0;
     background: none;
-    color: var(--chalk);
+    color: var(--accent);
     cursor: pointer;
   }
 </style>

@@ -40,11 +40,7 @@
 
 <p class="about">{text.t(`experiments.about.${experiment}`)}</p>
 {#if failure}
-  <ErrorBlock
-    isBar
-    title={text.t('experiments.failed')}
-    machineText={text.format(failure.reason)}
-  />
+  <ErrorBlock isBar title={text.t('experiments.failed')} machineText={text.format(failure.reason)} />
 {/if}
 {#if running}
   <div class="running" role="status">
@@ -67,7 +63,7 @@
   </div>
   {#if result.experiment === 'idempotence'}
     {@const { costPercent: cost, cpuPercent: cpu } = result.result}
-    <p class="verdict">
+    <p class="result">
       {text.t('experiments.idempotenceCost', {
         median: cost.median.toFixed(1),
         min: cost.min.toFixed(1),
@@ -79,7 +75,7 @@
   {/if}
   {#if result.experiment === 'partitioner'}
     {@const { p50LowerPercent: p50, cpuLowerPercent: cpu } = result.result.race}
-    <p class="verdict">
+    <p class="result">
       {text.t('experiments.partitionerResult', {
         sticky: formatPercent(p50['sticky']),
         builtIn: formatPercent(p50['builtIn']),
@@ -106,14 +102,14 @@
 
 <style>
   .about,
-  .verdict {
+  .result {
     flex: none;
     color: var(--text-2);
     font-size: var(--fs-read);
     line-height: var(--lh-read);
     text-wrap: pretty;
   }
-  .verdict {
+  .result {
     color: var(--text-1);
   }
   .running {

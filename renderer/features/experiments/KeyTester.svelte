@@ -203,7 +203,7 @@
     white-space: pre;
   }
   .moved {
-    color: var(--v-open);
+    color: var(--status-open);
   }
   .other {
     text-decoration: underline dotted;

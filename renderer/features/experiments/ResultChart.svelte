@@ -41,7 +41,7 @@
             height={BAR_HEIGHT - 4}
             width="{toPercent(spread.median)}%"
             rx="2"
-            style:fill="var(--d-{(i % HUES) + 1})"
+            style:fill="var(--series-{(i % HUES) + 1})"
           />
           <line
             x1="{toPercent(spread.min)}%"

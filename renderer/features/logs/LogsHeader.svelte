@@ -79,6 +79,6 @@
     font-weight: var(--fw-medium);
   }
   .lso {
-    color: var(--f-lso);
+    color: var(--offset-lso);
   }
 </style>

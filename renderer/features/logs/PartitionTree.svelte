@@ -112,8 +112,8 @@
     background: var(--bg-3);
   }
   [aria-current="true"] {
-    background: var(--chalk-wash);
-    box-shadow: inset 2px 0 0 var(--chalk);
+    background: var(--accent-tint);
+    box-shadow: inset 2px 0 0 var(--accent);
   }
   .end {
     color: var(--text-3);

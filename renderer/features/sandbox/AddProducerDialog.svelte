@@ -118,7 +118,7 @@
       <small>{text.t('producer.moreHint')}</small>
     </label>
   </div>
-  <div class={['verdict', { bad: isRejected }]} aria-live="polite">
+  <div class={['result', { bad: isRejected }]} aria-live="polite">
     {#if form.canStart}
       <p><Glyph name="holds" /> {text.t('producer.ok')}</p>
     {:else if isRejected}
@@ -177,7 +177,7 @@
     color: var(--text-3);
     font-size: var(--fs-micro);
   }
-  .verdict {
+  .result {
     display: flex;
     flex-direction: column;
     gap: 6px;
@@ -189,7 +189,7 @@
     background: var(--bg-well);
   }
   .bad {
-    border-color: var(--v-aborted);
+    border-color: var(--status-aborted);
   }
   strong {
     font-weight: var(--fw-medium);

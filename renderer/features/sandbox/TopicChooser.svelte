@@ -42,6 +42,6 @@
   input {
     width: 16px;
     height: 16px;
-    accent-color: var(--chalk);
+    accent-color: var(--accent);
   }
 </style>

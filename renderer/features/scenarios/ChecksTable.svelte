@@ -123,7 +123,7 @@
     padding: 0;
     border: 0;
     background: none;
-    color: var(--chalk);
+    color: var(--accent);
     cursor: pointer;
     white-space: nowrap;
   }

@@ -84,8 +84,8 @@
     background: var(--bg-3);
   }
   .selected {
-    border-left-color: var(--chalk);
-    background: var(--chalk-wash);
+    border-left-color: var(--accent);
+    background: var(--accent-tint);
   }
   .id {
     flex: none;

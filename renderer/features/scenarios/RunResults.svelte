@@ -53,7 +53,7 @@
     padding: 0;
     border: 0;
     background: none;
-    color: var(--chalk);
+    color: var(--accent);
     cursor: pointer;
   }
   button:hover {

@@ -29,7 +29,7 @@
   {#each run.steps as step, i (step.id)}
     <li class={step.state} aria-current={step.state === 'running' ? 'step' : undefined}>
       <i aria-hidden="true"></i>
-      <div class="words">
+      <div class="message">
         {#if isPredicting && step.state === 'waiting'}
           <b>{text.t('scenarios.hiddenStep', { step: i + 1 })}</b>
         {:else}
@@ -73,10 +73,10 @@
   }
   .done i,
   .running i {
-    background: var(--post);
+    background: var(--brand);
   }
   .failed i {
-    background: var(--o-fails);
+    background: var(--result-fails);
   }
   li:not(:last-child)::before {
     position: absolute;
@@ -89,9 +89,9 @@
     content: "";
   }
   .done:not(:last-child)::before {
-    border-color: var(--post);
+    border-color: var(--brand);
   }
-  .words {
+  .message {
     display: flex;
     flex-direction: column;
     gap: 2px;

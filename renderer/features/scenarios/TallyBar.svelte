@@ -45,13 +45,13 @@
     transition: flex-grow var(--ms-2);
   }
   .holds {
-    background: var(--o-holds);
+    background: var(--result-holds);
   }
   .depends {
-    background: repeating-linear-gradient(90deg, var(--o-depends) 0 5px, transparent 5px 8px);
+    background: repeating-linear-gradient(90deg, var(--result-depends) 0 5px, transparent 5px 8px);
   }
   .fails {
-    background: var(--o-fails);
+    background: var(--result-fails);
   }
   .observed {
     background: var(--text-2);

@@ -240,7 +240,7 @@
     border: 0;
     border-radius: var(--r-1);
     background: none;
-    color: var(--chalk);
+    color: var(--accent);
     font: 11px / 1 var(--font-mono);
     cursor: pointer;
   }
@@ -259,25 +259,25 @@
     pointer-events: none;
   }
   .hovered {
-    outline: 1px solid var(--chalk);
+    outline: 1px solid var(--accent);
   }
   .selected {
-    outline: 1.5px solid var(--chalk);
+    outline: 1.5px solid var(--accent);
   }
   .span {
     position: absolute;
     top: 0;
     bottom: 0;
-    border-inline: 1px solid var(--chalk);
-    background: var(--chalk-wash);
+    border-inline: 1px solid var(--accent);
+    background: var(--accent-tint);
     pointer-events: none;
   }
   line {
-    stroke: var(--chalk);
+    stroke: var(--accent);
     stroke-width: 1.5;
   }
   .now path {
-    fill: var(--chalk);
+    fill: var(--accent);
   }
   .edge {
     position: absolute;

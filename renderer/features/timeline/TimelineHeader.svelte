@@ -70,7 +70,7 @@
 <header>
   <h2>{text.t('timeline.name')}</h2>
   {#if isLookingBack}
-    <span class="time looking">{text.t('timeline.viewing', { time })}</span>
+    <span class="time past">{text.t('timeline.viewing', { time })}</span>
     {#if onBackToNow}
       <button type="button" class="link" onclick={onBackToNow}>{text.t('timeline.backToNow')}</button>
     {/if}
@@ -80,7 +80,7 @@
   {#if isFolded}
     <div class="strip" bind:clientWidth={stripWidth}>
       <svg width={stripWidth} height="20" aria-hidden="true">
-        <line class="ground" x1="0" x2={stripWidth} y1="10" y2="10" />
+        <line class="baseline" x1="0" x2={stripWidth} y1="10" y2="10" />
         {#each strip as path (path.colour)}
           <path d={path.d} stroke="var(--{path.colour})" />
         {/each}
@@ -157,15 +157,15 @@
     font: var(--fs-micro) var(--font-mono);
     white-space: nowrap;
   }
-  .looking {
-    color: var(--chalk);
+  .past {
+    color: var(--accent);
   }
   .link {
     min-height: var(--hit-min);
     padding: 0 4px;
     border: 0;
     background: none;
-    color: var(--chalk);
+    color: var(--accent);
     white-space: nowrap;
     cursor: pointer;
   }
@@ -197,11 +197,11 @@
     fill: none;
     stroke-width: 1.5;
   }
-  .ground {
+  .baseline {
     stroke: var(--line-strong);
   }
   .now {
-    stroke: var(--chalk);
+    stroke: var(--accent);
     stroke-width: 1.5;
   }
 </style>

@@ -59,7 +59,7 @@
 
 <style>
   .list {
-    --table-ground: var(--bg-0);
+    --table-background: var(--bg-0);
     display: flex;
     flex: 1;
     min-height: 0;

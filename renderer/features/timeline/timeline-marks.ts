@@ -73,9 +73,9 @@ function drawProcess(spans: readonly StateSpan<string, ProcessItem>[], context: 
     if (span.state === 'dead') {
       marks.push({ kind: 'glyph', name: 'dead', x: a - 1, y: y - 5, size: 10 });
     } else if (span.state === 'running') {
-      marks.push({ kind: 'rect', x: a, y: y - 3, w, h: 6, radius: 1.5, fill: 's-running' });
+      marks.push({ kind: 'rect', x: a, y: y - 3, w, h: 6, radius: 1.5, fill: 'process-running' });
     } else if (span.state === 'starting') {
-      marks.push({ kind: 'line', x1: a, x2: b, y1: y, y2: y, stroke: 's-dead', width: 2, dash: '3 3' });
+      marks.push({ kind: 'line', x1: a, x2: b, y1: y, y2: y, stroke: 'process-dead', width: 2, dash: '3 3' });
     } else if (span.state === 'frozen') {
       marks.push(...drawPausedSpan(span, { a, w }, context));
     } else if (span.state === 'fenced') {
@@ -87,10 +87,10 @@ function drawProcess(spans: readonly StateSpan<string, ProcessItem>[], context: 
           w: Math.max(3, w),
           h: 6,
           radius: 1.5,
-          stroke: 's-fenced',
+          stroke: 'process-fenced',
           width: 1.3,
         },
-        { kind: 'line', x1: a, x2: a, y1: y - 7, y2: y + 7, stroke: 's-fenced', width: 2 },
+        { kind: 'line', x1: a, x2: a, y1: y - 7, y2: y + 7, stroke: 'process-fenced', width: 2 },
       );
     }
   }
@@ -106,7 +106,7 @@ function drawPausedSpan(
   const { y } = context;
   const marks: Mark[] = [{ kind: 'rect', x: a, y: y - 5, w, h: 10, radius: 1.5, fill: 'hatch-paused' }];
   for (const x of span.toMs === null ? [a] : [a, a + w]) {
-    marks.push({ kind: 'line', x1: x, x2: x, y1: y - 7, y2: y + 7, stroke: 's-paused', width: 2 });
+    marks.push({ kind: 'line', x1: x, x2: x, y1: y - 7, y2: y + 7, stroke: 'process-paused', width: 2 });
   }
   const seconds = formatSeconds((span.toMs ?? context.nowMs) - span.fromMs);
   const text = context.t('timeline.paused', { seconds });
@@ -115,7 +115,7 @@ function drawPausedSpan(
     const centre = a + w / 2;
     marks.push(
       { kind: 'rect', x: centre - textW / 2, y: y - 6, w: textW, h: 12, radius: 2, fill: 'bg-0' },
-      { kind: 'text', x: centre, y: y + 3.5, text, size: SMALL, fill: 's-paused', anchor: 'middle' },
+      { kind: 'text', x: centre, y: y + 3.5, text, size: SMALL, fill: 'process-paused', anchor: 'middle' },
     );
   }
   return marks;

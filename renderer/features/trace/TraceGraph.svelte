@@ -119,7 +119,7 @@
     {/each}
   </div>
   <fieldset
-    class="picture"
+    class="diagram"
     aria-label={text.t('traceView.facts')}
     style:width="{layout.width}px"
     style:height="{layout.height}px"
@@ -136,7 +136,7 @@
         </text>
       {/each}
       {#each layout.lines as line (line.id)}
-        <path class={['line', { lit: isHighlighted(line) }]} d={line.d} />
+        <path class={['line', { highlighted: isHighlighted(line) }]} d={line.d} />
       {/each}
     </svg>
     {#each layout.boxes as { node, x, y, width: boxWidth, height } (node.id)}
@@ -172,7 +172,7 @@
         onkeydown={(event) => void onKeyDown(event, node)}
       >
         <Glyph name={getNodeGlyph(node, view.outcome)} size={12} />
-        <span class="words">
+        <span class="message">
           <b>{head}{node.count > 1 ? ` ${text.t('traceView.times', { count: node.count })}` : ''}</b>
           <span>{rest.replaceAll(/(?<=[a-z])_/g, BREAKABLE)}</span>
         </span>
@@ -209,7 +209,7 @@
     line-height: var(--lh-base);
     overflow-wrap: anywhere;
   }
-  .picture {
+  .diagram {
     position: relative;
     margin: 0;
     padding: 0;
@@ -235,8 +235,8 @@
   .line {
     stroke: var(--line-control);
   }
-  .lit {
-    stroke: var(--chalk);
+  .highlighted {
+    stroke: var(--accent);
     stroke-width: 2;
   }
   time {
@@ -277,29 +277,29 @@
     background: var(--bg-4);
   }
   .rejected {
-    border-color: var(--v-rejected);
+    border-color: var(--status-rejected);
   }
   .rejected b {
-    color: var(--v-rejected);
+    color: var(--status-rejected);
   }
   .related {
-    border-color: var(--chalk-line);
+    border-color: var(--accent-line);
   }
   .origin {
-    border-color: var(--chalk);
+    border-color: var(--accent);
   }
   .selected {
-    border-color: var(--chalk);
-    box-shadow: 0 0 0 1px var(--chalk);
+    border-color: var(--accent);
+    box-shadow: 0 0 0 1px var(--accent);
   }
-  .words {
+  .message {
     min-width: 0;
     font-family: var(--font-mono);
     font-size: var(--fs-micro);
     /* A smaller value clips descenders and underscores. */
     line-height: 1.32;
   }
-  .words span {
+  .message span {
     display: -webkit-box;
     overflow: hidden;
     color: var(--text-2);

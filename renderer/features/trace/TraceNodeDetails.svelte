@@ -145,7 +145,7 @@
         onChange={(index) => (chosen = Number(index))}
       />
       {#if shown}
-        <div class="ruler">
+        <div class="hex-view">
           <HexView bytes={shown} describeField={(field: ByteField) => formatFieldDescription(field, text)} />
         </div>
       {/if}
@@ -173,7 +173,7 @@
     padding: 0;
     border: 0;
     background: none;
-    color: var(--chalk);
+    color: var(--accent);
     line-height: var(--lh-base);
     text-align: left;
     cursor: pointer;
@@ -182,7 +182,7 @@
     text-decoration: underline;
     text-underline-offset: 2px;
   }
-  .ruler {
+  .hex-view {
     display: flex;
     flex-direction: column;
     height: 420px;

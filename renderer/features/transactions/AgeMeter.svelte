@@ -22,6 +22,6 @@
     display: block;
     height: 100%;
     border-radius: 3px;
-    background: var(--v-open);
+    background: var(--status-open);
   }
 </style>

@@ -150,7 +150,7 @@
     border-color: var(--line-control);
   }
   button.selected {
-    border: 2px solid var(--chalk);
+    border: 2px solid var(--accent);
   }
   .epoch,
   .age,
@@ -160,7 +160,7 @@
   }
   .age {
     margin-left: auto;
-    color: var(--v-open);
+    color: var(--status-open);
     white-space: nowrap;
   }
 </style>

@@ -38,7 +38,7 @@
     justify-content: space-between;
   }
   span {
-    color: var(--v-open);
+    color: var(--status-open);
     font-size: var(--fs-dense);
     font-variant-numeric: tabular-nums;
   }

@@ -93,21 +93,21 @@
     color: var(--text-1);
   }
   .danger {
-    color: var(--v-aborted);
+    color: var(--status-aborted);
   }
   .primary {
     height: var(--h-control-lg);
     padding: 0 14px;
     gap: 10px;
     border-color: transparent;
-    background: var(--post);
-    color: var(--post-ink);
+    background: var(--brand);
+    color: var(--brand-text);
     font-weight: var(--fw-strong);
     font-size: var(--fs-read);
   }
   .primary:hover,
   .primary:active {
-    background: var(--post-hover);
+    background: var(--brand-hover);
     border-color: transparent;
   }
   .small {
@@ -137,9 +137,9 @@
     cursor: progress;
   }
   .button[aria-pressed="true"] {
-    border-color: var(--chalk);
-    color: var(--chalk);
-    background: var(--chalk-wash);
+    border-color: var(--accent);
+    color: var(--accent);
+    background: var(--accent-tint);
   }
   kbd {
     display: inline-flex;
@@ -157,8 +157,8 @@
     line-height: 1;
   }
   .primary kbd {
-    border-color: color-mix(in srgb, var(--post-ink) 40%, transparent);
+    border-color: color-mix(in srgb, var(--brand-text) 40%, transparent);
     background: transparent;
-    color: var(--post-ink);
+    color: var(--brand-text);
   }
 </style>

@@ -56,8 +56,8 @@
     color: var(--text-1);
   }
   .chip[aria-checked="true"] {
-    border-color: var(--chalk);
-    background: var(--chalk-wash);
-    color: var(--chalk);
+    border-color: var(--accent);
+    background: var(--accent-tint);
+    color: var(--accent);
   }
 </style>

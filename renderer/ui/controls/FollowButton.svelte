@@ -17,10 +17,10 @@
   button {
     height: 24px;
     padding: 0 10px;
-    border: 1px solid var(--chalk);
+    border: 1px solid var(--accent);
     border-radius: 12px;
     background: var(--bg-2);
-    color: var(--chalk);
+    color: var(--accent);
     font-size: var(--fs-dense);
     white-space: nowrap;
     cursor: pointer;

@@ -73,8 +73,8 @@
     cursor: default;
   }
   .icon-button[aria-pressed="true"] {
-    border-color: var(--chalk);
-    color: var(--chalk);
-    background: var(--chalk-wash);
+    border-color: var(--accent);
+    color: var(--accent);
+    background: var(--accent-tint);
   }
 </style>

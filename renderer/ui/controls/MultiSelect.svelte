@@ -87,6 +87,6 @@
     cursor: pointer;
   }
   input {
-    accent-color: var(--post);
+    accent-color: var(--brand);
   }
 </style>

@@ -64,8 +64,8 @@
     cursor: default;
   }
   [aria-pressed="true"] {
-    border-color: var(--chalk);
-    background: var(--chalk-wash);
+    border-color: var(--accent);
+    background: var(--accent-tint);
   }
   .key {
     border: 1px solid var(--line-strong);
@@ -77,11 +77,11 @@
     text-align: center;
   }
   .right {
-    border-color: var(--v-committed);
-    background: var(--v-committed-wash);
+    border-color: var(--status-committed);
+    background: var(--status-committed-tint);
   }
   .wrong {
-    border-color: var(--v-aborted);
-    background: var(--v-aborted-wash);
+    border-color: var(--status-aborted);
+    background: var(--status-aborted-tint);
   }
 </style>

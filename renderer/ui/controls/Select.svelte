@@ -128,10 +128,10 @@
     font-size: var(--fs-dense);
   }
   .invalid {
-    border-color: var(--v-aborted);
+    border-color: var(--status-aborted);
   }
   .error {
-    color: var(--v-aborted);
+    color: var(--status-aborted);
     font-size: var(--fs-dense);
   }
   .list {

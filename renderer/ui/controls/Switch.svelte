@@ -37,12 +37,12 @@
     content: "";
   }
   input:checked {
-    border-color: var(--post);
-    background: var(--post);
+    border-color: var(--brand);
+    background: var(--brand);
   }
   input:checked::after {
     left: 16px;
-    background: var(--post-ink);
+    background: var(--brand-text);
   }
   input:disabled {
     opacity: 0.5;

@@ -117,7 +117,7 @@
     border-color: var(--text-3);
   }
   .box:focus-within {
-    outline: 2px solid var(--chalk);
+    outline: 2px solid var(--accent);
     outline-offset: 1px;
   }
   input {
@@ -142,7 +142,7 @@
     opacity: 1;
   }
   .invalid {
-    border-color: var(--v-aborted);
+    border-color: var(--status-aborted);
   }
   .disabled {
     border-color: var(--line);
@@ -151,7 +151,7 @@
     color: var(--text-off);
   }
   .error {
-    color: var(--v-aborted);
+    color: var(--status-aborted);
     font-size: var(--fs-dense);
   }
   .hint {

@@ -44,7 +44,7 @@
   onfocusout={() => (isHeld = false)}
 >
   <span class="mark"><Glyph name={toast.glyph} size={14} /></span>
-  <div class="words">
+  <div class="message">
     <b>{content.title}</b>
     {#if content.text}
       <span>{content.text}</span>
@@ -72,7 +72,7 @@
   .mark {
     margin-top: 2px;
   }
-  .words {
+  .message {
     display: flex;
     flex: 1;
     flex-direction: column;
@@ -81,7 +81,7 @@
   b {
     font-weight: var(--fw-strong);
   }
-  .words span {
+  .message span {
     color: var(--text-2);
     font-size: var(--fs-dense);
     overflow-wrap: anywhere;
@@ -94,7 +94,7 @@
     cursor: pointer;
   }
   .action {
-    color: var(--chalk);
+    color: var(--accent);
   }
   .action:hover {
     text-decoration: underline;

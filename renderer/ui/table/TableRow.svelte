@@ -63,19 +63,19 @@
     cursor: pointer;
   }
   .linked td {
-    background: color-mix(in srgb, var(--chalk) 7%, transparent);
+    background: color-mix(in srgb, var(--accent) 7%, transparent);
   }
   .live:hover td {
     background: var(--bg-3);
   }
   .live.selected td {
-    background: var(--chalk-wash);
+    background: var(--accent-tint);
   }
   .selected td:first-child {
-    box-shadow: inset 2px 0 0 var(--chalk);
+    box-shadow: inset 2px 0 0 var(--accent);
   }
   tr:focus-visible {
-    outline: 2px solid var(--chalk);
+    outline: 2px solid var(--accent);
     outline-offset: -2px;
   }
 </style>

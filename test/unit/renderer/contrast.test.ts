@@ -66,48 +66,58 @@ interface ContrastPair {
   readonly ground: string;
   readonly least: number;
   /** Translucent overlay that is blended onto the background first. */
-  readonly wash?: string;
+  readonly tint?: string;
 }
 
 const BACKGROUNDS = ['bg-0', 'bg-1', 'bg-2', 'bg-3', 'bg-well'];
-const STATUS_TOKENS = ['v-plain', 'v-open', 'v-committed', 'v-aborted', 'v-rejected', 'v-duplicate'];
+const STATUS_TOKENS = [
+  'status-plain',
+  'status-open',
+  'status-committed',
+  'status-aborted',
+  'status-rejected',
+  'status-duplicate',
+];
 
 function listContrastPairs(): ContrastPair[] {
-  const text = (front: string, ground: string, wash?: string): ContrastPair => ({
+  const text = (front: string, ground: string, tint?: string): ContrastPair => ({
     front,
     ground,
     least: TEXT_MIN,
-    ...(wash === undefined ? {} : { wash }),
+    ...(tint === undefined ? {} : { tint }),
   });
   const edge = (front: string, ground: string): ContrastPair => ({ front, ground, least: EDGE_MIN });
   return [
     ...['text-1', 'text-2', 'text-3'].flatMap((front) => BACKGROUNDS.map((ground) => text(front, ground))),
     text('text-1', 'bg-4'),
     text('text-2', 'bg-4'),
-    text('post-ink', 'post'),
-    text('post-ink', 'post-hover'),
-    text('post', 'bg-0'),
-    edge('post', 'bg-1'),
-    edge('post', 'bg-2'),
-    edge('post-dim', 'bg-2'),
-    ...['bg-0', 'bg-1', 'bg-2'].map((ground) => text('chalk', ground)),
-    text('chalk-ink', 'chalk'),
-    ...['chalk', 'text-1', 'text-3'].map((front) => text(front, 'bg-2', 'chalk-wash')),
+    text('brand-text', 'brand'),
+    text('brand-text', 'brand-hover'),
+    text('brand', 'bg-0'),
+    edge('brand', 'bg-1'),
+    edge('brand', 'bg-2'),
+    edge('brand-dim', 'bg-2'),
+    ...['bg-0', 'bg-1', 'bg-2'].map((ground) => text('accent', ground)),
+    text('accent-text', 'accent'),
+    ...['accent', 'text-1', 'text-3'].map((front) => text(front, 'bg-2', 'accent-tint')),
     ...STATUS_TOKENS.flatMap((status) => [
       ...['bg-0', 'bg-1', 'bg-2', 'bg-well'].map((ground) => text(status, ground)),
-      text(status, 'bg-2', `${status}-wash`),
-      text(status, 'bg-1', `${status}-wash`),
-      text('text-1', 'bg-2', `${status}-wash`),
-      text('text-2', 'bg-2', `${status}-wash`),
-      text('v-on', status),
+      text(status, 'bg-2', `${status}-tint`),
+      text(status, 'bg-1', `${status}-tint`),
+      text('text-1', 'bg-2', `${status}-tint`),
+      text('text-2', 'bg-2', `${status}-tint`),
+      text('status-on', status),
     ]),
-    ...['s-paused', 's-fenced', 's-dead'].flatMap((state) => [
-      text(state, 'bg-2', `${state}-wash`),
+    ...['process-paused', 'process-fenced', 'process-dead'].flatMap((state) => [
+      text(state, 'bg-2', `${state}-tint`),
       text(state, 'bg-1'),
     ]),
-    ...['f-lso', 'f-hw', 'f-leo'].map((flag) => text(flag, 'bg-2')),
-    text('v-on', 'f-lso'),
-    ...[1, 2, 3, 4, 5, 6, 7, 8].flatMap((hue) => [edge(`d-${hue}`, 'bg-2'), edge(`d-${hue}`, 'bg-1')]),
+    ...['offset-lso', 'offset-hw', 'offset-leo'].map((flag) => text(flag, 'bg-2')),
+    text('status-on', 'offset-lso'),
+    ...[1, 2, 3, 4, 5, 6, 7, 8].flatMap((hue) => [
+      edge(`series-${hue}`, 'bg-2'),
+      edge(`series-${hue}`, 'bg-1'),
+    ]),
     edge('line-control', 'bg-2'),
     edge('line-control', 'bg-1'),
     ...[1, 2, 3, 4].flatMap((tint) => [
@@ -175,10 +185,10 @@ describe.each(THEMES)('the colour tokens of the $theme theme', ({ map, verdictDi
   };
 
   it.each(listContrastPairs())(
-    '$front on $ground $wash has a contrast of at least $least:1',
-    ({ front, ground, least, wash }) => {
+    '$front on $ground $tint has a contrast of at least $least:1',
+    ({ front, ground, least, tint }) => {
       const base = token(ground);
-      const under = wash === undefined ? base : blend(token(wash), base);
+      const under = tint === undefined ? base : blend(token(tint), base);
       expect(contrastRatio(token(front), under)).toBeGreaterThanOrEqual(least);
     },
   );
@@ -188,7 +198,7 @@ describe.each(THEMES)('the colour tokens of the $theme theme', ({ map, verdictDi
     (_, matrix) => {
       const statuses = STATUS_TOKENS.slice(0, 5).map((name) => simulateVision(token(name), matrix));
       expect(smallestDistance(statuses)).toBeGreaterThanOrEqual(verdictDistance);
-      const hues = [1, 2, 3, 4, 5, 6].map((hue) => simulateVision(token(`d-${hue}`), matrix));
+      const hues = [1, 2, 3, 4, 5, 6].map((hue) => simulateVision(token(`series-${hue}`), matrix));
       expect(smallestDistance(hues)).toBeGreaterThanOrEqual(8);
     },
   );

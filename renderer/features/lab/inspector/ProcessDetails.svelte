@@ -144,12 +144,12 @@
     color: var(--text-2);
   }
   .signal span {
-    color: var(--s-paused);
+    color: var(--process-paused);
   }
   .good :is(span, button) {
-    color: var(--v-committed);
+    color: var(--status-committed);
   }
   .rejected :is(span, button) {
-    color: var(--v-rejected);
+    color: var(--status-rejected);
   }
 </style>

@@ -26,6 +26,6 @@
   }
   .zombie,
   .fatal {
-    color: var(--v-rejected);
+    color: var(--status-rejected);
   }
 </style>

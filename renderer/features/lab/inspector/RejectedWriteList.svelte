@@ -46,6 +46,6 @@
     background: var(--bg-3);
   }
   span {
-    color: var(--v-rejected);
+    color: var(--status-rejected);
   }
 </style>

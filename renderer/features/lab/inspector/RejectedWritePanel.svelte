@@ -190,12 +190,12 @@
     color: var(--text-2);
   }
   .passed .dot {
-    background: color-mix(in srgb, var(--v-committed) 18%, var(--bg-2));
-    color: var(--v-committed);
+    background: color-mix(in srgb, var(--status-committed) 18%, var(--bg-2));
+    color: var(--status-committed);
   }
   .failed .dot {
-    background: color-mix(in srgb, var(--v-rejected) 22%, var(--bg-2));
-    color: var(--v-rejected);
+    background: color-mix(in srgb, var(--status-rejected) 22%, var(--bg-2));
+    color: var(--status-rejected);
   }
   b {
     color: var(--text-1);
@@ -209,6 +209,6 @@
     overflow-wrap: anywhere;
   }
   .failed code {
-    color: var(--v-rejected);
+    color: var(--status-rejected);
   }
 </style>

@@ -74,7 +74,7 @@
 
 {#snippet heading()}
   <span class="badge" aria-hidden="true">{label}</span>
-  <span class="who"><b title={process.name}>{process.name}</b><span>{identity}</span></span>
+  <span class="title"><b title={process.name}>{process.name}</b><span>{identity}</span></span>
 {/snippet}
 
 <section
@@ -192,19 +192,19 @@
     color: var(--bg-1);
     font: var(--fw-strong) 0.75rem / 1 var(--font-mono);
   }
-  .who {
+  .title {
     display: flex;
     flex-direction: column;
     min-width: 0;
     line-height: 1.15;
   }
-  .who b {
+  .title b {
     overflow: hidden;
     font-weight: var(--fw-strong);
     text-overflow: ellipsis;
     white-space: nowrap;
   }
-  .who span {
+  .title span {
     color: var(--text-3);
     font: var(--fs-micro) / 1.15 var(--font-mono);
     white-space: nowrap;
@@ -251,29 +251,29 @@
     color: var(--text-3);
   }
   .frozen {
-    border-color: color-mix(in srgb, var(--s-paused) 55%, var(--line));
+    border-color: color-mix(in srgb, var(--process-paused) 55%, var(--line));
   }
   .frozen header {
-    background: var(--s-paused-wash);
+    background: var(--process-paused-tint);
   }
   .frozen .badge {
-    background: var(--s-paused);
-    color: var(--v-on);
+    background: var(--process-paused);
+    color: var(--status-on);
   }
   .fenced {
-    border-color: color-mix(in srgb, var(--s-fenced) 60%, var(--line));
+    border-color: color-mix(in srgb, var(--process-fenced) 60%, var(--line));
   }
   .fenced .badge {
     background: none;
-    box-shadow: inset 0 0 0 1.8px var(--s-fenced);
-    color: var(--s-fenced);
+    box-shadow: inset 0 0 0 1.8px var(--process-fenced);
+    color: var(--process-fenced);
   }
   .dead .badge {
-    background: var(--s-dead);
+    background: var(--process-dead);
   }
   .selected {
-    border-color: var(--chalk);
-    box-shadow: 0 0 0 1px var(--chalk);
+    border-color: var(--accent);
+    box-shadow: 0 0 0 1px var(--accent);
   }
   button.identity:hover b {
     text-decoration: underline;

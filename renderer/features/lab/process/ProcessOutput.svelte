@@ -100,7 +100,7 @@
   .hatch {
     position: absolute;
     inset: 0;
-    background: repeating-linear-gradient(45deg, transparent 0 9px, var(--s-paused-wash) 9px 11px);
+    background: repeating-linear-gradient(45deg, transparent 0 9px, var(--process-paused-tint) 9px 11px);
     pointer-events: none;
   }
   .sweeps {
@@ -148,12 +148,12 @@
     text-underline-offset: 2px;
   }
   .good {
-    color: var(--v-committed);
+    color: var(--status-committed);
   }
   .rejected {
-    color: var(--v-rejected);
+    color: var(--status-rejected);
   }
   .signal {
-    color: var(--s-paused);
+    color: var(--process-paused);
   }
 </style>

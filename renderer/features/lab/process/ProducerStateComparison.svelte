@@ -16,7 +16,11 @@
   const isStale = $derived(hasEpochMismatch(process.clientState, process.coordinatorState));
 </script>
 
-{#snippet column(title: string, producerState: ProcessView['clientState'], classes: { readonly wrong: boolean })}
+{#snippet column(
+  title: string,
+  producerState: ProcessView['clientState'],
+  classes: { readonly wrong: boolean },
+)}
   <div class={['half', classes]}>
     <span class="title">{title}</span>
     <span class="state-values">
@@ -30,7 +34,7 @@
   </div>
 {/snippet}
 
-<div class={['truth', { tall: isTall }]}>
+<div class={['comparison', { tall: isTall }]}>
   {@render column(text.t('process.producerView', { id: toProcessLabel(process.id) }), process.clientState, {
     wrong: isStale,
   })}
@@ -38,7 +42,7 @@
 </div>
 
 <style>
-  .truth {
+  .comparison {
     display: grid;
     flex: none;
     grid-template-columns: 1fr 1fr;
@@ -73,10 +77,10 @@
     font-weight: var(--fw-strong);
   }
   .wrong {
-    background: var(--v-rejected-wash);
+    background: var(--status-rejected-tint);
   }
   .wrong b {
-    color: var(--v-rejected);
+    color: var(--status-rejected);
   }
   .tall .half {
     padding-block: 4px 5px;

@@ -209,7 +209,7 @@
       <ol class="records mono">
         <!-- Unkeyed, so that selecting another batch reuses the DOM nodes. -->
         {#each listed as record}
-          <li class={{ here: record.offset === selected.offset }}>
+          <li class={{ current: record.offset === selected.offset }}>
             <span class="faint">{record.offset}</span>
             <span>{formatRecordPart(record, 'key', text) ?? 'null'}</span>
             <span class="value">{formatRecordPart(record, 'value', text) ?? 'null'}</span>
@@ -259,8 +259,8 @@
     content-visibility: auto;
     contain-intrinsic-block-size: auto 21px;
   }
-  .here {
-    background: var(--chalk-wash);
+  .current {
+    background: var(--accent-tint);
   }
   .faint {
     color: var(--text-3);

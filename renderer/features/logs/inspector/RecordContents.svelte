@@ -92,7 +92,7 @@
   <InspectorSection title={text.t('inspector.content', { offset })}>
     {#if contents.stored}
       {@const { words, key, value } = contents.stored}
-      <p class="words">
+      <p class="message">
         {[words.key, words.value]
           .map((summary) => (summary ? formatInternalRecord(summary, text) : '…'))
           .join(' → ')}
@@ -136,7 +136,7 @@
     gap: 2px;
     min-width: 0;
   }
-  .words {
+  .message {
     overflow-wrap: anywhere;
   }
   .label {

@@ -111,7 +111,7 @@
 {#if corruption}
   <div class="banner" role="alert">
     <Glyph name="fails" size={16} />
-    <div class="words">
+    <div class="message">
       <b>{title}</b>
       {#if isInLog && corruption.kind !== 'missing-segment'}
         <span class="mono">{corruption.file}</span>
@@ -154,15 +154,15 @@
     flex: none;
     gap: 10px;
     padding: 10px 12px;
-    border: 1px solid var(--v-aborted);
+    border: 1px solid var(--status-aborted);
     border-radius: var(--r-3);
-    background: var(--v-aborted-wash);
+    background: var(--status-aborted-tint);
   }
   .banner > :global(svg) {
     flex: none;
     margin-top: 1px;
   }
-  .words {
+  .message {
     flex: 1;
     min-width: 0;
   }

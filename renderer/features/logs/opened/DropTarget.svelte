@@ -47,9 +47,9 @@
     z-index: var(--z-popover);
     display: grid;
     place-items: center;
-    border: 2px dashed var(--chalk);
+    border: 2px dashed var(--accent);
     border-radius: var(--r-3);
-    background: var(--chalk-wash);
+    background: var(--accent-tint);
     pointer-events: none;
   }
   p {

@@ -134,13 +134,13 @@
     {/each}
     {#each drawings.flatMap((drawing) => drawing.files) as file (`${file.segment.baseOffset} ${file.name}`)}
       {#if file.isMissing}
-        <span class="file damaged" style:left="{file.x}px" title={file.name}>
+        <span class="file corrupt" style:left="{file.x}px" title={file.name}>
           <Glyph name="fails" size={10} />{file.label}
         </span>
       {:else}
         <button
           type="button"
-          class={['file', { damaged: file.isCorrupt }]}
+          class={['file', { corrupt: file.isCorrupt }]}
           style:left="{file.x}px"
           aria-label={file.isCorrupt ? `${file.name}, ${text.t('opened.corrupt')}` : file.name}
           onclick={() => onFile?.({ segment: file.segment, name: file.name })}
@@ -175,15 +175,15 @@
     cursor: pointer;
   }
   .block:hover {
-    outline: 1px solid var(--chalk);
+    outline: 1px solid var(--accent);
   }
   .block:focus-visible {
     z-index: 1;
-    outline: 2px solid var(--chalk);
+    outline: 2px solid var(--accent);
     outline-offset: 1px;
   }
   .selected {
-    box-shadow: 0 0 0 2px var(--chalk);
+    box-shadow: 0 0 0 2px var(--accent);
   }
   .linked::after {
     position: absolute;
@@ -191,7 +191,7 @@
     bottom: -1px;
     left: 1px;
     height: 2px;
-    background: var(--chalk);
+    background: var(--accent);
     content: "";
   }
   .file {
@@ -210,11 +210,11 @@
   span.file {
     cursor: default;
   }
-  .damaged {
+  .corrupt {
     display: flex;
     gap: 3px;
     align-items: center;
-    color: var(--v-aborted);
+    color: var(--status-aborted);
   }
   .file::before {
     position: absolute;
@@ -222,7 +222,7 @@
     content: "";
   }
   button.file:hover {
-    color: var(--chalk);
+    color: var(--accent);
     text-decoration: underline;
     text-underline-offset: 2px;
   }

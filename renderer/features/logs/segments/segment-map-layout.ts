@@ -182,14 +182,14 @@ function drawCorruption(
   const name = context.t('corruption.block', { byte: corruption.position });
   const box = { x: x + 1, y: BLOCK_Y, w: Math.max(1, width - 2), h: BLOCK_HEIGHT, radius: 2 } as const;
   const marks: Mark[] = [
-    { kind: 'rect', ...box, fill: 'hatch-aborted', stroke: 'v-aborted', width: 1.3, dash: '2 3' },
+    { kind: 'rect', ...box, fill: 'hatch-aborted', stroke: 'status-aborted', width: 1.3, dash: '2 3' },
   ];
   const style = { size: 11 } as const;
   const label = findFittingLabel([formatBytes(end - corruption.position)], width - 14, style);
   if (label !== undefined) {
     const w = measureText(label, style) + 4;
     marks.push({ kind: 'rect', x: x + 5, y: 31, w, h: 14, radius: 2, fill: 'bg-well' });
-    marks.push({ kind: 'text', x: x + 7, y: 42, text: label, fill: 'v-aborted', ...style });
+    marks.push({ kind: 'text', x: x + 7, y: 42, text: label, fill: 'status-aborted', ...style });
   }
   return { corruption, x, width, name, marks };
 }
@@ -235,8 +235,8 @@ function drawBatch(
 function drawMarker(batch: BatchView, centre: number): Mark[] {
   if (batch.marker?.type === 'COMMIT') {
     return [
-      { kind: 'path', d: `M${centre - 6} 50V29l6-8 6 8v21z`, fill: 'post' },
-      { kind: 'path', d: `M${centre - 6} 29l6-8 6 8v3h-12z`, fill: 'v-committed' },
+      { kind: 'path', d: `M${centre - 6} 50V29l6-8 6 8v21z`, fill: 'brand' },
+      { kind: 'path', d: `M${centre - 6} 29l6-8 6 8v3h-12z`, fill: 'status-committed' },
     ];
   }
   return [
@@ -244,13 +244,13 @@ function drawMarker(batch: BatchView, centre: number): Mark[] {
       kind: 'path',
       d: `M${centre - 5.5} 49.5V24l3.5-1.5 2 3 2.5-3 3 1.5v25.5z`,
       fill: 'bg-well',
-      stroke: 'post',
+      stroke: 'brand',
       width: 1.5,
     },
     {
       kind: 'path',
       d: `M${centre - 8} 31l16 10M${centre + 8} 31l-16 10`,
-      stroke: 'v-aborted',
+      stroke: 'status-aborted',
       width: 2.2,
     },
   ];

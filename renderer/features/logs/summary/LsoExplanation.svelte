@@ -51,7 +51,7 @@
   }
   b {
     margin-right: 8px;
-    color: var(--f-lso);
+    color: var(--offset-lso);
     font-size: var(--fs-dense);
     font-weight: var(--fw-medium);
   }
@@ -59,7 +59,7 @@
     padding: 0 2px;
     border: 0;
     background: none;
-    color: var(--chalk);
+    color: var(--accent);
     font-family: var(--font-mono);
     cursor: pointer;
   }

@@ -14,19 +14,19 @@ interface OffsetKindStyle {
 
 /** Styles in display order: delivered offsets, then open ones, then those never delivered. */
 export const OFFSET_KINDS: { readonly [K in OffsetKind]: OffsetKindStyle } = {
-  plain: { glyph: 'plain', colour: 'v-plain', isHatched: false },
-  committed: { glyph: 'committed', colour: 'v-committed', isHatched: false },
-  open: { glyph: 'open', colour: 'v-open', isHatched: false },
-  aborted: { glyph: 'aborted', colour: 'v-aborted', isHatched: true },
-  commitMarkers: { glyph: 'marker-commit', colour: 'post', isHatched: false },
-  abortMarkers: { glyph: 'marker-abort', colour: 'post-dim', isHatched: true },
+  plain: { glyph: 'plain', colour: 'status-plain', isHatched: false },
+  committed: { glyph: 'committed', colour: 'status-committed', isHatched: false },
+  open: { glyph: 'open', colour: 'status-open', isHatched: false },
+  aborted: { glyph: 'aborted', colour: 'status-aborted', isHatched: true },
+  commitMarkers: { glyph: 'marker-commit', colour: 'brand', isHatched: false },
+  abortMarkers: { glyph: 'marker-abort', colour: 'brand-dim', isHatched: true },
   otherControl: { glyph: 'gap', colour: 'text-3', isHatched: false },
   compacted: { glyph: 'gap', colour: 'line-control', isHatched: true },
-  compactedAborted: { glyph: 'gap', colour: 'v-aborted', isHatched: true },
-  compactedMarkers: { glyph: 'gap', colour: 'post-dim', isHatched: true },
+  compactedAborted: { glyph: 'gap', colour: 'status-aborted', isHatched: true },
+  compactedMarkers: { glyph: 'gap', colour: 'brand-dim', isHatched: true },
   deleted: { glyph: 'gap', colour: 'line-strong', isHatched: true },
-  damaged: { glyph: 'fails', colour: 'v-aborted', isHatched: true },
-  missing: { glyph: 'fails', colour: 'v-rejected', isHatched: true },
+  damaged: { glyph: 'fails', colour: 'status-aborted', isHatched: true },
+  missing: { glyph: 'fails', colour: 'status-rejected', isHatched: true },
 };
 
 export interface OffsetKindCount {

@@ -283,7 +283,7 @@
     z-index: 1;
     height: 26px;
     padding: 0 10px;
-    background: var(--table-ground, var(--bg-2));
+    background: var(--table-background, var(--bg-2));
     box-shadow: inset 0 -1px 0 var(--line);
     color: var(--text-3);
     font-size: var(--fs-micro);
@@ -298,8 +298,8 @@
   .line td {
     height: var(--h-row);
     padding: 0 10px;
-    border-bottom: 1.5px solid var(--f-lso);
-    background: var(--v-open-wash);
+    border-bottom: 1.5px solid var(--offset-lso);
+    background: var(--status-open-tint);
     white-space: nowrap;
   }
   .numeric {

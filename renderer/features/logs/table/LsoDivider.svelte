@@ -23,7 +23,7 @@
     line-height: 1;
   }
   b {
-    color: var(--f-lso);
+    color: var(--offset-lso);
     font-weight: var(--fw-strong);
   }
   em {

@@ -42,7 +42,7 @@
     background: var(--bg-3);
   }
   tr:focus-visible {
-    outline: 2px solid var(--chalk);
+    outline: 2px solid var(--accent);
     outline-offset: -2px;
   }
   div {

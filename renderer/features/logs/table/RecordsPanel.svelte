@@ -32,7 +32,7 @@
     logs.openedPartition?.damages.some(({ kind }) => kind !== 'side-file') ?? false,
   );
   function formatFilterError(term: string): string {
-    if (!term.startsWith('verdict:')) return text.t('logs.filterBad', { term });
+    if (!term.startsWith('status:')) return text.t('logs.filterBad', { term });
     return text.t('logs.filterBadStatus', { term, verdicts: STATUS_FILTER_VALUES.join(', ') });
   }
 
@@ -70,7 +70,7 @@
   {/if}
 {/snippet}
 
-<div class={['records', { behind: logs.source?.kind === 'position' }]} data-log-rows>
+<div class={['records', { dimmed: logs.source?.kind === 'position' }]} data-log-rows>
   <Panel
     title={text.t(isOffsetSummary ? 'offsetSummary.title' : 'logs.records')}
     subtitle={isOffsetSummary ? undefined : summary}
@@ -153,7 +153,7 @@
     flex-direction: column;
     min-height: 180px;
   }
-  .records.behind {
+  .records.dimmed {
     flex-basis: 0;
     min-height: 88px;
   }

@@ -108,7 +108,7 @@
     padding: 0;
     border: 0;
     background: none;
-    color: var(--chalk);
+    color: var(--accent);
     font-size: var(--fs-dense);
     cursor: pointer;
   }

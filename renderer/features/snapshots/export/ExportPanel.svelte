@@ -108,7 +108,7 @@
             <Switch id="{id}-{part.id}" isOn={isIncluded} onTurn={() => snapshots.togglePart(part.id)} />
             <span class="part">
               <b>{part.title}</b>
-              <span class="what">{part.what}</span>
+              <span class="detail">{part.what}</span>
             </span>
             <span class="mono">{isIncluded ? part.size : text.t('snapshots.excluded')}</span>
           </label>
@@ -186,7 +186,7 @@
   b {
     font-weight: var(--fw-medium);
   }
-  .what {
+  .detail {
     color: var(--text-2);
     font-size: var(--fs-dense);
   }
@@ -222,7 +222,7 @@
     overflow-wrap: anywhere;
   }
   .out b,
-  .out .what {
+  .out .detail {
     color: var(--text-3);
   }
   .compact .choices {

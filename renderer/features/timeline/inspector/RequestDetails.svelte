@@ -101,14 +101,14 @@
     onChange={(side) => (bytes.side = side)}
   />
   {#if bytes.view}
-    <div class="ruler">
+    <div class="hex-view">
       <HexView bytes={bytes.view} describeField={(field: ByteField) => formatFieldDescription(field, text)} />
     </div>
   {/if}
 </InspectorSection>
 
 <style>
-  .ruler {
+  .hex-view {
     display: flex;
     flex-direction: column;
     height: 420px;

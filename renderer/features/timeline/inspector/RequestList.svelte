@@ -67,12 +67,12 @@
     color: var(--text-3);
   }
   .rejected {
-    color: var(--v-rejected);
+    color: var(--status-rejected);
   }
   .open {
-    color: var(--v-open);
+    color: var(--status-open);
   }
   .aborted {
-    color: var(--v-aborted);
+    color: var(--status-aborted);
   }
 </style>

@@ -157,9 +157,10 @@ describe('accessible cell names', () => {
 
   it('compare epochs only when fencing caused the rejection', () => {
     const caption = (currentEpoch: number | null): string[] =>
-      layoutLane(demoLane({ rejectedWrites: [{ ...rejectedWrite(), currentEpoch }] }), OPTIONS).rejections.flatMap(
-        ({ marks }) => marks.flatMap((mark) => (mark.kind === 'text' ? [mark.text] : [])),
-      );
+      layoutLane(
+        demoLane({ rejectedWrites: [{ ...rejectedWrite(), currentEpoch }] }),
+        OPTIONS,
+      ).rejections.flatMap(({ marks }) => marks.flatMap((mark) => (mark.kind === 'text' ? [mark.text] : [])));
     expect(caption(4)).toContain('A, epoch 1 < 4');
     expect(caption(null)).toContain('A, epoch 1');
   });
@@ -339,14 +340,16 @@ describe('consumer rows', () => {
     ];
     const marks = layoutLane(demoLane({ consumers: past }), OPTIONS).rows.flatMap((group) => group.marks);
     expect(collectTexts(marks).filter((text) => text === 'skips')).toHaveLength(1);
-    expect(marks.filter((mark) => mark.kind === 'line' && mark.stroke === 'v-aborted')).toHaveLength(2);
+    expect(marks.filter((mark) => mark.kind === 'line' && mark.stroke === 'status-aborted')).toHaveLength(2);
   });
 });
 
 describe('a rejected write', () => {
   it('is drawn after a barrier, with its keys, epochs and error code', () => {
     const scene = layoutLane(demoLane({ rejectedWrites: [rejectedWrite()] }), OPTIONS);
-    expect(scene.barrier.filter((mark) => mark.kind === 'path' && mark.fill === 'v-rejected')).toHaveLength(3);
+    expect(
+      scene.barrier.filter((mark) => mark.kind === 'path' && mark.fill === 'status-rejected'),
+    ).toHaveLength(3);
     expect(collectTexts(scene.rejections.flatMap((group) => group.marks))).toEqual([
       'o-23',
       'o-24',

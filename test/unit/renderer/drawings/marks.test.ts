@@ -108,10 +108,10 @@ describe('error labels', () => {
   it('are coloured by error category', () => {
     expect([0, 47, 90, 51, 10].map(getErrorColour)).toEqual([
       'text-3',
-      'v-rejected',
-      'v-rejected',
-      'v-open',
-      'v-aborted',
+      'status-rejected',
+      'status-rejected',
+      'status-open',
+      'status-aborted',
     ]);
   });
 });

@@ -294,7 +294,7 @@ describe('the timeline layout', () => {
     });
     expect(paths).toEqual([
       { colour: 'text-3', d: 'M10.5 6v8' },
-      { colour: 'v-committed', d: 'M20.5 3v14' },
+      { colour: 'status-committed', d: 'M20.5 3v14' },
     ]);
   });
 });
