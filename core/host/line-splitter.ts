@@ -1,7 +1,5 @@
 import type { Readable } from 'node:stream';
-
-/** Longer lines are truncated for display. */
-const LINE_CHARACTERS_MAX = 2_000;
+import { LINE_CHARACTERS_MAX } from '#core/lab/producers/launcher.ts';
 
 /** Calls `onLine` for each line of `stream`, including an unterminated last line. */
 export function splitLines(stream: Readable | null, onLine: (line: string) => void): void {

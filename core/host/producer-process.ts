@@ -1,15 +1,11 @@
 /**
- * Entry point of a producer process. Runs a `KafkaProducer` that receives commands from the lab over IPC and logs to
- * stdout. Exits when the lab does.
+ * Entry point of a producer process. Runs a `KafkaProducer` that exchanges commands and reports with the lab over
+ * IPC. Exits when the lab does.
  */
 import { readSync } from 'node:fs';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import type {
-  ProducerCommand,
-  ProducerReport,
-  ReportMessage,
-} from '#core/lab/producers/producer-messages.ts';
+import type { ProducerCommand, ProducerReport } from '#core/lab/producers/producer-messages.ts';
 import { ProducerWorker } from '#core/lab/producers/producer-worker.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
 import { NodeCpuMeter } from '#core/platform/node/node-cpu-meter.ts';
@@ -22,14 +18,8 @@ const TICK_MS = 20;
 const PAUSE_FD = 3;
 
 const platform = { clock: new NodeClock(), network: new NodeNetwork(), random: new NodeRandom() };
-let printedLines = 0;
-const print = (line: string): void => {
-  printedLines++;
-  process.stdout.write(`${line}\n`);
-};
-/** Sends a report with the number of lines printed so far, so that the lab can order it relative to stdout. */
 const report = (reported: ProducerReport, onSent?: () => void): void => {
-  process.send?.({ report: reported, printedLines } satisfies ReportMessage, undefined, undefined, onSent);
+  process.send?.(reported, undefined, undefined, onSent);
 };
 const worker = new ProducerWorker({
   clock: platform.clock,
@@ -37,12 +27,10 @@ const worker = new ProducerWorker({
   cpu: new NodeCpuMeter(),
   connect: (config, observer, clientVersion) => {
     const producer = new KafkaProducer({ platform, config, observer, clientVersion });
-    // The Java client logs these too.
-    for (const note of producer.configNotes) print(`note: ${note}`);
+    for (const note of producer.configNotes) report({ kind: 'configNote', note });
     return producer;
   },
   createConsumer: (config) => new KafkaConsumer({ platform, config }),
-  print,
   report,
   // Delay the exit so that pending output and reports are flushed.
   exit: (code) => setTimeout(() => process.exit(code), TICK_MS),
@@ -64,7 +52,11 @@ function tick(): void {
 
 function reportResumed(trigger: string): void {
   tick();
-  print(`${trigger}: awake after ${(longestGapMs / 1000).toFixed(2)} s`);
+  report({
+    kind: 'output',
+    text: `${trigger}: awake after ${(longestGapMs / 1000).toFixed(2)} s`,
+    tone: 'signal',
+  });
   report({ kind: 'awake', pausedMs: longestGapMs });
   longestGapMs = 0;
 }

@@ -27,7 +27,6 @@ import { createTopic, type LabClientOptions, writePlain } from './lab-clients.ts
 import { RejectedWrites } from './logs/rejected-writes.ts';
 import { LogSourceRegistry } from './opened/log-source-registry.ts';
 import type { ProcessLauncher } from './producers/launcher.ts';
-import { parseResponseLine } from './producers/output-tone.ts';
 import { ProcessManager } from './producers/process-manager.ts';
 import type { LabContext } from './scenarios/runner/lab-context.ts';
 import { ScenarioRunner } from './scenarios/runner/scenario-runner.ts';
@@ -168,7 +167,7 @@ export class Lab implements LabContext {
       bus,
       launcher,
       bootstrap: () => this.bootstrap,
-      findFrame: (clientId, line) => this.#findFrame(clientId, line),
+      findFrame: (clientId, api, errorCode) => this.history.findLastFrame(clientId, api, errorCode),
       admit: (workspace, settings) => this.workspaces.admit(workspace, settings),
     });
     this.workspaces = new Workspaces({ clock, broker, processes: this.processes, state: this.state });
@@ -311,12 +310,5 @@ export class Lab implements LabContext {
 
   get #client(): LabClientOptions {
     return { platform: this.platform, bootstrap: this.bootstrap };
-  }
-
-  #findFrame(clientId: string, line: string): number | null {
-    const response = parseResponseLine(line);
-    return response === undefined
-      ? null
-      : this.history.findLastFrame(clientId, response.api, response.errorCode);
   }
 }

@@ -3,7 +3,6 @@ import { comparePartitions, parsePartitionName, partitionName } from '#core/base
 import type { AnyEvent, EventBus, LabEvent } from '#core/events/event-bus.ts';
 import type { ProducerStatusView } from '#core/lab-api/views/lab-views.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
-import { ANY_API } from '../producers/output-tone.ts';
 import { MarkerCauses } from './marker-causes.ts';
 
 /** Producer IDs retained; the oldest are evicted. */
@@ -111,7 +110,6 @@ export class ProducerHistory {
     this.#lastFrames.set(toFrameKey(clientId, api), frame.frame);
     for (const code of new Set([errorCode, ...partitionErrors.map((error) => error.errorCode)])) {
       this.#lastFrames.set(toFrameKey(clientId, api, code), frame.frame);
-      this.#lastFrames.set(toFrameKey(clientId, ANY_API, code), frame.frame);
     }
     if (producerId < 0) return;
     this.#attribute(producerId, frame.producerEpoch, process);

@@ -12,14 +12,14 @@ import type { Workspace } from '#core/lab-api/workspace.ts';
 import { availableCommands } from './available-commands.ts';
 import { publishNotice } from './batch-notices.ts';
 import type { LaunchedProcess, ProcessExit, ProcessLauncher, ProcessListener } from './launcher.ts';
-import { classifyOutputLine } from './output-tone.ts';
+import { LINE_CHARACTERS_MAX } from './launcher.ts';
 import { PendingCommands, type ProducerCommandResult } from './pending-commands.ts';
 import { createProcessEndedError } from './process-errors.ts';
 import type {
   AcknowledgedRecord,
+  OutputDetails,
   ProducerCommand,
   ProducerReport,
-  ReportMessage,
 } from './producer-messages.ts';
 
 /** Output lines retained; the oldest are dropped. */
@@ -44,8 +44,8 @@ export interface LabProcessOptions {
   readonly settings: ProducerSettings;
   readonly clock: Clock;
   readonly bus: EventBus;
-  /** Returns the number of the frame that an output line refers to, or null. */
-  readonly findFrame: (clientId: string, line: string) => number | null;
+  /** Returns the number of a client's latest frame with this API and error code, or null. */
+  readonly findFrame: (clientId: string, api: string, errorCode: number) => number | null;
 }
 
 type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
@@ -77,8 +77,7 @@ export class LabProcess implements ProcessListener {
   readonly #settings: ProducerSettings;
   #launched: LaunchedProcess | undefined;
   #pauseMethod: 'signal' | 'pipe' = 'signal';
-  readonly #reports: ReportMessage[] = [];
-  #linesArrived = 0;
+  #configNotes: string[] = [];
   #state: ProcessState = 'starting';
   /** The state to restore on resume. */
   #stateBeforePause: ProcessState = 'running';
@@ -123,6 +122,10 @@ export class LabProcess implements ProcessListener {
   get exit(): ProcessExit | null {
     return this.#exit;
   }
+  /** The notes that the producer logged about its configuration. */
+  get configNotes(): readonly string[] {
+    return this.#configNotes;
+  }
   get output(): readonly OutputLine[] {
     return this.#output;
   }
@@ -162,7 +165,7 @@ export class LabProcess implements ProcessListener {
     this.#reportedState = undefined;
     this.#exit = null;
     this.#endedAtMs = null;
-    this.#linesArrived = 0;
+    this.#configNotes = [];
     this.#isKillRequested = false;
     this.#ended = new Promise((resolve) => {
       this.#resolveEnded = resolve;
@@ -195,7 +198,9 @@ export class LabProcess implements ProcessListener {
     this.pausedOsState = osState;
     if (this.#pauseMethod === 'pipe') await this.#waitFor(stopped);
     const open = this.#reportedState?.state === 'IN_TRANSACTION' ? 'transaction open' : 'no transaction open';
-    this.#print(`${this.#pauseMethod === 'signal' ? 'SIGSTOP' : 'pause'}: stopped, ${open}`);
+    this.#print(`${this.#pauseMethod === 'signal' ? 'SIGSTOP' : 'pause'}: stopped, ${open}`, {
+      tone: 'signal',
+    });
     if (this.#state !== 'dead') this.#transitionTo('frozen');
     return osState;
   }
@@ -222,32 +227,25 @@ export class LabProcess implements ProcessListener {
     if (this.#state === 'dead' || this.#isKillRequested) return this.#ended;
     this.#isKillRequested = true;
     this.#launched?.kill();
-    this.#print('SIGKILL: killed');
+    this.#print('SIGKILL: killed', { tone: 'signal' });
     return this.#ended;
   }
 
-  onMessage(message: Json): void {
-    this.#reports.push(message as ReportMessage);
-    this.#drainReports();
-  }
-
+  /** Records output of the runtime itself, such as a stack trace. The producer's own lines arrive as reports. */
   onLine(text: string, stream: 'stdout' | 'stderr'): void {
-    if (stream === 'stdout') this.#linesArrived++;
-    this.#print(text, stream);
-    this.#drainReports();
+    this.#print(text, { tone: stream === 'stderr' ? 'rejected' : 'normal' });
   }
 
-  /** Handles the queued reports whose preceding stdout lines have all arrived. */
-  #drainReports(): void {
-    for (let next = this.#reports[0]; next !== undefined; next = this.#reports[0]) {
-      if (next.printedLines > this.#linesArrived) return;
-      this.#reports.shift();
-      this.#handleReport(next.report);
-    }
-  }
-
-  #handleReport(report: ProducerReport): void {
+  onMessage(message: Json): void {
+    const report = message as ProducerReport;
     switch (report.kind) {
+      case 'output':
+        this.#print(report.text.slice(0, LINE_CHARACTERS_MAX), report);
+        return;
+      case 'configNote':
+        this.#configNotes.push(report.note);
+        this.#print(`note: ${report.note}`);
+        return;
       case 'done':
         this.#commands.settle(report);
         return;
@@ -273,9 +271,6 @@ export class LabProcess implements ProcessListener {
   }
 
   onExit(exit: ProcessExit): void {
-    // No more output will arrive, so release all queued reports.
-    this.#linesArrived = Infinity;
-    this.#drainReports();
     this.#exit = exit;
     this.#endedAtMs = this.#clock.nowMs();
     this.#transitionTo('dead');
@@ -339,9 +334,9 @@ export class LabProcess implements ProcessListener {
     });
   }
 
-  #print(text: string, stream: 'stdout' | 'stderr' = 'stdout'): void {
-    const frame = this.#findFrame(this.clientId, text);
-    const tone = stream === 'stderr' ? 'rejected' : classifyOutputLine(text);
+  #print(text: string, { tone = 'normal', response }: OutputDetails = {}): void {
+    const frame =
+      response === undefined ? null : this.#findFrame(this.clientId, response.api, response.errorCode);
     this.#output.push({ atMs: this.#clock.nowMs(), text, tone, frame });
     if (this.#output.length > LINES_MAX) this.#output.shift();
     this.#bus.publish('process.output', { process: this.id, text });

@@ -1,6 +1,9 @@
 /** The lab's interfaces to OS processes. Implemented in core/host. */
 import type { Json } from '#core/events/events.ts';
 
+/** Longer output lines are truncated, to bound memory. */
+export const LINE_CHARACTERS_MAX = 2_000;
+
 export interface ProcessExit {
   readonly code: number | null;
   readonly signal: string | null;

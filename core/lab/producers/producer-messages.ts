@@ -2,6 +2,7 @@
 
 import type { Json } from '#core/events/events.ts';
 import type { LabFailure, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { type OutputLine } from '#core/lab-api/views/lab-views.ts';
 import type { BatchNotice } from './batch-notices.ts';
 import type { LoadPlan } from './load-plan.ts';
 import type { PipelinePlan } from './pipeline.ts';
@@ -41,7 +42,17 @@ export type ProducerCommand =
 /** The partition and offset of an acknowledged record. */
 export type AcknowledgedRecord = { readonly partition: number; readonly offset: number };
 
+/** Describes an output line, so that the lab can style it and link it to a frame. */
+export type OutputDetails = {
+  readonly tone?: OutputLine['tone'];
+  /** The response that the line reports. */
+  readonly response?: { readonly api: string; readonly errorCode: number };
+};
+
 export type ProducerReport =
+  | ({ readonly kind: 'output'; readonly text: string } & OutputDetails)
+  /** A note about the configuration that the Java client logs too. */
+  | { readonly kind: 'configNote'; readonly note: string }
   | {
       readonly kind: 'done';
       readonly id: number;
@@ -64,6 +75,3 @@ export type ProducerReport =
   | { readonly kind: 'awake'; readonly pausedMs: number }
   /** The producer is closing after a fatal error. */
   | { readonly kind: 'fatal'; readonly exception: string };
-
-/** The IPC envelope of a report. The lab handles the report only after `printedLines` lines of stdout have arrived. */
-export type ReportMessage = { readonly report: ProducerReport; readonly printedLines: number };

@@ -21,6 +21,7 @@ import type {
   ProducerCommand,
   ProducerReport,
 } from './producer-messages.ts';
+import { type OutputDetails } from './producer-messages.ts';
 import { buildProducerConfig, createSampleOrder } from './producer-plan.ts';
 
 export interface ProducerWorkerContext {
@@ -35,7 +36,6 @@ export interface ProducerWorkerContext {
   ) => Producer;
   /** Creates a consumer. */
   readonly createConsumer: (config: { readonly [key: string]: string }) => Consumer;
-  readonly print: (line: string) => void;
   readonly report: (report: ProducerReport) => void;
   /** Exits the process. */
   readonly exit: (code: number) => void;
@@ -89,6 +89,10 @@ export class ProducerWorker {
     if (command.kind === 'close') this.#context.exit(failure === null ? 0 : 1);
   }
 
+  #print(text: string, details: OutputDetails = {}): void {
+    this.#context.report({ kind: 'output', text, ...details });
+  }
+
   #enqueue(task: () => Promise<void>): void {
     this.#pendingCount++;
     this.#tail = this.#tail.then(task).finally(() => {
@@ -107,7 +111,8 @@ export class ProducerWorker {
     } catch (error) {
       const failure = describeFailure(error);
       const exception = failure.exception ?? 'Error';
-      if (!this.#printed.has(failure.code)) this.#context.print(`${exception}: ${describeError(error).text}`);
+      if (!this.#printed.has(failure.code))
+        this.#print(`${exception}: ${describeError(error).text}`, { tone: 'rejected' });
       if (this.#producer?.transactionState === 'FATAL_ERROR') await this.#closeFenced(exception);
       return failure;
     }
@@ -115,7 +120,7 @@ export class ProducerWorker {
 
   async #closeFenced(exception: string): Promise<void> {
     this.#stopAuto();
-    this.#context.print(`${exception}, closing`);
+    this.#print(`${exception}, closing`, { tone: 'rejected' });
     const producer = this.#producer;
     this.#producer = undefined;
     this.#context.report({ kind: 'fatal', exception });
@@ -151,7 +156,7 @@ export class ProducerWorker {
         this.#stopAuto();
         await this.#producer?.close(CLOSE_TIMEOUT_MS);
         this.#producer = undefined;
-        this.#context.print('closed');
+        this.#print('closed');
         return;
     }
   }
@@ -160,7 +165,7 @@ export class ProducerWorker {
     const { settings } = command;
     const { transactionalId } = settings;
     this.#startCommand = command;
-    this.#context.print(`started as ${transactionalId ?? `${command.clientId}, no transactional.id`}`);
+    this.#print(`started as ${transactionalId ?? `${command.clientId}, no transactional.id`}`);
     const { report } = this.#context;
     const observer: ClientObserver = {
       ...(settings.tellsOfBatches === true
@@ -179,7 +184,9 @@ export class ProducerWorker {
     if (transactionalId !== null) {
       await this.#producer.initTransactions();
       const { producerId, epoch } = this.#producer.producerIdAndEpoch;
-      this.#context.print(`initTransactions: PID ${producerId}, epoch ${epoch}`);
+      this.#print(`initTransactions: PID ${producerId}, epoch ${epoch}`, {
+        response: { api: 'InitProducerId', errorCode: 0 },
+      });
     }
     this.#setRate(settings.transactionsPerSecond);
   }
@@ -188,14 +195,14 @@ export class ProducerWorker {
     this.#requireProducer().beginTransaction();
     this.#transactionNumber++;
     this.#sentInTransaction = 0;
-    this.#context.print(`txn ${this.#transactionNumber} begin (local, no frame)`);
+    this.#print(`txn ${this.#transactionNumber} begin (local, no frame)`);
   }
 
   async #send(records: readonly PlannedRecord[], acknowledged: AcknowledgedRecord[]): Promise<void> {
     const producer = this.#requireProducer();
     const topic = this.#settings?.topic ?? '';
     if (this.#sentInTransaction > 0) {
-      this.#context.print(
+      this.#print(
         `txn ${this.#transactionNumber}: sending ${records.length} more record${records.length === 1 ? '' : 's'}`,
       );
     }
@@ -207,23 +214,26 @@ export class ProducerWorker {
     );
     const metadata = outcomes.filter((outcome) => outcome.status === 'fulfilled').map(({ value }) => value);
     for (const { partition, offset } of metadata) acknowledged.push({ partition, offset });
-    if (metadata.length > 0) this.#context.print(`acked ${formatAcknowledgedOffsets(metadata)}`);
+    if (metadata.length > 0)
+      this.#print(`acked ${formatAcknowledgedOffsets(metadata)}`, {
+        response: { api: 'Produce', errorCode: 0 },
+      });
     const rejected = outcomes.find((outcome) => outcome.status === 'rejected');
     if (rejected !== undefined) throw rejected.reason;
   }
 
   async #load(plan: LoadPlan): Promise<Json> {
-    const { clock, random, cpu, print } = this.#context;
+    const { clock, random, cpu } = this.#context;
     const topic = plan.topic ?? this.#settings?.topic ?? '';
     const requests = () => ({ ...this.#produced });
-    print(`load to ${topic}`);
+    this.#print(`load to ${topic}`);
     const result = await runLoad(
       { clock, random, cpu, producer: this.#requireProducer(), requests },
       topic,
       plan,
     );
     const { acknowledged, failed, elapsedMs } = result;
-    print(`load: ${acknowledged} acked, ${failed} failed in ${Math.round(elapsedMs)} ms`);
+    this.#print(`load: ${acknowledged} acked, ${failed} failed in ${Math.round(elapsedMs)} ms`);
     return result;
   }
 
@@ -236,7 +246,7 @@ export class ProducerWorker {
       consumer: this.#context.createConsumer(createPipelineConsumerConfig(plan, this.#startCommand)),
       output,
       isTransactional: transactionalId !== null,
-      print: this.#context.print,
+      print: (text) => this.#print(text),
     });
     return this.#pipeline.runRound(plan);
   }
@@ -248,8 +258,9 @@ export class ProducerWorker {
     else await producer.abortTransaction();
     const { epoch } = producer.producerIdAndEpoch;
     const epochSuffix = epoch === epochBefore ? '' : `, epoch is now ${epoch}`;
-    this.#context.print(
+    this.#print(
       `txn ${this.#transactionNumber} ${action === 'commit' ? 'committed' : 'aborted'}${epochSuffix}`,
+      { tone: action === 'commit' ? 'good' : 'normal', response: { api: 'EndTxn', errorCode: 0 } },
     );
     this.#sentInTransaction = 0;
   }
@@ -305,7 +316,10 @@ export class ProducerWorker {
     // Print each error once, even if several partitions returned it.
     for (const error of new Set(errors.map((entry) => entry.error))) {
       const { code, retriable } = ERRORS[error];
-      this.#context.print(retriable ? `${code} ${error}, retry` : `${api}: ${code} ${error}`);
+      this.#print(retriable ? `${code} ${error}, retry` : `${api}: ${code} ${error}`, {
+        tone: retriable ? 'normal' : 'rejected',
+        response: { api, errorCode: code },
+      });
       if (!retriable) this.#printed.add(error);
     }
   }

@@ -39,7 +39,6 @@ class LaunchedWorker implements LaunchedProcess {
   readonly #worker: ProducerWorker;
   readonly #listener: ProcessListener;
   readonly #onEnd: () => void;
-  #printedLines = 0;
   #isDead = false;
 
   constructor(platform: Platform, listener: ProcessListener, onEnd: () => void) {
@@ -55,11 +54,10 @@ class LaunchedWorker implements LaunchedProcess {
       cpu: new NodeCpuMeter(),
       connect: (config, observer, clientVersion) => {
         const producer = new KafkaProducer({ platform: workerPlatform, config, observer, clientVersion });
-        for (const note of producer.configNotes) this.#print(`note: ${note}`);
+        for (const note of producer.configNotes) this.#report({ kind: 'configNote', note });
         return producer;
       },
       createConsumer: (config) => new KafkaConsumer({ platform: workerPlatform, config }),
-      print: (line) => this.#print(line),
       report: (report) => this.#report(report),
       exit: (code) => this.#end(code, null),
     });
@@ -94,15 +92,9 @@ class LaunchedWorker implements LaunchedProcess {
     };
   }
 
-  #print(line: string): void {
-    if (this.#isDead) return;
-    this.#printedLines++;
-    this.#listener.onLine(line, 'stdout');
-  }
-
   #report(report: ProducerReport): void {
     if (this.#isDead) return;
-    this.#listener.onMessage(structuredClone({ report, printedLines: this.#printedLines }) as Json);
+    this.#listener.onMessage(structuredClone(report) as Json);
   }
 
   #end(code: number | null, signal: string | null): void {

@@ -105,7 +105,6 @@ async function checkProducerId(
 }
 
 /** Returns the configuration notes that the producer printed, or `none`. */
-function readConfigNotes({ output }: LabProcess): string {
-  const notes = output.map(({ text }) => /^note: (.*)$/.exec(text)?.[1] ?? '').filter((note) => note !== '');
+function readConfigNotes({ configNotes: notes }: LabProcess): string {
   return notes.length === 0 ? NOTHING : notes.join(' ');
 }
