@@ -37,6 +37,7 @@ export const LAYERS = {
     'core/base',
     'core/events',
     'core/platform',
+    'core/log',
     'core/broker',
     'core/client',
     'core/config',

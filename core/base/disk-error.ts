@@ -14,6 +14,12 @@ export function isDiskError(error: unknown): error is Error & { readonly code: s
   );
 }
 
+/** Returns the first operating system error in a `cause` chain, if any. */
+export function findDiskError(error: unknown): (Error & { readonly code: string }) | undefined {
+  if (isDiskError(error)) return error;
+  return error instanceof Error ? findDiskError(error.cause) : undefined;
+}
+
 const MESSAGE_KEYS: { readonly [code: string]: keyof typeof diskMessage.templates } = {
   EACCES: 'disk.denied',
   EPERM: 'disk.denied',

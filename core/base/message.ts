@@ -8,6 +8,7 @@
  *
  * Its Korean templates are a `Translation<typeof zipMessage>`, listed in renderer/i18n/errors/ko.ts.
  */
+import { getOwn } from './get-own.ts';
 
 /** A placeholder value. Numbers are formatted without separators. */
 type MessageParam = string | number | Message;
@@ -19,6 +20,8 @@ export type Message = {
   /** The English text, for display only. Branch on `key` instead. */
   readonly text: string;
 };
+
+type TemplateTable = { readonly [key: string]: string };
 
 type Placeholder<Template> = Template extends `${string}{${infer Name}}${infer Rest}`
   ? Name | Placeholder<Rest>
@@ -46,12 +49,22 @@ export function defineMessages<const Templates extends { readonly [Key in keyof 
   const create = (key: keyof Templates & string, ...[params = {}]: Message['params'][]): Message => ({
     key,
     params,
-    text: templates[key].replaceAll(/\{(\w+)\}/g, (_, name: string) => {
-      const value = params[name];
-      return typeof value === 'object' ? value.text : String(value);
-    }),
+    text: fillTemplate(templates[key], params, {}),
   });
   return Object.assign(create, { templates });
+}
+
+/** Formats a message with the given templates. Returns the English text if they do not include its key. */
+export function translateMessage({ key, params, text }: Message, templates: TemplateTable): string {
+  const template = getOwn(templates, key);
+  return template === undefined ? text : fillTemplate(template, params, templates);
+}
+
+function fillTemplate(template: string, params: Message['params'], templates: TemplateTable): string {
+  return template.replaceAll(/\{(\w+)\}/g, (_, name: string) => {
+    const value = params[name];
+    return typeof value === 'object' ? translateMessage(value, templates) : String(value);
+  });
 }
 
 /** Wraps text that is never translated: from Kafka, the operating system, a library or a stored file. */

@@ -5,6 +5,7 @@
  * trigger a clean shutdown. Log truncations and load failures go to stderr, one line per partition.
  */
 import path from 'node:path';
+import { describeDiskError, findDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { Broker } from '#core/broker/broker.ts';
@@ -15,7 +16,7 @@ import { isProfileName, VERSION_PROFILES } from '#core/broker/version-profile.ts
 import { BROKER_CONFIG } from '#core/config/broker/broker-config.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { EventBus } from '#core/events/event-bus.ts';
-import { formatDiskError } from '#core/host/disk-failure.ts';
+import { formatStartFailure } from '#core/host/start-failure.ts';
 import { LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
@@ -76,8 +77,9 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
   try {
     await broker.stop();
   } catch (error) {
-    const failure = formatDiskError(error, args.data);
-    if (failure === undefined) throw error;
+    const cause = findDiskError(error);
+    if (cause === undefined) throw error;
+    const failure = escapeUnprintable(`${args.data}: ${describeDiskError(cause).text}`);
     printError(`clean shutdown failed: ${failure}. The logs will be recovered at the next start`);
     return EXIT_FAILED;
   }
@@ -165,33 +167,10 @@ function reportStartupError(error: unknown, { port, data }: BrokerArguments): nu
     printError(error.message);
     return EXIT_USAGE;
   }
-  printError(formatStartupError(error, port, data));
+  const isExpected = error instanceof LogDirectoryError || (error instanceof Error && 'code' in error);
+  if (!isExpected && findDiskError(error) === undefined) throw error;
+  printError(formatStartFailure(error, { port, data }));
   return EXIT_FAILED;
-}
-
-function formatStartupError(error: unknown, port: string, data: string): string {
-  if (error instanceof LogDirectoryError && error.problem !== 'unreadable') {
-    const advice =
-      error.problem === 'locked'
-        ? 'stop it, or choose another --data directory'
-        : 'choose an empty --data directory, or one that Kafka wrote';
-    return escapeUnprintable(`${error.message}; ${advice}`);
-  }
-  const failure = formatDiskError(error, data);
-  if (failure !== undefined) return failure;
-  if (error instanceof LogDirectoryError) return escapeUnprintable(error.message);
-  const { code, message } = error as NodeJS.ErrnoException;
-  switch (code) {
-    case 'EADDRINUSE':
-      return `port ${port} is in use; stop the process that listens on it, or choose another --port`;
-    case 'EACCES':
-    case 'EPERM':
-      return `not allowed to listen on port ${port}; choose another --port`;
-    case undefined:
-      throw error;
-    default:
-      return escapeUnprintable(`cannot start in ${data}: ${message}`);
-  }
 }
 
 function waitForSignal(): Promise<void> {

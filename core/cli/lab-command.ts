@@ -106,7 +106,7 @@ function warnIfTemporary({ dataFallback }: Lab): void {
   const remedy =
     reason === 'locked' ? 'Stop the other lab' : `Repair or rename ${escapeUnprintable(directory)}`;
   process.stderr.write(
-    `lab: this lab is temporary and its data is deleted on exit: ${detail}. ${remedy} and start again, or use --data DIR.\n`,
+    `lab: this lab is temporary and its data is deleted on exit: ${escapeUnprintable(detail.text)}. ${remedy} and start again, or use --data DIR.\n`,
   );
 }
 

@@ -1,7 +1,7 @@
 /** The user's persistent lab, shared by the desktop application and `fencepost lab`. */
 import { homedir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
-import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { describeError } from '#core/base/message.ts';
 import { isListenError, type RunningLab, type StartLabOptions, startLab } from './start-lab.ts';
 
 /** Returns the per-user data directory, following the conventions of the operating system. */
@@ -42,7 +42,7 @@ export async function startUserLab(options: StartLabOptions): Promise<RunningLab
     if (!(error instanceof Error) || isListenError(error)) throw error;
     const reason = 'problem' in error && error.problem === 'locked' ? 'locked' : 'unusable';
     const running = await startLab(options);
-    running.lab.dataFallback = { directory, reason, detail: escapeUnprintable(error.message) };
+    running.lab.dataFallback = { directory, reason, detail: describeError(error) };
     return running;
   }
 }

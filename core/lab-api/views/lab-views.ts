@@ -35,7 +35,7 @@ export type LabView = {
   readonly dataFallback: {
     readonly directory: string;
     readonly reason: 'locked' | 'unusable';
-    readonly detail: string;
+    readonly detail: Message;
   } | null;
   readonly windowSettings: WindowSettings;
   readonly kafkaVersion: string;

@@ -3,6 +3,7 @@
  * next producer ID block. Every change replaces the file atomically before it is acknowledged.
  */
 import type { Disk } from '#core/base/disk.ts';
+import { directoryMessage } from './directory-messages.ts';
 import { LogDirectoryError } from './log-directory-error.ts';
 
 /** Name of the file in the data directory. Kafka ignores it. */
@@ -116,7 +117,7 @@ function parseClusterState(path: string, bytes: Buffer): ClusterState {
   try {
     value = JSON.parse(bytes.toString('utf8'));
   } catch (cause) {
-    throw new LogDirectoryError('unreadable', `${path} is corrupt: it is not JSON`, { cause });
+    throw new LogDirectoryError('unreadable', directoryMessage('directory.invalidJson', { path }), { cause });
   }
   const isValid =
     typeof value === 'object' &&
@@ -128,7 +129,8 @@ function parseClusterState(path: string, bytes: Buffer): ClusterState {
     value.topics.every(isStoredTopic) &&
     (value.groupConfigs === undefined ||
       (Array.isArray(value.groupConfigs) && value.groupConfigs.every(isStoredGroup)));
-  if (!isValid) throw new LogDirectoryError('unreadable', `${path} has an unsupported format`);
+  if (!isValid)
+    throw new LogDirectoryError('unreadable', directoryMessage('directory.unknownFormat', { path }));
   // A file from before `hasUnknownDefaults` existed may belong to an export or to a Kafka directory.
   return { ...EMPTY_CLUSTER_STATE, hasUnknownDefaults: true, ...pickKnownFields(value) };
 }

@@ -1,12 +1,14 @@
+import { type Message, MessageError } from '#core/base/message.ts';
+
 /** The reason why a data directory cannot be opened. */
 export type LogDirectoryProblem = 'notALogDirectory' | 'locked' | 'unreadable';
 
 /** Thrown when a data directory cannot be opened. */
-export class LogDirectoryError extends Error {
+export class LogDirectoryError extends MessageError {
   override readonly name = 'LogDirectoryError';
   readonly problem: LogDirectoryProblem;
 
-  constructor(problem: LogDirectoryProblem, message: string, options?: ErrorOptions) {
+  constructor(problem: LogDirectoryProblem, message: Message, options?: ErrorOptions) {
     super(message, options);
     this.problem = problem;
   }

@@ -15,6 +15,7 @@ import {
   RECOVERY_POINT_CHECKPOINT,
   readOffsetCheckpoint,
 } from './checkpoint-file.ts';
+import { directoryMessage } from './directory-messages.ts';
 import { LogDirectoryError } from './log-directory-error.ts';
 import type { MetaProperties } from './meta-properties.ts';
 import {
@@ -98,7 +99,11 @@ export function markCleanShutdown(disk: Disk, directory: string): void {
 /** Wraps an I/O or checkpoint error in a `LogDirectoryError`. Returns other errors unchanged. */
 export function toLogDirectoryError(path: string, error: unknown): unknown {
   if (!(error instanceof CheckpointError || isDiskError(error))) return error;
-  return new LogDirectoryError('unreadable', `${path} cannot be read: ${error.message}`, { cause: error });
+  return new LogDirectoryError(
+    'unreadable',
+    directoryMessage('directory.unreadable', { path, reason: error.message }),
+    { cause: error },
+  );
 }
 
 /**
@@ -108,7 +113,11 @@ export function toLogDirectoryError(path: string, error: unknown): unknown {
 function needsInitialization(disk: Disk, directory: string): boolean {
   const stat = disk.stat(directory);
   if (stat === undefined) return true;
-  if (!stat.isDirectory) throw new LogDirectoryError('notALogDirectory', `${directory} is not a directory`);
+  if (!stat.isDirectory)
+    throw new LogDirectoryError(
+      'notALogDirectory',
+      directoryMessage('directory.notADirectory', { directory }),
+    );
   const entries = disk.list(directory);
   if (entries.some((entry) => entry.name === META_PROPERTIES_FILE)) return false;
   // Ignore hidden files and files that the operating system creates.
@@ -116,10 +125,7 @@ function needsInitialization(disk: Disk, directory: string): boolean {
     ({ name }) => !name.startsWith('.') && !SYSTEM_FILES.has(name.toLowerCase()),
   );
   if (contents.length === 0) return true;
-  throw new LogDirectoryError(
-    'notALogDirectory',
-    `${directory} is not a Kafka log directory: it has no ${META_PROPERTIES_FILE} and is not empty`,
-  );
+  throw new LogDirectoryError('notALogDirectory', directoryMessage('directory.notKafka', { directory }));
 }
 
 function lockDirectory(disk: Disk, directory: string): { release(): void } {
@@ -127,8 +133,11 @@ function lockDirectory(disk: Disk, directory: string): { release(): void } {
     return disk.lock(`${directory}/${LOCK_FILE}`);
   } catch (error) {
     if (!isDiskError(error) || error.code !== 'ELOCKED') throw error;
-    const holder = 'holder' in error ? ` by process ${String(error.holder)}` : '';
-    throw new LogDirectoryError('locked', `${directory} is in use${holder}`, { cause: error });
+    const message =
+      'holder' in error
+        ? directoryMessage('directory.lockedBy', { directory, holder: String(error.holder) })
+        : directoryMessage('directory.locked', { directory });
+    throw new LogDirectoryError('locked', message, { cause: error });
   }
 }
 
@@ -136,7 +145,10 @@ function readMeta(disk: Disk, directory: string): MetaProperties {
   const path = `${directory}/${META_PROPERTIES_FILE}`;
   const meta = parseMetaProperties(disk.readFile(path).toString('utf8'));
   if (typeof meta !== 'string') return meta;
-  throw new LogDirectoryError('unreadable', `${path} cannot be used: ${meta}`);
+  throw new LogDirectoryError(
+    'unreadable',
+    directoryMessage('directory.invalidMetadata', { path, reason: meta }),
+  );
 }
 
 function readCheckpoints(disk: Disk, directory: string): Checkpoints {

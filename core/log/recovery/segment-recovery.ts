@@ -7,6 +7,7 @@ import { segmentFileName } from '#core/format/file-names.ts';
 import { RELATIVE_OFFSET_MAX } from '#core/format/indexes.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { directoryMessage } from '../directory/directory-messages.ts';
 import { LogDirectoryError } from '../directory/log-directory-error.ts';
 import type { LeaderEpochCache } from '../leader-epoch-cache.ts';
 import type { ProducerStateManager } from '../producer-state/producer-state-manager.ts';
@@ -95,7 +96,11 @@ function replayBatch(
   if (relativeOffset < 0) {
     throw new LogDirectoryError(
       'unreadable',
-      `${segment.path}: the batch at byte ${position} ends at offset ${getLastOffset(batch)}, before its segment. Kafka also fails to start, with: Split operation is only permitted for segments with overflow. Move the file elsewhere, or restore the partition from a backup`,
+      directoryMessage('directory.batchBeforeSegment', {
+        path: segment.path,
+        position,
+        offset: getLastOffset(batch),
+      }),
     );
   }
   if (relativeOffset > RELATIVE_OFFSET_MAX) {

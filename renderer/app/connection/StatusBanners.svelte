@@ -38,7 +38,7 @@
   <ErrorBlock
     isBar
     title={text.t('dataFallback.title')}
-    text={text.t(`dataFallback.${reason}`, { directory, detail })}
+    text={text.t(`dataFallback.${reason}`, { directory, detail: text.format(detail) })}
     onClose={() => (isFallbackDismissed = true)}
   />
 {/if}

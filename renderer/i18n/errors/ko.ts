@@ -1,4 +1,5 @@
 import { diskMessagesKo } from '#core/base/disk-messages.ts';
+import { directoryMessagesKo } from '#core/log/directory/directory-messages.ts';
 import { labDamageKo } from '../lab-damage-ko.ts';
 import { labPacksKo } from '../lab-packs-ko.ts';
 import { kafkaMessagesKo } from './kafka-ko.ts';
@@ -9,6 +10,7 @@ import { zipMessagesKo } from './zip-ko.ts';
 
 /** Korean templates for the messages that core creates, by key. See core/base/message.ts. */
 export const errorsKo: { readonly [key: string]: string } = {
+  ...directoryMessagesKo,
   ...kafkaMessagesKo,
   ...labMessagesKo,
   ...snapshotMessagesKo,

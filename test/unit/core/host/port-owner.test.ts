@@ -13,7 +13,7 @@ it('identifies the process that listens on a port', async (context) => {
   const taken = Object.assign(new Error('listen EADDRINUSE'), { code: 'EADDRINUSE' });
   expect(formatStartFailure(taken, { port })).toMatch(
     new RegExp(
-      `^Port ${port} is taken. Process .+ \\(${process.pid}\\) listens there; stop it or use another port.$`,
+      `^Port ${port} is already in use by .+ \\(OS process ${process.pid}\\). Stop it or use another port.$`,
     ),
   );
   await new Promise((resolve) => server.close(resolve));

@@ -1,0 +1,31 @@
+import { defineMessages, type Translation } from '#core/base/message.ts';
+
+/** Reasons why the broker cannot open a data directory. */
+export const directoryMessage = defineMessages({
+  'directory.invalidJson': '{path} is corrupt: it is not JSON',
+  'directory.unknownFormat': '{path} has an unsupported format',
+  'directory.unreadable': '{path} cannot be read: {reason}',
+  'directory.notADirectory': '{directory} is not a directory',
+  'directory.notKafka':
+    '{directory} is not a Kafka log directory: it has no meta.properties and is not empty',
+  'directory.locked': '{directory} is in use',
+  'directory.lockedBy': '{directory} is in use by process {holder}',
+  'directory.invalidMetadata': '{path} cannot be used: {reason}',
+  'directory.batchBeforeSegment':
+    "{path}: the batch at byte {position} ends at offset {offset}, below the segment's base offset. Kafka also fails to start: Split operation is only permitted for segments with overflow",
+});
+
+/** Korean templates for `directoryMessage`. */
+export const directoryMessagesKo: Translation<typeof directoryMessage> = {
+  'directory.invalidJson': '{path} 파일이 손상되었습니다. 올바른 JSON이 아닙니다',
+  'directory.unknownFormat': '{path} 파일은 지원하지 않는 형식입니다',
+  'directory.unreadable': '{path} 경로를 읽을 수 없습니다: {reason}',
+  'directory.notADirectory': '{directory} 경로는 디렉터리가 아닙니다',
+  'directory.notKafka':
+    '{directory} 경로는 Kafka 로그 디렉터리가 아닙니다. meta.properties가 없고 비어 있지도 않습니다',
+  'directory.locked': '다른 프로세스에서 {directory} 디렉터리를 사용 중입니다',
+  'directory.lockedBy': 'OS 프로세스 {holder}에서 {directory} 디렉터리를 사용 중입니다',
+  'directory.invalidMetadata': '{path} 파일을 사용할 수 없습니다: {reason}',
+  'directory.batchBeforeSegment':
+    '{path}: {position}번 바이트에 있는 배치의 마지막 오프셋({offset})이 세그먼트의 베이스 오프셋보다 작습니다. Kafka도 시작에 실패합니다: Split operation is only permitted for segments with overflow',
+};
