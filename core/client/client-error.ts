@@ -15,7 +15,6 @@ interface ClientExceptionInfo {
   readonly retriable: boolean;
   readonly isApiException: boolean;
   readonly description: string;
-  readonly hint: string;
 }
 
 /** Client-side exceptions, keyed by Java class name. */
@@ -25,22 +24,19 @@ export const CLIENT_EXCEPTIONS = {
     retriable: false,
     isApiException: false,
     description: 'The client operation failed.',
-    hint: 'See the cause for details.',
   },
   AuthenticationException: {
     error: 'UNKNOWN_SERVER_ERROR',
     retriable: false,
     isApiException: true,
     description: 'The request was abandoned because the client is not authorised.',
-    hint: 'Grant the permission named in the cause.',
   },
   BufferExhaustedException: {
     error: 'REQUEST_TIMED_OUT',
     retriable: true,
     isApiException: true,
     description:
-      'The records waiting to be sent use up buffer.memory, and none was freed within max.block.ms. In Java it is a subclass of TimeoutException.',
-    hint: 'Send more slowly, or raise buffer.memory.',
+      'buffer.memory is exhausted and no space was freed within max.block.ms. Send more slowly or raise buffer.memory.',
   },
   CommitFailedException: {
     error: 'UNKNOWN_SERVER_ERROR',
@@ -48,28 +44,24 @@ export const CLIENT_EXCEPTIONS = {
     isApiException: false,
     description:
       'The offsets were not committed because the group reassigned the partitions to another member.',
-    hint: 'Poll more often, or take fewer records at once; after a failed transaction abort it and seek back.',
   },
   InvalidOffsetException: {
     error: 'UNKNOWN_SERVER_ERROR',
     retriable: false,
     isApiException: true,
     description: 'A partition has no valid offset to read from.',
-    hint: 'Seek to a valid offset.',
   },
   LogTruncationException: {
     error: 'UNKNOWN_SERVER_ERROR',
     retriable: false,
     isApiException: true,
     description: 'The log was truncated below the consumer position after a leader change.',
-    hint: 'Seek to an offset that exists.',
   },
   NoOffsetForPartitionException: {
     error: 'UNKNOWN_SERVER_ERROR',
     retriable: false,
     isApiException: true,
     description: 'The group has no committed offset for the partition, and auto.offset.reset is none.',
-    hint: 'Seek, commit an offset, or set auto.offset.reset to earliest or latest.',
   },
   RetriableCommitFailedException: {
     error: 'UNKNOWN_SERVER_ERROR',
@@ -77,21 +69,18 @@ export const CLIENT_EXCEPTIONS = {
     isApiException: true,
     description:
       'Offset commit failed with a retriable exception. You should retry committing the latest consumed offsets.',
-    hint: 'Commit the newest positions; an older commit need not be repeated.',
   },
   TransactionAbortedException: {
     error: 'UNKNOWN_SERVER_ERROR',
     retriable: false,
     isApiException: true,
     description: 'The record was not sent because its transaction was aborted.',
-    hint: 'Send it again in the next transaction if it is still wanted.',
   },
   WakeupException: {
     error: 'UNKNOWN_SERVER_ERROR',
     retriable: false,
     isApiException: false,
-    description: 'wakeup() was called while the consumer waited.',
-    hint: 'No action is needed: wakeup() interrupts a blocked consumer.',
+    description: 'wakeup() was called while the consumer was blocked.',
   },
 } as const satisfies { readonly [exception: string]: ClientExceptionInfo };
 
