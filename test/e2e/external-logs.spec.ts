@@ -45,9 +45,11 @@ test('opens and inspects a corrupt .log file without modifying it (INV-16)', {
 
   await test.step('prompt for the path of the dropped file', async () => {
     await dropFile(page, '00000000000000000027.log');
-    await expect(page.getByText(/The browser does not provide the path of 00000000000000000027\.log/)).toBeVisible();
+    await expect(
+      page.getByText(/The browser does not provide the path of 00000000000000000027\.log/),
+    ).toBeVisible();
     await openPath(page, path.join(folder, 'invoices.txt'));
-    await expect(page.getByText(/does not exist on this machine/)).toBeVisible();
+    await expect(page.getByText(/does not exist\. Specify/)).toBeVisible();
     await openPath(page, file);
   });
 
@@ -110,9 +112,7 @@ test('opens an Apache Kafka log directory and shows its offset summary and a tra
     await page.getByRole('button', { name: 'Scan all offsets' }).click();
     await expect(page.getByText('24 offsets from 0 to 23')).toBeVisible();
     await expect(page.getByText('None. The LSO equals the log end offset, 24.')).toBeVisible();
-    await expect(page.getByRole('grid', { name: 'Offset gaps' }).getByRole('row')).toHaveCount(
-      1 + 8,
-    );
+    await expect(page.getByRole('grid', { name: 'Offset gaps' }).getByRole('row')).toHaveCount(1 + 8);
   });
 
   await test.step('jump to an offset', async () => {
@@ -172,6 +172,8 @@ test.describe('paths on the command line', () => {
     await expect(tree.getByRole('button', { name: 'orders-0, corrupt' })).toBeVisible();
     await expect(page.getByText('.txnindex missing')).toBeVisible();
     await banner.getByRole('button', { name: '1 more corrupt region' }).click();
-    await expect(page.getByRole('alert')).toContainText('delivers aborted records to read_committed consumers');
+    await expect(page.getByRole('alert')).toContainText(
+      'delivers aborted records to read_committed consumers',
+    );
   });
 });

@@ -55,13 +55,13 @@ test('exports a snapshot to the chosen path and reopens it', {
     const forbidden = getUnwritableDirectory(desktop.path('forbidden'));
     await exportTo(path.join(forbidden, 'zombie.fence'));
     const alert = page.getByRole('alert');
-    await expect(alert).toContainText('zombie.fence was not written: not allowed there');
-    await expect(alert).toContainText('Choose another place, or change its permissions.');
+    await expect(alert).toContainText('Cannot write zombie.fence: permission denied');
+    await expect(alert).toContainText('check the owner and permissions');
     await exportTo(desktop.path('gone', 'zombie.fence'));
-    await expect(alert).toContainText('there is no such file or folder');
+    await expect(alert).toContainText('no such file or directory');
     fs.mkdirSync(desktop.path('folder.fence'));
     await exportTo(desktop.path('folder.fence'));
-    await expect(alert).toContainText('folder.fence was not written: it is a folder');
+    await expect(alert).toContainText('Cannot write folder.fence: it is a directory');
     await page.getByRole('radio', { name: '한국어' }).click();
     await expect(alert).toContainText('폴더');
     await page.getByRole('radio', { name: 'EN' }).click();
@@ -121,7 +121,7 @@ test('saves records, a segment and a partition to the chosen paths', { tag: '@lo
   });
   await test.step('reports a missing target directory', async () => {
     await save('Records as CSV', desktop.path('gone', 'r.csv'));
-    await expect(page.getByText('r.csv was not written: there is no such file or folder')).toBeVisible();
+    await expect(page.getByText('Cannot write r.csv: no such file or directory')).toBeVisible();
   });
   expect(fs.readdirSync(desktop.folder).sort()).toEqual([
     'data',

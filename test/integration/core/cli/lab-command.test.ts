@@ -108,7 +108,7 @@ describe('fencepost lab', () => {
       const data = join(directory, option);
       const args = option === '--port' ? ['--data', data] : ['--port', '0'];
       const { status, out, err } = await spawnLab(option, String(port), ...args).ended;
-      expect(err).toMatch(new RegExp(`^lab: Port ${port} is taken\\. .+\\n$`));
+      expect(err).toMatch(new RegExp(`^lab: Port ${port} is already in use.+\\n$`));
       expect(err).toMatch(ownerPattern);
       expect([status, out, existsSync(data)]).toEqual([1, '', false]);
     }

@@ -82,7 +82,7 @@ describe('unwritable standard output', { timeout: 60_000 }, () => {
     const status = await new Promise((resolve) => child.once('close', resolve));
     expect([status, err]).toEqual([
       1,
-      'fencepost: standard output cannot be written: its disk is full; free some space\n',
+      'fencepost: standard output cannot be written: the disk is full; free up space or use another disk\n',
     ]);
   });
 });

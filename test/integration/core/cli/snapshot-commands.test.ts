@@ -210,7 +210,7 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
     writeFileSync(thesis, 'years of work');
     const taken = await fencepost('export', ...args, '--format', 'csv', '--out', thesis);
     expect(taken.err).toBe(
-      `export: ${thesis} was not written: there is a file of that name, and only a .csv file would be replaced; choose another --out\n`,
+      `export: ${thesis} was not written: the file already exists, and only a .csv file can be overwritten; choose another --out\n`,
     );
     const other = join(folder, 'other', 'orders-0');
     mkdirSync(other, { recursive: true });
@@ -219,13 +219,13 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
     const saved = await fencepost('export', ...args, '--segment', '0', '--out', log);
     expect([saved.status, saved.err]).toEqual([
       1,
-      `export: ${log} was not written: it would lie in ${other}, a directory of Kafka's logs; choose another --out\n`,
+      `export: ${log} was not written: the path is inside the Kafka log directory ${other}; choose another --out\n`,
     ]);
     expect(readdirSync(other)).toEqual(['00000000000000000000.log']);
     const kept = await fencepost('open', archive, '--extract', join(other, 'deep', 'kept'));
     expect([kept.status, kept.err]).toEqual([
       1,
-      `open: ${join(other, 'deep', 'kept')} was not created: it would lie in ${other}, a directory of Kafka's logs; choose another --extract\n`,
+      `open: ${join(other, 'deep', 'kept')} was not created: the path is inside the Kafka log directory ${other}; choose another --extract\n`,
     ]);
     const insideArchive = await fencepost('open', archive, '--extract', join(archive, 'kept'));
     expect(insideArchive.err).toBe(
@@ -234,7 +234,7 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
     const runs = await fencepost('scenario', 'run', '--all', '--snapshots', join(other, 'runs'));
     expect([runs.status, runs.err]).toEqual([
       1,
-      `scenario run: --snapshots ${join(other, 'runs')}: it would lie in ${other}, a directory of Kafka's logs; choose another folder\n`,
+      `scenario run: --snapshots ${join(other, 'runs')}: the path is inside the Kafka log directory ${other}; choose another folder\n`,
     ]);
     expect(readdirSync(other)).toEqual(['00000000000000000000.log']);
     expect(readFileSync(thesis, 'utf8')).toBe('years of work');

@@ -90,7 +90,10 @@ describe('the per-user data directory', () => {
       const file = path.join(getDefaultDataDirectory(), name);
       fs.writeFileSync(file, 'version=corrupt');
       const { lab } = await start();
-      expect(lab.dataFallback).toMatchObject({ reason: 'unusable', detail: expect.stringContaining(name) });
+      expect(lab.dataFallback).toMatchObject({
+        reason: 'unusable',
+        detail: { text: expect.stringContaining(name) },
+      });
       expect(fs.readFileSync(file, 'utf8')).toBe('version=corrupt');
     },
   );

@@ -192,7 +192,7 @@ describe('an opened log directory', () => {
         position: 0,
       }),
     ).rejects.toMatchObject({
-      message: `${data} cannot be read: it was removed meanwhile; read the folder again`,
+      message: `${data} cannot be read: no such file or directory; check the path`,
     });
     expect((await running.lab.opened.refresh(opened.id)).exists).toBe(false);
     unsubscribe();

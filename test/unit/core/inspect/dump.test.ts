@@ -238,8 +238,8 @@ describe('unreadable input', () => {
         operation === 'open' && path.endsWith(names[0] ?? '') ? 'EACCES' : undefined;
       expect(await dump(failingDisk, targets, DUMP_DEFAULTS, output)).toBe(false);
       expect(output.complaints.slice(0, 2)).toEqual([
-        `dump: ${names[0]}: cannot be read: permission is denied; read it as its owner, or change its permissions`,
-        `dump: ${names[1]}: cannot be read: it is a folder where Kafka has a file; move it away`,
+        `dump: ${names[0]}: cannot be read: permission denied; check the owner and permissions`,
+        `dump: ${names[1]}: cannot be read: it is a directory, not a regular file; move it elsewhere`,
       ]);
       expect(output.text).toContain('baseOffset: 7 ');
     } finally {

@@ -22,9 +22,9 @@ import { requireFeature } from '../../../support/system/system-features.ts';
 
 const LOG_DIRS = fileURLToPath(new URL('../../../fixtures/log-dirs', import.meta.url));
 const { clock, disk: nodeDisk } = createNodePlatform();
-const DENIED = 'it cannot be read: permission is denied; read it as its owner, or change its permissions';
+const DENIED = 'it cannot be read: permission denied; check the owner and permissions';
 const DANGLING_LINK =
-  'it cannot be read: it is a link that leads nowhere; bring back what it leads to, or remove it';
+  'it cannot be read: it is a broken symbolic link; restore its target or remove the link';
 
 let parent: string;
 /** A log directory with `rolled-0` and two more partitions. */
@@ -137,7 +137,7 @@ describe('a segment without read permission', () => {
 
 test('reports an I/O error in one segment and continues with the rest of the partition', async () => {
   injectError('EIO', 'read', `rolled-0/${middle}`);
-  const reason = 'it cannot be read: its device failed; copy what can be read to another disk';
+  const reason = 'it cannot be read: the device reported an I/O error; check the disk';
   const report = await inspectTopic('rolled');
   expect(report.damage).toBe(`${directory}/rolled-0/${middle}: byte 0: ${reason}`);
   expect(report.behindDamage).toBeDefined();
@@ -171,19 +171,18 @@ test('reports every segment of a directory that can be listed but not entered', 
 });
 
 describe('directory entries that are not regular files', () => {
-  const SPECIAL =
-    'it cannot be read: it is a pipe, a socket or a device where Kafka has a file; move it away';
+  const SPECIAL = 'it cannot be read: it is a pipe, socket or device, not a regular file; move it elsewhere';
   test.for<[string, (path: string) => void, string]>([
     ['a dangling link', (path) => fs.symlinkSync('/nowhere/at/all', path), DANGLING_LINK],
     [
       'a circular link',
       (path) => fs.symlinkSync(path, path),
-      'it cannot be read: it is a link that leads back to itself; remove it, or let it lead to the file',
+      'it cannot be read: it is a circular symbolic link; fix or remove the link',
     ],
     [
       'a folder',
       (path) => fs.mkdirSync(path),
-      'it cannot be read: it is a folder where Kafka has a file; move it away',
+      'it cannot be read: it is a directory, not a regular file; move it elsewhere',
     ],
     ['a pipe', (path) => execFileSync('mkfifo', [path]), SPECIAL],
     ['a link to a device', (path) => fs.symlinkSync('/dev/zero', path), SPECIAL],
@@ -265,7 +264,7 @@ describe('invalid segment file names', () => {
     const path = `${directory}/rolled-0/99999999999999999999.log`;
     fs.writeFileSync(path, '');
     await expect(inspectAll(path)).rejects.toThrow(
-      '99999999999999999999.log is not a Kafka log file: its name is beyond the largest offset, 9223372036854775807.',
+      '99999999999999999999.log is not a Kafka log file: its name exceeds the largest offset, 9223372036854775807.',
     );
   });
 });
@@ -366,7 +365,7 @@ describe('a path supplied by the user', () => {
     [
       'is a pipe',
       (path) => execFileSync('mkfifo', [path]),
-      'cannot be read: it is a pipe, a socket or a device where Kafka has a file; move it away',
+      'cannot be read: it is a pipe, socket or device, not a regular file; move it elsewhere',
     ],
   ])('is rejected with the reason if it %s', async ([, make, reason], context) => {
     requireFeature(context, 'specialFiles');

@@ -68,7 +68,7 @@ describe('compareSnapshots', () => {
     const b = await openLiveSource(manager, 'now');
     await manager.delete({ topic: 'orders', partition: 0 });
     await expect(compareSnapshots(logs.disk, { a, b }, archives.createTask())).rejects.toThrow(
-      'was removed while',
+      'was deleted while',
     );
     b.release();
   });

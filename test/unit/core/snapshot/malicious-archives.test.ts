@@ -103,7 +103,7 @@ describe('extraction of an untrusted snapshot archive', () => {
     { partitions: [{ ...PARTITION, topic: '../../etc' }] },
   ])('rejects invalid manifest values: %j', async (manifest) => {
     harness.forge('facts.fence', [], manifest);
-    expect(await expectRejection('facts.fence')).toMatch(/^pack\.json is not what a pack says of itself: /);
+    expect(await expectRejection('facts.fence')).toMatch(/^pack\.json is not a valid manifest: /);
   });
 
   it('rejects a Unix symbolic link', async () => {
@@ -224,7 +224,9 @@ describe('extraction of an untrusted snapshot archive', () => {
     const { totalBytes } = harness.disk.statVolume(harness.folder);
     harness.forge('large.fence', [{ name: 'logs/zeros', claimedSize: totalBytes * 2 }]);
     const extraction = harness.extract('large.fence', 'out', Number.MAX_SAFE_INTEGER);
-    await expect(extraction).rejects.toThrow(/^unpacked it takes [0-9]+ bytes, and [0-9]+ are free$/);
+    await expect(extraction).rejects.toThrow(
+      /^extracting it requires [0-9]+ bytes, but only [0-9]+ are free; free up disk space$/,
+    );
     expect(existsSync(harness.path('out'))).toBe(false);
   });
 
@@ -341,7 +343,7 @@ describe('extraction of an untrusted snapshot archive', () => {
   it('rejects a ZIP file without a manifest and a file that is not a ZIP', async () => {
     writeFileSync(harness.path('other.zip'), buildZip([{ name: 'letter.txt' }]));
     expect(await expectRejection('other.zip')).toBe(
-      'it is a ZIP file, but no evidence pack: it has no pack.json',
+      'the ZIP file is not a log snapshot: pack.json is missing',
     );
     writeFileSync(harness.path('text'), 'hello');
     expect(await expectRejection('text')).toBe('it is not a ZIP file, or its end is missing');
@@ -351,7 +353,9 @@ describe('extraction of an untrusted snapshot archive', () => {
 
   it('rejects a newer format version', async () => {
     harness.forge('later.fence', [], { version: 2 as 1 });
-    expect(await expectRejection('later.fence')).toBe('it is of version 2; this Fencepost reads version 1');
+    expect(await expectRejection('later.fence')).toBe(
+      'its format version is 2, but this release supports only version 1',
+    );
   });
 
   it('rejects a truncated archive', async () => {

@@ -45,9 +45,9 @@ describe('output path validation', () => {
     ['of nothing', `${FOLDER}/new.fence`, 'fence', undefined],
     ['of a pack', createFile('run.FENCE'), 'fence', undefined],
     ['of an empty file', createFile('empty.txt', ''), 'csv', undefined],
-    ['of no other file', createFile('thesis.txt'), 'csv', 'only a .csv file would be replaced'],
-    ['of no file of another kind', createFile('all.json'), 'csv', 'only a .csv file would be replaced'],
-    ['of no log', createFile('copy.log'), 'log', 'a log is never replaced'],
+    ['of no other file', createFile('thesis.txt'), 'csv', 'only a .csv file can be overwritten'],
+    ['of no file of another kind', createFile('all.json'), 'csv', 'only a .csv file can be overwritten'],
+    ['of no log', createFile('copy.log'), 'log', 'log segments are never overwritten'],
     ['of no folder', FOLDER, 'fence', 'EISDIR'],
   ] as const)('allows the replacement %s', (_, path, kind, reason) => {
     if (reason === undefined) expect(getRejection(path, kind)).toBeUndefined();
@@ -63,7 +63,7 @@ describe('output path validation', () => {
     createFile(`with-${name}/${name}`);
     const folder = `${FOLDER}/with-${name}`;
     expect(getRejection(`${folder}/x.fence`, 'fence')).toBe(
-      `it would lie in ${folder}, a directory of Kafka's logs`,
+      `the path is inside the Kafka log directory ${folder}`,
     );
     expect(getRejection(`${folder}/a/b/x.fence`, 'fence')).toContain(folder);
     requireFeature(context, 'symlinks');

@@ -230,7 +230,7 @@ describe('log snapshot of a directory', () => {
     expect(Buffer.concat([...(points?.contents() ?? [])]).toString()).toContain('\nrolled 0 39\n');
   });
 
-  const DENIED = 'cannot be read: permission is denied; read it as its owner, or change its permissions';
+  const DENIED = 'cannot be read: permission denied; check the owner and permissions';
 
   it.each(['00000000000000000007.log', '00000000000000000007.index', 'leader-epoch-checkpoint'])(
     'reports an unreadable %s only if its topic is selected',
@@ -263,7 +263,7 @@ describe('log snapshot of a directory', () => {
     const path = join(directory, 'rolled-0/00000000000000000007.log');
     rmSync(path);
     symlinkSync('/nowhere', path);
-    await expect(read(directory)).rejects.toThrow(`${path} cannot be read: it is a link that leads nowhere`);
+    await expect(read(directory)).rejects.toThrow(`${path} cannot be read: it is a broken symbolic link`);
   });
 
   it('omits files that a broker would not read and lists them in the README', async () => {
@@ -302,7 +302,7 @@ describe('log snapshot of a directory', () => {
     const lock = harness.disk.lock(`${directory}/.lock`);
     try {
       await expect(read(directory)).rejects.toThrow(
-        `is in use by process ${process.pid}: stop it first, or copy the directory and export the copy`,
+        `is in use by process ${process.pid}; stop it or export a copy of the directory`,
       );
     } finally {
       lock.release();
@@ -323,7 +323,7 @@ describe('log snapshot of a directory', () => {
       const source = { disk, packing, directory, selects: () => true, nowMs: 0, work };
       await expect(snapshotDirectory(source).then(() => undefined)).rejects.toMatchObject({
         name: 'SnapshotChangedError',
-        message: expect.stringContaining('was removed while it was read; try again'),
+        message: expect.stringContaining('was deleted while it was being read; try again'),
       });
     }
   });

@@ -125,7 +125,9 @@ describe('log snapshot of a running broker (INV-18)', () => {
     writeTransactions();
     const snapshot = await takeSnapshot();
     await manager.delete({ topic: 'orders', partition: 0 });
-    await expect(archives.write('live.fence', { snapshot })).rejects.toThrow('was removed while it was read');
+    await expect(archives.write('live.fence', { snapshot })).rejects.toThrow(
+      'was deleted while it was being read',
+    );
     snapshot.release();
     expect(archives.readFiles('.').size).toBe(0);
   });

@@ -50,11 +50,11 @@ describe('verification of the timeline and packet capture in a snapshot archive'
 
   it('rejects event or packet counts that differ from the manifest', async () => {
     await expect(verify({ events: 2 }, capture.packetCount)).rejects.toThrow(
-      'pack.json says that there are 2 events, timeline.ndjson has 3',
+      'the manifest declares 2 events, but timeline.ndjson has 3',
     );
     harness.disk.removeDirectory(harness.path('out'));
     await expect(verify({}, 1)).rejects.toThrow(
-      `pack.json says that there are 1 packets, frames.pcap has ${capture.packetCount}`,
+      `the manifest declares 1 packets, but frames.pcap has ${capture.packetCount}`,
     );
   });
 

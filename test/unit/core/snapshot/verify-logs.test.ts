@@ -80,11 +80,11 @@ describe('verification of the logs in a snapshot archive', () => {
   });
 
   it.each([
-    ['logStartOffset', 'starts at 3, its log starts at 0'],
-    ['logEndOffset', 'ends at 3, its log ends at 24'],
-    ['lastStableOffset', 'the last stable offset of orders-0 is 3, by its log it is 24'],
-    ['highWatermark', 'the high watermark of orders-0 is 3, by its files it is 24'],
-    ['sizeBytes', 'orders-0 has 3 bytes, its log has 1961'],
+    ['logStartOffset', 'log start offset of orders-0 is 0, but the manifest declares 3'],
+    ['logEndOffset', 'log end offset of orders-0 is 24, but the manifest declares 3'],
+    ['lastStableOffset', 'the last stable offset of orders-0 is 24, but the manifest declares 3'],
+    ['highWatermark', 'the high watermark of orders-0 is 24, but the manifest declares 3'],
+    ['sizeBytes', 'orders-0 has 1961 bytes, but the manifest declares 3'],
   ] as const)('rejects a manifest with a wrong %s', async (key, message) => {
     const manifest = await exportOrdersPartition();
     if (manifest === undefined) throw new Error('nothing was exported');
@@ -96,11 +96,11 @@ describe('verification of the logs in a snapshot archive', () => {
     const manifest = await exportOrdersPartition();
     if (manifest === undefined) throw new Error('nothing was exported');
     await expect(verify({ ...manifest, partitions: [] })).rejects.toThrow(
-      'it has a log of orders-0, of which pack.json does not tell',
+      'the log of orders-0 is not listed in the manifest',
     );
     const more = manifest.partitions.map((entry) => ({ ...entry, partition: 77 }));
     await expect(verify({ ...manifest, partitions: [...manifest.partitions, ...more] })).rejects.toThrow(
-      'pack.json tells of orders-77, of which it has no log',
+      'the manifest lists orders-77, but its log is missing',
     );
   });
 
@@ -109,9 +109,13 @@ describe('verification of the logs in a snapshot archive', () => {
     if (manifest === undefined) throw new Error('nothing was exported');
     const log = harness.path(`out/${LOG}`);
     truncateSync(log, (harness.disk.stat(log)?.size ?? 0) - 30);
-    await expect(verify(manifest)).rejects.toThrow('ends at 24, its log ends at 23');
+    await expect(verify(manifest)).rejects.toThrow(
+      'log end offset of orders-0 is 23, but the manifest declares 24',
+    );
     rmSync(log);
-    await expect(verify(manifest)).rejects.toThrow('ends at 24, its log ends at 0');
+    await expect(verify(manifest)).rejects.toThrow(
+      'log end offset of orders-0 is 0, but the manifest declares 24',
+    );
   });
 
   it('reports corruption unless the manifest already lists it', async () => {

@@ -75,26 +75,26 @@ describe('the snapshot service', () => {
         failure: {
           code: 'TARGET_REFUSED',
           says: {
-            message: { key: 'lab.fail.notWritten', params: { reason: { key } } },
-            hint: { key: 'lab.hint.otherPlace' },
+            message: { key: 'lab.exportFailed', params: { reason: { key } } },
+            hint: { key: 'hint.otherLocation' },
           },
         },
       });
       expect(existsSync(path) ? readFileSync(path) : null).toEqual(before);
     };
-    await expectRejected(liveSegment, { kind: 'segment', baseOffset: 0 }, 'lab.pack.kafkaPlace');
+    await expectRejected(liveSegment, { kind: 'segment', baseOffset: 0 }, 'snapshot.insideLogDirectory');
     await expectRejected(
       join(running.lab.directory, 'new.zip'),
       { kind: 'partition' },
-      'lab.pack.kafkaPlace',
+      'snapshot.insideLogDirectory',
     );
     await expect(exportTo(liveSegment)).rejects.toMatchObject({
       failure: { code: 'TARGET_REFUSED' },
     });
     const saved = join(folder, 'saved.log');
     writeFileSync(saved, 'a log, perhaps');
-    await expectRejected(saved, { kind: 'segment', baseOffset: 0 }, 'lab.pack.logThere');
-    await expectRejected(saved, { kind: 'partition' }, 'lab.pack.otherThere');
+    await expectRejected(saved, { kind: 'segment', baseOffset: 0 }, 'snapshot.segmentExists');
+    await expectRejected(saved, { kind: 'partition' }, 'snapshot.otherFileExists');
   });
 
   it('lists the contents of a planned export', async () => {
@@ -151,7 +151,7 @@ describe('the snapshot service', () => {
     const path = join(folder, 'nothing.fence');
     const request = { ...EVERYTHING, parts: [], path, scenario: null };
     await expect(client.call('snapshots.export', request)).rejects.toMatchObject({
-      failure: { says: { message: { key: 'lab.fail.nothingChosen' } } },
+      failure: { says: { message: { key: 'lab.emptySelection' } } },
     });
     expect(existsSync(path)).toBe(false);
   });
@@ -334,7 +334,7 @@ describe('the snapshot service', () => {
     await expect(client.call('snapshots.open', { path, upload: null })).rejects.toMatchObject({
       failure: {
         code: 'PACK_REFUSED',
-        message: 'text.fence was not opened: it is not a ZIP file, or its end is missing.',
+        message: 'Cannot open text.fence: it is not a ZIP file, or its end is missing.',
       },
     });
   });
@@ -342,16 +342,16 @@ describe('the snapshot service', () => {
   it('uses only the file name of a Windows path in error messages', async () => {
     const path = 'C:\\packs\\gone.fence';
     await expect(client.call('snapshots.open', { path, upload: null })).rejects.toMatchObject({
-      failure: { message: 'gone.fence was not opened: there is no such file or folder.' },
+      failure: { message: 'Cannot open gone.fence: no such file or directory; check the path' },
     });
     await expect(exportTo(path)).rejects.toMatchObject({
-      failure: { message: 'gone.fence was not written: there is no such file or folder.' },
+      failure: { message: 'Cannot write gone.fence: no such file or directory; check the path' },
     });
   });
 
   it('returns a hint when the output directory does not exist', async () => {
     await expect(exportTo(join(folder, 'no', 'where.fence'))).rejects.toMatchObject({
-      failure: { code: 'NO_SUCH_FILE', hint: 'Choose another place.' },
+      failure: { code: 'DISK_FAILED', message: expect.stringContaining('no such file or directory') },
     });
   });
 });

@@ -50,7 +50,7 @@ test('keys.place reports which keys move when partitions are added', async () =>
 test('keys.place rejects an invalid hex key', async () => {
   const input = { keys: [{ kind: 'hex', value: 'xyz' }], partitions: 3, partitionsAfter: null } as const;
   await expect(assignPartitions(input)).rejects.toThrow(LabError);
-  await expect(assignPartitions(input)).rejects.toThrow('"xyz" is not the hex form of a key.');
+  await expect(assignPartitions(input)).rejects.toThrow('The key "xyz" is not valid hexadecimal.');
 });
 
 test('config.examine returns the exception message of the selected Kafka version', async () => {

@@ -293,8 +293,8 @@ describe('an index file opened without its log', () => {
 describe('a broken symbolic link in place of a partition directory', () => {
   beforeEach((context) => requireFeature(context, 'specialFiles'));
   test.each([
-    ['that leads nowhere', '/nowhere/at/all', 'lab.unreadable.nowhere'],
-    ['that leads back to itself', 'links-0', 'lab.unreadable.loop'],
+    ['that leads nowhere', '/nowhere/at/all', 'path.brokenLink'],
+    ['that leads back to itself', 'links-0', 'disk.linkLoop'],
   ])('reports a link %s as skipped by Kafka', async (_, target, key) => {
     fs.symlinkSync(target, path.join(folder, 'links-0'));
     const source = await open();
