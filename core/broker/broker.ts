@@ -41,7 +41,8 @@ export class Broker {
   #stopped: Promise<void> | undefined;
 
   /**
-   * Starts a broker and resolves once it accepts connections. None of the errors below modifies the data directory.
+   * Starts a broker and resolves once it accepts connections. A port conflict leaves the data directory untouched;
+   * after a later failure it may have been initialized or partly recovered.
    * @throws {Error} With code `EADDRINUSE` if the port is in use.
    * @throws {LogDirectoryError} If the directory is locked, corrupt or not a log directory.
    * @throws {ConfigException} If a config is invalid.

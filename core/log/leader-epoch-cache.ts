@@ -87,13 +87,14 @@ export class LeaderEpochCache {
 
   /** Drops epochs that end before `startOffset` and moves the start of the epoch that contains it to `startOffset`. */
   truncateFromStart(startOffset: number): void {
+    const firstOffset = this.#entries[0]?.startOffset;
     let covered: EpochEntry | undefined;
     while ((this.#entries[0]?.startOffset ?? Number.POSITIVE_INFINITY) <= startOffset) {
       covered = this.#entries.shift();
     }
     if (covered === undefined) return;
     this.#entries.unshift({ epoch: covered.epoch, startOffset });
-    if (covered.startOffset !== startOffset) this.#isStored = false;
+    if (firstOffset !== startOffset) this.#isStored = false;
   }
 
   clear(): void {

@@ -206,6 +206,8 @@ export class LogManager {
       this.#topicIds.delete(topic);
     }
     this.#cleaner.removeCheckpoint(topicPartition);
+    // After a crash, a stale entry would hide the records of a new topic with the same name.
+    if (log.logStartOffset > 0) ignoreDiskErrors(() => this.checkpointLogStartOffsets());
     return this.#deleter.delete(log);
   }
 
@@ -232,8 +234,16 @@ export class LogManager {
   checkpoint(): void {
     for (const log of this.partitions()) log.storeQuietly();
     this.#checkpoints.writeRecoveryPoints(this.partitions());
-    this.#checkpoints.writeLogStartOffsets(this.partitions());
+    this.checkpointLogStartOffsets();
     this.#checkpoints.writeHighWatermarks(this.partitions());
+  }
+
+  /**
+   * Makes the current log start offsets durable.
+   * @throws On an I/O error.
+   */
+  checkpointLogStartOffsets(): void {
+    this.#checkpoints.writeLogStartOffsets(this.partitions());
   }
 
   /**
@@ -318,9 +328,7 @@ export class LogManager {
     every(config['log.flush.offset.checkpoint.interval.ms'], () =>
       this.#checkpoints.writeRecoveryPoints(this.partitions()),
     );
-    every(config['log.flush.start.offset.checkpoint.interval.ms'], () =>
-      this.#checkpoints.writeLogStartOffsets(this.partitions()),
-    );
+    every(config['log.flush.start.offset.checkpoint.interval.ms'], () => this.checkpointLogStartOffsets());
     every(
       config['log.retention.check.interval.ms'],
       this.#createSweep((log) => log.applyRetention()),

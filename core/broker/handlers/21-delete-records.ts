@@ -1,4 +1,5 @@
 /** DeleteRecords (21), v0 to v2: advances the log start offset of partitions. Offset −1 means the high watermark. */
+import { isDiskError } from '#core/base/disk-error.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
@@ -16,19 +17,28 @@ function handle(
   request: RequestData<typeof DeleteRecords>,
   { services }: RequestContext,
 ): EncodableResponse<typeof DeleteRecords> {
-  return {
-    topics: request.topics.map(({ name, partitions }) => ({
-      name,
-      partitions: partitions.map(({ partitionIndex, offset }) => {
-        const { error, lowWatermark } = deleteFromPartition(services, {
-          topic: name,
-          partition: partitionIndex,
-          offset,
-        });
-        return { partitionIndex, lowWatermark, errorCode: errorCode(error) };
-      }),
-    })),
-  };
+  const topics = request.topics.map(({ name, partitions }) => ({
+    name,
+    partitions: partitions.map(({ partitionIndex, offset }) => {
+      const { error, lowWatermark } = deleteFromPartition(services, {
+        topic: name,
+        partition: partitionIndex,
+        offset,
+      });
+      return { partitionIndex, lowWatermark, errorCode: errorCode(error) };
+    }),
+  }));
+  try {
+    // Kafka checkpoints periodically. With a single replica, a crash before that would bring the records back.
+    services.logs.checkpointLogStartOffsets();
+  } catch (error) {
+    if (!isDiskError(error)) throw error;
+    for (const result of topics.flatMap(({ partitions }) => partitions)) {
+      if (result.errorCode === 0)
+        Object.assign(result, { lowWatermark: -1, errorCode: errorCode('KAFKA_STORAGE_ERROR') });
+    }
+  }
+  return { topics };
 }
 
 function deleteFromPartition(

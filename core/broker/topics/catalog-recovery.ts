@@ -1,13 +1,20 @@
 /** Reconciles the topics in the cluster file with the partition directories on disk at startup. */
 
 import { requireNonNull } from '#core/base/assert.ts';
+import { coordinatorPartition } from '#core/base/java-hash.ts';
 import { type ClusterState, NO_LEADER_EPOCH, type StoredTopic } from '#core/log/directory/cluster-file.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
+import type { PartitionLog } from '#core/log/partition-log.ts';
+import { CorruptBatchError } from '#core/log/segment/batch-walker.ts';
+import { isLegacyFormat } from '#core/log/segment/stored-batch.ts';
+import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import { getUnlistedTopicConfigs } from '../settings/unknown-settings.ts';
 import { isInternalTopic } from './topic-names.ts';
 
 /** The leader epoch of a new partition. */
 export const INITIAL_LEADER_EPOCH = 0;
+/** The largest partition count to try for an internal topic. */
+const INFERRED_PARTITIONS_MAX = 1_000;
 
 /**
  * Returns all topics in the cluster file or on disk, with each leader epoch bumped above the highest one recorded in
@@ -50,14 +57,54 @@ function mergeTopicsOnDisk(
       ([name, count]): StoredTopic => ({
         name,
         id: requireNonNull(logs.findTopicId(name), `topic id of ${name}`),
-        // A copied directory often omits empty partitions of internal topics, but coordinator lookup hashes over the
-        // full count.
-        leaderEpochs: createUnknownEpochs(Math.max(count, internalCounts.get(name) ?? 0)),
+        leaderEpochs: createUnknownEpochs(inferPartitionCount(logs, name, count, internalCounts.get(name))),
         configs: getUnlistedTopicConfigs(state, name),
         hasUnknownConfigs: true,
       }),
     );
   return [...completed, ...discovered];
+}
+
+/**
+ * Returns the partition count of a topic that no metadata describes. A copied directory often omits partitions of internal topics,
+ * but coordinator lookup hashes over the full count, so every stored ID must hash to the partition that holds it.
+ *
+ * @param configured The broker's setting for an internal topic, which is preferred if it fits.
+ */
+function inferPartitionCount(
+  logs: LogManager,
+  topic: string,
+  onDisk: number,
+  configured: number | undefined,
+): number {
+  if (configured === undefined) return onDisk;
+  const stored = [...logs.partitions()]
+    .filter(({ topicPartition }) => topicPartition.topic === topic)
+    .flatMap((log) =>
+      [...readCoordinatorIds(log)].map((id) => ({ id, partition: log.topicPartition.partition })),
+    );
+  const fits = (count: number): boolean =>
+    stored.every(({ id, partition }) => coordinatorPartition(id, count) === partition);
+  const preferred = Math.max(onDisk, configured);
+  if (fits(preferred)) return preferred;
+  for (let count = onDisk; count <= INFERRED_PARTITIONS_MAX; count++) if (fits(count)) return count;
+  return preferred;
+}
+
+/** Returns the group or transactional IDs in a log. Every key starts with an int16 record type and the ID with an int16 length. */
+function readCoordinatorIds(log: PartitionLog): ReadonlySet<string> {
+  const ids = new Set<string>();
+  try {
+    for (const batch of log.batchesFrom(log.logStartOffset)) {
+      if (isLegacyFormat(batch) || batch.isControl) continue;
+      for (const { key } of readRecords(batch))
+        if (key !== null) ids.add(key.toString('utf8', 4, 4 + key.readInt16BE(2)));
+    }
+  } catch (error) {
+    // Corrupt records are handled when the coordinator loads the partition.
+    if (!(error instanceof RangeError || error instanceof CorruptBatchError)) throw error;
+  }
+  return ids;
 }
 
 /** Returns placeholder epochs for partitions that this broker has never led. */

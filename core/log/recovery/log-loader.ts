@@ -171,6 +171,7 @@ async function recover(
     intervalBytes: state.config['index.interval.bytes'],
     task: options.task,
   });
+  segment.markDirty();
   // Kafka starts the next segment's recovery from this producer snapshot.
   producers.takeSnapshot();
   truncation.bytes += truncatedBytes;

@@ -207,6 +207,11 @@ export class LogSegment {
     if (this.#hasTornTail) this.#truncateTornTail(this.#open());
   }
 
+  /** Makes the next `sync` flush the files. After a crash, their contents may exist only in the page cache. */
+  markDirty(): void {
+    this.#isDirty = true;
+  }
+
   /** Fsyncs the segment's files if the `.log` was modified. */
   async sync(): Promise<void> {
     if (!this.#isDirty) return;

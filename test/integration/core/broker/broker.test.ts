@@ -131,8 +131,15 @@ describe('transaction.version', () => {
       response.finalizedFeatures.find(({ name }) => name === 'transaction.version')?.maxVersionLevel;
     expect([getLevel(before), getLevel(after)]).toEqual([1, 2]);
     expect(after.finalizedFeaturesEpoch).toBeGreaterThan(before.finalizedFeaturesEpoch);
+  });
+
+  test('survives a restart unless a start option overrides it', async () => {
+    harness = await BrokerHarness.start();
+    harness.broker.transactionVersion = 0;
+    await harness.restart();
+    expect(harness.broker.transactionVersion).toBe(0);
     await harness.stop();
-    await harness.boot(undefined);
+    await harness.boot(1);
     expect(harness.broker.transactionVersion).toBe(1);
   });
 

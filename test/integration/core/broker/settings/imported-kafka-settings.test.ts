@@ -218,3 +218,11 @@ describe('unknown settings', () => {
     expect(broker.warnings).toEqual([expect.stringContaining('unknown for logbook,')]);
   });
 });
+
+test('infers the partition counts of internal topics from their keys if there is no metadata', async () => {
+  copy('topic-settings');
+  remove('__cluster_metadata-0');
+  await serve();
+  for (const topic of ['__consumer_offsets', '__transaction_state'])
+    expect(broker.topics.get(topic)?.partitionCount).toBe(1);
+});

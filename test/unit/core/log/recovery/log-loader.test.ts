@@ -2,6 +2,7 @@ import { appendFileSync, readFileSync, renameSync, rmSync, truncateSync, writeFi
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { PartitionLog } from '#core/log/partition-log.ts';
+import { FailingDisk } from '../../../../support/fakes/failing-disk.ts';
 import { LogHarness } from '../../../../support/log-harness.ts';
 
 const NOW_MS = 1_796_050_000_000;
@@ -310,4 +311,14 @@ describe('cleanup of interrupted operations', () => {
     writeFileSync(`${log(18)}.swap`, 'x');
     await withOpenedLog((found) => expect(segments(found)).toEqual(ALL));
   });
+});
+
+test('fsyncs segments recovered after a crash before the recovery point passes them', async () => {
+  const synced: string[] = [];
+  const disk = new FailingDisk(harness.disk);
+  disk.fails = (operation, path) => void (operation === 'sync' && synced.push(join(path)));
+  harness.disk = disk;
+  crash();
+  await withOpenedLog(() => undefined);
+  expect(synced).toContain(log(0));
 });
