@@ -20,7 +20,7 @@ test('the partition tree shows the current log source, supports the keyboard and
   await test.step('show the opened partition with its source name and scroll to it', async () => {
     await expect(page.locator('h1 + p')).toHaveText('orders-0 in data, opened');
     // The lab's own partitions are inserted above the opened directory.
-    await expect(tree.getByRole('heading', { name: 'orders', exact: true })).toBeVisible();
+    await expect(tree.getByRole('heading', { name: 'demo-orders', exact: true })).toBeVisible();
     await expect(current).toHaveCount(1);
     await expect(current).toBeInViewport({ ratio: 1 });
     await expect(ui.inspector).toContainText('orders-0 @');

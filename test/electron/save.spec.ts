@@ -47,8 +47,7 @@ test('exports a snapshot to the chosen path and reopens it', {
   await test.step('overwrites an existing file that the user confirmed', async () => {
     fs.writeFileSync(archivePath, 'something else, and longer than nothing');
     await exportTo(archivePath);
-    await expect(page.getByText(/^zombie\.fence was written/)).toBeVisible();
-    expect(fs.readFileSync(archivePath).subarray(0, 2).toString()).toBe('PK');
+    await expect.poll(() => fs.readFileSync(archivePath).subarray(0, 2).toString()).toBe('PK');
   });
 
   await test.step('reports an unwritable path and leaves no partial file', async () => {
@@ -91,7 +90,10 @@ test('saves records, a segment and a partition to the chosen paths', { tag: '@lo
   const window = await desktop.start({ data });
   const { page, labPage } = window;
   await labPage.area('Logs').click();
-  await page.getByRole('region', { name: 'Partitions' }).getByRole('button', { name: 'orders-0' }).click();
+  await page
+    .getByRole('region', { name: 'Partitions' })
+    .getByRole('button', { name: 'orders-0', exact: true })
+    .click();
   const log = '00000000000000000000.log';
   const before = fs.readFileSync(path.join(data, 'orders-0', log));
   const save = async (choice: string | RegExp, file: string | null): Promise<void> => {

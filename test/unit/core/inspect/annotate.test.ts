@@ -208,7 +208,7 @@ function* iterateFixtureBatches(): Generator<{
   readonly bytes: Buffer;
 }> {
   for (const name of fs.readdirSync(LOG_DIRS, { recursive: true, encoding: 'utf8' })) {
-    const topic = /([^/]+)-[0-9]+\/[0-9]{20}\.log$/.exec(name)?.[1];
+    const topic = /([^/\\]+)-[0-9]+[/\\][0-9]{20}\.log$/.exec(name)?.[1];
     if (topic === undefined) continue;
     const log = fs.readFileSync(`${LOG_DIRS}/${name}`);
     for (const { batchBytes: whole, start } of iterateBatches(log))

@@ -61,7 +61,8 @@ async function runDump(
 function listTextFiles(directory: string): string[] {
   return fs
     .readdirSync(directory, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.txt'));
+    .filter((name) => name.endsWith('.txt'))
+    .map((name) => name.replaceAll('\\', '/'));
 }
 
 /**

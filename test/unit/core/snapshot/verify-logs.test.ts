@@ -1,7 +1,6 @@
 import { cpSync, existsSync, readdirSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { NotALogError } from '#core/inspect/read/partition-files.ts';
 import type { SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
 import { type VerifiedLogs, verifyExtractedLogs } from '#core/snapshot/archive/verify-logs.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
@@ -25,16 +24,11 @@ describe('verification of the logs in a snapshot archive', () => {
   });
   afterEach(() => harness.close());
 
-  /** Exports a directory and extracts the archive. Returns undefined if the directory has no logs to export. */
-  async function exportAndExtract(directory: string): Promise<SnapshotManifest | undefined> {
+  /** Exports a directory and extracts the archive. */
+  async function exportAndExtract(directory: string): Promise<SnapshotManifest> {
     const { disk, packing } = harness;
     const source = { disk, packing, directory, selects: () => true, nowMs: 0, work: harness.createTask() };
-    try {
-      await harness.write('pack.fence', { snapshot: await snapshotDirectory(source) });
-    } catch (error) {
-      if (error instanceof NotALogError) return undefined;
-      throw error;
-    }
+    await harness.write('pack.fence', { snapshot: await snapshotDirectory(source) });
     return harness.extract('pack.fence');
   }
 
@@ -66,7 +60,6 @@ describe('verification of the logs in a snapshot archive', () => {
       if (isClean) writeFileSync(markerFile, '{"version":0,"brokerEpoch":-1}');
       else rmSync(markerFile, { force: true });
       const manifest = await exportAndExtract(data);
-      if (manifest === undefined) return;
       const { verdicts, damages } = await verify(manifest);
       expect(damages).toEqual([]);
       expect(verdicts.size).toBe(manifest.partitions.length);
@@ -87,14 +80,12 @@ describe('verification of the logs in a snapshot archive', () => {
     ['sizeBytes', 'orders-0 has 1961 bytes, but the manifest declares 3'],
   ] as const)('rejects a manifest with a wrong %s', async (key, message) => {
     const manifest = await exportOrdersPartition();
-    if (manifest === undefined) throw new Error('nothing was exported');
     const partitions = manifest.partitions.map((entry) => ({ ...entry, [key]: 3 }));
     await expect(verify({ ...manifest, partitions })).rejects.toThrow(message);
   });
 
   it('rejects a manifest that omits a partition or lists a missing one', async () => {
     const manifest = await exportOrdersPartition();
-    if (manifest === undefined) throw new Error('nothing was exported');
     await expect(verify({ ...manifest, partitions: [] })).rejects.toThrow(
       'the log of orders-0 is not listed in the manifest',
     );
@@ -106,7 +97,6 @@ describe('verification of the logs in a snapshot archive', () => {
 
   it('rejects a truncated or deleted segment', async () => {
     const manifest = await exportOrdersPartition();
-    if (manifest === undefined) throw new Error('nothing was exported');
     const log = harness.path(`out/${LOG}`);
     truncateSync(log, (harness.disk.stat(log)?.size ?? 0) - 30);
     await expect(verify(manifest)).rejects.toThrow(
@@ -120,7 +110,6 @@ describe('verification of the logs in a snapshot archive', () => {
 
   it('reports corruption unless the manifest already lists it', async () => {
     const manifest = await exportOrdersPartition();
-    if (manifest === undefined) throw new Error('nothing was exported');
     const log = harness.path(`out/${LOG}`);
     const file = harness.disk.open(log, 'write');
     file.write(17, Buffer.from([0xff]));
