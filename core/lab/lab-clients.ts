@@ -4,6 +4,9 @@ import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 
+/** The client ID of `writePlain`. */
+export const SEED_CLIENT_ID = 'fencepost-seed';
+
 /** A record with an explicit partition. */
 export interface PartitionedRecord {
   readonly partition: number;
@@ -43,7 +46,7 @@ export async function writePlain(
     platform,
     config: {
       'bootstrap.servers': bootstrap,
-      'client.id': 'fencepost-seed',
+      'client.id': SEED_CLIENT_ID,
       'enable.idempotence': 'false',
       acks: 'all',
     },

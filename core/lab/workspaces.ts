@@ -1,13 +1,19 @@
 import * as v from 'valibot';
 import { type Clock, sleep } from '#core/base/clock.ts';
 import type { Broker } from '#core/broker/broker.ts';
+import type { Exchange } from '#core/broker/network/interceptor.ts';
+import { INITIAL_LEADER_EPOCH } from '#core/broker/topics/catalog-recovery.ts';
 import type { Topic, TopicInit } from '#core/broker/topics/topic-catalog.ts';
 import { namesCollide } from '#core/broker/topics/topic-names.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { OwnershipView, Workspace } from '#core/lab-api/workspace.ts';
+import { Produce } from '#core/protocol/messages/00-produce.ts';
+import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
+import type { RequestData } from '#core/protocol/schema/api.ts';
 import { findFreeName } from './free-name.ts';
+import { SEED_CLIENT_ID } from './lab-clients.ts';
 import type { ProcessManager } from './producers/process-manager.ts';
 import type { StateStore } from './state-store.ts';
 
@@ -20,6 +26,8 @@ const CLAIM = v.object({
   workspace: v.picklist(TEMPORARY_WORKSPACES),
   kind: v.picklist(['topicId', 'transactionalId', 'groupId']),
   id: v.string(),
+  /** Set on a topic once another client has sent records to it. */
+  hasExternalWrites: v.exactOptional(v.boolean()),
 });
 
 type Claim = v.InferOutput<typeof CLAIM>;
@@ -38,14 +46,17 @@ interface WorkspacesOptions {
  *
  * Only the claims of temporary workspaces are stored. Everything else belongs to the sandbox, so a lost claim can leave data behind
  * but never delete the user's. Topics are claimed by topic ID: a topic recreated under the same name does not inherit the claim.
+ * A topic that another client has written to is never deleted; it moves to the sandbox when its workspace is cleared.
  */
 export class Workspaces {
   readonly #options: WorkspacesOptions;
+  readonly #clientIds = new Set([SEED_CLIENT_ID]);
   #claims: readonly Claim[];
 
   constructor(options: WorkspacesOptions) {
     this.#options = options;
     this.#claims = options.state.read(STATE_KEY, v.array(CLAIM)) ?? [];
+    options.broker.interceptor.observeArrival((exchange) => this.#recordExternalUse(exchange));
   }
 
   /** Creates an empty topic and returns its name, which has a numeric suffix if the requested name is taken. */
@@ -79,10 +90,10 @@ export class Workspaces {
     return id;
   }
 
-  /** Moves a resource to the sandbox, where `clear` does not delete it. Does nothing if the resource is not claimed. */
-  release(kind: Claim['kind'], id: string | undefined): void {
-    const released = this.#findClaim(kind, id);
-    if (released !== undefined) this.#store(this.#claims.filter((claim) => claim !== released));
+  /** Marks a client inside the lab's process as one whose records may be deleted, and returns its ID. */
+  registerClient(clientId: string): string {
+    this.#clientIds.add(clientId);
+    return clientId;
   }
 
   /** Returns the workspace that owns a topic; `sandbox` if the topic does not exist. */
@@ -147,6 +158,9 @@ export class Workspaces {
   async clear(workspace: TemporaryWorkspace): Promise<void> {
     const { broker, processes } = this.#options;
     await processes.clear(workspace);
+    this.#release(
+      this.#claims.filter((claim) => claim.workspace === workspace && this.#hasExternalRecords(claim)),
+    );
     const claims = this.#claims.filter((claim) => claim.workspace === workspace);
     if (claims.length === 0) return;
     const listIds = (kind: Claim['kind']): string[] =>
@@ -154,7 +168,7 @@ export class Workspaces {
     await this.#deleteTopics(listIds('topicId').flatMap((id) => broker.topics.byId(id) ?? []));
     await Promise.all(listIds('transactionalId').map((id) => this.#deleteTransactionalId(id)));
     for (const id of listIds('groupId')) broker.groups.delete(id);
-    this.#store(this.#claims.filter((claim) => !claims.includes(claim) || this.#exists(claim)));
+    this.#release(claims.filter((claim) => !this.#exists(claim)));
   }
 
   /** Clears every workspace except the sandbox. */
@@ -173,7 +187,55 @@ export class Workspaces {
     );
     const claims = this.#claims;
     await this.#deleteTopics([...broker.topics.all()]);
-    this.#store(this.#claims.filter((claim) => !claims.includes(claim)));
+    this.#release(claims);
+  }
+
+  /** Runs before a request is handled, so that no crash can leave an acknowledged record in a topic that is due for deletion. */
+  #recordExternalUse({ api, clientId, request }: Exchange): void {
+    if ((api !== Produce && api !== InitProducerId) || this.#isTemporaryClient(clientId)) return;
+    if (api === InitProducerId) {
+      this.#release(
+        this.#claims.filter(
+          ({ kind, id }) => kind === 'transactionalId' && id === request['transactionalId'],
+        ),
+      );
+      return;
+    }
+    for (const { name, topicId } of (request as RequestData<typeof Produce>).topicData) {
+      const written = this.#findClaim('topicId', this.#options.broker.topics.get(name)?.id ?? topicId);
+      if (written === undefined || written.hasExternalWrites) continue;
+      this.#store(
+        this.#claims.map((claim) => (claim === written ? { ...claim, hasExternalWrites: true } : claim)),
+      );
+    }
+  }
+
+  #isTemporaryClient(clientId: string | null): boolean {
+    const { processes } = this.#options;
+    if (processes.findProcessId(clientId) === null) return clientId !== null && this.#clientIds.has(clientId);
+    return !processes
+      .all()
+      .some((process) => process.clientId === clientId && process.workspace === 'sandbox');
+  }
+
+  /**
+   * Also detects records written without the lab, as under `fencepost broker`. Every broker start bumps the leader epochs, and a
+   * workspace writes only until the next start, so its own records all have the initial epoch.
+   */
+  #hasExternalRecords({ kind, id, hasExternalWrites }: Claim): boolean {
+    if (kind !== 'topicId') return false;
+    if (hasExternalWrites) return true;
+    const logs = [...this.#options.broker.logs.partitions()].filter(({ topicId }) => topicId === id);
+    const topicEpoch = Math.max(...logs.map(({ leaderEpoch }) => leaderEpoch));
+    return logs.some((log) => {
+      // A partition with a lower epoch than the others was added after a later start.
+      const ownEndOffset =
+        log.leaderEpoch < topicEpoch ? 0 : log.endOffsetForEpoch(INITIAL_LEADER_EPOCH).endOffset;
+      const fromOffset = Math.max(ownEndOffset, log.logStartOffset);
+      if (fromOffset >= log.logEndOffset) return false;
+      for (const batch of log.batchesFrom(fromOffset)) if (!batch.isControl) return true;
+      return false;
+    });
   }
 
   async #deleteTopics(deleted: readonly Topic[]): Promise<void> {
@@ -211,6 +273,10 @@ export class Workspaces {
 
   #claim(claim: Claim): void {
     this.#store([...this.#claims, claim]);
+  }
+
+  #release(released: readonly Claim[]): void {
+    if (released.length > 0) this.#store(this.#claims.filter((claim) => !released.includes(claim)));
   }
 
   #store(claims: readonly Claim[]): void {

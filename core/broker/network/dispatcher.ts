@@ -77,12 +77,18 @@ export class Dispatcher {
     if ('kind' in request) return request;
     this.#frameCount++;
     const exchange = this.#isObserved ? this.#createExchange(request, frame, connection) : undefined;
-    const result =
-      exchange !== undefined && this.#interceptor.hasHooks
-        ? this.#runWithHooks(request, exchange)
-        : this.#runHandler(request);
+    const result = exchange === undefined ? this.#runHandler(request) : this.#runObserved(request, exchange);
     if (!(result instanceof Promise)) return this.#complete(request, result, exchange);
     return result.then((resolved) => this.#complete(request, resolved, exchange));
+  }
+
+  #runObserved(request: DecodedRequest, exchange: Exchange): DispatchResult | Promise<DispatchResult> {
+    try {
+      this.#interceptor.notifyArrival(exchange);
+    } catch (error) {
+      return this.#handleFailure(request, error);
+    }
+    return this.#interceptor.hasHooks ? this.#runWithHooks(request, exchange) : this.#runHandler(request);
   }
 
   get #isObserved(): boolean {

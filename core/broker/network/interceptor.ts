@@ -67,11 +67,12 @@ interface HookRegistration<H> {
 export class Interceptor {
   readonly #requestHooks = new Set<HookRegistration<RequestHook>>();
   readonly #responseHooks = new Set<HookRegistration<ResponseHook>>();
+  readonly #arrivalObservers = new Set<(exchange: Exchange) => void>();
   readonly #observers = new Set<ExchangeObserver>();
 
   /** True if no hook or observer is registered, which lets the broker take its fast path. */
   get isIdle(): boolean {
-    return this.#requestHooks.size + this.#responseHooks.size + this.#observers.size === 0;
+    return !this.hasHooks && this.#arrivalObservers.size + this.#observers.size === 0;
   }
 
   /** True if a request or response hook is registered. Observers do not count. */
@@ -95,6 +96,12 @@ export class Interceptor {
     return () => this.#observers.delete(observer);
   }
 
+  /** Registers an observer that is called before each request's hooks and handler. If it throws, the request fails unhandled. */
+  observeArrival(observer: (exchange: Exchange) => void): Cancel {
+    this.#arrivalObservers.add(observer);
+    return () => this.#arrivalObservers.delete(observer);
+  }
+
   /** Runs the request hooks and returns the first action other than `pass`, if any. */
   interceptRequest(exchange: Exchange): InterceptAction | Promise<InterceptAction> {
     return runHooks(selectHooks(this.#requestHooks, exchange), (hook) => hook(exchange));
@@ -106,6 +113,10 @@ export class Interceptor {
     response: { readonly [field: string]: unknown },
   ): InterceptAction | Promise<InterceptAction> {
     return runHooks(selectHooks(this.#responseHooks, exchange), (hook) => hook(exchange, response));
+  }
+
+  notifyArrival(exchange: Exchange): void {
+    for (const observer of this.#arrivalObservers) observer(exchange);
   }
 
   notifyObservers(exchange: CompletedExchange): void {

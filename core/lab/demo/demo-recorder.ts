@@ -2,6 +2,7 @@ import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { DemoRole } from '#core/lab-api/views/demo-views.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
+import { findFencingEpoch } from '../logs/rejected-writes.ts';
 import type { ObservedRejection, ObservedTransaction } from './observation.ts';
 
 const EPOCH_ERRORS: readonly number[] = [ERRORS.INVALID_PRODUCER_EPOCH.code, ERRORS.PRODUCER_FENCED.code];
@@ -48,6 +49,7 @@ export class DemoRecorder {
   record({ type, data }: AnyEvent): void {
     if (this.isIdTaken) return;
     if (type === 'log.appended') this.#recordAppend(data);
+    if (type === 'produce.rejected') this.#recordFailedCheck(data);
     if (type === 'txn.stateChanged' && data.transactionalId === this.#transactionalId)
       this.#recordState(data);
     if (type === 'frame.exchanged' && data.transactionalId === this.#transactionalId)
@@ -113,8 +115,15 @@ export class DemoRecorder {
       api: request.api,
       errorCode: error.errorCode,
       epoch: request.producerEpoch,
-      coordinatorEpoch: this.#coordinator.producerEpoch,
+      requiredEpoch: this.#coordinator.producerEpoch,
     };
+  }
+
+  /** Follows `#recordWrite` for a Produce request. A partition checks against its own epoch, which can lag the coordinator's. */
+  #recordFailedCheck(write: EventPayload<'produce.rejected'>): void {
+    const { rejection } = this;
+    if (rejection === undefined || this.#findClient(write.clientId)?.role !== rejection.producer) return;
+    this.rejection = { ...rejection, requiredEpoch: findFencingEpoch(write) ?? rejection.requiredEpoch };
   }
 
   #updateLast(change: Partial<ObservedTransaction>): void {

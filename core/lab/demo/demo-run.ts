@@ -1,7 +1,6 @@
 import { assert, unreachable } from '#core/base/assert.ts';
 import type { Cancel } from '#core/base/clock.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
-import type { EventPayload } from '#core/events/events.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { DemoAction, DemoRole } from '#core/lab-api/views/demo-views.ts';
 import type { PartitionedRecord } from '../lab-clients.ts';
@@ -9,7 +8,7 @@ import type { LabProcess } from '../producers/lab-process.ts';
 import type { DemoContext } from './demo-context.ts';
 import { type ClientRecord, DemoRecorder } from './demo-recorder.ts';
 import type { DemoObservation, ObservedProducer } from './observation.ts';
-import { FIRST_ORDERS, OPEN_ORDERS, PLAIN_ORDERS, ZOMBIE_ORDERS } from './orders.ts';
+import { FIRST_ORDERS, OPEN_ORDERS, ZOMBIE_ORDERS } from './orders.ts';
 
 const SERVICE = 'order-service';
 /** The default of transaction.max.timeout.ms, so that a speaker can stop and talk. */
@@ -35,8 +34,6 @@ export class DemoRun {
   readonly #recorder: DemoRecorder;
   readonly #producers: DemoProducer[] = [];
   #isTopicDeleted = false;
-  /** Records in the topic that were not written by the demo's producers. */
-  #otherRecordCount = 0;
 
   /** Creates an empty topic and reserves a transactional ID in the demo workspace. */
   constructor(lab: DemoContext) {
@@ -158,26 +155,12 @@ export class DemoRun {
 
   #onEvent(event: AnyEvent): void {
     const { type, data } = event;
-    const wasIdTaken = this.#recorder.isIdTaken;
     this.#recorder.record(event);
-    if (this.#recorder.isIdTaken && !wasIdTaken)
-      this.#lab.workspaces.release('transactionalId', this.transactionalId);
     if (type === 'topic.deleted' && data.topic === this.topic) this.#isTopicDeleted = true;
-    if (type === 'log.appended' && data.topic === this.topic) this.#protectExternalWrite(data);
     if (type === 'process.started') {
       const restarted = this.#producers.find(({ process }) => process.id === data.process);
       if (restarted !== undefined) Object.assign(restarted, INITIAL_STATE);
     }
-  }
-
-  /** Moves the topic to the sandbox once another client has written to it, so that the next run does not delete those records. */
-  #protectExternalWrite({ producerId, recordCount, marker }: EventPayload<'log.appended'>): void {
-    const isOwn =
-      !this.#recorder.isIdTaken && producerId === this.#lab.transaction(this.transactionalId)?.producerId;
-    if (isOwn || marker !== '' || this.#isTopicDeleted) return;
-    this.#otherRecordCount += recordCount;
-    if (this.#otherRecordCount <= PLAIN_ORDERS.length) return;
-    this.#lab.workspaces.release('topicId', this.#lab.getLogs(this.topic)[0]?.topicId);
   }
 }
 

@@ -83,11 +83,10 @@ export class Demo {
 
   async #startRun(): Promise<DemoRun> {
     const lab = this.#lab;
-    const previous = this.#run;
+    this.#run?.close();
     this.#run = undefined;
     this.#checkpoints = [];
-    // The previous run watches for external writes until its topic is gone.
-    await lab.workspaces.clear('demo').finally(previous?.close);
+    await lab.workspaces.clear('demo');
     const run = new DemoRun(lab);
     this.#run = run;
     await lab.writePlain(run.topic, PLAIN_ORDERS);

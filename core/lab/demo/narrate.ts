@@ -227,7 +227,7 @@ function collectValues(observed: DemoObservation, role: DemoRole): DemoValues {
     endTxnVersion: committed?.endTxnVersion,
     rejectedApi: rejection?.api,
     rejectedEpoch: rejection?.epoch,
-    requiredEpoch: rejection?.coordinatorEpoch,
+    requiredEpoch: rejection?.requiredEpoch,
     rejectedCode: rejection?.errorCode,
     rejectedError: rejection && errorName(rejection.errorCode),
     endTxnCode: rejection?.endTxnCode,

@@ -40,7 +40,8 @@ export interface ObservedRejection {
   readonly api: string;
   readonly errorCode: number;
   readonly epoch: number;
-  readonly coordinatorEpoch: number;
+  /** The epoch that the partition or the coordinator compared it with. */
+  readonly requiredEpoch: number;
   /** The error code of the producer's following EndTxn request. */
   readonly endTxnCode?: number;
 }

@@ -46,18 +46,13 @@ export class RejectedWrites {
   #add({ seq, atMs, data }: LabEvent<'produce.rejected'>, process: string | null): void {
     const key = partitionName(data);
     const earlier = this.#byPartition.get(key) ?? [];
-    const compared = data.checks.at(-1)?.inputs['currentEpoch'];
-    const isFenced =
-      data.errorCode === ERRORS.INVALID_PRODUCER_EPOCH.code &&
-      typeof compared === 'number' &&
-      compared > data.producerEpoch;
     const write = {
       ...data,
       id: seq,
       atMs,
       process,
       ordinal: (earlier.at(-1)?.ordinal ?? 0) + 1,
-      currentEpoch: isFenced ? compared : null,
+      currentEpoch: findFencingEpoch(data),
       isInjected: data.checks.some(({ check }) => check === 'faultInjection'),
     };
     this.#byPartition.delete(key);
@@ -71,6 +66,20 @@ export class RejectedWrites {
       if (writes[0]?.topic === topic) this.#byPartition.delete(key);
     }
   }
+}
+
+/** Returns the higher epoch that the failed check compared a write with, or null if it was rejected for another reason. */
+export function findFencingEpoch({
+  checks,
+  errorCode,
+  producerEpoch,
+}: LabEvent<'produce.rejected'>['data']): number | null {
+  const compared = checks.at(-1)?.inputs['currentEpoch'];
+  const isFenced =
+    errorCode === ERRORS.INVALID_PRODUCER_EPOCH.code &&
+    typeof compared === 'number' &&
+    compared > producerEpoch;
+  return isFenced ? compared : null;
 }
 
 function toSummary({ checks: _checks, ...summary }: RejectedWriteDetails): RejectedWriteView {

@@ -72,10 +72,22 @@ export class LaneViews {
     const batches = readBatchWindow(
       { log, history, yieldIfDue: () => control.yieldIfDue(0) },
       { fromOffset, untilOffset: logEndOffset - 1 },
-    );
+    ).then((views) => views.map((batch) => clipToLogStart(batch, logStartOffset)));
     this.#cache.set(log, { key, batches });
     // The caller receives the error; a retry must read again.
     batches.catch(() => this.#cache.delete(log));
     return batches;
   }
+}
+
+/** Omits deleted records: DeleteRecords can move the log start offset into the middle of a batch. */
+function clipToLogStart(batch: BatchView, logStartOffset: number): BatchView {
+  const { from, to, index } = batch.slice ?? { from: batch.baseOffset, to: batch.lastOffset, index: 0 };
+  if (from >= logStartOffset) return batch;
+  const records = batch.records.filter(({ offset }) => offset >= logStartOffset);
+  return {
+    ...batch,
+    records,
+    slice: { from: logStartOffset, to, index: index + batch.records.length - records.length },
+  };
 }

@@ -23,7 +23,11 @@ export const fiveBatches: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   const { platform, bootstrap } = context.lab;
   const topic = context.createTopic('orders');
-  const producer = new RawProducer({ platform, bootstrap, clientId: `${topic}-raw` });
+  const producer = new RawProducer({
+    platform,
+    bootstrap,
+    clientId: context.lab.workspaces.registerClient(`${topic}-raw`),
+  });
   const sendBatch = (index: number): Promise<{ readonly error: string; readonly baseOffset: number }> => {
     const first = index * RECORDS;
     return producer.produce(topic, first, [`s${first}`, `s${first + 1}`]);

@@ -20,9 +20,13 @@ export const nextSequenceOnly: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   const { platform, bootstrap } = context.lab;
   const topic = context.createTopic('orders');
-  const clientId = `${topic}-raw`;
+  const clientId = context.lab.workspaces.registerClient(`${topic}-raw`);
   const producer = new RawProducer({ platform, bootstrap, clientId });
-  const other = new RawProducer({ platform, bootstrap, clientId: `${topic}-unknown` });
+  const other = new RawProducer({
+    platform,
+    bootstrap,
+    clientId: context.lab.workspaces.registerClient(`${topic}-unknown`),
+  });
   try {
     await context.step('next', async () => {
       await producer.init();

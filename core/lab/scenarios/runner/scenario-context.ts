@@ -49,6 +49,8 @@ export interface ScenarioContextOptions {
   readonly prefix: string;
   readonly variant: ScenarioVariant;
   readonly scenarioRun: ScenarioRun;
+  /** Shows the question and resolves when the run may continue. */
+  readonly askQuestion: () => Promise<void>;
   /** Closed when the run ends. */
   readonly scope: Scope;
 }
@@ -97,7 +99,7 @@ export class ScenarioContext {
 
   /** Shows the question and waits for the user. That can take any time, so no transaction or request may be open meanwhile. */
   askQuestion(): Promise<void> {
-    return this.#options.scenarioRun.askQuestion();
+    return this.#options.askQuestion();
   }
 
   /** Records which option of the quiz question is correct. */
@@ -218,10 +220,11 @@ export class ScenarioContext {
   /** Creates a producer in the lab's own process, for cases that do not need a separate process. */
   createProducer(config: Config, observer?: ClientObserver): KafkaProducer {
     const { scope } = this.#activeOptions;
-    const { platform, bootstrap } = this.lab;
+    const { platform, bootstrap, workspaces } = this.lab;
+    const clientId = workspaces.registerClient(config['client.id'] ?? 'scenario-producer');
     const producer = new KafkaProducer({
       platform,
-      config: { ...config, 'bootstrap.servers': bootstrap },
+      config: { ...config, 'bootstrap.servers': bootstrap, 'client.id': clientId },
       observer,
       clientVersion: this.variant.profile,
     });

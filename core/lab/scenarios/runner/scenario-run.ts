@@ -57,6 +57,11 @@ export class ScenarioRun {
     return this.#endedAtMs !== null;
   }
 
+  /** True if the run waits for the user at its question. */
+  get isInteractive(): boolean {
+    return this.#options.isInteractive;
+  }
+
   /** True once the run has ended or cancellation has been requested. */
   get isStopped(): boolean {
     return this.signal.aborted || this.hasEnded;

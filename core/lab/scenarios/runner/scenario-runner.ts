@@ -198,18 +198,32 @@ export class ScenarioRunner {
     const lab = this.#lab;
     const scope = new Scope();
     const hasOtherVersion = (): boolean => lab.transactionVersion !== variant.transactionVersion;
-    if (hasOtherVersion()) {
+    const applyVersion = (): void => {
+      if (!hasOtherVersion()) return;
       lab.state.write(USER_VERSION_KEY, lab.transactionVersion);
       lab.transactionVersion = variant.transactionVersion;
-      scope.add(() => this.restoreTransactionVersion(hasOtherVersion() ? lab.transactionVersion : undefined));
-    }
+    };
+    const restoreVersion = (): void =>
+      this.restoreTransactionVersion(hasOtherVersion() ? lab.transactionVersion : undefined);
+    // The version is broker-wide, and the user can work in the demo or the sandbox while a question is open.
+    const askQuestion = async (): Promise<void> => {
+      if (!scenarioRun.isInteractive || hasOtherVersion()) return scenarioRun.askQuestion();
+      scenarioRun.throwIfStopped();
+      restoreVersion();
+      await scenarioRun.askQuestion();
+      scenarioRun.throwIfStopped();
+      applyVersion();
+    };
+    scope.add(restoreVersion);
     try {
+      applyVersion();
       const prefix = this.#newPrefix(scenario);
       const context = new ScenarioContext({
         lab,
         prefix,
         variant,
         scenarioRun,
+        askQuestion,
         scope,
         sources: scenario.sources ?? [],
       });

@@ -173,7 +173,7 @@ async function checkOldRequestVersions(
   const { platform, broker } = context.lab;
   const { producerId = -1, producerEpoch = -1 } = zombie.reportedState ?? {};
   const transactionalId = zombie.settings.transactionalId ?? '';
-  const client = { port: broker.port, clientId: 'before-2.7' };
+  const client = { port: broker.port, clientId: context.lab.workspaces.registerClient('before-2.7') };
   const ended = await sendRawRequest(platform, {
     ...client,
     api: EndTxn,

@@ -1,7 +1,9 @@
 import fs from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { Broker } from '#core/broker/broker.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import { sendExternally } from '../../../support/lab/external-client.ts';
 import { createProducerSettings } from '../../../support/lab/running-lab.ts';
 import { SandboxLab } from '../../../support/lab/sandbox-lab.ts';
 
@@ -27,6 +29,39 @@ describe('workspaces', () => {
     expect(lab.processes.all().map(({ workspace, state }) => [workspace, state])).toEqual([
       ['sandbox', 'running'],
     ]);
+  });
+
+  it.each(['demo', 'scenario', 'experiment'] as const)(
+    'keeps a %s topic that another client wrote to',
+    async (workspace) => {
+      const sandbox = await SandboxLab.start();
+      const { lab } = sandbox;
+      const topic = lab.workspaces.createTopic(workspace, TOPIC);
+      await sandbox.openTransaction(workspace, topic, 'blocking');
+      await sendExternally(lab.broker.port, topic);
+      expect(lab.workspaces.findOwner(topic)).toBe(workspace);
+
+      const restarted = (await sandbox.restart()).lab;
+
+      expect(restarted.workspaces.describe().topics).toEqual([{ name: topic, workspace: 'sandbox' }]);
+      expect(restarted.log(topic, 0).lastStableOffset).toBe(3);
+    },
+  );
+
+  it('keeps only the topics that received records while the lab was not running', async () => {
+    const sandbox = await SandboxLab.start();
+    const { platform, bus, directory, workspaces } = sandbox.lab;
+    for (const name of ['written', 'grown', 'aborted']) workspaces.createTopic('demo', { ...TOPIC, name });
+    await sandbox.openTransaction('demo', 'aborted', 'leftover');
+    await sandbox.lab.stop();
+    const broker = await Broker.start({ platform, bus, directory, port: 0, config: {} });
+    broker.transactions.abortNow('leftover', 'timeout');
+    broker.topics.addPartitions(new Map([[broker.topics.get('grown') ?? expect.unreachable(), 2]]));
+    await sendExternally(broker.port, 'written');
+    await sendExternally(broker.port, 'grown', 1);
+    await broker.stop();
+
+    expect((await sandbox.restart()).lab.topicNames()).toEqual(['grown', 'written']);
   });
 
   it('keeps a topic that the user recreated under a claimed name', async () => {

@@ -6,6 +6,7 @@ import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { type RunningLab, startLab } from '#core/host/start-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { playDemo } from '../../../../support/lab/demo-driver.ts';
+import { sendExternally } from '../../../../support/lab/external-client.ts';
 
 const START = { kind: 'start', producer: 'A' } as const;
 const FRESH = {
@@ -101,7 +102,7 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
 
   it("continues after another client's write and never deletes it", async () => {
     await playDemo(lab, 'kill', 2);
-    await lab.writePlain('demo-orders', [{ partition: 0, key: 'mine', value: 'kept' }]);
+    await sendExternally(lab.broker.port, 'demo-orders');
     expect(await playDemo(lab, 'kill')).toMatchObject({ situation: 'recovered', values: { abortOffset: 8 } });
     expect((await lab.demo.reset()).values.topic).toBe('demo-orders-2');
     await running.stop();

@@ -1,5 +1,5 @@
 /** Runs every scenario with real processes and sockets, in one lab as `scenario run --all` does. */
-import { afterAll, beforeAll, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type RunningLab, startLab } from '#core/host/start-lab.ts';
 import { expectSuccessfulRun, SCENARIO_RUNS } from '../../../../support/lab/scenario-runs.ts';
 
@@ -15,5 +15,7 @@ test.each(SCENARIO_RUNS)(
   async (_, scenario, variant) => {
     const { ended } = running.lab.scenarios.start({ scenario: scenario.id, variant, isInteractive: false });
     expectSuccessfulRun(scenario, await ended);
+    await running.lab.scenarios.close();
+    expect(running.lab.workspaces.describe()).toEqual({ topics: [], transactionalIds: [] });
   },
 );

@@ -107,6 +107,24 @@ describe('the scenario runner', () => {
     expect(states).toEqual([['done', 'done'], ['failed']]);
   });
 
+  test("restores the user's transaction version while a question is open", async () => {
+    const definition = createScenario(
+      async (context) => {
+        await context.askQuestion();
+        expect(context.lab.transactionVersion).toBe(1);
+        context.setCorrectAnswer('one');
+        await runSingleStep(context, 'as told');
+      },
+      { variants: [KAFKA_4_TV1], question: ['one', 'two'] },
+    );
+    const runner = new ScenarioRunner(running.lab, [definition]);
+    const { ended } = runner.start({ scenario: 'made-up', isInteractive: true });
+    await waitUntil(() => runner.list().current?.state === 'asking');
+    const whileAsking = running.lab.transactionVersion;
+    runner.answer('one');
+    expect([whileAsking, (await ended).state, running.lab.transactionVersion]).toEqual([2, 'done', 2]);
+  });
+
   test('removes processes, hooks and queued runs on cancellation', async () => {
     let process: LabProcess | undefined;
     let isHeld = false;

@@ -126,7 +126,7 @@ describe('narrate', () => {
       api: 'AddPartitionsToTxn',
       errorCode: 90,
       epoch: 0,
-      coordinatorEpoch: 2,
+      requiredEpoch: 2,
     } as const;
     expect(
       narrate({ ...observe([producerA('dead'), producerB('running')], FENCED), rejection }),
