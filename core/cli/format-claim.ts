@@ -51,7 +51,9 @@ export function formatClaim(
   const variant = rules === null ? [] : [rules.release ?? rules.profile, `TV${rules.transactionVersion}`];
   const labels = [...variant, ...sources];
   const labelSuffix = labels.length === 0 ? '' : ` (${labels.join(', ')})`;
-  const conclusion = verdict.kind === 'inconclusive' ? '' : ` ${formatClaimResult(verdict)}`;
+  const isContradicted = verdict.kind === 'doesNotHold' && result !== 'failed';
+  const summary = isContradicted ? 'not true of Kafka' : formatClaimResult(verdict);
+  const conclusion = verdict.kind === 'inconclusive' ? '' : ` ${summary}`;
   const statement = findClaimText(language, claim)?.says ?? '';
   return [
     `${result.toUpperCase()} ${claim}${conclusion}${labelSuffix} ${statement}`,

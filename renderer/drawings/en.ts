@@ -19,6 +19,7 @@ export const drawingsEn = {
   'glyph.depends': 'depends on version',
   'glyph.fails': 'did not hold',
   'glyph.inconclusive': 'inconclusive',
+  'glyph.contradicted': 'not true of Kafka',
   'glyph.observed': 'observed only',
   'glyph.notRun': 'not run',
   'glyph.waiting': 'waiting',

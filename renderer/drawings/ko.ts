@@ -21,6 +21,7 @@ export const drawingsKo: Record<keyof typeof drawingsEn, string> = {
   'glyph.depends': '버전에 따라 다름',
   'glyph.fails': '성립하지 않음',
   'glyph.inconclusive': '판단 불가',
+  'glyph.contradicted': 'Kafka 동작과 다름',
   'glyph.observed': '관찰만',
   'glyph.notRun': '실행 전',
   'glyph.waiting': '대기 중',

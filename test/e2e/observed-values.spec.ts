@@ -1,18 +1,24 @@
-import { expect, type Page } from '@playwright/test';
+import { expect, type Page, type WebSocketRoute } from '@playwright/test';
 import kafkajs from 'kafkajs';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
-async function connectProducer(page: Page, clientId: string, transactionalId?: string) {
+async function createClient(page: Page, clientId: string) {
   const bootstrap = await page
     .getByText(/^127\.0\.0\.1:\d+$/)
     .first()
     .textContent();
-  const producer = new kafkajs.Kafka({
+  return new kafkajs.Kafka({
     clientId,
     brokers: [String(bootstrap)],
     logLevel: kafkajs.logLevel.NOTHING,
-  }).producer(transactionalId === undefined ? {} : { transactionalId });
+  });
+}
+
+async function connectProducer(page: Page, clientId: string, transactionalId?: string) {
+  const producer = (await createClient(page, clientId)).producer(
+    transactionalId === undefined ? {} : { transactionalId },
+  );
   await producer.connect();
   return producer;
 }
@@ -66,4 +72,66 @@ test('shows a failed refresh with a retry button, and a lost connection', async 
 
   lab.process.kill('SIGKILL');
   await expect(page.getByText('disconnected', { exact: true })).toBeVisible();
+});
+
+test('draws the remaining records of a scrolled lane after DeleteRecords', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  const producer = await connectProducer(page, 'plain');
+  await producer.send({
+    topic: 'pay',
+    messages: Array.from({ length: 1000 }, () => ({ value: 'v', partition: 0 })),
+  });
+  await producer.disconnect();
+  await expect(ui.lane('pay-0').getByRole('gridcell', { name: 'offset 998,' })).toBeInViewport();
+  const admin = (await createClient(page, 'admin')).admin();
+  await admin.deleteTopicRecords({ topic: 'pay', partitions: [{ partition: 0, offset: '997' }] });
+  await admin.disconnect();
+  await expect(ui.lane('pay-0').getByRole('gridcell')).toHaveCount(3);
+  await expect(page.getByText('earlier offsets')).toBeHidden();
+});
+
+test('creates a topic with Enter and opens topics with unusual names from the palette', {
+  tag: '@long',
+}, async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  await ui.button('Add topic').click();
+  await page.getByRole('dialog').getByRole('textbox').fill('Payments');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  const producer = await connectProducer(page, 'plain');
+  for (const topic of ['Payments', 'constructor']) {
+    await producer.send({ ...RECORD, topic });
+    await page.keyboard.press('ControlOrMeta+k');
+    await page.getByRole('dialog').getByRole('combobox').fill(`@${topic}`);
+    await page.getByRole('option', { name: `${topic}-0` }).click();
+    await expect(page.getByRole('grid', { name: `Records of ${topic}-0` })).toBeVisible();
+  }
+  await producer.disconnect();
+});
+
+test('opens one connection after the socket closes during a reconnect', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const sockets: WebSocketRoute[] = [];
+  await page.clock.install();
+  await page.routeWebSocket(/./, (socket) => {
+    if (sockets.push(socket) === 2) socket.onMessage(() => void socket.close());
+    else socket.connectToServer();
+  });
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await expect(page.getByRole('grid').first()).toBeVisible();
+  await sockets[0]?.close();
+  await expect.poll(() => sockets.length).toBeGreaterThan(2);
+  await page.clock.fastForward(10_000);
+  await expect(page.getByText('disconnected', { exact: true })).toBeHidden();
+  expect(sockets).toHaveLength(3);
 });

@@ -160,7 +160,7 @@ function annotateProducer(annotator: ByteAnnotator, batch: RecordBatch, kind: 'm
       name: 'producerEpoch',
       type: 'int16',
       value,
-      description: hasProducer ? epochMessageKey : 'batch.noProducerId',
+      description: hasProducer ? epochMessageKey : 'batch.unusedProducerField',
       isDeciding: true,
     }),
   );
@@ -172,7 +172,7 @@ function annotateProducer(annotator: ByteAnnotator, batch: RecordBatch, kind: 'm
       name: 'baseSequence',
       type: 'int32',
       value,
-      description: hasProducer ? sequenceMessageKey : 'batch.noProducerId',
+      description: hasProducer ? sequenceMessageKey : 'batch.unusedProducerField',
       params: { last: batch.lastSequence },
       isDeciding: true,
     }),

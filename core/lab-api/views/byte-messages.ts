@@ -20,6 +20,7 @@ export type ByteMessageId =
   | 'batch.maxTimestamp'
   | 'batch.producerId'
   | 'batch.noProducerId'
+  | 'batch.unusedProducerField'
   | 'batch.producerEpoch'
   | 'batch.markerEpoch'
   | 'batch.baseSequence'

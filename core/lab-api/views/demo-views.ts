@@ -74,6 +74,8 @@ export type DemoValues = {
   /** The response to the EndTxn request that followed the rejection. */
   readonly endTxnCode: number | undefined;
   readonly endTxnError: string | undefined;
+  /** The live producer that holds an old epoch, if any. */
+  readonly staleProducer: DemoRole | undefined;
 };
 
 /** A description of the demo's current state and of the ways to continue. */

@@ -120,6 +120,8 @@ export type ProcessView = {
   readonly sinceMs: number;
   readonly startedAtMs: number;
   readonly endedAtMs: number | null;
+  /** The exception that caused the `fenced` state, which covers every fatal producer error. */
+  readonly fatalException?: string | undefined;
   readonly exit: { readonly code: number | null; readonly signal: string | null } | null;
   readonly settings: ProducerSettings;
   readonly clientState: ProducerStatusView | null;

@@ -56,7 +56,10 @@ export function narrate(observed: DemoObservation): DemoNarration {
     classifyOpenTransaction(observed) ??
     classifyZombie(observed) ??
     classifyRecovery(observed);
-  const supported = checkSentences(observed);
+  const supported = checkSentences(
+    observed,
+    situation === 'restarted' ? findProducer(observed, role) : undefined,
+  );
   const sentences = SENTENCES[situation].filter((sentence) => supported[sentence] ?? true);
   return { situation, sentences, values: collectValues(observed, role), actions };
 }
@@ -172,7 +175,10 @@ function findLatest(
 }
 
 /** Evaluates the sentences that do not follow from the situation alone. */
-function checkSentences(observed: DemoObservation): { readonly [Sentence in DemoSentence]?: boolean } {
+function checkSentences(
+  observed: DemoObservation,
+  restarted: ObservedProducer | undefined,
+): { readonly [Sentence in DemoSentence]?: boolean } {
   const { log, consumerPosition, rejection } = observed;
   const last = observed.transactions.at(-1);
   const marker = last?.marker;
@@ -188,7 +194,8 @@ function checkSentences(observed: DemoObservation): { readonly [Sentence in Demo
       marker !== undefined &&
       consumerPosition !== undefined &&
       consumerPosition > marker.offset,
-    abortedByInit: marker !== undefined && last?.endCause === 'fence',
+    // The request that aborts a transaction gets CONCURRENT_TRANSACTIONS. Without a retry, an earlier process sent it.
+    abortedByInit: marker !== undefined && last?.endCause === 'fence' && restarted?.initRetries !== 0,
     abortedByTimeout: marker !== undefined && last?.endCause === 'timeout',
     commitRaisedEpoch: hasEndTxn && marker.epoch > last.epoch,
     commitKeptEpoch: hasEndTxn && marker.epoch === last.epoch,
@@ -225,6 +232,7 @@ function collectValues(observed: DemoObservation, role: DemoRole): DemoValues {
     commitOffset: committed?.marker?.offset,
     commitEpoch: committed?.marker?.epoch,
     endTxnVersion: committed?.endTxnVersion,
+    staleProducer: observed.producers.find((candidate) => isStale(observed, candidate))?.role,
     rejectedApi: rejection?.api,
     rejectedEpoch: rejection?.epoch,
     requiredEpoch: rejection?.requiredEpoch,

@@ -83,6 +83,7 @@ export class LabProcess implements ProcessListener {
   #stateBeforePause: ProcessState = 'running';
   #sinceMs: number;
   #reportedState: ReportedProducerState | undefined;
+  #fatalException: string | undefined;
   #exit: ProcessExit | null = null;
   #endedAtMs: number | null = null;
   #isKillRequested = false;
@@ -265,6 +266,7 @@ export class LabProcess implements ProcessListener {
         this.#onResumed();
         return;
       case 'fatal':
+        this.#fatalException = report.exception;
         this.#transitionTo('fenced');
         return;
     }
@@ -286,6 +288,7 @@ export class LabProcess implements ProcessListener {
       name: this.settings.name,
       osPid: this.osPid,
       state: this.#state,
+      fatalException: this.#state === 'fenced' ? this.#fatalException : undefined,
       sinceMs: this.#sinceMs,
       startedAtMs: this.startedAtMs,
       endedAtMs: this.#endedAtMs,

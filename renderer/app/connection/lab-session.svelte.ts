@@ -38,6 +38,7 @@ export class LabSession {
   readonly #readyListeners: (() => Promise<number>)[] = [];
   readonly #batchListeners: ((batch: LabEventBatch) => void)[] = [];
   #client: LabClient | undefined;
+  #retryTimer: ReturnType<typeof setTimeout> | undefined;
   #wasConnected = false;
   #retryMs = RETRY_INITIAL_MS;
 
@@ -83,7 +84,9 @@ export class LabSession {
     try {
       const client = new LabClient(await this.#connector.open());
       this.#client = client;
-      client.onClose(() => this.#onLost());
+      client.onClose(() => {
+        if (client === this.#client) this.#onLost();
+      });
       await this.#loadEverything(client);
       this.#wasConnected = true;
       this.#retryMs = RETRY_INITIAL_MS;
@@ -122,10 +125,14 @@ export class LabSession {
   }
 
   #onLost(): void {
+    const client = this.#client;
     this.#client = undefined;
+    client?.close();
     this.connectionState = 'lost';
     if (!this.#connector.canReconnect) return;
-    setTimeout(() => void this.#connect(), this.#retryMs);
+    // A socket that closes during the initial load is reported twice: by its listener and by the failed call.
+    clearTimeout(this.#retryTimer);
+    this.#retryTimer = setTimeout(() => void this.#connect(), this.#retryMs);
     this.#retryMs = Math.min(this.#retryMs * 2, RETRY_MAX_MS);
   }
 }

@@ -17,6 +17,7 @@ import User from '@lucide/svelte/icons/user';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { findClaimText, findScenarioText } from '#core/lab-api/scenario-text/languages.ts';
 import { CLAIM_IDS } from '#core/lab-api/views/scenario-views.ts';
+import { describeProcessState } from '../../features/lab/process/producer-state-labels.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
 import type { Icon } from '../../ui/icon.ts';
 import { AREAS } from '../areas.ts';
@@ -101,7 +102,7 @@ function listProducers(labWindow: LabWindow, text: Translator): readonly Palette
   return labWindow.labStore.processes.value.map((process) => ({
     id: `process ${process.id}`,
     title: `${toProcessLabel(process.id)}  ${process.name}`,
-    hint: `${text.t(`workspace.${process.workspace}`)}, ${text.t(`glyph.${process.state}`)}`,
+    hint: `${text.t(`workspace.${process.workspace}`)}, ${describeProcessState(process, text.t).label}`,
     icon: User,
     run: () => labWindow.selection.select({ kind: 'process', process: process.id }),
   }));
@@ -143,7 +144,9 @@ function listScenarios(labWindow: LabWindow, text: Translator): readonly Palette
 function listOffsets(labWindow: LabWindow, query: string, text: Translator): readonly PaletteEntry[] {
   const [, name = '', number] = /^@([^:]*)(?::(\d*))?$/.exec(query) ?? [];
   return labWindow.logs.partitions.value
-    .filter((item) => `${item.topic}-${item.partition}`.startsWith(name) && item.logEndOffset > 0)
+    .filter(
+      (item) => `${item.topic}-${item.partition}`.toLowerCase().startsWith(name) && item.logEndOffset > 0,
+    )
     .map((item) => {
       const partition = `${item.topic}-${item.partition}`;
       const offset = number === undefined || number === '' ? item.logEndOffset - 1 : Number(number);

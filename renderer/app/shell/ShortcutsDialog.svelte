@@ -3,13 +3,14 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Dialog from '../../ui/overlays/Dialog.svelte';
   import { formatShortcut } from '../../ui/shortcuts.ts';
-  /** The keyboard shortcuts listed in the help dialog. */
+  import { AREAS } from '../areas.ts';
   import { useLabWindow } from '../lab-window.svelte.ts';
 
+  /** The keyboard shortcuts listed in the help dialog. */
   const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly description: MessageKey }[] = [
     { keys: ['Ctrl K'], description: 'keys.palette' },
     { keys: ['/'], description: 'keys.filter' },
-    { keys: ['1', '2', '3'], description: 'keys.areas' },
+    { keys: [`1–${AREAS.length}`], description: 'keys.areas' },
     { keys: ['Space', '→', '←'], description: 'keys.demo' },
     { keys: ['F', 'T', 'K K'], description: 'keys.process' },
     { keys: ['N'], description: 'keys.newProducer' },

@@ -2,7 +2,14 @@
 import type { ProcessState, RecordStatus } from '#core/lab-api/views/lab-views.ts';
 
 /** Outcome of a check. */
-export type CheckOutcome = 'holds' | 'depends' | 'fails' | 'inconclusive' | 'observed' | 'notRun';
+export type CheckOutcome =
+  | 'holds'
+  | 'depends'
+  | 'contradicted'
+  | 'fails'
+  | 'inconclusive'
+  | 'observed'
+  | 'notRun';
 
 /** A status that has a glyph: a record's transaction status, a process state, a check outcome, or waiting. */
 export type GlyphName = RecordStatus | ProcessState | CheckOutcome | 'waiting';
@@ -26,6 +33,7 @@ export const GLYPH_COLOURS: Readonly<Record<GlyphName, string>> = {
   dead: 'process-dead',
   holds: 'result-holds',
   depends: 'result-depends',
+  contradicted: 'text-1',
   fails: 'result-fails',
   inconclusive: 'text-2',
   observed: 'text-1',
@@ -52,6 +60,7 @@ export const GLYPH_BACKGROUNDS: Readonly<Record<GlyphName, string>> = {
   dead: 'process-dead-tint',
   holds: 'status-committed-tint',
   depends: 'status-open-tint',
+  contradicted: 'bg-3',
   fails: 'status-aborted-tint',
   inconclusive: 'bg-3',
   observed: 'bg-3',

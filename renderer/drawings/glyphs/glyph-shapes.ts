@@ -74,6 +74,7 @@ export const GLYPH_SHAPES: Readonly<Record<GlyphName, readonly GlyphShape[]>> = 
   dead: [{ d: 'M2.5 2.5l7 7M9.5 2.5l-7 7', stroke: 'ink', width: 1.9 }],
   holds: [{ d: 'M2 6.5l2.8 2.8L10 3', stroke: 'ink', width: 1.9 }],
   depends: [{ d: 'M6 11V6.5M6 6.5 2.5 2M6 6.5 9.5 2', stroke: 'ink', width: 1.7 }],
+  contradicted: [{ d: 'M2 4.3h8M2 7.7h8M8 1.5l-4 9', stroke: 'ink', width: 1.4 }],
   fails: [
     { d: 'M6 1.5v5.5', stroke: 'ink', width: 2.2 },
     { d: createCirclePath(6, 10, 1.3), fill: 'ink' },

@@ -31,6 +31,7 @@ export const hexViewEn = {
     'The marker has epoch {value}. After it, the partition rejects lower epochs of this producer ID.',
   'bytes.batch.baseSequence':
     'The first record has sequence {value} and the last one {last}. The partition expects the next number after that.',
+  'bytes.batch.unusedProducerField': 'Ignored, because the batch has no producer ID.',
   'bytes.batch.noSequence': '−1: this batch has no sequence numbers.',
   'bytes.batch.recordCount':
     '{value, plural, one {One record follows} other {# records follow}}, from byte 61 on.',

@@ -30,6 +30,7 @@ export const hexViewKo: Record<keyof typeof hexViewEn, string> = {
     '마커의 에포크는 {value}입니다. 이제 파티션은 이 프로듀서 ID의 더 낮은 에포크를 거부합니다.',
   'bytes.batch.baseSequence':
     '첫 레코드의 시퀀스 번호는 {value}, 마지막은 {last}입니다. 다음 배치는 그다음 번호로 시작해야 합니다.',
+  'bytes.batch.unusedProducerField': '배치에 프로듀서 ID가 없으므로 이 값은 무시됩니다.',
   'bytes.batch.noSequence': '−1: 이 배치에는 시퀀스 번호가 없습니다.',
   'bytes.batch.recordCount': '61번 바이트부터 레코드 {value, number}개가 이어집니다.',
   'bytes.batch.compressed': '레코드 {count, number}개를 {codec:으로/로} {size}바이트에 압축했습니다.',

@@ -118,6 +118,13 @@
     }
   });
 
+  $effect(() => {
+    if (scrolls) return;
+    // An element that stops being scrollable loses its position without a scroll event.
+    scrollLeft = 0;
+    isFollowing = true;
+  });
+
   function onScroll(): void {
     if (!scroller) return;
     scrollLeft = scroller.scrollLeft;

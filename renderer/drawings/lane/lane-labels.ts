@@ -32,7 +32,8 @@ export function formatRejectionLabels(write: RejectedWriteView, t: Translate): s
   const writer = nameSender(write, t);
   const { producerEpoch: epoch, currentEpoch: current } = write;
   const short = t('lane.writerEpochShort', { writer, epoch });
-  if (current === null) return epoch < 0 ? [writer] : [t('lane.writerEpoch', { writer, epoch }), short];
+  if (current === null)
+    return write.producerId < 0 ? [writer] : [t('lane.writerEpoch', { writer, epoch }), short];
   return [t('lane.rejectedEpoch', { writer, epoch, current }), `${short} < ${current}`, short, `e${epoch}`];
 }
 
@@ -74,7 +75,7 @@ export function formatRejectionName(partition: string, write: RejectedWriteView,
     hasCount: write.recordCount === null ? 'no' : 'yes',
     count: write.recordCount ?? '',
     writer: nameSender(write, t),
-    epoch: write.producerEpoch < 0 ? 'none' : write.producerEpoch,
+    epoch: write.producerId < 0 ? 'none' : write.producerEpoch,
     current: write.currentEpoch ?? 'none',
     isInjected: write.isInjected ? 'yes' : 'no',
     earlier: write.ordinal - 1,

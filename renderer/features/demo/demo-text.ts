@@ -50,7 +50,7 @@ export function formatNarration(
 }
 
 /** Returns the labels of the progress bar: the steps taken after `ready`, followed by the steps expected next. */
-export function formatSteps({ steps, actions }: DemoView, text: Translator): readonly string[] {
+export function formatSteps({ steps, actions, values }: DemoView, text: Translator): readonly string[] {
   const format = ({ situation, producer }: DemoStep): string =>
     text.t(STEP_LABELS[situation] ?? 'demo.step.interrupted', { producer });
   const taken = steps.slice(1).map(format);
@@ -59,11 +59,11 @@ export function formatSteps({ steps, actions }: DemoView, text: Translator): rea
     const expected = BEFORE_CHOICE.slice(last.situation === 'open' ? 1 : 0);
     return [...taken, ...expected.map((key) => text.t(key, { producer: 'A' }))];
   }
-  for (const path of [KILL_PATH, PAUSE_PATH]) {
-    const index = path.findIndex(
-      ({ situation, producer }) => situation === last?.situation && producer === last.producer,
-    );
-    if (index >= 0) return [...taken, ...path.slice(index + 1).map(format)];
-  }
+  // The pause path needs A alive with its old epoch; the kill path needs no such producer.
+  const path = last?.situation === 'paused' || values.staleProducer !== undefined ? PAUSE_PATH : KILL_PATH;
+  const index = path.findIndex(
+    ({ situation, producer }) => situation === last?.situation && producer === last.producer,
+  );
+  if (index >= 0) return [...taken, ...path.slice(index + 1).map(format)];
   return actions.length > 0 ? [...taken, text.t('demo.step.outcome')] : taken;
 }

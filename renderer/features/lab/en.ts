@@ -50,6 +50,7 @@ export const labEn = {
   'process.pidHint': 'Producer ID, assigned by the broker',
   'process.noTransactionalId': 'no transactional.id',
   'process.osProcess': 'OS process {osPid}',
+  'process.fatalError': 'fatal error',
   'process.exitCode': 'exit {code}',
   'process.exitSignal': 'killed by {signal}',
   'process.pausedFor': '{state} {seconds} s',

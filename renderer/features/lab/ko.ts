@@ -51,6 +51,7 @@ export const labKo: Record<keyof typeof labEn, string> = {
   'process.pidHint': '브로커가 발급한 프로듀서 ID',
   'process.noTransactionalId': 'transactional.id 없음',
   'process.osProcess': 'OS 프로세스 {osPid}',
+  'process.fatalError': '치명적 오류',
   'process.exitCode': 'exit {code}',
   'process.exitSignal': '{signal:으로/로} 종료',
   'process.pausedFor': '{state} {seconds}초',

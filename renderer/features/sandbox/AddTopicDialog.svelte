@@ -9,6 +9,7 @@
   const labWindow = useLabWindow();
   const { panels, session } = labWindow;
   const text = useText();
+  const formId = $props.id();
   const PARTITIONS_MAX = 50;
   let name = $state('');
   let partitions = $state('2');
@@ -16,7 +17,8 @@
   const isCountValid = $derived(Number.isInteger(count) && count >= 1 && count <= PARTITIONS_MAX);
   const isNameValid = $derived(/^[a-zA-Z0-9._-]{1,249}$/.test(name));
 
-  async function create(): Promise<void> {
+  async function create(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
     const isDone = await labWindow.attempt(() =>
       session.call('topics.create', { topic: name, partitions: count }),
     );
@@ -25,7 +27,7 @@
 </script>
 
 <Dialog bind:isOpen={panels.isAddTopicOpen} title={text.t('topic.title')} width={420}>
-  <div class="fields">
+  <form id={formId} class="fields" onsubmit={create}>
     <TextField
       clearsOnEscape={false}
       label={text.t('topic.name')}
@@ -43,10 +45,10 @@
       error={isCountValid ? undefined : text.t('topic.problem.partitions')}
       onInput={(value) => (partitions = value)}
     />
-  </div>
+  </form>
   {#snippet actions()}
     <Button onclick={() => (panels.isAddTopicOpen = false)}>{text.t('action.cancel')}</Button>
-    <Button kind="primary" disabled={!isNameValid || !isCountValid} onclick={() => void create()}>
+    <Button kind="primary" disabled={!isNameValid || !isCountValid} type="submit" form={formId}>
       {text.t('topic.create')}
     </Button>
   {/snippet}

@@ -29,7 +29,7 @@
   );
 
   function formatSubtitle(lanes: readonly LaneView[]): string {
-    const count = Math.max(0, ...lanes.map((lane) => lane.fromOffset));
+    const count = Math.max(0, ...lanes.map((lane) => lane.fromOffset - lane.logStartOffset));
     return count === 0 ? text.t('lab.following') : text.t('lab.followingFrom', { count });
   }
 </script>

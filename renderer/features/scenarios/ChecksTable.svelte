@@ -25,8 +25,15 @@
   }
 </script>
 
+<!-- Lets long error names wrap at their underscores. -->
+{#snippet wrappable(value: string)}
+  {#each value.split(/(?<=_)/) as part}
+    {part}<wbr>
+  {/each}
+{/snippet}
+
 {#snippet observed(check: ScenarioCheckView)}
-  <span class="mono">{check.observed}</span>
+  <span class="mono">{@render wrappable(check.observed)}</span>
   <SourceLabels sources={check.sources.filter((source) => source !== 'measured')} />
 {/snippet}
 
@@ -50,7 +57,7 @@
           {#if check.expected === check.observed && check.observed.length > MERGE_LENGTH}
             <td class="value" colspan="2">{@render observed(check)}</td>
           {:else}
-            <td class="value mono">{check.expected || '–'}</td>
+            <td class="value mono">{@render wrappable(check.expected || '–')}</td>
             <td class="value">{@render observed(check)}</td>
           {/if}
           <td class="result">

@@ -31,7 +31,7 @@
       .getClaimRuns(claim)
       .find(({ verdict }) => 'version' in verdict || 'value' in verdict);
     if (notableRun === undefined) return '';
-    const label = formatClaimResult(notableRun.verdict, text);
+    const label = formatClaimResult(notableRun, text);
     const isEmulatedFigure = 'value' in notableRun.verdict && notableRun.sources.includes('emulated-brokers');
     return isEmulatedFigure ? `${text.t('scenarios.source.emulated-brokers')}: ${label}` : label;
   });

@@ -27,7 +27,7 @@
       >
         {outcome.claim}
       </button>
-      <Chip glyph={combineOutcomes([outcome])} label={formatClaimResult(outcome.verdict, text)} />
+      <Chip glyph={combineOutcomes([outcome])} label={formatClaimResult(outcome, text)} />
       <SourceLabels sources={outcome.sources} />
     </li>
   {/each}

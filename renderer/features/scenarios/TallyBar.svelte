@@ -50,6 +50,9 @@
   .depends {
     background: repeating-linear-gradient(90deg, var(--result-depends) 0 5px, transparent 5px 8px);
   }
+  .contradicted {
+    background: repeating-linear-gradient(135deg, var(--text-2) 0 3px, transparent 3px 5px);
+  }
   .fails {
     background: var(--result-fails);
   }

@@ -1,4 +1,4 @@
-import type { ClaimConclusion, ScenarioResult, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
+import type { ClaimOutcome, ScenarioResult, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { GlyphName } from '../../drawings/glyphs/glyph-name.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
 
@@ -8,20 +8,23 @@ export function formatVariant({ profile, release = profile, transactionVersion }
 }
 
 /** Returns a short label for a claim's result. */
-export function formatClaimResult(result: ClaimConclusion, text: Translator): string {
-  switch (result.kind) {
+export function formatClaimResult(
+  { result, verdict }: Pick<ClaimOutcome, 'result' | 'verdict'>,
+  text: Translator,
+): string {
+  switch (verdict.kind) {
     case 'holds':
       return text.t('glyph.holds');
     case 'doesNotHold':
-      return text.t('glyph.fails');
+      return text.t(result === 'failed' ? 'glyph.fails' : 'glyph.contradicted');
     case 'inconclusive':
       return text.t('glyph.inconclusive');
     case 'since':
-      return text.t('scenarios.since', { version: result.version });
+      return text.t('scenarios.since', { version: verdict.version });
     case 'until':
-      return text.t('scenarios.until', { version: result.version });
+      return text.t('scenarios.until', { version: verdict.version });
     case 'measured':
-      return result.value;
+      return verdict.value;
   }
 }
 

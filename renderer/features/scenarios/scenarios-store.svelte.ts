@@ -108,7 +108,15 @@ export class ScenariosStore {
 
   /** Number of claims with each status. */
   readonly tally: { readonly [S in ClaimStatus]: number } = $derived.by(() => {
-    const tally = { holds: 0, depends: 0, observed: 0, fails: 0, inconclusive: 0, notRun: 0 };
+    const tally = {
+      holds: 0,
+      depends: 0,
+      contradicted: 0,
+      observed: 0,
+      fails: 0,
+      inconclusive: 0,
+      notRun: 0,
+    };
     for (const claim of CLAIM_IDS) tally[this.getClaimStatus(claim)]++;
     return tally;
   });

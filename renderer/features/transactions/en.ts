@@ -26,7 +26,7 @@ export const transactionsEn = {
   'transactions.col.time': 'time',
   'transactions.col.key': 'key',
   'transactions.col.version': 'value version',
-  'transactions.note.pins': 'pins the LSO of {partition} at {offset}',
+  'transactions.note.pins': 'pins LSO {offset} of {partition}',
   'transactions.note.empty': 'no transaction in this epoch yet',
   'transactions.note.committed': 'committed',
   'transactions.note.aborted': 'aborted',

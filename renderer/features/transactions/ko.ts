@@ -27,7 +27,7 @@ export const transactionsKo: Record<keyof typeof transactionsEn, string> = {
   'transactions.col.time': '시각',
   'transactions.col.key': '키',
   'transactions.col.version': '값 버전',
-  'transactions.note.pins': '{partition}의 LSO를 {offset}에 고정',
+  'transactions.note.pins': 'LSO {offset}에 고정: {partition}',
   'transactions.note.empty': '이 에포크에서는 아직 트랜잭션 없음',
   'transactions.note.committed': '커밋됨',
   'transactions.note.aborted': '중단됨',

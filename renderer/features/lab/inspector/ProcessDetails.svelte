@@ -9,6 +9,7 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Chip from '../../../ui/Chip.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import { describeProcessState } from '../process/producer-state-labels.ts';
   import ProcessStatus from './ProcessStatus.svelte';
   import { formatExit, listProducerStateRows, listSettingRows } from './process-rows.ts';
 
@@ -32,11 +33,11 @@
   <MissingDetails title={text.t('inspector.process', { process: toProcessLabel(id) })} />
 {:else}
   <InspectorHeader
-    glyph={process.state}
+    glyph={describeProcessState(process, text.t).glyph}
     title={text.t('inspector.process', { process: toProcessLabel(process.id) })}
   />
   <InspectorSection>
-    <div><Chip glyph={process.state} /></div>
+    <div><Chip {...describeProcessState(process, text.t)} /></div>
     <ProcessStatus {process} {transactions} />
     <KeyValueList
       rows={[

@@ -12,6 +12,7 @@
   import ProcessOutput from './ProcessOutput.svelte';
   import ProducerStateComparison from './ProducerStateComparison.svelte';
   import type { ProcessAction } from './process-action.ts';
+  import { describeProcessState } from './producer-state-labels.ts';
 
   interface Props {
     readonly process: ProcessView;
@@ -59,7 +60,7 @@
     process.state === 'running' && process.settings.transactionsPerSecond > 0,
   );
   const isStarted = $derived(process.state !== 'notStarted');
-  const stateLabel = $derived(text.t(`glyph.${process.state}`));
+  const { glyph, label: stateLabel } = $derived(describeProcessState(process, text.t));
   const seconds = $derived(formatSeconds(nowMs - process.sinceMs));
   const chipLabel = $derived(
     process.state === 'frozen' ? text.t('process.pausedFor', { state: stateLabel, seconds }) : stateLabel,
@@ -89,7 +90,7 @@
     {:else}
       <span class="identity">{@render heading()}</span>
     {/if}
-    <Chip glyph={process.state} label={chipLabel} />
+    <Chip {glyph} label={chipLabel} />
   </header>
   {#if isStarted}
     <p class="ids">

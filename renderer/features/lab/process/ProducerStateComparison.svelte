@@ -13,7 +13,9 @@
 
   const { process, isTall }: Props = $props();
   const text = useText();
-  const isStale = $derived(hasEpochMismatch(process.clientState, process.coordinatorState));
+  const isStale = $derived(
+    process.state !== 'dead' && hasEpochMismatch(process.clientState, process.coordinatorState),
+  );
 </script>
 
 {#snippet column(

@@ -1,5 +1,7 @@
 /** Labels for a producer's state, as reported by the client or the coordinator. */
-import type { ProducerStatusView } from '#core/lab-api/views/lab-views.ts';
+
+import type { ProcessView, ProducerStatusView } from '#core/lab-api/views/lab-views.ts';
+import type { GlyphName } from '../../../drawings/glyphs/glyph-name.ts';
 import type { Translate } from '../../../i18n/use-text.svelte.ts';
 
 /** Client and coordinator states in which a transaction is open. */
@@ -31,4 +33,16 @@ export function hasEpochMismatch(
 ): boolean {
   if (client === null || coordinator === null) return false;
   return client.epoch !== coordinator.epoch || client.producerId !== coordinator.producerId;
+}
+
+const FENCING_EXCEPTIONS = ['ProducerFencedException', 'InvalidProducerEpochException'];
+
+/** Returns the glyph and label of a process's state. A fatal error is shown as fencing only if an old epoch caused it. */
+export function describeProcessState(
+  { state, fatalException }: Pick<ProcessView, 'state' | 'fatalException'>,
+  t: Translate,
+): { readonly glyph: GlyphName; readonly label: string } {
+  return fatalException === undefined || FENCING_EXCEPTIONS.includes(fatalException)
+    ? { glyph: state, label: t(`glyph.${state}`) }
+    : { glyph: 'fails', label: t('process.fatalError') };
 }

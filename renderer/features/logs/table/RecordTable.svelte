@@ -31,7 +31,9 @@
     __consumer_offsets: ['seq', 'txn', 'byte', 'size'],
   };
   /** Defined only for internal topics, whose keys and values are shown decoded. */
-  const hiddenColumns = $derived(HIDDEN_COLUMNS[partition.topic]);
+  const hiddenColumns = $derived(
+    Object.hasOwn(HIDDEN_COLUMNS, partition.topic) ? HIDDEN_COLUMNS[partition.topic] : undefined,
+  );
   const isInternal = $derived(hiddenColumns !== undefined);
   const truncate = (content: string, chars: number) => {
     // Count code points, so that a surrogate pair is never split.

@@ -91,7 +91,8 @@ function parseTerm(term: string): RecordFilter | undefined {
     case 'offset':
       return parseNumberTerm(value, (subject) => subject.offset);
     case 'status': {
-      const statuses = STATUSES_BY_NAME[value.toLowerCase()];
+      const status = value.toLowerCase();
+      const statuses = Object.hasOwn(STATUSES_BY_NAME, status) ? STATUSES_BY_NAME[status] : undefined;
       return statuses && ((subject) => statuses.includes(subject.verdict));
     }
     case 'key': {

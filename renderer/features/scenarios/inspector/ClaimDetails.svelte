@@ -58,12 +58,7 @@
           {:else}
             <span class="mono">{formatVariant(variant)}</span>
           {/if}
-          <Chip
-            glyph={combineOutcomes([outcome])}
-            label={formatClaimResult(outcome.verdict, text)}
-            isFlat
-            wraps
-          />
+          <Chip glyph={combineOutcomes([outcome])} label={formatClaimResult(outcome, text)} isFlat wraps />
           <SourceLabels sources={outcome.sources} />
         </div>
       {/each}

@@ -27,7 +27,7 @@
   {#each outcomes as { checks, ...outcome } (outcome.claim)}
     <div class="claim">
       <span class="mono">{outcome.claim}</span>
-      <Chip glyph={combineOutcomes([outcome])} label={formatClaimResult(outcome.verdict, text)} />
+      <Chip glyph={combineOutcomes([outcome])} label={formatClaimResult(outcome, text)} />
     </div>
     <SourceLabels sources={outcome.sources} />
     <p>{findClaimText(text.language, outcome.claim)?.says ?? ''}</p>

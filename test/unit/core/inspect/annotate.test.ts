@@ -13,6 +13,7 @@ import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
 import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
 import { requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
 import { en } from '../../../../renderer/i18n/en.ts';
+import { buildTestBatch } from '../../../support/log-harness.ts';
 
 const LOG_DIRS = fileURLToPath(new URL('../../../fixtures/log-dirs', import.meta.url));
 
@@ -40,6 +41,12 @@ const LOGS = ['plain/data/plain-0', 'txn-basic/data/orders-0', 'txn-basic/data/_
 );
 
 describe('annotateBatch', () => {
+  test('describes the epoch and sequence of a batch without a producer ID as unused', () => {
+    const { fields } = annotateBatch(buildTestBatch({ epoch: 0, sequence: 0 }));
+    const unused = fields.filter(({ description }) => description.key === 'bytes.batch.unusedProducerField');
+    expect(unused.map(({ name }) => name)).toEqual(['producerEpoch', 'baseSequence']);
+  });
+
   test.each(LOGS)('describes every byte of every batch in %s', (path) => {
     for (const batch of iterateBatches(fs.readFileSync(path))) {
       const annotated = annotateBatch(batch.batchBytes);

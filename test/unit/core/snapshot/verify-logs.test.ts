@@ -44,7 +44,7 @@ describe('verification of the logs in a snapshot archive', () => {
     return harness.path('data');
   };
 
-  const exportOrdersPartition = (): Promise<SnapshotManifest | undefined> => {
+  const exportOrdersPartition = (): Promise<SnapshotManifest> => {
     const data = copyFixture('log-dirs/txn-basic');
     for (const name of readdirSync(data)) {
       if (/-[0-9]+$/.test(name) && name !== 'orders-0') rmSync(join(data, name), { recursive: true });

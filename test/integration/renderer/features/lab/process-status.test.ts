@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest';
+import { errorCode } from '#core/protocol/errors.ts';
+import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
 import { classifyProcess } from '../../../../../renderer/features/lab/inspector/process-status.ts';
+import { describeProcessState } from '../../../../../renderer/features/lab/process/producer-state-labels.ts';
 import { createProducerSettings } from '../../../../support/lab/running-lab.ts';
 import { SandboxLab } from '../../../../support/lab/sandbox-lab.ts';
 
@@ -39,3 +42,19 @@ it.each([1, 2] as const)(
     expect(await classifyAll(sandbox)).toEqual(['fatal', 'dead', 'nonTransactional']);
   },
 );
+
+it.each([
+  ['PRODUCER_FENCED', 'fenced'],
+  ['TRANSACTIONAL_ID_AUTHORIZATION_FAILED', 'fails'],
+] as const)('shows the fatal error %s with the glyph %s', async (error, glyph) => {
+  const sandbox = await SandboxLab.start();
+  const process = await sandbox.openTransaction('sandbox', 'payments', 'mine');
+  sandbox.lab.broker.interceptor.onRequest(EndTxn.key, () => ({
+    kind: 'answer',
+    response: { errorCode: errorCode(error) },
+  }));
+  await expect(process.command({ kind: 'commit' })).rejects.toThrow();
+  await expect.poll(() => process.state).toBe('fenced');
+  const { value } = await sandbox.calls['producers.list'](null);
+  expect(value.map((view) => describeProcessState(view, String).glyph)).toEqual([glyph]);
+});

@@ -72,11 +72,13 @@ describe('the record filter', () => {
     expect(parseRecordFilter('key:*').filter?.(marker)).toBe(false);
   });
 
+  it.each(['verdict:constructor', 'verdict:__proto__'])('rejects %s', (term) => {
+    expect(parseRecordFilter(term).badTerm).toBe(term);
+  });
+
   it('reports an invalid term', () => {
     expect(
-      ['pid:x', 'colour:red', 'status:nice', 'orders', 'pid:'].map(
-        (text) => parseRecordFilter(text).badTerm,
-      ),
+      ['pid:x', 'colour:red', 'status:nice', 'orders', 'pid:'].map((text) => parseRecordFilter(text).badTerm),
     ).toEqual(['pid:x', 'colour:red', 'status:nice', 'orders', 'pid:']);
   });
 });

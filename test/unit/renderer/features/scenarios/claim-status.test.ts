@@ -15,7 +15,7 @@ test.each([
   [['crashed', 'holds'], 'holds'],
   [['timed'], 'observed'],
   [['holds', 'failed'], 'fails'],
-  [['falseInKafka'], 'fails'],
+  [['falseInKafka'], 'contradicted'],
   [['holds', 'falseInKafka'], 'depends'],
 ] as const)('combines the run outcomes %j into the claim status %s', (names, status) => {
   expect(combineOutcomes(names.map((name) => OUTCOMES[name]))).toBe(status);
