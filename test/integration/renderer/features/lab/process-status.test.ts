@@ -50,7 +50,7 @@ it.each([
   const sandbox = await SandboxLab.start();
   const process = await sandbox.openTransaction('sandbox', 'payments', 'mine');
   sandbox.lab.broker.interceptor.onRequest(EndTxn.key, () => ({
-    kind: 'answer',
+    kind: 'respond',
     response: { errorCode: errorCode(error) },
   }));
   await expect(process.command({ kind: 'commit' })).rejects.toThrow();
