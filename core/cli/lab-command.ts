@@ -97,7 +97,7 @@ async function openPaths(lab: Lab, paths: readonly string[]): Promise<void> {
 async function openPath({ opened, snapshots: evidence }: Lab, path: string): Promise<Lab['launchTarget']> {
   if (!SNAPSHOT_EXTENSION.test(path)) return { kind: 'opened', id: (await opened.open(path)).id };
   const view = await evidence?.open({ path, upload: null });
-  return view === undefined ? null : { kind: 'pack', id: view.pack };
+  return view === undefined ? null : { kind: 'archive', id: view.archiveId };
 }
 
 function warnIfTemporary({ dataFallback }: Lab): void {

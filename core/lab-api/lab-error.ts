@@ -9,7 +9,7 @@ export class LabError extends MessageError {
   readonly failure: LabFailure;
 
   constructor(failure: LabFailure) {
-    super(failure.says.message);
+    super(failure.localizable.message);
     this.failure = failure;
   }
 }
@@ -29,6 +29,6 @@ export function createLabFailure({
   exception,
   message,
   hint,
-}: Pick<LabFailure, 'code' | 'exception'> & LabFailure['says']): LabFailure {
-  return { code, exception, message: message.text, hint: hint?.text ?? null, says: { message, hint } };
+}: Pick<LabFailure, 'code' | 'exception'> & LabFailure['localizable']): LabFailure {
+  return { code, exception, message: message.text, hint: hint?.text ?? null, localizable: { message, hint } };
 }

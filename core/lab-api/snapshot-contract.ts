@@ -36,7 +36,7 @@ const LIST_MAX = 10_000;
 
 const path = pipe(string(), minLength(1), maxLength(4096));
 const name = pipe(string(), minLength(1), maxLength(64));
-const archiveRef = { pack: name };
+const archiveRef = { archiveId: name };
 /** An output path, or null to download the file in chunks, as a browser must. */
 const target = { path: nullable(path) };
 const selection = {
@@ -52,7 +52,7 @@ const json = unknown() as unknown as GenericSchema<unknown, Json>;
 const snapshot = variant('kind', [
   object({ kind: literal('lab') }),
   object({ kind: literal('path'), path }),
-  object({ kind: literal('pack'), ...archiveRef }),
+  object({ kind: literal('archive'), ...archiveRef }),
 ]);
 
 export const snapshotContract = {

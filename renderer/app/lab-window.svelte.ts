@@ -318,7 +318,7 @@ export class LabWindow {
   }
 
   #showOpened(kind: OpenedKind): void {
-    this.area = kind === 'pack' ? 'snapshots' : 'logs';
+    this.area = kind === 'archive' ? 'snapshots' : 'logs';
     if (this.selection.current?.kind === 'batch') this.selection.clear();
   }
 

@@ -3,8 +3,8 @@ import type { Translator } from './use-text.svelte.ts';
 
 /** Returns a failure's localised message as `title` and its hint as `text`. */
 export function formatFailure(
-  { says }: Pick<LabFailure, 'says'>,
+  { localizable }: Pick<LabFailure, 'localizable'>,
   text: Translator,
 ): { readonly title: string; readonly text: string | undefined } {
-  return { title: text.format(says.message), text: says.hint === null ? undefined : text.format(says.hint) };
+  return { title: text.format(localizable.message), text: localizable.hint === null ? undefined : text.format(localizable.hint) };
 }

@@ -45,7 +45,7 @@ export type LabView = {
   /** True if some settings of the data directory could not be determined, so cleanup is disabled where they would apply. */
   readonly hasUnknownSettings: boolean;
   /** The log source or snapshot passed on the command line, which a new window shows first. Null if none. */
-  readonly given: { readonly kind: 'opened' | 'pack'; readonly id: string } | null;
+  readonly given: { readonly kind: 'opened' | 'archive'; readonly id: string } | null;
 };
 
 /** The status of a record, marker or offset gap. `plain` means non-transactional. */
@@ -447,5 +447,5 @@ export type LabFailure = {
   readonly message: string;
   readonly hint: string | null;
   /** Translatable forms of `message` and `hint`. */
-  readonly says: { readonly message: Message; readonly hint: Message | null };
+  readonly localizable: { readonly message: Message; readonly hint: Message | null };
 };

@@ -117,8 +117,8 @@ export type ClaimOutcome = {
 export type ScenarioRunView = ScenarioVariant & {
   readonly run: number;
   readonly scenario: string;
-  /** `asking`: paused at the quiz question. */
-  readonly state: 'running' | 'asking' | 'done' | 'failed' | 'cancelled';
+  /** `awaitingChoice`: paused at the quiz question. */
+  readonly state: 'running' | 'awaitingChoice' | 'done' | 'failed' | 'cancelled';
   readonly startedAtMs: number;
   readonly endedAtMs: number | null;
   readonly steps: readonly StepView[];

@@ -173,7 +173,7 @@ export type RecordStatusCounts = { readonly [status: string]: number };
  * lab stops.
  */
 export type SnapshotArchiveView = {
-  readonly pack: string;
+  readonly archiveId: string;
   readonly name: string;
   readonly sizeBytes: number;
   /** The extracted log directory, used for inspection, traces and comparisons. */
@@ -204,7 +204,7 @@ export type SnapshotArchiveView = {
 export type SnapshotRef =
   | { readonly kind: 'lab' }
   | { readonly kind: 'path'; readonly path: string }
-  | { readonly kind: 'pack'; readonly pack: string };
+  | { readonly kind: 'archive'; readonly archiveId: string };
 
 /** One side of a comparison, for one partition. */
 export type ComparedPartition = {

@@ -58,7 +58,7 @@ export type TraceNode = {
   readonly bytes: readonly TraceBytesRef[];
   /** The lab process involved, if any. */
   readonly process: string | null;
-  readonly place: { readonly topic: string; readonly partition: number } | null;
+  readonly topicPartition: { readonly topic: string; readonly partition: number } | null;
 };
 
 export type TransactionTraceView = {

@@ -27,12 +27,12 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
     }),
     'snapshots.open': (input, control) => getService().open({ ...input, control }),
     'snapshots.list': () => getService().listArchives(),
-    'snapshots.close': ({ pack }) => {
-      getService().closeArchive(pack);
+    'snapshots.close': ({ archiveId }) => {
+      getService().closeArchive(archiveId);
       return null;
     },
-    'snapshots.frameBytes': ({ pack, frame, side }) =>
-      getService().getArchive(pack).readFrameBytes(frame, side),
+    'snapshots.frameBytes': ({ archiveId, frame, side }) =>
+      getService().getArchive(archiveId).readFrameBytes(frame, side),
     'snapshots.compare': (input, control) => compareSnapshotRefs(lab, getService(), { ...input, control }),
   };
 }

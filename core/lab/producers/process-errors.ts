@@ -9,6 +9,6 @@ export function createProcessEndedError(process: string): LabError {
 
 /** Converts a command failure to a `LabError`, prefixing its message with the process label. */
 export function createCommandError(process: string, failure: LabFailure): LabError {
-  const message = labMessage('lab.commandFailed', { process, reason: failure.says.message });
-  return new LabError(createLabFailure({ ...failure, message, hint: failure.says.hint }));
+  const message = labMessage('lab.commandFailed', { process, reason: failure.localizable.message });
+  return new LabError(createLabFailure({ ...failure, message, hint: failure.localizable.hint }));
 }

@@ -25,7 +25,7 @@ export class OpenedArchive {
   constructor(
     disk: Disk,
     opened: {
-      readonly pack: string;
+      readonly archiveId: string;
       readonly name: string;
       readonly sizeBytes: number;
       readonly folder: string;
@@ -38,7 +38,7 @@ export class OpenedArchive {
     this.#disk = disk;
     this.folder = folder;
     this.view = {
-      pack: opened.pack,
+      archiveId: opened.archiveId,
       name: opened.name,
       sizeBytes: opened.sizeBytes,
       directory: `${folder}/${ARCHIVE_FILES.logs}`,

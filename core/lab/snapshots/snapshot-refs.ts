@@ -24,10 +24,10 @@ export async function resolveLogSource(
       return openLiveSource(lab.broker.logs, lab.directory);
     case 'path':
       return openDirectorySource(disk, { directory: ref.path, label: ref.path, yieldIfDue });
-    case 'pack': {
-      const archive = lab.snapshots?.getArchive(ref.pack);
+    case 'archive': {
+      const archive = lab.snapshots?.getArchive(ref.archiveId);
       if (archive === undefined)
-        throw labError('NO_SUCH_PACK', labMessage('lab.snapshotNotOpen', { id: ref.pack }), 'hint.reopen');
+        throw labError('NO_SUCH_SNAPSHOT', labMessage('lab.snapshotNotOpen', { id: ref.archiveId }), 'hint.reopen');
       const { view } = archive;
       return openDirectorySource(disk, { directory: view.directory, label: view.name, yieldIfDue });
     }

@@ -171,7 +171,7 @@ export class SnapshotService {
     if (path === null) throw labError('BAD_INPUT', verbatim('snapshots.open requires a path or an upload.'));
     if (this.#archives.size >= OPEN_ARCHIVES_MAX) {
       throw labError(
-        'TOO_MANY_PACKS',
+        'TOO_MANY_SNAPSHOTS',
         labMessage('lab.tooManySnapshots', { count: OPEN_ARCHIVES_MAX }),
         'hint.closeSnapshot',
       );
@@ -186,7 +186,7 @@ export class SnapshotService {
         const logs = await verifyExtractedLogs(disk, folder, { facts, work: task });
         const archiveId = `p${++this.#openedCount}`;
         const sizeBytes = disk.stat(path)?.size ?? 0;
-        const opened = new OpenedArchive(disk, { pack: archiveId, name, sizeBytes, folder, facts, logs });
+        const opened = new OpenedArchive(disk, { archiveId, name, sizeBytes, folder, facts, logs });
         this.#archives.set(archiveId, opened);
         return opened.view;
       } catch (error) {
@@ -205,7 +205,7 @@ export class SnapshotService {
   getArchive(archiveId: string): OpenedArchive {
     const opened = this.#archives.get(archiveId);
     if (opened === undefined)
-      throw labError('NO_SUCH_PACK', labMessage('lab.snapshotNotOpen', { id: archiveId }), 'hint.reopen');
+      throw labError('NO_SUCH_SNAPSHOT', labMessage('lab.snapshotNotOpen', { id: archiveId }), 'hint.reopen');
     return opened;
   }
 

@@ -35,10 +35,10 @@ export async function addConsumers(
       column: 'consumer',
       chapter,
       atMs: null,
-      description: createTraceMessage(key, { place: partitionLabel, ...params }),
+      description: createTraceMessage(key, { topicPartition: partitionLabel, ...params }),
       tone,
       causes: causes[chapter],
-      place: { topic: files.topic, partition: files.partition },
+      topicPartition: { topic: files.topic, partition: files.partition },
     });
   };
   const addBelow = (endOffset: number, key: TraceMessageId, tone: TraceNode['tone']): void => {

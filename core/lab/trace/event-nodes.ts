@@ -159,11 +159,11 @@ function addRejectionOrDuplicate(graph: TraceGraph, event: AnyEvent, bounds: Tra
     chapter: getPhaseAt(event.seq, bounds),
     atMs: event.atMs,
     description: createTraceMessage('partition.duplicate', {
-      place: partitionName({ topic, partition }),
+      topicPartition: partitionName({ topic, partition }),
       epoch: producerEpoch,
       sequence: baseSequence,
     }),
-    place: { topic, partition },
+    topicPartition: { topic, partition },
   });
 }
 
@@ -182,14 +182,14 @@ function addRejectedWrites(graph: TraceGraph, { seq, atMs, data }: FrameEvent, b
       chapter: getPhaseAt(seq, bounds),
       atMs,
       description: createTraceMessage('partition.rejected', {
-        place: partitionLabel,
+        topicPartition: partitionLabel,
         epoch: data.producerEpoch,
         code,
         error,
       }),
       tone: 'rejected',
       causes: [toFrameNodeId(data.frame)],
-      place: { topic, partition },
+      topicPartition: { topic, partition },
     });
   }
 }

@@ -30,7 +30,7 @@ export interface TracedRecord {
   readonly marker: Marker | undefined;
   readonly verdict: RecordStatus;
   readonly timestampMs: number;
-  readonly place: Parameters<typeof toLogBytesRef>[1];
+  readonly location: Parameters<typeof toLogBytesRef>[1];
   readonly batch: { readonly baseOffset: number; readonly lastOffset: number; readonly records: number };
   readonly key: string | null;
   readonly value: string | null;
@@ -81,7 +81,7 @@ export async function findTracedRecord(source: TraceSource, target: RecordTarget
       marker,
       verdict: marker === undefined ? 'plain' : marker.type === 'COMMIT' ? 'marker-commit' : 'marker-abort',
       timestampMs: head.maxTimestamp,
-      place: { segment, position, size, baseOffset },
+      location: { segment, position, size, baseOffset },
       batch: { baseOffset, lastOffset, records },
       ...record,
     };

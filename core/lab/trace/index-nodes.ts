@@ -38,7 +38,7 @@ export async function addAbortedIndex(
     chapter: 'end',
     atMs: null,
     causes: [markerNodeId],
-    place: { topic: files.topic, partition: files.partition },
+    topicPartition: { topic: files.topic, partition: files.partition },
   } as const;
   const path = `${files.directory}/${segmentFileName(marker.segment, 'txnindex')}`;
   const target = { producerId: transaction.producerId, markerOffset: marker.baseOffset };
@@ -49,7 +49,7 @@ export async function addAbortedIndex(
     const why = explainMissingEntry(disk, path);
     graph.add({
       ...node,
-      description: createTraceMessage('partition.noAbortedIndex', { place: partitionLabel, why }),
+      description: createTraceMessage('partition.noAbortedIndex', { topicPartition: partitionLabel, why }),
       tone: 'rejected',
     });
     return why;
@@ -58,7 +58,7 @@ export async function addAbortedIndex(
   graph.add({
     ...node,
     description: createTraceMessage('partition.abortedIndex', {
-      place: partitionLabel,
+      topicPartition: partitionLabel,
       firstOffset,
       lastOffset: marker.baseOffset,
       lastStableOffset,
@@ -136,7 +136,7 @@ export function addProducerState(
     chapter: 'end',
     atMs: null,
     description: createTraceMessage('partition.producerState', {
-      place: partitionLabel,
+      topicPartition: partitionLabel,
       snapshot: snapshotOffset,
       epoch: entry.producerEpoch,
       lastSequence: entry.lastSequence,
@@ -151,7 +151,7 @@ export function addProducerState(
         size: PRODUCER_SNAPSHOT_ENTRY.size,
       }),
     ],
-    place: { topic: files.topic, partition: files.partition },
+    topicPartition: { topic: files.topic, partition: files.partition },
   });
   return true;
 }

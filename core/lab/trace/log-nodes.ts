@@ -52,7 +52,7 @@ export function addCoordinatorStates(
           producerId: stateRecord.producerId,
           epoch: stateRecord.epoch,
           partitions: stateRecord.partitions.length,
-          place: `${TRANSACTION_STATE}-${stateRecord.partition}`,
+          topicPartition: `${TRANSACTION_STATE}-${stateRecord.partition}`,
           offset: stateRecord.offset,
         }),
         tone:
@@ -63,7 +63,7 @@ export function addCoordinatorStates(
               : 'normal',
         causes: cause === undefined ? [] : [cause],
         bytes: [toStateBytesRef(stateRecord)],
-        place: { topic: TRANSACTION_STATE, partition: stateRecord.partition },
+        topicPartition: { topic: TRANSACTION_STATE, partition: stateRecord.partition },
       }),
     );
   }
@@ -100,7 +100,7 @@ export async function addPartition(
       chapter: 'end',
       atMs: marker.timestampMs,
       description: createTraceMessage(marker.type === 'COMMIT' ? 'partition.commitMarker' : 'partition.abortMarker', {
-        place: partitionLabel,
+        topicPartition: partitionLabel,
         offset: marker.baseOffset,
         epoch: marker.epoch,
         coordinatorEpoch: marker.coordinatorEpoch,
@@ -108,7 +108,7 @@ export async function addPartition(
       tone: marker.type === 'COMMIT' ? 'good' : 'rejected',
       causes: [...(states.decided === undefined ? [] : [states.decided]), ...batchNodeIds],
       bytes: [toLogBytesRef(files, marker)],
-      place: { topic: files.topic, partition: files.partition },
+      topicPartition: { topic: files.topic, partition: files.partition },
     });
     if (states.done !== undefined) graph.link(markerNodeId, states.done);
   }
@@ -142,7 +142,7 @@ function addBatches(
     column: 'partition',
     chapter: 'write',
     causes,
-    place: { topic: files.topic, partition: files.partition },
+    topicPartition: { topic: files.topic, partition: files.partition },
   } as const;
   if (batchCount <= COLLAPSE_THRESHOLD) {
     return batches.map((batch) =>
@@ -180,7 +180,7 @@ function createWriteMessage(
   batch: Pick<TracedBatch, 'baseOffset' | 'lastOffset' | 'records' | 'epoch'>,
 ) {
   return createTraceMessage('partition.wrote', {
-    place: partitionLabel,
+    topicPartition: partitionLabel,
     ...toRangeParams({ firstOffset: batch.baseOffset, lastOffset: batch.lastOffset }),
     records: batch.records,
     epoch: batch.epoch,
@@ -213,7 +213,7 @@ async function addOffsets(
       }),
       causes: batchNodeIds.slice(-1),
       bytes: [toLogBytesRef(files, offset.batch)],
-      place: { topic: files.topic, partition: files.partition },
+      topicPartition: { topic: files.topic, partition: files.partition },
     });
   }
 }
@@ -224,7 +224,7 @@ interface CommittedOffset {
   readonly batch: Parameters<typeof toLogBytesRef>[1];
   readonly params: {
     readonly group: string;
-    readonly place: string;
+    readonly topicPartition: string;
     readonly offset: number;
   };
 }
@@ -259,7 +259,7 @@ async function decodeOffsetCommits(
       if (record?.kind !== 'offset') continue;
       const params = {
         group: record.group,
-        place: partitionName(record),
+        topicPartition: partitionName(record),
         offset: record.value?.offset ?? -1,
       };
       found.push({ at: scanner.head.baseOffset + cursor.offsetDelta, params });

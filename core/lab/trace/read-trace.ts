@@ -164,10 +164,10 @@ async function buildTrace(source: TraceSource, subject: TraceSubject): Promise<T
   };
   const partitionTxns =
     primary === undefined ? [] : [primary, ...(await findInOtherPartitions(source, primary, history))];
-  const missingFiles: { readonly place: string; readonly files: readonly string[] }[] = [];
+  const missingFiles: { readonly topicPartition: string; readonly files: readonly string[] }[] = [];
   for (const partitionTxn of partitionTxns) {
     missingFiles.push({
-      place: partitionName(partitionTxn.files),
+      topicPartition: partitionName(partitionTxn.files),
       files: await addPartition(graph, source, partitionTxn, states),
     });
   }

@@ -22,7 +22,7 @@ export interface TraceFindings {
   /** The transaction's data in each partition. */
   readonly partitionTxns: readonly PartitionTransaction[];
   /** The missing auxiliary files of each partition. */
-  readonly missingFiles: readonly { readonly place: string; readonly files: readonly string[] }[];
+  readonly missingFiles: readonly { readonly topicPartition: string; readonly files: readonly string[] }[];
 }
 
 /** Returns how complete each column of a trace is, with the reason for any missing data. */
@@ -67,13 +67,13 @@ function explainMissingPartitionData({
   const found = new Set(partitionTxns.map(({ files }) => partitionName(files)));
   const partitionNames = new Set(history?.records.flatMap(({ partitions }) => partitions) ?? []);
   const missingPartitions = [...partitionNames].filter((name) => !found.has(name));
-  const [place] = missingPartitions;
-  if (place !== undefined)
-    return createTraceMessage('missing.partitions', { count: missingPartitions.length, place });
+  const [topicPartition] = missingPartitions;
+  if (topicPartition !== undefined)
+    return createTraceMessage('missing.partitions', { count: missingPartitions.length, topicPartition });
   const incomplete = missingFiles.find(({ files }) => files.length > 0);
   return incomplete === undefined
     ? null
-    : createTraceMessage('missing.auxiliaryFiles', { place: incomplete.place, files: incomplete.files.join(', ') });
+    : createTraceMessage('missing.auxiliaryFiles', { topicPartition: incomplete.topicPartition, files: incomplete.files.join(', ') });
 }
 
 function explainMissingProcesses(

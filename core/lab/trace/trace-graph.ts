@@ -18,7 +18,7 @@ export class TraceGraph {
       tone: 'normal',
       bytes: [],
       process: null,
-      place: null,
+      topicPartition: null,
       ...node,
       causes: (node.causes ?? []).filter((cause) => this.#nodes.has(cause)),
     };

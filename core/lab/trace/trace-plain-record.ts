@@ -24,12 +24,12 @@ export async function tracePlainRecord(
     chapter: 'write',
     atMs: found.timestampMs < 0 ? null : found.timestampMs,
     description: createTraceMessage('partition.wrotePlain', {
-      place: partitionLabel,
+      topicPartition: partitionLabel,
       ...toRangeParams({ firstOffset: found.batch.baseOffset, lastOffset: found.batch.lastOffset }),
       records: found.batch.records,
     }),
-    bytes: [toLogBytesRef(topicPartition, found.place)],
-    place: topicPartition,
+    bytes: [toLogBytesRef(topicPartition, found.location)],
+    topicPartition,
   });
   if (!found.isControl) {
     await addConsumers(graph, source, {

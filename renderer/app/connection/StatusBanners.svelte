@@ -25,7 +25,7 @@
     <ErrorBlock
       isBar
       title={text.t('connection.refreshFailed')}
-      text={text.format(toLabFailure(failed.error).says.message)}
+      text={text.format(toLabFailure(failed.error).localizable.message)}
     >
       {#snippet actions()}
         <Button size="small" onclick={() => void retryFailedRefreshes()}>{text.t('connection.retry')}</Button>

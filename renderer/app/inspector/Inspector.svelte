@@ -44,8 +44,8 @@
     <TransactionDetails transactionalId={selected.transactionalId} />
   {:else if selected.kind === 'claim'}
     <ClaimDetails claim={selected.claim} />
-  {:else if selected.kind === 'pack'}
-    <ArchiveDetails pack={selected.pack} />
+  {:else if selected.kind === 'archive'}
+    <ArchiveDetails archiveId={selected.archiveId} />
   {:else if selected.kind === 'traceNode'}
     <TraceNodeDetails id={selected.node} />
   {:else if selected.kind === 'rejectedWrite'}

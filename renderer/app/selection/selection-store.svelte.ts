@@ -21,7 +21,7 @@ export type SelectedItem =
       /** Offset of the selected record, or the base offset of a marker. */
       readonly offset: number;
     }
-  | { readonly kind: 'pack'; readonly pack: string }
+  | { readonly kind: 'archive'; readonly archiveId: string }
   /** A node of the open transaction trace. */
   | { readonly kind: 'traceNode'; readonly node: string }
   | { readonly kind: 'rejectedWrite'; readonly topic: string; readonly partition: number; readonly id: number }
@@ -51,8 +51,8 @@ export function getSelectionKey(selected: SelectedItem): string {
       return `batch ${selected.opened ?? ''} ${selected.topic}-${selected.partition} ${selected.baseOffset}`;
     case 'traceNode':
       return `xray ${selected.node}`;
-    case 'pack':
-      return `pack ${selected.pack}`;
+    case 'archive':
+      return `archive ${selected.archiveId}`;
     case 'rejectedWrite':
       return `rejectedWrite ${selected.id}`;
     case 'epochEntry':

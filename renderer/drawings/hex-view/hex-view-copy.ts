@@ -46,7 +46,7 @@ function formatJson({ bytes, field, describeField }: CopySource): string {
     position: bytes.position + item.at,
     size: item.size,
     hex: formatHexRange(bytes, item.at, item.size),
-    says: describeField(item),
+    description: describeField(item),
   });
   if (field !== null) return JSON.stringify(toJson(field), null, 2);
   const { file, position, hex, fields, stop } = bytes;

@@ -150,7 +150,7 @@
 
 <div class="lane" bind:clientWidth={width} style:height="{scene.height + (scrolls ? SCROLLBAR_HEIGHT : 0)}px">
   {#if width > 0}
-    <span class="descriptions" id="{hatchId}-says">
+    <span class="description" id="{hatchId}-description">
       {text.t('lane.name', {
         partition: name,
         lso: lane.lastStableOffset,
@@ -159,7 +159,7 @@
       })}
     </span>
     {#each consumerNames as consumerName}
-      <span class="descriptions" role="img" aria-label={consumerName}></span>
+      <span class="description" role="img" aria-label={consumerName}></span>
     {/each}
     <svg class="label" width={scene.labelWidth} height={scene.height} aria-hidden="true">
       <title>{hasConsumers ? [...consumerNames, text.t('lane.consumersHint')].join('\n') : name}</title>
@@ -178,7 +178,7 @@
         />
         <LaneGrid
           {name}
-          describedBy="{hatchId}-says"
+          describedBy="{hatchId}-description"
           cells={scene.cells}
           {view}
           {isSelected}
@@ -212,7 +212,7 @@
     flex: none;
     min-width: 0;
   }
-  .says {
+  .description {
     position: absolute;
     width: 1px;
     height: 1px;

@@ -14,7 +14,7 @@
   const text = useText();
   const partition = $derived(logs.partition);
   const names = $derived(
-    assignDisplayNames({ packs: snapshots.archives.value, groups: opened.groups.value }).groups,
+    assignDisplayNames({ archives: snapshots.archives.value, groups: opened.groups.value }).groups,
   );
   const source = $derived(opened.find(logs.open?.opened ?? logs.standaloneFile?.opened ?? ''));
   /** Includes the source when logs are open, because several sources can have the same partition name. */

@@ -56,7 +56,7 @@
   onkeydown={onKeyDown}
 >
   <span class="id mono">{claim}</span>
-  <span class="descriptions">{messages?.short ?? messages?.says ?? ''}</span>
+  <span class="description">{messages?.short ?? messages?.says ?? ''}</span>
   {#if running}
     <Chip glyph="waiting" label={text.t('scenarios.step', { step, count: running.steps.length })} />
   {:else}
@@ -93,14 +93,14 @@
     color: var(--text-3);
     font-size: var(--fs-dense);
   }
-  .says {
+  .description {
     flex: 1;
     min-width: 0;
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
   }
-  .quiet .says {
+  .quiet .description {
     color: var(--text-2);
   }
   .note {

@@ -21,7 +21,7 @@
   const { scenarios } = labWindow;
   const text = useText();
 
-  const isAwaitingChoice = $derived(run.state === 'asking');
+  const isAwaitingChoice = $derived(run.state === 'awaitingChoice');
   const questionText = $derived(words?.question);
   const isWrong = $derived(
     question.chosen !== null && question.right !== null && question.chosen !== question.right,

@@ -69,7 +69,7 @@ export class ScenariosStore {
   readonly isPredicting: boolean = $derived.by(() => {
     const run = this.shown;
     if (run === null || run.endedAtMs !== null || this.find(run.scenario)?.hasQuestion !== true) return false;
-    return run.question === null || run.state === 'asking';
+    return run.question === null || run.state === 'awaitingChoice';
   });
 
   /** Returns every scenario that tests a claim, in course order. */

@@ -21,7 +21,7 @@
   const { snapshots, opened, opener, selection } = labWindow;
   const text = useText();
   const rows = $derived(
-    buildOpenedRows({ packs: snapshots.archives.value, groups: opened.groups.value }, text),
+    buildOpenedRows({ archives: snapshots.archives.value, groups: opened.groups.value }, text),
   );
 
   const columns: readonly TableColumn<OpenedRow>[] = $derived([
@@ -46,21 +46,21 @@
     { id: 'close', title: '', text: () => '', cell: close, width: '36px' },
   ]);
 
-  const isSelected = ({ pack }: OpenedRow) =>
-    selection.current?.kind === 'pack' && selection.current.pack === pack;
+  const isSelected = ({ archiveId }: OpenedRow) =>
+    selection.current?.kind === 'archive' && selection.current.archiveId === archiveId;
 
-  function select({ pack }: OpenedRow): void {
-    if (pack !== null) selection.select({ kind: 'pack', pack });
+  function select({ archiveId }: OpenedRow): void {
+    if (archiveId !== null) selection.select({ kind: 'archive', archiveId });
   }
 
   function open(row: OpenedRow): void {
     const group = opened.find(row.id);
     if (group !== null) void opener.open(group.view.path);
-    else if (row.pack !== null) void labWindow.attempt(() => opener.openArchiveLogs(row.pack ?? ''));
+    else if (row.archiveId !== null) void labWindow.attempt(() => opener.openArchiveLogs(row.archiveId ?? ''));
   }
 
-  function closeSource({ id, pack }: OpenedRow): void {
-    void labWindow.attempt(() => (pack === null ? opener.close(id) : snapshots.close(pack)));
+  function closeSource({ id, archiveId }: OpenedRow): void {
+    void labWindow.attempt(() => (archiveId === null ? opener.close(id) : snapshots.close(archiveId)));
   }
 </script>
 

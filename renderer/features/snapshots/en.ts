@@ -123,7 +123,7 @@ export const snapshotsEn = {
   'snapshots.col.partitions': 'partitions',
   'snapshots.col.size': 'size',
   'snapshots.col.state': 'state',
-  'snapshots.kind.pack': 'log snapshot',
+  'snapshots.kind.archive': 'log snapshot',
   'snapshots.kind.log-directory': 'log directory',
   'snapshots.kind.partition': 'partition directory',
   'snapshots.kind.file': 'file',

@@ -118,7 +118,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.col.partitions': '파티션',
   'snapshots.col.size': '크기',
   'snapshots.col.state': '상태',
-  'snapshots.kind.pack': '로그 스냅샷',
+  'snapshots.kind.archive': '로그 스냅샷',
   'snapshots.kind.log-directory': '로그 디렉터리',
   'snapshots.kind.partition': '파티션 디렉터리',
   'snapshots.kind.file': '파일',

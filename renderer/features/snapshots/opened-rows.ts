@@ -10,7 +10,7 @@ import { assignDisplayNames, findArchive } from '../logs/opened/opened-names.ts'
 export interface OpenedRow {
   readonly id: string;
   /** The archive's ID, or null for a directory or file. */
-  readonly pack: string | null;
+  readonly archiveId: string | null;
   readonly name: string;
   readonly kind: string;
   readonly from: string;
@@ -24,10 +24,10 @@ function toArchiveRow(archive: SnapshotArchiveView, name: string, text: Translat
   const state = outcomes.includes('bad') ? 'bad' : outcomes.includes('note') ? 'noted' : 'whole';
   const glyph = ({ bad: 'fails', noted: 'depends', whole: 'holds' } as const)[state];
   return {
-    id: archive.pack,
-    pack: archive.pack,
+    id: archive.archiveId,
+    archiveId: archive.archiveId,
     name,
-    kind: text.t('snapshots.kind.pack'),
+    kind: text.t('snapshots.kind.archive'),
     from: archive.writtenBy,
     partitions: archive.partitions.length,
     sizeBytes: archive.sizeBytes,
@@ -57,7 +57,7 @@ function toSourceRow(
         : { glyph: 'holds', label: text.t('snapshots.state.whole') };
   return {
     id: view.id,
-    pack: null,
+    archiveId: null,
     name,
     kind: text.t(`snapshots.kind.${view.kind}`),
     from,
@@ -70,18 +70,18 @@ function toSourceRow(
 /** Returns rows for the open snapshot archives, followed by the open log sources. */
 export function buildOpenedRows(
   {
-    packs,
+    archives,
     groups,
-  }: { readonly packs: readonly SnapshotArchiveView[]; readonly groups: readonly OpenedGroup[] },
+  }: { readonly archives: readonly SnapshotArchiveView[]; readonly groups: readonly OpenedGroup[] },
   text: Translator,
 ): readonly OpenedRow[] {
-  const names = assignDisplayNames({ packs, groups });
+  const names = assignDisplayNames({ archives, groups });
   return [
-    ...packs.map((archive) => toArchiveRow(archive, names.packs.get(archive.pack) ?? archive.name, text)),
+    ...archives.map((archive) => toArchiveRow(archive, names.archives.get(archive.archiveId) ?? archive.name, text)),
     ...groups.map((group) => {
       const { view } = group;
-      const isFromArchive = findArchive(packs, view) !== undefined;
-      const from = isFromArchive ? text.t('snapshots.kind.pack') : view.path;
+      const isFromArchive = findArchive(archives, view) !== undefined;
+      const from = isFromArchive ? text.t('snapshots.kind.archive') : view.path;
       return toSourceRow(group, { name: names.groups.get(view.id) ?? view.name, from }, text);
     }),
   ];

@@ -194,16 +194,16 @@ export class SnapshotsStore {
   async #open(
     call: (control: TaskControl) => Promise<SnapshotArchiveView>,
   ): Promise<SnapshotArchiveView | null> {
-    const pack = await this.opening.run(call);
+    const archive = await this.opening.run(call);
     await this.archives.reload();
-    if (pack === null) return null;
-    this.sideA = { kind: 'pack', pack: pack.pack };
-    return pack;
+    if (archive === null) return null;
+    this.sideA = { kind: 'archive', archiveId: archive.archiveId };
+    return archive;
   }
 
-  async close(pack: string): Promise<void> {
-    await this.#session.call('snapshots.close', { pack });
-    const isClosedArchive = (side: SnapshotRef | null) => side?.kind === 'pack' && side.pack === pack;
+  async close(archiveId: string): Promise<void> {
+    await this.#session.call('snapshots.close', { archiveId });
+    const isClosedArchive = (side: SnapshotRef | null) => side?.kind === 'archive' && side.archiveId === archiveId;
     if (isClosedArchive(this.sideA)) this.sideA = null;
     if (isClosedArchive(this.sideB)) this.sideB = { kind: 'lab' };
     await this.archives.reload();

@@ -39,7 +39,7 @@ function matchesSelection(selected: SelectedItem, item: TimelineItem): boolean {
     case 'transaction':
     case 'epochEntry':
     case 'claim':
-    case 'pack':
+    case 'archive':
     case 'traceNode':
       return false;
   }

@@ -112,13 +112,13 @@
                 isMono: true,
               },
             ]),
-        ...(node.place === null
+        ...(node.topicPartition === null
           ? []
           : [
               {
-                key: 'place',
+                key: 'topicPartition',
                 label: text.t('traceView.partition'),
-                value: formatPartitionName(node.place),
+                value: formatPartitionName(node.topicPartition),
                 isMono: true,
               },
             ]),

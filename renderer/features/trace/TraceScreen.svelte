@@ -40,7 +40,7 @@
 
   /** Opens the Snapshots area with this transaction's topics and transactional ID selected. */
   function prepareExport(): void {
-    const topics = new Set((view?.nodes ?? []).flatMap(({ place }) => (place === null ? [] : [place.topic])));
+    const topics = new Set((view?.nodes ?? []).flatMap(({ topicPartition }) => (topicPartition === null ? [] : [topicPartition.topic])));
     snapshots.chooseTopics([...topics].filter((topic) => !topic.startsWith('__')));
     snapshots.chooseTransactionalIds(view?.transactionalId == null ? [] : [view.transactionalId]);
     labWindow.goTo('snapshots');
@@ -75,8 +75,8 @@
   {#if trace.failure}
     <ErrorBlock
       title={text.t('traceView.failed')}
-      text={trace.failure.says.hint === null ? undefined : text.format(trace.failure.says.hint)}
-      machineText={text.format(trace.failure.says.message)}
+      text={trace.failure.localizable.hint === null ? undefined : text.format(trace.failure.localizable.hint)}
+      machineText={text.format(trace.failure.localizable.message)}
     />
   {:else if trace.job.wasCancelled && view === null}
     <EmptyState

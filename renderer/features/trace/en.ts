@@ -14,43 +14,43 @@ export const traceEn = {
   'trace.requests.noResponse':
     '{api} v{version}, correlation ID {correlationId}{epoch, plural, =-1 {} other {, epoch {epoch}}}: no response.',
   'trace.coordinator.recorded':
-    '{state}: producer ID {producerId}, epoch {epoch}, {partitions, plural, =0 {no partition} one {# partition} other {# partitions}}. Written to {place} at offset {offset}.',
+    '{state}: producer ID {producerId}, epoch {epoch}, {partitions, plural, =0 {no partition} one {# partition} other {# partitions}}. Written to {topicPartition} at offset {offset}.',
   'trace.coordinator.rejected':
     'The coordinator rejects {api}{epoch, plural, =-1 {} other { with epoch {epoch}}}{currentEpoch, plural, =-1 {} other { (state {state}, current epoch {currentEpoch})}}: {code} {error}.{code, plural, =90 { Produce and older request versions return this as INVALID_PRODUCER_EPOCH.} other {}}',
   'trace.coordinator.offsets':
-    'Group {group} commits offset {offset} of {place}; {outcome, select, committed {the COMMIT marker made it effective} aborted {the ABORT marker discarded it} other {it takes effect with a COMMIT marker}}.',
+    'Group {group} commits offset {offset} of {topicPartition}; {outcome, select, committed {the COMMIT marker made it effective} aborted {the ABORT marker discarded it} other {it takes effect with a COMMIT marker}}.',
   'trace.partition.wrote':
-    '{place}: {records, plural, one {# record} other {# records}}, {span, plural, =0 {offset {firstOffset}} other {offsets {firstOffset} to {lastOffset}}}, epoch {epoch}.',
+    '{topicPartition}: {records, plural, one {# record} other {# records}}, {span, plural, =0 {offset {firstOffset}} other {offsets {firstOffset} to {lastOffset}}}, epoch {epoch}.',
   'trace.partition.wrotePlain':
-    '{place}: {records, plural, one {# record} other {# records}}, {span, plural, =0 {offset {firstOffset}} other {offsets {firstOffset} to {lastOffset}}}, outside of any transaction.',
+    '{topicPartition}: {records, plural, one {# record} other {# records}}, {span, plural, =0 {offset {firstOffset}} other {offsets {firstOffset} to {lastOffset}}}, outside of any transaction.',
   'trace.partition.commitMarker':
-    '{place}: COMMIT marker at offset {offset}, epoch {epoch}, coordinator epoch {coordinatorEpoch}.',
+    '{topicPartition}: COMMIT marker at offset {offset}, epoch {epoch}, coordinator epoch {coordinatorEpoch}.',
   'trace.partition.abortMarker':
-    '{place}: ABORT marker at offset {offset}, epoch {epoch}, coordinator epoch {coordinatorEpoch}.',
+    '{topicPartition}: ABORT marker at offset {offset}, epoch {epoch}, coordinator epoch {coordinatorEpoch}.',
   'trace.partition.rejected':
-    '{place} rejects a batch with epoch {epoch}: {code} {error}. Nothing is written.',
+    '{topicPartition} rejects a batch with epoch {epoch}: {code} {error}. Nothing is written.',
   'trace.partition.duplicate':
-    '{place} has the batch with epoch {epoch} and sequence {sequence} already. Nothing is written.',
+    '{topicPartition} has the batch with epoch {epoch} and sequence {sequence} already. Nothing is written.',
   'trace.partition.abortedIndex':
-    '{place}: the transaction index lists offsets {firstOffset} to {lastOffset} as aborted, with last stable offset {lastStableOffset}.',
+    '{topicPartition}: the transaction index lists offsets {firstOffset} to {lastOffset} as aborted, with last stable offset {lastStableOffset}.',
   'trace.partition.noAbortedIndex':
-    '{place}: the transaction index {why, select, gone {is missing} cut {is truncated and has no entry for this abort} other {has no entry for this abort}}. Without the entry, read_committed consumers cannot skip the records.',
+    '{topicPartition}: the transaction index {why, select, gone {is missing} cut {is truncated and has no entry for this abort} other {has no entry for this abort}}. Without the entry, read_committed consumers cannot skip the records.',
   'trace.partition.producerState':
-    '{place}: the producer snapshot at offset {snapshot} stores epoch {epoch} and sequence {lastSequence}{openSince, plural, =-1 {, no open transaction} other {, transaction open since offset {openSince}}}.',
+    '{topicPartition}: the producer snapshot at offset {snapshot} stores epoch {epoch} and sequence {lastSequence}{openSince, plural, =-1 {, no open transaction} other {, transaction open since offset {openSince}}}.',
   'trace.consumer.committedGets':
-    '{place}: read_committed receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}}.',
+    '{topicPartition}: read_committed receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}}.',
   'trace.consumer.committedSkips':
-    '{place}: read_committed never receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}}.',
+    '{topicPartition}: read_committed never receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}}.',
   'trace.consumer.committedGetsAborted':
-    '{place}: read_committed also receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}} until the broker rebuilds the transaction index.',
+    '{topicPartition}: read_committed also receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}} until the broker rebuilds the transaction index.',
   'trace.consumer.committedWaits':
-    '{place}: read_committed waits at the last stable offset {lastStableOffset} and receives nothing from that offset on yet.',
+    '{topicPartition}: read_committed waits at the last stable offset {lastStableOffset} and receives nothing from that offset on yet.',
   'trace.consumer.uncommittedGets':
-    '{place}: read_uncommitted receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}}.',
+    '{topicPartition}: read_uncommitted receives {span, plural, =0 {offset {firstOffset}} other {this transaction’s records in offsets {firstOffset} to {lastOffset}}}.',
   'trace.consumer.belowLogStart':
-    '{place}: below the log start offset {logStartOffset}, so no consumer can fetch it any more.',
+    '{topicPartition}: below the log start offset {logStartOffset}, so no consumer can fetch it any more.',
   'trace.consumer.aboveHighWatermark':
-    '{place}: the checkpointed high watermark is {highWatermark}. Records and markers from that offset on take effect for consumers only once it advances.',
+    '{topicPartition}: the checkpointed high watermark is {highWatermark}. Records and markers from that offset on take effect for consumers only once it advances.',
   'trace.missing.notInSnapshot': 'Not in this snapshot.',
   'trace.missing.noProcess': 'Not written by a producer process of this lab.',
   'trace.missing.earlierProcess': 'Unknown: written before Fencepost was restarted.',
@@ -65,9 +65,9 @@ export const traceEn = {
   'trace.missing.recordsGone':
     'Only the marker remains. The transaction’s records were deleted, compacted or never written.',
   'trace.missing.damaged': 'The log is corrupt between the transaction’s first record and its marker.',
-  'trace.missing.auxiliaryFiles': '{place}: missing {files}, so the trace is incomplete.',
+  'trace.missing.auxiliaryFiles': '{topicPartition}: missing {files}, so the trace is incomplete.',
   'trace.missing.partitions':
-    '{place}{count, plural, =1 {} other { (# partitions in all)}}: listed by the coordinator, but no record or marker of this transaction was found.',
+    '{topicPartition}{count, plural, =1 {} other { (# partitions in all)}}: listed by the coordinator, but no record or marker of this transaction was found.',
   'trace.missing.plain': 'Non-transactional writes do not involve the coordinator.',
   'trace.missing.noTransactionYet': 'This coordinator record is not part of a transaction.',
 

@@ -16,43 +16,43 @@ export const traceKo: Record<keyof typeof traceEn, string> = {
   'trace.requests.noResponse':
     '{api} v{version}, correlation ID {correlationId}{epoch, plural, =-1 {} other {, 에포크 {epoch}}}: 응답이 없었습니다.',
   'trace.coordinator.recorded':
-    '{state}: 프로듀서 ID {producerId}, 에포크 {epoch}, 파티션 {partitions, number}개. {place}의 오프셋 {offset}에 기록했습니다.',
+    '{state}: 프로듀서 ID {producerId}, 에포크 {epoch}, 파티션 {partitions, number}개. {topicPartition}의 오프셋 {offset}에 기록했습니다.',
   'trace.coordinator.rejected':
     '코디네이터가 {epoch, plural, =-1 {} other {에포크 {epoch}의 }}{api} 요청을 거부합니다{currentEpoch, plural, =-1 {} other {(상태 {state}, 현재 에포크 {currentEpoch})}}: {code} {error}.{code, plural, =90 { Produce와 구버전 요청에는 INVALID_PRODUCER_EPOCH로 바꿔 반환합니다.} other {}}',
   'trace.coordinator.offsets':
-    '그룹 {group:이/가} {place}의 오프셋 {offset:을/를} 커밋합니다. {outcome, select, committed {COMMIT 마커로 반영되었습니다} aborted {ABORT 마커로 취소되었습니다} other {COMMIT 마커가 기록되면 반영됩니다}}.',
+    '그룹 {group:이/가} {topicPartition}의 오프셋 {offset:을/를} 커밋합니다. {outcome, select, committed {COMMIT 마커로 반영되었습니다} aborted {ABORT 마커로 취소되었습니다} other {COMMIT 마커가 기록되면 반영됩니다}}.',
   'trace.partition.wrote':
-    '{place}: 레코드 {records, number}개, {span, plural, =0 {오프셋 {firstOffset}} other {오프셋 {firstOffset}~{lastOffset}}}, 에포크 {epoch}.',
+    '{topicPartition}: 레코드 {records, number}개, {span, plural, =0 {오프셋 {firstOffset}} other {오프셋 {firstOffset}~{lastOffset}}}, 에포크 {epoch}.',
   'trace.partition.wrotePlain':
-    '{place}: 레코드 {records, number}개, {span, plural, =0 {오프셋 {firstOffset}} other {오프셋 {firstOffset}~{lastOffset}}}, 트랜잭션 밖에서 썼습니다.',
+    '{topicPartition}: 레코드 {records, number}개, {span, plural, =0 {오프셋 {firstOffset}} other {오프셋 {firstOffset}~{lastOffset}}}, 트랜잭션 밖에서 썼습니다.',
   'trace.partition.commitMarker':
-    '{place}: 오프셋 {offset}에 COMMIT 마커, 에포크 {epoch}, 코디네이터 에포크 {coordinatorEpoch}.',
+    '{topicPartition}: 오프셋 {offset}에 COMMIT 마커, 에포크 {epoch}, 코디네이터 에포크 {coordinatorEpoch}.',
   'trace.partition.abortMarker':
-    '{place}: 오프셋 {offset}에 ABORT 마커, 에포크 {epoch}, 코디네이터 에포크 {coordinatorEpoch}.',
+    '{topicPartition}: 오프셋 {offset}에 ABORT 마커, 에포크 {epoch}, 코디네이터 에포크 {coordinatorEpoch}.',
   'trace.partition.rejected':
     '{place:이/가} 에포크가 {epoch}인 배치를 거부합니다: {code} {error}. 아무것도 쓰지 않습니다.',
   'trace.partition.duplicate':
-    '{place}에는 에포크 {epoch}, 시퀀스 {sequence}인 배치가 이미 있습니다. 아무것도 쓰지 않습니다.',
+    '{topicPartition}에는 에포크 {epoch}, 시퀀스 {sequence}인 배치가 이미 있습니다. 아무것도 쓰지 않습니다.',
   'trace.partition.abortedIndex':
-    '{place}: 트랜잭션 인덱스에 오프셋 {firstOffset}~{lastOffset:이/가} 중단되었다고 적혀 있습니다. 이때 마지막 안정 오프셋은 {lastStableOffset}입니다.',
+    '{topicPartition}: 트랜잭션 인덱스에 오프셋 {firstOffset}~{lastOffset:이/가} 중단되었다고 적혀 있습니다. 이때 마지막 안정 오프셋은 {lastStableOffset}입니다.',
   'trace.partition.noAbortedIndex':
-    '{place}: 트랜잭션 인덱스{why, select, gone {가 없습니다} cut {가 잘려서 항목이 없습니다} other {에 항목이 없습니다}}. 브로커는 이 항목만 보고 read_committed 컨슈머에게 중단을 알립니다.',
+    '{topicPartition}: 트랜잭션 인덱스{why, select, gone {가 없습니다} cut {가 잘려서 항목이 없습니다} other {에 항목이 없습니다}}. 브로커는 이 항목만 보고 read_committed 컨슈머에게 중단을 알립니다.',
   'trace.partition.producerState':
-    '{place}: 오프셋 {snapshot}의 프로듀서 스냅샷에 에포크 {epoch}, 시퀀스 {lastSequence:이/가} 저장되어 있습니다. {openSince, plural, =-1 {열린 트랜잭션은 없습니다} other {트랜잭션은 오프셋 {openSince}부터 열려 있습니다}}.',
+    '{topicPartition}: 오프셋 {snapshot}의 프로듀서 스냅샷에 에포크 {epoch}, 시퀀스 {lastSequence:이/가} 저장되어 있습니다. {openSince, plural, =-1 {열린 트랜잭션은 없습니다} other {트랜잭션은 오프셋 {openSince}부터 열려 있습니다}}.',
   'trace.consumer.committedGets':
-    '{place}: read_committed는 {span, plural, =0 {오프셋 {firstOffset:을/를}} other {오프셋 {firstOffset}~{lastOffset} 중 이 트랜잭션의 레코드를}} 받습니다.',
+    '{topicPartition}: read_committed는 {span, plural, =0 {오프셋 {firstOffset:을/를}} other {오프셋 {firstOffset}~{lastOffset} 중 이 트랜잭션의 레코드를}} 받습니다.',
   'trace.consumer.committedSkips':
-    '{place}: read_committed는 {span, plural, =0 {오프셋 {firstOffset:을/를}} other {오프셋 {firstOffset}~{lastOffset} 중 이 트랜잭션의 레코드를}} 받지 않습니다.',
+    '{topicPartition}: read_committed는 {span, plural, =0 {오프셋 {firstOffset:을/를}} other {오프셋 {firstOffset}~{lastOffset} 중 이 트랜잭션의 레코드를}} 받지 않습니다.',
   'trace.consumer.committedGetsAborted':
-    '{place}: 브로커가 트랜잭션 인덱스를 다시 만들기 전까지는 read_committed도 {span, plural, =0 {오프셋 {firstOffset:을/를}} other {오프셋 {firstOffset}~{lastOffset} 중 이 트랜잭션의 레코드를}} 받습니다.',
+    '{topicPartition}: 브로커가 트랜잭션 인덱스를 다시 만들기 전까지는 read_committed도 {span, plural, =0 {오프셋 {firstOffset:을/를}} other {오프셋 {firstOffset}~{lastOffset} 중 이 트랜잭션의 레코드를}} 받습니다.',
   'trace.consumer.committedWaits':
-    '{place}: read_committed는 LSO {lastStableOffset}에서 대기하며, 그 오프셋부터는 아직 받지 못합니다.',
+    '{topicPartition}: read_committed는 LSO {lastStableOffset}에서 대기하며, 그 오프셋부터는 아직 받지 못합니다.',
   'trace.consumer.uncommittedGets':
-    '{place}: read_uncommitted는 {span, plural, =0 {오프셋 {firstOffset:을/를}} other {오프셋 {firstOffset}~{lastOffset} 중 이 트랜잭션의 레코드를}} 받습니다.',
+    '{topicPartition}: read_uncommitted는 {span, plural, =0 {오프셋 {firstOffset:을/를}} other {오프셋 {firstOffset}~{lastOffset} 중 이 트랜잭션의 레코드를}} 받습니다.',
   'trace.consumer.belowLogStart':
-    '{place}: 로그 시작 오프셋 {logStartOffset}보다 앞이므로 더 이상 어떤 컨슈머도 읽을 수 없습니다.',
+    '{topicPartition}: 로그 시작 오프셋 {logStartOffset}보다 앞이므로 더 이상 어떤 컨슈머도 읽을 수 없습니다.',
   'trace.consumer.aboveHighWatermark':
-    '{place}: 체크포인트에 기록된 하이 워터마크는 {highWatermark}입니다. 그 오프셋부터의 레코드와 마커는 하이 워터마크가 올라간 뒤에야 컨슈머에게 반영됩니다.',
+    '{topicPartition}: 체크포인트에 기록된 하이 워터마크는 {highWatermark}입니다. 그 오프셋부터의 레코드와 마커는 하이 워터마크가 올라간 뒤에야 컨슈머에게 반영됩니다.',
   'trace.missing.notInSnapshot': '이 스냅샷에는 없습니다.',
   'trace.missing.noProcess': '실습 프로듀서 프로세스가 쓴 레코드가 아닙니다.',
   'trace.missing.earlierProcess': '알 수 없음: Fencepost를 다시 시작하기 전에 기록되었습니다.',
@@ -66,9 +66,9 @@ export const traceKo: Record<keyof typeof traceEn, string> = {
   'trace.missing.recordsGone':
     '마커만 남아 있습니다. 트랜잭션의 레코드는 삭제 또는 컴팩션되었거나 기록된 적이 없습니다.',
   'trace.missing.damaged': '첫 레코드와 마커 사이의 일부 바이트가 손상되었습니다.',
-  'trace.missing.auxiliaryFiles': '{place}: {files} 파일이 없어 일부 정보를 추적할 수 없습니다.',
+  'trace.missing.auxiliaryFiles': '{topicPartition}: {files} 파일이 없어 일부 정보를 추적할 수 없습니다.',
   'trace.missing.partitions':
-    '{place}{count, plural, =1 {} other { 등 파티션 #개}}: 코디네이터에는 등록되어 있지만 이 트랜잭션의 레코드나 마커가 없습니다.',
+    '{topicPartition}{count, plural, =1 {} other { 등 파티션 #개}}: 코디네이터에는 등록되어 있지만 이 트랜잭션의 레코드나 마커가 없습니다.',
   'trace.missing.plain': '트랜잭션이 아닌 쓰기는 코디네이터를 거치지 않습니다.',
   'trace.missing.noTransactionYet': '코디네이터의 이 레코드에 해당하는 트랜잭션이 없습니다.',
 

@@ -43,8 +43,8 @@ export class TraceStore {
   resolveSource({ opened }: Pick<PartitionRef, 'opened'>): SnapshotRef {
     const view = opened === undefined ? undefined : this.#opened.find(opened)?.view;
     if (view === undefined) return { kind: 'lab' };
-    const pack = this.#snapshots.archives.value.find(({ directory }) => directory === view.path);
-    if (pack !== undefined) return { kind: 'pack', pack: pack.pack };
+    const archive = this.#snapshots.archives.value.find(({ directory }) => directory === view.path);
+    if (archive !== undefined) return { kind: 'archive', archiveId: archive.archiveId };
     const levels = { 'log-directory': 0, partition: 1, file: 2 }[view.kind];
     return { kind: 'path', path: getAncestorPath(view.path, levels) };
   }
@@ -100,8 +100,8 @@ export class TraceStore {
     if (bytes.kind === 'frame') {
       const { frame, side } = bytes;
       const source = this.query?.source;
-      return source?.kind === 'pack'
-        ? this.#session.call('snapshots.frameBytes', { pack: source.pack, frame, side })
+      return source?.kind === 'archive'
+        ? this.#session.call('snapshots.frameBytes', { archiveId: source.archiveId, frame, side })
         : this.#session.call('requests.frameBytes', { frame, side });
     }
     const { topic, partition, segment, file, position, baseOffset } = bytes;
@@ -122,7 +122,7 @@ export class TraceStore {
     const source = this.query?.source;
     if (source === undefined || source.kind === 'lab') return null;
     if (source.kind === 'path') return source.path;
-    return this.#snapshots.archives.value.find(({ pack }) => pack === source.pack)?.directory ?? null;
+    return this.#snapshots.archives.value.find(({ archiveId }) => archiveId === source.archiveId)?.directory ?? null;
   }
 }
 

@@ -10,7 +10,7 @@ export interface ToastView {
   /** Localised replacement for `title`. */
   readonly titleKey?: MessageKey;
   /** Localised replacement for `title` and `text`. */
-  readonly failure?: Pick<LabFailure, 'says'>;
+  readonly failure?: Pick<LabFailure, 'localizable'>;
   readonly text?: string | undefined;
   readonly action?: { readonly label: string; readonly onSelect: () => void } | undefined;
 }

@@ -111,7 +111,7 @@ export class ScenarioRun {
     const isSkipped = !this.#options.isInteractive;
     this.#question = { options, chosen: null, isSkipped, right: null };
     if (isSkipped) return;
-    this.#state = 'asking';
+    this.#state = 'awaitingChoice';
     this.#options.onChange();
     await new Promise<void>((resolve) => {
       this.#onAnswer = resolve;
@@ -127,7 +127,7 @@ export class ScenarioRun {
    */
   answer(option: string | null): boolean {
     const question = this.#question;
-    if (this.#state !== 'asking' || question === null) return false;
+    if (this.#state !== 'awaitingChoice' || question === null) return false;
     if (option !== null && !question.options.includes(option)) return false;
     this.#question = { ...question, chosen: option, isSkipped: option === null };
     this.#onAnswer();

@@ -202,7 +202,7 @@
     </InspectorSection>
   {/if}
   {#if chosenOffset !== null}
-    <RecordContents place={selected} {batch} offset={chosenOffset} />
+    <RecordContents partition={selected} {batch} offset={chosenOffset} />
   {/if}
   {#if batch.records.length > 1 && batch.marker === null}
     <InspectorSection title={text.t('inspector.records')}>

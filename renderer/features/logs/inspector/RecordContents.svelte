@@ -13,12 +13,12 @@
   import { formatContent } from './format-content.ts';
 
   interface Props {
-    readonly place: PartitionRef;
+    readonly partition: PartitionRef;
     readonly batch: BatchView;
     readonly offset: number;
   }
 
-  const { place, batch, offset }: Props = $props();
+  const { partition, batch, offset }: Props = $props();
   const labWindow = useLabWindow();
   const text = useText();
   /** Initial byte limit for each part. Loading more multiplies it by `GROWTH_FACTOR`. */
@@ -32,7 +32,7 @@
     const requestedOffset = offset;
     isReading = true;
     await labWindow.attempt(async () => {
-      const found = await createPartitionReader(labWindow.session, place).readRecord(
+      const found = await createPartitionReader(labWindow.session, partition).readRecord(
         batch,
         requestedOffset,
         bytesMax,

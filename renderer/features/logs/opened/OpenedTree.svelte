@@ -38,7 +38,7 @@
   }
 
   const names = $derived(
-    assignDisplayNames({ packs: snapshots.archives.value, groups: opened.groups.value }).groups,
+    assignDisplayNames({ archives: snapshots.archives.value, groups: opened.groups.value }).groups,
   );
   const getDisplayName = ({ view }: OpenedGroup) => names.get(view.id) ?? view.name;
 

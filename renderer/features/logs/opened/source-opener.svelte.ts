@@ -8,7 +8,7 @@ import type { LogsStore } from '../logs-store.svelte.ts';
 import type { OpenedGroup, OpenedLogsStore } from './opened-logs-store.svelte.ts';
 
 /** The kind of source opened, which determines the area that shows it. */
-export type OpenedKind = 'logs' | 'pack';
+export type OpenedKind = 'logs' | 'archive';
 
 const ARCHIVE_EXTENSION = /\.fence$/i;
 
@@ -60,9 +60,9 @@ export class SourceOpener {
   async showStartupSource({ kind, id }: NonNullable<LabView['given']>): Promise<void> {
     const group = kind === 'opened' ? this.#opened.find(id) : null;
     if (group !== null) await this.#showLogs(group);
-    const pack =
-      kind === 'pack' ? this.#snapshots.archives.value.find((item) => item.pack === id) : undefined;
-    if (pack !== undefined) await this.#showArchive(async () => pack);
+    const archive =
+      kind === 'archive' ? this.#snapshots.archives.value.find((item) => item.archiveId === id) : undefined;
+    if (archive !== undefined) await this.#showArchive(async () => archive);
   }
 
   /** Shows the dialog that prompts for a path. */
@@ -127,8 +127,8 @@ export class SourceOpener {
   }
 
   /** Opens a snapshot archive's extracted log directory in Logs. */
-  async openArchiveLogs(pack: string): Promise<void> {
-    const view = this.#snapshots.archives.value.find((item) => item.pack === pack);
+  async openArchiveLogs(archiveId: string): Promise<void> {
+    const view = this.#snapshots.archives.value.find((item) => item.archiveId === archiveId);
     if (view !== undefined) await this.#showLogs(await this.#opened.open(view.directory));
   }
 
@@ -141,9 +141,9 @@ export class SourceOpener {
   }
 
   async #showArchive(open: () => Promise<SnapshotArchiveView | null>): Promise<void> {
-    this.#onOpened('pack');
-    const pack = await open();
-    if (pack !== null) this.#selection.select({ kind: 'pack', pack: pack.pack });
+    this.#onOpened('archive');
+    const archive = await open();
+    if (archive !== null) this.#selection.select({ kind: 'archive', archiveId: archive.archiveId });
   }
 
   #enqueue(path: string, open: () => Promise<void>): Promise<void> {

@@ -25,7 +25,7 @@
   const { offsetSummary } = labWindow;
   const text = useText();
   const result = $derived(offsetSummary.of(partition));
-  const failure = $derived(offsetSummary.failure?.says ?? null);
+  const failure = $derived(offsetSummary.failure?.localizable ?? null);
   const fraction = $derived(
     offsetSummary.totalBytes > 0 ? offsetSummary.doneBytes / offsetSummary.totalBytes : null,
   );

@@ -37,7 +37,7 @@
   </InspectorSection>
 {:else}
   <InspectorSection>
-    <p class="descriptions">{messages?.says ?? claim}</p>
+    <p class="description">{messages?.says ?? claim}</p>
     <div><Chip glyph={status} /></div>
   </InspectorSection>
   {#if messages?.truth && runs.length > 0}
@@ -82,7 +82,7 @@
 {/if}
 
 <style>
-  .says {
+  .description {
     color: var(--text-1);
     font-size: var(--fs-read);
     line-height: var(--lh-read);

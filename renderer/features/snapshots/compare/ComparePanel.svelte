@@ -16,7 +16,7 @@
   const text = useText();
   let showsEqual = $state(false);
   const options = $derived(
-    listSnapshotOptions({ packs: snapshots.archives.value, groups: opened.groups.value }, text),
+    listSnapshotOptions({ archives: snapshots.archives.value, groups: opened.groups.value }, text),
   );
   const comparison = $derived(snapshots.comparison);
   const view = $derived(comparison?.view ?? null);
@@ -74,10 +74,10 @@
   {:else if snapshots.comparing.failure}
     <ErrorBlock
       title={text.t('snapshots.compareFails')}
-      text={snapshots.comparing.failure.says.hint === null
+      text={snapshots.comparing.failure.localizable.hint === null
         ? undefined
-        : text.format(snapshots.comparing.failure.says.hint)}
-      machineText={text.format(snapshots.comparing.failure.says.message)}
+        : text.format(snapshots.comparing.failure.localizable.hint)}
+      machineText={text.format(snapshots.comparing.failure.localizable.message)}
       onClose={() => snapshots.comparing.clearResult()}
     />
   {:else if view === null}

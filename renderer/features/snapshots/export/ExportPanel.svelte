@@ -125,10 +125,10 @@
       <ErrorBlock
         isBar
         title={text.t('snapshots.notWritten', { name: 'evidence.fence' })}
-        text={snapshots.writing.failure.says.hint === null
+        text={snapshots.writing.failure.localizable.hint === null
           ? undefined
-          : text.format(snapshots.writing.failure.says.hint)}
-        machineText={text.format(snapshots.writing.failure.says.message)}
+          : text.format(snapshots.writing.failure.localizable.hint)}
+        machineText={text.format(snapshots.writing.failure.localizable.message)}
         onClose={() => snapshots.writing.clearResult()}
       />
     {:else if snapshots.writing.wasCancelled}

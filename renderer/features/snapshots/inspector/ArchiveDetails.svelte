@@ -16,22 +16,22 @@
   import ArchivedRun from './ArchivedRun.svelte';
 
   interface Props {
-    readonly pack: string;
+    readonly archiveId: string;
   }
 
-  const { pack: id }: Props = $props();
+  const { archiveId: id }: Props = $props();
   const labWindow = useLabWindow();
   const { snapshots, opener, selection } = labWindow;
   const text = useText();
-  const pack = $derived(snapshots.archives.value.find((partition) => partition.pack === id) ?? null);
-  const hasLogs = $derived(pack?.selection.parts?.includes('logs') ?? true);
+  const archive = $derived(snapshots.archives.value.find(({ archiveId }) => archiveId === id) ?? null);
+  const hasLogs = $derived(archive?.selection.parts?.includes('logs') ?? true);
   /** The partition for the example command, preferably a non-internal one that starts at offset 0. */
   const examplePartition = $derived.by(() => {
-    const userPartitions = pack?.partitions.filter((partition) => !partition.isInternal) ?? [];
+    const userPartitions = archive?.partitions.filter((partition) => !partition.isInternal) ?? [];
     return (
       userPartitions.find((partition) => partition.logStartOffset === 0) ??
       userPartitions[0] ??
-      pack?.partitions[0]
+      archive?.partitions[0]
     );
   });
 
@@ -41,12 +41,12 @@
   }
 </script>
 
-{#if pack === null}
+{#if archive === null}
   <MissingDetails title={id} />
 {:else}
   <InspectorHeader
-    glyph={pack.checks.some(({ outcome }) => outcome === 'bad') ? 'fails' : 'holds'}
-    title={pack.name}
+    glyph={archive.checks.some(({ outcome }) => outcome === 'bad') ? 'fails' : 'holds'}
+    title={archive.name}
     isMono
   />
   <InspectorSection title={text.t('snapshots.details.facts')}>
@@ -55,25 +55,25 @@
         {
           key: 'size',
           label: text.t('snapshots.col.size'),
-          value: formatBytes(pack.sizeBytes),
+          value: formatBytes(archive.sizeBytes),
           isMono: true,
         },
-        { key: 'by', label: text.t('snapshots.details.writtenBy'), value: pack.writtenBy, isMono: true },
+        { key: 'by', label: text.t('snapshots.details.writtenBy'), value: archive.writtenBy, isMono: true },
         {
           key: 'point',
           label: text.t('snapshots.details.point'),
-          value: text.t(`snapshots.details.point.${pack.point}`),
+          value: text.t(`snapshots.details.point.${archive.point}`),
         },
-        { key: 'cluster', label: text.t('snapshots.details.cluster'), value: pack.clusterId, isMono: true },
+        { key: 'cluster', label: text.t('snapshots.details.cluster'), value: archive.clusterId, isMono: true },
         {
           key: 'timeline',
           label: text.t('snapshots.details.timeline'),
-          value: text.t('snapshots.details.events', { count: pack.timeline.events }),
+          value: text.t('snapshots.details.events', { count: archive.timeline.events }),
         },
         {
           key: 'frames',
           label: text.t('snapshots.details.frames'),
-          value: String(pack.frames.count),
+          value: String(archive.frames.count),
           isMono: true,
         },
       ]}
@@ -91,15 +91,15 @@
       </Button>
     </div>
   </InspectorSection>
-  {#if pack.scenario}
-    <ArchivedRun scenario={pack.scenario} />
+  {#if archive.scenario}
+    <ArchivedRun scenario={archive.scenario} />
   {/if}
   <InspectorSection title={text.t('snapshots.verified')}>
-    <CheckList checks={pack.checks} />
+    <CheckList checks={archive.checks} />
   </InspectorSection>
   <InspectorSection title={text.t('snapshots.details.partitions')}>
     <KeyValueList
-      rows={pack.partitions.map((partition) => ({
+      rows={archive.partitions.map((partition) => ({
         key: formatPartitionName(partition),
         label: formatPartitionName(partition),
         value: `LSO ${partition.lastStableOffset}  LEO ${partition.logEndOffset}`,

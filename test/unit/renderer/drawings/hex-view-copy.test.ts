@@ -25,7 +25,7 @@ const BYTES: ByteView = {
   hex: BATCH.toString('hex'),
   ...annotateBatch(BATCH),
 };
-const describeField = ({ name }: ByteField): string => `says ${name}`;
+const describeField = ({ name }: ByteField): string => `describes ${name}`;
 
 function findField(name: string): ByteField {
   return BYTES.fields.find((candidate) => candidate.name === name) as ByteField;
@@ -52,7 +52,7 @@ describe('copying from the hex view', () => {
       position: 157,
       size: 2,
       hex: '00 00',
-      says: 'says producerEpoch',
+      description: 'describes producerEpoch',
     });
     const all = JSON.parse(formatForClipboard({ bytes: BYTES, field: null, describeField: describeField }, 'json')) as {
       fields: unknown[];
@@ -64,8 +64,8 @@ describe('copying from the hex view', () => {
   it('formats text with one line per field', () => {
     const lines = formatForClipboard({ bytes: BYTES, field: null, describeField: describeField }, 'text').split('\n');
     expect(lines).toHaveLength(BYTES.fields.length);
-    expect(lines[0]).toBe('     106  baseOffset:int64 = 4  [00 00 00 00 00 00 00 04]  says baseOffset');
-    expect(lines).toContain('     167    records[0].length:varint = 78  [9c 01]  says records[0].length');
+    expect(lines[0]).toBe('     106  baseOffset:int64 = 4  [00 00 00 00 00 00 00 04]  describes baseOffset');
+    expect(lines).toContain('     167    records[0].length:varint = 78  [9c 01]  describes records[0].length');
   });
 
   it('separates the continuation bit of each varint byte', () => {

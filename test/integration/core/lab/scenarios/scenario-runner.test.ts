@@ -119,7 +119,7 @@ describe('the scenario runner', () => {
     );
     const runner = new ScenarioRunner(running.lab, [definition]);
     const { ended } = runner.start({ scenario: 'made-up', isInteractive: true });
-    await waitUntil(() => runner.list().current?.state === 'asking');
+    await waitUntil(() => runner.list().current?.state === 'awaitingChoice');
     const whileAsking = running.lab.transactionVersion;
     runner.answer('one');
     expect([whileAsking, (await ended).state, running.lab.transactionVersion]).toEqual([2, 'done', 2]);
@@ -316,7 +316,7 @@ describe('the scenario runner', () => {
   test('cancels the current run when the lab stops', async () => {
     const other = await startLab({ port: 0 });
     const { ended } = other.lab.scenarios.start({ scenario: 'at-least-once', isInteractive: true });
-    await waitUntil(() => other.lab.scenarios.list().current?.state === 'asking');
+    await waitUntil(() => other.lab.scenarios.list().current?.state === 'awaitingChoice');
     await other.stop();
     expect(await ended).toMatchObject({ state: 'cancelled' });
   });

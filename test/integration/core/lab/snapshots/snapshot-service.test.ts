@@ -62,7 +62,7 @@ describe('the snapshot service', () => {
     try {
       return await use(archive);
     } finally {
-      await client.call('snapshots.close', { pack: archive.pack });
+      await client.call('snapshots.close', { archiveId: archive.archiveId });
     }
   }
 
@@ -74,7 +74,7 @@ describe('the snapshot service', () => {
       await expect(client.call('snapshots.save', request)).rejects.toMatchObject({
         failure: {
           code: 'TARGET_REFUSED',
-          says: {
+          localizable: {
             message: { key: 'lab.exportFailed', params: { reason: { key } } },
             hint: { key: 'hint.otherLocation' },
           },
@@ -151,7 +151,7 @@ describe('the snapshot service', () => {
     const path = join(folder, 'nothing.fence');
     const request = { ...EVERYTHING, parts: [], path, scenario: null };
     await expect(client.call('snapshots.export', request)).rejects.toMatchObject({
-      failure: { says: { message: { key: 'lab.emptySelection' } } },
+      failure: { localizable: { message: { key: 'lab.emptySelection' } } },
     });
     expect(existsSync(path)).toBe(false);
   });
@@ -165,7 +165,7 @@ describe('the snapshot service', () => {
         logEndOffset: 3,
         verdicts: { plain: 3 },
       });
-      const items = readTimeline(archive.pack);
+      const items = readTimeline(archive.archiveId);
       const { value: live } = await client.call('timeline.read', { sinceSeq: 0 });
       expect(live.slice(0, items.length)).toEqual(items);
       const [frame] = items.flatMap((item) =>
@@ -173,7 +173,7 @@ describe('the snapshot service', () => {
       );
       for (const side of ['request', 'response'] as const) {
         const request = { frame: frame ?? 0, side };
-        expect(await client.call('snapshots.frameBytes', { pack: archive.pack, ...request })).toEqual(
+        expect(await client.call('snapshots.frameBytes', { archiveId: archive.archiveId, ...request })).toEqual(
           await client.call('requests.frameBytes', request),
         );
       }
@@ -185,7 +185,7 @@ describe('the snapshot service', () => {
   it('omits frames and events of unselected topics', async () => {
     const path = join(folder, 'chosen.fence');
     await exportTo(path, ['orders']);
-    await withArchive(path, async ({ pack: archive, partitions }) => {
+    await withArchive(path, async ({ archiveId: archive, partitions }) => {
       expect(partitions.some(({ topic }) => topic === 'other')).toBe(false);
       const items = readTimeline(archive);
       expect(JSON.stringify(items)).not.toContain('"other');
@@ -224,7 +224,7 @@ describe('the snapshot service', () => {
     }
     const archive = await client.call('snapshots.open', { path: null, upload });
     expect(archive.partitions.some(({ topic }) => topic === 'orders')).toBe(true);
-    await client.call('snapshots.close', { pack: archive.pack });
+    await client.call('snapshots.close', { archiveId: archive.archiveId });
     expect(existsSync(archive.directory)).toBe(false);
   });
 
@@ -253,8 +253,8 @@ describe('the snapshot service', () => {
     const control: TaskControl = { onProgress: ({ phase }) => phases.add(phase) };
     const path = join(folder, 'phases.fence');
     await exportTo(path, [], control);
-    const { pack } = await client.call('snapshots.open', { path, upload: null }, control);
-    await client.call('snapshots.close', { pack });
+    const { archiveId } = await client.call('snapshots.open', { path, upload: null }, control);
+    await client.call('snapshots.close', { archiveId });
     expect(phases).toEqual(new Set(['logs', 'timeline', 'frames', 'verify', 'read']));
   });
 

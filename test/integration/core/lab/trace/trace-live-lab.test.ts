@@ -125,7 +125,7 @@ describe('tracing in a running lab', () => {
     const archive = await client.call('snapshots.open', { path, upload: null });
     const { record } = zombie;
     const position = { partition: record?.partition ?? 0, offset: record?.offset ?? 0 };
-    const fromArchive = await traceRecord({ kind: 'pack', pack: archive.pack }, position);
+    const fromArchive = await traceRecord({ kind: 'archive', archiveId: archive.archiveId }, position);
     expect(fromArchive.nodes.map(({ id }) => id).filter((id) => !id.startsWith('snapshot'))).toEqual(
       zombie.nodes.map(({ id }) => id).filter((id) => !id.startsWith('snapshot')),
     );

@@ -116,7 +116,7 @@ async function createTracer(directory: string) {
     const { nodes } = await readTrace(source, { kind: 'record', topic, partition, offset });
     return nodes
       .filter(
-        ({ column, place }) => column === 'consumer' && place?.topic === topic && place.partition === partition,
+        ({ column, topicPartition }) => column === 'consumer' && topicPartition?.topic === topic && topicPartition.partition === partition,
       )
       .map(({ description }) => description);
   };

@@ -86,7 +86,7 @@ describe('the prediction question', () => {
   test('pauses the run and records the chosen and correct options', async () => {
     const run = createRun();
     const pending = run.askQuestion();
-    expect(run.view()).toMatchObject({ state: 'asking', question: { chosen: null, isSkipped: false } });
+    expect(run.view()).toMatchObject({ state: 'awaitingChoice', question: { chosen: null, isSkipped: false } });
     expect(run.answer('three')).toBe(false);
     expect(run.answer('one')).toBe(true);
     await pending;

@@ -59,7 +59,7 @@ describe.each(['log-dirs/txn-basic', 'log-dirs/rolled', 'log-dirs/compacted', 'l
           expect(view.record?.verdict, `${topic}-${partition} ${record.offset}`).toBe(record.verdict);
           if (record.verdict !== 'committed' && record.verdict !== 'aborted') continue;
           const marker = view.nodes.find(
-            ({ description, place: recordRef }) =>
+            ({ description, topicPartition: recordRef }) =>
               description.key === `partition.${record.verdict === 'committed' ? 'commit' : 'abort'}Marker` &&
               recordRef?.topic === topic &&
               recordRef.partition === partition,

@@ -336,10 +336,10 @@ describe('tracing across partitions', () => {
         if (verdict !== 'committed') continue;
         const target = { kind: 'record', topic, partition, offset } as const;
         const other = findNodes(await traceDirectory(data, target), 'partition.commitMarker').find(
-          ({ place }) => place !== null && (place.topic !== topic || place.partition !== partition),
+          ({ topicPartition }) => topicPartition !== null && (topicPartition.topic !== topic || topicPartition.partition !== partition),
         );
-        if (other?.place != null)
-          multiPartition = { target, lacking: `${other.place.topic}-${other.place.partition}` };
+        if (other?.topicPartition != null)
+          multiPartition = { target, lacking: `${other.topicPartition.topic}-${other.topicPartition.partition}` };
       }
     }
     if (multiPartition === undefined) throw new Error('no transaction wrote to two partitions');
@@ -349,7 +349,7 @@ describe('tracing across partitions', () => {
     expect(view.outcome).toBe('committed');
     expect(findPartitionColumn(view)).toMatchObject({
       known: 'part',
-      reason: { key: 'missing.partitions', params: { count: 1, place: lacking } },
+      reason: { key: 'missing.partitions', params: { count: 1, topicPartition: lacking } },
     });
   });
 });

@@ -45,7 +45,7 @@ describe('tracing a __transaction_state record', () => {
       if (view.nodes.filter(({ column }) => column === 'partition').length === 0) continue;
       expect(listMessageKeys(view, 'partition')).toContain('partition.wrote');
       // A transaction that only commits offsets delivers nothing to consumers.
-      const hasData = view.nodes.some(({ place }) => place !== null && !place.topic.startsWith('__'));
+      const hasData = view.nodes.some(({ topicPartition }) => topicPartition !== null && !topicPartition.topic.startsWith('__'));
       expect(listMessageKeys(view, 'consumer').length > 0).toBe(hasData);
     }
   });

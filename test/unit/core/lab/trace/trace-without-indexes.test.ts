@@ -57,7 +57,7 @@ async function traceAbortedBatch(): Promise<TransactionTraceView> {
 }
 
 function findReadCommittedKey({ nodes }: TransactionTraceView): string | undefined {
-  return nodes.find(({ description, place }) => description.key.startsWith('consumer.committed') && place?.topic === 'orders')
+  return nodes.find(({ description, topicPartition }) => description.key.startsWith('consumer.committed') && topicPartition?.topic === 'orders')
     ?.description.key;
 }
 

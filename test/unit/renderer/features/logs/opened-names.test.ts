@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { assignDisplayNames } from '../../../../../renderer/features/logs/opened/opened-names.ts';
 
 const createArchive = (id: string, name: string) => ({
-  pack: id,
+  archiveId: id,
   name,
   directory: `/tmp/fencepost-pack-${id}/logs`,
 });
@@ -16,7 +16,7 @@ it('distinguishes directories with the same name by their parent directories', (
     createGroup('o2', '/lab/two/data'),
     createGroup('o3', '/lab/logs'),
   ];
-  expect([...assignDisplayNames({ packs: [], groups }).groups.values()]).toEqual([
+  expect([...assignDisplayNames({ archives: [], groups }).groups.values()]).toEqual([
     'one/data',
     'two/data',
     'logs',
@@ -24,9 +24,9 @@ it('distinguishes directories with the same name by their parent directories', (
 });
 
 it("names an archive's logs after the archive and numbers archives with the same name", () => {
-  const packs = [createArchive('p1', 'evidence.fence'), createArchive('p2', 'evidence.fence')];
+  const archives = [createArchive('p1', 'evidence.fence'), createArchive('p2', 'evidence.fence')];
   const groups = [createGroup('o1', '/tmp/fencepost-pack-p2/logs'), createGroup('o2', '/lab/logs')];
-  const names = assignDisplayNames({ packs, groups });
-  expect([...names.packs.values()]).toEqual(['evidence.fence', 'evidence.fence (2)']);
+  const names = assignDisplayNames({ archives, groups });
+  expect([...names.archives.values()]).toEqual(['evidence.fence', 'evidence.fence (2)']);
   expect([...names.groups.values()]).toEqual(['evidence.fence (2)', 'logs']);
 });

@@ -19,7 +19,7 @@ function createNode(id: string, overrides: Partial<TraceNode> = {}): TraceNode {
     causes: [],
     bytes: [],
     process: null,
-    place: null,
+    topicPartition: null,
     ...overrides,
   };
 }
