@@ -1,10 +1,11 @@
 /** `fencepost demo`: runs the fencing demo on a temporary broker and prints its narration and the producers' output. */
+
+import { IntlMessageFormat } from 'intl-messageformat';
 import { formatStartFailure } from '#core/host/start-failure.ts';
 import { type RunningLab, startLab } from '#core/host/start-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { DEMO_TEXT } from '#core/lab-api/demo-text.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
-import { fillPlaceholders } from '#core/lab-api/scenario-text/fill-placeholders.ts';
 import { chooseAction, type DemoPath, type DemoView, toTextParams } from '#core/lab-api/views/demo-views.ts';
 import { collectJsonFields } from './demo-json-fields.ts';
 
@@ -63,7 +64,7 @@ async function play(lab: Lab, { transactionVersion, path, json }: DemoArguments)
     view = await lab.demo.act(action);
     if (lab.isStopped) return 1;
     Object.assign(facts, collectJsonFields(lab, view));
-    report(fillPlaceholders(DEMO_TEXT[`demo.action.${action.kind}`], action), formatNarration(view));
+    report(formatText(DEMO_TEXT[`demo.action.${action.kind}`], action), formatNarration(view));
   }
   const ok = view.situation === (path === 'kill' ? 'recovered' : 'rejected');
   const offsets = lab.delivery(view.values.topic, 0, 'read_committed')?.offsets;
@@ -90,7 +91,7 @@ function formatNarration({ situation, sentences, values }: DemoView): readonly s
     DEMO_TEXT[`demo.headline.${situation}`],
     ...sentences.map((id) => DEMO_TEXT[`demo.sentence.${id}`]),
   ];
-  return templates.map((template) => fillPlaceholders(template, toTextParams(values)));
+  return templates.map((template) => formatText(template, toTextParams(values)));
 }
 
 /** Returns the lines that the processes have printed since the last step, as `A 4711  acked demo-orders-0 @5..6`. */
@@ -110,4 +111,8 @@ function takeOutput(lab: Lab, printed: Map<string, number>): readonly string[] {
 
 function print(line: string): void {
   process.stdout.write(`${line}\n`);
+}
+
+function formatText(message: string, params: { readonly [name: string]: number | string }): string {
+  return String(new IntlMessageFormat(message, 'en-US').format(params));
 }

@@ -1,11 +1,17 @@
 /** Formats the results of scenario claims for the terminal. */
-import { findClaimText, type ScenarioLanguage } from '#core/lab-api/scenario-text/languages.ts';
+
+import { COURSE_TEXT } from '#core/lab/scenarios/catalogue.ts';
+import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
 import type {
   ClaimConclusion,
   ClaimOutcome,
   ScenarioCheckView,
   ScenarioVariant,
 } from '#core/lab-api/views/scenario-views.ts';
+
+const EXPECTED = { en: 'expected', ko: '기댓값' };
+
+type CheckValues = Pick<ScenarioCheckView, 'id' | 'expected' | 'observed'>;
 
 /** Formats a claim's result, for example `holds before 4.0` or `measured: p50 −40 %`. */
 export function formatClaimResult(verdict: ClaimConclusion): string {
@@ -25,39 +31,41 @@ export function formatClaimResult(verdict: ClaimConclusion): string {
   }
 }
 
-/** Joins the expected or the observed values of the checks, for example `order: B0 B1 B2; offsets: 0 11 21`. */
-export function formatCheckValues(
-  checks: readonly Pick<ScenarioCheckView, 'id' | 'expected' | 'observed'>[],
-  field: 'expected' | 'observed',
-): string {
+/** Joins the expected or the observed values of the checks for `--json`, for example `order: B0 B1 B2; offsets: 0 11 21`. */
+export function formatCheckValues(checks: readonly CheckValues[], field: 'expected' | 'observed'): string {
   return checks
     .filter((check) => field === 'observed' || check.expected !== '')
     .map((check) => `${check.id}: ${check[field]}`)
     .join('; ');
 }
 
-/** Formats a claim as three lines: its result and statement, the expected values and the observed values. */
+/** Formats a claim's result and statement, followed by one labelled line per check. */
 export function formatClaim(
   { claim, result, sources, verdict }: ClaimOutcome,
   run: {
     /** The Kafka release and transaction version of the run, or null if unknown. */
-    readonly rules: ScenarioVariant | null;
-    readonly expected: string;
-    readonly observed: string;
+    readonly variant: ScenarioVariant | null;
+    readonly scenario: string;
+    readonly checks: readonly CheckValues[];
     readonly language: ScenarioLanguage;
   },
 ): readonly string[] {
-  const { rules, language } = run;
-  const variant = rules === null ? [] : [rules.release ?? rules.profile, `TV${rules.transactionVersion}`];
-  const labels = [...variant, ...sources];
+  const { variant, scenario, checks, language } = run;
+  const { claims, scenarios } = COURSE_TEXT[language];
+  const versions =
+    variant === null ? [] : [variant.release ?? variant.profile, `TV${variant.transactionVersion}`];
+  const labels = [...versions, ...sources];
   const labelSuffix = labels.length === 0 ? '' : ` (${labels.join(', ')})`;
   const isContradicted = verdict.kind === 'doesNotHold' && result !== 'failed';
   const summary = isContradicted ? 'not true of Kafka' : formatClaimResult(verdict);
   const conclusion = verdict.kind === 'inconclusive' ? '' : ` ${summary}`;
-  const statement = findClaimText(language, claim)?.says ?? '';
+  const statement = claims[claim]?.statement ?? '';
   return [
     `${result.toUpperCase()} ${claim}${conclusion}${labelSuffix} ${statement}`,
-    `      expected ${run.expected}`,
-    `      observed ${run.observed}`,
+    ...checks.map(({ id, expected, observed }) => {
+      // A snapshot from another version can contain checks that have no label here.
+      const label = scenarios[scenario]?.checks[id] ?? id;
+      return `      ${label}: ${observed}${expected === '' ? '' : ` (${EXPECTED[language]} ${expected})`}`;
+    }),
   ];
 }

@@ -13,8 +13,9 @@ import { matchSegmentFileName } from '#core/format/file-names.ts';
 import { identifyAuxiliaryFile } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { tryStat } from '#core/inspect/read/file-access.ts';
 import { NotALogError } from '#core/inspect/read/partition-files.ts';
-import { findScenarioText, type ScenarioLanguage } from '#core/lab-api/scenario-text/languages.ts';
+import { COURSE_TEXT } from '#core/lab/scenarios/catalogue.ts';
 import { parseStoredOutcomes, parseStoredVariant } from '#core/lab-api/stored-run.ts';
+import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
 import type { RecordStatusCounts, SnapshotScenario } from '#core/lab-api/views/snapshot-views.ts';
 import { NodePacking } from '#core/platform/node/node-packing.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -30,7 +31,7 @@ import {
   isWithin,
   UnsafeOutputPathError,
 } from '#core/snapshot/save/output-path.ts';
-import { formatCheckValues, formatClaim } from './format-claim.ts';
+import { formatClaim } from './format-claim.ts';
 import { formatSnapshotCheck } from './format-snapshot-check.ts';
 import { EXIT_INTERRUPTED, runInterruptibly } from './run-interruptibly.ts';
 
@@ -173,17 +174,12 @@ function formatText(
 
 /** Formats the snapshot's scenario results as `scenario run` does. */
 function formatScenario(scenario: SnapshotScenario, language: ScenarioLanguage): readonly string[] {
-  const rules = parseStoredVariant(scenario);
-  const title = findScenarioText(language, scenario.id)?.title;
+  const variant = parseStoredVariant(scenario);
+  const title = COURSE_TEXT[language].scenarios[scenario.id]?.title;
   return [
     `scenario ${scenario.id}${title === undefined ? '' : `: ${title}`}`,
     ...parseStoredOutcomes(scenario).flatMap(({ checks, ...outcome }) =>
-      formatClaim(outcome, {
-        rules,
-        expected: formatCheckValues(checks, 'expected'),
-        observed: formatCheckValues(checks, 'observed'),
-        language,
-      }),
+      formatClaim(outcome, { scenario: scenario.id, variant, checks, language }),
     ),
   ];
 }

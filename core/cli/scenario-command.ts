@@ -2,6 +2,7 @@
  * `fencepost scenario`: runs guided scenarios without a window and prints one result per claim and variant. Exits with 1 if a check
  * failed or a run did not finish. Timing never affects the exit status.
  */
+
 import { resolve, sep } from 'node:path';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
@@ -9,13 +10,13 @@ import { type RunningLab, startLab } from '#core/host/start-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
 import type { Scenario } from '#core/lab/scenarios/runner/scenario.ts';
-import { findScenarioText, type ScenarioLanguage } from '#core/lab-api/scenario-text/languages.ts';
-import { findMissingCheckTexts } from '#core/lab-api/scenario-text/missing-texts.ts';
+import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
 import {
+  type ClaimId,
   type ClaimOutcome,
   SCENARIO_RESULTS,
+  type ScenarioCheckView,
   type ScenarioRunView,
-  type ScenarioVariant,
 } from '#core/lab-api/views/scenario-views.ts';
 import { makeDirectory } from '#core/platform/node/make-directory.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -58,8 +59,8 @@ interface ClaimLine extends Omit<ClaimOutcome, 'verdict'> {
 
 /** Prints every scenario with its claims. */
 export function runScenarioList({ json, language }: ScenarioListArguments): number {
-  for (const { id, chapter, claims, variants } of CATALOGUE) {
-    const title = findScenarioText(language, id)?.title ?? id;
+  for (const { id, chapter, claims, variants, text } of CATALOGUE) {
+    const { title } = text[language];
     if (json) printLine(JSON.stringify({ scenario: id, chapter, title, claims, variants }));
     else printLine(`${id.padEnd(28)} ${claims.join(' ').padEnd(16)} ${title}`);
   }
@@ -130,7 +131,6 @@ async function runEach(lab: Lab, selected: readonly Scenario[], args: RunContext
   const progress = new ProgressLine(process.stderr);
   const runs = selected.flatMap((scenario) => scenario.variants.map((variant) => ({ scenario, variant })));
   const outcomes: ClaimOutcome[] = [];
-  let missingMessageCount = 0;
   for (const [index, { scenario, variant }] of runs.entries()) {
     const { id } = scenario;
     progress.show(`${index + 1}/${runs.length} ${id} (${variant.profile}, TV${variant.transactionVersion})`);
@@ -141,20 +141,16 @@ async function runEach(lab: Lab, selected: readonly Scenario[], args: RunContext
     const ms = Math.round(performance.now() - startedMs);
     if (view.failure !== null) process.stderr.write(`scenario run: ${id}: ${view.failure}\n`);
     if (args.snapshots !== undefined) await saveSnapshot(lab, view, args.snapshots);
-    for (const text of findMissingCheckTexts(view)) {
-      missingMessageCount++;
-      process.stderr.write(`scenario run: missing text ${text}\n`);
-    }
     for (const outcome of view.outcomes) {
       outcomes.push(outcome);
-      printClaim(toClaimLine(view, outcome, ms), outcome, variant, args);
+      printClaim(view, outcome, ms, args);
     }
   }
   const totals = SCENARIO_RESULTS.map(
     (kind) => `${outcomes.filter(({ result }) => result === kind).length} ${kind}`,
   );
   if (!args.json) printLine(totals.join(', '));
-  return missingMessageCount === 0 && outcomes.every(({ ok }) => ok) ? 0 : 1;
+  return outcomes.every(({ ok }) => ok) ? 0 : 1;
 }
 
 /** Saves the run's logs, timeline, frames and results, for example as `FOLDER/zombie-is-fenced-4.x-tv2.fence`. */
@@ -174,7 +170,7 @@ function toClaimLine(
   { claim, ok, result, sources, verdict }: ClaimOutcome,
   ms: number,
 ): ClaimLine {
-  const checks = view.steps.flatMap((step) => step.checks).filter((check) => check.claim === claim);
+  const checks = listChecks(view, claim);
   return {
     scenario: view.scenario,
     claim,
@@ -193,13 +189,20 @@ function toClaimLine(
 }
 
 function printClaim(
-  { expected, observed, ...line }: ClaimLine,
+  view: ScenarioRunView,
   outcome: ClaimOutcome,
-  rules: ScenarioVariant,
+  ms: number,
   { json, language }: ScenarioRunArguments,
 ): void {
-  if (json) printLine(JSON.stringify({ ...line, expected, observed }));
-  else for (const text of formatClaim(outcome, { rules, expected, observed, language })) printLine(text);
+  const checks = listChecks(view, outcome.claim);
+  const lines = json
+    ? [JSON.stringify(toClaimLine(view, outcome, ms))]
+    : formatClaim(outcome, { scenario: view.scenario, variant: view, checks, language });
+  for (const line of lines) printLine(line);
+}
+
+function listChecks({ steps }: ScenarioRunView, claim: ClaimId): readonly ScenarioCheckView[] {
+  return steps.flatMap(({ checks }) => checks).filter((check) => check.claim === claim);
 }
 
 function printLine(line: string): void {

@@ -59,6 +59,7 @@ import type {
   SourcePartitionView,
 } from './views/log-source-views.ts';
 import type { RecordContentsView } from './views/record-views.ts';
+import type { CourseText } from './views/scenario-text.ts';
 import type { ScenarioRunView, ScenariosView } from './views/scenario-views.ts';
 import type { SnapshotScenario, SnapshotSelection } from './views/snapshot-views.ts';
 import { WINDOW_SETTINGS } from './window-settings.ts';
@@ -152,6 +153,7 @@ export const labContract = {
   'demo.reset': command(noInput).returns<DemoView>(),
 
   'scenarios.list': query(noInput).returns<Sequenced<ScenariosView>>(),
+  'scenarios.text': query(noInput).returns<CourseText>(),
   /** Starts a run, which pauses only for its quiz question. A null `variant` selects the first one. */
   'scenarios.run': command(
     object({ scenario: scenarioId, variant: nullable(scenarioVariant) }),

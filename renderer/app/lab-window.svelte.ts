@@ -335,6 +335,7 @@ export class LabWindow {
       this.opened.groups.reload(),
       this.snapshots.archives.reload(),
       this.demo.live.reload(),
+      this.scenarios.text.reload(),
       this.scenarios.list.reload(),
       this.experiments.live.reload(),
     ]);

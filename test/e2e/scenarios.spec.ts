@@ -15,23 +15,23 @@ test('runs a scenario with a prediction, reruns it under TV1 and exports the res
 
   const claim = page.getByRole('option', { name: /C32/ });
   await claim.click();
-  await expect(ui.inspector).toContainText('beginTransaction is local');
+  await expect(ui.inspector).toContainText('sends no request');
   await expect(ui.inspector).toContainText('not run');
   await page.keyboard.press('Enter');
 
   // The decisive step waits for the prediction.
   const question = page.getByRole('region', { name: 'Prediction question' });
-  await expect(question).toContainText('How many requests does beginTransaction send?');
+  await expect(question).toContainText('How many requests does beginTransaction() send?');
   await expect(page.getByText('No checks have run yet.')).toBeVisible();
-  await expect(page.getByText('A producer calls beginTransaction, and')).toBeVisible();
-  await expect(page.getByText(/is local|sends nothing/)).toHaveCount(0);
+  await expect(page.getByText('A producer calls beginTransaction(). Its requests')).toBeVisible();
+  await expect(page.getByText(/is local|sends no request/)).toHaveCount(0);
   await page.keyboard.press('b');
   await expect(question.getByRole('button', { name: /BeginTxn/ })).toHaveAttribute('aria-pressed', 'true');
   await expect(question.getByRole('button', { name: /None.*actual result/ })).toBeVisible();
   await expect(question).toContainText('Kafka has no such request');
 
   const checks = page.getByRole('table').filter({ hasText: 'expected' });
-  await expect(checks.getByRole('row', { name: /written after the first record/ })).toContainText('Ongoing');
+  await expect(checks.getByRole('row', { name: /logged after the first record/ })).toContainText('Ongoing');
   await expect(page.getByRole('list', { name: 'Result' })).toContainText('holds');
 
   await page.getByRole('radio', { name: '4.3.1 TV1' }).click();
@@ -45,7 +45,7 @@ test('runs a scenario with a prediction, reruns it under TV1 and exports the res
   expect(archive.suggestedFilename()).toBe('begin-is-local.fence');
 
   // Open the request that the check refers to, then return to the list, which shows the claim's result.
-  await checks.getByRole('button', { name: /^Open: .*first record goes/ }).click();
+  await checks.getByRole('button', { name: /^Open: Requests for the first record/ }).click();
   await expect(ui.inspector).toContainText('AddPartitionsToTxn');
   await ui.area('Scenarios').click();
   await page.getByRole('button', { name: 'Back to all scenarios' }).click();
@@ -83,11 +83,11 @@ test("search runs a claim's second scenario, and Next continues the course", { t
   await expect(ui.inspector.getByRole('button', { name: 'Start with C01' })).toBeEnabled();
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox').fill('killed');
-  await page.getByRole('option', { name: /Killed in the middle/ }).click();
+  await page.getByRole('option', { name: /killed mid-transaction/ }).click();
   await expect(page.getByRole('list', { name: 'Result' })).toContainText('holds');
-  await expect(page.getByRole('row', { name: /How the process ended/ })).toContainText('SIGKILL');
+  await expect(page.getByRole('row', { name: /Signal that ended the process/ })).toContainText('SIGKILL');
   await expect(ui.inspector.getByRole('button', { name: /^Run C39/ })).toHaveCount(4);
   await page.getByRole('button', { name: 'Next scenario' }).click();
-  await expect(page.getByText('What happens to the epoch?')).toBeVisible();
+  await expect(page.getByText('What happens to its epoch?')).toBeVisible();
   await expect(ui.inspector).toContainText('after you answer');
 });

@@ -1,10 +1,12 @@
 import type { Lab } from '../lab.ts';
+import { COURSE_TEXT } from '../scenarios/catalogue.ts';
 import { type NamespaceHandlers, withSequence } from './handler-support.ts';
 
 /** Returns the handlers of the `scenarios.*` calls. */
 export function createScenarioCalls({ scenarios, experiments, bus }: Lab): NamespaceHandlers<'scenarios'> {
   return {
     'scenarios.list': () => withSequence(bus, scenarios.list()),
+    'scenarios.text': () => COURSE_TEXT,
     'scenarios.run': ({ scenario, variant }) => {
       experiments.assertIdle();
       const { scenarioRun } = scenarios.start({

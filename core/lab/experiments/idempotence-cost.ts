@@ -93,8 +93,8 @@ export async function measureIdempotenceCost(
       ...control,
       progress: ({ done, label }) => control.progress?.({ done: completedRuns + done, total, label }),
     });
-    idempotentResults.push(requireNonNull(idempotent, 'the side with idempotence'));
-    plainResults.push(requireNonNull(plain, 'the side without'));
+    idempotentResults.push(requireNonNull(idempotent, 'the idempotent run'));
+    plainResults.push(requireNonNull(plain, 'the non-idempotent run'));
   }
   const idempotent = mergeVariantResults(idempotentResults);
   const plain = mergeVariantResults(plainResults);

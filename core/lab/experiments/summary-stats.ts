@@ -35,7 +35,7 @@ function summarizeRuns(runs: readonly RunMetrics[]): BenchmarkVariantView['summa
 /** Merges the results of one variant that was run in several successive processes. */
 export function mergeVariantResults(parts: readonly BenchmarkVariantView[]): BenchmarkVariantView {
   const runs = parts.flatMap((part) => part.runs);
-  return { ...requireNonNull(parts[0], 'one process at least'), runs, summary: summarizeRuns(runs) };
+  return { ...requireNonNull(parts[0], 'at least one process'), runs, summary: summarizeRuns(runs) };
 }
 
 /** Returns a variant's configuration, runs and summary statistics. */

@@ -26,11 +26,16 @@ export function getMedian(variants: readonly BenchmarkVariantView[], id: string,
   return variants.find((variant) => variant.id === id)?.summary[metric].median ?? Number.NaN;
 }
 
-/** Formats each variant's median for a metric, such as `roundRobin 8.2, sticky 64.0`. */
+/** Formats each variant's median for a metric, such as `RoundRobin 8.2, Sticky 64.0`. */
 export function formatMedians(
   variants: readonly BenchmarkVariantView[],
   metric: MetricName,
   digits = 0,
 ): string {
-  return variants.map(({ id, summary }) => `${id} ${summary[metric].median.toFixed(digits)}`).join(', ');
+  return variants
+    .map(
+      ({ id, summary }) =>
+        `${id.charAt(0).toUpperCase()}${id.slice(1)} ${summary[metric].median.toFixed(digits)}`,
+    )
+    .join(', ');
 }

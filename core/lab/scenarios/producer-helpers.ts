@@ -112,7 +112,7 @@ export function createFirstBatchRef(topic: string, partition: number): CheckLink
   return { kind: 'batch', topic, partition, baseOffset: 0 };
 }
 
-/** Joins values with spaces, or returns `none` if there are none. */
+/** Joins values with spaces, or returns `[]` if there are none. */
 export function formatValues(values: readonly (number | string)[]): string {
-  return values.length === 0 ? 'none' : values.join(' ');
+  return values.length === 0 ? '[]' : values.join(' ');
 }

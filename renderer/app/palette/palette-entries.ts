@@ -15,7 +15,6 @@ import SunMoon from '@lucide/svelte/icons/sun-moon';
 import Trash from '@lucide/svelte/icons/trash-2';
 import User from '@lucide/svelte/icons/user';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import { findClaimText, findScenarioText } from '#core/lab-api/scenario-text/languages.ts';
 import { CLAIM_IDS } from '#core/lab-api/views/scenario-views.ts';
 import { describeProcessState } from '../../features/lab/process/producer-state-labels.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
@@ -122,7 +121,7 @@ function listTransactionalIds(labWindow: LabWindow): readonly PaletteEntry[] {
 function listClaims(labWindow: LabWindow, text: Translator): readonly PaletteEntry[] {
   return CLAIM_IDS.map((claim) => ({
     id: `claim ${claim}`,
-    title: `${claim}  ${findClaimText(text.language, claim)?.says ?? ''}`,
+    title: `${claim}  ${labWindow.scenarios.findClaimText(text.language, claim)?.statement ?? ''}`,
     hint: text.t('area.scenarios'),
     icon: AREA_ICONS.scenarios,
     run: () => labWindow.openClaim(claim),
@@ -133,7 +132,7 @@ function listClaims(labWindow: LabWindow, text: Translator): readonly PaletteEnt
 function listScenarios(labWindow: LabWindow, text: Translator): readonly PaletteEntry[] {
   return labWindow.scenarios.list.value.scenarios.map((scenario) => ({
     id: `scenario ${scenario.id}`,
-    title: findScenarioText(text.language, scenario.id)?.title ?? scenario.id,
+    title: labWindow.scenarios.findScenarioText(text.language, scenario.id)?.title ?? scenario.id,
     hint: [...scenario.claims, scenario.id].join(' '),
     icon: Play,
     run: () => void labWindow.runScenario(scenario.id, null),

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A run's checks, with expected and observed values and links to the underlying data. */
-  import type { ScenarioText } from '#core/lab-api/scenario-text/scenario-text.ts';
+  import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
   import type { ScenarioCheckView, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
@@ -10,10 +10,10 @@
 
   interface Props {
     readonly run: ScenarioRunView;
-    readonly words: ScenarioText | undefined;
+    readonly messages: ScenarioText | undefined;
   }
 
-  const { run, words }: Props = $props();
+  const { run, messages }: Props = $props();
   const labWindow = useLabWindow();
   const text = useText();
   /** Equal values longer than this are shown once, across both columns. */
@@ -21,7 +21,7 @@
   const checks = $derived(run.steps.flatMap((step) => step.checks));
 
   function getTitle(check: ScenarioCheckView): string {
-    return words?.checks[check.id] ?? check.id;
+    return messages?.checks[check.id] ?? check.id;
   }
 </script>
 

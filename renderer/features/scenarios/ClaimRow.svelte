@@ -1,6 +1,5 @@
 <script lang="ts">
   /** A claim's ID, text and result. */
-  import { findClaimText } from '#core/lab-api/scenario-text/languages.ts';
   import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
@@ -24,7 +23,7 @@
   const text = useText();
 
   const status = $derived(scenarios.getClaimStatus(claim));
-  const messages = $derived(findClaimText(text.language, claim));
+  const messages = $derived(scenarios.findClaimText(text.language, claim));
   /** A short label for a version-dependent or measured result. */
   const note = $derived.by(() => {
     const notableRun = scenarios
@@ -50,13 +49,13 @@
   aria-selected={isSelected}
   tabindex={isStop ? 0 : -1}
   data-claim={claim}
-  title={messages?.says ?? claim}
+  title={messages?.statement ?? claim}
   onclick={onSelect}
   ondblclick={onOpen}
   onkeydown={onKeyDown}
 >
   <span class="id mono">{claim}</span>
-  <span class="description">{messages?.short ?? messages?.says ?? ''}</span>
+  <span class="description">{messages?.short ?? ''}</span>
   {#if running}
     <Chip glyph="waiting" label={text.t('scenarios.step', { step, count: running.steps.length })} />
   {:else}

@@ -1,10 +1,10 @@
 <script lang="ts">
   /** Prompts the user to predict a scenario's outcome, then marks the correct option and explains the chosen one. */
   import Lightbulb from '@lucide/svelte/icons/lightbulb';
-  import { fillPlaceholders } from '#core/lab-api/scenario-text/fill-placeholders.ts';
-  import type { ScenarioText } from '#core/lab-api/scenario-text/scenario-text.ts';
+  import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
   import type { QuestionView, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { formatMessage } from '../../i18n/format.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import QuestionOptions from '../../ui/controls/QuestionOptions.svelte';
@@ -13,16 +13,16 @@
   interface Props {
     readonly run: ScenarioRunView;
     readonly question: QuestionView;
-    readonly words: ScenarioText | undefined;
+    readonly messages: ScenarioText | undefined;
   }
 
-  const { run, question, words }: Props = $props();
+  const { run, question, messages }: Props = $props();
   const labWindow = useLabWindow();
   const { scenarios } = labWindow;
   const text = useText();
 
   const isAwaitingChoice = $derived(run.state === 'awaitingChoice');
-  const questionText = $derived(words?.question);
+  const questionText = $derived(messages?.question);
   const isWrong = $derived(
     question.chosen !== null && question.right !== null && question.chosen !== question.right,
   );
@@ -47,7 +47,7 @@
 <section class="card" aria-label={text.t('scenarios.question')}>
   <h2>
     <Lightbulb size={16} strokeWidth={1.5} aria-hidden="true" />
-    {fillPlaceholders(questionText?.ask ?? '', { release: run.release ?? run.profile })}
+    {formatMessage(questionText?.prompt ?? '', { release: run.release ?? run.profile })}
   </h2>
   <QuestionOptions
     options={question.options.map((id) => ({ id, label: questionText?.options[id]?.label ?? id }))}
@@ -64,9 +64,9 @@
     {:else if question.right !== null}
       <p>
         {#if isWrong}
-          {questionText?.options[question.chosen ?? '']?.why ?? ''}
+          {questionText?.options[question.chosen ?? '']?.reason ?? ''}
         {:else}
-          {questionText?.options[question.right]?.why ?? ''}
+          {questionText?.options[question.right]?.reason ?? ''}
         {/if}
       </p>
     {/if}

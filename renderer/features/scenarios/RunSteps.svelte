@@ -1,20 +1,20 @@
 <script lang="ts">
-  import { fillPlaceholders } from '#core/lab-api/scenario-text/fill-placeholders.ts';
   /** A run's steps and the values observed in each. */
-  import type { ScenarioText } from '#core/lab-api/scenario-text/scenario-text.ts';
+  import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
   import type { ScenarioRunView, StepView } from '#core/lab-api/views/scenario-views.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import type { GlyphName } from '../../drawings/glyphs/glyph-name.ts';
+  import { formatMessage } from '../../i18n/format.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
 
   interface Props {
     readonly run: ScenarioRunView;
-    readonly words: ScenarioText | undefined;
+    readonly messages: ScenarioText | undefined;
     /** Hides the descriptions of later steps, which can reveal the outcome. */
     readonly isPredicting: boolean;
   }
 
-  const { run, words, isPredicting }: Props = $props();
+  const { run, messages, isPredicting }: Props = $props();
   const text = useText();
   const GLYPHS: { readonly [S in StepView['state']]: GlyphName } = {
     waiting: 'notRun',
@@ -33,7 +33,7 @@
         {#if isPredicting && step.state === 'waiting'}
           <b>{text.t('scenarios.hiddenStep', { step: i + 1 })}</b>
         {:else}
-          <b>{fillPlaceholders(words?.steps[step.id] ?? step.id, run.facts)}</b>
+          <b>{formatMessage(messages?.steps[step.id] ?? step.id, run.facts, '…')}</b>
         {/if}
         {#if step.checks.length > 0}
           <span class="observed">

@@ -2,7 +2,6 @@
   /** One run of a scenario: its steps, question, checks and partition lanes. */
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
   import Package from '@lucide/svelte/icons/package';
-  import { findClaimText, findScenarioText } from '#core/lab-api/scenario-text/languages.ts';
   import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -29,7 +28,7 @@
   /** More lanes than this do not fit under the steps. */
   const LANES_MAX = 3;
 
-  const messages = $derived(findScenarioText(text.language, run.scenario));
+  const messages = $derived(scenarios.findScenarioText(text.language, run.scenario));
   const scenario = $derived(scenarios.find(run.scenario));
   const next = $derived(scenarios.findNext(run.scenario));
   const isNoisy = $derived(run.outcomes.some(({ ok, result }) => ok && result === 'inconclusive'));
@@ -45,7 +44,9 @@
     layout.density === 'compact' ? 'compact' : layout.density === 'roomy' ? 'large' : 'normal',
   );
   const claimsText = $derived(
-    (scenario?.claims ?? []).map((claim) => findClaimText(text.language, claim)?.says ?? '').join(' '),
+    (scenario?.claims ?? [])
+      .map((claim) => scenarios.findClaimText(text.language, claim)?.statement ?? '')
+      .join(' '),
   );
 
   function runAgain(variantLabel: string): void {
@@ -124,17 +125,17 @@
 {/if}
 <div class="top">
   <Panel title={text.t('scenarios.steps')} isFilled>
-    <RunSteps {run} words={messages} isPredicting={scenarios.isPredicting} />
+    <RunSteps {run} {messages} isPredicting={scenarios.isPredicting} />
   </Panel>
   <div class="side">
     {#if !hasEnded || !run.question}
       <p class="intro">{messages?.intro ?? ''}</p>
     {/if}
     {#if run.question}
-      <QuestionCard {run} question={run.question} words={messages} />
+      <QuestionCard {run} question={run.question} {messages} />
     {/if}
     <Panel title={text.t('scenarios.checks')} isFilled>
-      <ChecksTable {run} words={messages} />
+      <ChecksTable {run} {messages} />
     </Panel>
   </div>
 </div>

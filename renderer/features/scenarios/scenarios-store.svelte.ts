@@ -1,4 +1,10 @@
 import type {
+  ClaimText,
+  CourseText,
+  ScenarioLanguage,
+  ScenarioText,
+} from '#core/lab-api/views/scenario-text.ts';
+import type {
   ClaimId,
   ClaimOutcome,
   ScenarioRunView,
@@ -27,6 +33,8 @@ const EMPTY_VIEW: ScenariosView = { scenarios: [], current: null, waitingRuns: 0
 /** Holds the guided scenarios, the results for each claim, and the run on screen. */
 export class ScenariosStore {
   readonly list: LiveView<ScenariosView>;
+  /** Separate from `list`, which is reloaded throughout a run. Null until loaded. */
+  readonly text: LiveView<CourseText | null>;
   filter: ClaimFilter = $state('all');
   /** The displayed run as of when it was selected. Null shows the list of claims. */
   #chosen: ScenarioRunView | null = $state.raw(null);
@@ -36,6 +44,7 @@ export class ScenariosStore {
   constructor(session: LabSession, selection: SelectionStore) {
     this.#selection = selection;
     this.#session = session;
+    this.text = new LiveView<CourseText | null>(null, () => session.call('scenarios.text', null));
     this.list = new LiveView(EMPTY_VIEW, async () => (await session.call('scenarios.list', null)).value);
   }
 
@@ -71,6 +80,14 @@ export class ScenariosStore {
     if (run === null || run.endedAtMs !== null || this.find(run.scenario)?.hasQuestion !== true) return false;
     return run.question === null || run.state === 'awaitingChoice';
   });
+
+  findClaimText(language: ScenarioLanguage, claim: ClaimId): ClaimText | undefined {
+    return this.text.value?.[language].claims[claim];
+  }
+
+  findScenarioText(language: ScenarioLanguage, scenario: string): ScenarioText | undefined {
+    return this.text.value?.[language].scenarios[scenario];
+  }
 
   /** Returns every scenario that tests a claim, in course order. */
   findByClaim(claim: ClaimId): readonly ScenarioView[] {

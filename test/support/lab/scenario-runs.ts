@@ -1,7 +1,7 @@
+import { IntlMessageFormat } from 'intl-messageformat';
 import { expect } from 'vitest';
 import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
 import type { Scenario } from '#core/lab/scenarios/runner/scenario.ts';
-import { findMissingCheckTexts } from '#core/lab-api/scenario-text/missing-texts.ts';
 import type { ClaimId, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
 
 /** Every variant of every scenario, with a test title. */
@@ -14,6 +14,15 @@ export const SCENARIO_RUNS = CATALOGUE.flatMap((scenario) =>
 
 /** Claims with an expected range for a timing. They alone may be inconclusive on a busy machine. */
 const TIMED: readonly ClaimId[] = ['C07', 'C08', 'C14', 'C15', 'C16', 'C25'];
+
+/** The lower-case Kafka identifiers, client names and units that check values may contain. */
+const IDENTIFIERS = /^(ms|max|min|null|compact|java|kafkajs|gzip|snappy|zstd)$/;
+
+/** Returns the words of a check value that would need translation. Sentences are quoted from the Java client. */
+function findEnglishWords(value: string): readonly string[] {
+  if (value.endsWith('.')) return [];
+  return value.split(/[ ,;]+/).filter((word) => /^[a-z][a-zA-Z]+$/.test(word) && !IDENTIFIERS.test(word));
+}
 
 const MEASURED = { result: 'observed', verdict: { kind: 'measured' } };
 const FALSE_IN_KAFKA = { verdict: { kind: 'doesNotHold' } };
@@ -37,14 +46,21 @@ const OUTCOMES: { readonly [C in ClaimId]?: object } = {
 /**
  * Asserts that a run finished without failed checks, and has the expected results, its texts and a correct quiz option.
  */
-export function expectSuccessfulRun({ claims, question }: Scenario, run: ScenarioRunView): void {
+export function expectSuccessfulRun({ claims, question, text }: Scenario, run: ScenarioRunView): void {
   const failed = run.steps.flatMap(({ checks }) => checks).filter(({ result }) => result === 'failed');
   expect({ state: run.state, failure: run.failure, failed }).toEqual({
     state: 'done',
     failure: null,
     failed: [],
   });
-  expect(findMissingCheckTexts(run)).toEqual([]);
+  const checks = run.steps.flatMap((step) => step.checks);
+  expect(checks.filter(({ id }) => !(id in text.en.checks))).toEqual([]);
+  expect(checks.flatMap(({ expected, observed }) => [expected, observed]).flatMap(findEnglishWords)).toEqual(
+    [],
+  );
+  for (const message of [...Object.values(text.en.steps), ...Object.values(text.ko.steps)]) {
+    expect(() => new IntlMessageFormat(message, 'en-US').format(run.facts)).not.toThrow();
+  }
   expect(run.outcomes).toMatchObject(claims.map((claim) => ({ claim, ok: true })));
   const bumpsEpoch = run.profile === '4.x' && run.transactionVersion === 2;
   const conclusive = run.outcomes.filter(

@@ -1,11 +1,11 @@
 /** The batching scenarios, in course order. */
 import type { Scenario } from '../runner/scenario.ts';
-import { batchSizeBound } from './batch-size-bound.ts';
-import { batchingGrid } from './batching-grid.ts';
-import { bufferMemory } from './buffer-memory.ts';
-import { codecs } from './codecs.ts';
-import { linger } from './linger.ts';
-import { sizeLimits } from './size-limits.ts';
+import { batchSizeBound } from './batch-size-bound/scenario.ts';
+import { batchingGrid } from './batching-grid/scenario.ts';
+import { bufferMemory } from './buffer-memory/scenario.ts';
+import { codecs } from './codecs/scenario.ts';
+import { linger } from './linger/scenario.ts';
+import { sizeLimits } from './size-limits/scenario.ts';
 
 export const BATCHING: readonly Scenario[] = [
   bufferMemory,

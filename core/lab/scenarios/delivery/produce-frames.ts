@@ -62,5 +62,5 @@ function decodePartitionResponse(response: Buffer, version: number) {
   reader.int32();
   readResponseHeaderTags(reader, Produce, version);
   const { responses } = responseCodec(Produce, version).read(reader);
-  return requireNonNull(responses[0]?.partitionResponses[0], 'an answer');
+  return requireNonNull(responses[0]?.partitionResponses[0], 'a response');
 }

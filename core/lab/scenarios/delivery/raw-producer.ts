@@ -91,7 +91,7 @@ export class RawProducer {
         topicData: [{ name: topic, partitionData: [{ index: 0, records }] }],
       },
     });
-    const response = requireNonNull(body.responses[0]?.partitionResponses[0], 'an answer for partition 0');
+    const response = requireNonNull(body.responses[0]?.partitionResponses[0], 'a response for partition 0');
     return { error: errorName(response.errorCode), baseOffset: response.baseOffset };
   }
 

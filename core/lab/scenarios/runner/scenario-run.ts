@@ -135,7 +135,7 @@ export class ScenarioRun {
   }
 
   setCorrectAnswer(option: string): void {
-    if (this.#question === null) throw new Error(`Scenario ${this.#options.scenario.id} asks nothing.`);
+    if (this.#question === null) throw new Error(`Scenario ${this.#options.scenario.id} has no question.`);
     this.#question = { ...this.#question, right: option };
     this.#options.onChange();
   }

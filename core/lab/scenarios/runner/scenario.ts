@@ -1,12 +1,12 @@
 import { RELEASE_BY_PROFILE } from '#core/config/client/client-profile.ts';
+import type { ScenarioLanguage, ScenarioText } from '#core/lab-api/views/scenario-text.ts';
 import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { ScenarioContext } from './scenario-context.ts';
 import type { ScenarioOutline } from './scenario-outline.ts';
 
-/**
- * A guided scenario. Each is defined in a file named after its ID in its chapter's folder, and listed in `CATALOGUE`.
- */
+/** A guided scenario, defined in `<chapter>/<id>/scenario.ts` and listed in its `chapter.ts`. */
 export interface Scenario extends ScenarioOutline {
+  readonly text: { readonly [L in ScenarioLanguage]: ScenarioText };
   /** Runs all steps. Checks must rely on events, frames and stored bytes, never on private state. */
   readonly run: (context: ScenarioContext) => Promise<void>;
 }

@@ -22,7 +22,7 @@ export async function consumeToEnd(
 ): Promise<ConsumedTopic> {
   const consumer = context.createConsumer({
     'bootstrap.servers': bootstrap,
-    'client.id': `reader-${isolation}`,
+    'client.id': `consumer-${isolation}`,
     'isolation.level': isolation,
     'enable.auto.commit': 'false',
     'auto.offset.reset': 'earliest',
@@ -52,10 +52,10 @@ function getPositions(
 
 /** Formats record keys, such as `o-1 o-2`. */
 export function formatKeys(records: readonly ConsumerRecord[]): string {
-  return records.map(({ key }) => key?.toString('utf8') ?? 'null').join(' ') || 'none';
+  return records.map(({ key }) => key?.toString('utf8') ?? 'null').join(' ') || '[]';
 }
 
 /** Formats record offsets, such as `0 1 3`. */
 export function formatOffsets(records: readonly { readonly offset: number }[]): string {
-  return records.map(({ offset }) => offset).join(' ') || 'none';
+  return records.map(({ offset }) => offset).join(' ') || '[]';
 }

@@ -39,7 +39,7 @@ export function listDataBatches(
 
 /** Formats markers, such as `COMMIT@2 ABORT@5`. */
 export function formatMarkers(markers: readonly Pick<StoredMarker, 'type' | 'offset'>[]): string {
-  return markers.map(({ type, offset }) => `${type}@${offset}`).join(' ') || 'none';
+  return markers.map(({ type, offset }) => `${type}@${offset}`).join(' ') || '[]';
 }
 
 /** Returns a reference through which the window can open a batch. */
@@ -89,11 +89,11 @@ export async function waitForCompletion(
   );
 }
 
-/** Awaits a producer command and returns `done` or the name of its error. */
+/** Awaits a producer command and returns `NONE` or the name of its error. */
 export async function awaitOutcome(command: Promise<unknown>): Promise<string> {
   try {
     await command;
-    return 'done';
+    return 'NONE';
   } catch (error) {
     if (error instanceof LabError) return error.failure.code;
     throw error;
@@ -129,7 +129,7 @@ export function findErrorCode(frame: JournalFrame | undefined): number | undefin
 
 /** Formats an error code with its name, such as `47 INVALID_PRODUCER_EPOCH`. */
 export function formatResponseCode(code: number | undefined): string {
-  return code === undefined ? 'no response' : `${code} ${errorName(code)}`;
+  return code === undefined ? 'null' : `${code} ${errorName(code)}`;
 }
 
 /** Returns a process's latest request to an API after `mark`. */

@@ -4,7 +4,6 @@
    * Inspector panel for a claim, its scenarios and their results. The explanation reveals the outcome, so it appears
    * after the first run.
    */
-  import { findClaimText, findScenarioText } from '#core/lab-api/scenario-text/languages.ts';
   import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
@@ -25,7 +24,7 @@
   const labWindow = useLabWindow();
   const { scenarios } = labWindow;
   const text = useText();
-  const messages = $derived(findClaimText(text.language, claim));
+  const messages = $derived(scenarios.findClaimText(text.language, claim));
   const status = $derived(scenarios.getClaimStatus(claim));
   const runs = $derived(scenarios.getClaimRuns(claim));
 </script>
@@ -37,16 +36,16 @@
   </InspectorSection>
 {:else}
   <InspectorSection>
-    <p class="description">{messages?.says ?? claim}</p>
+    <p class="description">{messages?.statement ?? claim}</p>
     <div><Chip glyph={status} /></div>
   </InspectorSection>
-  {#if messages?.truth && runs.length > 0}
+  {#if messages?.note && runs.length > 0}
     <InspectorSection title={text.t('scenarios.actualBehaviour')}>
-      <p>{messages.truth}</p>
+      <p>{messages.note}</p>
     </InspectorSection>
   {/if}
   {#each scenarios.findByClaim(claim) as { id, variants }, position (id)}
-    <InspectorSection title={findScenarioText(text.language, id)?.title ?? id}>
+    <InspectorSection title={scenarios.findScenarioText(text.language, id)?.title ?? id}>
       {#each runs.filter(({ scenario }) => scenario === id) as { run, variant, ...outcome } (formatVariant(
         variant,
       ))}

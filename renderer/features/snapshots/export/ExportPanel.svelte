@@ -1,6 +1,5 @@
 <script lang="ts">
   /** Selects the contents of a snapshot archive and shows their sizes, the checks, and the export's progress. */
-  import { findScenarioText } from '#core/lab-api/scenario-text/languages.ts';
   import type { SnapshotArchivePart } from '#core/lab-api/views/snapshot-views.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
@@ -72,7 +71,7 @@
             what:
               run === null
                 ? text.t('snapshots.part.scenarioNone')
-                : (findScenarioText(text.language, run.scenario)?.title ?? run.scenario),
+                : (scenarios.findScenarioText(text.language, run.scenario)?.title ?? run.scenario),
             size: '',
           },
         ],

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { findClaimText, findScenarioText } from '#core/lab-api/scenario-text/languages.ts';
   import { parseStoredOutcomes, parseStoredVariant } from '#core/lab-api/stored-run.ts';
   /** The scenario run stored in a snapshot archive, with each claim's result and checks. */
   import type { SnapshotScenario } from '#core/lab-api/views/snapshot-views.ts';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Chip from '../../../ui/Chip.svelte';
@@ -16,8 +16,9 @@
   }
 
   const { scenario }: Props = $props();
+  const { scenarios } = useLabWindow();
   const text = useText();
-  const messages = $derived(findScenarioText(text.language, scenario.id));
+  const messages = $derived(scenarios.findScenarioText(text.language, scenario.id));
   const title = $derived(messages?.title ?? scenario.id);
   const variant = $derived(parseStoredVariant(scenario));
   const outcomes = $derived(parseStoredOutcomes(scenario));
@@ -30,7 +31,7 @@
       <Chip glyph={combineOutcomes([outcome])} label={formatClaimResult(outcome, text)} />
     </div>
     <SourceLabels sources={outcome.sources} />
-    <p>{findClaimText(text.language, outcome.claim)?.says ?? ''}</p>
+    <p>{scenarios.findClaimText(text.language, outcome.claim)?.statement ?? ''}</p>
     <dl>
       {#each checks as check, i (i)}
         <div>

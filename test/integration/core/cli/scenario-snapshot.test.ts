@@ -23,6 +23,7 @@ describe('the log snapshot of a scenario run', { timeout: 60_000 }, () => {
   it('shows the original results as text and as JSON when opened', async () => {
     const run = await fencepost('scenario', 'run', 'next-sequence-only', '--snapshots', folder);
     expect(run.status).toBe(0);
+    expect(run.out).toContain('Response to sequence 3 (error, offset): NONE 3 (expected NONE 3)');
     const archive = join(folder, 'next-sequence-only-4.x-tv2.fence');
     const opened = await fencepost('open', archive);
     // The claim and the expected and observed values are reproduced verbatim.

@@ -3,6 +3,7 @@ import { TaskCancelledError } from '#core/base/task.ts';
 import type { RunningLab } from '#core/host/start-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import { text } from '#core/lab/scenarios/delivery/at-least-once/text.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/scenarios/runner/scenario.ts';
 import type { ScenarioContext } from '#core/lab/scenarios/runner/scenario-context.ts';
 import { ScenarioFailure } from '#core/lab/scenarios/runner/scenario-errors.ts';
@@ -25,6 +26,7 @@ function createScenario(run: Scenario['run'], extra: Partial<Scenario> = {}): Sc
   return {
     id: 'made-up',
     chapter: 'delivery',
+    text,
     claims: ['C17'],
     variants: [KAFKA_4_TV2],
     steps: ['only'],

@@ -1,15 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
-import { findClaimText, findScenarioText } from '#core/lab-api/scenario-text/languages.ts';
-import { findMissingTexts } from '#core/lab-api/scenario-text/missing-texts.ts';
-import { CHAPTERS, CLAIM_IDS } from '#core/lab-api/views/scenario-views.ts';
-
-const CLAIM_RANGES: { readonly [chapter: string]: readonly [first: string, last: string] } = {
-  partitioner: ['C01', 'C08'],
-  batching: ['C09', 'C16'],
-  delivery: ['C17', 'C29'],
-  transactions: ['C30', 'C43'],
-};
+import { CATALOGUE, COURSE_TEXT } from '#core/lab/scenarios/catalogue.ts';
+import { CLAIM_IDS } from '#core/lab-api/views/scenario-views.ts';
 
 describe('the scenario catalogue', () => {
   test('gives every scenario a unique ID, variants and steps, and every question two to four options', () => {
@@ -23,36 +14,31 @@ describe('the scenario catalogue', () => {
     }
   });
 
-  test.each(CHAPTERS)('covers every claim of the %s chapter', (chapter) => {
-    const [first = '', last = ''] = CLAIM_RANGES[chapter] ?? [];
-    const covered = new Set(
-      CATALOGUE.filter((scenario) => scenario.chapter === chapter).flatMap(({ claims }) => claims),
-    );
-    const wanted = CLAIM_IDS.filter((claim) => claim >= first && claim <= last);
-    expect(wanted.filter((claim) => !covered.has(claim))).toEqual([]);
+  test('tests every claim and defines its text once', () => {
+    expect(new Set(CATALOGUE.flatMap(({ claims }) => claims))).toEqual(new Set(CLAIM_IDS));
+    expect(CATALOGUE.flatMap(({ text }) => Object.keys(text.en.claims ?? {})).sort()).toEqual(CLAIM_IDS);
+  });
+
+  test.each(CATALOGUE)(
+    'has text for exactly the steps and options of $id',
+    ({ text, steps, question = [] }) => {
+      for (const translation of Object.values(text)) {
+        expect(new Set(Object.keys(translation.steps))).toEqual(new Set(steps));
+        expect(new Set(Object.keys(translation.question?.options ?? {}))).toEqual(new Set(question));
+      }
+    },
+  );
+
+  test.each([
+    ['en', 'LSO', 'C38'],
+    ['en', 'lost ACK', 'C17'],
+    ['ko', 'LSO', 'C38'],
+    ['ko', '적어도 한 번', 'C17'],
+    ['ko', 'ACK 유실', 'C17'],
+    ['ko', '최대 한 번', 'C18'],
+    ['ko', '중복 없는 전송', 'C20'],
+    ['ko', '정확히 한 번', 'C29'],
+  ] as const)('uses the %s search term "%s" in the statement of %s', (language, term, claim) => {
+    expect(COURSE_TEXT[language].claims[claim]?.statement).toContain(term);
   });
 });
-
-describe.each(CATALOGUE.map((scenario) => [scenario.id, scenario] as const))(
-  'the texts of %s',
-  (id, scenario) => {
-    test('are complete in English and Korean', () => {
-      expect(findMissingTexts(scenario)).toEqual([]);
-    });
-
-    test("have the same checks in both languages, and exactly the scenario's steps and options", () => {
-      const [en, ko] = [findScenarioText('en', id), findScenarioText('ko', id)];
-      expect(Object.keys(ko?.checks ?? {}).sort()).toEqual(Object.keys(en?.checks ?? {}).sort());
-      for (const text of [en, ko]) {
-        expect(Object.keys(text?.steps ?? {}).sort()).toEqual([...scenario.steps].sort());
-        expect(Object.keys(text?.question?.options ?? {}).sort()).toEqual(
-          [...(scenario.question ?? [])].sort(),
-        );
-      }
-      for (const claim of scenario.claims) {
-        const truths = [findClaimText('en', claim)?.truth ?? null, findClaimText('ko', claim)?.truth ?? null];
-        expect(truths.filter((truth) => truth === null)).not.toHaveLength(1);
-      }
-    });
-  },
-);

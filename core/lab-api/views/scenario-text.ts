@@ -1,0 +1,41 @@
+/** Types for the translated text of scenarios and claims. */
+import type { ClaimId } from './scenario-views.ts';
+
+/** A language in which the course is available. */
+export type ScenarioLanguage = 'en' | 'ko';
+
+/** A claim from the course notes. */
+export type ClaimText = {
+  readonly statement: string;
+  /** A short form for lists. */
+  readonly short: string;
+  /** Corrections and version differences, shown after a run. */
+  readonly note?: string;
+};
+
+/** The text of one scenario in one language. */
+export type ScenarioText = {
+  /** A claim that several scenarios test is defined in the first of them. */
+  readonly claims?: { readonly [C in ClaimId]?: ClaimText };
+  readonly title: string;
+  /** The set-up. It is shown before the question and must not reveal the answer. */
+  readonly intro: string;
+  /** ICU messages whose arguments are the values recorded during the run. */
+  readonly steps: { readonly [step: string]: string };
+  /** Labels that explain each check's values and units. */
+  readonly checks: { readonly [check: string]: string };
+  readonly question?: {
+    /** An ICU message. `{release}` is the client release of the run. */
+    readonly prompt: string;
+    /** `reason` explains why the option is right or wrong. */
+    readonly options: { readonly [option: string]: { readonly label: string; readonly reason: string } };
+  };
+};
+
+/** The text of all claims and scenarios, by language and ID. */
+export type CourseText = {
+  readonly [L in ScenarioLanguage]: {
+    readonly claims: { readonly [C in ClaimId]?: ClaimText };
+    readonly scenarios: { readonly [scenario: string]: ScenarioText };
+  };
+};

@@ -1,0 +1,135 @@
+import type { LabProcess } from '../../../producers/lab-process.ts';
+import type { PlannedRecord } from '../../../producers/producer-messages.ts';
+import {
+  BATCH_SIZE,
+  createKeylessRecords,
+  formatValues,
+  LONG_LINGER_MS,
+  listTopicEvents,
+  markHandled,
+  readStoredRecords,
+  waitForClosedBatches,
+} from '../../producer-helpers.ts';
+import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { text } from './text.ts';
+
+const VALUE_SIZE = 100;
+/** Enough for about three full batches and a partial one. */
+const RECORDS = 500;
+const RECORD_BYTES_MAX = 130;
+/** A value size larger than batch.size, in bytes. */
+const LARGE_VALUE_SIZE = 20_000;
+
+/**
+ * Claims C10 and C12: batch.size limits how many records share a batch. A larger record is sent at once in its own
+ * batch, not split.
+ */
+export const batchSizeBound: Scenario = {
+  id: 'batch-size-bound',
+  chapter: 'batching',
+  claims: ['C10', 'C12'],
+  variants: [KAFKA_4_TV2],
+  steps: ['many', 'large'],
+  question: ['split', 'alone', 'refused'],
+  text,
+  run,
+};
+
+async function run(context: ScenarioContext): Promise<void> {
+  await context.step('many', () => sendManyRecords(context));
+  await context.askQuestion();
+  await context.step('large', () => sendLargeRecord(context));
+}
+
+/** Starts a producer with a one-minute linger.ms, so that batches close only because of their size. */
+async function startLingeringProducer(context: ScenarioContext, name: string): Promise<[LabProcess, string]> {
+  const topic = context.createTopic(name);
+  const config = { 'linger.ms': String(LONG_LINGER_MS) };
+  return [await context.startReadyProducer({ name, topic, config }), topic];
+}
+
+async function sendManyRecords(context: ScenarioContext): Promise<void> {
+  const [process, topic] = await startLingeringProducer(context, 'many');
+  const mark = context.mark();
+  const sent = markHandled(
+    process.command({ kind: 'send', count: 0, records: createKeylessRecords(RECORDS, VALUE_SIZE) }),
+  );
+  const full = await context.eventually(() => {
+    const written = listTopicEvents(context, mark, 'log.appended', topic);
+    const remaining = RECORDS - written.reduce((sum, { recordCount }) => sum + recordCount, 0);
+    return remaining * VALUE_SIZE < BATCH_SIZE && written;
+  }, 'Full batches were not sent.');
+  const reasons = (await waitForClosedBatches(context, mark, topic, full.length)).map(({ reason }) => reason);
+  const sizes = full.map(({ size }) => size);
+  context.textParams['sizes'] = formatValues(sizes);
+  context.textParams['counts'] = formatValues(full.map(({ recordCount }) => recordCount));
+  context.check({
+    claim: 'C10',
+    id: 'bound',
+    expected: `≤ ${BATCH_SIZE}`,
+    observed: formatValues(sizes),
+    ok: sizes.length > 1 && sizes.every((size) => size <= BATCH_SIZE),
+    refs: full.map(({ partition, baseOffset }) => ({ kind: 'batch', topic, partition, baseOffset })),
+  });
+  context.check({
+    claim: 'C10',
+    id: 'close',
+    expected: `> ${BATCH_SIZE - RECORD_BYTES_MAX}`,
+    observed: formatValues(sizes),
+    ok: sizes.every((size) => size > BATCH_SIZE - RECORD_BYTES_MAX),
+  });
+  context.check({
+    claim: 'C10',
+    id: 'reasons',
+    expected: String(reasons.length),
+    observed: String(reasons.filter((reason) => reason === 'noRoom').length),
+  });
+  await process.command({ kind: 'flush' });
+  await sent;
+}
+
+async function sendLargeRecord(context: ScenarioContext): Promise<void> {
+  const [process, topic] = await startLingeringProducer(context, 'large');
+  const mark = context.mark();
+  const records: readonly PlannedRecord[] = [
+    ...createKeylessRecords(1, VALUE_SIZE),
+    { partition: null, key: null, value: 'L'.repeat(LARGE_VALUE_SIZE) },
+    ...createKeylessRecords(1, VALUE_SIZE),
+  ];
+  const sent = markHandled(process.command({ kind: 'send', count: 0, records }));
+  await context.eventually(
+    () => listTopicEvents(context, mark, 'log.appended', topic).length >= 2,
+    'The large record was not sent.',
+  );
+  const before = listTopicEvents(context, mark, 'log.appended', topic);
+  await process.command({ kind: 'flush' });
+  await sent;
+  const all = listTopicEvents(context, mark, 'log.appended', topic);
+  const [, largeBatch] = all;
+  context.setCorrectAnswer('alone');
+  context.textParams['largeBytes'] = largeBatch?.size ?? 0;
+  context.check({
+    claim: 'C12',
+    id: 'counts',
+    expected: '1 1 1',
+    observed: formatValues(all.map(({ recordCount }) => recordCount)),
+    refs: all.map(({ partition, baseOffset }) => ({ kind: 'batch', topic, partition, baseOffset })),
+  });
+  context.check({
+    claim: 'C12',
+    id: 'larger',
+    expected: `> ${LARGE_VALUE_SIZE}`,
+    observed: String(largeBatch?.size ?? 0),
+    ok: (largeBatch?.size ?? 0) > LARGE_VALUE_SIZE,
+  });
+  // The large record was sent immediately, while the record after it lingered.
+  context.check({ claim: 'C12', id: 'atOnce', expected: '2', observed: String(before.length) });
+  const sizes = readStoredRecords(context, topic).map(({ value }) => value.length);
+  context.check({
+    claim: 'C12',
+    id: 'whole',
+    expected: `${VALUE_SIZE} ${LARGE_VALUE_SIZE} ${VALUE_SIZE}`,
+    observed: formatValues(sizes),
+  });
+}

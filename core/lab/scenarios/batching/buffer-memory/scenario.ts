@@ -1,0 +1,143 @@
+import type { LoadPlan, LoadResult } from '../../../producers/load-plan.ts';
+import { catchFailure } from '../../delivery/catch-failure.ts';
+import {
+  createKeylessRecords,
+  holdProduceRequests,
+  listTopicEvents,
+  markHandled,
+  send,
+} from '../../producer-helpers.ts';
+import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { text } from './text.ts';
+
+/** The default buffer.memory, in bytes. */
+const BUFFER_MEMORY = 33_554_432;
+const VALUE_SIZE = 1_000_000;
+/** The number of records that fit in the buffer. */
+const FITTING_RECORDS = Math.floor(BUFFER_MEMORY / (VALUE_SIZE + 100));
+const RECORDS = FITTING_RECORDS + 1;
+const MAX_BLOCK_MS = 500;
+
+const LOAD: LoadPlan = {
+  count: RECORDS,
+  keys: 'none',
+  valueSize: VALUE_SIZE,
+  valueKind: 'repeated',
+  ratePerSecond: 0,
+  inFlightMax: RECORDS,
+};
+
+/** Claim C09: unsent records occupy buffer memory. When it is exhausted, send() blocks for up to max.block.ms. */
+export const bufferMemory: Scenario = {
+  id: 'buffer-memory',
+  chapter: 'batching',
+  claims: ['C09'],
+  variants: [KAFKA_4_TV2],
+  steps: ['fill', 'freed'],
+  question: ['grows', 'waits', 'drops'],
+  text,
+  run,
+};
+
+async function run(context: ScenarioContext): Promise<void> {
+  await context.askQuestion();
+  await context.step('fill', () => exhaustBuffer(context));
+  await context.step('freed', () => releaseBuffer(context));
+}
+
+/** Stalls the broker, so that the last record cannot allocate memory and fails after max.block.ms. */
+async function exhaustBuffer(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('full');
+  const process = await context.startReadyProducer({
+    name: topic,
+    topic,
+    config: { 'max.block.ms': `${MAX_BLOCK_MS}` },
+  });
+  // max.block.ms also limits the wait for metadata, which must therefore be cached before the load starts.
+  await context.eventually(
+    async () => (await catchFailure(send(process, createKeylessRecords(1)))) === undefined,
+    'The producer did not receive the topic metadata.',
+  );
+  const broker = holdProduceRequests(context, process.clientId);
+  const mark = context.mark();
+  const load = markHandled(process.request({ kind: 'load', load: LOAD }));
+  const createEventFinder = (phase: string) => () => {
+    for (const event of context.events(mark)) {
+      if (event.type === 'producer.memoryWaited' && event.data.what === phase) return event;
+    }
+    return undefined;
+  };
+  const waiting = await context.eventually(createEventFinder('waiting'), 'No record waited for memory.');
+  const exhausted = await context.eventually(
+    createEventFinder('exhausted'),
+    'send() did not time out waiting for buffer memory.',
+  );
+  broker.free();
+  const result = (await load) as unknown as LoadResult;
+  const { availableBytes } = waiting.data;
+  context.textParams['availableBytes'] = availableBytes;
+  context.setCorrectAnswer('waits');
+  const reserved = listTopicEvents(context, mark, 'producer.batchCreated', topic).map(
+    (batch) => batch.reservedBytes,
+  );
+  context.check({
+    claim: 'C09',
+    id: 'memory',
+    expected: String(BUFFER_MEMORY),
+    observed: String(availableBytes + reserved.reduce((sum, bytes) => sum + bytes, 0)),
+  });
+  const blockedMs = exhausted.data.waitedMs;
+  context.textParams['blockedMs'] = Math.round(blockedMs);
+  context.check({
+    claim: 'C09',
+    id: 'blocked',
+    expected: `≥ ${MAX_BLOCK_MS} ms`,
+    observed: `${Math.round(blockedMs)} ms`,
+    ok: blockedMs >= MAX_BLOCK_MS,
+  });
+  context.check({
+    claim: 'C09',
+    id: 'fits',
+    expected: `${FITTING_RECORDS} / 1`,
+    observed: `${result.acknowledged} / ${result.failed}`,
+    refs: [{ kind: 'process', process: process.id }],
+  });
+  context.check({
+    claim: 'C09',
+    id: 'error',
+    expected: 'BufferExhaustedException',
+    observed: Object.keys(result.errors).join(', ') || '[]',
+  });
+}
+
+/** Repeats the load, but releases the broker in time. The first response frees memory and unblocks the last record. */
+async function releaseBuffer(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('freed');
+  const process = await context.startReadyProducer({ name: topic, topic });
+  const broker = holdProduceRequests(context, process.clientId);
+  const mark = context.mark();
+  const load = markHandled(process.request({ kind: 'load', load: LOAD }));
+  const countMemoryEvents = (phase: string): number =>
+    context
+      .events(mark)
+      .filter((event) => event.type === 'producer.memoryWaited' && event.data.what === phase).length;
+  await context.eventually(
+    () => countMemoryEvents('waiting') > 0 && broker.held() > 0,
+    'No record waited for memory.',
+  );
+  broker.free();
+  const result = (await load) as unknown as LoadResult;
+  context.check({
+    claim: 'C09',
+    id: 'granted',
+    expected: '1 / 1',
+    observed: `${countMemoryEvents('waiting')} / ${countMemoryEvents('granted')}`,
+  });
+  context.check({
+    claim: 'C09',
+    id: 'all',
+    expected: `${RECORDS} / 0`,
+    observed: `${result.acknowledged} / ${result.failed}`,
+  });
+}

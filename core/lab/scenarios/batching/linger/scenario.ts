@@ -1,0 +1,121 @@
+import {
+  createKeylessRecords,
+  formatValues,
+  holdProduceRequests,
+  listTopicEvents,
+  send,
+} from '../../producer-helpers.ts';
+import { createVariant, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { text } from './text.ts';
+
+const LINGER_MS = 300;
+const RECORDS = 3;
+/** Default linger.ms since 4.0. */
+const LINGER_SINCE_4_MS = 5;
+const SINGLE_SENDS = 20;
+const BUSY_RECORDS = 9;
+
+/** Claims C11 and C14: the effect of linger.ms and its default value. */
+export const linger: Scenario = {
+  id: 'linger',
+  chapter: 'batching',
+  claims: ['C11', 'C14'],
+  variants: [KAFKA_4_TV2, createVariant('3.x', 2)],
+  steps: ['expires', 'default', 'busy'],
+  question: ['zero', 'five', 'hundred'],
+  text,
+  run,
+};
+
+async function run(context: ScenarioContext): Promise<void> {
+  await context.step('expires', () => checkLingerExpiry(context));
+  await context.askQuestion();
+  await context.step('default', () => checkDefaultLinger(context));
+  await context.step('busy', () => checkBatchingUnderBackpressure(context));
+  context.setConclusion('C14', { kind: 'until', version: '4.0' });
+}
+
+/** Sends far less than batch.size, and checks that the records leave in one batch when linger.ms expires. */
+async function checkLingerExpiry(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('expires');
+  const config = { 'linger.ms': String(LINGER_MS) };
+  const process = await context.startReadyProducer({ name: 'expires', topic, config });
+  const mark = context.mark();
+  await send(process, createKeylessRecords(RECORDS));
+  const [closed] = listTopicEvents(context, mark, 'producer.batchClosed', topic);
+  const written = listTopicEvents(context, mark, 'log.appended', topic);
+  context.textParams['waitedMs'] = Math.round(closed?.waitedMs ?? 0);
+  context.check({
+    claim: 'C11',
+    id: 'batch',
+    expected: String(RECORDS),
+    observed: formatValues(written.map(({ recordCount }) => recordCount)),
+    refs: [{ kind: 'batch', topic, partition: 0, baseOffset: 0 }],
+  });
+  context.check({
+    claim: 'C11',
+    id: 'reason',
+    expected: 'linger.ms',
+    observed: closed?.reason === 'linger' ? 'linger.ms' : '?',
+  });
+  context.check({
+    claim: 'C11',
+    id: 'waited',
+    expected: `≥ ${LINGER_MS} ms`,
+    observed: `${(closed?.waitedMs ?? 0).toFixed(1)} ms`,
+    ok: (closed?.waitedMs ?? 0) >= LINGER_MS,
+  });
+}
+
+/**
+ * Sends single records with the default settings. Uses the shortest wait, because machine load can only lengthen a
+ * wait.
+ */
+async function checkDefaultLinger(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('default');
+  const process = await context.startReadyProducer({ name: 'default', topic });
+  await send(process, createKeylessRecords(1));
+  const mark = context.mark();
+  for (let i = 0; i < SINGLE_SENDS; i++) await send(process, createKeylessRecords(1));
+  const closed = listTopicEvents(context, mark, 'producer.batchClosed', topic);
+  const shortest = Math.min(...closed.map(({ waitedMs }) => waitedMs));
+  const isZero = context.variant.profile !== '4.x';
+  context.textParams['shortestMs'] = Math.round(shortest * 100) / 100;
+  context.setCorrectAnswer(isZero ? 'zero' : 'five');
+  const reading = { claim: 'C14', id: 'shortest', observed: `${shortest.toFixed(2)} ms` } as const;
+  const hasLingered = shortest >= LINGER_SINCE_4_MS;
+  // The lower bound holds on any machine; the upper bound does not.
+  if (isZero) context.observe({ ...reading, expected: `< ${LINGER_SINCE_4_MS} ms`, isInRange: !hasLingered });
+  else context.check({ ...reading, expected: `≥ ${LINGER_SINCE_4_MS} ms`, ok: hasLingered });
+  context.check({
+    claim: 'C14',
+    id: 'single',
+    expected: `${SINGLE_SENDS} × 1`,
+    observed: `${closed.length} × ${formatValues([...new Set(closed.map(({ recordCount }) => recordCount))])}`,
+  });
+}
+
+/** Checks that, even with linger.ms=0, records sent while the only in-flight request is pending form one batch. */
+async function checkBatchingUnderBackpressure(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('busy');
+  const producer = context.createProducer({
+    'client.id': topic,
+    'linger.ms': '0',
+    'max.in.flight.requests.per.connection': '1',
+  });
+  const { held, free } = holdProduceRequests(context, topic);
+  const mark = context.mark();
+  const first = producer.send({ topic, value: 'record1' });
+  await context.eventually(() => held() === 1, 'The first record was not sent.');
+  const queued = createKeylessRecords(BUSY_RECORDS).map(({ value }) => producer.send({ topic, value }));
+  free();
+  await Promise.all([first, ...queued]);
+  const batches = listTopicEvents(context, mark, 'log.appended', topic).map(({ recordCount }) => recordCount);
+  context.check({
+    claim: 'C14',
+    id: 'behind',
+    expected: `1 ${BUSY_RECORDS}`,
+    observed: formatValues(batches),
+  });
+}

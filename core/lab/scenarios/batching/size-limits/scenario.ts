@@ -1,0 +1,154 @@
+import { LabError } from '#core/lab-api/lab-error.ts';
+import type { CheckLink } from '#core/lab-api/views/scenario-views.ts';
+import type { LabProcess } from '../../../producers/lab-process.ts';
+import { send } from '../../producer-helpers.ts';
+import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { text } from './text.ts';
+
+/** The default max.request.size, 1 MiB. A record's size includes its batch header. */
+const REQUEST_MAX = 1_048_576;
+const TOO_LARGE_TO_SEND = 1_100_000;
+/**
+ * The overhead in the Java client's size estimate: 61 bytes of batch header, at most 21 per record, and the length
+ * fields.
+ */
+const ESTIMATED_OVERHEAD = 88;
+/** The default message.max.bytes: 1 MiB plus 12 bytes. */
+const BATCH_MAX = 1_048_588;
+/**
+ * The overhead of a batch with one keyless record of about 1 MiB: 61 bytes of batch header and 11 of record framing.
+ */
+const BATCH_OVERHEAD = 72;
+const TOPIC_MAX = 1_000;
+const TOO_LARGE_FOR_TOPIC = 5_000;
+const MESSAGE_TOO_LARGE = 10;
+const TOPIC_SETTING = 'max.message.bytes';
+
+/** Claim C13: the client, broker and topic size limits apply regardless of the batching settings. */
+export const sizeLimits: Scenario = {
+  id: 'size-limits',
+  chapter: 'batching',
+  claims: ['C13'],
+  variants: [KAFKA_4_TV2],
+  steps: ['client', 'broker', 'topic'],
+  question: ['client', 'broker', 'nobody'],
+  text,
+  run,
+};
+
+/** A large batch.size, to show that it does not raise the record size limit. */
+const CONFIG = { 'batch.size': '2000000' };
+
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('limits');
+  const process = await context.startReadyProducer({ name: 'limits', topic, config: CONFIG });
+  await context.askQuestion();
+  await context.step('client', () => checkClientLimit(context, process));
+  await context.step('broker', () => checkBrokerLimit(context, topic));
+  await context.step('topic', () => checkTopicLimit(context));
+}
+
+/** Checks that the client rejects a record above the default max.request.size without sending a request. */
+async function checkClientLimit(context: ScenarioContext, process: LabProcess): Promise<void> {
+  const mark = context.mark();
+  const outcome = await trySend(process, TOO_LARGE_TO_SEND);
+  const frames = context.frames(mark, { clientId: process.clientId, api: 'Produce' });
+  context.setCorrectAnswer('client');
+  context.textParams['clientSays'] = outcome.message;
+  context.check({
+    claim: 'C13',
+    id: 'clientRefuses',
+    expected: 'RecordTooLargeException',
+    observed: outcome.exception,
+    refs: [{ kind: 'process', process: process.id }],
+  });
+  context.check({
+    claim: 'C13',
+    id: 'clientSays',
+    expected:
+      `The message is ${TOO_LARGE_TO_SEND + ESTIMATED_OVERHEAD} bytes when serialized which is larger than ${REQUEST_MAX}, ` +
+      'which is the value of the max.request.size configuration.',
+    observed: outcome.message,
+  });
+  context.check({ claim: 'C13', id: 'noFrame', expected: '0', observed: String(frames.length) });
+}
+
+/** Raises max.request.size and checks that the broker rejects the same record because of message.max.bytes. */
+async function checkBrokerLimit(context: ScenarioContext, topic: string): Promise<void> {
+  const config = { ...CONFIG, 'max.request.size': '2000000' };
+  const process = await context.startReadyProducer({ name: 'large-requests', topic, config });
+  const rejection = await sendRejectedRecord(context, process, TOO_LARGE_TO_SEND);
+  context.check({
+    claim: 'C13',
+    id: 'brokerRefuses',
+    expected: String(MESSAGE_TOO_LARGE),
+    ...rejection.code,
+  });
+  context.check({
+    claim: 'C13',
+    id: 'brokerException',
+    expected: 'RecordTooLargeException',
+    observed: rejection.exception,
+  });
+  context.check({
+    claim: 'C13',
+    id: 'nothingStored',
+    expected: '0',
+    observed: formatLogEndOffset(context, topic),
+  });
+  // The limit applies to the batch, not the record. A batch of exactly that size is accepted.
+  await send(process, [{ partition: null, key: null, value: 'x'.repeat(BATCH_MAX - BATCH_OVERHEAD) }]);
+  const [stored] = context.batches(topic, 0);
+  context.check({
+    claim: 'C13',
+    id: 'largestStored',
+    expected: String(BATCH_MAX),
+    observed: String(stored?.batchBytes.length ?? 0),
+    refs: [{ kind: 'batch', topic, partition: 0, baseOffset: 0 }],
+  });
+}
+
+/** Checks the topic-level max.message.bytes override. */
+async function checkTopicLimit(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('small', { config: { [TOPIC_SETTING]: String(TOPIC_MAX) } });
+  const process = await context.startReadyProducer({ name: 'small', topic, config: CONFIG });
+  const rejection = await sendRejectedRecord(context, process, TOO_LARGE_FOR_TOPIC);
+  context.check({ claim: 'C13', id: 'topicRefuses', expected: String(MESSAGE_TOO_LARGE), ...rejection.code });
+  context.check({
+    claim: 'C13',
+    id: 'topicStored',
+    expected: '0',
+    observed: formatLogEndOffset(context, topic),
+  });
+}
+
+function formatLogEndOffset(context: ScenarioContext, topic: string): string {
+  return String(context.log(topic, 0).logEndOffset);
+}
+
+/** Sends a record that the broker rejects. Returns the response's error code and the client's exception. */
+async function sendRejectedRecord(context: ScenarioContext, process: LabProcess, size: number) {
+  const mark = context.mark();
+  const { exception } = await trySend(process, size);
+  const [frame] = context.frames(mark, { clientId: process.clientId, api: 'Produce' });
+  const refs: readonly CheckLink[] =
+    frame === undefined ? [] : [{ kind: 'frame', frame: frame.frame, side: 'response' }];
+  return { code: { observed: String(frame?.partitionErrors[0]?.errorCode ?? 'NONE'), refs }, exception };
+}
+
+async function trySend(
+  process: LabProcess,
+  size: number,
+): Promise<{ readonly exception: string; readonly message: string }> {
+  try {
+    const records = [{ partition: null, key: null, value: 'x'.repeat(size) }];
+    await process.command({ kind: 'send', count: 0, records });
+    return { exception: 'NONE', message: '' };
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+    const { exception, message } = error.failure;
+    // Strip the process label and error code prefix.
+    return { exception: exception ?? 'NONE', message: message.replace(/^[A-Z]\d*: (\d+ [A-Z_]+: )?/, '') };
+  }
+}

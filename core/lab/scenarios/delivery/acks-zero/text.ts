@@ -1,0 +1,77 @@
+import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
+
+const en = {
+  claims: {
+    C19: {
+      statement: 'With acks=0, the producer does not wait for an ACK.',
+      short: 'acks=0 does not wait',
+      note: 'The broker sends no response at all. The time saved depends on the machine and network. acks=all costs more than acks=1 only with follower replicas, and this broker has none.',
+    },
+  },
+  title: 'Comparing acks=0, 1 and all',
+  intro:
+    'One record is sent with each acks setting and the network traffic is inspected. Throughput and latency are then measured.',
+  steps: {
+    frames: 'One record is sent with each setting.',
+    load: 'The same load is sent with each setting.',
+  },
+  checks: {
+    answers0: 'acks=0: Produce responses',
+    answers1: 'acks=1: Produce responses',
+    answersAll: 'acks=all: Produce responses',
+    stored: 'Record stored with each setting',
+    runs: 'Configurations × rounds completed without errors',
+    throughput: 'Throughput with acks=0 / 1 / all (records/s)',
+    latency: 'Median latency with acks=0 / 1 / all (ms)',
+  },
+  question: {
+    prompt: 'What does the broker return for a Produce request with acks=0?',
+    options: {
+      offset: {
+        label: 'The offset',
+        reason: 'The broker sends no response, so the producer never gets the offset.',
+      },
+      empty: { label: 'An empty response', reason: 'The broker sends no bytes at all.' },
+      nothing: {
+        label: 'Nothing',
+        reason: 'There is no response. On an error, the broker closes the connection.',
+      },
+    },
+  },
+} satisfies ScenarioText;
+
+const ko: typeof en = {
+  claims: {
+    C19: {
+      statement: 'acks=0이면 프로듀서는 ACK를 기다리지 않습니다.',
+      short: 'acks=0은 ACK를 기다리지 않음',
+      note: '브로커는 응답을 아예 보내지 않습니다. 절약되는 시간은 환경에 따라 다릅니다. acks=all은 팔로워가 있을 때만 acks=1보다 느린데, 이 브로커에는 팔로워가 없습니다.',
+    },
+  },
+  title: 'acks=0, 1, all 비교',
+  intro: 'acks 설정별로 레코드를 하나씩 보내 통신 내용을 확인한 뒤, 처리량과 지연 시간을 측정합니다.',
+  steps: {
+    frames: '설정별로 레코드를 하나씩 보냅니다.',
+    load: '설정별로 같은 부하를 보냅니다.',
+  },
+  checks: {
+    answers0: 'acks=0: Produce 응답 수',
+    answers1: 'acks=1: Produce 응답 수',
+    answersAll: 'acks=all: Produce 응답 수',
+    stored: '설정별로 저장된 레코드',
+    runs: '오류 없이 끝난 설정 수 × 반복 횟수',
+    throughput: 'acks=0 / 1 / all의 처리량(레코드/초)',
+    latency: 'acks=0 / 1 / all의 지연 시간 중앙값(ms)',
+  },
+  question: {
+    prompt: 'acks=0인 Produce 요청에 브로커는 무엇을 반환할까요?',
+    options: {
+      offset: { label: '오프셋', reason: '응답이 없으므로 프로듀서는 오프셋을 받지 못합니다.' },
+      empty: { label: '빈 응답', reason: '브로커는 1바이트도 보내지 않습니다.' },
+      nothing: { label: '응답하지 않는다', reason: '응답이 없으며, 오류가 나면 브로커가 연결을 닫습니다.' },
+    },
+  },
+};
+
+/** The scenario's text in each language. */
+export const text = { en, ko };

@@ -1,0 +1,56 @@
+import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
+
+const en = {
+  claims: {
+    C26: {
+      statement:
+        'With enable.idempotence=true, the producer fails to start with a ConfigException if acks is 0 or 1, retries is 0, or more than five requests may be in flight.',
+      short: 'Explicit idempotence rejects conflicts',
+      note: 'This applies only to an explicit setting. Otherwise a conflicting acks or retries disables idempotence (C27).',
+    },
+  },
+  title: 'Settings that conflict with idempotence',
+  intro: 'Five producers set enable.idempotence=true. One has compatible settings and four have a conflict.',
+  steps: {
+    agree: 'A producer starts with acks=all and five requests in flight.',
+    conflict: 'Four producers try acks=0, acks=1, retries=0 and six requests in flight.',
+    ended: 'The four producers exit.',
+  },
+  checks: {
+    starts: 'Running producers with compatible settings',
+    acks0: 'Exception with acks=0',
+    acks1: 'Exception with acks=1',
+    retries0: 'Exception with retries=0',
+    inFlight6: 'Exception with six requests in flight',
+    frames: 'Requests sent by the four producers',
+  },
+} satisfies ScenarioText;
+
+const ko: typeof en = {
+  claims: {
+    C26: {
+      statement:
+        'enable.idempotence=true를 명시하고 acks를 0이나 1, retries를 0, 또는 동시 요청 수를 6 이상으로 설정하면 ConfigException이 발생해 프로듀서가 시작되지 않습니다.',
+      short: '멱등성 명시 후 충돌하면 오류',
+      note: '명시한 경우에만 해당합니다. 명시하지 않았다면 acks나 retries가 충돌할 때 멱등성이 꺼집니다(C27).',
+    },
+  },
+  title: '멱등성과 충돌하는 설정',
+  intro: '프로듀서 5개에 enable.idempotence=true를 명시합니다. 1개는 설정이 올바르고 4개는 충돌합니다.',
+  steps: {
+    agree: 'acks=all, 동시 요청 5개로 프로듀서를 시작합니다.',
+    conflict: 'acks=0, acks=1, retries=0, 동시 요청 6개로 각각 시작해 봅니다.',
+    ended: '프로듀서 4개가 종료됩니다.',
+  },
+  checks: {
+    starts: '올바른 설정으로 실행 중인 프로듀서 수',
+    acks0: 'acks=0의 예외',
+    acks1: 'acks=1의 예외',
+    retries0: 'retries=0의 예외',
+    inFlight6: '동시 요청 6개의 예외',
+    frames: '프로듀서 4개가 보낸 요청 수',
+  },
+};
+
+/** The scenario's text in each language. */
+export const text = { en, ko };

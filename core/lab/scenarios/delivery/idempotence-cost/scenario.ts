@@ -1,0 +1,60 @@
+import { measureIdempotenceCost } from '../../../experiments/idempotence-cost.ts';
+import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { text } from './text.ts';
+
+const PAIRS = 7;
+/** Each run is limited by both record count and time, so a busy machine sends fewer records. */
+const LOAD = {
+  pairs: PAIRS,
+  runsPerPair: 4,
+  keepsProcesses: true,
+  warmupCount: 60_000,
+  count: 100_000,
+  runMsMax: 250,
+} as const;
+/** The maximum throughput cost that the course claims. */
+const COST_PERCENT_MAX = 20;
+
+/** Claim C25: the throughput cost of idempotence on this machine. A short version of the idempotence experiment. */
+export const idempotenceCost: Scenario = {
+  id: 'idempotence-cost',
+  chapter: 'delivery',
+  claims: ['C25'],
+  variants: [KAFKA_4_TV2],
+  steps: ['pairs'],
+  text,
+  run: (context) => context.step('pairs', () => measure(context)),
+};
+
+async function measure(context: ScenarioContext): Promise<void> {
+  const { pairs, costPercent, idempotent, plain } = await measureIdempotenceCost(context.lab, LOAD, {
+    signal: context.signal,
+  });
+  const allSucceeded = [idempotent, plain].every(
+    ({ summary }) => summary.failed.max === 0 && summary.acknowledged.min > 0,
+  );
+  context.check({
+    claim: 'C25',
+    id: 'pairs',
+    expected: String(PAIRS),
+    observed: String(allSucceeded ? pairs.length : 0),
+  });
+  const { median, min, max } = costPercent;
+  const value = `${formatPercent(median)} % (${formatPercent(min)}..${formatPercent(max)})`;
+  context.textParams['costPercent'] = Math.round(median * 10) / 10;
+  // Use the median, because noise can make a single pair show a higher cost or even a gain.
+  context.observe({
+    claim: 'C25',
+    id: 'cost',
+    expected: `≤ ${COST_PERCENT_MAX} %`,
+    observed: `${formatPercent(median)} %`,
+    isInRange: median <= COST_PERCENT_MAX,
+  });
+  context.setConclusion('C25', { kind: 'measured', value });
+}
+
+/** Formats a value with one decimal and a typographic minus sign. */
+function formatPercent(value: number): string {
+  return value.toFixed(1).replace('-', '−');
+}

@@ -1,0 +1,112 @@
+import type { LabProcess } from '../../../producers/lab-process.ts';
+import { createVariant, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { catchFailure } from '../catch-failure.ts';
+import { listBatchRefs } from '../log-contents.ts';
+import { text } from './text.ts';
+
+type Profile = ScenarioContext['variant']['profile'];
+
+const HAS_ID = '≥ 0';
+const NO_ID = '-1';
+const NONE = 'NONE';
+const ACKS_NOTE = "Idempotence will be disabled because acks is set to 1, not set to 'all'.";
+/**
+ * The first release in which the default takes effect. In 3.0.0 and 3.1.0, idempotence had to be set explicitly.
+ * @see KAFKA-13598
+ */
+const EFFECTIVE_SINCE = '3.0.1';
+
+/** The expected producer IDs, and the log message about acks=1, for each client generation. */
+const EXPECTED: {
+  readonly [P in Profile]: { readonly byDefault: string; readonly note: string; readonly inFlight: string };
+} = {
+  '2.x': { byDefault: NO_ID, note: NONE, inFlight: NO_ID },
+  '3.x': { byDefault: HAS_ID, note: ACKS_NOTE, inFlight: NO_ID },
+  '4.x': { byDefault: HAS_ID, note: ACKS_NOTE, inFlight: 'ConfigException' },
+};
+
+/**
+ * Claim C27: if idempotence is only enabled by default, a conflicting setting silently disables it. The client logs
+ * this at INFO level but throws no exception.
+ */
+export const idempotenceDefault: Scenario = {
+  id: 'idempotence-default',
+  chapter: 'delivery',
+  claims: ['C27'],
+  variants: [KAFKA_4_TV2, createVariant('3.x', 2), createVariant('2.x', 2)],
+  steps: ['nothing', 'acks', 'inFlight'],
+  question: ['refused', 'idempotent', 'off'],
+  text,
+  run,
+};
+
+async function run(context: ScenarioContext): Promise<void> {
+  const expected = EXPECTED[context.variant.profile];
+  const topics = {
+    nothing: context.createTopic('defaults'),
+    acks: context.createTopic('acks-1'),
+    inFlight: context.createTopic('in-flight-6'),
+  };
+  await context.step('nothing', async () => {
+    const process = await context.startReadyProducer({ name: 'defaults', topic: topics.nothing });
+    await checkProducerId(context, process, { id: 'default', expected: expected.byDefault });
+  });
+  await context.askQuestion();
+  await context.step('acks', async () => {
+    const config = { acks: '1' };
+    const { process, ready } = await context.startProducer({ name: 'acks-1', topic: topics.acks, config });
+    const failure = await catchFailure(ready);
+    context.setCorrectAnswer('off');
+    context.check({
+      claim: 'C27',
+      id: 'told',
+      expected: NONE,
+      observed: failure?.exception ?? failure?.code ?? NONE,
+      refs: [{ kind: 'process', process: process.id }],
+    });
+    await checkProducerId(context, process, { id: 'acks', expected: NO_ID });
+    context.check({ claim: 'C27', id: 'note', expected: expected.note, observed: readConfigNotes(process) });
+  });
+  await context.step('inFlight', async () => {
+    const config = { 'max.in.flight.requests.per.connection': '6' };
+    const { process, ready } = await context.startProducer({
+      name: 'in-flight-6',
+      topic: topics.inFlight,
+      config,
+    });
+    const failure = await catchFailure(ready);
+    if (failure === undefined) {
+      await checkProducerId(context, process, { id: 'inFlight', expected: expected.inFlight });
+      return;
+    }
+    context.check({
+      claim: 'C27',
+      id: 'inFlight',
+      expected: expected.inFlight,
+      observed: failure.exception ?? failure.code,
+      refs: [{ kind: 'process', process: process.id }],
+    });
+  });
+  context.setConclusion('C27', { kind: 'since', version: EFFECTIVE_SINCE });
+}
+
+/** Sends a record and checks whether the stored batch has a producer ID. */
+async function checkProducerId(
+  context: ScenarioContext,
+  process: LabProcess,
+  check: { readonly id: string; readonly expected: string },
+): Promise<void> {
+  await process.command({ kind: 'send', count: 1, records: null });
+  const { topic } = process.settings;
+  const observed = context
+    .batches(topic, 0)
+    .map(({ hasProducerId, producerId }) => (hasProducerId ? HAS_ID : String(producerId)))
+    .join(' ');
+  context.check({ claim: 'C27', ...check, observed, refs: listBatchRefs(context, topic) });
+}
+
+/** Returns the configuration notes that the producer printed, or `NONE`. */
+function readConfigNotes({ configNotes: notes }: LabProcess): string {
+  return notes.length === 0 ? NONE : notes.join(' ');
+}

@@ -1,0 +1,83 @@
+import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
+
+const en = {
+  claims: {
+    C27: {
+      statement: 'Idempotence is the default since 3.0, and a conflicting setting silently disables it.',
+      short: 'Conflicts disable default idempotence',
+      note: 'The default took effect in 3.0.1, 3.1.1 and 3.2.0. The client only logs an INFO line. More than five requests in flight disables idempotence with a warning before 4.0, and is a ConfigException since 4.0.',
+    },
+  },
+  title: 'When enable.idempotence is not set',
+  intro:
+    'Three producers leave enable.idempotence unset. Their batches show whether it is enabled: producer ID -1 means that it is not.',
+  steps: {
+    nothing: 'A producer uses the default settings.',
+    acks: 'A producer sets acks=1.',
+    inFlight: 'A producer allows six requests in flight.',
+  },
+  checks: {
+    default: 'Defaults: producer ID in the batch',
+    acks: 'acks=1: producer ID in the batch',
+    told: 'acks=1: exception at startup',
+    note: 'acks=1: client log message',
+    inFlight: 'Six in flight: producer ID or exception',
+  },
+  question: {
+    prompt: 'A producer sets only acks=1. What happens?',
+    options: {
+      refused: {
+        label: 'It fails with a ConfigException',
+        reason: 'That happens only if enable.idempotence=true is set explicitly.',
+      },
+      idempotent: { label: 'It runs with idempotence', reason: 'Idempotence requires acks=all.' },
+      off: {
+        label: 'It runs without idempotence',
+        reason: 'Unless idempotence is set explicitly, acks=1 disables it without an error.',
+      },
+    },
+  },
+} satisfies ScenarioText;
+
+const ko: typeof en = {
+  claims: {
+    C27: {
+      statement:
+        '3.0부터 멱등성이 기본값이며, 명시하지 않은 멱등성은 설정이 충돌하면 오류 없이 자동으로 꺼집니다.',
+      short: '기본 멱등성은 충돌 시 자동으로 꺼짐',
+      note: '실제로는 3.0.1, 3.1.1, 3.2.0부터 적용됩니다. 클라이언트는 INFO 로그만 남깁니다. 동시 요청이 6개 이상이면 4.0 미만에서는 경고와 함께 꺼지고, 4.0부터는 ConfigException이 발생합니다.',
+    },
+  },
+  title: 'enable.idempotence를 설정하지 않았을 때',
+  intro:
+    '프로듀서 3개가 enable.idempotence를 설정하지 않습니다. 배치의 프로듀서 ID가 -1이면 멱등성이 꺼진 것입니다.',
+  steps: {
+    nothing: '기본 설정으로 실행합니다.',
+    acks: 'acks=1로 실행합니다.',
+    inFlight: '동시 요청 6개로 실행합니다.',
+  },
+  checks: {
+    default: '기본 설정: 배치의 프로듀서 ID',
+    acks: 'acks=1: 배치의 프로듀서 ID',
+    told: 'acks=1: 시작 시 예외',
+    note: 'acks=1: 클라이언트 로그 메시지',
+    inFlight: '동시 요청 6개: 프로듀서 ID 또는 예외',
+  },
+  question: {
+    prompt: 'acks=1만 설정하면 어떻게 될까요?',
+    options: {
+      refused: {
+        label: 'ConfigException이 발생한다',
+        reason: 'enable.idempotence=true를 명시했을 때만 발생합니다.',
+      },
+      idempotent: { label: '멱등성이 켜진 채 실행된다', reason: '멱등성에는 acks=all이 필요합니다.' },
+      off: {
+        label: '멱등성이 꺼진 채 실행된다',
+        reason: '명시하지 않은 멱등성은 acks=1이면 오류 없이 자동으로 꺼집니다.',
+      },
+    },
+  },
+};
+
+/** The scenario's text in each language. */
+export const text = { en, ko };

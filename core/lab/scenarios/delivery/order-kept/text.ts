@@ -1,0 +1,80 @@
+import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
+
+const en = {
+  claims: {
+    C22: {
+      statement:
+        'Idempotence preserves ordering: if batch B1 fails, the broker rejects B2 too, and the producer resends both in order.',
+      short: 'Idempotence preserves ordering',
+      note: 'Since 2.0 this holds for up to five requests in flight, so max.in.flight.requests.per.connection=1 is unnecessary.',
+    },
+  },
+  title: 'One of three batches fails, with idempotence',
+  intro:
+    'An idempotent producer sends batches B0 (records 0–10), B1 (11–20) and B2 (21–30) without waiting for ACKs. B1 fails once with NOT_ENOUGH_REPLICAS.',
+  steps: {
+    start: 'The producer starts and sends a warm-up record to another partition.',
+    send: 'B0, B1 and B2 are sent together, and B1 fails.',
+    disk: 'The log is read.',
+  },
+  checks: {
+    sequences: 'First sequence number of each request',
+    answers: 'Error in each response',
+    order: 'Batch order in the log',
+    offsets: 'Base offset of each batch',
+  },
+  question: {
+    prompt: 'B0 is stored, B1 has failed and B2 is already in flight. What happens to B2?',
+    options: {
+      stored: { label: 'It is stored after B0', reason: 'Its sequence number does not follow that of B0.' },
+      refused: {
+        label: 'It is rejected and resent after B1',
+        reason: 'The gap causes OUT_OF_ORDER_SEQUENCE_NUMBER (45). The producer resends B1 and then B2.',
+      },
+      held: {
+        label: 'It is buffered until B1 arrives',
+        reason: 'The broker does not buffer out-of-order batches.',
+      },
+    },
+  },
+} satisfies ScenarioText;
+
+const ko: typeof en = {
+  claims: {
+    C22: {
+      statement:
+        '멱등성은 순서를 보장합니다. 배치 B1이 실패하면 B2도 거부되고, 프로듀서가 둘을 순서대로 재전송합니다.',
+      short: '멱등성은 순서를 보장',
+      note: '2.0부터 동시 요청 5개까지 보장되므로 max.in.flight.requests.per.connection=1은 필요 없습니다.',
+    },
+  },
+  title: '배치 3개 중 하나가 실패할 때: 멱등성 사용',
+  intro:
+    '멱등성 프로듀서가 배치 B0(레코드 0~10), B1(11~20), B2(21~30)를 ACK를 기다리지 않고 보냅니다. B1은 NOT_ENOUGH_REPLICAS로 한 번 실패합니다.',
+  steps: {
+    start: '프로듀서를 시작하고 다른 파티션에 레코드를 보내 연결해 둡니다.',
+    send: 'B0, B1, B2를 연달아 보내고 B1이 실패합니다.',
+    disk: '로그를 확인합니다.',
+  },
+  checks: {
+    sequences: '요청별 첫 시퀀스 번호',
+    answers: '응답별 오류',
+    order: '로그의 배치 순서',
+    offsets: '배치별 시작 오프셋',
+  },
+  question: {
+    prompt: 'B0은 저장되고 B1은 실패했는데 B2는 이미 전송 중입니다. B2는 어떻게 될까요?',
+    options: {
+      stored: { label: 'B0 다음에 저장된다', reason: 'B2의 시퀀스 번호는 B0과 이어지지 않습니다.' },
+      refused: {
+        label: '거부된 뒤 B1 다음에 재전송된다',
+        reason:
+          '번호가 비어 OUT_OF_ORDER_SEQUENCE_NUMBER(45)가 반환되고, 프로듀서가 B1, B2 순으로 재전송합니다.',
+      },
+      held: { label: 'B1이 올 때까지 보관된다', reason: '브로커는 순서가 어긋난 배치를 보관하지 않습니다.' },
+    },
+  },
+};
+
+/** The scenario's text in each language. */
+export const text = { en, ko };

@@ -1,0 +1,78 @@
+import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
+
+const en = {
+  claims: {
+    C03: {
+      statement: 'Adding partitions changes the mapping from keys to partitions, so avoid it.',
+      short: 'Adding partitions remaps keys',
+      note: 'Existing records do not move. Going from 3 to 5 partitions remaps about 80 % of keys, and those keys lose their ordering.',
+    },
+  },
+  title: 'Adding partitions to a topic',
+  intro: 'The same 1,000 keys are sent before and after a topic grows from 3 to 5 partitions.',
+  steps: {
+    before: 'A producer sends 1,000 keys to 3 partitions.',
+    add: 'CreatePartitions increases the partition count to 5.',
+    after:
+      'The keys are sent again and {moved} change partition. For example, {key}: {oldPlace} → {newPlace} (partition @offset).',
+  },
+  checks: {
+    count: 'Partition count',
+    records: 'Records stored',
+    moved: 'Keys that changed partition',
+    order: "Offset of a remapped key's newer record, compared with its older record",
+  },
+  question: {
+    prompt: 'How many of the 1,000 keys now map to a different partition?',
+    options: {
+      none: { label: 'None', reason: 'The partition is now the hash modulo 5 instead of modulo 3.' },
+      some: {
+        label: 'About 400',
+        reason: 'About 400 go to the new partitions, but keys also move between the old ones.',
+      },
+      most: {
+        label: 'About 800',
+        reason:
+          'A key stays only if its hash modulo 3 equals its hash modulo 5, which is true for 20 % of keys.',
+      },
+    },
+  },
+} satisfies ScenarioText;
+
+const ko: typeof en = {
+  claims: {
+    C03: {
+      statement: '파티션을 늘리면 키와 파티션의 매핑이 바뀌므로 피하는 것이 좋습니다.',
+      short: '파티션을 늘리면 키 매핑이 바뀜',
+      note: '기존 레코드는 옮겨지지 않습니다. 3개에서 5개로 늘리면 키의 약 80 %가 다른 파티션으로 가며, 그 키들의 순서는 보장되지 않습니다.',
+    },
+  },
+  title: '토픽의 파티션 늘리기',
+  intro: '파티션을 3개에서 5개로 늘리기 전과 후에 같은 키 1,000개를 보냅니다.',
+  steps: {
+    before: '키 1,000개를 파티션 3개에 보냅니다.',
+    add: 'CreatePartitions로 파티션을 5개로 늘립니다.',
+    after:
+      '같은 키를 다시 보내면 {moved}개의 파티션이 바뀝니다. 예: {key}, {oldPlace} → {newPlace}(파티션 @오프셋).',
+  },
+  checks: {
+    count: '파티션 수',
+    records: '저장된 레코드 수',
+    moved: '파티션이 바뀐 키의 수',
+    order: '파티션이 바뀐 키의 나중 레코드 오프셋(이전 레코드와 비교)',
+  },
+  question: {
+    prompt: '키 1,000개 중 몇 개의 파티션이 바뀔까요?',
+    options: {
+      none: { label: '하나도 없음', reason: '이제 해시를 3이 아닌 5로 나눈 나머지가 파티션이 됩니다.' },
+      some: {
+        label: '약 400개',
+        reason: '약 400개는 새 파티션으로 가고, 기존 파티션 사이에서도 키가 이동합니다.',
+      },
+      most: { label: '약 800개', reason: '해시를 3과 5로 나눈 나머지가 같은 20 %의 키만 그대로 남습니다.' },
+    },
+  },
+};
+
+/** The scenario's text in each language. */
+export const text = { en, ko };

@@ -1,0 +1,78 @@
+import { segmentFileName } from '#core/format/file-names.ts';
+import type { PlannedRecord } from '../../../producers/producer-messages.ts';
+import { createFirstBatchRef, send } from '../../producer-helpers.ts';
+import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { text } from './text.ts';
+
+const PARTITIONS = 3;
+const RECORDS = 30;
+
+/** Claim C01: each record is stored in exactly one partition. */
+export const oneRecordOnePartition: Scenario = {
+  id: 'one-record-one-partition',
+  chapter: 'partitioner',
+  claims: ['C01'],
+  variants: [KAFKA_4_TV2],
+  steps: ['send', 'find'],
+  question: ['one', 'all', 'leader'],
+  text,
+  run,
+};
+
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders', { partitions: PARTITIONS });
+  await context.step('send', async () => {
+    const process = await context.startReadyProducer({ name: 'orders', topic });
+    await send(process, createRecords());
+  });
+  await context.askQuestion();
+  await context.step('find', () => checkStoredOnce(context, topic));
+}
+
+/** Creates records with unique values. */
+function createRecords(): readonly PlannedRecord[] {
+  return Array.from({ length: RECORDS }, (_, i) => ({
+    partition: null,
+    key: `k${i}`,
+    value: createUniqueValue(i),
+  }));
+}
+
+function createUniqueValue(number: number): string {
+  return `<only-${number}>`;
+}
+
+/** Searches every partition's `.log` file for the bytes of each value, and checks that each occurs once. */
+function checkStoredOnce(context: ScenarioContext, topic: string): void {
+  const files = context.lab.getLogs(topic).map((log) => {
+    log.storeQuietly();
+    return context.lab.platform.disk.readFile(`${log.directory}/${segmentFileName(0, 'log')}`);
+  });
+  const partitionsByRecord = Array.from({ length: RECORDS }, (_, i) =>
+    files.flatMap((file, partition) =>
+      new Array<number>(countOccurrences(file, createUniqueValue(i))).fill(partition),
+    ),
+  );
+  const once = partitionsByRecord.filter((found) => found.length === 1).length;
+  context.setCorrectAnswer('one');
+  context.check({
+    claim: 'C01',
+    id: 'once',
+    expected: String(RECORDS),
+    observed: String(once),
+    refs: files.map((_, partition) => createFirstBatchRef(topic, partition)),
+  });
+  const used = new Set(partitionsByRecord.flat()).size;
+  context.check({ claim: 'C01', id: 'used', expected: String(PARTITIONS), observed: String(used) });
+  const sizes = files.map(
+    (_, partition) => partitionsByRecord.filter(([found]) => found === partition).length,
+  );
+  context.textParams['spread'] = sizes.join(' + ');
+}
+
+function countOccurrences(file: Buffer, text: string): number {
+  let count = 0;
+  for (let at = file.indexOf(text); at >= 0; at = file.indexOf(text, at + 1)) count++;
+  return count;
+}

@@ -1,0 +1,68 @@
+import { measureSlowBroker } from '../../../experiments/slow-broker.ts';
+import { checkRuns, formatMedians } from '../../benchmark-helpers.ts';
+import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { text } from './text.ts';
+
+const LOAD = { brokers: 3, delayMs: 20, rounds: 1, durationMs: 2_000 };
+/** Each broker's share under round robin, exact to within one record. */
+const EQUAL_SHARE = 1 / LOAD.brokers;
+/** The share above which sticky counts as overloading the slow broker. */
+const OVERLOAD_SHARE = 1.2 * EQUAL_SHARE;
+/** The minimum expected difference between the slow broker's share under the sticky and the built-in partitioner. */
+const SHARE_REDUCTION_MIN = 0.2;
+
+/** Claim C08: measures how each partitioner treats a broker whose responses are delayed by 20 ms. */
+export const slowBroker: Scenario = {
+  id: 'slow-broker',
+  chapter: 'partitioner',
+  claims: ['C08'],
+  variants: [KAFKA_4_TV2],
+  sources: ['emulated-client', 'emulated-brokers'],
+  steps: ['race', 'compare'],
+  question: ['more', 'same', 'less'],
+  text,
+  run,
+};
+
+async function run(context: ScenarioContext): Promise<void> {
+  await context.askQuestion();
+  const { contenders: variants, slowShare } = await context.step('race', () =>
+    measureSlowBroker(context.lab, LOAD, { signal: context.signal }),
+  );
+  await context.step('compare', () => {
+    checkRuns(context, 'C08', variants, LOAD.rounds);
+    const share = (id: string): number => slowShare[id]?.median ?? Number.NaN;
+    const percent = (id: string): string => `${(share(id) * 100).toFixed(0)} %`;
+    if (share('sticky') > EQUAL_SHARE) context.setCorrectAnswer('more');
+    const counts = variants.find(({ id }) => id === 'roundRobin')?.runs[0]?.recordsByPartition ?? [];
+    context.check({
+      claim: 'C08',
+      id: 'inTurn',
+      expected: 'max − min ≤ 1',
+      observed: counts.join(' / '),
+      ok: counts.length === LOAD.brokers && Math.max(...counts) - Math.min(...counts) <= 1,
+    });
+    context.observe({
+      claim: 'C08',
+      id: 'sticky',
+      expected: `> ${(OVERLOAD_SHARE * 100).toFixed(0)} %`,
+      observed: percent('sticky'),
+      isInRange: share('sticky') > OVERLOAD_SHARE,
+    });
+    context.observe({
+      claim: 'C08',
+      id: 'builtIn',
+      expected: `≤ ${((share('sticky') - SHARE_REDUCTION_MIN) * 100).toFixed(0)} %`,
+      observed: percent('builtIn'),
+      isInRange: share('builtIn') <= share('sticky') - SHARE_REDUCTION_MIN,
+    });
+    const p99 = formatMedians(variants, 'p99Ms', 1);
+    context.observe({ claim: 'C08', id: 'p99', observed: p99 });
+    Object.assign(context.textParams, { sticky: percent('sticky'), builtIn: percent('builtIn') });
+    context.setConclusion('C08', {
+      kind: 'measured',
+      value: `Sticky ${percent('sticky')}, BuiltIn ${percent('builtIn')}`,
+    });
+  });
+}

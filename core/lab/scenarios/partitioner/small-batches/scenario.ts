@@ -1,0 +1,79 @@
+import type { BenchmarkVariantView, MetricName } from '#core/lab-api/views/experiment-views.ts';
+import { measurePartitioners } from '../../../experiments/partitioners.ts';
+import { checkRuns, formatMedians, getMedian } from '../../benchmark-helpers.ts';
+import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { text } from './text.ts';
+
+const PARTITIONS = 9;
+/** Records per burst: five per partition. */
+const BURST = 45;
+const BURSTS = 60;
+/**
+ * The minimum factor by which round robin uses more disk space. zstd compresses a batch of 5 records much less than one
+ * of 45.
+ */
+const SIZE_FACTOR_MIN = 1.5;
+
+/** Claim C05: compares the same records sent in many small batches and in a few large ones. */
+export const smallBatches: Scenario = {
+  id: 'small-batches',
+  chapter: 'partitioner',
+  claims: ['C05'],
+  variants: [KAFKA_4_TV2],
+  sources: ['emulated-client', 'emulated-brokers'],
+  steps: ['race', 'compare'],
+  question: ['roundRobin', 'builtIn', 'same'],
+  text,
+  run,
+};
+
+async function run(context: ScenarioContext): Promise<void> {
+  await context.askQuestion();
+  const load = { partitions: PARTITIONS, brokers: PARTITIONS, rounds: 1, burst: BURST, bursts: BURSTS };
+  const { contenders: variants } = await context.step('race', () =>
+    measurePartitioners(context.lab, { ...load, compression: 'zstd' }, { signal: context.signal }),
+  );
+  await context.step('compare', () => {
+    checkRuns(context, 'C05', variants, load.rounds);
+    compare(context, variants);
+  });
+}
+
+/**
+ * Checks batch sizes, request counts and compression. Each burst is awaited, so batching is the same on any machine.
+ */
+function compare(context: ScenarioContext, variants: readonly BenchmarkVariantView[]): void {
+  context.setCorrectAnswer('roundRobin');
+  context.check({
+    claim: 'C05',
+    id: 'recordsPerBatch',
+    expected: `RoundRobin ${BURST / PARTITIONS}, Sticky ${BURST}, BuiltIn ${BURST}`,
+    observed: formatMedians(variants, 'recordsPerBatch'),
+  });
+  context.check({
+    claim: 'C05',
+    id: 'requests',
+    expected: `RoundRobin ${BURSTS * PARTITIONS}, Sticky ${BURSTS}, BuiltIn ${BURSTS}`,
+    observed: formatMedians(variants, 'requests'),
+  });
+  const median = (id: string, metric: MetricName): number => getMedian(variants, id, metric);
+  context.check({
+    claim: 'C05',
+    id: 'ratio',
+    expected: 'RoundRobin < Sticky, BuiltIn',
+    observed: formatMedians(variants, 'ratio', 2),
+    ok: median('roundRobin', 'ratio') < Math.min(median('sticky', 'ratio'), median('builtIn', 'ratio')),
+  });
+  const sizeFactor = (id: string): number => median('roundRobin', 'bytesOnDisk') / median(id, 'bytesOnDisk');
+  context.check({
+    claim: 'C05',
+    id: 'bytes',
+    expected: `RoundRobin > ${SIZE_FACTOR_MIN} × Sticky, BuiltIn`,
+    observed: formatMedians(variants, 'bytesOnDisk'),
+    ok: Math.min(sizeFactor('sticky'), sizeFactor('builtIn')) > SIZE_FACTOR_MIN,
+  });
+  const factor = sizeFactor('builtIn').toFixed(2);
+  context.textParams['bytesFactor'] = factor;
+  context.setConclusion('C05', { kind: 'measured', value: `RoundRobin .log × ${factor}` });
+}

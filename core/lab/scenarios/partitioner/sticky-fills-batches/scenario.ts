@@ -1,0 +1,202 @@
+import type { EventPayload } from '#core/events/events.ts';
+import type { LoadResult } from '../../../producers/load-plan.ts';
+import type { AcknowledgedRecord } from '../../../producers/producer-messages.ts';
+import {
+  BATCH_SIZE,
+  createKeylessRecords,
+  formatValues,
+  LONG_LINGER_MS,
+  listTopicEvents,
+  markHandled,
+  waitForClosedBatches,
+} from '../../producer-helpers.ts';
+import { createVariant, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { text } from './text.ts';
+
+const PARTITIONS = 3;
+const VALUE_SIZE = 100;
+/**
+ * Fills about thirty batches, so it is practically impossible that all are assigned to the same partition by chance.
+ */
+const RECORDS = 4_800;
+/** An upper bound on the encoded size of one record. */
+const RECORD_BYTES_MAX = 130;
+const LOAD_RECORDS = 10_000;
+/** Yields at least 5,000 random partition choices, which puts `DEVIATION_MAX` five standard deviations from the mean. */
+const SMALL_BATCH = 100;
+const DEVIATION_MAX = 0.1;
+
+/** Claim C06: sticky partitioning fills batches, both as introduced in 2.4 and as revised in 3.3. */
+export const stickyFillsBatches: Scenario = {
+  id: 'sticky-fills-batches',
+  chapter: 'partitioner',
+  claims: ['C06'],
+  variants: [KAFKA_4_TV2, createVariant('2.x', 2)],
+  sources: ['emulated-brokers'],
+  steps: ['fill', 'rest', 'spread'],
+  question: ['atOnce', 'linger', 'flush'],
+  text,
+  run,
+};
+
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('sticky', { partitions: PARTITIONS });
+  const process = await context.startReadyProducer({
+    name: 'sticky',
+    topic,
+    config: { 'linger.ms': String(LONG_LINGER_MS), 'batch.size': String(BATCH_SIZE) },
+  });
+  // One broker per partition, because a request also takes the unfilled batches of the broker's other partitions.
+  context.emulateBrokers(process.clientId, PARTITIONS);
+  await context.askQuestion();
+  const mark = context.mark();
+  let sent: Promise<readonly AcknowledgedRecord[]> = Promise.resolve([]);
+  await context.step('fill', async () => {
+    sent = markHandled(
+      process.command({ kind: 'send', count: 0, records: createKeylessRecords(RECORDS, VALUE_SIZE) }),
+    );
+    await checkFullBatches(context, mark, topic);
+  });
+  await context.step('rest', async () => {
+    await process.command({ kind: 'flush' });
+    const closed = listTopicEvents(context, mark, 'producer.batchClosed', topic);
+    checkRunLengths(context, await sent, closed);
+    checkFlushedBatches(context, closed);
+  });
+  await context.step('spread', () => checkEvenDistribution(context));
+  context.setConclusion('C06', { kind: 'since', version: '2.4' });
+}
+
+/** Checks the batches that are sent before linger.ms expires and before any flush. */
+async function checkFullBatches(context: ScenarioContext, mark: number, topic: string): Promise<void> {
+  const full = await context.eventually(() => {
+    const written = listTopicEvents(context, mark, 'log.appended', topic);
+    // In each partition one batch may still have room.
+    const remaining = RECORDS - countRecords(written);
+    return remaining * VALUE_SIZE < PARTITIONS * BATCH_SIZE && written;
+  }, 'Full batches were not sent.');
+  const closed = await waitForClosedBatches(context, mark, topic, full.length);
+  const closedBySize = closed.filter(({ reason }) => reason === 'full' || reason === 'noRoom');
+  const sizes = full.map(({ size }) => size);
+  const [smallest = 0, largest = 0] = [Math.min(...sizes), Math.max(...sizes)];
+  Object.assign(context.textParams, {
+    batches: full.length,
+    partitions: full.map(({ partition }) => `P${partition}`).join(' '),
+    sizes: smallest === largest ? String(smallest) : `${smallest}–${largest}`,
+  });
+  context.setCorrectAnswer('atOnce');
+  context.check({
+    claim: 'C06',
+    id: 'reasons',
+    expected: String(closed.length),
+    observed: String(closedBySize.length),
+    ok: closed.length > 0 && closedBySize.length === closed.length,
+  });
+  context.check({
+    claim: 'C06',
+    id: 'sizes',
+    expected: `${BATCH_SIZE - RECORD_BYTES_MAX}–${BATCH_SIZE}`,
+    observed: `${smallest}–${largest}`,
+    ok: smallest >= BATCH_SIZE - RECORD_BYTES_MAX && largest <= BATCH_SIZE,
+    refs: full.map(({ partition, baseOffset }) => ({ kind: 'batch', topic, partition, baseOffset })),
+  });
+}
+
+type ClosedBatch = Pick<EventPayload<'producer.batchClosed'>, 'reason' | 'partition' | 'recordCount'>;
+
+function countRecords(batches: readonly { readonly recordCount: number }[]): number {
+  return batches.reduce((sum, { recordCount }) => sum + recordCount, 0);
+}
+
+/** Checks how many consecutive records went to the same partition, ignoring the last, unfinished run. */
+function checkRunLengths(
+  context: ScenarioContext,
+  acknowledged: readonly AcknowledgedRecord[],
+  closed: readonly ClosedBatch[],
+): void {
+  const runLengths: number[] = [];
+  for (const [i, { partition }] of acknowledged.entries()) {
+    if (partition !== acknowledged[i - 1]?.partition) runLengths.push(0);
+    runLengths.push((runLengths.pop() ?? 0) + 1);
+  }
+  const completedRuns = runLengths.slice(0, -1);
+  if (context.variant.profile === '2.x') {
+    // The 2.4 partitioner always switches partition on a new batch, so each run is exactly one batch.
+    const full = closed.filter(({ reason }) => reason !== 'flush');
+    context.check({
+      claim: 'C06',
+      id: 'rowsAreBatches',
+      expected: formatValues(full.map(({ recordCount }) => recordCount)),
+      observed: formatValues(completedRuns),
+    });
+    return;
+  }
+  const needed = Math.floor((BATCH_SIZE - RECORD_BYTES_MAX) / RECORD_BYTES_MAX);
+  context.check({
+    claim: 'C06',
+    id: 'rows',
+    expected: `≥ ${needed}`,
+    observed: formatValues(completedRuns),
+    ok: completedRuns.length > 0 && completedRuns.every((length) => length >= needed),
+  });
+}
+
+/** Checks that only the partial batches waited for the flush. */
+function checkFlushedBatches(context: ScenarioContext, closed: readonly ClosedBatch[]): void {
+  const flushed = closed.filter(({ reason }) => reason === 'flush');
+  const full = closed.filter(({ reason }) => reason !== 'flush');
+  context.check({
+    claim: 'C06',
+    id: 'flushed',
+    expected: String(RECORDS - countRecords(full)),
+    observed: String(countRecords(flushed)),
+  });
+  const partitions = new Set(full.map(({ partition }) => partition));
+  context.check({
+    claim: 'C06',
+    id: 'moves',
+    expected: '≥ 2',
+    observed: String(partitions.size),
+    ok: partitions.size >= 2,
+  });
+}
+
+async function checkEvenDistribution(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('spread', { partitions: PARTITIONS });
+  const process = await context.startReadyProducer({
+    name: 'spread',
+    topic,
+    // Adaptive partitioning weights the choice by queue length, which depends on scheduling.
+    config: { 'batch.size': String(SMALL_BATCH), 'partitioner.adaptive.partitioning.enable': 'false' },
+    tellsOfBatches: false,
+  });
+  const load = {
+    count: LOAD_RECORDS,
+    keys: 'none',
+    valueSize: 50,
+    valueKind: 'json',
+    ratePerSecond: 0,
+    inFlightMax: LOAD_RECORDS,
+  } as const;
+  const { acknowledged } = (await process.request({ kind: 'load', load })) as unknown as LoadResult;
+  const counts = context.lab.getLogs(topic).map(({ logEndOffset }) => logEndOffset);
+  const share = LOAD_RECORDS / PARTITIONS;
+  const deviation = Math.max(...counts.map((count) => Math.abs(count - share) / share));
+  context.textParams['counts'] = counts.join(' + ');
+  context.check({
+    claim: 'C06',
+    id: 'acknowledged',
+    sources: [],
+    expected: String(LOAD_RECORDS),
+    observed: String(acknowledged),
+  });
+  context.check({
+    claim: 'C06',
+    id: 'spread',
+    sources: [],
+    expected: `≤ ${DEVIATION_MAX * 100} %`,
+    observed: `${(deviation * 100).toFixed(1)} %`,
+    ok: deviation <= DEVIATION_MAX,
+  });
+}

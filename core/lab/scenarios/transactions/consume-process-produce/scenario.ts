@@ -1,0 +1,226 @@
+import { OffsetFetch } from '#core/protocol/messages/09-offset-fetch.ts';
+import type { LabProcess } from '../../../producers/lab-process.ts';
+import type { PipelineResult } from '../../../producers/pipeline.ts';
+import { sendRawRequest } from '../../raw-request.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { ScenarioFailure } from '../../runner/scenario-errors.ts';
+import { consumeToEnd, formatKeys } from '../consume-to-end.ts';
+import {
+  formatMarkers,
+  formatResponseCode,
+  listMarkers,
+  listStoredKeys,
+  waitForCompletion,
+} from '../transaction-helpers.ts';
+import { text } from './text.ts';
+
+const RECORDS_PER_ROUND = 2;
+const INPUT_KEYS = ['o-1', 'o-2', 'o-3', 'o-4', 'o-5', 'o-6'];
+const ALL_KEYS = INPUT_KEYS.join(' ');
+/** The last single-group version of OffsetFetch. It supports requireStable. */
+const OFFSET_FETCH_VERSION = 7;
+
+/**
+ * Claim C42: committing outputs and offsets in one transaction gives exactly-once results despite a crash between
+ * produce and commit.
+ */
+export const consumeProcessProduce: Scenario = {
+  id: 'consume-process-produce',
+  chapter: 'transactions',
+  claims: ['C42'],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1],
+  steps: ['firstRound', 'crash', 'restart', 'without'],
+  question: ['once', 'twice', 'never'],
+  text,
+  run,
+};
+
+/** The application's settings, which stay the same across restarts. */
+interface Application {
+  readonly input: string;
+  readonly output: string;
+  readonly groupId: string;
+  readonly transactionalId: string | null;
+}
+
+async function run(context: ScenarioContext): Promise<void> {
+  const input = context.createTopic('input');
+  const output = context.createTopic('output');
+  const transactionalId = context.reserveTransactionalId('pipeline');
+  const application = { input, output, groupId: context.reserveGroupId('pipeline'), transactionalId };
+  Object.assign(context.textParams, { id: transactionalId, input, output });
+  const process = await context.step('firstRound', () => runFirstRound(context, application));
+  await context.askQuestion();
+  await context.step('crash', () => crash(context, process, application));
+  await context.step('restart', () => restart(context, application));
+  await context.step('without', () => crashWithoutTransaction(context, application));
+}
+
+async function runFirstRound(context: ScenarioContext, application: Application): Promise<LabProcess> {
+  const { input, output, groupId } = application;
+  await context.lab.writePlain(
+    input,
+    INPUT_KEYS.map((key) => ({ partition: 0, key, value: key })),
+  );
+  const process = await start(context, application);
+  const { keys, nextOffsets } = await runRound(process, application, true);
+  await waitForTransaction(context, application, 'CompleteCommit');
+  context.check({
+    claim: 'C42',
+    id: 'firstOutput',
+    expected: 'o-1 o-2',
+    observed: listStoredKeys(context, output).join(' '),
+  });
+  context.check({ claim: 'C42', id: 'firstRead', expected: 'o-1 o-2', observed: keys.join(' ') });
+  context.check({
+    claim: 'C42',
+    id: 'firstOffset',
+    expected: String(nextOffsets[0]),
+    observed: String((await fetchCommittedOffset(context, groupId, input)).offset),
+  });
+  return process;
+}
+
+/** Kills the process after it has written its outputs and sent its offsets, but before it commits. */
+async function crash(context: ScenarioContext, process: LabProcess, application: Application): Promise<void> {
+  const { input, output, groupId, transactionalId } = application;
+  const mark = context.mark();
+  await runRound(process, application, false);
+  await process.kill();
+  context.check({
+    claim: 'C42',
+    id: 'written',
+    expected: 'o-1 o-2 o-3 o-4',
+    observed: listStoredKeys(context, output).join(' '),
+    refs: [{ kind: 'process', process: process.id }],
+  });
+  const sent = context
+    .events(mark)
+    .flatMap((event) => (event.type === 'group.offsetCommitted' ? [event.data] : []))
+    .filter((offset) => offset.groupId === groupId && offset.producerId >= 0);
+  context.check({ claim: 'C42', id: 'offsetSent', expected: '4', observed: String(sent.at(-1)?.offset) });
+  const { offset } = await fetchCommittedOffset(context, groupId, input);
+  context.check({
+    claim: 'C42',
+    id: 'offsetKept',
+    expected: '2',
+    observed: String(offset),
+    refs: [{ kind: 'transaction', transactionalId: transactionalId ?? '' }],
+  });
+  const { error } = await fetchCommittedOffset(context, groupId, input, true);
+  context.check({
+    claim: 'C42',
+    id: 'unstable',
+    expected: formatResponseCode(88),
+    observed: formatResponseCode(error),
+  });
+}
+
+/** Starts a new instance, which aborts the open transaction and resumes from the committed offset. */
+async function restart(context: ScenarioContext, application: Application): Promise<void> {
+  const { input, output, groupId } = application;
+  const process = await start(context, application);
+  const [, aborted] = listMarkers(context, output, 0);
+  context.check({
+    claim: 'C42',
+    id: 'aborted',
+    expected: 'ABORT',
+    observed: aborted === undefined ? 'null' : aborted.type,
+    refs: [{ kind: 'process', process: process.id }],
+  });
+  const replayed = await runRound(process, application, true);
+  context.check({ claim: 'C42', id: 'readAgain', expected: 'o-3 o-4', observed: replayed.keys.join(' ') });
+  await runRound(process, application, true);
+  await waitForTransaction(context, application, 'CompleteCommit');
+  const committed = await consumeToEnd(context, output, 'read_committed');
+  const all = await consumeToEnd(context, output, 'read_uncommitted');
+  context.setCorrectAnswer('once');
+  context.check({
+    claim: 'C42',
+    id: 'exactlyOnce',
+    expected: ALL_KEYS,
+    observed: formatKeys(committed.records),
+  });
+  context.check({
+    claim: 'C42',
+    id: 'attempts',
+    expected: 'o-1 o-2 o-3 o-4 o-3 o-4 o-5 o-6',
+    observed: formatKeys(all.records),
+  });
+  context.check({
+    claim: 'C42',
+    id: 'offsetMoved',
+    expected: String(INPUT_KEYS.length),
+    observed: String((await fetchCommittedOffset(context, groupId, input)).offset),
+  });
+  context.textParams['markers'] = formatMarkers(listMarkers(context, output, 0));
+  await process.command({ kind: 'close' });
+}
+
+/** Repeats the crash in a non-transactional application that commits its offsets after its outputs. */
+async function crashWithoutTransaction(context: ScenarioContext, { input }: Application): Promise<void> {
+  const output = context.createTopic('output-non-transactional');
+  const application = {
+    input,
+    output,
+    groupId: context.reserveGroupId('pipeline-non-transactional'),
+    transactionalId: null,
+  };
+  const process = await start(context, application);
+  await runRound(process, application, true);
+  await runRound(process, application, false);
+  await process.kill();
+  const successor = await start(context, application);
+  await runRound(successor, application, true);
+  await runRound(successor, application, true);
+  const { records } = await consumeToEnd(context, output, 'read_committed');
+  context.check({
+    claim: 'C42',
+    id: 'duplicates',
+    expected: 'o-1 o-2 o-3 o-4 o-3 o-4 o-5 o-6',
+    observed: formatKeys(records),
+    refs: [{ kind: 'process', process: successor.id }],
+  });
+}
+
+function start(context: ScenarioContext, { output, transactionalId }: Application): Promise<LabProcess> {
+  return context.startReadyProducer({ name: 'pipeline', topic: output, transactionalId });
+}
+
+async function runRound(
+  process: LabProcess,
+  { input, groupId }: Application,
+  commits: boolean,
+): Promise<PipelineResult> {
+  const plan = { input, groupId, count: RECORDS_PER_ROUND, commits };
+  return (await process.request({ kind: 'pipeline', plan })) as PipelineResult;
+}
+
+function waitForTransaction(
+  context: ScenarioContext,
+  { transactionalId }: Application,
+  state: 'CompleteCommit' | 'CompleteAbort',
+): Promise<void> {
+  return waitForCompletion(context, transactionalId ?? '', state);
+}
+
+/** Fetches a group's committed offset for partition 0. Set `requireStable` to fetch it as a consumer does. */
+async function fetchCommittedOffset(
+  context: ScenarioContext,
+  groupId: string,
+  topic: string,
+  requireStable = false,
+): Promise<{ readonly offset: number; readonly error: number }> {
+  const { topics } = await sendRawRequest(context.lab.platform, {
+    api: OffsetFetch,
+    version: OFFSET_FETCH_VERSION,
+    body: { groupId, topics: [{ name: topic, partitionIndexes: [0] }], groups: [], requireStable },
+    port: context.lab.broker.port,
+    clientId: 'scenario-admin',
+  });
+  const partition = topics?.[0]?.partitions[0];
+  if (partition === undefined)
+    throw new ScenarioFailure(`OffsetFetch returned no partition for group ${groupId}.`);
+  return { offset: partition.committedOffset, error: partition.errorCode };
+}

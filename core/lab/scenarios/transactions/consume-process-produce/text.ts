@@ -1,0 +1,101 @@
+import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
+
+const en = {
+  claims: {
+    C42: {
+      statement:
+        'Consume, process, produce: committing the consumer offsets in the transaction produces each output exactly once.',
+      short: 'Consume, process, produce',
+      note: 'The guarantee covers only data and offsets in Kafka. Until the marker is written, OffsetFetch returns UNSTABLE_OFFSET_COMMIT (88). Since 2.5 (KIP-447), one transactional.id per process is enough; earlier, each input partition needed one.',
+    },
+  },
+  title: 'Consume, process, produce',
+  intro:
+    'An application consumes two records at a time and commits their outputs and offsets in one transaction. It is killed between producing and committing.',
+  steps: {
+    firstRound: 'The application processes o-1 and o-2 and commits.',
+    crash: 'It processes o-3 and o-4 and is killed before the commit.',
+    restart: 'It restarts with the same transactional.id and processes the remaining input.',
+    without: 'The same crash is repeated without transactions.',
+  },
+  checks: {
+    firstOutput: 'First transaction: outputs in the log',
+    firstRead: 'First transaction: inputs consumed',
+    firstOffset: 'First transaction: committed group offset',
+    written: 'After the kill: outputs in the log',
+    offsetSent: 'After the kill: offset pending in the transaction',
+    offsetKept: 'After the kill: committed group offset',
+    unstable: 'OffsetFetch error code with requireStable',
+    aborted: 'After the restart: marker of the open transaction',
+    readAgain: 'After the restart: first inputs consumed',
+    exactlyOnce: 'Records consumed with read_committed',
+    attempts: 'Records consumed with read_uncommitted',
+    offsetMoved: 'Final committed group offset',
+    duplicates: 'Without transactions: records consumed with read_committed',
+  },
+  question: {
+    prompt:
+      'The application is killed after producing o-3 and o-4 but before committing, then restarts. How many times does a read_committed consumer receive them?',
+    options: {
+      once: {
+        label: 'Once',
+        reason: 'The first outputs and offsets are aborted together, and only the second attempt commits.',
+      },
+      twice: {
+        label: 'Twice',
+        reason: 'That happens without transactions. Here the first attempt is aborted.',
+      },
+      never: {
+        label: 'Never',
+        reason: 'The offset was not committed either, so the inputs are processed again.',
+      },
+    },
+  },
+} satisfies ScenarioText;
+
+const ko: typeof en = {
+  claims: {
+    C42: {
+      statement:
+        '컨슘-처리-프로듀스: 컨슈머 오프셋을 트랜잭션으로 함께 커밋하면 결과가 정확히 한 번 기록됩니다.',
+      short: '컨슘-처리-프로듀스',
+      note: 'Kafka 안의 데이터와 오프셋만 보장합니다. 마커가 기록되기 전에는 OffsetFetch가 UNSTABLE_OFFSET_COMMIT(88)을 반환합니다. transactional.id는 2.5(KIP-447)부터 프로세스당 하나면 되고, 그 전에는 입력 파티션마다 필요했습니다.',
+    },
+  },
+  title: '컨슘-처리-프로듀스',
+  intro:
+    '레코드를 2개씩 읽어 출력과 오프셋을 한 트랜잭션으로 커밋하는 애플리케이션을, 출력 후 커밋 전에 강제 종료합니다.',
+  steps: {
+    firstRound: 'o-1과 o-2를 처리하고 커밋합니다.',
+    crash: 'o-3과 o-4를 처리하고 커밋 전에 강제 종료됩니다.',
+    restart: '같은 transactional.id로 재시작해 남은 입력을 처리합니다.',
+    without: '트랜잭션 없이 같은 장애를 재현합니다.',
+  },
+  checks: {
+    firstOutput: '첫 트랜잭션: 로그의 출력',
+    firstRead: '첫 트랜잭션: 읽은 입력',
+    firstOffset: '첫 트랜잭션: 커밋된 그룹 오프셋',
+    written: '강제 종료 후: 로그의 출력',
+    offsetSent: '강제 종료 후: 커밋 대기 중인 오프셋',
+    offsetKept: '강제 종료 후: 커밋된 그룹 오프셋',
+    unstable: 'OffsetFetch(requireStable) 오류 코드',
+    aborted: '재시작 후: 진행 중이던 트랜잭션의 마커',
+    readAgain: '재시작 후: 처음 읽은 입력',
+    exactlyOnce: 'read_committed로 읽은 레코드',
+    attempts: 'read_uncommitted로 읽은 레코드',
+    offsetMoved: '최종 커밋된 그룹 오프셋',
+    duplicates: '트랜잭션 미사용: read_committed로 읽은 레코드',
+  },
+  question: {
+    prompt:
+      'o-3과 o-4를 출력하고 커밋 전에 종료되었다가 재시작합니다. read_committed 컨슈머는 이 출력을 몇 번 받을까요?',
+    options: {
+      once: { label: '한 번', reason: '첫 시도의 출력과 오프셋은 함께 중단되고, 두 번째 시도만 커밋됩니다.' },
+      twice: { label: '두 번', reason: '트랜잭션이 없을 때의 결과입니다. 여기서는 첫 시도가 중단됩니다.' },
+      never: { label: '받지 못한다', reason: '오프셋도 커밋되지 않았으므로 입력을 다시 처리합니다.' },
+    },
+  },
+};
+
+/** The scenario's text in each language. */
+export const text = { en, ko };

@@ -1,0 +1,187 @@
+import { javaStringHash } from '#core/base/java-hash.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
+import { DescribeConfigs } from '#core/protocol/messages/32-describe-configs.ts';
+import type { LabProcess } from '../../../producers/lab-process.ts';
+import { readRecentTransactionRecords } from '../../../views/transaction-records.ts';
+import { sendRawRequest } from '../../raw-request.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { findLastFrame, getStatePartition, toFrameRefs } from '../transaction-helpers.ts';
+import { text } from './text.ts';
+
+/** IDs with their Java hash codes. The second is Integer.MIN_VALUE, which Kafka's `Utils.abs` maps to 0. */
+const KNOWN_HASHES = [
+  { check: 'knownHash', transactionalId: 'fencepost-c30-known-hash', hash: -605062079 },
+  { check: 'smallestHash', transactionalId: 'polygenelubricants', hash: -2147483648 },
+] as const;
+
+const BROKER_RESOURCE = 4;
+const TOPIC_RESOURCE = 2;
+const TRANSACTION_KEY_TYPE = 1;
+
+/**
+ * Claim C30: the Java hash code of a transactional ID selects a partition of __transaction_state, whose leader is the
+ * coordinator.
+ */
+export const coordinatorOfAnId: Scenario = {
+  id: 'coordinator-of-an-id',
+  chapter: 'transactions',
+  claims: ['C30'],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1],
+  steps: ['find', 'hash', 'twin', 'topic'],
+  text,
+  run,
+};
+
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders');
+  const transactionalId = context.reserveTransactionalId('order-service');
+  const process = await context.step('find', () => checkFindCoordinator(context, topic, transactionalId));
+  await context.step('hash', () => hash(context));
+  await context.step('twin', () => checkSecondInstance(context, process));
+  await context.step('topic', () => checkTopicSettings(context));
+}
+
+async function checkFindCoordinator(
+  context: ScenarioContext,
+  topic: string,
+  transactionalId: string,
+): Promise<LabProcess> {
+  const mark = context.mark();
+  const process = await context.startReadyProducer({ name: 'orders', topic, transactionalId });
+  const hashed = javaStringHash(transactionalId);
+  const count = context.lab.getLogs(TRANSACTION_STATE).length;
+  const statePartition = getStatePartition(context, transactionalId);
+  Object.assign(context.textParams, { id: transactionalId, hash: hashed, count, partition: statePartition });
+  const frame = findLastFrame(context, mark, { process, api: 'FindCoordinator' });
+  context.check({
+    claim: 'C30',
+    id: 'asked',
+    expected: transactionalId,
+    observed: frame?.transactionalId ?? 'null',
+    refs: toFrameRefs(frame),
+  });
+  context.check({
+    claim: 'C30',
+    id: 'home',
+    expected: String(kafkaAbs(hashed) % count),
+    observed: formatStatePartitions(context, transactionalId),
+    refs: [{ kind: 'transaction', transactionalId }],
+  });
+  context.check({
+    claim: 'C30',
+    id: 'leader',
+    expected: String(await fetchLeaderId(context, statePartition)),
+    observed: String(await fetchCoordinatorId(context, transactionalId)),
+    refs: toFrameRefs(frame, 'response'),
+  });
+  return process;
+}
+
+/** Checks the state partitions of two IDs whose hash codes were recorded from Java. */
+async function hash(context: ScenarioContext): Promise<void> {
+  const count = context.lab.getLogs(TRANSACTION_STATE).length;
+  for (const { check, transactionalId, hash: knownHash } of KNOWN_HASHES) {
+    context.reserveExactId(transactionalId);
+    const producer = context.createProducer({ 'transactional.id': transactionalId });
+    await producer.initTransactions();
+    await producer.close();
+    context.check({
+      claim: 'C30',
+      id: check,
+      sources: ['recorded'],
+      expected: String(kafkaAbs(knownHash) % count),
+      observed: formatStatePartitions(context, transactionalId),
+      refs: [{ kind: 'transaction', transactionalId }],
+    });
+  }
+}
+
+/**
+ * Returns the absolute value, or 0 for Integer.MIN_VALUE.
+ * @see Kafka's `Utils.abs`
+ */
+function kafkaAbs(hash: number): number {
+  return hash === -2147483648 ? 0 : Math.abs(hash);
+}
+
+/** Checks that a second instance with the same ID uses the same state partition. */
+async function checkSecondInstance(context: ScenarioContext, first: LabProcess): Promise<void> {
+  const { topic, transactionalId } = first.settings;
+  const before = formatStatePartitions(context, transactionalId ?? '');
+  const mark = context.mark();
+  const process = await context.startReadyProducer({ name: 'orders', topic, transactionalId });
+  context.check({
+    claim: 'C30',
+    id: 'sameHome',
+    expected: before,
+    observed: formatStatePartitions(context, transactionalId ?? ''),
+    refs: toFrameRefs(findLastFrame(context, mark, { process, api: 'FindCoordinator' })),
+  });
+}
+
+/** Checks that __transaction_state uses the transaction.state.log.* settings instead of the topic defaults. */
+async function checkTopicSettings(context: ScenarioContext): Promise<void> {
+  const [info] = await context.createAdmin().describeTopics([TRANSACTION_STATE]);
+  const partitions = info?.partitions ?? [];
+  const prefix = 'transaction.state.log';
+  const broker = await fetchConfig(context, BROKER_RESOURCE, String(partitions[0]?.leader ?? ''));
+  const topic = await fetchConfig(context, TOPIC_RESOURCE, TRANSACTION_STATE);
+  const expected = {
+    partitions: broker.get(`${prefix}.num.partitions`),
+    replication: broker.get(`${prefix}.replication.factor`),
+    minIsr: broker.get(`${prefix}.min.isr`),
+    cleanup: 'compact',
+  };
+  const observed = {
+    partitions: String(partitions.length),
+    replication: String(partitions[0]?.replicas.length ?? 0),
+    minIsr: topic.get('min.insync.replicas'),
+    cleanup: topic.get('cleanup.policy'),
+  };
+  context.textParams['numPartitions'] = broker.get('num.partitions') ?? '?';
+  for (const id of ['partitions', 'replication', 'minIsr', 'cleanup'] as const) {
+    context.check({ claim: 'C30', id, expected: expected[id] ?? '?', observed: observed[id] ?? 'null' });
+  }
+}
+
+/** Formats the numbers of the __transaction_state partitions that contain records for an ID. */
+function formatStatePartitions(context: ScenarioContext, transactionalId: string): string {
+  const stateLogs = context.lab
+    .getLogs(TRANSACTION_STATE)
+    .filter((log) => log.logEndOffset > log.logStartOffset)
+    .filter((log) => readRecentTransactionRecords(log, transactionalId).length > 0);
+  return stateLogs.map((log) => log.topicPartition.partition).join(' ') || '[]';
+}
+
+async function fetchLeaderId(context: ScenarioContext, partition: number): Promise<number> {
+  const [info] = await context.createAdmin().describeTopics([TRANSACTION_STATE]);
+  return info?.partitions[partition]?.leader ?? -1;
+}
+
+async function fetchCoordinatorId(context: ScenarioContext, transactionalId: string): Promise<number> {
+  const { coordinators } = await sendRawRequest(context.lab.platform, {
+    api: FindCoordinator,
+    version: 4,
+    body: { keyType: TRANSACTION_KEY_TYPE, coordinatorKeys: [transactionalId], key: '' },
+    port: context.lab.broker.port,
+    clientId: 'scenario-admin',
+  });
+  return coordinators[0]?.nodeId ?? -1;
+}
+
+async function fetchConfig(
+  context: ScenarioContext,
+  resourceType: number,
+  resourceName: string,
+): Promise<ReadonlyMap<string, string>> {
+  const { results } = await sendRawRequest(context.lab.platform, {
+    api: DescribeConfigs,
+    version: 4,
+    body: { resources: [{ resourceType, resourceName, configurationKeys: null }] },
+    port: context.lab.broker.port,
+    clientId: 'scenario-admin',
+  });
+  return new Map((results[0]?.configs ?? []).map(({ name, value }) => [name, value ?? '']));
+}

@@ -1,0 +1,68 @@
+import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
+
+const en = {
+  claims: {
+    C30: {
+      statement:
+        "The hash of a transactional.id selects a partition of __transaction_state. The leader of that partition is the ID's transaction coordinator.",
+      short: "The ID's hash selects the coordinator",
+      note: "The partition is the absolute value of Java's String.hashCode (0 for Integer.MIN_VALUE) modulo the partition count, 50 by default. The topic name starts with two underscores.",
+    },
+  },
+  title: 'Finding the transaction coordinator',
+  intro:
+    'A producer sends FindCoordinator. The hash of its transactional.id is compared with the __transaction_state partition that stores its state.',
+  steps: {
+    find: 'A producer starts as {id}: abs({hash}) modulo {count} is partition {partition}.',
+    hash: 'Two IDs with hashes recorded from Java are tested.',
+    twin: 'A second instance starts with the same transactional.id.',
+    topic: 'The settings of __transaction_state are read.',
+  },
+  checks: {
+    asked: 'transactional.id in FindCoordinator',
+    home: "Partition that stores the ID's state",
+    leader: "Coordinator's broker ID (that partition's leader)",
+    knownHash: 'Partition of fencepost-c30-known-hash (hash −605062079)',
+    smallestHash: 'Partition of polygenelubricants (hash −2147483648)',
+    sameHome: 'Partition used for the second instance',
+    partitions: 'Partition count (transaction.state.log.num.partitions)',
+    replication: 'Replicas (transaction.state.log.replication.factor)',
+    minIsr: 'Minimum in-sync replicas (transaction.state.log.min.isr)',
+    cleanup: "The topic's cleanup.policy",
+  },
+} satisfies ScenarioText;
+
+const ko: typeof en = {
+  claims: {
+    C30: {
+      statement:
+        'transactional.id의 해시로 __transaction_state의 파티션이 정해지고, 그 파티션의 리더가 트랜잭션 코디네이터가 됩니다.',
+      short: 'ID의 해시로 코디네이터 결정',
+      note: 'Java String.hashCode의 절댓값(Integer.MIN_VALUE는 0)을 파티션 수(기본 50)로 나눈 나머지입니다. 토픽 이름은 밑줄 2개로 시작합니다.',
+    },
+  },
+  title: '트랜잭션 코디네이터 찾기',
+  intro:
+    '프로듀서가 FindCoordinator를 보냅니다. transactional.id의 해시를, 상태가 실제로 저장된 __transaction_state 파티션과 비교합니다.',
+  steps: {
+    find: '프로듀서({id})를 시작합니다. 파티션은 abs({hash}) % {count} = {partition}입니다.',
+    hash: 'Java에서 해시를 구해 둔 ID 2개를 확인합니다.',
+    twin: '같은 ID로 새 프로듀서를 시작합니다.',
+    topic: '__transaction_state의 설정을 확인합니다.',
+  },
+  checks: {
+    asked: 'FindCoordinator의 transactional.id',
+    home: 'ID의 상태가 저장된 파티션',
+    leader: '코디네이터의 브로커 ID(해당 파티션의 리더)',
+    knownHash: 'fencepost-c30-known-hash의 파티션(해시 −605062079)',
+    smallestHash: 'polygenelubricants의 파티션(해시 −2147483648)',
+    sameHome: '새 프로듀서의 상태가 저장된 파티션',
+    partitions: '파티션 수(transaction.state.log.num.partitions)',
+    replication: '복제본 수(transaction.state.log.replication.factor)',
+    minIsr: '최소 ISR 수(transaction.state.log.min.isr)',
+    cleanup: '토픽의 cleanup.policy',
+  },
+};
+
+/** The scenario's text in each language. */
+export const text = { en, ko };

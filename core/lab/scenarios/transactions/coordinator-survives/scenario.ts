@@ -1,0 +1,218 @@
+import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
+import type { BrokerDirectory, LaunchedBroker } from '../../../brokers/broker-launcher.ts';
+import type { LabProcess } from '../../../producers/lab-process.ts';
+import { sendRawRequest } from '../../raw-request.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { consumeToEnd, formatKeys } from '../consume-to-end.ts';
+import { DataDirectoryReader } from '../data-directory-reader.ts';
+import { awaitOutcome, createOrders, runTransaction } from '../transaction-helpers.ts';
+import { text } from './text.ts';
+
+const TOPIC = 'orders';
+const COMMIT_STATES = 'Empty Ongoing PrepareCommit CompleteCommit';
+/** A max.message.bytes value smaller than any batch, so that the partition rejects markers. */
+const TOO_SMALL_FOR_MARKERS = '1';
+const TOPIC_RESOURCE = 2;
+const OPERATIONS = { set: 0, delete: 1 } as const;
+
+/** Claim C43: a coordinator that is killed mid-transaction recovers its state from __transaction_state. */
+export const coordinatorSurvives: Scenario = {
+  id: 'coordinator-survives',
+  chapter: 'transactions',
+  claims: ['C43'],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1],
+  steps: ['life', 'halfWay', 'kill', 'restart', 'read'],
+  question: ['committed', 'aborted', 'lost'],
+  text,
+  run,
+};
+
+/** The scenario's dedicated broker and its two producers. */
+interface Cluster {
+  readonly brokerDirectory: BrokerDirectory;
+  readonly disk: DataDirectoryReader;
+  broker: LaunchedBroker;
+  readonly prepared: LabProcess;
+  readonly open: LabProcess;
+}
+
+async function run(context: ScenarioContext): Promise<void> {
+  const cluster = await context.step('life', () => commitNormally(context));
+  await context.askQuestion();
+  await context.step('halfWay', () => leaveTransactionsUnfinished(context, cluster));
+  await context.step('kill', () => kill(context, cluster));
+  await context.step('restart', () => restart(context, cluster));
+  await context.step('read', () => read(context, cluster));
+}
+
+/** Starts the broker and producers and commits one transaction without faults. */
+async function commitNormally(context: ScenarioContext): Promise<Cluster> {
+  const brokerDirectory = context.createBrokerDirectory();
+  const disk = new DataDirectoryReader(context.lab.platform.disk, brokerDirectory.directory);
+  const broker = await brokerDirectory.start({ port: 0, ...context.variant });
+  const bootstrap = toBootstrap(broker);
+  await context.createAdmin(bootstrap).createTopics([{ name: TOPIC, partitions: 1, replicationFactor: 1 }]);
+  const [prepared, open] = await Promise.all([
+    context.startReadyProducer({ name: 'prepared', topic: TOPIC, transactionalId: 'prepared' }, bootstrap),
+    context.startReadyProducer({ name: 'open', topic: TOPIC, transactionalId: 'open' }, bootstrap),
+  ]);
+  await runTransaction(prepared, createOrders(0, 'o-1'), 'commit');
+  await waitForStates(context, { disk }, 'prepared', COMMIT_STATES);
+  context.textParams['osPid'] = broker.osPid;
+  context.check({
+    claim: 'C43',
+    id: 'life',
+    expected: COMMIT_STATES,
+    observed: await disk.readStates('prepared'),
+    refs: [{ kind: 'process', process: prepared.id }],
+  });
+  return { brokerDirectory, disk, broker, prepared, open };
+}
+
+/**
+ * Leaves one transaction Ongoing and another in PrepareCommit without its marker. As in Kafka, a marker that is
+ * rejected as too large is not retried until the coordinator restarts.
+ */
+async function leaveTransactionsUnfinished(
+  context: ScenarioContext,
+  { disk, broker, prepared, open }: Cluster,
+): Promise<void> {
+  await runTransaction(open, createOrders(0, 'o-2'), 'open');
+  await runTransaction(prepared, createOrders(0, 'o-3'), 'open');
+  await setMaxMessageBytes(context, broker, 'set');
+  const commitResult = await awaitOutcome(prepared.command({ kind: 'commit' }));
+  await setMaxMessageBytes(context, broker, 'delete');
+  context.check({
+    claim: 'C43',
+    id: 'answered',
+    expected: 'NONE',
+    observed: commitResult,
+    refs: [{ kind: 'process', process: prepared.id }],
+  });
+  context.check({
+    claim: 'C43',
+    id: 'noMarker',
+    expected: 'o-1 COMMIT o-2 o-3',
+    observed: await disk.readContents(TOPIC),
+  });
+}
+
+async function kill(context: ScenarioContext, { disk, broker }: Cluster): Promise<void> {
+  await broker.kill();
+  context.check({
+    claim: 'C43',
+    id: 'decidedOnDisk',
+    expected: `${COMMIT_STATES} Ongoing PrepareCommit`,
+    observed: await disk.readStates('prepared'),
+  });
+  context.check({
+    claim: 'C43',
+    id: 'openOnDisk',
+    expected: 'Empty Ongoing',
+    observed: await disk.readStates('open'),
+  });
+}
+
+/**
+ * Restarts the broker. The coordinator completes the prepared commit on its own, and the open transaction can still be
+ * committed.
+ */
+async function restart(context: ScenarioContext, cluster: Cluster): Promise<void> {
+  const { brokerDirectory, disk, open } = cluster;
+  cluster.broker = await brokerDirectory.start({ ...context.variant, port: cluster.broker.port });
+  const expectedStates = `${COMMIT_STATES} Ongoing PrepareCommit CompleteCommit`;
+  await waitForStates(context, cluster, 'prepared', expectedStates);
+  context.setCorrectAnswer('committed');
+  context.check({
+    claim: 'C43',
+    id: 'decidedAfter',
+    expected: expectedStates,
+    observed: await disk.readStates('prepared'),
+  });
+  context.check({
+    claim: 'C43',
+    id: 'markerAfter',
+    expected: 'o-1 COMMIT o-2 o-3 COMMIT',
+    observed: await disk.readContents(TOPIC),
+  });
+  const commitResult = await awaitOutcome(open.command({ kind: 'commit' }));
+  await waitForStates(context, cluster, 'open', COMMIT_STATES);
+  context.check({
+    claim: 'C43',
+    id: 'openAnswered',
+    expected: 'NONE',
+    observed: commitResult,
+    refs: [{ kind: 'process', process: open.id }],
+  });
+  context.check({
+    claim: 'C43',
+    id: 'openAfter',
+    expected: COMMIT_STATES,
+    observed: await disk.readStates('open'),
+  });
+}
+
+async function read(context: ScenarioContext, { broker, prepared, disk }: Cluster): Promise<void> {
+  const next = await awaitOutcome(runTransaction(prepared, createOrders(0, 'o-4'), 'commit'));
+  context.check({
+    claim: 'C43',
+    id: 'next',
+    expected: 'NONE',
+    observed: next,
+    refs: [{ kind: 'process', process: prepared.id }],
+  });
+  // commitTransaction returns before the marker is written.
+  await context.eventually(
+    async () => (await disk.readStates('prepared')).endsWith('CompleteCommit'),
+    'The last commit did not complete.',
+  );
+  const { records } = await consumeToEnd(context, TOPIC, 'read_committed', toBootstrap(broker));
+  context.check({
+    claim: 'C43',
+    id: 'committed',
+    expected: 'o-1 o-2 o-3 o-4',
+    observed: formatKeys(records),
+  });
+}
+
+function toBootstrap({ port }: LaunchedBroker): string {
+  return `127.0.0.1:${port}`;
+}
+
+/** Waits until the state log on disk contains exactly this sequence of states for an ID. */
+async function waitForStates(
+  context: ScenarioContext,
+  { disk }: Pick<Cluster, 'disk'>,
+  transactionalId: string,
+  states: string,
+): Promise<void> {
+  await context.eventually(
+    async () => (await disk.readStates(transactionalId)) === states,
+    `${transactionalId} did not reach the states ${states}.`,
+  );
+}
+
+async function setMaxMessageBytes(
+  context: ScenarioContext,
+  { port }: LaunchedBroker,
+  operation: keyof typeof OPERATIONS,
+): Promise<void> {
+  const value = operation === 'set' ? TOO_SMALL_FOR_MARKERS : null;
+  await sendRawRequest(context.lab.platform, {
+    api: IncrementalAlterConfigs,
+    version: 1,
+    body: {
+      resources: [
+        {
+          resourceType: TOPIC_RESOURCE,
+          resourceName: TOPIC,
+          configs: [{ name: 'max.message.bytes', configOperation: OPERATIONS[operation], value }],
+        },
+      ],
+      validateOnly: false,
+    },
+    port,
+    clientId: 'scenario-admin',
+  });
+}

@@ -1,0 +1,105 @@
+import type { LabProcess } from '../../../producers/lab-process.ts';
+import {
+  KAFKA_3_CLIENT,
+  KAFKA_4_TV1,
+  KAFKA_4_TV2,
+  type Scenario,
+  usesKip890,
+} from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import {
+  createOrders,
+  listDataBatches,
+  listStateRecords,
+  runTransaction,
+  toBatchRef,
+  waitForCompletion,
+} from '../transaction-helpers.ts';
+import { text } from './text.ts';
+
+const TRANSACTION_KEYS = ['o-1', 'o-2', 'o-3'];
+
+/**
+ * Claim C40: how the producer ID and epoch change within and across sessions. With KIP-890, each transaction has its
+ * own epoch.
+ */
+export const epochsOfASession: Scenario = {
+  id: 'epochs-of-a-session',
+  chapter: 'transactions',
+  claims: ['C40'],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1, KAFKA_3_CLIENT],
+  steps: ['session', 'again'],
+  question: ['same', 'rises'],
+  text,
+  run,
+};
+
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders');
+  const transactionalId = context.reserveTransactionalId('epochs');
+  context.textParams['id'] = transactionalId;
+  await context.askQuestion();
+  const process = await context.step('session', () => runSession(context, topic, transactionalId));
+  await context.step('again', () => reinitialize(context, process));
+}
+
+async function runSession(
+  context: ScenarioContext,
+  topic: string,
+  transactionalId: string,
+): Promise<LabProcess> {
+  const process = await context.startReadyProducer({ name: 'session', topic, transactionalId });
+  const { producerId = -1, producerEpoch = -1 } = process.reportedState ?? {};
+  for (const key of TRANSACTION_KEYS) {
+    await runTransaction(process, createOrders(0, key), 'commit');
+    await waitForCompletion(context, transactionalId, 'CompleteCommit');
+  }
+  const batches = listDataBatches(context, topic, 0);
+  const refs = batches.map((batch) => toBatchRef(topic, 0, batch));
+  const bumpsEpoch = usesKip890(context.variant);
+  context.setCorrectAnswer(bumpsEpoch ? 'rises' : 'same');
+  context.check({
+    claim: 'C40',
+    id: 'producerIds',
+    expected: TRANSACTION_KEYS.map(() => producerId).join(' '),
+    observed: batches.map((batch) => batch.producerId).join(' '),
+    refs,
+  });
+  const epochs = batches.map((batch) => batch.producerEpoch).join(' ');
+  context.check({
+    claim: 'C40',
+    id: 'epochs',
+    expected: TRANSACTION_KEYS.map((_, n) => producerEpoch + (bumpsEpoch ? n : 0)).join(' '),
+    observed: epochs,
+    refs,
+  });
+  // Sequence numbers restart at 0 with each epoch.
+  context.check({
+    claim: 'C40',
+    id: 'sequences',
+    expected: TRANSACTION_KEYS.map((_, n) => (bumpsEpoch ? 0 : n)).join(' '),
+    observed: batches.map((batch) => batch.baseSequence).join(' '),
+    refs,
+  });
+  Object.assign(context.textParams, { producerId, epochs });
+  if (bumpsEpoch) context.setConclusion('C40', { kind: 'doesNotHold' });
+  return process;
+}
+
+/**
+ * Initialises the same transactional ID again, and checks that the producer ID is kept and the epoch increases by one.
+ */
+async function reinitialize(context: ScenarioContext, previous: LabProcess): Promise<void> {
+  const { topic, transactionalId } = previous.settings;
+  await previous.command({ kind: 'close' });
+  const storedState = listStateRecords(context, transactionalId ?? '').at(-1)?.value;
+  const process = await context.startReadyProducer({ name: 'session', topic, transactionalId });
+  const { producerId = -1, producerEpoch = -1 } = process.reportedState ?? {};
+  context.check({
+    claim: 'C40',
+    id: 'afterRestart',
+    expected: `PID=${context.textParams['producerId']}, epoch=${(storedState?.producerEpoch ?? -2) + 1}`,
+    observed: `PID=${producerId}, epoch=${producerEpoch}`,
+    refs: [{ kind: 'process', process: process.id }],
+  });
+}

@@ -1,0 +1,65 @@
+import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
+
+const en = {
+  claims: {
+    C33: {
+      statement:
+        'The first record adds its partition to the transaction, changes the state to Ongoing and starts the timeout (1 minute by default).',
+      short: 'The first record adds its partition',
+      note: 'Before KIP-890, the client sends AddPartitionsToTxn. With transaction.version=2 (Kafka 4.0), Produce adds the partition implicitly.',
+    },
+  },
+  title: 'Adding partitions to a transaction',
+  intro:
+    'A transaction writes to two partitions. Its state is read from __transaction_state after each step.',
+  steps: {
+    begin: 'The producer calls beginTransaction().',
+    firstRecord: 'It sends the first record with Produce v{version}.',
+    secondPartition: 'It sends a record to a second partition.',
+    minute: 'Another producer starts with the default transaction.timeout.ms.',
+  },
+  checks: {
+    noTimer: 'State and start time (−1: not started)',
+    requests: 'Requests for the first record',
+    produceVersion: 'Produce version (12 and later add the partition)',
+    ongoing: 'State and partitions after the first record',
+    timer: 'Start time, no earlier than the first send() (Unix ms)',
+    union: 'State and partitions after the second record',
+    records: 'States in __transaction_state',
+    notRefreshed: 'Start time, unchanged by the second record (Unix ms)',
+    timeout: 'Default transaction timeout (ms)',
+  },
+} satisfies ScenarioText;
+
+const ko: typeof en = {
+  claims: {
+    C33: {
+      statement:
+        '첫 레코드를 보내면 파티션이 트랜잭션에 추가되고, 상태가 Ongoing이 되며, 타이머(기본 1분)가 시작됩니다.',
+      short: '첫 레코드가 파티션을 추가',
+      note: 'KIP-890 이전에는 클라이언트가 AddPartitionsToTxn을 보냅니다. transaction.version=2(Kafka 4.0)에서는 Produce가 파티션을 자동으로 추가합니다.',
+    },
+  },
+  title: '트랜잭션에 파티션 추가하기',
+  intro: '한 트랜잭션에서 파티션 2개에 쓰면서, 단계마다 __transaction_state를 확인합니다.',
+  steps: {
+    begin: 'beginTransaction()을 호출합니다.',
+    firstRecord: 'Produce v{version} 요청으로 첫 레코드를 보냅니다.',
+    secondPartition: '두 번째 파티션에 레코드를 보냅니다.',
+    minute: '기본 transaction.timeout.ms로 다른 프로듀서를 시작합니다.',
+  },
+  checks: {
+    noTimer: '상태와 시작 시각(−1은 시작 전)',
+    requests: '첫 레코드를 보낼 때의 요청',
+    produceVersion: 'Produce 버전(12부터 파티션 자동 추가)',
+    ongoing: '첫 레코드 후의 상태와 파티션',
+    timer: '시작 시각: 첫 send() 이후(Unix ms)',
+    union: '두 번째 레코드 후의 상태와 파티션',
+    records: '__transaction_state에 기록된 상태',
+    notRefreshed: '시작 시각: 두 번째 레코드 후에도 그대로(Unix ms)',
+    timeout: '기본 트랜잭션 타임아웃(ms)',
+  },
+};
+
+/** The scenario's text in each language. */
+export const text = { en, ko };

@@ -1,0 +1,61 @@
+import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
+
+const en = {
+  claims: {
+    C31: {
+      statement:
+        'initTransactions() stores the transactional.id and its producer ID in the transaction log and increases the epoch. Writes with an older epoch are rejected.',
+      short: 'initTransactions() increases the epoch',
+      note: 'The producer ID changes only after epoch 32766 or 7 days without use. Timeouts and fencing also increase the epoch, as does every transaction since KIP-890.',
+    },
+  },
+  title: 'Writing with an old epoch',
+  intro:
+    'Two producers initialise the same transactional.id, one after the other. The first then tries to write again.',
+  steps: {
+    first: 'The first producer calls initTransactions() and commits a transaction.',
+    second: 'A second instance calls initTransactions() and receives epoch {newEpoch}.',
+    late: 'The first producer sends a record with epoch {oldEpoch}. Its {answered} request is rejected.',
+  },
+  checks: {
+    written: 'Transaction state after initTransactions()',
+    bound: 'PID and epoch stored for the first producer',
+    firstEpoch: 'Epoch of a new transactional.id',
+    raised: 'PID and epoch stored for the second instance',
+    told: 'PID and epoch returned to the second instance',
+    refused: 'Error code returned for the old epoch',
+    thrown: 'Error from send()',
+    kept: 'Records in the log (unchanged)',
+  },
+} satisfies ScenarioText;
+
+const ko: typeof en = {
+  claims: {
+    C31: {
+      statement:
+        'initTransactions()는 transactional.id와 프로듀서 ID를 트랜잭션 로그에 기록하고 에포크를 올립니다. 이전 에포크의 쓰기는 거부됩니다.',
+      short: 'initTransactions()는 에포크를 올림',
+      note: '프로듀서 ID는 에포크가 32766을 넘거나 7일간 쓰지 않았을 때만 바뀝니다. 에포크는 타임아웃과 펜싱으로도 올라가며, KIP-890부터는 트랜잭션마다 올라갑니다.',
+    },
+  },
+  title: '이전 에포크로 쓰기',
+  intro: '프로듀서 2개가 같은 transactional.id로 차례로 초기화한 뒤, 첫 프로듀서가 다시 쓰기를 시도합니다.',
+  steps: {
+    first: '첫 프로듀서가 initTransactions()를 호출하고 트랜잭션을 커밋합니다.',
+    second: '같은 ID의 새 프로듀서가 initTransactions()를 호출합니다. 새 에포크는 {newEpoch}입니다.',
+    late: '첫 프로듀서가 이전 에포크({oldEpoch})로 보내자 {answered} 요청이 거부됩니다.',
+  },
+  checks: {
+    written: 'initTransactions() 후 트랜잭션 상태',
+    bound: '저장된 첫 프로듀서의 PID와 에포크',
+    firstEpoch: '새 transactional.id의 에포크',
+    raised: '저장된 새 프로듀서의 PID와 에포크',
+    told: '새 프로듀서가 받은 PID와 에포크',
+    refused: '이전 에포크에 반환된 오류 코드',
+    thrown: 'send()의 오류',
+    kept: '로그의 레코드(변화 없음)',
+  },
+};
+
+/** The scenario's text in each language. */
+export const text = { en, ko };

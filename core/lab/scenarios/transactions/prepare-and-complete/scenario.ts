@@ -1,0 +1,136 @@
+import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import type { LabProcess } from '../../../producers/lab-process.ts';
+import { formatValues } from '../../producer-helpers.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import {
+  createOrders,
+  findLastFrame,
+  formatStates,
+  getStatePartition,
+  listStateRecords,
+  runTransaction,
+  toFrameRefs,
+  waitForCompletion,
+} from '../transaction-helpers.ts';
+import { text } from './text.ts';
+
+const PARTITIONS = 2;
+
+/**
+ * Claims C35 and C37: on EndTxn, the coordinator stores a Prepare state, writes the markers and then stores a Complete
+ * state.
+ */
+export const prepareAndComplete: Scenario = {
+  id: 'prepare-and-complete',
+  chapter: 'transactions',
+  claims: ['C35', 'C37'],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1],
+  steps: ['open', 'commit', 'abort'],
+  text,
+  run,
+};
+
+type EndAction = 'commit' | 'abort';
+
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders', { partitions: PARTITIONS });
+  const transactionalId = context.reserveTransactionalId('prepare');
+  const process = await context.step('open', async () => {
+    const started = await context.startReadyProducer({ name: 'orders', topic, transactionalId });
+    await runTransaction(started, [...createOrders(0, 'o-1'), ...createOrders(1, 'o-2')], 'open');
+    context.textParams['id'] = transactionalId;
+    return started;
+  });
+  await context.step('commit', () => endTransaction(context, process, 'commit'));
+  await context.step('abort', async () => {
+    await runTransaction(process, [...createOrders(0, 'o-3'), ...createOrders(1, 'o-4')], 'open');
+    await endTransaction(context, process, 'abort');
+  });
+}
+
+async function endTransaction(
+  context: ScenarioContext,
+  process: LabProcess,
+  action: EndAction,
+): Promise<void> {
+  const transactionalId = process.settings.transactionalId ?? '';
+  const name = action === 'commit' ? 'Commit' : 'Abort';
+  const recordsBefore = listStateRecords(context, transactionalId).length;
+  const mark = context.mark();
+  await process.command({ kind: action });
+  await waitForCompletion(context, transactionalId, `Complete${name}`);
+  const records = listStateRecords(context, transactionalId).slice(recordsBefore);
+  const [prepare, complete] = records;
+  const refs = [{ kind: 'transaction', transactionalId }] as const;
+  const endTxnFrame = findLastFrame(context, mark, { process, api: 'EndTxn' });
+  const check = (claim: ClaimId, id: string, expected: string, observed: string): void => {
+    context.check({ claim, id: `${id}${name}`, expected, observed, refs });
+  };
+  check('C35', 'prepare', `Prepare${name}`, formatStates(records.slice(0, 1)));
+  const { topic } = process.settings;
+  const touched = Array.from({ length: PARTITIONS }, (_, partition) => `${topic}-${partition}`);
+  check('C35', 'partitions', touched.join(' '), prepare?.value?.partitions.join(' ') ?? 'null');
+  context.check({
+    claim: 'C35',
+    id: `answered${name}`,
+    expected: `Prepare${name} → EndTxnResponse`,
+    observed: isStoredBeforeResponse(context, mark, process, `Prepare${name}`)
+      ? `Prepare${name} → EndTxnResponse`
+      : `EndTxnResponse → Prepare${name}`,
+    refs: toFrameRefs(endTxnFrame),
+  });
+  check('C37', 'complete', `Complete${name}`, formatStates(records.slice(1)));
+  check('C37', 'left', '[]', complete?.value ? formatValues(complete.value.partitions) : 'null');
+  const markers = Array.from({ length: PARTITIONS }, () => action.toUpperCase()).join(' ');
+  check(
+    'C37',
+    'order',
+    `Prepare${name} ${markers} Complete${name}`,
+    formatWriteOrder(context, mark, process),
+  );
+}
+
+/** Formats the process's state changes and markers after `mark`, in the order in which they were written. */
+function formatWriteOrder(context: ScenarioContext, mark: number, { settings }: LabProcess): string {
+  return context
+    .events(mark)
+    .flatMap((event) => {
+      if (event.type === 'txn.stateChanged' && event.data.transactionalId === settings.transactionalId) {
+        return [event.data.to];
+      }
+      const isMarker = event.type === 'log.appended' && event.data.marker !== '';
+      return isMarker && event.data.topic === settings.topic ? [event.data.marker] : [];
+    })
+    .join(' ');
+}
+
+/** Returns true if the state was appended to the log before the EndTxn response was sent. */
+function isStoredBeforeResponse(
+  context: ScenarioContext,
+  mark: number,
+  { clientId, settings }: LabProcess,
+  state: string,
+): boolean {
+  const partition = getStatePartition(context, settings.transactionalId ?? '');
+  const events = context.events(mark);
+  const written = events.find(
+    (event) =>
+      event.type === 'log.appended' &&
+      event.data.topic === TRANSACTION_STATE &&
+      event.data.partition === partition,
+  );
+  const decided = events.find(
+    (event) =>
+      event.type === 'txn.stateChanged' &&
+      event.data.transactionalId === settings.transactionalId &&
+      event.data.to === state,
+  );
+  const responded = events.find(
+    (event) =>
+      event.type === 'frame.exchanged' && event.data.clientId === clientId && event.data.api === 'EndTxn',
+  );
+  const seq = responded?.seq ?? -1;
+  return (written?.seq ?? seq) < seq && (decided?.seq ?? seq) < seq;
+}

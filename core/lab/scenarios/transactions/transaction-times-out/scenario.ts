@@ -1,0 +1,129 @@
+import type { LabProcess } from '../../../producers/lab-process.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { consumeToEnd, formatKeys } from '../consume-to-end.ts';
+import {
+  awaitOutcome,
+  createOrders,
+  findErrorCode,
+  findLastFrame,
+  formatMarkers,
+  formatResponseCode,
+  formatStates,
+  listDataBatches,
+  listMarkers,
+  listStateRecords,
+  runTransaction,
+  toBatchRef,
+  toFrameRefs,
+} from '../transaction-helpers.ts';
+import { text } from './text.ts';
+
+const TIMEOUT_MS = 2_000;
+
+/** Claim C34: the coordinator aborts a transaction that exceeds its timeout. */
+export const transactionTimesOut: Scenario = {
+  id: 'transaction-times-out',
+  chapter: 'transactions',
+  claims: ['C34'],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1],
+  steps: ['open', 'wait', 'afterwards'],
+  question: ['aborted', 'committed', 'stays'],
+  text,
+  run,
+};
+
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = context.createTopic('orders');
+  const transactionalId = context.reserveTransactionalId('times-out');
+  await context.askQuestion();
+  const process = await context.step('open', async () => {
+    const started = await context.startReadyProducer({
+      name: 'idle',
+      topic,
+      transactionalId,
+      transactionTimeoutMs: TIMEOUT_MS,
+    });
+    await runTransaction(started, createOrders(0, 'o-1', 'o-2'), 'open');
+    Object.assign(context.textParams, { id: transactionalId, timeoutMs: TIMEOUT_MS });
+    return started;
+  });
+  await context.step('wait', () => waitForTimeout(context, process, transactionalId));
+  await context.step('afterwards', () => continueAfterTimeout(context, process));
+}
+
+/**
+ * Waits for the coordinator's periodic timeout check. Advancing the lab's clock would also time out the user's transactions, and
+ * forcing the abort would prove nothing.
+ */
+async function waitForTimeout(
+  context: ScenarioContext,
+  process: LabProcess,
+  transactionalId: string,
+): Promise<void> {
+  const { topic } = process.settings;
+  const data = listDataBatches(context, topic, 0).at(-1);
+  const marker = await context.eventually(
+    () => listMarkers(context, topic, 0)[0],
+    'The coordinator did not end the transaction.',
+  );
+  context.setCorrectAnswer('aborted');
+  const last = data?.lastOffset ?? -1;
+  context.check({
+    claim: 'C34',
+    id: 'marker',
+    expected: `ABORT@${last + 1}`,
+    observed: formatMarkers(listMarkers(context, topic, 0)),
+    refs: [toBatchRef(topic, 0, marker.batch)],
+  });
+  context.check({
+    claim: 'C34',
+    id: 'epoch',
+    expected: String((data?.producerEpoch ?? -2) + 1),
+    observed: String(marker.batch.producerEpoch),
+    refs: [toBatchRef(topic, 0, marker.batch)],
+  });
+  await context.eventually(
+    () => formatStates(listStateRecords(context, transactionalId)).endsWith('CompleteAbort'),
+    'The abort did not complete.',
+  );
+  context.check({
+    claim: 'C34',
+    id: 'states',
+    expected: 'Empty Ongoing PrepareAbort CompleteAbort',
+    observed: formatStates(listStateRecords(context, transactionalId)),
+    refs: [{ kind: 'transaction', transactionalId }],
+  });
+  const { records } = await consumeToEnd(context, topic, 'read_committed');
+  context.check({ claim: 'C34', id: 'delivered', expected: '[]', observed: formatKeys(records) });
+}
+
+/**
+ * Aborts after the timeout. Before KIP-890 the producer is fenced; with KIP-890 it receives the new epoch and can
+ * continue.
+ */
+async function continueAfterTimeout(context: ScenarioContext, process: LabProcess): Promise<void> {
+  const mark = context.mark();
+  const isTv2 = context.variant.transactionVersion === 2;
+  const abortResult = await awaitOutcome(process.command({ kind: 'abort' }));
+  const frame = findLastFrame(context, mark, { process, api: 'EndTxn' });
+  context.check({
+    claim: 'C34',
+    id: 'endTxn',
+    expected: formatResponseCode(isTv2 ? 0 : 90),
+    observed: formatResponseCode(findErrorCode(frame)),
+    refs: toFrameRefs(frame, 'response'),
+  });
+  const next =
+    abortResult === 'NONE'
+      ? await awaitOutcome(runTransaction(process, createOrders(0, 'o-3'), 'commit'))
+      : abortResult;
+  context.check({
+    claim: 'C34',
+    id: 'next',
+    expected: isTv2 ? 'NONE' : 'PRODUCER_FENCED',
+    observed: next,
+    ok: isTv2 ? next === 'NONE' : next === 'PRODUCER_FENCED' && process.state === 'fenced',
+    refs: [{ kind: 'process', process: process.id }],
+  });
+}
