@@ -62,7 +62,7 @@ test('shows an error dialog for an invalid data directory and leaves it unchange
   fs.writeFileSync(desktop.path('data', 'letter.txt'), 'dear all');
   const { status, output } = await desktop.run({ before: ['-r', DIALOGS] });
   expect(output).toMatch(
-    /^dialog Fencepost could not start: .+ Use an empty directory, or one that Kafka wrote\.$/m,
+    /^dialog Fencepost could not start: .+ Use an empty directory or an existing Kafka log directory\.$/m,
   );
   expect(status).toBe(1);
   expect(fs.readdirSync(desktop.path('data'))).toEqual(['letter.txt']);
@@ -162,7 +162,7 @@ test('handles a data directory or port that is already in use', { tag: '@long' }
       data: desktop.path('data'),
     });
     expect(output).toMatch(
-      /^dialog Fencepost could not start: .+data is in use by process \d+\. Stop it, or use another directory\.$/m,
+      /^dialog Fencepost could not start: .+data is in use by process \d+\. Stop that process or use another directory\.$/m,
     );
     expect(status).toBe(1);
   });

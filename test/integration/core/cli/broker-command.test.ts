@@ -88,9 +88,11 @@ describe('fencepost broker', () => {
         expect(output.out).toBe('');
         expect(output.err).toMatch(/^broker: [^\n]+\n$/);
       }
-      expect(failed[0]?.output.err).toMatch(/in use by process [0-9]+; stop it, or choose another --data/);
-      expect(failed[1]?.output.err).toContain(`port ${port} is in use`);
-      expect(failed[2]?.output.err).toContain('choose an empty --data directory');
+      expect(failed[0]?.output.err).toMatch(
+        /in use by process [0-9]+\. Stop that process or use another directory/,
+      );
+      expect(failed[1]?.output.err).toContain(`Port ${port} is already in use`);
+      expect(failed[2]?.output.err).toContain('Use an empty directory');
       expect(fs.existsSync(other)).toBe(false);
       expect(fs.readdirSync(unrelated)).toEqual(['thesis.txt']);
       requireFeature(context, 'signals');

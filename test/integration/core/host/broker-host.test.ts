@@ -46,7 +46,7 @@ describe('BrokerHost', () => {
       const { port } = taken.address() as { readonly port: number };
       try {
         await expect(host.createDirectory().start({ port, transactionVersion: 2 })).rejects.toThrow(
-          `The broker process did not start: broker: port ${port} is in use`,
+          `The broker process did not start: broker: Port ${port} is already in use`,
         );
       } finally {
         taken.close();

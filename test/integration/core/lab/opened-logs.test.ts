@@ -362,8 +362,7 @@ describe('opening a single file', () => {
     await expect(client.call('opened.open', { path: `${data}/invoices.txt` })).rejects.toMatchObject({
       failure: {
         code: 'NOT_A_LOG',
-        message: expect.stringContaining('invoices.txt is not a Kafka log file'),
-        hint: expect.stringContaining('Expected 20 digits and .log'),
+        message: expect.stringMatching(/is not a Kafka log file\. Expected a 20-digit offset/),
       },
     });
     await expect(client.call('opened.open', { path: 'orders-0' })).rejects.toMatchObject({

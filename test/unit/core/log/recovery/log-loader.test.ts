@@ -169,7 +169,7 @@ describe('recovery after an unclean shutdown', () => {
     writeFileSync(log(9), bytes);
     crash();
     await expect(withOpenedLog(() => undefined)).rejects.toThrow(
-      /ends at offset 3, before its segment\. Kafka also fails to start, with: Split operation is only permitted/,
+      /ends at offset 3, below the segment's base offset\. Kafka also fails to start: Split operation is only permitted/,
     );
     expect(readFileSync(log(9))).toEqual(bytes);
   });
