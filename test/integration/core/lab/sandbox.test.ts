@@ -32,10 +32,18 @@ describe('a sandbox producer', () => {
     await client.call('producers.begin', { process: 'A' });
     await client.call('producers.send', { process: 'A', count: 1 });
     const aborted = await client.call('producers.abort', { process: 'A' });
-    expect(aborted.output.map((line) => line.text)).toEqual(
+    expect(aborted.output).toEqual(
       expect.arrayContaining([
-        expect.stringMatching(/^txn 1 committed/),
-        expect.stringMatching(/^txn 2 aborted/),
+        expect.objectContaining({
+          text: expect.stringMatching(/^txn 1 committed/),
+          tone: 'good',
+          frame: expect.any(Number),
+        }),
+        expect.objectContaining({
+          text: expect.stringMatching(/^txn 2 aborted/),
+          tone: 'normal',
+          frame: expect.any(Number),
+        }),
       ]),
     );
   });
@@ -44,7 +52,7 @@ describe('a sandbox producer', () => {
     const paused = await client.call('producers.pause', { process: 'A' });
     expect(paused).toMatchObject({ state: 'frozen', can: ['resume', 'kill', 'startSecondInstance'] });
     await expect(client.call('producers.begin', { process: 'A' })).rejects.toMatchObject({
-      failure: { code: 'NOT_NOW', hint: 'Resume A first.' },
+      failure: { code: 'NOT_NOW', hint: 'Resume the producer first.' },
     });
     expect(await client.call('producers.resume', { process: 'A' })).toMatchObject({ state: 'running' });
     const dead = await client.call('producers.kill', { process: 'A' });
@@ -107,7 +115,10 @@ describe('a sandbox producer', () => {
     expect(secondInstance.settings.transactionalId).toBe('twins');
     await waitForProcess(client, secondInstance.id, (view) => view.state === 'running');
     await expect(client.call('producers.send', { process: id, count: 1 })).rejects.toMatchObject({
-      failure: { exception: expect.stringMatching(/ProducerFenced|InvalidProducerEpoch/) },
+      failure: {
+        exception: expect.stringMatching(/ProducerFenced|InvalidProducerEpoch/),
+        says: { hint: { key: expect.stringMatching(/^kafka\.(PRODUCER_FENCED|INVALID_PRODUCER_EPOCH)\./) } },
+      },
     });
   });
 });
