@@ -36,7 +36,7 @@ test('the config doctor checks a consumer config and keeps both inputs when swit
   ).toBeVisible();
   await properties.fill('bootstrap.servers=localhost:9092\ngroup.id=g\n');
   await expect(page.getByText('kafka-clients 4.3.1 starts with these settings')).toBeVisible();
-  await expect(page.getByText('Every 5000 ms poll() commits')).toBeVisible();
+  await expect(page.getByText('Every 5000 ms, poll() commits')).toBeVisible();
 
   await page.getByRole('radio', { name: 'Producer' }).click();
   await expect(page.getByRole('textbox', { name: 'producer.properties' })).toHaveValue(/acks=1/);

@@ -163,7 +163,7 @@
   }
   .filter {
     position: relative;
-    width: 236px;
+    width: 220px;
     height: 24px;
   }
   /* Float the error so that the header's height does not change during typing. */
