@@ -195,7 +195,7 @@ export class ProducerWorker {
     this.#requireProducer().beginTransaction();
     this.#transactionNumber++;
     this.#sentInTransaction = 0;
-    this.#print(`txn ${this.#transactionNumber} begin (local, no frame)`);
+    this.#print(`txn ${this.#transactionNumber} begin (local, no request)`);
   }
 
   async #send(records: readonly PlannedRecord[], acknowledged: AcknowledgedRecord[]): Promise<void> {

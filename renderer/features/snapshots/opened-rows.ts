@@ -51,9 +51,9 @@ function toSourceRow(
   const state: OpenedRow['state'] = !view.exists
     ? { glyph: 'notRun', label: text.t('snapshots.state.gone') }
     : corruption !== undefined
-      ? { glyph: 'fails', label: text.t('snapshots.state.damaged', { byte: corruption.position }) }
+      ? { glyph: 'fails', label: text.t('snapshots.state.corrupt', { byte: corruption.position }) }
       : hasCorruptFile
-        ? { glyph: 'fails', label: text.t('snapshots.state.damagedFile') }
+        ? { glyph: 'fails', label: text.t('snapshots.state.corruptFile') }
         : { glyph: 'holds', label: text.t('snapshots.state.whole') };
   return {
     id: view.id,
