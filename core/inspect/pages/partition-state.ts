@@ -6,10 +6,9 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { Task, YieldingTask } from '#core/base/task.ts';
 import { findProducerSnapshotOffsets, LEADER_EPOCH_FILE, segmentFileName } from '#core/format/file-names.ts';
+import { TransactionTracker } from '#core/format/transaction-tracker.ts';
 import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
 import type { CorruptionView, SourcePartitionView } from '#core/lab-api/views/log-source-views.ts';
-import { DecodeError } from '#core/protocol/byte-reader.ts';
-import { readMarker } from '#core/protocol/records/control-record.ts';
 import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';
 import { tryListDirectory } from '../auxiliary/auxiliary-file.ts';
 import { openSegmentFile, tryReadText } from '../read/file-access.ts';
@@ -19,7 +18,6 @@ import { SegmentScanner, SMALL_CHUNK_SIZE } from '../scan/segment-scanner.ts';
 import { tryReadProducerSnapshot } from '../summary/auxiliary-state.ts';
 import { findLogPosition, findSegmentPosition } from './index-lookup.ts';
 import type { ListedPartition } from './listing.ts';
-import type { WalkedBatch } from './walk-batches.ts';
 import { walkBatches } from './walk-batches.ts';
 
 const TEXT_SIZE_MAX = 1 << 20;
@@ -180,16 +178,19 @@ async function findOpenTransactions(
   files: PartitionFiles,
   { logEndOffset, control }: { readonly logEndOffset: number; readonly control: YieldingTask },
 ): Promise<readonly OpenTransaction[]> {
-  const open = new Map<number, OpenTransaction>();
+  const tracker = new TransactionTracker();
   const start = loadLatestProducerSnapshot(disk, files, logEndOffset);
-  for (const producer of start.producers) open.set(producer.producerId, producer);
+  for (const producer of start.producers) tracker.restore(producer);
   const from = findLogPosition(disk, files, start.offset);
   if (from !== undefined && start.offset < logEndOffset) {
-    for await (const walked of walkBatches(disk, files, { from, depth: 'headers', control })) {
-      if (walked.scanner.head.baseOffset >= start.offset) updateOpenTransactions(walked, open);
+    for await (const { scanner } of walkBatches(disk, files, { from, depth: 'headers', control })) {
+      const { head } = scanner;
+      if (head.baseOffset >= start.offset) tracker.add(head, head.count, scanner.tryReadMarker());
     }
   }
-  return [...open.values()].sort((a, b) => a.firstOffset - b.firstOffset);
+  return [...tracker.open.values()]
+    .map(({ producerId, epoch, firstOffset }) => ({ producerId, epoch, firstOffset, process: null }))
+    .sort((a, b) => a.firstOffset - b.firstOffset);
 }
 
 function loadLatestProducerSnapshot(
@@ -216,23 +217,6 @@ function loadLatestProducerSnapshot(
     return { offset, producers: open };
   }
   return { offset: first, producers: [] };
-}
-
-function updateOpenTransactions({ scanner }: WalkedBatch, open: Map<number, OpenTransaction>): void {
-  const { head } = scanner;
-  if (!head.isTransactional || head.producerId < 0 || head.count === 0) return;
-  if (!head.isControl) {
-    if (open.has(head.producerId)) return;
-    const { producerId, producerEpoch: epoch, baseOffset: firstOffset } = head;
-    open.set(producerId, { producerId, epoch, firstOffset, process: null });
-    return;
-  }
-  try {
-    if (readMarker(scanner.batch()) !== undefined) open.delete(head.producerId);
-  } catch (error) {
-    // A malformed marker leaves its transaction open. The offset summary reports it.
-    if (!(error instanceof DecodeError)) throw error;
-  }
 }
 
 /** Returns the latest leader epoch in the partition's checkpoint, or −1 if there is none. */

@@ -6,8 +6,6 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { Task, YieldingTask } from '#core/base/task.ts';
 import type { BatchView, PartitionView } from '#core/lab-api/views/lab-views.ts';
-import { DecodeError } from '#core/protocol/byte-reader.ts';
-import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
 import {
   type RecordSliceRequest,
@@ -16,12 +14,11 @@ import {
   type ShownRecords,
 } from '../record-views.ts';
 import { LOADABLE_BATCH_SIZE_MAX } from '../scan/batch-verifier.ts';
-import type { SegmentScanner } from '../scan/segment-scanner.ts';
 import { readAbortedRanges } from '../summary/auxiliary-state.ts';
+import { BatchViewBuilder } from './batch-view-builder.ts';
 import { findLogPosition } from './index-lookup.ts';
 import { loadBatch } from './load-batch.ts';
 import { countPageRows, PageBuffer } from './page-buffer.ts';
-import { TransactionTracker } from './transaction-tracker.ts';
 import { flagUnindexedAborts } from './unindexed-aborts.ts';
 import { type WalkedBatch, walkBatches } from './walk-batches.ts';
 
@@ -91,7 +88,7 @@ async function readRange(
   const from = findLogPosition(disk, files, Math.max(logStartOffset, fromOffset - LOOK_AROUND_OFFSETS));
   if (from === undefined) return [];
   const isFromStart = from.position === 0 && from.segment === files.segments[0]?.baseOffset;
-  const tracker = new TransactionTracker(isFromStart);
+  const builder = new BatchViewBuilder(isFromStart);
   /** Segment base offset by ABORT marker offset. */
   const markers = new Map<number, number>();
   const page = new PageBuffer({ sizeMax, isDown, unit });
@@ -102,14 +99,14 @@ async function readRange(
     const isFull = page.isFull || head.baseOffset > untilOffset;
     if (isFull) {
       lookAheadBytes += head.size;
-      if (lookAheadBytes > LOOK_AROUND_BYTES || !tracker.hasUndecided) {
+      if (lookAheadBytes > LOOK_AROUND_BYTES || !builder.hasUndecided) {
         isAtEnd = false;
         break;
       }
     }
     const isShown = !isFull && head.lastOffset >= fromOffset;
-    const marker = head.isControl ? tryReadMarker(current.scanner) : undefined;
-    const batch = tracker.add(head, { marker, segment: current.segment, isShown });
+    const marker = current.scanner.tryReadMarker();
+    const batch = builder.add(head, { marker, segment: current.segment, isShown });
     if (batch.verdict === 'marker-abort') markers.set(head.baseOffset, current.segment);
     if (!isShown) continue;
     if (unit === 'records') {
@@ -125,21 +122,11 @@ async function readRange(
     page.add(batch);
   }
   // If the scan reached the log end, transactions without a marker are open. Otherwise look them up.
-  if (!isAtEnd && tracker.hasUndecided) {
-    tracker.decideRemaining(await partition.openTransactions(), () => readAbortedRanges(disk, files));
+  if (!isAtEnd && builder.hasUndecided) {
+    builder.decideRemaining(await partition.openTransactions(), () => readAbortedRanges(disk, files));
   }
   await flagUnindexedAborts({ disk, files }, { batches: page.batches, markers }, control);
   return page.batches;
-}
-
-function tryReadMarker(scanner: SegmentScanner): Marker | undefined {
-  try {
-    return readMarker(scanner.batch());
-  } catch (error) {
-    // Show a malformed marker as a plain control batch. The hex view shows the error.
-    if (!(error instanceof DecodeError)) throw error;
-    return undefined;
-  }
 }
 
 async function readPageRecords(

@@ -1,7 +1,7 @@
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { LENGTH, MAGIC } from '#core/protocol/records/batch-layout.ts';
 import { SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
-import { crc32, crc32c } from '#core/protocol/records/checksum.ts';
+import { crc32, crc32c, formatChecksum } from '#core/protocol/records/checksum.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
 import type { ByteWindow } from './byte-window.ts';
 import type { SegmentCorruption } from './corruption.ts';
@@ -10,18 +10,14 @@ import type { MutableBatchHeader } from './mutable-batch-header.ts';
 const MAGIC_MAX = 2;
 /** Minimum value of the length field, by magic. */
 const LENGTH_MIN = [14, 22, BATCH_HEADER_SIZE - BATCH_LOG_OVERHEAD] as const;
-/** Positions of the CRC and of the first byte that it covers, in v2 and in the legacy formats. */
-const CRC = { at: 17, from: 21 } as const;
-const LEGACY_CRC = { at: 12, from: 16 } as const;
+/** The CRC's position, first covered byte and algorithm, in v2 and in the legacy formats. */
+const CRC = { at: 17, from: 21, compute: crc32c } as const;
+const LEGACY_CRC = { at: 12, from: 16, compute: crc32 } as const;
 const CHUNK_SIZE = 1 << 20;
 /** The CRC of a larger batch is computed one chunk per call, without loading the whole batch. */
 const SINGLE_STEP_SIZE_MAX = 1 << 22;
 /** Larger batches are never loaded into memory in full. */
 export const LOADABLE_BATCH_SIZE_MAX = 1 << 25;
-
-function formatHex(value: number): string {
-  return `0x${value.toString(16).padStart(8, '0')}`;
-}
 
 function isZero(bytes: Buffer, start: number, length: number): boolean {
   for (let i = start; i < start + length; i++) if (bytes[i] !== 0) return false;
@@ -120,7 +116,8 @@ export class BatchVerifier {
    */
   checkContents(): boolean | undefined {
     const { size, magic } = this.#head;
-    return magic === MAGIC_MAX && size > SINGLE_STEP_SIZE_MAX
+    // A legacy message has to be loaded anyway, to read its offsets.
+    return size > (magic === MAGIC_MAX ? SINGLE_STEP_SIZE_MAX : LOADABLE_BATCH_SIZE_MAX)
       ? this.#checkNextChunk()
       : this.#checkInOneStep();
   }
@@ -135,33 +132,39 @@ export class BatchVerifier {
   }
 
   #checkNextChunk(): boolean | undefined {
-    const { position, size } = this.#head;
-    if (!this.isChecking(position)) this.#partialCrc = { position, next: position + CRC.from, crc: 0 };
+    const { position, size, magic } = this.#head;
+    const { at, from, compute } = magic === MAGIC_MAX ? CRC : LEGACY_CRC;
+    if (!this.isChecking(position)) this.#partialCrc = { position, next: position + from, crc: 0 };
     const partial = this.#partialCrc;
     const end = Math.min(position + size, partial.next + CHUNK_SIZE);
-    for (const chunk of this.#readChunks(partial.next, end)) partial.crc = crc32c(chunk, partial.crc);
+    for (const chunk of this.#readChunks(partial.next, end)) partial.crc = compute(chunk, partial.crc);
     partial.next = end;
     if (end < position + size) return undefined;
     this.#partialCrc = { position: -1, next: 0, crc: 0 };
     const start = this.#window.ensureBuffered(position, BATCH_HEADER_SIZE);
     if (start < 0)
       return this.#fail('cut', position, position, `a batch of ${size} bytes`, 'the end of the file');
-    const stored = this.#window.bytes.readUInt32BE(start + CRC.at);
-    return this.#compareChecksum(stored, partial.crc >>> 0) && this.#checkCounts();
+    const stored = this.#window.bytes.readUInt32BE(start + at);
+    if (!this.#compareChecksum(stored, partial.crc)) return false;
+    if (magic === MAGIC_MAX) return this.#checkCounts();
+    return this.#fail(
+      'too-large',
+      position,
+      position,
+      'messages that can be read',
+      `a batch of ${size} bytes is not unfolded`,
+    );
   }
 
   #checkInOneStep(): boolean {
     const { position, size, magic } = this.#head;
-    const { at, from } = magic === MAGIC_MAX ? CRC : LEGACY_CRC;
-    const start = this.#window.ensureBuffered(position, Math.min(size, LOADABLE_BATCH_SIZE_MAX));
+    const { at, from, compute } = magic === MAGIC_MAX ? CRC : LEGACY_CRC;
+    const start = this.#window.ensureBuffered(position, size);
     if (start < 0)
       return this.#fail('cut', position, position, `a batch of ${size} bytes`, 'the end of the file');
     const { bytes } = this.#window;
     const stored = bytes.readUInt32BE(start + at);
-    const computed =
-      size <= LOADABLE_BATCH_SIZE_MAX
-        ? computeChecksum(bytes.subarray(start + from, start + size), magic)
-        : this.#computeChunkedChecksum(position + from, position + size);
+    const computed = compute(bytes.subarray(start + from, start + size));
     if (!this.#compareChecksum(stored, computed)) return false;
     return magic === MAGIC_MAX ? this.#checkCounts() : this.#readLegacyHeader(start);
   }
@@ -170,7 +173,7 @@ export class BatchVerifier {
     if (stored === computed) return true;
     const { position, magic } = this.#head;
     const { at } = magic === MAGIC_MAX ? CRC : LEGACY_CRC;
-    const found = `${formatHex(stored)} in the header, ${formatHex(computed)} from the contents`;
+    const found = `${formatChecksum(stored)} in the header, ${formatChecksum(computed)} from the contents`;
     return this.#fail('crc', position, position + at, 'a checksum that matches', found);
   }
 
@@ -202,12 +205,6 @@ export class BatchVerifier {
     }
   }
 
-  #computeChunkedChecksum(from: number, end: number): number {
-    let crc = 0;
-    for (const chunk of this.#readChunks(from, end)) crc = crc32c(chunk, crc);
-    return crc >>> 0;
-  }
-
   /** Yields a byte range in chunks, stopping at the end of the file. Each is valid until the next is read. */
   *#readChunks(from: number, end: number): Generator<Buffer> {
     for (let position = from; position < end; position += CHUNK_SIZE) {
@@ -228,8 +225,4 @@ export class BatchVerifier {
     this.corruption = { kind, position, at, expected, found };
     return false;
   }
-}
-
-function computeChecksum(bytes: Buffer, magic: number): number {
-  return (magic === MAGIC_MAX ? crc32c(bytes) : crc32(bytes)) >>> 0;
 }

@@ -19,6 +19,7 @@ import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { LENGTH, MAGIC } from '#core/protocol/records/batch-layout.ts';
 import { canReadSync, openRecords, openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import { SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
+import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_HEADER_SIZE, RecordBatch, readLong } from '#core/protocol/records/record-batch.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
@@ -119,14 +120,6 @@ export class SegmentScanner {
   get readBytes(): number {
     return this.#window.readBytes + this.#tailBytes;
   }
-  /** The read buffer. Accessing `start` may replace it. */
-  get bytes(): Buffer {
-    return this.#window.bytes;
-  }
-  /** Loads the whole current batch and returns its index in `bytes`. */
-  get start(): number {
-    return this.#window.ensureBuffered(this.head.position, this.head.size);
-  }
 
   next(): ScanStep {
     try {
@@ -184,9 +177,8 @@ export class SegmentScanner {
   batch(): RecordBatch {
     const { size } = this.head;
     if (size > LOADABLE_BATCH_SIZE_MAX) throw new BatchTooLargeError(size);
-    const { start } = this;
-    if (start < 0) throw new DecodeError(`a batch of ${size} bytes is cut`, 0);
-    return new RecordBatch(this.bytes, start);
+    const start = this.#load();
+    return new RecordBatch(this.#window.bytes, start);
   }
 
   /**
@@ -200,7 +192,35 @@ export class SegmentScanner {
 
   /** Returns the current legacy message. */
   message(): LegacyMessage {
-    return new LegacyMessage(this.bytes, this.start);
+    return new LegacyMessage(this.loadBytes(), 0);
+  }
+
+  /**
+   * Loads the current batch regardless of its size. The bytes are valid until the next step.
+   * @throws {DecodeError} If the file has been truncated.
+   */
+  loadBytes(): Buffer {
+    const start = this.#load();
+    return this.#window.bytes.subarray(start, start + this.head.size);
+  }
+
+  /** Buffers the current batch and returns its index in the window, whose buffer may have been replaced. */
+  #load(): number {
+    const { position, size } = this.head;
+    const start = this.#window.ensureBuffered(position, size);
+    if (start < 0) throw new DecodeError(`a batch of ${size} bytes is cut`, 0);
+    return start;
+  }
+
+  /** Returns the current batch's marker, or undefined if it has none or it is malformed. */
+  tryReadMarker(): Marker | undefined {
+    if (!this.head.isControl || this.head.count === 0) return undefined;
+    try {
+      return readMarker(this.batch());
+    } catch (error) {
+      if (!(error instanceof DecodeError)) throw error;
+      return undefined;
+    }
   }
 
   /**
@@ -235,8 +255,7 @@ export class SegmentScanner {
     this.resumed = null;
     // If only the contents are corrupt, the length field may still lead to the next batch. Otherwise search byte by
     // byte.
-    const isSizeKnown =
-      corruption.kind === 'crc' || corruption.kind === 'records' || corruption.kind === 'magic';
+    const isSizeKnown = ['crc', 'records', 'magic', 'too-large'].includes(corruption.kind);
     const next = corruption.position + (isSizeKnown ? this.#readDeclaredSize(corruption.position) : 0);
     const isNextValid = next > corruption.position && (next === this.#end || this.#isValidBatchAt(next));
     if (isNextValid === true) {

@@ -1,20 +1,11 @@
 import type { Mutable } from '#core/base/mutable.ts';
+import { type ScannedTransaction, TransactionTracker } from '#core/format/transaction-tracker.ts';
 import type { OffsetCounts, OffsetGap, OffsetGapCause } from '#core/lab-api/views/log-source-views.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
 import { GapList } from './gap-list.ts';
 
 /** Maximum number of gaps held per producer ID while waiting for its marker. */
 const PENDING_MAX = 1000;
-
-/** A transaction whose marker has not been read yet. */
-export interface UnresolvedTransaction {
-  readonly producerId: number;
-  readonly producerEpoch: number;
-  readonly firstOffset: number;
-  lastTimestampMs: number;
-  /** Number of records at or above the log start offset. */
-  records: number;
-}
 
 interface PendingGaps {
   readonly holes: OffsetGap[];
@@ -70,8 +61,9 @@ export class OffsetCounter {
   readonly #counts: Mutable<OffsetCounts> = { ...ZERO_COUNTS };
   readonly #gaps = new GapList();
   readonly #pending = new Map<number, PendingGaps>();
-  /** Open transactions by producer ID, ordered by first offset. */
-  readonly open = new Map<number, UnresolvedTransaction>();
+  readonly transactions = new TransactionTracker();
+  /** Timestamp of the latest batch of each open transaction, by producer ID. */
+  readonly lastTimestampsMs = new Map<number, number>();
 
   /** Offsets below `logStart` are counted only by `addDeleted`. */
   constructor(logStart: number) {
@@ -96,27 +88,8 @@ export class OffsetCounter {
 
   /** Counts a batch's data records. `count` must exclude records below the log start offset. */
   records(head: MutableBatchHeader, count: number): void {
-    if (!head.isTransactional || head.producerId < 0) {
-      this.#counts.plain += count;
-      return;
-    }
-    const open = this.#getOrOpenTransaction(head);
-    open.records += count;
-    open.lastTimestampMs = head.maxTimestamp;
-  }
-
-  #getOrOpenTransaction(head: MutableBatchHeader): UnresolvedTransaction {
-    const existing = this.open.get(head.producerId);
-    if (existing !== undefined) return existing;
-    const opened = {
-      producerId: head.producerId,
-      producerEpoch: head.producerEpoch,
-      firstOffset: head.baseOffset,
-      lastTimestampMs: head.maxTimestamp,
-      records: 0,
-    };
-    this.open.set(head.producerId, opened);
-    return opened;
+    if (this.transactions.add(head, count) === undefined) this.#counts.plain += count;
+    else this.lastTimestampsMs.set(head.producerId, head.maxTimestamp);
   }
 
   /** Counts an inclusive range of offsets that compaction removed from a data batch. */
@@ -135,23 +108,20 @@ export class OffsetCounter {
     else this.#gaps.omittedCount++;
   }
 
-  /** Counts a marker and resolves its transaction. Returns true if the producer had an open transaction. */
-  addMarker(head: MutableBatchHeader, type: 'COMMIT' | 'ABORT', batch: BatchReference): boolean {
+  /** Counts a marker and returns the transaction that it ends, if any. */
+  addMarker(
+    head: MutableBatchHeader,
+    type: 'COMMIT' | 'ABORT',
+    batch: BatchReference,
+  ): ScannedTransaction | undefined {
     const isCommit = type === 'COMMIT';
     this.addGap(head.baseOffset, head.lastOffset, isCommit ? 'commit-marker' : 'abort-marker', batch);
     this.#resolve(head.producerId, isCommit ? 'compacted' : 'compacted-aborted');
-    const open = this.open.get(head.producerId);
-    if (open === undefined) return false;
-    this.open.delete(head.producerId);
-    this.#counts[isCommit ? 'committed' : 'aborted'] += open.records;
-    return true;
-  }
-
-  /** First offset of the oldest open transaction, if any. */
-  get firstUnstableOffset(): number | undefined {
-    let first: number | undefined;
-    for (const { firstOffset } of this.open.values()) first = Math.min(first ?? firstOffset, firstOffset);
-    return first;
+    const ended = this.transactions.add(head, 0, { type });
+    if (ended === undefined) return undefined;
+    this.lastTimestampsMs.delete(head.producerId);
+    this.#counts[ended.outcome] += ended.records;
+    return ended;
   }
 
   #resolve(producerId: number, cause: OffsetGapCause): void {
@@ -176,7 +146,7 @@ export class OffsetCounter {
     readonly leftOut: number;
   } {
     for (const producerId of [...this.#pending.keys()]) this.#resolve(producerId, 'compacted');
-    const open = [...this.open.values()].reduce((sum, { records }) => sum + records, 0);
+    const open = [...this.transactions.open.values()].reduce((sum, { records }) => sum + records, 0);
     return {
       counts: { ...this.#counts, open },
       holes: this.#gaps.getSorted(),

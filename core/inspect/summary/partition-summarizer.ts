@@ -1,5 +1,6 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
+import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
 import type {
   CorruptionView,
   PartitionSummaryView,
@@ -20,7 +21,7 @@ import { readAbortedRanges, readProducerSnapshotAt } from './auxiliary-state.ts'
 import { CorruptionList } from './corruption-list.ts';
 import { GapClassifier, type GapRange } from './gap-classifier.ts';
 import { MissingSegmentDetector } from './missing-segment-detector.ts';
-import { OffsetCounter, type UnresolvedTransaction } from './offset-counter.ts';
+import { OffsetCounter } from './offset-counter.ts';
 import { ProducerSummaryBuilder } from './producer-summary-builder.ts';
 import { SegmentSummaryBuilder } from './segment-summary-builder.ts';
 import { TransactionIndexValidator } from './transaction-index-validator.ts';
@@ -119,12 +120,11 @@ export class PartitionSummarizer {
       this.#producers.restore(entry);
       const firstOffset = Number(entry.currentTxnFirstOffset);
       if (firstOffset < 0) continue;
-      this.#offsets.open.set(Number(entry.producerId), {
+      this.#offsets.lastTimestampsMs.set(Number(entry.producerId), Number(entry.timestamp));
+      this.#offsets.transactions.restore({
         producerId: Number(entry.producerId),
-        producerEpoch: entry.producerEpoch,
+        epoch: entry.producerEpoch,
         firstOffset: Math.max(firstOffset, this.#context.logStartOffset),
-        lastTimestampMs: Number(entry.timestamp),
-        records: 0,
       });
     }
   }
@@ -197,7 +197,10 @@ export class PartitionSummarizer {
     const { baseOffset, lastOffset } = head;
     if (head.isControl)
       this.#offsets.addGap(baseOffset, lastOffset, 'compacted-marker', this.#toBatchReference(head));
-    else this.#offsets.addCompacted(head, baseOffset, lastOffset, this.#toBatchReference(head));
+    else {
+      this.#offsets.records(head, 0);
+      this.#offsets.addCompacted(head, baseOffset, lastOffset, this.#toBatchReference(head));
+    }
   }
 
   #decodeRecords(scanner: SegmentScanner): Promise<void> | undefined {
@@ -253,19 +256,21 @@ export class PartitionSummarizer {
   ): void {
     const { type, coordinatorEpoch } = control;
     const reference = this.#toBatchReference(head);
-    this.#gaps.resolveDeferred(reference, type === 'ABORT' && !this.#offsets.open.has(head.producerId));
+    this.#gaps.resolveDeferred(
+      reference,
+      type === 'ABORT' && !this.#offsets.transactions.open.has(head.producerId),
+    );
     if (type !== 'COMMIT' && type !== 'ABORT') {
       this.#offsets.addGap(head.baseOffset, head.lastOffset, 'other-control', reference);
       return;
     }
-    const open = this.#offsets.open.get(head.producerId);
-    const hasEnded = this.#offsets.addMarker(head, type, reference);
+    const open = this.#offsets.addMarker(head, type, reference);
     if (type === 'ABORT') {
-      const lastStableOffset = this.#offsets.firstUnstableOffset ?? head.lastOffset + 1;
+      const lastStableOffset = this.#offsets.transactions.firstUnstableOffset ?? head.lastOffset + 1;
       const ended = open && { firstOffset: open.firstOffset, lastStableOffset, isSure: this.#isIntactSoFar };
       this.#indexValidator.checkMarker(head, this.#segment, ended);
     }
-    this.#producers.addMarker(head, { type, coordinatorEpoch, ended: hasEnded });
+    this.#producers.addMarker(head, { type, coordinatorEpoch, ended: open !== undefined });
   }
 
   #countLegacyMessage(scanner: SegmentScanner): void {
@@ -350,9 +355,9 @@ export class PartitionSummarizer {
     for (const corruption of this.#missingSegments.collectCorruptions()) this.#corruptions.add(corruption);
     if (this.#gaps.isCleaned) this.#offsets.reclassifyMissingAsCompacted();
     const { counts, holes, leftOut } = this.#offsets.finish();
-    const open = [...this.#offsets.open.values()].sort((a, b) => a.firstOffset - b.firstOffset);
+    const open = [...this.#offsets.transactions.open.values()].sort((a, b) => a.firstOffset - b.firstOffset);
     const { producers, leftOut: producersLeftOut } = this.#producers.build(
-      this.#offsets.open,
+      this.#offsets.transactions.open,
       transactionalIds,
     );
     const oldestOpen = open[0];
@@ -374,7 +379,8 @@ export class PartitionSummarizer {
       counts,
       holes,
       holesLeftOut: leftOut,
-      pinnedBy: oldestOpen === undefined ? null : describeLsoBlocker(oldestOpen, transactionalIds),
+      pinnedBy:
+        oldestOpen === undefined ? null : describeLsoBlocker(oldestOpen, this.#offsets, transactionalIds),
       producers,
       producersLeftOut,
       damages: this.#corruptions.applyRecoveryPoint(firstRecoveredSegment?.baseOffset ?? 0),
@@ -393,9 +399,11 @@ function decodeControlRecord(cursor: RecordCursor): {
 }
 
 function describeLsoBlocker(
-  { producerId, producerEpoch, firstOffset, lastTimestampMs }: UnresolvedTransaction,
+  { producerId, epoch: producerEpoch, firstOffset }: ScannedTransaction,
+  { lastTimestampsMs }: OffsetCounter,
   transactionalIds: ReadonlyMap<number, string>,
 ): PartitionSummaryView['pinnedBy'] {
+  const lastTimestampMs = lastTimestampsMs.get(producerId) ?? -1;
   const transactionalId = transactionalIds.get(producerId) ?? null;
   return { producerId, producerEpoch, firstOffset, lastTimestampMs, transactionalId };
 }

@@ -3,6 +3,7 @@
 import type { Disk } from '#core/base/disk.ts';
 import { preview } from '#core/base/preview.ts';
 import type { YieldingTask } from '#core/base/task.ts';
+import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
 import type { RecordStatus } from '#core/lab-api/views/lab-views.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import type { AuxiliaryFileCorruption } from '../auxiliary/auxiliary-file.ts';
@@ -13,8 +14,12 @@ import type { SegmentFile } from '../read/partition-directory.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
 import { readBatch } from '../read/read-batch.ts';
 import { SegmentReader } from '../read/segment-reader.ts';
-import type { InspectedTransaction } from './transaction-resolver.ts';
-import { readControlStatus, TransactionResolver } from './transaction-resolver.ts';
+import type { SegmentScanner } from '../scan/segment-scanner.ts';
+import {
+  collectTransactions,
+  type InspectedTransaction,
+  readControlStatus,
+} from './inspected-transactions.ts';
 
 /** A record with its transaction status. */
 export interface RecordReport {
@@ -137,26 +142,23 @@ async function readAfterCorruption(
 ): Promise<RecordsAfterCorruption | undefined> {
   const batches: InspectedBatch[] = [];
   for await (const { segment, scanner } of walkBatches(disk, files, { from, depth: 'contents', control })) {
-    const { position, size } = scanner.head;
-    const bytes = Buffer.from(scanner.bytes.subarray(scanner.start, scanner.start + size));
-    const batch = await ignoreDecodeError(readBatch(bytes, 0, { segment, position }));
+    const batch = await tryReadBatch(scanner, segment);
     if (batch !== undefined) batches.push(batch);
   }
   const [first] = batches;
   if (first === undefined) return undefined;
-  const tracker = new TransactionResolver();
-  for (const batch of batches) tracker.add(batch);
+  const { byBatch } = collectTransactions(batches);
   const { segment, position, baseOffset: offset } = first;
   const records = batches.flatMap((batch) =>
-    batch.records.map((record) => reportRecord(batch, record, tracker)),
+    batch.records.map((record) => reportRecord(batch, record, byBatch.get(batch))),
   );
   return { segment, position, offset, records };
 }
 
 /** Resolves to undefined if the records are malformed, which is possible even with a valid CRC. */
-async function ignoreDecodeError(batch: Promise<InspectedBatch>): Promise<InspectedBatch | undefined> {
+async function tryReadBatch(scanner: SegmentScanner, segment: number): Promise<InspectedBatch | undefined> {
   try {
-    return await batch;
+    return await readBatch(Buffer.from(scanner.loadBytes()), 0, { segment, position: scanner.head.position });
   } catch (error) {
     if (error instanceof DecodeError) return undefined;
     throw error;
@@ -181,8 +183,7 @@ export async function reportPartition(
   const from = { segment: corruptSegment, position: corruption?.position ?? 0 };
   const behindDamage =
     corruption === null ? undefined : await readAfterCorruption(disk, files, { from, control });
-  const tracker = new TransactionResolver();
-  for (const batch of batches) tracker.add(batch);
+  const { transactions, byBatch, firstUnstableOffset: unstable } = collectTransactions(batches);
   const baseOffsets = files.segments.map(({ baseOffset }) => baseOffset);
   const logStartOffset = Math.max(files.checkpointedLogStart, baseOffsets[0] ?? 0);
   const logEndOffset = Math.max(
@@ -190,7 +191,6 @@ export async function reportPartition(
     reachedBase,
     getMinimumEndOffset(files),
   );
-  const unstable = tracker.firstUnstableOffset;
   const lastStableOffset = unstable === undefined ? logEndOffset : Math.max(unstable, logStartOffset);
   const range = { logStartOffset, logEndOffset, lastStableOffset };
   return {
@@ -199,15 +199,17 @@ export async function reportPartition(
     ...range,
     segments: baseOffsets,
     damage: formatCorruption(files, corruption),
-    records: batches.flatMap((batch) => batch.records.map((record) => reportRecord(batch, record, tracker))),
+    records: batches.flatMap((batch) =>
+      batch.records.map((record) => reportRecord(batch, record, byBatch.get(batch))),
+    ),
     ...(behindDamage === undefined ? {} : { behindDamage }),
-    transactions: tracker.transactions,
+    transactions,
     batches: batches.map(({ records, ...header }) => header),
     read_uncommitted: simulateConsumer(batches, range, () => true, logEndOffset),
     read_committed: simulateConsumer(
       batches,
       range,
-      (batch) => tracker.findTransaction(batch)?.outcome !== 'aborted',
+      (batch) => byBatch.get(batch)?.outcome !== 'aborted',
       lastStableOffset,
     ),
   };
@@ -229,9 +231,8 @@ function formatCorruption(
 function reportRecord(
   batch: InspectedBatch,
   record: InspectedRecord,
-  tracker: TransactionResolver,
+  transaction: ScannedTransaction | undefined,
 ): RecordReport {
-  const transaction = tracker.findTransaction(batch);
   const control = readControlStatus(batch);
   return {
     offset: record.offset,

@@ -5,10 +5,10 @@
 
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import {
+  BatchViewBuilder,
   findAbortEntry,
   type TrackedBatch,
-  TransactionTracker,
-} from '#core/inspect/pages/transaction-tracker.ts';
+} from '#core/inspect/pages/batch-view-builder.ts';
 import {
   countBatchRows,
   type RecordViewOptions,
@@ -159,10 +159,10 @@ async function scanRange(
   range: ReadRange,
 ): Promise<readonly SelectedBatch[]> {
   let next: number | null = Math.max(log.firstSegmentOffset, range.fromOffset - LOOK_AROUND_OFFSETS);
-  const tracker = new TransactionTracker(next === log.firstSegmentOffset);
+  const builder = new BatchViewBuilder(next === log.firstSegmentOffset);
   const scan = new RangeScan(
     { ...range, fromOffset: Math.max(range.fromOffset, log.logStartOffset) },
-    tracker,
+    builder,
   );
   while (next !== null) {
     const location = log.locate(next);
@@ -180,22 +180,22 @@ async function scanRange(
     }
     if (pause !== undefined) await pause;
   }
-  completeStatuses(log, tracker, scan.shown);
+  completeStatuses(log, builder, scan.shown);
   return scan.shown;
 }
 
 /** The state of one pass over a range. */
 class RangeScan {
   readonly shown: SelectedBatch[] = [];
-  readonly #tracker: TransactionTracker;
+  readonly #builder: BatchViewBuilder;
   readonly #head = new MutableBatchHeader();
   readonly #range: ReadRange;
   #size = 0;
   #bytesAfterRange = 0;
   #batchesAfterRange = 0;
 
-  constructor(range: ReadRange, tracker: TransactionTracker) {
-    this.#tracker = tracker;
+  constructor(range: ReadRange, builder: BatchViewBuilder) {
+    this.#builder = builder;
     this.#range = range;
   }
 
@@ -210,11 +210,11 @@ class RangeScan {
       this.#bytesAfterRange += batch.size;
       const isFar =
         this.#bytesAfterRange > LOOK_AROUND_BYTES || ++this.#batchesAfterRange > LOOK_AROUND_BATCHES;
-      if (isFar || !this.#tracker.hasUndecided) return false;
+      if (isFar || !this.#builder.hasUndecided) return false;
     }
     const marker = head.isControl ? readMarker(batch) : undefined;
     const isShown = !isFull && head.lastOffset >= fromOffset;
-    const view = this.#tracker.add(head, { marker, segment: location.segment, isShown });
+    const view = this.#builder.add(head, { marker, segment: location.segment, isShown });
     if (!isShown) return true;
     this.shown.push({ batch, view });
     this.#size += countRows(view, this.#range);
@@ -225,7 +225,7 @@ class RangeScan {
 /** Decides the batches whose marker was not read, and flags aborts that the transaction index lacks. */
 function completeStatuses(
   log: PartitionLog,
-  tracker: TransactionTracker,
+  builder: BatchViewBuilder,
   shown: readonly SelectedBatch[],
 ): void {
   const candidates = shown
@@ -239,7 +239,7 @@ function completeStatuses(
     .activeProducers()
     .map(({ producerId, currentTxnStartOffset }) => ({ producerId, firstOffset: currentTxnStartOffset }))
     .filter(({ firstOffset }) => firstOffset >= 0);
-  tracker.decideRemaining(open, () => entries);
+  builder.decideRemaining(open, () => entries);
   for (const view of candidates) {
     if (view.verdict === 'aborted' && findAbortEntry(entries, view) === undefined)
       view.isAbortUnindexed = true;

@@ -10,7 +10,7 @@ import type { Marker } from '#core/protocol/records/control-record.ts';
 import { readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
 import type { toLogBytesRef } from './file-bytes.ts';
-import { findScanStart, scanBatchesFrom, tryReadMarker } from './scan-batches.ts';
+import { findScanStart, scanBatchesFrom } from './scan-batches.ts';
 import type { TraceSource } from './trace-source.ts';
 import { decodeTransactionalId } from './transaction-history.ts';
 
@@ -70,7 +70,7 @@ export async function findTracedRecord(source: TraceSource, target: RecordTarget
     if (!(await isIntact(source, { path, segment, scanner }))) throw createCorruptionError(target);
     const record = await readRecordPreview(scanner, target, source);
     if (record === undefined) break;
-    const marker = tryReadMarker(scanner);
+    const marker = scanner.tryReadMarker();
     const { position, size, baseOffset, lastOffset, count: records } = head;
     return {
       files,

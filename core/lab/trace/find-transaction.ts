@@ -4,10 +4,11 @@
  */
 
 import { findProducerSnapshotOffsets, segmentFileName } from '#core/format/file-names.ts';
+import { TransactionTracker } from '#core/format/transaction-tracker.ts';
 import type { LogPosition } from '#core/inspect/pages/walk-batches.ts';
 import { tryReadProducerSnapshot } from '#core/inspect/summary/auxiliary-state.ts';
 import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
-import { findScanStart, scanBatchesFrom, type TraceScanSource, tryReadMarker } from './scan-batches.ts';
+import { findScanStart, scanBatchesFrom, type TraceScanSource } from './scan-batches.ts';
 
 /** The initial number of offsets to search backwards. Each further attempt multiplies it by `LOOK_BACK_FACTOR`. */
 const LOOK_BACK_OFFSETS = 2_000;
@@ -33,20 +34,22 @@ export async function* scanTransactions(
   { producerId, from }: { readonly producerId: number; readonly from: LogPosition | undefined },
 ): AsyncGenerator<TransactionCandidate, void> {
   let isCertain = from !== undefined && isLogStart(files, from);
+  const tracker = new TransactionTracker();
   let open: Omit<TransactionCandidate, 'marker'> | undefined;
   for await (const { scanner } of scanBatchesFrom(source, files, from)) {
     const { head } = scanner;
     if (head.producerId !== producerId || !head.isTransactional) continue;
-    const marker = tryReadMarker(scanner);
+    const marker = scanner.tryReadMarker();
+    const transaction = tracker.add(head, head.count, marker);
     if (marker !== undefined) {
       const { type } = marker;
       if (open !== undefined) yield { ...open, marker: { type, timestampMs: head.maxTimestamp } };
       open = undefined;
       isCertain = true;
-    } else if (!head.isControl && head.count > 0) {
+    } else if (transaction !== undefined) {
       open ??= {
-        epoch: head.producerEpoch,
-        firstOffset: head.baseOffset,
+        epoch: transaction.epoch,
+        firstOffset: transaction.firstOffset,
         firstTimestampMs: head.maxTimestamp,
         isStartCertain: isCertain,
       };
@@ -105,18 +108,17 @@ async function scanForStart(
     from,
   }: { readonly producerId: number; readonly offset: number; readonly from: LogPosition | undefined },
 ): Promise<{ readonly first: number | undefined; readonly isCertain: boolean }> {
-  let first: number | undefined;
+  const tracker = new TransactionTracker();
   let isCertain = false;
   for await (const { scanner } of scanBatchesFrom(source, files, from)) {
     const { head } = scanner;
     if (head.baseOffset >= offset) break;
     if (head.producerId !== producerId || !head.isTransactional) continue;
-    if (tryReadMarker(scanner) !== undefined) {
-      first = undefined;
-      isCertain = true;
-    } else if (!head.isControl && head.count > 0) first ??= head.baseOffset;
+    const marker = scanner.tryReadMarker();
+    tracker.add(head, head.count, marker);
+    if (marker !== undefined) isCertain = true;
   }
-  return { first, isCertain };
+  return { first: tracker.firstUnstableOffset, isCertain };
 }
 
 /**

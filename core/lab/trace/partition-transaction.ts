@@ -1,7 +1,11 @@
+import {
+  getMarkerOutcome,
+  type ScannedTransaction,
+  TransactionTracker,
+} from '#core/format/transaction-tracker.ts';
 import type { MutableBatchHeader } from '#core/inspect/scan/mutable-batch-header.ts';
 import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
-import type { ScannedTransaction } from '#core/snapshot/summary/summarize-partition.ts';
-import { findScanStart, scanBatchesFrom, type TraceScanSource, tryReadMarker } from './scan-batches.ts';
+import { findScanStart, scanBatchesFrom, type TraceScanSource } from './scan-batches.ts';
 
 /** Number of batches retained per transaction and partition. Further batches are only counted. */
 const BATCHES_MAX = 3;
@@ -51,8 +55,9 @@ export async function readPartitionTransaction(
 ): Promise<PartitionTransaction> {
   const batches: TracedBatch[] = [];
   let batchCount = 0;
-  let records = 0;
-  let last: { readonly offset: number; readonly timestampMs: number } | undefined;
+  const tracker = new TransactionTracker();
+  let transaction: ScannedTransaction | undefined;
+  let lastTimestampMs: number | undefined;
   let marker: TracedMarker | null = null;
   let isCorrupt = false;
   const onCorruption = (): void => {
@@ -62,7 +67,8 @@ export async function readPartitionTransaction(
   for await (const { segment, scanner } of scanBatchesFrom(source, files, from, onCorruption)) {
     const { head } = scanner;
     if (head.producerId !== producerId || !head.isTransactional || head.lastOffset < firstOffset) continue;
-    const decodedMarker = tryReadMarker(scanner);
+    const decodedMarker = scanner.tryReadMarker();
+    transaction = tracker.add(head, head.count, decodedMarker) ?? transaction;
     if (decodedMarker !== undefined) {
       marker = {
         ...toTracedBatch(head, segment),
@@ -73,25 +79,23 @@ export async function readPartitionTransaction(
     }
     if (head.isControl || head.count === 0) continue;
     batchCount++;
-    records += head.count;
-    last = { offset: head.lastOffset, timestampMs: head.maxTimestamp };
+    lastTimestampMs = head.maxTimestamp;
     if (batches.length < BATCHES_MAX) batches.push(toTracedBatch(head, segment));
   }
-  const outcome = marker === null ? 'open' : marker.type === 'COMMIT' ? 'committed' : 'aborted';
   return {
     files,
-    transaction: {
+    transaction: transaction ?? {
       producerId,
-      epoch: batches[0]?.epoch ?? marker?.epoch ?? -1,
+      epoch: marker?.epoch ?? -1,
       firstOffset,
-      lastOffset: last?.offset ?? firstOffset,
-      records,
-      outcome,
+      lastOffset: firstOffset,
+      records: 0,
+      outcome: marker === null ? 'open' : getMarkerOutcome(marker),
       markerOffset: marker?.baseOffset ?? null,
     },
     batches,
     batchCount,
-    lastTimestampMs: last?.timestampMs ?? marker?.timestampMs ?? -1,
+    lastTimestampMs: lastTimestampMs ?? marker?.timestampMs ?? -1,
     marker,
     isCorrupt,
   };

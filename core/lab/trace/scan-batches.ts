@@ -3,9 +3,6 @@
 import type { YieldingTask } from '#core/base/task.ts';
 import { findLogPosition } from '#core/inspect/pages/index-lookup.ts';
 import { type LogPosition, type WalkedBatch, walkBatches } from '#core/inspect/pages/walk-batches.ts';
-import type { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
-import { DecodeError } from '#core/protocol/byte-reader.ts';
-import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
 import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
 import type { TraceSource } from './trace-source.ts';
 
@@ -52,15 +49,4 @@ function countBytesFrom({ segments }: PartitionSource, { segment, position }: Lo
   let bytes = -position;
   for (const { baseOffset, size } of segments) if (baseOffset >= segment) bytes += size;
   return Math.max(0, bytes);
-}
-
-/** Returns the marker in the scanner's current batch, or undefined if the batch has no decodable marker. */
-export function tryReadMarker(scanner: SegmentScanner): Marker | undefined {
-  if (!scanner.head.isControl || scanner.head.count === 0) return undefined;
-  try {
-    return readMarker(scanner.batch());
-  } catch (error) {
-    if (!(error instanceof DecodeError)) throw error;
-    return undefined;
-  }
 }

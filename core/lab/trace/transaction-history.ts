@@ -4,12 +4,12 @@ import {
   decodeTransactionRecord,
   type TransactionRecord,
 } from '#core/coordinator/transaction/transaction-record.ts';
+import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
 import type { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { recordTimestamp } from '#core/protocol/records/batch-reader.ts';
 import type { LogSource, PartitionSource } from '#core/snapshot/compare/log-source.ts';
-import type { ScannedTransaction } from '#core/snapshot/summary/summarize-partition.ts';
 import { findScanStart, scanBatchesFrom, type TraceScanSource } from './scan-batches.ts';
 
 /** Number of recent matching records that are always retained. Up to twice as many are buffered. */

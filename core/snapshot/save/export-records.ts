@@ -10,7 +10,7 @@ import type { Task } from '#core/base/task.ts';
 import { isUtf8 } from '#core/base/utf8.ts';
 import type { InspectedRecord, LazyBatch, SegmentReadFailure } from '#core/inspect/read/inspected-batch.ts';
 import { SegmentReader } from '#core/inspect/read/segment-reader.ts';
-import { readControlStatus } from '#core/inspect/transactions/transaction-resolver.ts';
+import { readControlStatus } from '#core/inspect/transactions/inspected-transactions.ts';
 import { type PartitionSegments, summarizePartition } from '../summary/summarize-partition.ts';
 import { TransactionOutcomes } from '../summary/transaction-outcomes.ts';
 

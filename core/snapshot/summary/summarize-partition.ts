@@ -1,4 +1,5 @@
 import type { Disk } from '#core/base/disk.ts';
+import { type ScannedTransaction, TransactionTracker } from '#core/format/transaction-tracker.ts';
 import type { SegmentFile } from '#core/inspect/read/partition-directory.ts';
 import type { RecordStatusCounts } from '#core/lab-api/views/snapshot-views.ts';
 import { isIntactChunked } from '#core/log/recovery/batch-checksum.ts';
@@ -38,18 +39,6 @@ export interface ScannedBatch {
   readonly count: number;
 }
 
-/** A transaction in one partition, reported at its marker or at the log end. */
-export interface ScannedTransaction {
-  readonly producerId: number;
-  /** Producer epoch of the first batch. */
-  readonly epoch: number;
-  readonly firstOffset: number;
-  readonly lastOffset: number;
-  readonly records: number;
-  readonly outcome: 'committed' | 'aborted' | 'open';
-  readonly markerOffset: number | null;
-}
-
 export interface SummarizeOptions {
   /** Whether to verify CRCs. If false, only unparsable data counts as corruption. */
   readonly checksCrc: boolean;
@@ -58,8 +47,6 @@ export interface SummarizeOptions {
   readonly onBatch?: (batch: ScannedBatch) => void;
   readonly onTransaction?: (transaction: ScannedTransaction) => void;
 }
-
-type OngoingTransaction = { -readonly [K in keyof ScannedTransaction]: ScannedTransaction[K] };
 
 /**
  * Reads a partition up to its first corruption and returns its offsets and its record counts by transaction status.
@@ -127,7 +114,7 @@ async function walkSegment(
 
 class SummaryBuilder {
   readonly #options: SummarizeOptions;
-  readonly #open = new Map<number, OngoingTransaction>();
+  readonly #transactions = new TransactionTracker();
   readonly #statusCounts = new Map<string, number>();
   #records = 0;
   /**
@@ -150,17 +137,16 @@ class SummaryBuilder {
     } else if (batch.isControl) {
       this.#addControlBatch(batch, count);
     } else {
-      this.#addDataBatch(batch, count);
+      this.#transactions.add(batch, count);
     }
   }
 
   build(files: PartitionSegments): Omit<PartitionScanSummary, 'validBytes' | 'damage'> {
     const logStartOffset = Math.max(files.checkpointedLogStart, files.segments[0]?.baseOffset ?? 0);
     const logEndOffset = Math.max(this.end, logStartOffset);
-    let firstUnstableOffset = logEndOffset;
-    for (const transaction of this.#open.values()) {
+    const firstUnstableOffset = Math.min(this.#transactions.firstUnstableOffset ?? Infinity, logEndOffset);
+    for (const transaction of this.#transactions.open.values()) {
       this.#count('open', transaction.records);
-      firstUnstableOffset = Math.min(firstUnstableOffset, transaction.firstOffset);
       this.#options.onTransaction?.(transaction);
     }
     return {
@@ -169,29 +155,8 @@ class SummaryBuilder {
       lastStableOffset: Math.max(firstUnstableOffset, logStartOffset),
       records: this.#records,
       verdicts: Object.fromEntries([...this.#statusCounts].sort(([a], [b]) => (a < b ? -1 : 1))),
-      openProducers: [...this.#open.keys()],
+      openProducers: [...this.#transactions.open.keys()],
     };
-  }
-
-  /**
-   * Adds a data batch to its transaction. As in Kafka's producer state, a batch emptied by compaction still opens one.
-   */
-  #addDataBatch(batch: RecordBatch, records: number): void {
-    const open = this.#open.get(batch.producerId);
-    if (open !== undefined) {
-      open.records += records;
-      if (records > 0) open.lastOffset = batch.lastOffset;
-      return;
-    }
-    this.#open.set(batch.producerId, {
-      producerId: batch.producerId,
-      epoch: batch.producerEpoch,
-      firstOffset: batch.baseOffset,
-      lastOffset: batch.lastOffset,
-      records,
-      outcome: 'open',
-      markerOffset: null,
-    });
   }
 
   #addControlBatch(batch: RecordBatch, count: number): void {
@@ -201,13 +166,10 @@ class SummaryBuilder {
       return;
     }
     this.#count(marker.type === 'COMMIT' ? 'marker-commit' : 'marker-abort', count);
-    const open = this.#open.get(batch.producerId);
-    if (open === undefined) return;
-    this.#open.delete(batch.producerId);
-    open.outcome = marker.type === 'COMMIT' ? 'committed' : 'aborted';
-    open.markerOffset = batch.baseOffset;
-    this.#count(open.outcome, open.records);
-    this.#options.onTransaction?.(open);
+    const ended = this.#transactions.add(batch, count, marker);
+    if (ended === undefined) return;
+    this.#count(ended.outcome, ended.records);
+    this.#options.onTransaction?.(ended);
   }
 
   #count(status: string, records: number): void {

@@ -1,5 +1,6 @@
 /** An in-memory index of a partition's transactions, used to look up the status of a record. */
-import type { ScannedTransaction } from './summarize-partition.ts';
+
+import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
 
 export class TransactionOutcomes {
   /** Transactions by producer ID, in offset order. */

@@ -3,7 +3,8 @@ import { annotateBatch, annotateBatchAsync } from '#core/inspect/annotate/annota
 import { BatchVerifier } from '#core/inspect/scan/batch-verifier.ts';
 import { ByteWindow } from '#core/inspect/scan/byte-window.ts';
 import { MutableBatchHeader } from '#core/inspect/scan/mutable-batch-header.ts';
-import { crc32c } from '#core/protocol/records/checksum.ts';
+import { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
+import { crc32, crc32c } from '#core/protocol/records/checksum.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { BufferFile } from '../../../support/fakes/buffer-file.ts';
 import { buildTestBatch } from '../../../support/log-harness.ts';
@@ -50,4 +51,36 @@ test('incremental and synchronous annotation agree for every prefix of a batch',
     const options = { shownMax: 65_536, topic: null, yieldIfDue: async () => undefined };
     expect(await annotateBatchAsync(bytes, options)).toEqual(annotateBatch(bytes, 65_536));
   }
+});
+
+/** Builds an uncompressed v0 message with a null key. */
+function buildLegacyMessage(offset: number, valueSize: number): Buffer {
+  const bytes = Buffer.alloc(26 + valueSize);
+  bytes.writeBigInt64BE(BigInt(offset));
+  bytes.writeInt32BE(bytes.length - 12, 8);
+  bytes.writeInt32BE(-1, 18);
+  bytes.writeInt32BE(valueSize, 22);
+  bytes.writeUInt32BE(crc32(bytes.subarray(16)), 12);
+  return bytes;
+}
+
+describe('a large legacy message', () => {
+  test('is verified with CRC-32 even if it is too large to load', async () => {
+    const bytes = buildLegacyMessage(0, 33 * MB);
+    const verify = async () => {
+      const verifier = createVerifier(bytes);
+      await verifier.checkContentsAsync(() => undefined);
+      return verifier.corruption?.kind;
+    };
+    expect(await verify()).toBe('too-large');
+    bytes[MB] = 1;
+    expect(await verify()).toBe('crc');
+  });
+
+  test('is readable after an offset gap, for which the scanner reads the next header', () => {
+    const file = new BufferFile(Buffer.concat([buildLegacyMessage(5, 2 * MB), buildLegacyMessage(6, 100)]));
+    const scanner = new SegmentScanner(file, { segment: 0, depth: 'contents' });
+    expect(scanner.next()).toBe('batch');
+    expect(scanner.message()).toMatchObject({ offset: 5, isCrcValid: true });
+  });
 });

@@ -4,8 +4,11 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { Task } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { listPath } from '#core/inspect/pages/listing.ts';
-import { readLogEnd, readPartitionState } from '#core/inspect/pages/partition-state.ts';
+import { findLastStableOffset, readLogEnd, readPartitionState } from '#core/inspect/pages/partition-state.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
+import { findPartitions } from '#core/inspect/read/partition-files.ts';
+import { createOffsetSummarizer } from '#core/inspect/summary/offset-summary.ts';
+import { reportPartition } from '#core/inspect/transactions/partition-report.ts';
 import { ProducerHistory } from '#core/lab/history/producer-history.ts';
 import { readBatchWindow } from '#core/lab/logs/batch-window.ts';
 import { readTrace } from '#core/lab/trace/read-trace.ts';
@@ -13,7 +16,12 @@ import { determineVisibility } from '#core/lab-api/record-visibility.ts';
 import type { BatchView } from '#core/lab-api/views/lab-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
+import { ATTRIBUTES, LENGTH, RECORD_COUNT } from '#core/protocol/records/batch-layout.ts';
+import { crc32c } from '#core/protocol/records/checksum.ts';
+import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
 import { openDirectorySource } from '#core/snapshot/compare/log-source.ts';
+import { exportRecords } from '#core/snapshot/save/export-records.ts';
+import { summarizePartition } from '#core/snapshot/summary/summarize-partition.ts';
 import {
   append,
   appendMarker,
@@ -122,7 +130,98 @@ async function createTracer(directory: string) {
   };
 }
 
+/** Asserts that every reader reports the same statuses and LSO as `inspect`, and returns its reports. */
+async function compareReaders(directory: string) {
+  const logs = await openDirectorySource(disk, { directory, label: 'files' });
+  const toStatus = ({ offset, verdict }: { offset: number; verdict: string }) => `${offset} ${verdict}`;
+  const reports = [];
+  for (const files of findPartitions(disk, directory)) {
+    const report = await reportPartition(disk, files, control);
+    reports.push(report);
+    const { topic, partition, logStartOffset: fromOffset, lastStableOffset } = report;
+    const records = report.records.filter(({ offset }) => offset >= fromOffset);
+    const expected = records.map(toStatus);
+    expect((await openPartition(directory, files)).map(toStatus)).toEqual(expect.arrayContaining(expected));
+    expect(await findLastStableOffset(disk, files, control)).toBe(lastStableOffset);
+
+    let json = '';
+    for await (const chunk of exportRecords({
+      disk,
+      files,
+      format: 'json',
+      fromOffset,
+      toOffset: null,
+      work: control,
+    }))
+      json += chunk;
+    expect(JSON.parse(json).map(toStatus)).toEqual(expected);
+    expect(
+      await summarizePartition(disk, files, { checksCrc: true, yieldIfDue: () => undefined }),
+    ).toMatchObject({ lastStableOffset });
+
+    const count = (status: string) => records.filter(({ verdict }) => verdict === status).length;
+    expect(await createOffsetSummarizer(disk)(files, control)).toMatchObject({
+      lastStableOffset,
+      counts: {
+        plain: count('plain'),
+        committed: count('committed'),
+        aborted: count('aborted'),
+        open: count('open'),
+        commitMarkers: count('marker-commit'),
+        abortMarkers: count('marker-abort'),
+      },
+    });
+
+    for (const { offset, verdict } of topic === '__transaction_state' ? [] : records) {
+      const { record } = await readTrace(
+        { disk, logs, lab: null, task: control },
+        { kind: 'record', topic, partition, offset },
+      );
+      expect(record?.verdict, `${partitionName(files)}@${offset}`).toBe(verdict);
+    }
+  }
+  return reports;
+}
+
 describe('the status of a record', () => {
+  it.each(SETS)(
+    'is the same in an opened directory, inspect, summary, trace and export of %s',
+    async (set) => {
+      expect(await compareReaders(fixturePath(`log-dirs/${set}/data`))).not.toEqual([]);
+    },
+  );
+
+  it('accounts for a transaction that only a batch emptied by compaction opens', async () => {
+    const harness = new LogHarness();
+    onTestFinished(() => harness.remove());
+    const segment = 'orders-0/00000000000000000000.log';
+    const emptied = fs
+      .readFileSync(fixturePath(`log-dirs/txn-basic/data/${segment}`))
+      .subarray(0, BATCH_HEADER_SIZE);
+    emptied.writeInt32BE(BATCH_HEADER_SIZE - BATCH_LOG_OVERHEAD, LENGTH);
+    emptied.writeInt32BE(0, RECORD_COUNT);
+    emptied.writeUInt32BE(crc32c(emptied.subarray(ATTRIBUTES)), ATTRIBUTES - 4);
+    fs.mkdirSync(`${harness.directory}/orders-0`, { recursive: true });
+    fs.writeFileSync(`${harness.directory}/${segment}`, emptied);
+    expect(await compareReaders(harness.directory)).toMatchObject([
+      { lastStableOffset: 0, transactions: [{ outcome: 'open' }] },
+    ]);
+  });
+
+  it('is reported for a batch larger than the read buffer that follows corruption', async () => {
+    const harness = new LogHarness();
+    onTestFinished(() => harness.remove());
+    fs.mkdirSync(`${harness.directory}/orders-0`, { recursive: true });
+    fs.writeFileSync(
+      `${harness.directory}/orders-0/00000000000000000000.log`,
+      Buffer.concat([Buffer.alloc(100, 0xff), buildTestBatch({ count: 1, valueSize: 5_000_000 })]),
+    );
+    const files = requireNonNull(findPartitions(disk, harness.directory)[0], 'the partition');
+    expect((await reportPartition(disk, files, control)).behindDamage?.records).toMatchObject([
+      { verdict: 'plain', valueSize: 5_000_000 },
+    ]);
+  });
+
   it.each(SETS)(
     "is the same in a live log and an opened directory, and matches Kafka's consumers, for every offset of %s",
     async (set) => {

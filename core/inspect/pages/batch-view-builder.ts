@@ -1,11 +1,12 @@
 /** Derives the transaction status of a range of batches. The live log and opened directories share it, so that they agree. */
 
+import { type ScannedTransaction, TransactionTracker } from '#core/format/transaction-tracker.ts';
 import type { BatchView } from '#core/lab-api/views/lab-views.ts';
 import { CODECS } from '#core/protocol/compression/compression.ts';
 import type { Marker } from '#core/protocol/records/control-record.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
 
-/** A batch view that the tracker updates in place when the transaction's outcome becomes known. */
+/** A batch view that the builder updates in place when the transaction's outcome becomes known. */
 export type TrackedBatch = { -readonly [K in keyof BatchView]: BatchView[K] };
 
 interface TransactionStart {
@@ -27,12 +28,11 @@ export function findAbortEntry(
   );
 }
 
-/** Follows transactions over batches in offset order. A transaction ends at the next marker with its producer ID. */
-export class TransactionTracker {
-  readonly #ongoing = new Map<
-    number,
-    { readonly firstOffset: number | null; readonly shown: TrackedBatch[] }
-  >();
+/** Builds the views of batches in offset order, and fills in their transaction status as markers are read. */
+export class BatchViewBuilder {
+  readonly #transactions = new TransactionTracker();
+  /** The shown batches that are waiting for a marker, by producer ID. */
+  readonly #undecided = new Map<number, TrackedBatch[]>();
   /** Producer IDs for which a marker was seen, so that the first offset of their next transaction is known. */
   readonly #ended = new Set<number>();
   readonly #isFromLogStart: boolean;
@@ -44,8 +44,7 @@ export class TransactionTracker {
 
   /** Whether a shown batch is still waiting for its marker. */
   get hasUndecided(): boolean {
-    for (const { shown } of this.#ongoing.values()) if (shown.length > 0) return true;
-    return false;
+    return this.#undecided.size > 0;
   }
 
   /** Adds the next batch and returns its view, without records. The view is updated later only if `isShown` is set. */
@@ -59,13 +58,15 @@ export class TransactionTracker {
   ): TrackedBatch {
     const { isTransactional, isControl } = head;
     const batch = toView(head, segment, marker);
-    // A data batch or marker that compaction emptied neither begins nor ends a transaction.
+    const transaction = this.#transactions.add(head, head.count, marker);
+    if (transaction !== undefined && (this.#isFromLogStart || this.#ended.has(head.producerId)))
+      batch.transactionFirstOffset = transaction.firstOffset;
     if (head.count === 0) batch.verdict = 'gap';
     else if (marker !== undefined) {
       batch.verdict = marker.type === 'COMMIT' ? 'marker-commit' : 'marker-abort';
-      if (isTransactional) this.#end(batch, marker);
+      if (isTransactional) this.#end(head.producerId, transaction);
     } else if (isControl) batch.isNonMarkerControl = true;
-    else if (isTransactional) this.#join(batch, isShown);
+    else if (transaction !== undefined) this.#join(batch, isShown);
     return batch;
   }
 
@@ -75,7 +76,7 @@ export class TransactionTracker {
    */
   decideRemaining(open: readonly TransactionStart[], loadAborted: () => readonly AbortedTransaction[]): void {
     let entries: readonly AbortedTransaction[] | undefined;
-    for (const [producerId, { shown }] of this.#ongoing) {
+    for (const [producerId, shown] of this.#undecided) {
       const openSince = open.find((transaction) => transaction.producerId === producerId)?.firstOffset;
       for (const batch of shown) {
         if (openSince !== undefined && openSince <= batch.baseOffset) {
@@ -91,27 +92,21 @@ export class TransactionTracker {
   }
 
   #join(batch: TrackedBatch, isShown: boolean): void {
-    const { producerId, baseOffset } = batch;
-    const isStartKnown = this.#isFromLogStart || this.#ended.has(producerId);
-    const transaction = this.#ongoing.get(producerId) ?? {
-      firstOffset: isStartKnown ? baseOffset : null,
-      shown: [],
-    };
-    this.#ongoing.set(producerId, transaction);
     batch.verdict = 'open';
-    batch.transactionFirstOffset = transaction.firstOffset;
-    if (isShown) transaction.shown.push(batch);
+    if (!isShown) return;
+    const shown = this.#undecided.get(batch.producerId) ?? [];
+    shown.push(batch);
+    this.#undecided.set(batch.producerId, shown);
   }
 
-  #end(batch: TrackedBatch, marker: Marker): void {
-    const transaction = this.#ongoing.get(batch.producerId);
-    batch.transactionFirstOffset = transaction?.firstOffset ?? null;
-    for (const data of transaction?.shown ?? []) {
-      data.verdict = marker.type === 'COMMIT' ? 'committed' : 'aborted';
-      data.markerOffset = batch.baseOffset;
+  #end(producerId: number, transaction: ScannedTransaction | undefined): void {
+    this.#ended.add(producerId);
+    if (transaction === undefined) return;
+    for (const batch of this.#undecided.get(producerId) ?? []) {
+      batch.verdict = transaction.outcome;
+      batch.markerOffset = transaction.markerOffset;
     }
-    this.#ongoing.delete(batch.producerId);
-    this.#ended.add(batch.producerId);
+    this.#undecided.delete(producerId);
   }
 }
 
