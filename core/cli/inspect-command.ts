@@ -16,6 +16,7 @@ import {
   findCorruptAuxiliaryFiles,
   identifyAuxiliaryFile,
   readAuxiliaryEntries,
+  toReportedCorruption,
 } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import { tryStat } from '#core/inspect/read/file-access.ts';
@@ -96,7 +97,9 @@ async function printPartitions(
   }
   // Validate the log directory's checkpoints. Each partition report already covers that partition's files.
   const isLogDirectory = !isPartition && tryStat(disk, target)?.isDirectory === true;
-  const corruptFiles = isLogDirectory ? findCorruptAuxiliaryFiles(disk, target) : [];
+  const corruptFiles = isLogDirectory
+    ? findCorruptAuxiliaryFiles(disk, target).map(toReportedCorruption)
+    : [];
   if (json)
     output.print(`\n]${corruptFiles.length === 0 ? '' : `,"sideFiles":${JSON.stringify(corruptFiles)}`}}\n`);
   else
@@ -143,8 +146,8 @@ async function printAuxiliaryFile(
   for (let count = 0; ; count++, step = next()) {
     const { done, value } = step;
     if (done === true) {
-      if (json) output.print(`],"damage":${JSON.stringify(value)}}\n`);
-      else if (value !== null) output.print(`  corruption: ${escapeUnprintable(value)}\n`);
+      if (json) output.print(`],"damage":${JSON.stringify(value?.text ?? null)}}\n`);
+      else if (value !== null) output.print(`  corruption: ${escapeUnprintable(value.text)}\n`);
       else if (count === 0) output.print('  no entries\n');
       return;
     }

@@ -3,8 +3,14 @@
  */
 
 import type { Disk } from '#core/base/disk.ts';
+import type { Message } from '#core/base/message.ts';
 import type { Task } from '#core/base/task.ts';
-import { type AuxiliaryFileCorruption, findCorruptAuxiliaryFiles } from './auxiliary/auxiliary-file.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
+import {
+  type AuxiliaryFileCorruption,
+  findCorruptAuxiliaryFiles,
+  toReportedCorruption,
+} from './auxiliary/auxiliary-file.ts';
 import { baseName, findPartitions, type PartitionFiles } from './read/partition-files.ts';
 import type { PartitionReport } from './transactions/partition-report.ts';
 import { reportPartition } from './transactions/partition-report.ts';
@@ -30,7 +36,10 @@ export async function* inspect(
   for (const files of partitions) {
     const report = await reportPartition(disk, files, control);
     const sideFiles = checksAuxiliaryFiles
-      ? [...findUnreadableSegments(files, report.damage), ...findCorruptAuxiliaryFiles(disk, files.directory)]
+      ? [
+          ...findUnreadableSegments(files, report.damage),
+          ...findCorruptAuxiliaryFiles(disk, files.directory),
+        ].map(toReportedCorruption)
       : [];
     yield sideFiles.length === 0 ? report : { ...report, sideFiles };
   }
@@ -40,9 +49,9 @@ export async function* inspect(
 function findUnreadableSegments(
   { segments }: PartitionFiles,
   corruption: string | null,
-): readonly AuxiliaryFileCorruption[] {
+): readonly AuxiliaryFileCorruption<Message>[] {
   return segments.flatMap(({ path, refusal }) => {
     if (refusal === undefined || corruption?.startsWith(`${path}: `) === true) return [];
-    return [{ file: baseName(path), damage: `it cannot be read: ${refusal}` }];
+    return [{ file: baseName(path), damage: corruptionMessage('lab.side.cannotRead', { reason: refusal }) }];
   });
 }

@@ -1,3 +1,5 @@
+import type { Message } from '#core/base/message.ts';
+import { decodeMessage } from './decode-messages.ts';
 import { uuidFromBytes } from './uuid.ts';
 
 /** Thrown for malformed or truncated input. Closes a network connection; in a file, it locates the corruption. */
@@ -5,8 +7,12 @@ export class DecodeError extends RangeError {
   override readonly name: string = 'DecodeError';
   /** Byte position in the buffer at which decoding failed. */
   readonly at: number;
-  constructor(message: string, position: number) {
-    super(`${message} (byte ${position})`);
+  /** The translatable reason, without the position. */
+  readonly description: Message;
+
+  constructor(description: Message, position: number) {
+    super(`${description.text} (byte ${position})`);
+    this.description = description;
     this.at = position;
   }
 }
@@ -34,14 +40,14 @@ export class ByteReader {
     return this.end - this.offset;
   }
 
-  fail(message: string): never {
+  fail(message: Message): never {
     throw new DecodeError(message, this.offset);
   }
 
   #advance(size: number): number {
     const position = this.offset;
     if (size < 0 || size > this.end - position)
-      this.fail(`needs ${size} bytes, ${this.end - position} remain`);
+      this.fail(decodeMessage('lab.decode.needs', { size, remain: this.end - position }));
     this.offset = position + size;
     return position;
   }
@@ -100,11 +106,11 @@ export class ByteReader {
       const byte = this.uint8();
       value += (byte & 0x7f) * 2 ** shift;
       if (byte < 0x80) {
-        if (value > 0xffffffff) this.fail('varint beyond 32 bits');
+        if (value > 0xffffffff) this.fail(decodeMessage('lab.decode.varintBeyond'));
         return value;
       }
     }
-    return this.fail('varint longer than 5 bytes');
+    return this.fail(decodeMessage('lab.decode.varintLong'));
   }
 
   /** Reads `size` bytes without copying. */

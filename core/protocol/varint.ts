@@ -1,5 +1,6 @@
 /** Zig-zag varints, as used in the record format. Values close to zero take the fewest bytes. */
 import type { ByteReader } from './byte-reader.ts';
+import { decodeMessage } from './decode-messages.ts';
 
 /** Returns the size in bytes of an int32 encoded as a zig-zag varint. */
 export function varintSize(value: number): number {
@@ -32,7 +33,7 @@ export function readVarint(reader: ByteReader): number {
     raw |= (byte & 0x7f) << shift;
     if (byte < 0x80) return (raw >>> 1) ^ -(raw & 1);
   }
-  return reader.fail('varint longer than 5 bytes');
+  return reader.fail(decodeMessage('lab.decode.varintLong'));
 }
 
 /** Returns the size in bytes of an integer within ±2^53 encoded as a zig-zag varlong. */
@@ -76,7 +77,7 @@ export function readVarlong(reader: ByteReader): number {
     raw |= BigInt(byte & 0x7f) << BigInt(shift);
     if (byte < 0x80) return Number(BigInt.asIntN(64, (raw >> 1n) ^ -(raw & 1n)));
   }
-  return reader.fail('varlong longer than 10 bytes');
+  return reader.fail(decodeMessage('lab.decode.varlongLong'));
 }
 
 function zigZag(value: number): bigint {

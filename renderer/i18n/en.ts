@@ -1,4 +1,3 @@
-import { LAB_MESSAGES } from '#core/lab-api/message.ts';
 import { appEn } from '../app/en.ts';
 import { drawingsEn } from '../drawings/en.ts';
 import { hexViewEn } from '../drawings/hex-view/en.ts';
@@ -32,7 +31,6 @@ export const en = {
   ...timelineEn,
   ...traceEn,
   ...transactionsEn,
-  ...LAB_MESSAGES,
 } as const;
 
 /** Name of a message. */

@@ -1,4 +1,4 @@
-import { parseMessage } from '#core/lab-api/message.ts';
+import { verbatim } from '#core/base/message.ts';
 import { isStartUpEffect } from '#core/lab-api/views/log-source-views.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { formatDecodeError } from './format-decode-error.ts';
@@ -8,20 +8,12 @@ type Params = SnapshotCheck['params'];
 
 /** Localises the result of a snapshot archive check. Archives store their reasons in English. */
 export function formatSnapshotCheck(
-  { check, params }: Pick<SnapshotCheck, 'check' | 'params'>,
+  { check, params: english, messages = {} }: Omit<SnapshotCheck, 'outcome'>,
   text: Translator,
 ): string {
-  return text.t(
-    `snapshots.check.${check}`,
-    check === 'damage' ? localiseCorruption(params, text) : localiseReason(params, text),
-  );
-}
-
-function localiseReason(params: Params, text: Translator): Params {
-  const { reason } = params;
-  return typeof reason === 'string'
-    ? { ...params, reason: text.format(parseMessage(reason, 'bytes')) }
-    : params;
+  const params = { ...english };
+  for (const [name, message] of Object.entries(messages)) params[name] = text.format(message);
+  return text.t(`snapshots.check.${check}`, check === 'damage' ? localiseCorruption(params, text) : params);
 }
 
 function localiseCorruption(
@@ -31,8 +23,8 @@ function localiseCorruption(
   const isInSegment = expected !== '';
   const description = formatDecodeError(
     {
-      expected: isInSegment ? parseMessage(String(expected), 'damage') : null,
-      found: parseMessage(String(found), isInSegment ? 'damage' : 'side'),
+      expected: isInSegment ? verbatim(String(expected)) : null,
+      found: verbatim(String(found)),
     },
     text,
   );

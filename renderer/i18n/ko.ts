@@ -14,8 +14,6 @@ import { traceKo } from '../features/trace/ko.ts';
 import { transactionsKo } from '../features/transactions/ko.ts';
 import { uiKo } from '../ui/ko.ts';
 import type { MessageKey } from './en.ts';
-import { labDamageKo } from './lab-damage-ko.ts';
-import { labPacksKo } from './lab-packs-ko.ts';
 
 /** The Korean catalogues of all features. Kafka's state, setting, error and API names are not translated. */
 export const ko: { readonly [K in MessageKey]: string } = {
@@ -34,6 +32,4 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...timelineKo,
   ...traceKo,
   ...transactionsKo,
-  ...labDamageKo,
-  ...labPacksKo,
 };

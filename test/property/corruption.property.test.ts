@@ -232,7 +232,7 @@ function read(entries: AuxiliaryEntries): {
   const read: AuxiliaryEntry[] = [];
   for (let steps = 0; steps < 100_000; steps++) {
     const { done, value } = entries.next();
-    if (done === true) return { entries: read, damage: value };
+    if (done === true) return { entries: read, damage: value?.text ?? null };
     read.push(value);
   }
   throw new Error('the entries do not end');

@@ -2,6 +2,7 @@ import type { Cancel, Clock } from '#core/base/clock.ts';
 import type { NetworkSocket } from '#core/base/network.ts';
 import { ByteReader, DecodeError } from '#core/protocol/byte-reader.ts';
 import { ByteWriter } from '#core/protocol/byte-writer.ts';
+import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import { FrameSplitter, toFrame } from '#core/protocol/frame.ts';
@@ -151,7 +152,7 @@ export class Connection {
     const reader = new ByteReader(frame);
     const correlationId = reader.int32();
     if (request === undefined || request.correlationId !== correlationId) {
-      throw new DecodeError(`correlation id ${correlationId} was not expected`, 0);
+      throw new DecodeError(decodeMessage('lab.decode.correlationId', { id: correlationId }), 0);
     }
     readResponseHeaderTags(reader, request.api, request.version);
     const body = readBody(reader, request.api, request.version);

@@ -15,6 +15,7 @@ import {
 } from '#core/format/producer-snapshot.ts';
 import type { ByteMessageId } from '#core/lab-api/views/byte-messages.ts';
 import type { SourceFileKind } from '#core/lab-api/views/log-source-views.ts';
+import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { formatChecksum } from '#core/protocol/records/checksum.ts';
 import { annotateBatch } from './annotate-batch.ts';
 import {
@@ -86,7 +87,7 @@ function walkFile(
     case 'txnindex':
       annotateIndex(annotator, TXN_INDEX_ENTRY, (name, value) => {
         if (name === 'version' && value !== TXN_INDEX_VERSION)
-          annotator.reader.fail(`entry of version ${value}`);
+          annotator.reader.fail(decodeMessage('lab.decode.entryVersion', { version: value }));
         return { description: `txnindex.${name}`, isDeciding: name !== 'version' && name !== 'lastStableOffset' };
       });
       break;
@@ -133,7 +134,7 @@ function annotateIndex<T extends FieldTypes>(
   const { reader } = annotator;
   for (let i = 0; reader.remaining > 0; i++) {
     if (reader.remaining < layout.size)
-      reader.fail(`an entry has ${layout.size} bytes, ${reader.remaining} are left`);
+      reader.fail(decodeMessage('lab.decode.entrySize', { size: layout.size, remain: reader.remaining }));
     annotateEntry(annotator, layout, `[${i}].`, explain);
   }
 }
@@ -145,7 +146,8 @@ function annotateProducerSnapshot(annotator: ByteAnnotator, { position }: FileCo
     annotateEntry(annotator, PRODUCER_SNAPSHOT_HEADER, '', (name, value) => {
       if (name === 'producerEntries') return { description: 'snapshot.count' };
       if (name === 'version') {
-        if (value !== PRODUCER_SNAPSHOT_VERSION) reader.fail(`producer snapshot of version ${value}`);
+        if (value !== PRODUCER_SNAPSHOT_VERSION)
+          reader.fail(decodeMessage('lab.decode.snapshotVersion', { version: value }));
         return { description: 'snapshot.version' };
       }
       const computed = computeProducerSnapshotCrc(reader.buffer);

@@ -1,6 +1,7 @@
 /** Annotates a request or response for the hex view, using the API's schema for the body. */
 import type { ByteField } from '#core/lab-api/views/lab-views.ts';
 import { findApiByKey } from '#core/protocol/api-registry.ts';
+import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { hasFlexibleResponseHeader } from '#core/protocol/headers.ts';
 import type { FieldSpan } from '#core/protocol/schema/annotate.ts';
@@ -33,14 +34,14 @@ export function annotateFrame(
   const api = findApiByKey(apiKey);
   let bodyStop = null as ByteAnnotations['stop'];
   const header = annotate(bytes, (annotator) => {
-    if (api === undefined) annotator.reader.fail(`api key ${apiKey} is not known`);
+    if (api === undefined) annotator.reader.fail(decodeMessage('lab.decode.apiUnknown', { api: apiKey }));
     else if (side === 'request') annotateRequestHeader(annotator, api, version);
     else annotateResponseHeader(annotator, api, version);
     if (api === undefined) return;
     const shape = side === 'request' ? api.request : api.response;
     const body = annotateStruct(annotator.reader, shape, { version, flexible: isFlexible(api, version) });
     for (const span of body.fields) annotator.fields.push(toByteField(span));
-    if (body.stop !== null) bodyStop = createParseStop(body.stop.at, body.stop.reason);
+    if (body.stop !== null) bodyStop = createParseStop(body.stop.at, body.stop);
   });
   const stop = header.stop ?? bodyStop;
   const isShown = ({ at }: { readonly at: number }): boolean => at < shownMax;

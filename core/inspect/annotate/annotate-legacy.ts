@@ -2,6 +2,7 @@
 
 import { preview } from '#core/base/preview.ts';
 import { codecName } from '#core/protocol/compression/compression.ts';
+import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import type { CoordinatorRecordType } from '#core/protocol/stored/coordinator-record-type.ts';
 import { findRecordSchemas } from '../stored/decode-coordinator-record.ts';
@@ -53,7 +54,8 @@ function formatHex(value: number): string {
 
 function annotateMessage(annotator: ByteAnnotator, { prefix, topic, offsetBase }: MessageContext): void {
   const { reader } = annotator;
-  if (reader.remaining < HEADER_SIZE) reader.fail(`the header of a message has ${HEADER_SIZE} bytes`);
+  if (reader.remaining < HEADER_SIZE)
+    reader.fail(decodeMessage('lab.decode.messageHeader', { size: HEADER_SIZE }));
   const message = new LegacyMessage(reader.buffer, reader.offset);
   const codec = codecName(message.codec) ?? `codec ${message.codec}`;
   const name = (field: string): string => `${prefix}${field}`;

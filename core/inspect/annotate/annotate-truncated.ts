@@ -1,8 +1,10 @@
 /** Annotates a batch that is truncated by the end of the file. */
 
-import { parseMessage } from '#core/lab-api/message.ts';
+import type { Message } from '#core/base/message.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import type { DecodeFailureView } from '#core/lab-api/views/byte-views.ts';
 import type { ByteField } from '#core/lab-api/views/lab-views.ts';
+import { formatMismatch } from '../scan/corruption.ts';
 import type { ByteAnnotations } from './byte-annotator.ts';
 
 /** Maps each record field to the field that follows it. */
@@ -35,7 +37,11 @@ export function annotateTruncatedHeader(
       ...fields.filter((field) => field.at + field.size <= available),
       ...(truncated === undefined ? [] : [toTruncatedField(truncated, bytes.subarray(truncated.at))]),
     ],
-    stop: createMismatchStop(truncated?.at ?? available, `a batch header of ${size} bytes`, found),
+    stop: createMismatchStop(
+      truncated?.at ?? available,
+      corruptionMessage('lab.damage.header', { size }),
+      found,
+    ),
   };
 }
 
@@ -43,19 +49,27 @@ function describeTruncation(
   available: number,
   truncated: ByteField | undefined,
   missing: readonly string[],
-): string {
-  const rest = missing.length === 0 ? '' : `; without ${missing.join(', ')}`;
-  if (truncated === undefined) return `${available} bytes${rest}`;
-  return `${available} bytes: ${truncated.name} has ${available - truncated.at} of ${truncated.size} bytes${rest}`;
+): Message {
+  const fields = missing.join(', ');
+  if (truncated === undefined) return corruptionMessage('lab.damage.without', { count: available, fields });
+  const params = {
+    count: available,
+    field: truncated.name,
+    there: available - truncated.at,
+    size: truncated.size,
+  };
+  return missing.length === 0
+    ? corruptionMessage('lab.damage.cutField', params)
+    : corruptionMessage('lab.damage.cutFieldWithout', { ...params, fields });
 }
 
-/** Creates a parse stop at byte `at`. `expected` and `found` must match messages in the corruption catalogue. */
-export function createMismatchStop(at: number, expected: string, found: string): DecodeFailureView {
+/** Creates a parse stop at byte `at` for a mismatch. */
+export function createMismatchStop(at: number, expected: Message | null, found: Message): DecodeFailureView {
   return {
     at,
-    reason: `expected ${expected}, found ${found}`,
-    expected: parseMessage(expected, 'damage'),
-    found: parseMessage(found, 'damage'),
+    reason: formatMismatch(expected, found),
+    expected,
+    found,
   };
 }
 

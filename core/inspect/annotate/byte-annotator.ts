@@ -1,4 +1,3 @@
-import { parseMessage } from '#core/lab-api/message.ts';
 import type { ByteMessageId } from '#core/lab-api/views/byte-messages.ts';
 import type { DecodeFailureView } from '#core/lab-api/views/byte-views.ts';
 import type { ByteField } from '#core/lab-api/views/lab-views.ts';
@@ -109,10 +108,10 @@ export async function annotateAsync(
 function toPartialResult(error: unknown, { fields, reader }: ByteAnnotator): ByteAnnotations {
   if (error instanceof EndOfRange) return { fields, stop: null };
   if (!(error instanceof DecodeError)) throw error;
-  return { fields, stop: createParseStop(Math.min(error.at, reader.buffer.length), error.message) };
+  return { fields, stop: createParseStop(Math.min(error.at, reader.buffer.length), error) };
 }
 
-/** Creates a parse stop at byte `at` from a decode error's message. */
-export function createParseStop(at: number, reason: string): DecodeFailureView {
-  return { at, reason, expected: null, found: parseMessage(reason, 'damage') };
+/** Creates a parse stop at byte `at` from a decode error. */
+export function createParseStop(at: number, error: DecodeError): DecodeFailureView {
+  return { at, reason: error.message, expected: null, found: error.description };
 }

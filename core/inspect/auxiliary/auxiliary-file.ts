@@ -2,9 +2,11 @@
 
 import type { Disk, DiskEntry, DiskFile } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
+import type { Message } from '#core/base/message.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { LEADER_EPOCH_FILE, matchSegmentFileName, PARTITION_METADATA_FILE } from '#core/format/file-names.ts';
 import { parseEpochCheckpoint, parseOffsetCheckpoint } from '#core/protocol/stored/text-files.ts';
-import { DumpFailure } from '../dump/dump-options.ts';
+import { AuxiliaryFileError } from '../dump/dump-options.ts';
 import { describeNonFile, findOpenError } from '../read/file-access.ts';
 import { describeInvalidName } from '../read/invalid-names.ts';
 import type { AuxiliaryEntries } from './auxiliary-entry.ts';
@@ -42,11 +44,11 @@ export interface AuxiliaryFile {
   readonly baseOffset: bigint;
 }
 
-/** A corrupt auxiliary file and the reason. */
-export interface AuxiliaryFileCorruption {
+/** A corrupt auxiliary file and the reason, which reports contain as English text. */
+export interface AuxiliaryFileCorruption<Reason = string> {
   /** File name without the directory. */
   readonly file: string;
-  readonly damage: string;
+  readonly damage: Reason;
 }
 
 /** Identifies an auxiliary file by its name. Returns undefined for other files. */
@@ -75,7 +77,7 @@ export function* readAuxiliaryEntries(
       return yield* readOffsetIndexEntries(file, auxiliary.baseOffset, undefined);
     return yield* readEntriesByKind(disk, auxiliary, file);
   } catch (error) {
-    if (error instanceof DumpFailure) return error.message;
+    if (error instanceof AuxiliaryFileError) return error.description;
     throw error;
   } finally {
     file.close();
@@ -124,7 +126,8 @@ function* readWithSegment(
 
 function readText(file: DiskFile): string {
   const size = file.size();
-  if (size > TEXT_SIZE_MAX) throw new DumpFailure(`a text file of ${size} bytes, more than ${TEXT_SIZE_MAX}`);
+  if (size > TEXT_SIZE_MAX)
+    throw new AuxiliaryFileError(corruptionMessage('lab.side.textTooLarge', { size, most: TEXT_SIZE_MAX }));
   const bytes = Buffer.alloc(size);
   return bytes.toString('utf8', 0, file.read(0, bytes, 0, size));
 }
@@ -133,7 +136,10 @@ function readText(file: DiskFile): string {
  * Returns the corrupt, unreadable or invalidly named auxiliary files in a directory. Returns an empty array if the
  * directory cannot be listed.
  */
-export function findCorruptAuxiliaryFiles(disk: Disk, directory: string): readonly AuxiliaryFileCorruption[] {
+export function findCorruptAuxiliaryFiles(
+  disk: Disk,
+  directory: string,
+): readonly AuxiliaryFileCorruption<Message>[] {
   return tryListDirectory(disk, directory).flatMap((entry) => {
     const { name } = entry;
     const auxiliary = entry.isFile ? identifyAuxiliaryFile(`${directory}/${name}`) : undefined;
@@ -142,6 +148,14 @@ export function findCorruptAuxiliaryFiles(disk: Disk, directory: string): readon
       (auxiliary === undefined ? null : findCorruption(disk, auxiliary));
     return damage === null ? [] : [{ file: name, damage }];
   });
+}
+
+/** Converts a corruption to the form used in reports. */
+export function toReportedCorruption({
+  file,
+  damage,
+}: AuxiliaryFileCorruption<Message>): AuxiliaryFileCorruption {
+  return { file, damage: damage.text };
 }
 
 /** Lists a directory, or returns an empty array on an I/O error, which partition discovery reports. */
@@ -161,15 +175,15 @@ export function describeInvalidEntry(
   disk: Disk,
   directory: string,
   { name, isFile }: DiskEntry,
-): string | undefined {
+): Message | undefined {
   if (isFile) return describeInvalidName(name);
   const hasKafkaName = identifyAuxiliaryFile(name) !== undefined || matchSegmentFileName(name) !== undefined;
   return hasKafkaName
-    ? `it cannot be read: ${describeNonFile(disk, `${directory}/${name}`).text}`
+    ? corruptionMessage('lab.side.cannotRead', { reason: describeNonFile(disk, `${directory}/${name}`) })
     : undefined;
 }
 
-function findCorruption(disk: Disk, auxiliary: AuxiliaryFile): string | null {
+function findCorruption(disk: Disk, auxiliary: AuxiliaryFile): Message | null {
   try {
     const entries = readAuxiliaryEntries(disk, auxiliary);
     for (;;) {
@@ -185,7 +199,9 @@ function findCorruption(disk: Disk, auxiliary: AuxiliaryFile): string | null {
  * Describes an I/O error on an auxiliary file. Returns null for ENOENT, since a running broker deletes files. Rethrows
  * non-I/O errors.
  */
-export function describeAuxiliaryReadError(error: unknown): string | null {
+export function describeAuxiliaryReadError(error: unknown): Message | null {
   if (!isDiskError(error)) throw error;
-  return error.code === 'ENOENT' ? null : `it cannot be read: ${describeDiskError(error).text}`;
+  return error.code === 'ENOENT'
+    ? null
+    : corruptionMessage('lab.side.cannotRead', { reason: describeDiskError(error) });
 }

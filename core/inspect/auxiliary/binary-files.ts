@@ -1,5 +1,7 @@
 /** Reads and validates the entries of indexes and producer snapshots. */
 import type { DiskFile } from '#core/base/disk.ts';
+import { type Message, verbatim } from '#core/base/message.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import {
   iterateTransactionIndex,
   OFFSET_INDEX_ENTRY,
@@ -15,11 +17,9 @@ import { toLosslessValue } from './auxiliary-entry.ts';
 import { IndexEntryValidator } from './index-entry-validator.ts';
 
 /** Returns an error message if `size` is not a multiple of the entry size, otherwise null. */
-function checkFileSize(size: number, entrySize: number): string | null {
+function checkFileSize(size: number, entrySize: number): Message | null {
   const rest = size % entrySize;
-  return rest === 0
-    ? null
-    : `${size} bytes are not a multiple of ${entrySize}: the last ${rest} are no entry`;
+  return rest === 0 ? null : corruptionMessage('lab.side.oddSize', { size, entrySize, rest });
 }
 
 /**
@@ -34,7 +34,7 @@ export function* readOffsetIndexEntries(
 ): AuxiliaryEntries {
   const index = new OffsetIndexFile(file, baseOffset);
   const validator = log === undefined ? undefined : new IndexEntryValidator(log, Number(baseOffset));
-  let corruption: string | null = null;
+  let corruption: Message | null = null;
   let previous = { offset: baseOffset, position: 0 };
   for (let i = 0; i < index.entries; i++) {
     const entry = index.entry(i);
@@ -42,11 +42,15 @@ export function* readOffsetIndexEntries(
     if (entry.offset === baseOffset && entry.position === 0) break;
     const { offset, position } = entry;
     if (offset < previous.offset || position < previous.position) {
-      corruption ??= `entry ${i} (offset ${offset}, position ${position}) is not sorted: the one before it is offset ${previous.offset}, position ${previous.position}`;
+      corruption ??= corruptionMessage('lab.side.indexUnsorted', {
+        entry: i,
+        offset: String(offset),
+        position,
+        previousOffset: String(previous.offset),
+        previousPosition: previous.position,
+      });
     } else {
-      const problem = validator?.validate(position, Number(offset));
-      if (problem !== undefined)
-        corruption ??= `entry ${i} (offset ${offset}) points to byte ${position}, ${problem}`;
+      corruption ??= validator?.validate(i, entry) ?? null;
     }
     previous = entry;
     yield { offset: toLosslessValue(offset), position };
@@ -60,14 +64,20 @@ export function* readOffsetIndexEntries(
  */
 export function* readTimeIndexEntries(file: DiskFile, baseOffset: bigint): AuxiliaryEntries {
   const index = new TimeIndexFile(file, baseOffset);
-  let corruption: string | null = null;
+  let corruption: Message | null = null;
   let previous = { timestamp: -1n, offset: baseOffset };
   for (let i = 0; i < index.entries; i++) {
     const entry = index.entry(i);
     if (entry.offset === baseOffset && entry.timestamp === 0n) break;
     const { timestamp, offset } = entry;
     if (timestamp < previous.timestamp || offset < previous.offset) {
-      corruption ??= `entry ${i} (timestamp ${timestamp}, offset ${offset}) is not sorted: the one before it is timestamp ${previous.timestamp}, offset ${previous.offset}`;
+      corruption ??= corruptionMessage('lab.side.timesUnsorted', {
+        entry: i,
+        timestamp: String(timestamp),
+        offset: String(offset),
+        previousTimestamp: String(previous.timestamp),
+        previousOffset: String(previous.offset),
+      });
     }
     previous = entry;
     yield { timestamp: toLosslessValue(timestamp), offset: toLosslessValue(offset) };
@@ -80,18 +90,32 @@ export function* readTimeIndexEntries(file: DiskFile, baseOffset: bigint): Auxil
  * unknown version.
  */
 export function* readTransactionIndexEntries(file: DiskFile, baseOffset: bigint): AuxiliaryEntries {
-  let corruption: string | null = null;
+  let corruption: Message | null = null;
   let previous = baseOffset;
   let i = 0;
   for (const entry of iterateTransactionIndex(file)) {
     const { version, producerId, firstOffset, lastOffset, lastStableOffset } =
       TXN_INDEX_ENTRY.readExact(entry);
     if (version !== TXN_INDEX_VERSION) {
-      return `entry ${i} (byte ${i * TXN_INDEX_ENTRY.size}) has version ${version}, ${TXN_INDEX_VERSION} is the only known`;
+      return corruptionMessage('lab.side.entryVersion', {
+        entry: i,
+        byte: i * TXN_INDEX_ENTRY.size,
+        version,
+        known: TXN_INDEX_VERSION,
+      });
     }
-    if (lastOffset < previous) corruption ??= `entry ${i} ends at offset ${lastOffset}, below ${previous}`;
+    if (lastOffset < previous)
+      corruption ??= corruptionMessage('lab.side.endsBelow', {
+        entry: i,
+        offset: String(lastOffset),
+        previous: String(previous),
+      });
     if (firstOffset > lastOffset)
-      corruption ??= `entry ${i} begins at offset ${firstOffset}, behind its end at ${lastOffset}`;
+      corruption ??= corruptionMessage('lab.side.beginsBehind', {
+        entry: i,
+        offset: String(firstOffset),
+        end: String(lastOffset),
+      });
     previous = lastOffset;
     i++;
     yield {
@@ -121,7 +145,6 @@ export function* readProducerSnapshotEntries(file: DiskFile): AuxiliaryEntries {
   }
   const problem = validateProducerSnapshot(bytes);
   // Kafka's reason for a truncated file is just "null", so provide a useful one.
-  if (problem?.kind === 'truncated')
-    return `the snapshot is cut: ${bytes.length} bytes are less than it claims to hold`;
-  return problem === undefined ? null : formatKafkaError(problem);
+  if (problem?.kind === 'truncated') return corruptionMessage('lab.side.snapshotCut', { size: bytes.length });
+  return problem === undefined ? null : verbatim(formatKafkaError(problem));
 }

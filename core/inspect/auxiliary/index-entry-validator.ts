@@ -1,5 +1,8 @@
 import type { DiskFile } from '#core/base/disk.ts';
+import type { Message } from '#core/base/message.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { BATCH_HEADER_SIZE } from '#core/protocol/records/record-batch.ts';
+import type { OffsetPosition } from '../dump/index-file.ts';
 import { BatchVerifier } from '../scan/batch-verifier.ts';
 import { ByteWindow } from '../scan/byte-window.ts';
 import { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
@@ -26,19 +29,23 @@ export class IndexEntryValidator {
     this.#verifier = new BatchVerifier(this.#window, this.#head, this.#size);
   }
 
-  /** Returns the reason why an entry that maps `offset` to `position` is invalid, or undefined if it is valid. */
-  validate(position: number, offset: number): string | undefined {
+  /** Returns the reason why entry number `entry` is invalid, or undefined if it is valid. */
+  validate(entry: number, { offset, position }: OffsetPosition): Message | undefined {
+    const params = { entry, offset: String(offset), position };
     if (position >= this.#size) this.#refreshSize();
-    if (position < 0 || position >= this.#size) return `the log has ${this.#size}`;
-    if (!this.#verifier.checkStructure(position)) return 'where no batch begins';
+    if (position < 0 || position >= this.#size)
+      return corruptionMessage('lab.side.pastLog', { ...params, size: this.#size });
+    if (!this.#verifier.checkStructure(position)) return corruptionMessage('lab.side.noBatch', params);
     const { magic, baseOffset, lastOffset, count } = this.#head;
     // Any zero byte can look like a legacy magic, so verify the CRC. Offsets are not compared because a compressed
     // wrapper stores only its last offset.
     if (magic !== MAGIC_CURRENT)
-      return this.#verifier.checkContents() === true ? undefined : 'where no batch begins';
-    if (count < 0 || lastOffset < baseOffset) return 'where no batch begins';
-    if (baseOffset > offset || baseOffset < this.#segment)
-      return `where the batch of offset ${this.#formatBaseOffset(position)} begins`;
+      return this.#verifier.checkContents() === true
+        ? undefined
+        : corruptionMessage('lab.side.noBatch', params);
+    if (count < 0 || lastOffset < baseOffset) return corruptionMessage('lab.side.noBatch', params);
+    if (baseOffset > Number(offset) || baseOffset < this.#segment)
+      return corruptionMessage('lab.side.otherBatch', { ...params, first: this.#formatBaseOffset(position) });
     return undefined;
   }
 

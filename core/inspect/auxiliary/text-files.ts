@@ -1,4 +1,6 @@
 /** Presents the text files of a log directory as entries. */
+
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { type ParsedCheckpoint, parsePartitionMetadata } from '#core/protocol/stored/text-files.ts';
 import { type AuxiliaryEntries, toLosslessValue } from './auxiliary-entry.ts';
 
@@ -21,8 +23,7 @@ export function* readCheckpointEntries({
 /** Yields the version and topic ID of a `partition.metadata` file. */
 export function* readMetadataEntries(text: string): AuxiliaryEntries {
   const metadata = parsePartitionMetadata(text);
-  if (metadata === undefined)
-    return 'it does not say "version: 0" and "topic_id: …" with an id of 22 characters';
+  if (metadata === undefined) return corruptionMessage('lab.side.noTopicId');
   yield metadata;
   return null;
 }

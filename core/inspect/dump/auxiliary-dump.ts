@@ -4,6 +4,7 @@
  */
 
 import type { Disk, DiskFile } from '#core/base/disk.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import {
   iterateTransactionIndex,
   TXN_INDEX_ENTRY,
@@ -17,7 +18,7 @@ import {
   validateProducerSnapshot,
 } from '#core/format/producer-snapshot.ts';
 import type { DumpFile, DumpOutput } from './dump-options.ts';
-import { DumpFailure } from './dump-options.ts';
+import { AuxiliaryFileError, DumpFailure } from './dump-options.ts';
 import { getPath, parseBaseOffset, withFile } from './files.ts';
 import { decrementSequence, formatOptionalLong } from './java-compat.ts';
 
@@ -44,7 +45,9 @@ export async function dumpProducerSnapshot(disk: Disk, source: DumpFile, output:
 export function readProducerSnapshotBytes(file: DiskFile): Buffer {
   const size = file.size();
   if (size > SNAPSHOT_SIZE_MAX) {
-    throw new DumpFailure(`a snapshot of ${size} bytes, more than ${SNAPSHOT_SIZE_MAX}`);
+    throw new AuxiliaryFileError(
+      corruptionMessage('lab.side.snapshotTooLarge', { size, most: SNAPSHOT_SIZE_MAX }),
+    );
   }
   const all = Buffer.alloc(size);
   return all.subarray(0, file.read(0, all, 0, size));

@@ -4,6 +4,7 @@
  */
 import { ByteReader, DecodeError } from '#core/protocol/byte-reader.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
+import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { readRecordBytesAsync } from '#core/protocol/records/batch-reader.ts';
 import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
@@ -42,7 +43,10 @@ export async function readDumpRecords(
   const bytes = stream.readBytes(entry);
   if (!isCurrentFormat(entry)) return iterateLegacyRecords(iterateLegacyMessages(bytes));
   if (bytes.length < BATCH_HEADER_SIZE) {
-    throw new DecodeError(`batch of ${bytes.length} bytes, its header has ${BATCH_HEADER_SIZE}`, 0);
+    throw new DecodeError(
+      decodeMessage('lab.decode.batchTooSmall', { size: bytes.length, least: BATCH_HEADER_SIZE }),
+      0,
+    );
   }
   const batch = new RecordBatch(bytes);
   const count = batch.recordCount;

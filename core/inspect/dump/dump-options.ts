@@ -1,3 +1,5 @@
+import type { Message } from '#core/base/message.ts';
+
 /** How keys and values are shown: as text, or as the records of an internal topic. */
 export type DumpDecoder = 'text' | 'offsets' | 'transaction-log';
 
@@ -53,4 +55,14 @@ export interface DumpOutput {
 /** Aborts a dump at a point where `kafka-dump-log` throws an exception. */
 export class DumpFailure extends Error {
   override readonly name: string = 'DumpFailure';
+}
+
+/** Thrown if an auxiliary file is too large or shrinks while it is read. */
+export class AuxiliaryFileError extends DumpFailure {
+  readonly description: Message;
+
+  constructor(description: Message) {
+    super(description.text);
+    this.description = description;
+  }
 }

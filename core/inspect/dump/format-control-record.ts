@@ -1,4 +1,5 @@
 import { ByteReader, DecodeError } from '#core/protocol/byte-reader.ts';
+import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import type { ControlType } from '#core/protocol/records/control-record.ts';
 import { readControlKey, readMarkerValue } from '#core/protocol/records/control-record.ts';
 import type { StoredDefinition } from '#core/protocol/schema/api.ts';
@@ -34,7 +35,7 @@ export function formatControlRecord(key: Buffer | null, value: Buffer | null): s
   }
   const raft = KRAFT_RECORDS[name];
   if (raft === undefined) return ` controlType: ${name}(${type})`;
-  if (value === null) throw new DecodeError(`control record ${name} without a value`, 0);
+  if (value === null) throw new DecodeError(decodeMessage('lab.decode.controlValue', { name }), 0);
   // These records are always serialised at version 0, regardless of their version field.
   const declaredVersion = new ByteReader(value).int16();
   return ` ${raft.label} ${formatJson(decodeToJson(raft.definition, new ByteReader(value), 0, Math.max(0, declaredVersion)))}`;

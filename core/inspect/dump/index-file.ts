@@ -3,8 +3,9 @@
  * @see Kafka's `OffsetIndex`, `TimeIndex`, `AbstractIndex`
  */
 import type { DiskFile } from '#core/base/disk.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { OFFSET_INDEX_ENTRY, TIME_INDEX_ENTRY } from '#core/format/indexes.ts';
-import { DumpFailure } from './dump-options.ts';
+import { AuxiliaryFileError, DumpFailure } from './dump-options.ts';
 
 const CHUNK_SIZE = 1 << 16;
 const FILE_SIZE_MAX = 2147483647;
@@ -28,7 +29,9 @@ class IndexFile {
     this.entries = Math.floor(this.size / entrySize);
     this.baseOffset = baseOffset;
     if (this.size > FILE_SIZE_MAX) {
-      throw new DumpFailure(`an index of ${this.size} bytes, Kafka allows ${FILE_SIZE_MAX}`);
+      throw new AuxiliaryFileError(
+        corruptionMessage('lab.side.indexTooLarge', { size: this.size, most: FILE_SIZE_MAX }),
+      );
     }
   }
 
@@ -39,7 +42,8 @@ class IndexFile {
     if (start < 0 || start + this.#entrySize > this.#chunk.length) {
       const chunk = Buffer.allocUnsafe(Math.min(CHUNK_SIZE, this.size - position));
       const read = this.#file.read(position, chunk, 0, chunk.length);
-      if (read < this.#entrySize) throw new DumpFailure(`the index was cut to less than ${this.size} bytes`);
+      if (read < this.#entrySize)
+        throw new AuxiliaryFileError(corruptionMessage('lab.side.indexCut', { size: this.size }));
       this.#chunk = chunk.subarray(0, read);
       this.#chunkPosition = position;
       start = 0;

@@ -10,6 +10,7 @@
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CODEC, DECOMPRESSED_SIZE_MAX, decompress } from '#core/protocol/compression/compression.ts';
 import { decompressLz4 } from '#core/protocol/compression/lz4.ts';
+import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { crc32 } from '#core/protocol/records/checksum.ts';
 import { BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
 
@@ -94,7 +95,7 @@ export class LegacyView {
 
   #checkBounds(at: number, size: number): void {
     if (at + size > this.#bytes.length) {
-      throw new DecodeError(`message of ${this.#bytes.length} bytes is too short`, at);
+      throw new DecodeError(decodeMessage('lab.decode.messageClaims', { size: this.#bytes.length }), at);
     }
   }
 }
@@ -122,17 +123,19 @@ export function* iterateLegacyMessages(bytes: Buffer): Generator<LegacyEntry, vo
   const wrapperTimestamp = outer.timestampType === 'LogAppendTime' ? outer.timestamp : undefined;
   for (const entry of splitMessageSet(inner)) {
     const message = new LegacyView(entry.bytes, wrapperTimestamp);
-    if (message.codec !== CODEC.none) throw new DecodeError('a wrapped message is compressed itself', 0);
+    if (message.codec !== CODEC.none) throw new DecodeError(decodeMessage('lab.decode.wrappedTwice'), 0);
     yield { offset: BigInt.asIntN(64, base + entry.offset), message };
   }
 }
 
 function decompressWrapper(outer: LegacyView): Buffer {
   const { magic, codec } = outer;
-  if (magic !== 0 && magic !== 1) throw new DecodeError(`magic ${magic} wraps no messages`, MAGIC_AT);
-  if (codec === CODEC.zstd) throw new DecodeError(`zstd does not exist in version ${magic}`, ATTRIBUTES_AT);
+  if (magic !== 0 && magic !== 1)
+    throw new DecodeError(decodeMessage('lab.decode.magicNew', { magic }), MAGIC_AT);
+  if (codec === CODEC.zstd)
+    throw new DecodeError(decodeMessage('lab.decode.noZstd', { magic }), ATTRIBUTES_AT);
   const { value } = outer;
-  if (value === null) throw new DecodeError('compressed message without a value', 0);
+  if (value === null) throw new DecodeError(decodeMessage('lab.decode.noValue'), 0);
   return codec === CODEC.lz4
     ? decompressLz4(value, DECOMPRESSED_SIZE_MAX, { lenientHeader: magic === 0 })
     : decompress(codec, value);
@@ -144,7 +147,8 @@ function* splitMessageSet(
 ): Generator<{ readonly offset: bigint; readonly bytes: Buffer }, void> {
   for (let at = 0; bytes.length - at >= BATCH_LOG_OVERHEAD; ) {
     const size = bytes.readInt32BE(at + LENGTH_AT);
-    if (size < SIZE_MIN) throw new DecodeError(`wrapped message claims ${size} bytes`, at + LENGTH_AT);
+    if (size < SIZE_MIN)
+      throw new DecodeError(decodeMessage('lab.decode.messageClaims', { size }), at + LENGTH_AT);
     const start = at + BATCH_LOG_OVERHEAD;
     if (size > bytes.length - start) return;
     yield { offset: bytes.readBigInt64BE(at), bytes: bytes.subarray(start, start + size) };
@@ -156,13 +160,17 @@ function* splitMessageSet(
 function findLastOffset(inner: Buffer): bigint {
   let last: bigint | undefined;
   for (const { offset } of splitMessageSet(inner)) last = offset;
-  if (last === undefined) throw new DecodeError('compressed message wraps none', 0);
+  if (last === undefined) throw new DecodeError(decodeMessage('lab.decode.wrapsNone'), 0);
   return last;
 }
 
 /** Returns the value to add to inner offsets. In format v0 they are already absolute. */
 function computeBaseOffset(outer: LegacyView, offset: bigint, last: bigint): bigint {
   if (outer.magic === 0 || offset === 0n) return 0n;
-  if (offset < last) throw new DecodeError(`wrapper at offset ${offset} holds a message numbered ${last}`, 0);
+  if (offset < last)
+    throw new DecodeError(
+      decodeMessage('lab.decode.wrapperOffset', { offset: String(offset), last: String(last) }),
+      0,
+    );
   return offset - last;
 }

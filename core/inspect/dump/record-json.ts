@@ -3,6 +3,7 @@
  * order, tagged fields only if not default, bytes as base64, and int64 without rounding.
  */
 import type { ByteReader } from '#core/protocol/byte-reader.ts';
+import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import type { StoredDefinition } from '#core/protocol/schema/api.ts';
 import { isFlexible } from '#core/protocol/schema/codec.ts';
 import { getDefaultValue } from '#core/protocol/schema/compile.ts';
@@ -163,7 +164,8 @@ class JsonDecoder {
   }
 
   #readField(name: string, field: Field): JsonNode {
-    if (this.#fieldCount++ > FIELDS_MAX) this.#reader.fail(`more than ${FIELDS_MAX} fields`);
+    if (this.#fieldCount++ > FIELDS_MAX)
+      this.#reader.fail(decodeMessage('lab.decode.tooManyFields', { limit: FIELDS_MAX }));
     const { type, options } = field;
     const { nullable } = options;
     const isNullable = nullable === true || (nullable !== undefined && this.#version >= nullable);
@@ -181,7 +183,8 @@ class JsonDecoder {
       case 'array': {
         const count = this.#readLength(4);
         if (count < 0) return this.#requireNullable(name, isNullable);
-        if (count > this.#reader.remaining) this.#reader.fail(`${name} claims ${count} elements`);
+        if (count > this.#reader.remaining)
+          this.#reader.fail(decodeMessage('lab.decode.elements', { name, count }));
         this.#checkNested(name, type.of);
         return { kind: 'array', items: Array.from({ length: count }, () => this.#readField(name, type.of)) };
       }
@@ -196,7 +199,7 @@ class JsonDecoder {
   /** Rejects an unsupported version. Kafka checks this only for nested structs. */
   #checkNested(name: string, { type }: Field): void {
     if (type.kind === 'struct' && this.#version > this.#definition.versions[1]) {
-      this.#reader.fail(`version ${this.#version} of ${name} is not known`);
+      this.#reader.fail(decodeMessage('lab.decode.version', { version: this.#version, name }));
     }
   }
 
@@ -211,7 +214,7 @@ class JsonDecoder {
   }
 
   #requireNullable(name: string, isNullable: boolean): JsonNode {
-    return isNullable ? NULL : this.#reader.fail(`${name} must not be null`);
+    return isNullable ? NULL : this.#reader.fail(decodeMessage('lab.decode.mustNotBeNull', { name }));
   }
 
   #createDefaultNode(field: Field): JsonNode {

@@ -3,6 +3,7 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { comparePartitions, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { matchSegmentFileName } from '#core/format/file-names.ts';
 import type { SegmentView } from '#core/lab-api/views/lab-views.ts';
 import type { CorruptionView, SourceFileKind, SourceFileView } from '#core/lab-api/views/log-source-views.ts';
@@ -207,8 +208,11 @@ function listIgnoredEntry(
   topicPartition: { readonly topic: string; readonly partition: number },
 ): ListedPartition {
   const cause = describeNonFile(disk, directory);
-  const reason = `it cannot be read: ${cause.text}`;
-  const fault = { kind: 'unreadable', reason, cause } as const;
+  const fault = {
+    kind: 'unreadable',
+    reason: corruptionMessage('lab.side.cannotRead', { reason: cause }),
+    cause,
+  } as const;
   const files = { ...topicPartition, directory, segments: [], checkpointedLogStart: 0, fault };
   const damages = reportUnreadableSegments(files).map(
     (corruption): CorruptionView => ({

@@ -1,4 +1,5 @@
 import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { LOADABLE_BATCH_SIZE_MAX } from '../scan/batch-verifier.ts';
 import type { WalkedBatch } from './walk-batches.ts';
@@ -21,7 +22,7 @@ export async function loadBatch(
   const bytes = Buffer.allocUnsafe(size);
   for (let at = 0; at < size; ) {
     const read = file.read(position + at, bytes, at, Math.min(CHUNK_SIZE, size - at));
-    if (read === 0) throw new DecodeError(`a batch of ${size} bytes is cut`, at);
+    if (read === 0) throw new DecodeError(decodeMessage('lab.decode.batchCut', { size }), at);
     at += read;
     const pause = yieldIfDue();
     if (pause !== undefined) await pause;

@@ -1,5 +1,7 @@
 /** Decoded batches and records, before their transaction status is known. */
 
+import type { Message } from '#core/base/message.ts';
+
 /** A decoded record with its absolute offset and the timestamp that a consumer sees. */
 export interface InspectedRecord {
   readonly offset: number;
@@ -47,5 +49,5 @@ export interface SegmentReadFailure {
   readonly file: string;
   /** Byte position of the first byte that could not be used. */
   readonly position: number;
-  readonly reason: string;
+  readonly reason: Message;
 }

@@ -1,3 +1,5 @@
+import type { Message } from '#core/base/message.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { matchSegmentFileName, segmentFileName } from '#core/format/file-names.ts';
 
 /** Suffixes for which Kafka parses the text before the first dot as an offset. */
@@ -9,19 +11,18 @@ const DIGITS = 20;
  * names. Verified against Kafka 4.3.1.
  * @see Kafka's `LogLoader.loadSegmentFiles`, `LogFileUtils.offsetFromFileName`
  */
-export function describeInvalidName(name: string): string | undefined {
+export function describeInvalidName(name: string): Message | undefined {
   const kind = SEGMENT_SUFFIX.exec(name)?.[1];
   if (kind === undefined || matchSegmentFileName(name) !== undefined) return undefined;
   const offset = parseJavaLong(name.slice(0, name.indexOf('.')));
-  if (offset === undefined)
-    return 'its name does not begin with an offset: Kafka ends with a NumberFormatException and does not start';
+  if (offset === undefined) return corruptionMessage('lab.side.noOffset');
   // Kafka accepts any numeric name for producer snapshots, and deletes or renames the cleaner's temporary files.
   if (kind === 'snapshot' || kind === 'cleaned' || kind === 'swap') return undefined;
-  if (kind !== 'log') return `its name has not ${DIGITS} digits: Kafka does not read it`;
+  if (kind !== 'log') return corruptionMessage('lab.side.notTwentyDigits', { digits: DIGITS });
   const canonical = formatCanonicalName(offset);
   return canonical === name
-    ? `Kafka takes it for a segment at offset ${offset}, before every offset there can be`
-    : `Kafka takes it for offset ${offset}, does not read it and makes an empty ${canonical}`;
+    ? corruptionMessage('lab.side.beforeOffsets', { offset: String(offset) })
+    : corruptionMessage('lab.side.otherName', { offset: String(offset), file: canonical });
 }
 
 /** Parses like Java's `Long.parseLong`, for ASCII digits only. Returns undefined if invalid. */

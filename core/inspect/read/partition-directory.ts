@@ -1,8 +1,9 @@
 import type { Disk, DiskEntry } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Message } from '#core/base/message.ts';
-import { describeUnresolvedEntry, findOpenError, hasNonUtf8Name, tryStat } from './file-access.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { matchSegmentFileName } from '#core/format/file-names.ts';
+import { describeUnresolvedEntry, findOpenError, hasNonUtf8Name, tryStat } from './file-access.ts';
 import { looksPreallocated } from './preallocation.ts';
 
 const PARTITION_METADATA_FILES = new Set(['leader-epoch-checkpoint', 'partition.metadata']);
@@ -13,7 +14,7 @@ export interface SegmentFile {
   readonly path: string;
   readonly size: number;
   /** The reason why the file cannot be opened, if any. */
-  readonly refusal?: string;
+  readonly refusal?: Message;
   /** Set for an active segment that may end in unused space. */
   readonly isPreallocated?: boolean;
 }
@@ -25,7 +26,7 @@ export interface SegmentFile {
 export interface PartitionDirectoryProblem {
   readonly kind: 'unreadable' | 'no-log';
   /** User-facing explanation. */
-  readonly reason: string;
+  readonly reason: Message;
   /** The file system error, if the directory is unreadable. */
   readonly cause?: Message;
 }
@@ -49,7 +50,7 @@ export function readPartitionDirectory(disk: Disk, directory: string): Partition
     // A running broker renames the directory when its topic is deleted.
     if (error.code === 'ENOENT' && !hasNonUtf8Name(directory)) return { entries: [], segments: [] };
     const cause = error.code === 'ENOENT' ? describeUnresolvedEntry(directory) : describeDiskError(error);
-    const reason = `it cannot be read: ${cause.text}`;
+    const reason = corruptionMessage('lab.side.cannotRead', { reason: cause });
     return { entries: [], segments: [], fault: { kind: 'unreadable', reason, cause } };
   }
   const segments = entries.flatMap((entry) => toSegmentFile(disk, directory, entry) ?? []);
@@ -65,7 +66,7 @@ function toSegmentFile(disk: Disk, directory: string, { name, isFile }: DiskEntr
   const parsed = matchSegmentFileName(name);
   if (!isFile || parsed?.kind !== 'log') return undefined;
   const path = `${directory}/${name}`;
-  const refusal = findOpenError(disk, path)?.text;
+  const refusal = findOpenError(disk, path);
   const segment = { baseOffset: parsed.baseOffset, path, size: tryStat(disk, path)?.size ?? 0 };
   return refusal === undefined ? segment : { ...segment, refusal };
 }
@@ -75,6 +76,6 @@ function detectMissingLog(entries: readonly DiskEntry[]): PartitionDirectoryProb
   const isKafkaFile = ({ name }: DiskEntry): boolean =>
     matchSegmentFileName(name) !== undefined || PARTITION_METADATA_FILES.has(name);
   if (!entries.some(isKafkaFile)) return undefined;
-  const reason = 'it has no .log: Kafka deletes the indexes when it starts, and begins an empty log';
+  const reason = corruptionMessage('lab.side.noLog');
   return { kind: 'no-log', reason };
 }

@@ -1,7 +1,11 @@
 import type { Disk } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
+import type { Message } from '#core/base/message.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { nextBatchSize, SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
+import { formatChecksum } from '#core/protocol/records/checksum.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_LOG_OVERHEAD, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { InspectedBatch, LazyBatch, SegmentReadFailure } from './inspected-batch.ts';
@@ -19,9 +23,10 @@ interface ReadingOptions {
 }
 
 /** Returns a user-facing reason for a decode or I/O error. Rethrows other errors. */
-function describeReadError(error: unknown): string {
-  if (error instanceof DecodeError) return error.message;
-  if (isDiskError(error)) return `it cannot be read: ${describeDiskError(error).text}`;
+function describeReadError(error: unknown): Message {
+  if (error instanceof DecodeError) return error.description;
+  if (isDiskError(error))
+    return corruptionMessage('lab.side.cannotRead', { reason: describeDiskError(error) });
   throw error;
 }
 
@@ -114,13 +119,16 @@ export class SegmentReader {
   #loadBatch(position: number): number {
     const remaining = this.#size - position;
     if (remaining < SIZE_UP_TO_MAGIC)
-      throw new DecodeError(`${remaining} bytes are left, too few for a batch`, position);
+      throw new DecodeError(decodeMessage('lab.decode.bytesLeft', { remain: remaining }), position);
     const head = this.#ensureBuffered(position, SIZE_UP_TO_MAGIC);
     const declaredSize = this.#bytes.readInt32BE(head + LENGTH_AT) + BATCH_LOG_OVERHEAD;
     // Validate the header. A batch that extends past the end of the file counts as corruption here.
     const size = nextBatchSize(this.#bytes, head, head + Math.max(declaredSize, SIZE_UP_TO_MAGIC));
     if (size === 0 || size > remaining) {
-      throw new DecodeError(`batch claims ${declaredSize} bytes, ${remaining} are left`, position);
+      throw new DecodeError(
+        decodeMessage('lab.decode.batchLeft', { size: declaredSize, remain: remaining }),
+        position,
+      );
     }
     const start = this.#ensureBuffered(position, size);
     this.#checkCrc(start, position);
@@ -137,9 +145,11 @@ export class SegmentReader {
         ? new LegacyMessage(this.#bytes, start)
         : new RecordBatch(this.#bytes, start);
     if (batch.isCrcValid) return;
-    const hex = (crc: number): string => `0x${crc.toString(16).padStart(8, '0')}`;
     throw new DecodeError(
-      `checksum is ${hex(batch.crc)}, the contents give ${hex(batch.computeCrc())}`,
+      decodeMessage('lab.decode.checksum', {
+        stored: formatChecksum(batch.crc),
+        computed: formatChecksum(batch.computeCrc()),
+      }),
       position,
     );
   }
@@ -153,7 +163,8 @@ export class SegmentReader {
     const read = this.#file.read(position, chunk, 0, readSize);
     this.#chunk = chunk.subarray(0, read);
     this.#chunkPosition = position;
-    if (read < length) throw new DecodeError(`${length} bytes are needed, ${read} could be read`, position);
+    if (read < length)
+      throw new DecodeError(decodeMessage('lab.decode.bytesRead', { size: length, read }), position);
     return 0;
   }
 }

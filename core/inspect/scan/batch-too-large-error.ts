@@ -1,12 +1,13 @@
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CompressionError } from '#core/protocol/compression/compression-error.ts';
+import { decodeMessage } from '#core/protocol/decode-messages.ts';
 
 /** Thrown when a batch is too large to load into memory. The batch may still be valid. */
 export class BatchTooLargeError extends DecodeError {
   override readonly name: string = 'BatchTooLargeError';
   /** @param size Batch size in bytes. */
   constructor(size: number) {
-    super(`a batch of ${size} bytes is not unfolded`, 0);
+    super(decodeMessage('lab.decode.batchTooLarge', { size }), 0);
   }
 }
 

@@ -1,4 +1,7 @@
+import { type Message, verbatim } from '#core/base/message.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { LENGTH, MAGIC } from '#core/protocol/records/batch-layout.ts';
 import { SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
 import { crc32, crc32c, formatChecksum } from '#core/protocol/records/checksum.ts';
@@ -50,7 +53,14 @@ export class BatchVerifier {
     const remaining = this.end - position;
     const headerSize = Math.min(remaining, BATCH_HEADER_SIZE);
     const start = this.#window.ensureBuffered(position, headerSize, ahead);
-    if (start < 0) return this.#fail('cut', position, position, `${headerSize} bytes`, 'the end of the file');
+    if (start < 0)
+      return this.#fail(
+        'cut',
+        position,
+        position,
+        corruptionMessage('lab.damage.bytes', { count: headerSize }),
+        corruptionMessage('lab.damage.endOfFile'),
+      );
     const { bytes } = this.#window;
     // Kafka treats a remainder this short as the end of the log, whatever it contains. See Kafka's
     // `FileLogInputStream.findNextBatch`.
@@ -59,42 +69,40 @@ export class BatchVerifier {
         'cut',
         position,
         position + remaining,
-        `a batch header of ${BATCH_HEADER_SIZE} bytes`,
-        `${remaining} bytes`,
+        corruptionMessage('lab.damage.header', { size: BATCH_HEADER_SIZE }),
+        corruptionMessage('lab.damage.bytes', { count: remaining }),
       );
     if (isZero(bytes, start, SIZE_UP_TO_MAGIC))
-      return this.#fail('zeros', position, position, 'a batch', 'zeros');
+      return this.#fail(
+        'zeros',
+        position,
+        position,
+        corruptionMessage('lab.damage.batch'),
+        corruptionMessage('lab.damage.zeros'),
+      );
     const length = bytes.readInt32BE(start + LENGTH);
     const magic = bytes.readInt8(start + MAGIC);
     const size = length + BATCH_LOG_OVERHEAD;
-    if (length < LENGTH_MIN[0])
-      return this.#fail(
-        'length',
-        position,
-        position + LENGTH,
-        `a length of at least ${LENGTH_MIN[0]}`,
-        String(length),
-      );
+if (length < LENGTH_MIN[0]) return this.#failLength(position, length, LENGTH_MIN[0]);
     if (magic < 0 || magic > MAGIC_MAX) {
       const kind = size > remaining || length < LENGTH_MIN[MAGIC_MAX] ? 'garbage' : 'magic';
-      return this.#fail(kind, position, position + MAGIC, 'magic 0, 1 or 2', String(magic));
+      return this.#fail(
+        kind,
+        position,
+        position + MAGIC,
+        corruptionMessage('lab.damage.magic'),
+        verbatim(String(magic)),
+      );
     }
     const minLength = LENGTH_MIN[magic as 0 | 1 | 2];
-    if (length < minLength)
-      return this.#fail(
-        'length',
-        position,
-        position + LENGTH,
-        `a length of at least ${minLength}`,
-        String(length),
-      );
+if (length < minLength) return this.#failLength(position, length, minLength);
     if (size > remaining)
       return this.#fail(
         'cut',
         position,
         position + remaining,
-        `a batch of ${size} bytes`,
-        `${remaining} bytes`,
+        corruptionMessage('lab.damage.batchOf', { size }),
+        corruptionMessage('lab.damage.bytes', { count: remaining }),
       );
     if (magic === MAGIC_MAX) this.#head.readCurrent(bytes, start, position);
     else {
@@ -143,7 +151,13 @@ export class BatchVerifier {
     this.#partialCrc = { position: -1, next: 0, crc: 0 };
     const start = this.#window.ensureBuffered(position, BATCH_HEADER_SIZE);
     if (start < 0)
-      return this.#fail('cut', position, position, `a batch of ${size} bytes`, 'the end of the file');
+      return this.#fail(
+        'cut',
+        position,
+        position,
+        corruptionMessage('lab.damage.batchOf', { size }),
+        corruptionMessage('lab.damage.endOfFile'),
+      );
     const stored = this.#window.bytes.readUInt32BE(start + at);
     if (!this.#compareChecksum(stored, partial.crc)) return false;
     if (magic === MAGIC_MAX) return this.#checkCounts();
@@ -151,8 +165,8 @@ export class BatchVerifier {
       'too-large',
       position,
       position,
-      'messages that can be read',
-      `a batch of ${size} bytes is not unfolded`,
+      corruptionMessage('lab.damage.messages'),
+      decodeMessage('lab.decode.batchTooLarge', { size }),
     );
   }
 
@@ -161,7 +175,13 @@ export class BatchVerifier {
     const { at, from, compute } = magic === MAGIC_MAX ? CRC : LEGACY_CRC;
     const start = this.#window.ensureBuffered(position, size);
     if (start < 0)
-      return this.#fail('cut', position, position, `a batch of ${size} bytes`, 'the end of the file');
+      return this.#fail(
+        'cut',
+        position,
+        position,
+        corruptionMessage('lab.damage.batchOf', { size }),
+        corruptionMessage('lab.damage.endOfFile'),
+      );
     const { bytes } = this.#window;
     const stored = bytes.readUInt32BE(start + at);
     const computed = compute(bytes.subarray(start + from, start + size));
@@ -173,8 +193,11 @@ export class BatchVerifier {
     if (stored === computed) return true;
     const { position, magic } = this.#head;
     const { at } = magic === MAGIC_MAX ? CRC : LEGACY_CRC;
-    const found = `${formatChecksum(stored)} in the header, ${formatChecksum(computed)} from the contents`;
-    return this.#fail('crc', position, position + at, 'a checksum that matches', found);
+    const found = corruptionMessage('lab.damage.checksums', {
+      stored: formatChecksum(stored),
+      computed: formatChecksum(computed),
+    });
+    return this.#fail('crc', position, position + at, corruptionMessage('lab.damage.checksum'), found);
   }
 
   /** Checks that the record count and last offset delta are consistent, which a valid CRC does not guarantee. */
@@ -186,11 +209,17 @@ export class BatchVerifier {
         'records',
         position,
         position + 23,
-        'a last offset delta of at least 0',
-        String(records - 1),
+        corruptionMessage('lab.damage.lastOffsetDelta'),
+        verbatim(String(records - 1)),
       );
     if (count < 0 || count > records)
-      return this.#fail('records', position, position + 57, `0 to ${records} records`, String(count));
+      return this.#fail(
+        'records',
+        position,
+        position + 57,
+        corruptionMessage('lab.damage.recordCount', { most: records }),
+        verbatim(String(count)),
+      );
     return true;
   }
 
@@ -201,7 +230,13 @@ export class BatchVerifier {
       return true;
     } catch (error) {
       if (!(error instanceof DecodeError)) throw error;
-      return this.#fail('records', position, position, 'messages that can be read', error.message);
+      return this.#fail(
+        'records',
+        position,
+        position,
+        corruptionMessage('lab.damage.messages'),
+        error.description,
+      );
     }
   }
 
@@ -215,12 +250,17 @@ export class BatchVerifier {
     }
   }
 
+#failLength(position: number, length: number, least: number): false {
+const expected = corruptionMessage('lab.damage.lengthFrom', { least });
+return this.#fail('length', position, position + LENGTH, expected, verbatim(String(length)));
+}
+
   #fail(
     kind: SegmentCorruption['kind'],
     position: number,
     at: number,
-    expected: string,
-    found: string,
+    expected: Message,
+    found: Message,
   ): false {
     this.corruption = { kind, position, at, expected, found };
     return false;

@@ -1,6 +1,7 @@
 /** Describes segment corruption and its observed effect on Kafka's startup. */
 
-import { parseMessage } from '#core/lab-api/message.ts';
+import type { Message } from '#core/base/message.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import type { CorruptionKind, CorruptionView, StartUpEffect } from '#core/lab-api/views/log-source-views.ts';
 import { baseName, type PartitionFiles } from '../read/partition-files.ts';
 
@@ -11,8 +12,9 @@ export interface SegmentCorruption {
   readonly position: number;
   /** Position of the offending byte. */
   readonly at: number;
-  readonly expected: string;
-  readonly found: string;
+  /** Null if `found` is the complete description. */
+  readonly expected: Message | null;
+  readonly found: Message;
 }
 
 /** The position of the first valid batch after a corruption. */
@@ -58,6 +60,20 @@ const INACTIVE_SEGMENT_EFFECTS: { readonly [newest in StartUpEffect]?: StartUpEf
   'does-not-start': 'readers-fail',
 };
 
+/** Formats a corruption in English. */
+export function formatMismatch(expected: Message | null, found: Message): string {
+  return expected === null ? found.text : `expected ${expected.text}, found ${found.text}`;
+}
+
+/** Converts numeric parameters to strings, which is their type in `--json` output because offsets can exceed 2^53. */
+export function stringifyParams(message: Message): Message {
+  const params = Object.entries(message.params).map(([name, value]) => [
+    name,
+    typeof value === 'number' ? String(value) : value,
+  ]);
+  return { ...message, params: Object.fromEntries(params) };
+}
+
 /** Converts a corruption to its view, adding messages and startup effects. */
 export function toCorruptionView(
   fault: SegmentCorruption,
@@ -69,16 +85,15 @@ export function toCorruptionView(
   },
 ): CorruptionView {
   const [clean, unclean] = STARTUP_EFFECTS[fault.kind];
-  const isByteLevel = fault.expected !== '';
+  const { expected, found } = fault;
   return {
     ...fault,
     file: location.file,
     segment: location.segment,
-    reason: isByteLevel ? `expected ${fault.expected}, found ${fault.found}` : fault.found,
-    says: {
-      expected: isByteLevel ? parseMessage(fault.expected, 'damage') : null,
-      found: parseMessage(fault.found, isByteLevel ? 'damage' : 'side'),
-    },
+    expected: expected?.text ?? '',
+    found: found.text,
+    reason: formatMismatch(expected, found),
+    says: { expected: expected && stringifyParams(expected), found: stringifyParams(found) },
     nextPosition: location.next?.position ?? null,
     nextOffset: location.next?.baseOffset ?? null,
     cleanStart:
@@ -96,7 +111,7 @@ export function reportUnreadableSegments({
   const newest = segments.at(-1);
   const unreadable = segments.flatMap((segment) => {
     if (segment.refusal === undefined) return [];
-    const found = `it cannot be read: ${segment.refusal}`;
+    const found = corruptionMessage('lab.side.cannotRead', { reason: segment.refusal });
     const location = { segment: segment.baseOffset, isNewest: segment === newest, next: null };
     return [
       toCorruptionView(createFileCorruption('unreadable', found), {
@@ -111,6 +126,6 @@ export function reportUnreadableSegments({
 }
 
 /** Creates a corruption that applies to a whole file instead of a byte position. */
-function createFileCorruption(kind: CorruptionKind, found: string): SegmentCorruption {
-  return { kind, position: 0, at: 0, expected: '', found };
+function createFileCorruption(kind: CorruptionKind, found: Message): SegmentCorruption {
+  return { kind, position: 0, at: 0, expected: null, found };
 }

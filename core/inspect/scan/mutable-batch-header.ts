@@ -1,4 +1,5 @@
 import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import {
   ATTRIBUTES,
   BASE_SEQUENCE,
@@ -97,7 +98,7 @@ export class MutableBatchHeader {
     if (message.codec === 0) return;
     const records = readLegacyRecords(message);
     const [first] = records;
-    if (first === undefined) throw new DecodeError('compressed message wraps none', start);
+    if (first === undefined) throw new DecodeError(decodeMessage('lab.decode.wrapsNone'), start);
     this.baseOffset = first.offset;
     // Early librdkafka versions wrote wrappers with offset 0, so fall back to the last inner offset.
     this.lastOffset = Math.max(message.offset, records.at(-1)?.offset ?? 0);

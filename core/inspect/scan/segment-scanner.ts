@@ -14,8 +14,11 @@
  */
 
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
+import type { Message } from '#core/base/message.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { RELATIVE_OFFSET_MAX } from '#core/format/indexes.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { LENGTH, MAGIC } from '#core/protocol/records/batch-layout.ts';
 import { canReadSync, openRecords, openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import { SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
@@ -132,12 +135,12 @@ export class SegmentScanner {
 
   /** Ends the scan after an I/O error, because each further read of a failing device can take seconds. */
   #handleIoError(error: Error & { readonly code: string }): ScanStep {
-    const found = `it cannot be read: ${describeDiskError(error).text}`;
+    const found = corruptionMessage('lab.side.cannotRead', { reason: describeDiskError(error) });
     this.corruption = {
       kind: 'unreadable',
       position: this.#position,
       at: this.#position,
-      expected: '',
+      expected: null,
       found,
     };
     this.resumed = null;
@@ -208,7 +211,7 @@ export class SegmentScanner {
   #load(): number {
     const { position, size } = this.head;
     const start = this.#window.ensureBuffered(position, size);
-    if (start < 0) throw new DecodeError(`a batch of ${size} bytes is cut`, 0);
+    if (start < 0) throw new DecodeError(decodeMessage('lab.decode.batchCut', { size }), 0);
     return start;
   }
 
@@ -232,8 +235,8 @@ export class SegmentScanner {
       kind: isTooLarge(error) ? 'too-large' : 'records',
       position,
       at: position + error.at,
-      expected: 'records that can be read',
-      found: error.message,
+      expected: corruptionMessage('lab.damage.records'),
+      found: error.description,
     };
     this.resumed = null;
   }
@@ -281,22 +284,26 @@ export class SegmentScanner {
     const { baseOffset, lastOffset, position, size } = this.head;
     const fail = (
       kind: 'order' | 'below-segment' | 'outside-segment',
-      expected: string,
+      expected: Message,
     ): SegmentCorruption => ({
       kind,
       position,
       at: position,
       expected,
-      found: `offset ${this.#formatBaseOffset()}`,
+      found: corruptionMessage('lab.damage.offset', { offset: this.#formatBaseOffset() }),
     });
-    const expectedRange = `an offset from ${this.#segment} on that fits into the segment`;
+    const expectedRange = corruptionMessage('lab.damage.offsetInSegment', { from: this.#segment });
     if (baseOffset < this.#segment) return fail('below-segment', expectedRange);
     if (lastOffset - this.#segment > RELATIVE_OFFSET_MAX) return fail('outside-segment', expectedRange);
-    if (baseOffset < this.#nextOffset) return fail('order', `an offset from ${this.#nextOffset} on`);
+    if (baseOffset < this.#nextOffset)
+      return fail('order', corruptionMessage('lab.damage.offsetFrom', { from: this.#nextOffset }));
     if (baseOffset === this.#nextOffset) return null;
     const next = this.#peekBaseOffset(position + size);
     if (next === undefined || next > lastOffset || next < this.#nextOffset) return null;
-    return fail('order', `an offset from ${this.#nextOffset} on, below ${next}`);
+    return fail(
+      'order',
+      corruptionMessage('lab.damage.offsetBetween', { from: this.#nextOffset, below: next }),
+    );
   }
 
   /** Formats the current batch's base offset without losing precision above 2^53. */

@@ -1,3 +1,4 @@
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import type { CorruptionView } from '#core/lab-api/views/log-source-views.ts';
 import type { SegmentFile } from '../read/partition-directory.ts';
 import { baseName } from '../read/partition-files.ts';
@@ -33,8 +34,8 @@ export class MissingSegmentDetector {
           kind: 'missing-segment',
           position: 0,
           at: 0,
-          expected: `offset ${gap.from}`,
-          found: `offset ${baseOffset}`,
+          expected: corruptionMessage('lab.damage.offset', { offset: gap.from }),
+          found: corruptionMessage('lab.damage.offset', { offset: baseOffset }),
         },
         {
           file: baseName(path),

@@ -7,6 +7,7 @@ import type {
   SegmentSummaryView,
 } from '#core/lab-api/views/log-source-views.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { readControlKey, readMarkerValue } from '#core/protocol/records/control-record.ts';
 import { readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
@@ -233,7 +234,12 @@ export class PartitionSummarizer {
       const offset = head.baseOffset + cursor.offsetDelta;
       if (offset < next || offset > head.lastOffset)
         throw new DecodeError(
-          `record ${cursor.index} has offset ${offset}, ${next} to ${head.lastOffset} fit`,
+          decodeMessage('lab.decode.recordOffset', {
+            index: cursor.index,
+            offset,
+            from: next,
+            to: head.lastOffset,
+          }),
           0,
         );
       if (offset > next) gaps.push({ from: next, to: offset - 1 });

@@ -1,4 +1,6 @@
 import type { Disk } from '#core/base/disk.ts';
+import type { Message } from '#core/base/message.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import type { CorruptionView, StartUpEffect } from '#core/lab-api/views/log-source-views.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
@@ -64,24 +66,36 @@ export class TransactionIndexValidator {
     { baseOffset, producerId }: Pick<MutableBatchHeader, 'baseOffset' | 'producerId'>,
   ): void {
     const reason = this.#disk.exists(`${this.#files.directory}/${segmentFileName(segment, 'txnindex')}`)
-      ? `the transaction that producer id ${producerId} aborted at offset ${baseOffset} is not in it`
-      : `it is missing, and the log has the ABORT marker of producer id ${producerId} at offset ${baseOffset}`;
+      ? corruptionMessage('lab.side.notIndexed', { producerId, offset: baseOffset })
+      : corruptionMessage('lab.side.missingAborted', { producerId, offset: baseOffset });
     this.#addFinding(segment, reason, { effect: 'aborted-delivered' });
   }
 
   #compare(entry: AbortedRange, producerId: number, ended: ObservedAbort): void {
     const { segment, lastOffset } = entry;
-    const transaction = `the transaction that producer id ${producerId} aborted at offset ${lastOffset}`;
     if (entry.producerId !== producerId) {
-      this.#addFinding(segment, `${transaction} is in it with producer id ${entry.producerId}`, {
-        effect: 'aborted-delivered',
-      });
+      this.#addFinding(
+        segment,
+        corruptionMessage('lab.side.otherProducer', {
+          producerId,
+          offset: lastOffset,
+          found: entry.producerId,
+        }),
+        {
+          effect: 'aborted-delivered',
+        },
+      );
     }
     if (this.#isMismatch(entry.firstOffset, ended.firstOffset)) {
       const isLater = entry.firstOffset > ended.firstOffset;
       this.#addFinding(
         segment,
-        `${transaction} begins at offset ${ended.firstOffset}, in it at ${entry.firstOffset}`,
+        corruptionMessage('lab.side.otherFirst', {
+          producerId,
+          offset: lastOffset,
+          first: ended.firstOffset,
+          found: entry.firstOffset,
+        }),
         {
           effect: isLater ? 'aborted-delivered' : 'committed-withheld',
           needsWholeLog: !isLater && entry.firstOffset >= 0,
@@ -94,7 +108,12 @@ export class TransactionIndexValidator {
       const isLater = entry.lastStableOffset > ended.lastStableOffset;
       this.#addFinding(
         segment,
-        `the last stable offset behind ${transaction} is ${ended.lastStableOffset}, in it ${entry.lastStableOffset}`,
+        corruptionMessage('lab.side.otherStable', {
+          producerId,
+          offset: lastOffset,
+          stable: ended.lastStableOffset,
+          found: entry.lastStableOffset,
+        }),
         {
           effect: isLater ? 'aborted-delivered' : 'unnoticed',
           needsWholeLog: isLater ? ended.lastStableOffset !== lastOffset + 1 : entry.lastStableOffset >= 0,
@@ -117,7 +136,7 @@ export class TransactionIndexValidator {
     if (isLogComplete) {
       for (const { segment, producerId, lastOffset } of this.#entries.values()) {
         if (lastOffset < this.#firstBaseOffset || lastOffset >= end || this.#seen.has(lastOffset)) continue;
-        const reason = `it has a transaction of producer id ${producerId} that ends at offset ${lastOffset}, where the log has no ABORT marker`;
+        const reason = corruptionMessage('lab.side.notAborted', { producerId, offset: lastOffset });
         this.#addFinding(segment, reason, { effect: 'committed-withheld' });
       }
     }
@@ -128,7 +147,7 @@ export class TransactionIndexValidator {
 
   #addFinding(
     segment: number,
-    reason: string,
+    reason: Message,
     { effect, needsWholeLog = false }: { readonly effect: StartUpEffect; readonly needsWholeLog?: boolean },
   ): void {
     const existing = this.#findings.get(segment);

@@ -4,9 +4,11 @@
  */
 
 import type { Disk } from '#core/base/disk.ts';
+import type { Message } from '#core/base/message.ts';
 import { TaskCancelledError, type YieldingTask } from '#core/base/task.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { matchSegmentFileName } from '#core/format/file-names.ts';
-import { parseMessage } from '#core/lab-api/message.ts';
+import { TXN_INDEX_VERSION, truncateTxnIndexVersion } from '#core/format/indexes.ts';
 import type { CorruptionView, StartUpEffect } from '#core/lab-api/views/log-source-views.ts';
 import {
   type AuxiliaryFile,
@@ -18,14 +20,14 @@ import {
 } from '../auxiliary/auxiliary-file.ts';
 import { tryReadText } from '../read/file-access.ts';
 import { baseName, dirName, type PartitionFiles } from '../read/partition-files.ts';
+import { stringifyParams } from '../scan/corruption.ts';
 
 const ENTRIES_PER_YIELD = 256;
-const BYTE_RANGE = 256;
 const TEXT_SIZE_MAX = 1 << 20;
 const CLEAN_SHUTDOWN_FILE = '.kafka_cleanshutdown';
 const INDEXES = ['index', 'timeindex'] as const;
 /** Reason reported for a missing file. A broker rebuilds missing indexes. */
-const MISSING_REASON = 'it is missing';
+const MISSING_REASON = corruptionMessage('lab.side.missing');
 
 /** Effect of a corrupt file on startup after a clean shutdown, by file kind. */
 const CLEAN_START_EFFECTS: { readonly [kind: string]: StartUpEffect } = {
@@ -181,7 +183,7 @@ export function detectLostTail(
     .map(identifyAuxiliaryFile)
     .findLast((file) => file?.kind === 'snapshot');
   if (newest === undefined || newest.baseOffset <= end) return undefined;
-  const reason = `it was taken at offset ${newest.baseOffset}, and the log ends at ${end}: the log has lost its end`;
+  const reason = corruptionMessage('lab.side.lostEnd', { offset: String(newest.baseOffset), end });
   const segment = segments.at(-1)?.baseOffset ?? 0;
   return {
     ...createAuxiliaryCorruption(newest, reason),
@@ -199,7 +201,7 @@ export async function validateAuxiliaryFile(
   disk: Disk,
   path: string,
   control: YieldingTask,
-): Promise<string | null> {
+): Promise<Message | null> {
   const file = identifyAuxiliaryFile(path);
   return file === undefined ? null : findCorruption(disk, file, { control, shapeOnly: false });
 }
@@ -208,7 +210,7 @@ async function findCorruption(
   disk: Disk,
   file: AuxiliaryFile,
   { control, shapeOnly }: { readonly control: YieldingTask; readonly shapeOnly: boolean },
-): Promise<string | null> {
+): Promise<Message | null> {
   try {
     const entries = readAuxiliaryEntries(disk, file, { shapeOnly });
     for (let i = 1; ; i++) {
@@ -223,8 +225,8 @@ async function findCorruption(
 }
 
 /** Creates the corruption view for a directory entry with an invalid name or file type. */
-export function createInvalidEntryCorruption(name: string, reason: string): CorruptionView {
-  const start: StartUpEffect = reason.includes('NumberFormatException') ? 'does-not-start' : 'passed-over';
+export function createInvalidEntryCorruption(name: string, reason: Message): CorruptionView {
+  const start: StartUpEffect = hasKey(reason, 'lab.side.noOffset') ? 'does-not-start' : 'passed-over';
   const corruption = createAuxiliaryCorruption({ name, kind: 'index', baseOffset: 0n }, reason);
   return { ...corruption, segment: -1, cleanStart: start, uncleanStart: start };
 }
@@ -232,7 +234,7 @@ export function createInvalidEntryCorruption(name: string, reason: string): Corr
 /** Creates the corruption view for an auxiliary file, including its startup effects. */
 export function createAuxiliaryCorruption(
   { name, kind, baseOffset }: Pick<AuxiliaryFile, 'name' | 'kind' | 'baseOffset'>,
-  reason: string,
+  reason: Message,
 ): CorruptionView {
   return {
     file: name,
@@ -242,13 +244,17 @@ export function createAuxiliaryCorruption(
     at: 0,
     expected: '',
     found: '',
-    reason,
-    says: { expected: null, found: parseMessage(reason, 'side') },
+    reason: reason.text,
+    says: { expected: null, found: stringifyParams(reason) },
     nextPosition: null,
     nextOffset: null,
     cleanStart: getCleanStartEffect({ kind, baseOffset }, reason),
-    uncleanStart: isNeverRebuilt(kind) || hasUnknownVersion(kind, reason) ? 'does-not-start' : 'rebuilt',
+    uncleanStart: isNeverRebuilt(kind) || hasUnknownVersion(reason) ? 'does-not-start' : 'rebuilt',
   };
+}
+
+function hasKey(reason: Message, ...keys: (keyof typeof corruptionMessage.templates)[]): boolean {
+  return keys.some((key) => key === reason.key);
 }
 
 /** Returns true for files that recovery reads instead of rebuilding. */
@@ -260,16 +266,18 @@ function isNeverRebuilt(kind: AuxiliaryFile['kind']): boolean {
  * Returns true if Kafka would reject a transaction index entry's version. It checks only the first of the two bytes.
  * @see Kafka's `AbortedTxn`
  */
-function hasUnknownVersion(kind: AuxiliaryFile['kind'], reason: string): boolean {
-  const version = Number(/ has version (-?[0-9]+),/.exec(reason)?.[1] ?? 0);
-  return kind === 'txnindex' && version >= BYTE_RANGE;
+function hasUnknownVersion(reason: Message): boolean {
+  return (
+    hasKey(reason, 'lab.side.entryVersion') &&
+    truncateTxnIndexVersion(Number(reason.params['version'])) > TXN_INDEX_VERSION
+  );
 }
 
 function getCleanStartEffect(
   { kind, baseOffset }: Pick<AuxiliaryFile, 'kind' | 'baseOffset'>,
-  reason: string,
+  reason: Message,
 ): StartUpEffect {
-  if (reason === MISSING_REASON) return 'rebuilt';
+  if (hasKey(reason, 'lab.side.missing')) return 'rebuilt';
   switch (kind) {
     case 'index':
       return getOffsetIndexEffect(reason);
@@ -286,22 +294,25 @@ function getCleanStartEffect(
  * Returns true if the index size is not a multiple of the entry size. Kafka rebuilds such an index on any startup.
  * @see Kafka's `AbstractIndex.sanityCheck`
  */
-function hasPartialEntry(reason: string): boolean {
-  return reason.includes(' are not a multiple of ');
+function hasPartialEntry(reason: Message): boolean {
+  return hasKey(reason, 'lab.side.oddSize');
 }
 
-function getOffsetIndexEffect(reason: string): StartUpEffect {
+function getOffsetIndexEffect(reason: Message): StartUpEffect {
   if (hasPartialEntry(reason)) return 'rebuilt';
   // An entry that points past the end of the segment lowers the log end offset.
-  if (reason.includes('the log has')) return 'end-falls';
-  return reason.startsWith('entry ') ? 'end-uncertain' : 'unnoticed';
+  if (hasKey(reason, 'lab.side.pastLog')) return 'end-falls';
+  return hasKey(reason, 'lab.side.indexUnsorted', 'lab.side.noBatch', 'lab.side.otherBatch')
+    ? 'end-uncertain'
+    : 'unnoticed';
 }
 
-function getTransactionIndexEffect(baseOffset: bigint, reason: string): StartUpEffect {
-  if (hasUnknownVersion('txnindex', reason)) return 'does-not-start';
-  if (reason.includes(' has version ')) return 'unnoticed';
+function getTransactionIndexEffect(baseOffset: bigint, reason: Message): StartUpEffect {
+  if (hasUnknownVersion(reason)) return 'does-not-start';
+  if (hasKey(reason, 'lab.side.entryVersion')) return 'unnoticed';
   // The only other startup check is for entries that end below the base offset. See Kafka's
   // `TransactionIndex.sanityCheck`.
-  const endsAt = / ends at offset (-?[0-9]+), below /.exec(reason)?.[1];
-  return endsAt !== undefined && BigInt(endsAt) < baseOffset ? 'rebuilt' : 'aborted-delivered';
+  const endsBelowBase =
+    hasKey(reason, 'lab.side.endsBelow') && BigInt(String(reason.params['offset'])) < baseOffset;
+  return endsBelowBase ? 'rebuilt' : 'aborted-delivered';
 }

@@ -224,8 +224,9 @@ function formatCorruption(
   { directory, fault }: PartitionFiles,
   corruption: SegmentReadFailure | null,
 ): string | null {
-  if (corruption !== null) return `${corruption.file}: byte ${corruption.position}: ${corruption.reason}`;
-  return fault === undefined ? null : `${directory}: ${fault.reason}`;
+  if (corruption !== null)
+    return `${corruption.file}: byte ${corruption.position}: ${corruption.reason.text}`;
+  return fault === undefined ? null : `${directory}: ${fault.reason.text}`;
 }
 
 function reportRecord(

@@ -2,6 +2,8 @@
  * View types for exporting, opening and comparing log snapshots (`.fence` archives). Sizes are in bytes and times in
  * milliseconds since the Unix epoch.
  */
+
+import type { Message } from '#core/base/message.ts';
 import type { Json } from '#core/events/events.ts';
 
 /**
@@ -82,6 +84,8 @@ export type SnapshotCheck = {
   readonly check: SnapshotCheckName;
   readonly outcome: 'good' | 'note' | 'bad';
   readonly params: { readonly [name: string]: string | number };
+  /** Translatable forms of the English text in `params`. Archives do not store them. */
+  readonly messages?: { readonly [name: string]: Message };
 };
 
 /** The state of a partition at capture time. */

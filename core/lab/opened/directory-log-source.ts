@@ -13,7 +13,6 @@ import { isTransactionStateLog, readTransactionalIds } from '#core/inspect/summa
 import { validateAuxiliaryFile } from '#core/inspect/summary/validate-auxiliary-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { parseMessage } from '#core/lab-api/message.ts';
 import type {
   KnownGapsView,
   LogSourceView,
@@ -121,15 +120,13 @@ export class DirectoryLogSource {
     if (kind === 'file' && partitions.length === 0) void this.#validateFile(path).catch(() => undefined);
     if (kind !== 'log-directory') return;
     const damages = findCorruptAuxiliaryFiles(this.#options.disk, path);
-    this.#fileCorruptions = new Map(damages.map(({ file, damage }) => [file, parseMessage(damage, 'side')]));
+    this.#fileCorruptions = new Map(damages.map(({ file, damage }) => [file, damage]));
   }
 
   /** Validates a single auxiliary file. Yields periodically, because an index can be large. */
   async #validateFile(path: string): Promise<void> {
     const corruption = await this.run((control) => validateAuxiliaryFile(this.#options.disk, path, control));
-    this.#fileCorruptions = new Map(
-      corruption === null ? [] : [[baseName(path), parseMessage(corruption, 'side')]],
-    );
+    this.#fileCorruptions = new Map(corruption === null ? [] : [[baseName(path), corruption]]);
     this.#options.onChange('survey');
   }
 

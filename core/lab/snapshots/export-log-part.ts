@@ -139,8 +139,8 @@ async function exportFromFiles(
     toOffset: Math.min(part.toOffset ?? Infinity, logEndOffset),
     work: task,
     onCorruption: ({ file, position, reason }) => {
-      const params = { file: baseName(file), position, reason };
-      checks.push({ check: 'recordsEnd', outcome: 'bad', params });
+      const params = { file: baseName(file), position, reason: reason.text };
+      checks.push({ check: 'recordsEnd', outcome: 'bad', params, messages: { reason } });
     },
   });
   await writeFile(disk, path, { pieces: chunks, kind: part.format, work: task });

@@ -36,7 +36,7 @@ export function readCheckpoint<Entry>(
 ): readonly Entry[] {
   if (!disk.exists(path)) return [];
   const { entries, problem } = parse(disk.readFile(path).toString('utf8'));
-  if (problem !== null) throw new CheckpointError(`${path}: ${problem}`);
+  if (problem !== null) throw new CheckpointError(`${path}: ${problem.text}`);
   return entries;
 }
 

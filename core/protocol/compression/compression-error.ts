@@ -1,4 +1,6 @@
+import type { Message } from '#core/base/message.ts';
 import { DecodeError } from '../byte-reader.ts';
+import { decodeMessage } from '../decode-messages.ts';
 
 /** The reason that decompression failed. */
 export type CompressionErrorReason =
@@ -17,7 +19,7 @@ export class CompressionError extends DecodeError {
   override readonly name: string = 'CompressionError';
   readonly fault: CompressionErrorReason;
 
-  constructor(fault: CompressionErrorReason, message: string, position = 0) {
+  constructor(fault: CompressionErrorReason, message: Message, position = 0) {
     super(message, position);
     this.fault = fault;
   }
@@ -25,13 +27,17 @@ export class CompressionError extends DecodeError {
 
 /** Creates the error for decompressed output that exceeds `maxSize` bytes. */
 export function outputTooLargeError(codec: string, maxSize: number): CompressionError {
-  return new CompressionError('too-large', `${codec}: more than ${maxSize} bytes when decompressed`);
+  return new CompressionError('too-large', decodeMessage('lab.decode.tooLarge', { codec, most: maxSize }));
 }
 
-/** Wraps an error thrown by a codec library. */
-export function corruptDataError(codec: string, cause: unknown): CompressionError {
+/** Creates the error for invalid compressed data. `cause` is a codec library's error or an untranslated detail. */
+export function corruptDataError(codec: string, cause: unknown, position = 0): CompressionError {
   const reason = cause instanceof Error ? cause.message : String(cause);
-  const error = new CompressionError('corrupt', `${codec}: ${reason}`);
+  const error = new CompressionError(
+    'corrupt',
+    decodeMessage('lab.decode.codec', { codec, words: reason }),
+    position,
+  );
   error.cause = cause;
   return error;
 }

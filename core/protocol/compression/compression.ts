@@ -7,6 +7,7 @@
  * @see Kafka's `CompressionType`
  */
 import { assert } from '#core/base/assert.ts';
+import { decodeMessage } from '../decode-messages.ts';
 import { CompressionError } from './compression-error.ts';
 import { compressGzip, compressGzipAsync, decompressGzip, decompressGzipAsync } from './gzip.ts';
 import { compressLz4, compressLz4Async, decompressLz4, decompressLz4Async } from './lz4.ts';
@@ -137,5 +138,5 @@ export async function decompressAsync(
 }
 
 function unknownCodecError(codec: number): CompressionError {
-  return new CompressionError('unknown-codec', `codec ${codec} is not defined`);
+  return new CompressionError('unknown-codec', decodeMessage('lab.decode.unknownCodec', { codec }));
 }

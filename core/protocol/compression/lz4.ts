@@ -13,7 +13,7 @@
  */
 
 import { loadNativeAddon } from '../records/native-addon.ts';
-import { CompressionError, corruptDataError, outputTooLargeError } from './compression-error.ts';
+import { corruptDataError, outputTooLargeError } from './compression-error.ts';
 
 const addon = loadNativeAddon<typeof import('lz4-napi')>('lz4-napi');
 
@@ -98,7 +98,7 @@ export async function decompressLz4Async(bytes: Buffer, maxSize: number): Promis
 }
 
 function fail(message: string, position: number): never {
-  throw new CompressionError('corrupt', `lz4: ${message}`, position);
+  throw corruptDataError('lz4', message, position);
 }
 
 /**
@@ -141,9 +141,9 @@ function readDescriptor(bytes: Buffer, { lenientHeader = false }: Lz4Options): D
   if ((flags & FLG_RESERVED) !== 0) fail('reserved flags are set', FLG_OFFSET);
   if ((flags & FLG_INDEPENDENT_BLOCKS) === 0) fail('blocks depend on each other', FLG_OFFSET);
   const sizeCode = (blockDescriptor >> 4) & 0x07;
-  if ((blockDescriptor & 0x8f) !== 0 || sizeCode < 4) fail('block descriptor makes no sense', FLG_OFFSET + 1);
+  if ((blockDescriptor & 0x8f) !== 0 || sizeCode < 4) fail('invalid block descriptor', FLG_OFFSET + 1);
   const checksumAt = FLG_OFFSET + 2 + ((flags & FLG_CONTENT_SIZE) === 0 ? 0 : 8);
-  if (checksumAt >= bytes.length) fail('cut within the frame header', bytes.length);
+  if (checksumAt >= bytes.length) fail('truncated within the frame header', bytes.length);
   if (!lenientHeader && bytes[checksumAt] !== headerChecksum(bytes.subarray(FLG_OFFSET, checksumAt))) {
     fail('header checksum does not match', checksumAt);
   }

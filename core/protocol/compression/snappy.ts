@@ -9,7 +9,7 @@
  */
 
 import { loadNativeAddon } from '../records/native-addon.ts';
-import { CompressionError, corruptDataError, outputTooLargeError } from './compression-error.ts';
+import { corruptDataError, outputTooLargeError } from './compression-error.ts';
 
 const addon = loadNativeAddon<typeof import('snappy')>('snappy');
 
@@ -87,7 +87,7 @@ function concatParts(parts: readonly Buffer[]): Buffer {
 
 /** Returns the raw blocks after checking their total declared size against `maxSize`. */
 function readBlocks(bytes: Buffer, maxSize: number): Buffer[] {
-  if (bytes.length === 0) throw new CompressionError('corrupt', 'snappy: no bytes');
+  if (bytes.length === 0) throw corruptDataError('snappy', 'no bytes');
   const blocks = bytes.indexOf(MAGIC) === 0 ? readFramedBlocks(bytes) : [bytes];
   let total = 0;
   for (const block of blocks) {
@@ -102,7 +102,7 @@ function readFramedBlocks(bytes: Buffer): Buffer[] {
   let position = skipHeader(bytes, 0);
   while (position < bytes.length) {
     if (bytes.length - position < 4)
-      throw new CompressionError('corrupt', 'snappy: cut within a block size', position);
+      throw corruptDataError('snappy', 'truncated within a block size', position);
     const size = bytes.readInt32BE(position);
     if (size === MAGIC_AS_SIZE) {
       position = skipHeader(bytes, position);
@@ -110,11 +110,7 @@ function readFramedBlocks(bytes: Buffer): Buffer[] {
     }
     position += 4;
     if (size < 0 || size > bytes.length - position) {
-      throw new CompressionError(
-        'corrupt',
-        `snappy: block of ${size} bytes, ${bytes.length - position} remain`,
-        position,
-      );
+      throw corruptDataError('snappy', `block of ${size} bytes, ${bytes.length - position} remain`, position);
     }
     blocks.push(bytes.subarray(position, position + size));
     position += size;
@@ -126,12 +122,12 @@ function readFramedBlocks(bytes: Buffer): Buffer[] {
 function skipHeader(bytes: Buffer, position: number): number {
   const end = position + HEADER.length;
   if (end > bytes.length || bytes.compare(MAGIC, 0, MAGIC.length, position, position + MAGIC.length) !== 0) {
-    throw new CompressionError('corrupt', 'snappy: not a stream header', position);
+    throw corruptDataError('snappy', 'not a stream header', position);
   }
   const version = bytes.readInt32BE(position + MAGIC.length);
   // Java checks the version of concatenated streams, but not of the first.
   if (version < LOWEST_VERSION && position > 0) {
-    throw new CompressionError('corrupt', `snappy: stream version ${version} is not known`, position);
+    throw corruptDataError('snappy', `stream version ${version} is not known`, position);
   }
   return end;
 }
@@ -145,5 +141,5 @@ function readDeclaredSize(block: Buffer): number {
     size += (byte & 0x7f) * 2 ** (7 * i);
     if (byte < 0x80) return size;
   }
-  throw new CompressionError('corrupt', 'snappy: block without a size');
+  throw corruptDataError('snappy', 'block without a size');
 }

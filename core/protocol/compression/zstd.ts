@@ -6,7 +6,7 @@
 import { promisify } from 'node:util';
 import zlib from 'node:zlib';
 import { loadNativeAddon, type NativeAddon } from '../records/native-addon.ts';
-import { CompressionError, corruptDataError, outputTooLargeError } from './compression-error.ts';
+import { corruptDataError, outputTooLargeError } from './compression-error.ts';
 import { checkOutputSize, outputLimitOptions, toCompressionError } from './gzip.ts';
 
 /** Kafka's default level. */
@@ -152,7 +152,7 @@ export function splitZstdFrames(bytes: Buffer): ZstdFrame[] {
       position += 8 + bytes.readUInt32LE(position + 4);
       continue;
     }
-    if (magic !== FRAME_MAGIC) throw new CompressionError('corrupt', 'zstd: not a zstd frame', position);
+    if (magic !== FRAME_MAGIC) throw corruptDataError('zstd', 'not a zstd frame', position);
     const header = readFrameHeader(bytes, position);
     const blocks = walkBlocks(bytes, header.end);
     const end = blocks.end + (header.hasChecksum ? 4 : 0);
@@ -160,14 +160,13 @@ export function splitZstdFrames(bytes: Buffer): ZstdFrame[] {
     position = end;
   }
   if (position === 0 || position > bytes.length) {
-    throw new CompressionError('corrupt', 'zstd: ends within a frame', bytes.length);
+    throw corruptDataError('zstd', 'ends within a frame', bytes.length);
   }
   return frames;
 }
 
 function requireBytes(bytes: Buffer, position: number, size: number): void {
-  if (bytes.length - position < size)
-    throw new CompressionError('corrupt', 'zstd: ends within a frame', bytes.length);
+  if (bytes.length - position < size) throw corruptDataError('zstd', 'ends within a frame', bytes.length);
 }
 
 interface FrameHeader {
@@ -221,8 +220,7 @@ function walkBlocks(bytes: Buffer, start: number): { readonly atMost: number; re
     const size = header >> 3;
     maxOutputSize += type === 2 ? BLOCK_MAX : size;
     position += 3 + (type === 1 ? 1 : size);
-    if (position > bytes.length)
-      throw new CompressionError('corrupt', 'zstd: ends within a block', bytes.length);
+    if (position > bytes.length) throw corruptDataError('zstd', 'ends within a block', bytes.length);
     if ((header & 1) === 1) return { atMost: maxOutputSize, end: position };
   }
 }

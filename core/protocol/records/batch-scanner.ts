@@ -6,6 +6,7 @@
  * @see Kafka's `ByteBufferLogInputStream`
  */
 import { DecodeError } from '../byte-reader.ts';
+import { decodeMessage } from '../decode-messages.ts';
 import { LENGTH, MAGIC } from './batch-layout.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD, RecordBatch } from './record-batch.ts';
 
@@ -23,14 +24,21 @@ export function nextBatchSize(bytes: Buffer, position: number, end: number): num
   if (end - position < BATCH_LOG_OVERHEAD) return 0;
   const length = bytes.readInt32BE(position + LENGTH);
   if (length < LENGTH_MIN) {
-    throw new DecodeError(`batch claims ${length} bytes, ${LENGTH_MIN} are the least`, position + LENGTH);
+    throw new DecodeError(
+      decodeMessage('lab.decode.batchClaims', { size: length, least: LENGTH_MIN }),
+      position + LENGTH,
+    );
   }
   if (end - position < SIZE_UP_TO_MAGIC) return 0;
   const magic = bytes.readInt8(position + MAGIC);
-  if (magic < 0 || magic > MAGIC_MAX) throw new DecodeError(`magic ${magic} is not known`, position + MAGIC);
+  if (magic < 0 || magic > MAGIC_MAX)
+    throw new DecodeError(decodeMessage('lab.decode.magicUnknown', { magic }), position + MAGIC);
   const size = length + BATCH_LOG_OVERHEAD;
   if (magic === MAGIC_MAX && size < BATCH_HEADER_SIZE) {
-    throw new DecodeError(`batch of ${size} bytes, its header has ${BATCH_HEADER_SIZE}`, position + LENGTH);
+    throw new DecodeError(
+      decodeMessage('lab.decode.batchTooSmall', { size, least: BATCH_HEADER_SIZE }),
+      position + LENGTH,
+    );
   }
   return size > end - position ? 0 : size;
 }

@@ -9,6 +9,7 @@
  * @see Kafka's `ControlRecordType`, `EndTransactionMarker`
  */
 import { ByteReader, DecodeError } from '../byte-reader.ts';
+import { decodeMessage } from '../decode-messages.ts';
 import { buildBatch } from './batch-builder.ts';
 import { openRecords } from './batch-reader.ts';
 import type { RecordBatch } from './record-batch.ts';
@@ -73,10 +74,13 @@ export interface ControlKey {
  */
 export function readControlKey(key: Buffer | null): ControlKey {
   if (key === null || key.length < KEY_SIZE_MIN) {
-    throw new DecodeError(`control record key of ${key?.length ?? 0} bytes, ${KEY_SIZE_MIN} are needed`, 0);
+    throw new DecodeError(
+      decodeMessage('lab.decode.controlKey', { size: key?.length ?? 0, least: KEY_SIZE_MIN }),
+      0,
+    );
   }
   const version = key.readInt16BE(0);
-  if (version < 0) throw new DecodeError(`control record key of version ${version}`, 0);
+  if (version < 0) throw new DecodeError(decodeMessage('lab.decode.controlKeyVersion', { version }), 0);
   const type = key.readInt16BE(2);
   return { version, type, name: CONTROL_TYPES[type] ?? 'UNKNOWN' };
 }
@@ -88,7 +92,7 @@ export function readControlKey(key: Buffer | null): ControlKey {
 export function readMarkerValue(value: Buffer | null): number {
   const reader = new ByteReader(value ?? Buffer.alloc(0));
   const version = reader.int16();
-  if (version < 0) reader.fail(`marker value of version ${version}`);
+  if (version < 0) reader.fail(decodeMessage('lab.decode.markerVersion', { version }));
   return reader.int32();
 }
 

@@ -13,6 +13,7 @@
 import { ByteReader, DecodeError } from '../byte-reader.ts';
 import { CODEC, DECOMPRESSED_SIZE_MAX, decompress } from '../compression/compression.ts';
 import { decompressLz4 } from '../compression/lz4.ts';
+import { decodeMessage } from '../decode-messages.ts';
 import { crc32 } from './checksum.ts';
 import { BATCH_LOG_OVERHEAD, NONE, readLong } from './record-batch.ts';
 
@@ -39,13 +40,13 @@ export class LegacyMessage {
     this.start = start;
     const remaining = bytes.length - start;
     if (remaining < KEY_SIZE_OFFSET[0])
-      throw new DecodeError(`message header is cut after ${remaining} bytes`, start);
+      throw new DecodeError(decodeMessage('lab.decode.messageHeaderCut', { size: remaining }), start);
     const { magic } = this;
     if (magic !== 0 && magic !== 1)
-      throw new DecodeError(`magic ${magic} is not of an old message`, start + MAGIC_OFFSET);
+      throw new DecodeError(decodeMessage('lab.decode.magicNew', { magic }), start + MAGIC_OFFSET);
     const size = bytes.readInt32BE(start + SIZE_OFFSET);
     if (size < SIZE_MIN[magic] || size > remaining - BATCH_LOG_OVERHEAD) {
-      throw new DecodeError(`message claims ${size} bytes`, start + SIZE_OFFSET);
+      throw new DecodeError(decodeMessage('lab.decode.messageClaims', { size }), start + SIZE_OFFSET);
     }
   }
 
@@ -120,11 +121,11 @@ export function readLegacyRecords(message: LegacyMessage, maxSize = DECOMPRESSED
 
   const inner = parseMessageSet(decompressWrapper(message, maxSize));
   const last = inner.at(-1);
-  if (last === undefined) throw new DecodeError('compressed message wraps none', message.start);
+  if (last === undefined) throw new DecodeError(decodeMessage('lab.decode.wrapsNone'), message.start);
   const base = computeBaseOffset(message, last);
   return inner.map((wrapped) => {
     if (wrapped.codec !== CODEC.none)
-      throw new DecodeError('a wrapped message is compressed itself', wrapped.start);
+      throw new DecodeError(decodeMessage('lab.decode.wrappedTwice'), wrapped.start);
     return {
       offset: base + wrapped.offset,
       timestamp: wrapped.magic > 0 && message.isLogAppendTime ? timestamp : wrapped.timestamp,
@@ -139,7 +140,7 @@ function computeBaseOffset(wrapper: LegacyMessage, last: LegacyMessage): number 
   if (wrapper.magic === 0 || wrapper.offset === 0) return 0;
   if (wrapper.offset < last.offset) {
     throw new DecodeError(
-      `wrapper at offset ${wrapper.offset} holds a message numbered ${last.offset}`,
+      decodeMessage('lab.decode.wrapperOffset', { offset: wrapper.offset, last: last.offset }),
       wrapper.start,
     );
   }
@@ -159,8 +160,8 @@ export function computeInnerBaseOffset(wrapper: LegacyMessage, inner: Buffer): n
 function decompressWrapper(message: LegacyMessage, maxSize: number): Buffer {
   const { codec, magic, start } = message;
   const { value } = message.content();
-  if (value === null) throw new DecodeError('compressed message without a value', start);
-  if (codec === CODEC.zstd) throw new DecodeError(`zstd does not exist in version ${magic}`, start);
+  if (value === null) throw new DecodeError(decodeMessage('lab.decode.noValue'), start);
+  if (codec === CODEC.zstd) throw new DecodeError(decodeMessage('lab.decode.noZstd', { magic }), start);
   if (codec === CODEC.lz4) return decompressLz4(value, maxSize, { lenientHeader: magic === 0 });
   return decompress(codec, value, maxSize);
 }
@@ -171,7 +172,8 @@ function parseMessageSet(bytes: Buffer): LegacyMessage[] {
   let position = 0;
   while (bytes.length - position >= BATCH_LOG_OVERHEAD) {
     const size = bytes.readInt32BE(position + SIZE_OFFSET);
-    if (size < SIZE_MIN[0]) throw new DecodeError(`message claims ${size} bytes`, position + SIZE_OFFSET);
+    if (size < SIZE_MIN[0])
+      throw new DecodeError(decodeMessage('lab.decode.messageClaims', { size }), position + SIZE_OFFSET);
     if (size > bytes.length - position - BATCH_LOG_OVERHEAD) break;
     const message = new LegacyMessage(bytes, position);
     messages.push(message);

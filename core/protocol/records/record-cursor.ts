@@ -1,4 +1,6 @@
+import type { Message } from '#core/base/message.ts';
 import { DecodeError } from '../byte-reader.ts';
+import { decodeMessage } from '../decode-messages.ts';
 import type { DefaultRecord, RecordHeader } from './record.ts';
 
 const NO_HEADERS: readonly RecordHeader[] = [];
@@ -39,7 +41,7 @@ export class RecordCursor {
    * @throws {DecodeError} If `count` is negative.
    */
   constructor(bytes: Buffer, count: number) {
-    if (count < 0) throw new DecodeError(`batch claims ${count} records`, 0);
+    if (count < 0) throw new DecodeError(decodeMessage('lab.decode.batchRecords', { count }), 0);
     this.bytes = bytes;
     this.#count = count;
     this.#limit = bytes.length;
@@ -68,7 +70,12 @@ export class RecordCursor {
     if (this.#index + 1 >= this.#count) {
       // Do not check the payload of a batch that the log cleaner has emptied.
       if (this.#count > 0 && this.#position < this.bytes.length && this.#index < this.#count) {
-        this.#fail(`${this.bytes.length - this.#position} bytes are left behind ${this.#count} records`);
+        this.#fail(
+          decodeMessage('lab.decode.behindRecords', {
+            size: this.bytes.length - this.#position,
+            count: this.#count,
+          }),
+        );
       }
       this.#index = this.#count;
       return false;
@@ -78,7 +85,7 @@ export class RecordCursor {
     this.#limit = this.bytes.length;
     const size = this.#varint();
     if (size < 0 || size > this.#limit - this.#position) {
-      this.#fail(`record claims ${size} bytes, ${this.#limit - this.#position} remain`);
+      this.#fail(decodeMessage('lab.decode.recordClaims', { size, remain: this.#limit - this.#position }));
     }
     this.end = this.#position + size;
     this.#limit = this.end;
@@ -93,18 +100,19 @@ export class RecordCursor {
     this.#skip(this.valueSize);
     this.#skipHeaders();
     if (this.#position !== this.end)
-      this.#fail(`record leaves ${this.end - this.#position} of its ${size} bytes unread`);
+      this.#fail(decodeMessage('lab.decode.recordLeaves', { remain: this.end - this.#position, size }));
     return true;
   }
 
   #skipHeaders(): void {
     const count = this.#varint();
-    if (count < 0 || count > this.#limit - this.#position) this.#fail(`record claims ${count} headers`);
+    if (count < 0 || count > this.#limit - this.#position)
+      this.#fail(decodeMessage('lab.decode.recordHeaders', { count }));
     this.headerCount = count;
     this.#headersPosition = this.#position;
     for (let i = 0; i < count; i++) {
       const keySize = this.#varint();
-      if (keySize < 0) this.#fail('header key must not be null');
+      if (keySize < 0) this.#fail(decodeMessage('lab.decode.headerKey'));
       this.#skip(keySize);
       this.#skip(this.#varint());
     }
@@ -147,14 +155,14 @@ export class RecordCursor {
     return { offsetDelta, timestampDelta, key, value, headers, start, end };
   }
 
-  #fail(message: string): never {
+  #fail(message: Message): never {
     throw new DecodeError(message, this.#position);
   }
 
   /** Skips `size` bytes. A negative size means null and skips nothing. */
   #skip(size: number): void {
     if (size > this.#limit - this.#position)
-      this.#fail(`needs ${size} bytes, ${this.#limit - this.#position} remain`);
+      this.#fail(decodeMessage('lab.decode.needs', { size, remain: this.#limit - this.#position }));
     if (size > 0) this.#position += size;
   }
 
@@ -163,7 +171,7 @@ export class RecordCursor {
     let position = this.#position;
     let raw = 0;
     for (let shift = 0; shift < 35; shift += 7) {
-      if (position >= this.#limit) this.#fail('varint is cut');
+      if (position >= this.#limit) this.#fail(decodeMessage('lab.decode.varintCut'));
       const byte = bytes[position++] as number;
       raw |= (byte & 0x7f) << shift;
       if (byte < 0x80) {
@@ -171,7 +179,7 @@ export class RecordCursor {
         return (raw >>> 1) ^ -(raw & 1);
       }
     }
-    return this.#fail('varint longer than 5 bytes');
+    return this.#fail(decodeMessage('lab.decode.varintLong'));
   }
 
   /** Reads a varlong, with a 32-bit fast path for up to four bytes, which covers typical timestamp deltas. */
@@ -180,7 +188,7 @@ export class RecordCursor {
     let position = this.#position;
     let raw = 0;
     for (let shift = 0; shift < 28; shift += 7) {
-      if (position >= this.#limit) this.#fail('varlong is cut');
+      if (position >= this.#limit) this.#fail(decodeMessage('lab.decode.varlongCut'));
       const byte = bytes[position++] as number;
       raw |= (byte & 0x7f) << shift;
       if (byte < 0x80) {
@@ -195,7 +203,7 @@ export class RecordCursor {
     let position = from;
     let raw = BigInt(low);
     for (let shift = 28n; shift < 70n; shift += 7n) {
-      if (position >= this.#limit) this.#fail('varlong is cut');
+      if (position >= this.#limit) this.#fail(decodeMessage('lab.decode.varlongCut'));
       const byte = this.bytes[position++] as number;
       raw |= BigInt(byte & 0x7f) << shift;
       if (byte < 0x80) {
@@ -203,6 +211,6 @@ export class RecordCursor {
         return Number(BigInt.asIntN(64, (raw >> 1n) ^ -(raw & 1n)));
       }
     }
-    return this.#fail('varlong longer than 10 bytes');
+    return this.#fail(decodeMessage('lab.decode.varlongLong'));
   }
 }

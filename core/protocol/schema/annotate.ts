@@ -4,6 +4,7 @@
  */
 import type { ByteReader } from '../byte-reader.ts';
 import { DecodeError } from '../byte-reader.ts';
+import { decodeMessage } from '../decode-messages.ts';
 import type { Field, Shape } from './field.ts';
 
 /** A field, length, tag or count with its byte range. */
@@ -20,7 +21,7 @@ export interface FieldSpan {
 /** The decoded fields in wire order, and the position and reason of any decoding failure. */
 export interface AnnotatedMessage {
   readonly fields: readonly FieldSpan[];
-  readonly stop: { readonly at: number; readonly reason: string } | null;
+  readonly stop: DecodeError | null;
 }
 
 const TEXT_MAX = 80;
@@ -64,7 +65,8 @@ class Annotator {
       case 'array': {
         const count = this.#length(4);
         this.#add(at, depth, name, 'array', count < 0 ? 'null' : String(count));
-        if (count > this.#reader.remaining) this.#reader.fail(`${name} claims ${count} elements`);
+        if (count > this.#reader.remaining)
+          this.#reader.fail(decodeMessage('lab.decode.elements', { name, count }));
         for (let i = 0; i < count; i++) this.#field(`${name}[${i}]`, type.of, depth + 1);
         return;
       }
@@ -139,6 +141,6 @@ export function annotateStruct(
     return { fields: annotator.fields, stop: null };
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
-    return { fields: annotator.fields, stop: { at: error.at, reason: error.message } };
+    return { fields: annotator.fields, stop: error };
   }
 }

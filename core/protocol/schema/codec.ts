@@ -3,6 +3,7 @@
  */
 import { ByteReader } from '../byte-reader.ts';
 import { ByteWriter } from '../byte-writer.ts';
+import { decodeMessage } from '../decode-messages.ts';
 import type { ApiDefinition, EncodableStored, StoredData, StoredDefinition } from './api.ts';
 import type { Codec } from './compile.ts';
 import { compileStruct } from './compile.ts';
@@ -86,7 +87,7 @@ export function readStored<D extends StoredDefinition>(
   reader: ByteReader,
 ): StoredData<D> {
   if (version < definition.versions[0] || version > definition.versions[1]) {
-    reader.fail(`${definition.name} version ${version} is not known`);
+    reader.fail(decodeMessage('lab.decode.version', { name: definition.name, version }));
   }
   return getOrCompileCodec(definition.shape, version, isFlexible(definition, version)).read(
     reader,

@@ -8,6 +8,7 @@ import { replaceLoneSurrogates } from '#core/base/utf8.ts';
 import type { ByteReader } from '../byte-reader.ts';
 import type { ByteWriter } from '../byte-writer.ts';
 import { ByteWriter as Writer } from '../byte-writer.ts';
+import { decodeMessage } from '../decode-messages.ts';
 import { ZERO_UUID } from '../uuid.ts';
 import type { Field, FieldOptions, PrimitiveKind, Shape } from './field.ts';
 
@@ -94,7 +95,7 @@ function lengthPrefixedCodec<T>(
       const length = lengths.read(reader);
       if (length >= 0) return read(reader, length);
       // Kafka treats any negative length as null.
-      return nullable ? null : reader.fail(`${fieldName} must not be null`);
+      return nullable ? null : reader.fail(decodeMessage('lab.decode.mustNotBeNull', { name: fieldName }));
     },
     write(writer, value) {
       if (value !== null) write(writer, value as T, lengths);
@@ -112,7 +113,7 @@ function arrayCodec(name: string, element: Codec, lengths: LengthCodec, nullable
     (reader, count) => {
       // Every element takes at least one byte, since Kafka has no empty structs.
       if (count > reader.remaining)
-        reader.fail(`${name} claims ${count} elements, ${reader.remaining} bytes remain`);
+        reader.fail(decodeMessage('lab.decode.tooManyElements', { name, count, remain: reader.remaining }));
       // Do not preallocate: the count is untrusted.
       const values: unknown[] = [];
       for (let i = 0; i < count; i++) values.push(element.read(reader));
@@ -258,7 +259,7 @@ function readTags(reader: ByteReader, fields: StructValue, tagged: readonly Comp
   for (let count = reader.unsignedVarint(); count > 0; count--) {
     const tag = reader.unsignedVarint();
     const size = reader.unsignedVarint();
-    if (size > reader.remaining) reader.fail(`tagged field ${tag} claims ${size} bytes`);
+    if (size > reader.remaining) reader.fail(decodeMessage('lab.decode.tagTooLong', { tag, size }));
     const next = reader.offset + size;
     const field = tagged.find((candidate) => candidate.tag === tag);
     if (field === undefined) {
@@ -266,7 +267,7 @@ function readTags(reader: ByteReader, fields: StructValue, tagged: readonly Comp
       continue;
     }
     fields[field.name] = field.codec.read(reader);
-    if (reader.offset !== next) reader.fail(`tagged field ${tag} is not ${size} bytes`);
+    if (reader.offset !== next) reader.fail(decodeMessage('lab.decode.tagSize', { tag, size }));
   }
 }
 

@@ -4,6 +4,7 @@
  * @see Kafka's `MetadataRecordSerde`, KIP-631, KIP-868
  */
 import { ByteReader } from '../byte-reader.ts';
+import { decodeMessage } from '../decode-messages.ts';
 import { defineStored, type StoredData } from '../schema/api.ts';
 import { readStored } from '../schema/codec.ts';
 import { array, int8, int16, int32, int64, type Shape, string, struct, uuid } from '../schema/field.ts';
@@ -68,7 +69,8 @@ export type MetadataRecord = {
 export function decodeMetadataRecord(value: Buffer): MetadataRecord | undefined {
   const reader = new ByteReader(value);
   const frameVersion = reader.unsignedVarint();
-  if (frameVersion !== FRAME_VERSION) reader.fail(`unsupported metadata frame version ${frameVersion}`);
+  if (frameVersion !== FRAME_VERSION)
+    reader.fail(decodeMessage('lab.decode.frameVersion', { version: frameVersion }));
   const apiKey = reader.unsignedVarint();
   if (!(apiKey in RECORDS)) return undefined;
   const definition = RECORDS[apiKey as keyof Definitions];

@@ -4,13 +4,16 @@
  * @see Kafka's `CheckpointFile` and `PartitionMetadataReadBuffer`
  */
 
+import type { Message } from '#core/base/message.ts';
+import { decodeMessage } from '../decode-messages.ts';
+
 const QUOTED_LENGTH_MAX = 80;
 const INTEGER = /^[+-]?[0-9]+$/;
 
 /** The well-formed entries of a checkpoint file, and the first reason for which Kafka would reject the file. */
 export interface ParsedCheckpoint<Entry> {
   readonly entries: readonly Entry[];
-  readonly problem: string | null;
+  readonly problem: Message | null;
 }
 
 /** Splits a checkpoint line into fields. As with Java's `split`, trailing whitespace is ignored but leading whitespace is not. */
@@ -60,14 +63,17 @@ function parseCheckpoint<Entry>(
   const [version = '0', count = '0', ...lines] = splitLines(text);
   const entries: Entry[] = [];
   let problem =
-    isInteger(version, 32) && Number(version) === 0 ? null : `version ${quote(version)}, 0 is the only known`;
+    isInteger(version, 32) && Number(version) === 0
+      ? null
+      : decodeMessage('lab.side.version', { version: quote(version), known: 0 });
   for (const [i, line] of lines.entries()) {
     const entry = parseEntry(splitFields(line));
-    if (entry === undefined) problem ??= `line ${i + 3} is malformed: ${quote(line)}`;
+    if (entry === undefined) problem ??= decodeMessage('lab.side.line', { line: i + 3, text: quote(line) });
     else entries.push(entry);
   }
-  if (!isInteger(count, 32)) problem ??= `line 2 is not the number of entries: ${quote(count)}`;
-  if (Number(count) !== lines.length) problem ??= `${lines.length} entries where the file says ${count}`;
+  if (!isInteger(count, 32)) problem ??= decodeMessage('lab.side.countLine', { text: quote(count) });
+  if (Number(count) !== lines.length)
+    problem ??= decodeMessage('lab.side.count', { entries: lines.length, count });
   return { entries, problem };
 }
 

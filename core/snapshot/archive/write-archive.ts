@@ -140,7 +140,8 @@ class ArchiveWriter {
       ...history,
       scenario: scenario?.id ?? null,
     };
-    await this.#addText(ARCHIVE_FILES.facts, [JSON.stringify(facts, null, 1), '\n']);
+    const stored = { ...facts, checks: facts.checks.map(({ messages, ...check }) => check) };
+    await this.#addText(ARCHIVE_FILES.facts, [JSON.stringify(stored, null, 1), '\n']);
     await this.#addText(ARCHIVE_FILES.readme, [
       renderReadme(facts, { createdAt: formatIsoTime(this.#nowMs), hasHistory: contents.history !== null }),
     ]);

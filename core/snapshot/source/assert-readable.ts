@@ -3,12 +3,13 @@
  * broker could not use either are excluded and reported.
  */
 import type { Disk, DiskEntry } from '#core/base/disk.ts';
+import type { Message } from '#core/base/message.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { matchSegmentFileName } from '#core/format/file-names.ts';
 import { identifyAuxiliaryFile, tryListDirectory } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { describeNonFile, findOpenError } from '#core/inspect/read/file-access.ts';
-import { baseName, type PartitionFiles, UnreadableError } from '#core/inspect/read/partition-files.ts';
 import { describeInvalidName } from '#core/inspect/read/invalid-names.ts';
+import { baseName, type PartitionFiles, UnreadableError } from '#core/inspect/read/partition-files.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { CLEAN_SHUTDOWN_FILE } from '#core/log/directory/log-directory.ts';
 import { META_PROPERTIES_FILE } from '#core/log/directory/meta-properties.ts';
@@ -60,6 +61,6 @@ export function checkExcludedFiles(disk: Disk, files: PartitionFiles): readonly 
     : [createExclusionCheck(baseName(files.directory), files.fault.reason), ...fileChecks];
 }
 
-function createExclusionCheck(file: string, reason: string): SnapshotCheck {
-  return { check: 'leftOut', outcome: 'bad', params: { file, reason } };
+function createExclusionCheck(file: string, reason: Message): SnapshotCheck {
+  return { check: 'leftOut', outcome: 'bad', params: { file, reason: reason.text }, messages: { reason } };
 }

@@ -160,8 +160,9 @@ function createTruncationChecks(
     params: {
       file: `${partition}/${baseName(path)}`,
       bytes: (files.segments[keptBytes.length - 1]?.size ?? position) - position,
-      reason,
+      reason: reason.text,
     },
+    messages: { reason },
   };
   const segments = files.segments.length - keptBytes.length;
   return segments === 0

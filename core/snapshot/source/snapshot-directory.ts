@@ -8,6 +8,7 @@ import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import {
   LEADER_EPOCH_FILE,
   PARTITION_METADATA_FILE,
@@ -319,6 +320,6 @@ function checkEpochCheckpoint(disk: Disk, { files }: ExportRange): readonly Snap
   const path = `${files.directory}/${LEADER_EPOCH_FILE}`;
   if (!disk.exists(path) || isValidEpochCheckpoint(disk, path)) return [];
   const file = `${partitionName(files)}/${LEADER_EPOCH_FILE}`;
-  const reason = 'it is malformed: Kafka ends with an error and does not start; without it, it makes another';
-  return [{ check: 'leftOut', outcome: 'bad', params: { file, reason } }];
+  const reason = corruptionMessage('lab.side.endsStart');
+  return [{ check: 'leftOut', outcome: 'bad', params: { file, reason: reason.text }, messages: { reason } }];
 }

@@ -60,7 +60,7 @@ function toChecks(
 }
 
 function toCheck(partition: string, corruption: CorruptionView): SnapshotCheck {
-  const { file, position, expected, found, reason, cleanStart: clean, uncleanStart: unclean } = corruption;
+  const { file, position, expected, says, cleanStart: clean, uncleanStart: unclean } = corruption;
   return {
     check: 'damage',
     outcome: clean === 'rebuilt' ? 'note' : 'bad',
@@ -68,10 +68,11 @@ function toCheck(partition: string, corruption: CorruptionView): SnapshotCheck {
       file: `${partition}/${file}`,
       position,
       expected,
-      found: expected === '' ? found || reason : found,
+      found: says.found.text,
       clean,
       unclean,
     },
+    messages: { found: says.found, ...(says.expected && { expected: says.expected }) },
   };
 }
 

@@ -1,4 +1,6 @@
 import type { Disk } from '#core/base/disk.ts';
+import { type Message, verbatim } from '#core/base/message.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { type ScannedTransaction, TransactionTracker } from '#core/format/transaction-tracker.ts';
 import type { SegmentFile } from '#core/inspect/read/partition-directory.ts';
 import type { RecordStatusCounts } from '#core/lab-api/views/snapshot-views.ts';
@@ -27,7 +29,7 @@ export interface PartitionScanSummary {
   readonly openProducers: readonly number[];
   /** Length of each segment's valid prefix, in order. Segments after a corrupt one have no entry. */
   readonly validBytes: readonly number[];
-  readonly damage: { readonly path: string; readonly position: number; readonly reason: string } | null;
+  readonly damage: { readonly path: string; readonly position: number; readonly reason: Message } | null;
 }
 
 /** A batch with its segment and byte position. */
@@ -76,7 +78,7 @@ async function walkSegment(
   segment: PartitionSegments['segments'][number],
   builder: SummaryBuilder,
   { checksCrc, yieldIfDue }: SummarizeOptions,
-): Promise<{ readonly validLength: number; readonly reason: string | undefined }> {
+): Promise<{ readonly validLength: number; readonly reason: Message | undefined }> {
   const file = openSourceFile(disk, segment.path);
   let validLength = 0;
   try {
@@ -90,7 +92,7 @@ async function walkSegment(
     });
     for (let batch = walker.next(); batch !== undefined; batch = walker.next()) {
       if (checksCrc && !(await isIntactChunked(batch, { readAt, position: validLength, yieldIfDue })))
-        return { validLength, reason: 'a batch whose checksum does not fit' };
+        return { validLength, reason: corruptionMessage('lab.damage.crcMismatch') };
       builder.add(batch, { segment: segment.baseOffset, position: validLength });
       validLength = walker.nextPosition;
       const pause = yieldIfDue();
@@ -102,13 +104,19 @@ async function walkSegment(
     ) {
       throw error;
     }
-    return { validLength, reason: error.message };
+    return {
+      validLength,
+      reason: error instanceof DecodeError ? error.description : verbatim(error.message),
+    };
   } finally {
     file.close();
   }
   return {
     validLength,
-    reason: validLength < segment.size ? `${segment.size - validLength} bytes that are no batch` : undefined,
+    reason:
+      validLength < segment.size
+        ? corruptionMessage('lab.damage.trailingBytes', { size: segment.size - validLength })
+        : undefined,
   };
 }
 

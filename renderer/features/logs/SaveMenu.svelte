@@ -1,11 +1,11 @@
 <script lang="ts">
   /** A menu that saves the partition, one segment, or its records to a file. */
   import FileDown from '@lucide/svelte/icons/file-down';
-  import { parseMessage } from '#core/lab-api/message.ts';
   import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
   import type { ExportedFileView, ExportScope, SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatBytes } from '../../i18n/format-units.ts';
+  import { formatSnapshotCheck } from '../../i18n/format-check.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import IconButton from '../../ui/controls/IconButton.svelte';
   import Popover from '../../ui/overlays/Popover.svelte';
@@ -85,16 +85,11 @@
         text:
           failedCheck === undefined
             ? (written.path ?? text.t('snapshots.downloaded'))
-            : formatCheck(failedCheck),
+            : formatSnapshotCheck(failedCheck, text),
       });
     } else if (failure !== null) toasts.addFailure(failure);
     else if (wasCancelled) toasts.add({ glyph: 'notRun', title: text.t('save.cancelled', { name }) });
     snapshots.saving.clearResult();
-  }
-
-  function formatCheck({ check, params }: SnapshotCheck): string {
-    const reason = text.format(parseMessage(String(params['reason'] ?? ''), 'bytes'));
-    return text.t(`snapshots.check.${check}`, { ...params, reason });
   }
 </script>
 

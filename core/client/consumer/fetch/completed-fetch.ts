@@ -1,3 +1,4 @@
+import { verbatim } from '#core/base/message.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CompressionError } from '#core/protocol/compression/compression-error.ts';
 import type { Fetch } from '#core/protocol/messages/01-fetch.ts';
@@ -105,7 +106,7 @@ export class CompletedFetch {
       this.#batch = batch;
       this.#hasBatch = true;
       if (this.#options.checkCrcs && batch.lastOffset >= this.#nextOffset && !batch.isCrcValid) {
-        throw new DecodeError('Record is corrupt: its checksum does not match', batch.start);
+        throw new DecodeError(verbatim('Record is corrupt: its checksum does not match'), batch.start);
       }
       const isAborted = this.#filter?.isAborted(batch) === true;
       if (!isAborted && !batch.isControl) {

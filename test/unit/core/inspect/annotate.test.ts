@@ -80,10 +80,10 @@ describe('annotateBatch', () => {
     expect(fields.find(({ name }) => name === 'crc')?.description.key).toBe('bytes.batch.crcUnread');
     expect(stop).toMatchObject({
       at: 27,
-      expected: { key: 'lab.damage.header', params: { size: '61' } },
+      expected: { key: 'lab.damage.header', params: { size: 61 } },
       found: {
         key: 'lab.damage.cutFieldWithout',
-        params: { count: '30', field: 'baseTimestamp', there: '3', size: '8' },
+        params: { count: 30, field: 'baseTimestamp', there: 3, size: 8 },
       },
     });
     expect(stop?.found.params['fields']).toBe(

@@ -32,7 +32,7 @@ function read(file: string): { readonly entries: readonly AuxiliaryEntry[]; read
   const reading = readAuxiliaryEntries(disk, auxiliary);
   for (;;) {
     const { done, value } = reading.next();
-    if (done === true) return { entries, damage: value };
+    if (done === true) return { entries, damage: value?.text ?? null };
     entries.push(value);
   }
 }
@@ -152,7 +152,7 @@ describe('corrupt auxiliary files', () => {
       'a truncated producer snapshot',
       '00000000000000000024.snapshot',
       () => truncate('00000000000000000024.snapshot', 3),
-      'snapshot is cut',
+      'snapshot is truncated',
     ],
     ['a malformed checkpoint', 'leader-epoch-checkpoint', () => '0\n1\nzero 0\n', 'line 3'],
     ['a checkpoint without all entries', 'leader-epoch-checkpoint', () => '0\n2\n0 0\n', 'file says 2'],

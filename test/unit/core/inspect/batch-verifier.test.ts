@@ -38,8 +38,8 @@ describe('verification of a large batch', () => {
     const hex = (value: number): string => `0x${value.toString(16).padStart(8, '0')}`;
     const computed = hex(crc32c(changed.subarray(21)));
     expect(verifier.corruption).toMatchObject({ kind: 'crc', position: 0, at: 17 });
-    expect(verifier.corruption?.found).toBe(
-      `${hex(changed.readUInt32BE(17))} in the header, ${computed} from the contents`,
+    expect(verifier.corruption?.found.text).toBe(
+      `stored CRC ${hex(changed.readUInt32BE(17))}, computed CRC ${computed}`,
     );
   });
 });

@@ -77,7 +77,7 @@ describe('.txnindex validation', () => {
     const [producerId, offset] = [readInt64('9.txnindex', 2), readInt64('9.txnindex', 18)];
     writeInt64('9.txnindex', 2, producerId + 8n);
     expect(await describeCorruptions()).toEqual([
-      `9.txnindex: the transaction that producer id ${producerId} aborted at offset ${offset} is in it with producer id ${producerId + 8n}: aborted-delivered`,
+      `9.txnindex: the transaction that producer ID ${producerId} aborted at offset ${offset} is indexed under producer ID ${producerId + 8n}: aborted-delivered`,
     ]);
   });
 
@@ -85,11 +85,11 @@ describe('.txnindex validation', () => {
     const first = readInt64('9.txnindex', 10);
     writeInt64('9.txnindex', 10, first + 1n);
     expect(await describeCorruptions()).toEqual([
-      expect.stringMatching(/ begins at offset \d+, in it at \d+: aborted-delivered$/),
+      expect.stringMatching(/ begins at offset \d+, but the index has \d+: aborted-delivered$/),
     ]);
     writeInt64('9.txnindex', 10, first - 1n);
     expect(await describeCorruptions()).toEqual([
-      expect.stringMatching(/ begins at offset \d+, in it at \d+: committed-withheld$/),
+      expect.stringMatching(/ begins at offset \d+, but the index has \d+: committed-withheld$/),
     ]);
   });
 
@@ -106,7 +106,7 @@ describe('.txnindex validation', () => {
     fs.appendFileSync(resolveFile('9.txnindex'), entry);
     expect(await describeCorruptions()).toEqual([
       expect.stringMatching(
-        / that ends at offset 17, where the log has no ABORT marker: committed-withheld$/,
+        / ends at offset 17, where the log has no ABORT marker: committed-withheld$/,
       ),
     ]);
   });

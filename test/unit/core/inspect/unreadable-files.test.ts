@@ -222,7 +222,7 @@ describe('directory entries that are not regular files', () => {
 
 describe('invalid segment file names', () => {
   const STARTUP_FAILURE =
-    'its name does not begin with an offset: Kafka ends with a NumberFormatException and does not start';
+    'the file name does not begin with an offset: Kafka throws a NumberFormatException and does not start';
   test.each([
     ['99999999999999999999.log', STARTUP_FAILURE],
     ['foo.log', STARTUP_FAILURE],
@@ -231,13 +231,16 @@ describe('invalid segment file names', () => {
     ['99999999999999999999.snapshot', STARTUP_FAILURE],
     ['foo.log.cleaned', STARTUP_FAILURE],
     ['foo.log.swap', STARTUP_FAILURE],
-    ['5.log', 'Kafka takes it for offset 5, does not read it and makes an empty 00000000000000000005.log'],
-    ['-1.log', 'Kafka takes it for offset -1, does not read it and makes an empty -00000000000000000001.log'],
     [
-      '-00000000000000000001.log',
-      'Kafka takes it for a segment at offset -1, before every offset there can be',
+      '5.log',
+      'Kafka parses the name as offset 5, ignores the file and creates an empty 00000000000000000005.log',
     ],
-    ['5.timeindex', 'its name has not 20 digits: Kafka does not read it'],
+    [
+      '-1.log',
+      'Kafka parses the name as offset -1, ignores the file and creates an empty -00000000000000000001.log',
+    ],
+    ['-00000000000000000001.log', 'Kafka loads the file as a segment with the negative base offset -1'],
+    ['5.timeindex', 'the file name does not have 20 digits: Kafka ignores the file'],
   ])("reports %s with its effect on Kafka's startup", async (file, corruption) => {
     fs.writeFileSync(`${directory}/rolled-0/${file}`, '');
     const report = await inspectTopic('rolled');
@@ -331,7 +334,8 @@ test('continues when a segment is deleted between listing and reading', async ()
 });
 
 describe('a partition directory without a .log file', () => {
-  const NO_LOG = 'it has no .log: Kafka deletes the indexes when it starts, and begins an empty log';
+  const NO_LOG =
+    'the directory has no .log file: on startup, Kafka deletes the indexes and creates an empty log';
   beforeEach(() => {
     for (const log of logs) fs.rmSync(`${directory}/rolled-0/${log}`);
   });

@@ -41,7 +41,7 @@ test('reports a missing partition.metadata in a KRaft log directory', async () =
   expect(await findCorruptions()).toEqual([]);
   fs.rmSync(resolveFile('partition.metadata'));
   expect(await findCorruptions()).toEqual([
-    { file: 'partition.metadata', reason: 'it is missing', starts: ['set-aside', 'set-aside'] },
+    { file: 'partition.metadata', reason: 'the file is missing', starts: ['set-aside', 'set-aside'] },
   ]);
 });
 
@@ -56,7 +56,8 @@ test('reports a log that ends below its producer snapshot after a clean shutdown
   expect(await findCorruptions()).toEqual([
     {
       file: '00000000000000000024.snapshot',
-      reason: 'it was taken at offset 24, and the log ends at 23: the log has lost its end',
+      reason:
+        'the producer snapshot was taken at offset 24, but the log ends at 23: the log has been truncated',
       starts: ['end-falls', 'end-falls'],
     },
   ]);

@@ -62,7 +62,7 @@ describe('corruption checks during export', () => {
     const { facts } = await harness.write('pack.fence', { snapshot });
     const reported = facts.checks.find(({ check }) => check === 'damage');
     expect(reported === undefined ? '' : formatSnapshotCheck(reported)).toMatch(
-      /^corruption, included unchanged: orders-0\/0{20}\.txnindex: it is missing, and the log has the ABORT marker of producer id \d+ at offset \d+\. On startup after a clean shutdown, Kafka delivers aborted records to read_committed consumers; after a crash, it rebuilds the file$/,
+      /^corruption, included unchanged: orders-0\/0{20}\.txnindex: the file is missing, but the log has an ABORT marker for producer ID \d+ at offset \d+\. On startup after a clean shutdown, Kafka delivers aborted records to read_committed consumers; after a crash, it rebuilds the file$/,
     );
     await harness.extract('pack.fence');
     const readme = harness.readFiles('out').get('README.md')?.toString() ?? '';

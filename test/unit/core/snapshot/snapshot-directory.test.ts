@@ -212,7 +212,7 @@ describe('log snapshot of a directory', () => {
       outcome: 'bad',
       params: {
         file: 'rolled-0/leader-epoch-checkpoint',
-        reason: 'it is malformed: Kafka ends with an error and does not start; without it, it makes another',
+        reason: 'the file is malformed and prevents Kafka from starting; Kafka recreates it if it is absent',
       },
     });
   });
@@ -278,7 +278,7 @@ describe('log snapshot of a directory', () => {
     await harness.write('pack.fence', { snapshot });
     await harness.extract('pack.fence');
     const readme = harness.readFiles('out').get('README.md')?.toString() ?? '';
-    expect(readme).toContain('Excluded from this snapshot:\n\n- by-time-0: it has no .log');
+    expect(readme).toContain('Excluded from this snapshot:\n\n- by-time-0: the directory has no .log');
   });
 
   it('rejects a directory or named pipe as the output path', async (context) => {

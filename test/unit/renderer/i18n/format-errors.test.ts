@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { describeFailure } from '#core/lab/describe-failure.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { parseMessage } from '#core/lab-api/message.ts';
 import type { ByteField } from '#core/lab-api/views/lab-views.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { formatFieldDescription } from '../../../../renderer/drawings/hex-view/format-field.ts';
@@ -14,6 +13,7 @@ import { snapshotMessage } from '#core/snapshot/snapshot-messages.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { ClientError, createKafkaError } from '#core/client/client-error.ts';
 import { createCommandError } from '#core/lab/producers/process-errors.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 
 const english = createTranslator(() => 'en');
 const korean = createTranslator(() => 'ko');
@@ -53,12 +53,12 @@ describe('localised error messages', () => {
       file: 'orders-0/00000000000000000000.txnindex',
       position: 0,
       expected: '',
-      found: 'it is missing, and the log has the ABORT marker of producer id 1 at offset 4',
+      found: 'the file is missing, but the log has an ABORT marker for producer ID 1 at offset 4',
       clean: 'aborted-delivered',
       unclean: 'rebuilt',
     };
     expect(formatSnapshotCheck({ check: 'damage', params }, english)).toBe(
-      'Corrupt file, included unchanged: orders-0/00000000000000000000.txnindex: it is missing, and the log has the ABORT marker of producer id 1 at offset 4. On startup after a clean shutdown, Kafka delivers aborted records to read_committed consumers. After a crash, it rebuilds the file.',
+      'Corrupt file, included unchanged: orders-0/00000000000000000000.txnindex: the file is missing, but the log has an ABORT marker for producer ID 1 at offset 4. On startup after a clean shutdown, Kafka delivers aborted records to read_committed consumers. After a crash, it rebuilds the file.',
     );
     expect(formatSnapshotCheck({ check: 'damage', params }, korean)).toContain(
       '정상 종료 뒤에 Kafka를 시작하면 read_committed 컨슈머가 중단된 레코드를 받습니다.',
@@ -71,8 +71,9 @@ describe('localised error messages', () => {
       clean: 'x',
       unclean: '__proto__',
     };
-    expect(formatSnapshotCheck({ check: 'damage', params: forged }, korean)).toBe(
-      '손상된 상태로 포함된 파일: orders-0/00000000000000000000.txnindex: 350번 바이트부터 손상됨: 예상 배치, 실제 0으로 채워진 바이트. ',
+    const messages = { expected: corruptionMessage('lab.damage.batch'), found: corruptionMessage('lab.damage.zeros') };
+expect(formatSnapshotCheck({ check: 'damage', params: forged, messages }, korean)).toBe(
+      '손상된 상태로 포함된 파일: orders-0/00000000000000000000.txnindex: 350번 바이트부터 손상됨: 예상 배치, 실제 0으로 채워진 영역. ',
     );
   });
 
@@ -112,14 +113,11 @@ describe('localised error messages', () => {
 
   it('translates a decode error into Korean, except for field names', () => {
     const stop = {
-      expected: parseMessage('a batch header of 61 bytes', 'damage'),
-      found: parseMessage(
-        '30 bytes: baseTimestamp has 3 of 8 bytes; without maxTimestamp, producerId',
-        'damage',
-      ),
+      expected: corruptionMessage('lab.damage.header', { size: 61 }),
+found: corruptionMessage('lab.damage.cutFieldWithout', { count: 30, field: 'baseTimestamp', there: 3, size: 8, fields: 'maxTimestamp, producerId' }),
     };
     expect(formatDecodeError(stop, korean)).toBe(
-      '예상 61바이트의 배치 헤더, 실제 30바이트, baseTimestamp의 8바이트 가운데 3바이트만 있음, 없는 필드: maxTimestamp, producerId',
+      '예상 61바이트 배치 헤더, 실제 30바이트: baseTimestamp 필드 8바이트 중 3바이트만 있음, 누락된 필드: maxTimestamp, producerId',
     );
   });
 });

@@ -143,7 +143,7 @@ const CORRUPTION_CASES: {
     () => flipBits('27.log', 186, 4),
     ['27.log cut at 175: end-falls, truncates', '27.index: unnoticed, rebuilt'],
   ],
-  'a format version that is not known': [
+  'a format version that is not supported': [
     () => flipBits('27.log', 191, 1),
     ['27.log magic at 175: readers-fail, readers-fail', '27.index: unnoticed, rebuilt'],
   ],

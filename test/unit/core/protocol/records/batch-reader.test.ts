@@ -121,8 +121,13 @@ describe('reading the records of a batch', () => {
   });
 
   test.each([
-    ['a length that is longer than the batch', '2000000001020000', 1, 'record claims 16 bytes, 7 remain'],
-    ['a negative length', '01', 1, 'record claims -1 bytes'],
+    [
+      'a length that is longer than the batch',
+      '2000000001020000',
+      1,
+      'record declares 16 bytes, but 7 remain',
+    ],
+    ['a negative length', '01', 1, 'record declares -1 bytes'],
     ['a record that ends before its length', '0e000000010100000000', 1, 'leaves 1 of its 7 bytes unread'],
     ['a key that is longer than the record', '0c000000200100', 1, 'needs 16 bytes'],
     ['a value that is longer than the record', '0c000000011000', 1, 'needs 8 bytes'],
@@ -131,9 +136,9 @@ describe('reading the records of a batch', () => {
     ['a header without a key', '100000000101020101', 1, 'header key must not be null'],
     ['a varint without an end', 'ffffffffffff', 1, 'varint longer than 5 bytes'],
     ['a timestamp without an end', '1c00ffffffffffffffffffff010000', 1, 'varlong longer than 10 bytes'],
-    ['bytes after the last record', '0c00000001010000', 1, '1 bytes are left behind 1 records'],
-    ['fewer records than the header declares', '0c000000010100', 2, 'varint is cut'],
-    ['a negative count', '', -5, 'batch claims -5 records'],
+    ['bytes after the last record', '0c00000001010000', 1, '1 bytes remain after 1 records'],
+    ['fewer records than the header declares', '0c000000010100', 2, 'varint is truncated'],
+    ['a negative count', '', -5, 'invalid record count -5'],
   ])('rejects %s', (_what, hex, count, message) => {
     const batch = wrapRecords(hex, count);
     expect(() => [...readRecords(batch)]).toThrow(DecodeError);

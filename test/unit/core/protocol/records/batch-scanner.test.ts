@@ -58,6 +58,6 @@ describe('scanning a buffer of batches', () => {
   test('rejects a batch shorter than its header', () => {
     const broken = Buffer.from(plain);
     broken.writeInt32BE(48, 8);
-    expect(() => listBatchPositions(broken)).toThrow('its header has 61');
+    expect(() => listBatchPositions(broken)).toThrow('its 61-byte header');
   });
 });

@@ -112,7 +112,9 @@ describe('reading legacy messages (v0 and v1)', () => {
   test('rejects zstd and a compressed wrapper without a value', () => {
     const bytes = findMessage('none', 1);
     bytes[17] = 4;
-    expect(() => readLegacyRecords(new LegacyMessage(bytes))).toThrow('zstd does not exist in version 1');
+    expect(() => readLegacyRecords(new LegacyMessage(bytes))).toThrow(
+      'zstd is not supported in message format v1',
+    );
     const empty = findMessage('none', 1);
     empty[17] = 1;
     empty.writeInt32BE(-1, 26 + 4 + empty.readInt32BE(26));

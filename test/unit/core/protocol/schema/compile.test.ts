@@ -105,8 +105,10 @@ describe('a flexible version', () => {
 
   test('rejects tagged fields that are truncated or have the wrong size', () => {
     const start = '03616201000000000' + '0';
-    expect(() => decodeRequest(2, `${start}01010502`)).toThrow('tagged field 1 claims 5 bytes');
-    expect(() => decodeRequest(2, `${start}0101030278ff`)).toThrow('tagged field 1 is not 3 bytes');
+    expect(() => decodeRequest(2, `${start}01010502`)).toThrow('tagged field 1 of 5 bytes is truncated');
+    expect(() => decodeRequest(2, `${start}0101030278ff`)).toThrow(
+      'tagged field 1 does not match its declared size of 3 bytes',
+    );
     expect(() => decodeRequest(2, `${start}ffffffff0f`)).toThrow(DecodeError);
   });
 });
@@ -163,7 +165,7 @@ describe('decoding', () => {
     [0, 'ffff', 'name must not be null'],
     [0, 'fffe', 'name must not be null'],
     [0, '0000ffffffff', 'numbers must not be null'],
-    [0, '000000000010', 'numbers claims 16 elements, 0 bytes remain'],
+    [0, '000000000010', 'numbers declares 16 elements, but only 0 bytes remain'],
     [2, '0100', 'numbers must not be null'],
     [2, '01ffffffff0f', 'elements'],
     [2, '0461', 'needs 3 bytes'],

@@ -1,0 +1,78 @@
+import { defineMessages } from '#core/base/message.ts';
+
+/**
+ * Descriptions of corrupt files. `lab.damage` messages are the two halves of "expected …, found …" for a segment;
+ * `lab.side` messages follow the name of an auxiliary file. The keys appear in `--json` output.
+ */
+export const corruptionMessage = defineMessages({
+  'lab.damage.bytes': '{count} bytes',
+  'lab.damage.batch': 'a batch',
+  'lab.damage.header': 'a batch header of {size} bytes',
+  'lab.damage.lengthFrom': 'a length of at least {least}',
+  'lab.damage.magic': 'magic 0, 1 or 2',
+  'lab.damage.batchOf': 'a batch of {size} bytes',
+  'lab.damage.checksum': 'a matching checksum',
+  'lab.damage.lastOffsetDelta': 'a last offset delta of at least 0',
+  'lab.damage.recordCount': '0 to {most} records',
+  'lab.damage.messages': 'decodable messages',
+  'lab.damage.records': 'decodable records',
+  'lab.damage.offsetInSegment': 'an offset of at least {from} within the range of the segment',
+  'lab.damage.offsetFrom': 'an offset of at least {from}',
+  'lab.damage.offsetBetween': 'an offset of at least {from} and below {below}',
+  'lab.damage.endOfFile': 'the end of the file',
+  'lab.damage.zeros': 'zeros',
+  'lab.damage.checksums': 'stored CRC {stored}, computed CRC {computed}',
+  'lab.damage.offset': 'offset {offset}',
+  'lab.damage.cutField': '{count} bytes: {field} has {there} of {size} bytes',
+  'lab.damage.cutFieldWithout': '{count} bytes: {field} has {there} of {size} bytes; missing {fields}',
+  'lab.damage.without': '{count} bytes; missing {fields}',
+  'lab.damage.crcMismatch': 'batch checksum mismatch',
+  'lab.damage.trailingBytes': '{size} trailing bytes are not a complete batch',
+  'lab.side.cannotRead': 'it cannot be read: {reason}',
+  'lab.side.missing': 'the file is missing',
+  'lab.side.missingAborted':
+    'the file is missing, but the log has an ABORT marker for producer ID {producerId} at offset {offset}',
+  'lab.side.oddSize':
+    'file size {size} is not a multiple of {entrySize}: the last {rest} bytes are a partial entry',
+  'lab.side.indexUnsorted':
+    'entry {entry} (offset {offset}, position {position}) is not sorted: the previous entry has offset {previousOffset}, position {previousPosition}',
+  'lab.side.pastLog':
+    'entry {entry} (offset {offset}) points to byte {position}, outside the segment of {size} bytes',
+  'lab.side.noBatch': 'entry {entry} (offset {offset}) points to byte {position}, where no batch begins',
+  'lab.side.otherBatch':
+    'entry {entry} (offset {offset}) points to byte {position}, where the batch of offset {first} begins',
+  'lab.side.timesUnsorted':
+    'entry {entry} (timestamp {timestamp}, offset {offset}) is not sorted: the previous entry has timestamp {previousTimestamp}, offset {previousOffset}',
+  'lab.side.entryVersion':
+    'entry {entry} (byte {byte}) has version {version}, but only version {known} is supported',
+  'lab.side.endsBelow': 'entry {entry} ends at offset {offset}, below {previous}',
+  'lab.side.beginsBehind': 'entry {entry} begins at offset {offset}, after its last offset {end}',
+  'lab.side.endsStart':
+    'the file is malformed and prevents Kafka from starting; Kafka recreates it if it is absent',
+  'lab.side.lostEnd':
+    'the producer snapshot was taken at offset {offset}, but the log ends at {end}: the log has been truncated',
+  'lab.side.snapshotCut': 'the producer snapshot is truncated after {size} bytes',
+  'lab.side.notIndexed':
+    'no entry for the transaction that producer ID {producerId} aborted at offset {offset}',
+  'lab.side.otherProducer':
+    'the transaction that producer ID {producerId} aborted at offset {offset} is indexed under producer ID {found}',
+  'lab.side.otherFirst':
+    'the transaction that producer ID {producerId} aborted at offset {offset} begins at offset {first}, but the index has {found}',
+  'lab.side.otherStable':
+    'the last stable offset after producer ID {producerId} aborted at offset {offset} is {stable}, but the index has {found}',
+  'lab.side.notAborted':
+    'an entry for producer ID {producerId} ends at offset {offset}, where the log has no ABORT marker',
+  'lab.side.noTopicId': 'expected "version: 0" and "topic_id: …" with a 22-character ID',
+  'lab.side.indexTooLarge': 'an index of {size} bytes exceeds the limit of {most}',
+  'lab.side.indexCut': 'the index shrank below {size} bytes while it was being read',
+  'lab.side.snapshotTooLarge': 'a producer snapshot of {size} bytes exceeds the limit of {most}',
+  'lab.side.textTooLarge': 'a text file of {size} bytes exceeds the limit of {most}',
+  'lab.side.noOffset':
+    'the file name does not begin with an offset: Kafka throws a NumberFormatException and does not start',
+  'lab.side.notTwentyDigits': 'the file name does not have {digits} digits: Kafka ignores the file',
+  'lab.side.beforeOffsets': 'Kafka loads the file as a segment with the negative base offset {offset}',
+  'lab.side.otherName':
+    'Kafka parses the name as offset {offset}, ignores the file and creates an empty {file}',
+  'lab.side.noLog':
+    'the directory has no .log file: on startup, Kafka deletes the indexes and creates an empty log',
+});
