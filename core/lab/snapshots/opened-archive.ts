@@ -34,7 +34,7 @@ export class OpenedArchive {
     },
   ) {
     const { facts, folder } = opened;
-    const { verdicts, damages: corruptions } = opened.logs;
+    const { verdicts, checks, damages: corruptions } = opened.logs;
     this.#disk = disk;
     this.folder = folder;
     this.view = {
@@ -54,7 +54,7 @@ export class OpenedArchive {
       timeline: facts.timeline,
       frames: { count: facts.frames.count, byApi: facts.frames.byApi },
       scenario: readScenario(disk, folder),
-      checks: [...facts.checks, ...corruptions],
+      checks: [...checks, ...corruptions],
       decided: facts.decided,
     };
   }

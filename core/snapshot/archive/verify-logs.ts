@@ -27,6 +27,8 @@ import { ARCHIVE_FILES, type SnapshotManifest } from './manifest.ts';
 export interface VerifiedLogs {
   /** Record counts per transaction status, by partition name. */
   readonly verdicts: ReadonlyMap<string, RecordStatusCounts>;
+  /** The manifest's checks, with translatable messages for the corruption that was found again. */
+  readonly checks: readonly SnapshotCheck[];
   /** Corruption found in the logs that the manifest does not list. */
   readonly damages: readonly SnapshotCheck[];
 }
@@ -64,7 +66,12 @@ export async function verifyExtractedLogs(
     verdicts.set(name, found.verdicts);
     damages.push(...found.damages);
   }
-  return { verdicts, damages: damages.filter((corruption) => !isInManifest(facts.checks, corruption)) };
+const byParams = new Map(damages.map(({ params, messages }) => [JSON.stringify(params), messages]));
+const checks = facts.checks.map((check) => {
+const messages = byParams.get(JSON.stringify(check.params));
+return messages === undefined ? check : { ...check, messages };
+});
+  return { verdicts, checks, damages: damages.filter((corruption) => !isInManifest(facts.checks, corruption)) };
 }
 
 function findPartitionsOrEmpty(disk: Disk, directory: string): readonly PartitionFiles[] {

@@ -118,6 +118,7 @@ describe('verification of the logs in a snapshot archive', () => {
     expect(damages).toMatchObject([
       { check: 'damage', outcome: 'bad', params: { file: 'orders-0/00000000000000000000.log', position: 0 } },
     ]);
-    expect((await verify({ ...manifest, checks: [...manifest.checks, ...damages] })).damages).toEqual([]);
+    const stored = damages.map(({ messages, ...check }) => check);
+    expect(await verify({ ...manifest, checks: stored })).toMatchObject({ checks: damages, damages: [] });
   });
 });
