@@ -1,10 +1,10 @@
 import type { DiskFile } from '#core/base/disk.ts';
 import type { Message } from '#core/base/message.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
+import { SegmentCursor } from '#core/format/segment-cursor.ts';
 import { BATCH_HEADER_SIZE } from '#core/protocol/records/record-batch.ts';
 import type { OffsetPosition } from '../dump/index-file.ts';
 import { BatchVerifier } from '../scan/batch-verifier.ts';
-import { ByteWindow } from '../scan/byte-window.ts';
 import { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
 
 /** Index entries point far apart, so read only one header at a time. */
@@ -13,7 +13,7 @@ const MAGIC_CURRENT = 2;
 
 /** Checks that offset index entries point to batches in their segment. For v2 batches, only headers are checked. */
 export class IndexEntryValidator {
-  readonly #window: ByteWindow;
+  readonly #cursor: SegmentCursor;
   readonly #head = new MutableBatchHeader();
   readonly #verifier: BatchVerifier;
   readonly #log: DiskFile;
@@ -25,8 +25,8 @@ export class IndexEntryValidator {
     this.#segment = segment;
     this.#log = log;
     this.#size = log.size();
-    this.#window = new ByteWindow(log, CHUNK_SIZE);
-    this.#verifier = new BatchVerifier(this.#window, this.#head, this.#size);
+    this.#cursor = new SegmentCursor(log, { end: this.#size, chunkSize: CHUNK_SIZE, reusesBuffer: true });
+    this.#verifier = new BatchVerifier(this.#cursor, this.#head, this.#size);
   }
 
   /** Returns the reason why entry number `entry` is invalid, or undefined if it is valid. */
@@ -57,7 +57,7 @@ export class IndexEntryValidator {
 
   /** Formats the base offset without losing precision above 2^53. */
   #formatBaseOffset(position: number): string {
-    const start = this.#window.ensureBuffered(position, BATCH_HEADER_SIZE);
-    return start < 0 ? String(this.#head.baseOffset) : String(this.#window.bytes.readBigInt64BE(start));
+    const start = this.#cursor.ensureBuffered(position, BATCH_HEADER_SIZE);
+    return start < 0 ? String(this.#head.baseOffset) : String(this.#cursor.bytes.readBigInt64BE(start));
   }
 }

@@ -1,13 +1,10 @@
 import type { DiskFile } from '#core/base/disk.ts';
-import { SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
-import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD, RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { SegmentCursor } from '#core/format/segment-cursor.ts';
+import { LENGTH_MIN } from '#core/protocol/records/batch-scanner.ts';
+import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { DumpFailure } from './dump-options.ts';
 
-const LENGTH_AT = 8;
-const MAGIC_AT = 16;
 const FIRST_CURRENT_MAGIC = 2;
-/** Length field of the smallest v0 message. */
-const LENGTH_MIN = 14;
 const CHUNK_SIZE = 1 << 20;
 /** Positions in a log are 32-bit numbers. */
 const FILE_SIZE_MAX = 2147483647;
@@ -30,15 +27,13 @@ export interface BatchStreamEntry {
  * @see Kafka's `FileLogInputStream`, `FileRecords`
  */
 export class BatchStream {
-  readonly #file: DiskFile;
+  readonly #cursor: SegmentCursor;
   readonly size: number;
-  #chunk = Buffer.alloc(0);
-  #chunkPosition = 0;
 
   /** @throws {DumpFailure} If the file exceeds the maximum segment size. */
   constructor(file: DiskFile) {
-    this.#file = file;
     this.size = file.size();
+    this.#cursor = new SegmentCursor(file, { end: this.size, chunkSize: CHUNK_SIZE, reusesBuffer: false });
     if (this.size > FILE_SIZE_MAX) {
       throw new DumpFailure(`a log of ${this.size} bytes, Kafka allows ${FILE_SIZE_MAX}`);
     }
@@ -49,23 +44,16 @@ export class BatchStream {
    * @throws {DumpFailure} If its length field is invalid.
    */
   batchAt(position: number, end = this.size): BatchStreamEntry | undefined {
-    // Kafka requires at least one byte after the magic byte.
-    if (position >= end - SIZE_UP_TO_MAGIC) return undefined;
-    const at = this.#ensureBuffered(position, SIZE_UP_TO_MAGIC);
-    const length = this.#chunk.readInt32BE(at + LENGTH_AT);
-    if (length < LENGTH_MIN) {
+    const result = this.#cursor.seek(position, end);
+    if (result === 'end' || result === 'truncated') return undefined;
+    if (result === 'short-read') throw this.#createShortReadError(position, BATCH_HEADER_SIZE);
+    const { bytes, start, length, size, magic } = this.#cursor;
+    if (result === 'invalid-length') {
       throw new DumpFailure(
-        `the batch at byte ${position} claims ${length} bytes, ${LENGTH_MIN} are the least; what follows cannot be read`,
+        `the batch at byte ${position} has length ${length}, below the minimum of ${LENGTH_MIN}; the rest of the file cannot be read`,
       );
     }
-    const size = length + BATCH_LOG_OVERHEAD;
-    if (position > end - size) return undefined;
-    return {
-      position,
-      size,
-      magic: this.#chunk.readInt8(at + MAGIC_AT),
-      offset: this.#chunk.readBigInt64BE(at),
-    };
+    return { position, size, magic, offset: bytes.readBigInt64BE(start) };
   }
 
   /**
@@ -82,8 +70,7 @@ export class BatchStream {
    * @throws {DumpFailure} If it is truncated.
    */
   readHeader({ position }: BatchStreamEntry): RecordBatch {
-    const at = this.#ensureBuffered(position, BATCH_HEADER_SIZE);
-    return new RecordBatch(this.#chunk.subarray(at, at + BATCH_HEADER_SIZE));
+    return new RecordBatch(this.#read(position, BATCH_HEADER_SIZE));
   }
 
   /**
@@ -94,23 +81,19 @@ export class BatchStream {
     if (size > BATCH_SIZE_MAX) {
       throw new DumpFailure(`the batch at byte ${position} has ${size} bytes, more than ${BATCH_SIZE_MAX}`);
     }
-    const at = this.#ensureBuffered(position, size);
-    return this.#chunk.subarray(at, at + size);
+    return this.#read(position, size);
   }
 
-  /** Buffers `length` bytes from `position` and returns their index in the chunk. */
-  #ensureBuffered(position: number, length: number): number {
-    const start = position - this.#chunkPosition;
-    if (start >= 0 && start + length <= this.#chunk.length) return start;
-    const readSize = Math.max(0, Math.min(Math.max(length, CHUNK_SIZE), this.size - position));
-    const chunk = Buffer.allocUnsafe(readSize);
-    const read = this.#file.read(position, chunk, 0, readSize);
-    this.#chunk = chunk.subarray(0, read);
-    this.#chunkPosition = position;
-    if (read < length) {
-      throw new DumpFailure(`the batch at byte ${position} needs ${length} bytes, ${read} are there`);
-    }
-    return 0;
+  #read(position: number, length: number): Buffer {
+    const start = this.#cursor.ensureBuffered(position, length);
+    if (start < 0) throw this.#createShortReadError(position, length);
+    return this.#cursor.bytes.subarray(start, start + length);
+  }
+
+  #createShortReadError(position: number, length: number): DumpFailure {
+    return new DumpFailure(
+      `the batch at byte ${position} needs ${length} bytes, but only ${this.#cursor.availableAt(position)} remain`,
+    );
   }
 }
 

@@ -4,6 +4,7 @@ import type { Disk, DiskFile } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { OFFSET_INDEX_ENTRY, TIME_INDEX_ENTRY, TXN_INDEX_ENTRY } from '#core/format/indexes.ts';
 import { PRODUCER_SNAPSHOT_ENTRY, PRODUCER_SNAPSHOT_HEADER } from '#core/format/producer-snapshot.ts';
+import { SegmentCursor } from '#core/format/segment-cursor.ts';
 import type { DecodeFailureView } from '#core/lab-api/views/byte-views.ts';
 import type { ByteView } from '#core/lab-api/views/lab-views.ts';
 import type { SourceFileKind } from '#core/lab-api/views/log-source-views.ts';
@@ -12,7 +13,6 @@ import { createMismatchStop } from '../annotate/annotate-truncated.ts';
 import { explainBatch } from '../annotate/explain-batch.ts';
 import { baseName } from '../read/partition-files.ts';
 import { BatchVerifier } from '../scan/batch-verifier.ts';
-import { ByteWindow } from '../scan/byte-window.ts';
 import type { SegmentCorruption } from '../scan/corruption.ts';
 import { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
 
@@ -68,7 +68,11 @@ export async function readBatchHexView(disk: Disk, target: HexViewTarget, contro
   const file = disk.open(target.path, 'read');
   try {
     const head = new MutableBatchHeader();
-    const check = new BatchVerifier(new ByteWindow(file, CHUNK_SIZE), head, file.size());
+    const check = new BatchVerifier(
+      new SegmentCursor(file, { end: file.size(), chunkSize: CHUNK_SIZE, reusesBuffer: true }),
+      head,
+      file.size(),
+    );
     const isBatch = target.position < check.end && check.checkStructure(target.position);
     const corruption = isBatch && (await check.checkContentsAsync(yieldIfDue)) ? null : check.corruption;
     // Without a valid header the batch size is unknown, so show as many bytes as fit.

@@ -2,19 +2,18 @@ import type { Disk } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Message } from '#core/base/message.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
+import { SegmentCursor } from '#core/format/segment-cursor.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { nextBatchSize, SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
 import { formatChecksum } from '#core/protocol/records/checksum.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
-import { BATCH_LOG_OVERHEAD, RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { InspectedBatch, LazyBatch, SegmentReadFailure } from './inspected-batch.ts';
 import { checkUnusedTail, type LogFile } from './preallocation.ts';
 import { openBatch, readBatch, type YieldCallback } from './read-batch.ts';
 
 const CHUNK_SIZE = 1 << 20;
-const LENGTH_AT = 8;
-const MAGIC_AT = 16;
 
 interface ReadingOptions {
   /** Byte position of a batch. */
@@ -38,8 +37,7 @@ export class SegmentReader {
   readonly #file: LogFile;
   readonly #segment: number;
   readonly #size: number;
-  #chunk = Buffer.alloc(0);
-  #chunkPosition = 0;
+  readonly #cursor: SegmentCursor;
   /** Set when reading stopped before the end of the file. */
   failure: SegmentReadFailure | null = null;
   /** Set in addition to `failure` if the cause was an I/O error. */
@@ -50,6 +48,7 @@ export class SegmentReader {
     this.#file = file;
     this.#segment = segment;
     this.#size = file.size();
+    this.#cursor = new SegmentCursor(file, { end: this.#size, chunkSize: CHUNK_SIZE, reusesBuffer: false });
   }
 
   /** Opens the file, hands the reader to `use`, and closes the file again. */
@@ -70,14 +69,14 @@ export class SegmentReader {
   /** Yields the batches from byte position `from`. Buffers are not reused, so the batches stay valid. */
   batches({ from = 0, yieldIfDue }: ReadingOptions = {}): AsyncGenerator<InspectedBatch, void> {
     return this.#walk(from, yieldIfDue, (start, position) =>
-      readBatch(this.#bytes, start, { segment: this.#segment, position, yieldIfDue }),
+      readBatch(this.#cursor.bytes, start, { segment: this.#segment, position, yieldIfDue }),
     );
   }
 
   /** Like `batches`, but does not retain the decoded records. */
   lazyBatches({ from = 0, yieldIfDue }: ReadingOptions = {}): AsyncGenerator<LazyBatch, void> {
     return this.#walk(from, yieldIfDue, (start, position) =>
-      openBatch(this.#bytes, start, { segment: this.#segment, position, yieldIfDue }),
+      openBatch(this.#cursor.bytes, start, { segment: this.#segment, position, yieldIfDue }),
     );
   }
 
@@ -104,7 +103,7 @@ export class SegmentReader {
   async #isUnusedFrom(position: number, yieldIfDue: YieldCallback | undefined): Promise<boolean> {
     const length = Math.min(SIZE_UP_TO_MAGIC, this.#size - position);
     const start = this.#ensureBuffered(position, length);
-    if (this.#bytes.subarray(start, start + length).some((byte) => byte !== 0)) return false;
+    if (this.#cursor.bytes.subarray(start, start + length).some((byte) => byte !== 0)) return false;
     const check = checkUnusedTail(this.#file, position);
     for (let step = check.next(); ; step = check.next()) {
       if (step.done) return step.value;
@@ -118,32 +117,26 @@ export class SegmentReader {
    */
   #loadBatch(position: number): number {
     const remaining = this.#size - position;
-    if (remaining < SIZE_UP_TO_MAGIC)
+    const result = this.#cursor.seek(position, this.#size);
+    if (result === 'short-read') throw this.#createShortReadError(position, BATCH_HEADER_SIZE);
+    if (result === 'end')
       throw new DecodeError(decodeMessage('lab.decode.bytesLeft', { remain: remaining }), position);
-    const head = this.#ensureBuffered(position, SIZE_UP_TO_MAGIC);
-    const declaredSize = this.#bytes.readInt32BE(head + LENGTH_AT) + BATCH_LOG_OVERHEAD;
-    // Validate the header. A batch that extends past the end of the file counts as corruption here.
-    const size = nextBatchSize(this.#bytes, head, head + Math.max(declaredSize, SIZE_UP_TO_MAGIC));
-    if (size === 0 || size > remaining) {
-      throw new DecodeError(
-        decodeMessage('lab.decode.batchLeft', { size: declaredSize, remain: remaining }),
-        position,
-      );
+    const { bytes, start: head, size } = this.#cursor;
+    // Throws if the length or magic is invalid.
+    nextBatchSize(bytes, head, head + SIZE_UP_TO_MAGIC);
+    if (result === 'truncated') {
+      throw new DecodeError(decodeMessage('lab.decode.batchLeft', { size, remain: remaining }), position);
     }
     const start = this.#ensureBuffered(position, size);
     this.#checkCrc(start, position);
     return start;
   }
 
-  get #bytes(): Buffer {
-    return this.#chunk;
-  }
-
   #checkCrc(start: number, position: number): void {
     const batch =
-      this.#bytes.readInt8(start + MAGIC_AT) < 2
-        ? new LegacyMessage(this.#bytes, start)
-        : new RecordBatch(this.#bytes, start);
+      this.#cursor.magic < 2
+        ? new LegacyMessage(this.#cursor.bytes, start)
+        : new RecordBatch(this.#cursor.bytes, start);
     if (batch.isCrcValid) return;
     throw new DecodeError(
       decodeMessage('lab.decode.checksum', {
@@ -156,15 +149,13 @@ export class SegmentReader {
 
   /** Buffers `length` bytes from `position` and returns their index in the chunk. */
   #ensureBuffered(position: number, length: number): number {
-    const start = position - this.#chunkPosition;
-    if (start >= 0 && start + length <= this.#chunk.length) return start;
-    const readSize = Math.min(Math.max(length, CHUNK_SIZE), this.#size - position);
-    const chunk = Buffer.allocUnsafe(readSize);
-    const read = this.#file.read(position, chunk, 0, readSize);
-    this.#chunk = chunk.subarray(0, read);
-    this.#chunkPosition = position;
-    if (read < length)
-      throw new DecodeError(decodeMessage('lab.decode.bytesRead', { size: length, read }), position);
-    return 0;
+    const start = this.#cursor.ensureBuffered(position, length);
+    if (start < 0) throw this.#createShortReadError(position, length);
+    return start;
+  }
+
+  #createShortReadError(position: number, size: number): DecodeError {
+    const read = this.#cursor.availableAt(position);
+    return new DecodeError(decodeMessage('lab.decode.bytesRead', { size, read }), position);
   }
 }

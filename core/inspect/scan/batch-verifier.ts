@@ -1,12 +1,12 @@
 import { type Message, verbatim } from '#core/base/message.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
+import type { SegmentCursor } from '#core/format/segment-cursor.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { LENGTH, MAGIC } from '#core/protocol/records/batch-layout.ts';
 import { SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
 import { crc32, crc32c, formatChecksum } from '#core/protocol/records/checksum.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
-import type { ByteWindow } from './byte-window.ts';
 import type { SegmentCorruption } from './corruption.ts';
 import type { MutableBatchHeader } from './mutable-batch-header.ts';
 
@@ -29,7 +29,7 @@ function isZero(bytes: Buffer, start: number, length: number): boolean {
 
 /** Verifies the structure and CRC of batches in one `.log`, without decoding v2 records. */
 export class BatchVerifier {
-  readonly #window: ByteWindow;
+  readonly #cursor: SegmentCursor;
   readonly #head: MutableBatchHeader;
   /** State of an incremental CRC: the batch position, the next byte to read and the value so far. */
   #partialCrc = { position: -1, next: 0, crc: 0 };
@@ -38,8 +38,8 @@ export class BatchVerifier {
   /** Set when `checkStructure` or `checkContents` returns false. */
   corruption: SegmentCorruption | null = null;
 
-  constructor(window: ByteWindow, head: MutableBatchHeader, end: number) {
-    this.#window = window;
+  constructor(cursor: SegmentCursor, head: MutableBatchHeader, end: number) {
+    this.#cursor = cursor;
     this.#head = head;
     this.end = end;
   }
@@ -52,8 +52,8 @@ export class BatchVerifier {
   checkStructure(position: number, ahead?: number): boolean {
     const remaining = this.end - position;
     const headerSize = Math.min(remaining, BATCH_HEADER_SIZE);
-    const start = this.#window.ensureBuffered(position, headerSize, ahead);
-    if (start < 0)
+    const result = this.#cursor.seek(position, this.end, ahead);
+    if (result === 'short-read')
       return this.#fail(
         'cut',
         position,
@@ -61,10 +61,7 @@ export class BatchVerifier {
         corruptionMessage('lab.damage.bytes', { count: headerSize }),
         corruptionMessage('lab.damage.endOfFile'),
       );
-    const { bytes } = this.#window;
-    // Kafka treats a remainder this short as the end of the log, whatever it contains. See Kafka's
-    // `FileLogInputStream.findNextBatch`.
-    if (remaining <= SIZE_UP_TO_MAGIC)
+    if (result === 'end')
       return this.#fail(
         'cut',
         position,
@@ -72,6 +69,7 @@ export class BatchVerifier {
         corruptionMessage('lab.damage.header', { size: BATCH_HEADER_SIZE }),
         corruptionMessage('lab.damage.bytes', { count: remaining }),
       );
+    const { bytes, start, length, magic, size } = this.#cursor;
     if (isZero(bytes, start, SIZE_UP_TO_MAGIC))
       return this.#fail(
         'zeros',
@@ -80,12 +78,9 @@ export class BatchVerifier {
         corruptionMessage('lab.damage.batch'),
         corruptionMessage('lab.damage.zeros'),
       );
-    const length = bytes.readInt32BE(start + LENGTH);
-    const magic = bytes.readInt8(start + MAGIC);
-    const size = length + BATCH_LOG_OVERHEAD;
-if (length < LENGTH_MIN[0]) return this.#failLength(position, length, LENGTH_MIN[0]);
+    if (result === 'invalid-length') return this.#failLength(position, length, LENGTH_MIN[0]);
     if (magic < 0 || magic > MAGIC_MAX) {
-      const kind = size > remaining || length < LENGTH_MIN[MAGIC_MAX] ? 'garbage' : 'magic';
+      const kind = result === 'truncated' || length < LENGTH_MIN[MAGIC_MAX] ? 'garbage' : 'magic';
       return this.#fail(
         kind,
         position,
@@ -95,8 +90,8 @@ if (length < LENGTH_MIN[0]) return this.#failLength(position, length, LENGTH_MIN
       );
     }
     const minLength = LENGTH_MIN[magic as 0 | 1 | 2];
-if (length < minLength) return this.#failLength(position, length, minLength);
-    if (size > remaining)
+    if (length < minLength) return this.#failLength(position, length, minLength);
+    if (result === 'truncated')
       return this.#fail(
         'cut',
         position,
@@ -149,7 +144,7 @@ if (length < minLength) return this.#failLength(position, length, minLength);
     partial.next = end;
     if (end < position + size) return undefined;
     this.#partialCrc = { position: -1, next: 0, crc: 0 };
-    const start = this.#window.ensureBuffered(position, BATCH_HEADER_SIZE);
+    const start = this.#cursor.ensureBuffered(position, BATCH_HEADER_SIZE);
     if (start < 0)
       return this.#fail(
         'cut',
@@ -158,7 +153,7 @@ if (length < minLength) return this.#failLength(position, length, minLength);
         corruptionMessage('lab.damage.batchOf', { size }),
         corruptionMessage('lab.damage.endOfFile'),
       );
-    const stored = this.#window.bytes.readUInt32BE(start + at);
+    const stored = this.#cursor.bytes.readUInt32BE(start + at);
     if (!this.#compareChecksum(stored, partial.crc)) return false;
     if (magic === MAGIC_MAX) return this.#checkCounts();
     return this.#fail(
@@ -173,7 +168,7 @@ if (length < minLength) return this.#failLength(position, length, minLength);
   #checkInOneStep(): boolean {
     const { position, size, magic } = this.#head;
     const { at, from, compute } = magic === MAGIC_MAX ? CRC : LEGACY_CRC;
-    const start = this.#window.ensureBuffered(position, size);
+    const start = this.#cursor.ensureBuffered(position, size);
     if (start < 0)
       return this.#fail(
         'cut',
@@ -182,7 +177,7 @@ if (length < minLength) return this.#failLength(position, length, minLength);
         corruptionMessage('lab.damage.batchOf', { size }),
         corruptionMessage('lab.damage.endOfFile'),
       );
-    const { bytes } = this.#window;
+    const { bytes } = this.#cursor;
     const stored = bytes.readUInt32BE(start + at);
     const computed = compute(bytes.subarray(start + from, start + size));
     if (!this.#compareChecksum(stored, computed)) return false;
@@ -226,7 +221,7 @@ if (length < minLength) return this.#failLength(position, length, minLength);
   #readLegacyHeader(start: number): boolean {
     const { position } = this.#head;
     try {
-      this.#head.readLegacy(this.#window.bytes, start, position);
+      this.#head.readLegacy(this.#cursor.bytes, start, position);
       return true;
     } catch (error) {
       if (!(error instanceof DecodeError)) throw error;
@@ -244,16 +239,16 @@ if (length < minLength) return this.#failLength(position, length, minLength);
   *#readChunks(from: number, end: number): Generator<Buffer> {
     for (let position = from; position < end; position += CHUNK_SIZE) {
       const length = Math.min(CHUNK_SIZE, end - position);
-      const start = this.#window.ensureBuffered(position, length);
+      const start = this.#cursor.ensureBuffered(position, length);
       if (start < 0) return;
-      yield this.#window.bytes.subarray(start, start + length);
+      yield this.#cursor.bytes.subarray(start, start + length);
     }
   }
 
-#failLength(position: number, length: number, least: number): false {
-const expected = corruptionMessage('lab.damage.lengthFrom', { least });
-return this.#fail('length', position, position + LENGTH, expected, verbatim(String(length)));
-}
+  #failLength(position: number, length: number, least: number): false {
+    const expected = corruptionMessage('lab.damage.lengthFrom', { least });
+    return this.#fail('length', position, position + LENGTH, expected, verbatim(String(length)));
+  }
 
   #fail(
     kind: SegmentCorruption['kind'],

@@ -17,11 +17,12 @@ import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Message } from '#core/base/message.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { RELATIVE_OFFSET_MAX } from '#core/format/indexes.ts';
+import { SegmentCursor } from '#core/format/segment-cursor.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { LENGTH, MAGIC } from '#core/protocol/records/batch-layout.ts';
 import { canReadSync, openRecords, openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
-import { SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
+import { LENGTH_MIN, SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
 import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_HEADER_SIZE, RecordBatch, readLong } from '#core/protocol/records/record-batch.ts';
@@ -29,7 +30,6 @@ import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import { checkUnusedTail, type LogFile } from '../read/preallocation.ts';
 import { BatchTooLargeError, isTooLarge } from './batch-too-large-error.ts';
 import { BatchVerifier, LOADABLE_BATCH_SIZE_MAX } from './batch-verifier.ts';
-import { ByteWindow } from './byte-window.ts';
 import type { ResumePosition, SegmentCorruption } from './corruption.ts';
 import { MutableBatchHeader } from './mutable-batch-header.ts';
 
@@ -44,8 +44,6 @@ const MAGIC_CURRENT = 2;
 /** Block size for skipping runs of zeros. */
 const ZEROS_SIZE = 1 << 12;
 const ZEROS = Buffer.alloc(ZEROS_SIZE + SIZE_UP_TO_MAGIC);
-/** Length field of the smallest legacy message. */
-const LEGACY_LENGTH_MIN = 14;
 
 export type ScanStep = 'batch' | 'checking' | 'damage' | 'searching' | 'found' | 'end';
 
@@ -73,7 +71,7 @@ export class SegmentScanner {
   readonly #segment: number;
   readonly #depth: 'headers' | 'contents';
   readonly #file: LogFile;
-  readonly #window: ByteWindow;
+  readonly #cursor: SegmentCursor;
   readonly #verifier: BatchVerifier;
   readonly #searchVerifier: BatchVerifier;
   readonly #candidate = new MutableBatchHeader();
@@ -97,10 +95,14 @@ export class SegmentScanner {
     this.#segment = options.segment;
     this.#depth = options.depth;
     this.#file = file;
-    this.#window = new ByteWindow(file, options.chunkSize ?? CHUNK_SIZE);
     this.#end = options.size ?? file.size();
-    this.#verifier = new BatchVerifier(this.#window, this.head, this.#end);
-    this.#searchVerifier = new BatchVerifier(this.#window, this.#candidate, this.#end);
+    this.#cursor = new SegmentCursor(file, {
+      end: this.#end,
+      chunkSize: options.chunkSize ?? CHUNK_SIZE,
+      reusesBuffer: true,
+    });
+    this.#verifier = new BatchVerifier(this.#cursor, this.head, this.#end);
+    this.#searchVerifier = new BatchVerifier(this.#cursor, this.#candidate, this.#end);
     this.#position = options.from ?? 0;
     this.#nextOffset = options.fromOffset ?? options.segment;
   }
@@ -121,7 +123,7 @@ export class SegmentScanner {
     return this.#nextOffset;
   }
   get readBytes(): number {
-    return this.#window.readBytes + this.#tailBytes;
+    return this.#cursor.readBytes + this.#tailBytes;
   }
 
   next(): ScanStep {
@@ -181,7 +183,7 @@ export class SegmentScanner {
     const { size } = this.head;
     if (size > LOADABLE_BATCH_SIZE_MAX) throw new BatchTooLargeError(size);
     const start = this.#load();
-    return new RecordBatch(this.#window.bytes, start);
+    return new RecordBatch(this.#cursor.bytes, start);
   }
 
   /**
@@ -204,13 +206,13 @@ export class SegmentScanner {
    */
   loadBytes(): Buffer {
     const start = this.#load();
-    return this.#window.bytes.subarray(start, start + this.head.size);
+    return this.#cursor.bytes.subarray(start, start + this.head.size);
   }
 
-  /** Buffers the current batch and returns its index in the window, whose buffer may have been replaced. */
+  /** Buffers the current batch and returns its index in the cursor, whose buffer may have been replaced. */
   #load(): number {
     const { position, size } = this.head;
-    const start = this.#window.ensureBuffered(position, size);
+    const start = this.#cursor.ensureBuffered(position, size);
     if (start < 0) throw new DecodeError(decodeMessage('lab.decode.batchCut', { size }), 0);
     return start;
   }
@@ -273,10 +275,7 @@ export class SegmentScanner {
   }
 
   #readDeclaredSize(position: number): number {
-    const start = this.#window.ensureBuffered(position, Math.min(this.#end - position, BATCH_HEADER_SIZE));
-    if (start < 0 || this.#end - position < 12) return 0;
-    const size = this.#window.bytes.readInt32BE(start + 8) + 12;
-    return size > 0 && position + size <= this.#end ? size : 0;
+    return this.#cursor.seek(position, this.#end) === 'batch' ? this.#cursor.size : 0;
   }
 
   /** Returns a corruption if the current batch's offsets are out of order or outside the segment, otherwise null. */
@@ -309,18 +308,18 @@ export class SegmentScanner {
   /** Formats the current batch's base offset without losing precision above 2^53. */
   #formatBaseOffset(): string {
     const { position, size, baseOffset } = this.head;
-    const start = this.#window.ensureBuffered(position, Math.min(size, BATCH_HEADER_SIZE));
-    return start < 0 ? String(baseOffset) : String(this.#window.bytes.readBigInt64BE(start));
+    const start = this.#cursor.ensureBuffered(position, Math.min(size, BATCH_HEADER_SIZE));
+    return start < 0 ? String(baseOffset) : String(this.#cursor.bytes.readBigInt64BE(start));
   }
 
   /** Returns the base offset in the header at `position`, or undefined if no header fits there. */
   #peekBaseOffset(position: number): number | undefined {
     if (this.#end - position < BATCH_HEADER_SIZE) return undefined;
     const { position: at, size } = this.head;
-    const start = this.#window.ensureBuffered(position, BATCH_HEADER_SIZE);
-    const offset = start < 0 ? undefined : readLong(this.#window.bytes, start);
-    // The read may have moved the window, so restore the current batch's header.
-    this.#window.ensureBuffered(at, Math.min(size, BATCH_HEADER_SIZE));
+    const start = this.#cursor.ensureBuffered(position, BATCH_HEADER_SIZE);
+    const offset = start < 0 ? undefined : readLong(this.#cursor.bytes, start);
+    // The read may have moved the cursor, so restore the current batch's header.
+    this.#cursor.ensureBuffered(at, Math.min(size, BATCH_HEADER_SIZE));
     return offset;
   }
 
@@ -336,9 +335,9 @@ export class SegmentScanner {
     const last = this.#end - SIZE_UP_TO_MAGIC + 1;
     const to = Math.min(last, from + CHUNK_SIZE / 2);
     for (let position = from; position < to; ) {
-      const start = this.#window.ensureBuffered(position, SIZE_UP_TO_MAGIC);
+      const start = this.#cursor.ensureBuffered(position, SIZE_UP_TO_MAGIC);
       if (start < 0) return this.#giveUp();
-      const positionCount = Math.min(to - position, this.#window.availableAt(position) - MAGIC);
+      const positionCount = Math.min(to - position, this.#cursor.availableAt(position) - MAGIC);
       const hit = this.#findCandidate(start, positionCount);
       if (hit < 0) {
         position += positionCount;
@@ -371,7 +370,7 @@ export class SegmentScanner {
 
   /** Returns the first of `positionCount` positions, relative to `start`, that has a plausible magic byte, or −1. */
   #findCandidate(start: number, positionCount: number): number {
-    const { bytes } = this.#window;
+    const { bytes } = this.#cursor;
     const magics = start + MAGIC;
     if (!this.#mayBeLegacyLog) return bytes.subarray(magics, magics + positionCount).indexOf(MAGIC_CURRENT);
     for (let block = 0; block < positionCount; block += ZEROS_SIZE) {
@@ -391,12 +390,12 @@ export class SegmentScanner {
    * Checks the offset and length of a possible legacy message, because magic bytes 0 and 1 are too common to rely on.
    */
   #mayBeLegacyMessage(start: number): boolean {
-    const { bytes } = this.#window;
+    const { bytes } = this.#cursor;
     const offset = readLong(bytes, start);
     return (
       offset >= this.#nextOffset &&
       offset - this.#segment <= RELATIVE_OFFSET_MAX &&
-      bytes.readInt32BE(start + LENGTH) >= LEGACY_LENGTH_MIN
+      bytes.readInt32BE(start + LENGTH) >= LENGTH_MIN
     );
   }
 

@@ -1,4 +1,6 @@
-import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD, RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { SegmentCursor } from '#core/format/segment-cursor.ts';
+import { LENGTH_MIN } from '#core/protocol/records/batch-scanner.ts';
+import { BATCH_LOG_OVERHEAD, RecordBatch } from '#core/protocol/records/record-batch.ts';
 
 /** Reads up to `length` bytes at a file position and returns the number of bytes read. */
 export type ReadAt = (position: number, target: Buffer, length: number) => number;
@@ -7,8 +9,6 @@ export type ReadAt = (position: number, target: Buffer, length: number) => numbe
 const HEADER_BUFFER_BYTES = 8192;
 /** Buffer size for reading complete batches. */
 const CONTENT_BUFFER_BYTES = 1048576;
-/** The minimum value of the length field in any message format. */
-const LENGTH_MIN = 14;
 
 /** Thrown when a log file contains an invalid batch. */
 export class CorruptBatchError extends Error {
@@ -40,16 +40,17 @@ export interface BatchWalkerOptions {
  * @see Kafka's `FileLogInputStream`
  */
 export class BatchWalker {
-  readonly #readAt: ReadAt;
+  readonly #cursor: SegmentCursor;
   readonly #options: BatchWalkerOptions;
-  #buffer: Buffer = Buffer.alloc(0);
-  /** File position of the buffer's first byte. */
-  #bufferPosition = 0;
-  #bufferedBytes = 0;
   #nextPosition: number;
 
   constructor(readAt: ReadAt, options: BatchWalkerOptions) {
-    this.#readAt = readAt;
+    const { end, mode, reusesBuffer } = options;
+    const chunkSize = mode === 'headers' ? HEADER_BUFFER_BYTES : CONTENT_BUFFER_BYTES;
+    this.#cursor = new SegmentCursor(
+      { read: (position, target, _, length) => readAt(position, target, length) },
+      { end, chunkSize, reusesBuffer },
+    );
     this.#options = options;
     this.#nextPosition = options.position;
   }
@@ -70,33 +71,17 @@ export class BatchWalker {
    */
   next(): RecordBatch | undefined {
     const position = this.#nextPosition;
-    const remaining = this.#options.end - position;
-    if (remaining < BATCH_LOG_OVERHEAD + LENGTH_MIN) return undefined;
-    this.#fill(position, Math.min(remaining, BATCH_HEADER_SIZE));
-    const length = this.#buffer.readInt32BE(position - this.#bufferPosition + BATCH_LOG_OVERHEAD - 4);
-    if (length < LENGTH_MIN) throw new CorruptBatchError(position, `batch length ${length}`);
-    const size = length + BATCH_LOG_OVERHEAD;
-    if (size > remaining) return undefined;
-    const { mode, contentsMax = size } = this.#options;
-    if (mode === 'contents' && size <= contentsMax) this.#fill(position, size);
-    this.#nextPosition = position + size;
-    return new RecordBatch(this.#buffer, position - this.#bufferPosition);
-  }
-
-  /** Ensures that the buffer contains `size` bytes from `position`. */
-  #fill(position: number, size: number): void {
-    if (position >= this.#bufferPosition && position + size <= this.#bufferPosition + this.#bufferedBytes)
-      return;
-    const bufferSize = this.#options.mode === 'headers' ? HEADER_BUFFER_BYTES : CONTENT_BUFFER_BYTES;
-    // Allocate at least a v2 header, so that header accessors stay in bounds for a short legacy message.
-    const length = Math.max(Math.min(bufferSize, this.#options.end - position), size, BATCH_HEADER_SIZE);
-    if (!this.#options.reusesBuffer || this.#buffer.length < length) {
-      this.#buffer = Buffer.allocUnsafe(length);
-    }
-    this.#bufferPosition = position;
-    this.#bufferedBytes = this.#readAt(position, this.#buffer, length);
-    if (this.#bufferedBytes < size) {
-      throw new CorruptBatchError(position, `${this.#bufferedBytes} of ${size} bytes could be read`);
-    }
+    const cursor = this.#cursor;
+    const { end, mode, contentsMax = Infinity } = this.#options;
+    if (end - position < BATCH_LOG_OVERHEAD + LENGTH_MIN) return undefined;
+    const result = cursor.seek(position, end);
+    if (result === 'end' || result === 'truncated') return undefined;
+    if (result === 'invalid-length') throw new CorruptBatchError(position, `batch length ${cursor.length}`);
+    const loadsContents = result === 'batch' && mode === 'contents' && cursor.size <= contentsMax;
+    const start = loadsContents ? cursor.ensureBuffered(position, cursor.size) : cursor.start;
+    if (start < 0)
+      throw new CorruptBatchError(position, `only ${cursor.availableAt(position)} bytes could be read`);
+    this.#nextPosition = position + cursor.size;
+    return new RecordBatch(cursor.bytes, start);
   }
 }

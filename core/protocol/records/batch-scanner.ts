@@ -14,7 +14,7 @@ import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD, RecordBatch } from './record-bat
 export const SIZE_UP_TO_MAGIC = 17;
 const MAGIC_MAX = 2;
 /** The smallest valid value of the length field, that of an empty v0 message. */
-const LENGTH_MIN = 14;
+export const LENGTH_MIN = 14;
 
 /**
  * Returns the size in bytes of the batch or legacy message at `position`, or 0 if it extends past `end`.

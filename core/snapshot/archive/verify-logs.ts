@@ -66,12 +66,16 @@ export async function verifyExtractedLogs(
     verdicts.set(name, found.verdicts);
     damages.push(...found.damages);
   }
-const byParams = new Map(damages.map(({ params, messages }) => [JSON.stringify(params), messages]));
-const checks = facts.checks.map((check) => {
-const messages = byParams.get(JSON.stringify(check.params));
-return messages === undefined ? check : { ...check, messages };
-});
-  return { verdicts, checks, damages: damages.filter((corruption) => !isInManifest(facts.checks, corruption)) };
+  const byParams = new Map(damages.map(({ params, messages }) => [JSON.stringify(params), messages]));
+  const checks = facts.checks.map((check) => {
+    const messages = byParams.get(JSON.stringify(check.params));
+    return messages === undefined ? check : { ...check, messages };
+  });
+  return {
+    verdicts,
+    checks,
+    damages: damages.filter((corruption) => !isInManifest(facts.checks, corruption)),
+  };
 }
 
 function findPartitionsOrEmpty(disk: Disk, directory: string): readonly PartitionFiles[] {

@@ -1,9 +1,9 @@
 import { diskMessagesKo } from '#core/base/disk-messages.ts';
 import { directoryMessagesKo } from '#core/log/directory/directory-messages.ts';
-import { kafkaMessagesKo } from './kafka-ko.ts';
-import { labMessagesKo } from './lab-ko.ts';
 import { corruptionMessagesKo } from './corruption-ko.ts';
 import { decodeMessagesKo } from './decode-ko.ts';
+import { kafkaMessagesKo } from './kafka-ko.ts';
+import { labMessagesKo } from './lab-ko.ts';
 import { pathMessagesKo } from './path-ko.ts';
 import { snapshotMessagesKo } from './snapshot-ko.ts';
 import { zipMessagesKo } from './zip-ko.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { SegmentCursor } from '#core/format/segment-cursor.ts';
 import { annotateBatch, annotateBatchAsync } from '#core/inspect/annotate/annotate-batch.ts';
 import { BatchVerifier } from '#core/inspect/scan/batch-verifier.ts';
-import { ByteWindow } from '#core/inspect/scan/byte-window.ts';
 import { MutableBatchHeader } from '#core/inspect/scan/mutable-batch-header.ts';
 import { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import { crc32, crc32c } from '#core/protocol/records/checksum.ts';
@@ -13,7 +13,11 @@ const MB = 1024 * 1024;
 
 function createVerifier(bytes: Buffer): BatchVerifier {
   const file = new BufferFile(bytes);
-  const check = new BatchVerifier(new ByteWindow(file, 1 << 16), new MutableBatchHeader(), bytes.length);
+  const check = new BatchVerifier(
+    new SegmentCursor(file, { end: bytes.length, chunkSize: 1 << 16, reusesBuffer: true }),
+    new MutableBatchHeader(),
+    bytes.length,
+  );
   expect(check.checkStructure(0)).toBe(true);
   return check;
 }

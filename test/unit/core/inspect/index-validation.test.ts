@@ -105,9 +105,7 @@ describe('.txnindex validation', () => {
     entry.writeBigInt64BE(17n, 18);
     fs.appendFileSync(resolveFile('9.txnindex'), entry);
     expect(await describeCorruptions()).toEqual([
-      expect.stringMatching(
-        / ends at offset 17, where the log has no ABORT marker: committed-withheld$/,
-      ),
+      expect.stringMatching(/ ends at offset 17, where the log has no ABORT marker: committed-withheld$/),
     ]);
   });
 

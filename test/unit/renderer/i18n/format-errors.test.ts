@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
+import { ClientError, createKafkaError } from '#core/client/client-error.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { describeFailure } from '#core/lab/describe-failure.ts';
+import { createCommandError } from '#core/lab/producers/process-errors.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ByteField } from '#core/lab-api/views/lab-views.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
+import { snapshotMessage } from '#core/snapshot/snapshot-messages.ts';
 import { formatFieldDescription } from '../../../../renderer/drawings/hex-view/format-field.ts';
 import { formatSnapshotCheck } from '../../../../renderer/i18n/format-check.ts';
 import { formatDecodeError } from '../../../../renderer/i18n/format-decode-error.ts';
 import { formatErrorCode } from '../../../../renderer/i18n/format-error-code.ts';
 import { formatFailure } from '../../../../renderer/i18n/format-failure.ts';
 import { createTranslator } from '../../../../renderer/i18n/messages.svelte.ts';
-import { snapshotMessage } from '#core/snapshot/snapshot-messages.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { ClientError, createKafkaError } from '#core/client/client-error.ts';
-import { createCommandError } from '#core/lab/producers/process-errors.ts';
-import { corruptionMessage } from '#core/format/corruption-messages.ts';
 
 const english = createTranslator(() => 'en');
 const korean = createTranslator(() => 'ko');
@@ -71,8 +71,11 @@ describe('localised error messages', () => {
       clean: 'x',
       unclean: '__proto__',
     };
-    const messages = { expected: corruptionMessage('lab.damage.batch'), found: corruptionMessage('lab.damage.zeros') };
-expect(formatSnapshotCheck({ check: 'damage', params: forged, messages }, korean)).toBe(
+    const messages = {
+      expected: corruptionMessage('lab.damage.batch'),
+      found: corruptionMessage('lab.damage.zeros'),
+    };
+    expect(formatSnapshotCheck({ check: 'damage', params: forged, messages }, korean)).toBe(
       '손상된 상태로 포함된 파일: orders-0/00000000000000000000.txnindex: 350번 바이트부터 손상됨: 예상 배치, 실제 0으로 채워진 영역. ',
     );
   });
@@ -114,7 +117,13 @@ expect(formatSnapshotCheck({ check: 'damage', params: forged, messages }, korean
   it('translates a decode error into Korean, except for field names', () => {
     const stop = {
       expected: corruptionMessage('lab.damage.header', { size: 61 }),
-found: corruptionMessage('lab.damage.cutFieldWithout', { count: 30, field: 'baseTimestamp', there: 3, size: 8, fields: 'maxTimestamp, producerId' }),
+      found: corruptionMessage('lab.damage.cutFieldWithout', {
+        count: 30,
+        field: 'baseTimestamp',
+        there: 3,
+        size: 8,
+        fields: 'maxTimestamp, producerId',
+      }),
     };
     expect(formatDecodeError(stop, korean)).toBe(
       '예상 61바이트 배치 헤더, 실제 30바이트: baseTimestamp 필드 8바이트 중 3바이트만 있음, 누락된 필드: maxTimestamp, producerId',
