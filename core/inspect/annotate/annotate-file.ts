@@ -88,7 +88,10 @@ function walkFile(
       annotateIndex(annotator, TXN_INDEX_ENTRY, (name, value) => {
         if (name === 'version' && value !== TXN_INDEX_VERSION)
           annotator.reader.fail(decodeMessage('lab.decode.entryVersion', { version: value }));
-        return { description: `txnindex.${name}`, isDeciding: name !== 'version' && name !== 'lastStableOffset' };
+        return {
+          description: `txnindex.${name}`,
+          isDeciding: name !== 'version' && name !== 'lastStableOffset',
+        };
       });
       break;
     case 'snapshot':

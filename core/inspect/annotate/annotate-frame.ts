@@ -51,7 +51,13 @@ export function annotateFrame(
 function annotateRequestHeader(annotator: ByteAnnotator, api: ApiDefinition, version: number): void {
   annotator.readField(
     (r) => r.int16(),
-    (value) => ({ name: 'apiKey', type: 'int16', value, description: 'frame.apiKey', params: { api: api.name } }),
+    (value) => ({
+      name: 'apiKey',
+      type: 'int16',
+      value,
+      description: 'frame.apiKey',
+      params: { api: api.name },
+    }),
   );
   annotator.readField(
     (r) => r.int16(),

@@ -74,7 +74,10 @@ export function createMismatchStop(at: number, expected: Message | null, found: 
 }
 
 function toTruncatedField({ at, size, depth, name, type }: ByteField, available: Buffer): ByteField {
-  const description = { key: 'bytes.batch.cutField', params: { there: available.length, size, name } } as const;
+  const description = {
+    key: 'bytes.batch.cutField',
+    params: { there: available.length, size, name },
+  } as const;
   return {
     at,
     size: available.length,

@@ -190,11 +190,7 @@ function toManifestPartition({ files, summary, ...planned }: ExportRange): Snaps
   };
 }
 
-function toCheckpointedPartition({
-  files,
-  summary,
-  logEndOffset,
-}: ExportRange): CheckpointedPartition {
+function toCheckpointedPartition({ files, summary, logEndOffset }: ExportRange): CheckpointedPartition {
   return {
     partition: files,
     firstSegmentOffset: files.segments[0]?.baseOffset ?? 0,

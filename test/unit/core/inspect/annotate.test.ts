@@ -158,7 +158,9 @@ describe('annotation of auxiliary files', () => {
     bytes.writeInt32BE(-1, 10 + 34);
     bytes.writeBigInt64BE(-1n, 10 + 38);
     const { fields } = annotateFile('snapshot', bytes, { baseOffset: 0, position: 0 });
-    const sentinelKeys = fields.filter(({ value }) => value === '-1').map(({ description }) => description.key);
+    const sentinelKeys = fields
+      .filter(({ value }) => value === '-1')
+      .map(({ description }) => description.key);
     expect(sentinelKeys).toEqual([
       'bytes.snapshot.noSequence',
       'bytes.snapshot.noOffset',
@@ -256,7 +258,10 @@ describe('explainBatch', () => {
       const { fields } = await explainBatch(bytes, { shownMax: 65536, topic, yieldIfDue: () => undefined });
       const seen = names.get(topic) ?? new Set();
       names.set(topic, seen);
-      for (const { description, params } of fields.map(({ description }) => ({ description: description.key, params: description.params })))
+      for (const { description, params } of fields.map(({ description }) => ({
+        description: description.key,
+        params: description.params,
+      })))
         seen.add(`${description} ${params['name'] ?? ''}`);
     }
     const transactions = [...(names.get('__transaction_state') ?? [])];

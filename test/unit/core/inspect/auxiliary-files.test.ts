@@ -155,7 +155,12 @@ describe('corrupt auxiliary files', () => {
       'snapshot is truncated',
     ],
     ['a malformed checkpoint', 'leader-epoch-checkpoint', () => '0\n1\nzero 0\n', 'line 3'],
-    ['a checkpoint without all entries', 'leader-epoch-checkpoint', () => '0\n2\n0 0\n', 'file says 2'],
+    [
+      'a checkpoint without all entries',
+      'leader-epoch-checkpoint',
+      () => '0\n2\n0 0\n',
+      'expected 2 entries',
+    ],
     ['an invalid topic ID', 'partition.metadata', () => 'version: 0\ntopic_id: me', 'topic_id'],
   ];
   test.each(cases)('reports %s', async (_, name, contents, reason) => {

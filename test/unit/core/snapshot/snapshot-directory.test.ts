@@ -214,6 +214,7 @@ describe('log snapshot of a directory', () => {
         file: 'rolled-0/leader-epoch-checkpoint',
         reason: 'the file is malformed and prevents Kafka from starting; Kafka recreates it if it is absent',
       },
+      messages: { reason: expect.objectContaining({ key: 'lab.side.endsStart' }) },
     });
   });
 

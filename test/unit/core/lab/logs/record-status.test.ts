@@ -124,7 +124,8 @@ async function createTracer(directory: string) {
     const { nodes } = await readTrace(source, { kind: 'record', topic, partition, offset });
     return nodes
       .filter(
-        ({ column, topicPartition }) => column === 'consumer' && topicPartition?.topic === topic && topicPartition.partition === partition,
+        ({ column, topicPartition }) =>
+          column === 'consumer' && topicPartition?.topic === topic && topicPartition.partition === partition,
       )
       .map(({ description }) => description);
   };

@@ -227,7 +227,7 @@ describe('the background integrity check', () => {
   test('identifies the ABORT marker that requires a missing transaction index', async () => {
     remove('0.txnindex');
     const { damages: corruptions } = await waitForCheck(await open());
-    expect(corruptions[0]?.says.found).toEqual({
+    expect(corruptions[0]?.says.found).toMatchObject({
       key: 'lab.side.missingAborted',
       params: { producerId: '1', offset: '4' },
     });

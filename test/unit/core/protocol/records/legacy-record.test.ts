@@ -90,7 +90,7 @@ describe('reading legacy messages (v0 and v1)', () => {
     bytes.writeBigInt64BE(0n, 0);
     expect(readLegacyRecords(new LegacyMessage(bytes)).map(({ offset }) => offset)).toEqual([0, 1, 2]);
     bytes.writeBigInt64BE(1n, 0);
-    expect(() => readLegacyRecords(new LegacyMessage(bytes))).toThrow('numbered 2');
+    expect(() => readLegacyRecords(new LegacyMessage(bytes))).toThrow('last inner offset 2');
   });
 
   test('rejects an invalid size, magic or key length', () => {
