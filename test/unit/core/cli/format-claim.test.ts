@@ -7,7 +7,7 @@ test.each([
 ] as const)('prints a false claim whose checks %s as "%s"', (result, expected) => {
   const [line] = formatClaim(
     { claim: 'C40', ok: result === 'passed', result, sources: [], verdict: { kind: 'doesNotHold' } },
-    { scenario: 'what-produce-carries', variant: null, checks: [], language: 'en' },
+    { scenario: 'epochs-of-a-session', variant: null, checks: [], language: 'en' },
   );
   expect(line).toContain(expected);
 });
