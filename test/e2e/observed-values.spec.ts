@@ -89,6 +89,8 @@ test('draws the remaining records of a scrolled lane after DeleteRecords', { tag
   await producer.disconnect();
   await expect(ui.lane('pay-0').getByRole('gridcell', { name: 'offset 998,' })).toBeInViewport();
   const admin = (await createClient(page, 'admin')).admin();
+  await admin.connect();
+  await admin.fetchTopicOffsets('pay');
   await admin.deleteTopicRecords({ topic: 'pay', partitions: [{ partition: 0, offset: '997' }] });
   await admin.disconnect();
   await expect(ui.lane('pay-0').getByRole('gridcell')).toHaveCount(3);
