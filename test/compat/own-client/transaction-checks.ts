@@ -255,7 +255,8 @@ export const TRANSACTION_CHECKS: Checks = {
     await harness.producer().send({ topic: input, value: 'in' });
     const consumer = harness.consumer({ 'group.id': group, 'isolation.level': 'read_committed' });
     consumer.subscribe([input]);
-    await harness.read(consumer, 1);
+    // The first join on a new cluster also waits for __consumer_offsets to be created.
+    await harness.waitUntil(async () => (await consumer.poll(200)).length > 0, 60_000);
     const partition = { topic: input, partition: 0 };
     const { p, trace } = await harness.transactional();
     p.beginTransaction();
