@@ -18,7 +18,7 @@ export function describeFailure(error: unknown): LabFailure {
   if (error instanceof IllegalStateError)
     return createLabFailure({ code: 'ILLEGAL_STATE', exception: error.exception, message, hint: null });
   if (error instanceof AssertionError || error instanceof TypeError)
-    return labError('LAB_BUG', labMessage('lab.internalError', { reason: message }), 'hint.restartApp')
+    return labError('INTERNAL_ERROR', labMessage('lab.internalError', { reason: message }), 'hint.restartApp')
       .failure;
   return labError('FAILED', message).failure;
 }

@@ -1,5 +1,5 @@
 /** A supported UI language. */
-import type { Message } from '#core/base/message.ts';
+import { type Message, translateMessage } from '#core/base/message.ts';
 import { en, type MessageKey } from './en.ts';
 import { errorsKo } from './errors/ko.ts';
 import { formatMessage } from './format.ts';
@@ -17,15 +17,8 @@ const CATALOGUES: { readonly [L in Language]: { readonly [K in MessageKey]: stri
 export function createTranslator(getLanguage: () => Language): Translator {
   const t = (key: MessageKey, params?: MessageParams): string =>
     formatMessage(CATALOGUES[getLanguage()][key], params);
-  const format = ({ key, params, text }: Message): string => {
-    const template = getLanguage() === 'ko' ? errorsKo[key] : undefined;
-    if (template === undefined) return text;
-    const values = Object.entries(params).map(([name, value]) => [
-      name,
-      typeof value === 'object' ? format(value) : value,
-    ]);
-    return formatMessage(template, Object.fromEntries(values));
-  };
+  const format = (message: Message): string =>
+    getLanguage() === 'ko' ? translateMessage(message, errorsKo) : message.text;
   return {
     get language() {
       return getLanguage();

@@ -85,7 +85,7 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
 
 /**
  * Returns the process if the action is available in its current state.
- * @throws {LabError} NOT_NOW
+ * @throws {LabError} COMMAND_UNAVAILABLE
  */
 function requireAvailable(process: LabProcess, action: ProcessAction): LabProcess {
   if (!process.availableCommands().includes(action)) throw createUnavailableError(process, action);
@@ -97,7 +97,7 @@ function createUnavailableError(process: LabProcess, action: string): Error {
   const state = DISPLAY_NAMES[process.state] ?? process.state;
   const status = transaction === undefined ? state : `${state}, ${transaction}`;
   return labError(
-    'NOT_NOW',
+    'COMMAND_UNAVAILABLE',
     labMessage('lab.commandUnavailable', {
       process: process.label,
       command: DISPLAY_NAMES[action] ?? action,

@@ -8,7 +8,8 @@ import type { NamespaceHandlers } from './handler-support.ts';
 /** Returns the handlers of the calls that export, transfer, open and compare log snapshots. */
 export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
   const getService = (): SnapshotService => {
-    if (lab.snapshots === undefined) throw labError('NO_DESK', labMessage('lab.snapshotsUnavailable'));
+    if (lab.snapshots === undefined)
+      throw labError('SNAPSHOTS_UNAVAILABLE', labMessage('lab.snapshotsUnavailable'));
     return lab.snapshots;
   };
   return {

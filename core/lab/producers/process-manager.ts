@@ -108,7 +108,7 @@ export class ProcessManager {
   /**
    * Runs a dead producer again in a new OS process. It keeps its ID, label, settings and earlier output.
    *
-   * @throws {LabError} PROCESS_RUNS, TOO_MANY_PROCESSES, PROCESS_NOT_STARTED, or the error thrown by `admit`.
+   * @throws {LabError} PROCESS_RUNNING, TOO_MANY_PROCESSES, PROCESS_NOT_STARTED, or the error thrown by `admit`.
    */
   async restart(process: LabProcess): Promise<StartedProcess> {
     checkDead(process);
@@ -117,7 +117,7 @@ export class ProcessManager {
     return await this.#launch(process);
   }
 
-  /** Removes a dead process. @throws {LabError} NO_SUCH_PROCESS, PROCESS_RUNS */
+  /** Removes a dead process. @throws {LabError} NO_SUCH_PROCESS, PROCESS_RUNNING */
   dismiss(id: string): void {
     checkDead(this.get(id));
     this.#unregister(id);
@@ -175,7 +175,11 @@ export class ProcessManager {
 
 function checkDead({ state, label }: LabProcess): void {
   if (state !== 'dead')
-    throw labError('PROCESS_RUNS', labMessage('lab.processRunning', { process: label }), 'hint.stopProducer');
+    throw labError(
+      'PROCESS_RUNNING',
+      labMessage('lab.processRunning', { process: label }),
+      'hint.stopProducer',
+    );
 }
 
 function createStartError(label: string, error: unknown): Error {

@@ -7,7 +7,7 @@ import type { LogPartSelection } from './export-log-part.ts';
 
 /** Creates the error for an export with no parts selected. */
 export function createEmptySelectionError(): Error {
-  return labError('NOTHING_CHOSEN', labMessage('lab.emptySelection'), 'hint.selectPart');
+  return labError('EMPTY_SELECTION', labMessage('lab.emptySelection'), 'hint.selectPart');
 }
 
 /** Returns the error message for a selected topic or transactional ID that does not exist. */

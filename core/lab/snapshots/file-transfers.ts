@@ -109,7 +109,7 @@ export class FileTransfers {
     const entry = this.#getUpload(upload);
     if (position !== entry.receivedBytes || position + bytes.length > entry.sizeBytes) {
       throw labError(
-        'BAD_PIECE',
+        'INVALID_CHUNK',
         labMessage('lab.invalidChunk', { upload, position: entry.receivedBytes, size: entry.sizeBytes }),
       );
     }
@@ -131,7 +131,7 @@ export class FileTransfers {
     const entry = this.#getUpload(upload);
     if (entry.receivedBytes !== entry.sizeBytes) {
       throw labError(
-        'NOT_ALL_THERE',
+        'UPLOAD_INCOMPLETE',
         labMessage('lab.uploadIncomplete', { received: entry.receivedBytes, size: entry.sizeBytes }),
       );
     }

@@ -16,10 +16,10 @@ import { SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
 export function toSnapshotError(error: unknown, wrap: (reason: Message) => Message): unknown {
   if (error instanceof TaskCancelledError) return labError('CANCELLED', labMessage('lab.cancelled'));
   if (error instanceof InvalidSnapshotError)
-    return labError('PACK_REFUSED', wrap(error.description), 'hint.invalidSnapshot');
+    return labError('INVALID_SNAPSHOT', wrap(error.description), 'hint.invalidSnapshot');
   if (error instanceof UnsafeOutputPathError)
-    return labError('TARGET_REFUSED', wrap(error.description), 'hint.otherLocation');
-  if (error instanceof SnapshotChangedError) return labError('CHANGED_MEANWHILE', wrap(error.description));
+    return labError('UNSAFE_OUTPUT_PATH', wrap(error.description), 'hint.otherLocation');
+  if (error instanceof SnapshotChangedError) return labError('SOURCE_CHANGED', wrap(error.description));
   if (error instanceof NotALogError) return labError('NOT_A_LOG', wrap(error.description));
   return isDiskError(error) ? labError('DISK_FAILED', wrap(describeDiskError(error))) : error;
 }

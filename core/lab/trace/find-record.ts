@@ -96,7 +96,7 @@ export async function findTracedRecord(source: TraceSource, target: RecordTarget
 
 function createCorruptionError({ topic, partition, offset }: RecordTarget): Error {
   return labError(
-    'DAMAGED',
+    'CORRUPT_LOG',
     labMessage('lab.corruptRecord', { partition: `${topic}-${partition}`, offset }),
     'hint.inspectCorruption',
   );

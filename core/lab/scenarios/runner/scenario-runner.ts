@@ -129,11 +129,11 @@ export class ScenarioRunner {
 
   /**
    * Submits the user's choice for the pending quiz question; null skips it.
-   * @throws {LabError} NOT_ASKED
+   * @throws {LabError} NO_PENDING_QUESTION
    */
   answer(option: string | null): void {
     if (this.#running?.scenarioRun.answer(option) !== true) {
-      throw labError('NOT_ASKED', labMessage('lab.noQuestion'));
+      throw labError('NO_PENDING_QUESTION', labMessage('lab.noQuestion'));
     }
   }
 

@@ -25,7 +25,7 @@ describe('a sandbox producer', () => {
     const begun = await client.call('producers.begin', { process: 'A' });
     expect(begun.clientState?.transaction).toBe('IN_TRANSACTION');
     await expect(client.call('producers.begin', { process: 'A' })).rejects.toMatchObject({
-      failure: { code: 'NOT_NOW', message: 'A cannot begin: it is running, IN_TRANSACTION.' },
+      failure: { code: 'COMMAND_UNAVAILABLE', message: 'A cannot begin: it is running, IN_TRANSACTION.' },
     });
     await client.call('producers.send', { process: 'A', count: 3 });
     await client.call('producers.commit', { process: 'A' });
@@ -52,7 +52,7 @@ describe('a sandbox producer', () => {
     const paused = await client.call('producers.pause', { process: 'A' });
     expect(paused).toMatchObject({ state: 'frozen', can: ['resume', 'kill', 'startSecondInstance'] });
     await expect(client.call('producers.begin', { process: 'A' })).rejects.toMatchObject({
-      failure: { code: 'NOT_NOW', hint: 'Resume the producer first.' },
+      failure: { code: 'COMMAND_UNAVAILABLE', hint: 'Resume the producer first.' },
     });
     expect(await client.call('producers.resume', { process: 'A' })).toMatchObject({ state: 'running' });
     const dead = await client.call('producers.kill', { process: 'A' });
@@ -117,7 +117,9 @@ describe('a sandbox producer', () => {
     await expect(client.call('producers.send', { process: id, count: 1 })).rejects.toMatchObject({
       failure: {
         exception: expect.stringMatching(/ProducerFenced|InvalidProducerEpoch/),
-        says: { hint: { key: expect.stringMatching(/^kafka\.(PRODUCER_FENCED|INVALID_PRODUCER_EPOCH)\./) } },
+        localizable: {
+          hint: { key: expect.stringMatching(/^kafka\.(PRODUCER_FENCED|INVALID_PRODUCER_EPOCH)\./) },
+        },
       },
     });
   });

@@ -22,7 +22,7 @@ describe('localised error messages', () => {
   it('translates a failure and its nested reason', () => {
     const reason = snapshotMessage('snapshot.entryMissing', { name: '{a}: b.' });
     const { failure } = labError(
-      'PACK_REFUSED',
+      'INVALID_SNAPSHOT',
       labMessage('lab.openFailed', { name: 'x.fence', reason }),
       'hint.reopen',
     );

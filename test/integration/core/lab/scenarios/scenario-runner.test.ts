@@ -84,7 +84,7 @@ describe('the scenario runner', () => {
     expect(catchErrorCode(() => runner.start({ scenario: 'made-up', variant, isInteractive: false }))).toBe(
       'NO_SUCH_VARIANT',
     );
-    expect(catchErrorCode(() => runner.answer('one'))).toBe('NOT_ASKED');
+    expect(catchErrorCode(() => runner.answer('one'))).toBe('NO_PENDING_QUESTION');
   });
 
   test('runs every variant of every scenario in sequence and restores the transaction version', async () => {

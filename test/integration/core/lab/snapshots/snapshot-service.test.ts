@@ -73,7 +73,7 @@ describe('the snapshot service', () => {
       const request = { topic: 'orders', partition: 0, part, path };
       await expect(client.call('snapshots.save', request)).rejects.toMatchObject({
         failure: {
-          code: 'TARGET_REFUSED',
+          code: 'UNSAFE_OUTPUT_PATH',
           localizable: {
             message: { key: 'lab.exportFailed', params: { reason: { key } } },
             hint: { key: 'hint.otherLocation' },
@@ -89,7 +89,7 @@ describe('the snapshot service', () => {
       'snapshot.insideLogDirectory',
     );
     await expect(exportTo(liveSegment)).rejects.toMatchObject({
-      failure: { code: 'TARGET_REFUSED' },
+      failure: { code: 'UNSAFE_OUTPUT_PATH' },
     });
     const saved = join(folder, 'saved.log');
     writeFileSync(saved, 'a log, perhaps');
@@ -173,9 +173,9 @@ describe('the snapshot service', () => {
       );
       for (const side of ['request', 'response'] as const) {
         const request = { frame: frame ?? 0, side };
-        expect(await client.call('snapshots.frameBytes', { archiveId: archive.archiveId, ...request })).toEqual(
-          await client.call('requests.frameBytes', request),
-        );
+        expect(
+          await client.call('snapshots.frameBytes', { archiveId: archive.archiveId, ...request }),
+        ).toEqual(await client.call('requests.frameBytes', request));
       }
       expect(existsSync(archive.directory)).toBe(true);
     });
@@ -208,7 +208,7 @@ describe('the snapshot service', () => {
     await client.call('snapshots.releaseTransfer', { download: download ?? '' });
     await expect(
       client.call('snapshots.downloadChunk', { download: download ?? '', position: 0 }),
-    ).rejects.toThrow('no file');
+    ).rejects.toThrow('is no longer available');
 
     const { upload } = await client.call('snapshots.startUpload', {
       name: 'a.fence',
@@ -232,10 +232,10 @@ describe('the snapshot service', () => {
     const { upload } = await client.call('snapshots.startUpload', { name: 'a.fence', sizeBytes: 4 });
     const chunk = { upload, position: 2, base64: 'AAAA' };
     await expect(client.call('snapshots.uploadChunk', chunk)).rejects.toMatchObject({
-      failure: { code: 'BAD_PIECE' },
+      failure: { code: 'INVALID_CHUNK' },
     });
     await expect(client.call('snapshots.open', { path: null, upload })).rejects.toMatchObject({
-      failure: { code: 'NOT_ALL_THERE' },
+      failure: { code: 'UPLOAD_INCOMPLETE' },
     });
   });
 
@@ -333,8 +333,8 @@ describe('the snapshot service', () => {
     writeFileSync(path, 'this is not a pack, and has more than a few bytes');
     await expect(client.call('snapshots.open', { path, upload: null })).rejects.toMatchObject({
       failure: {
-        code: 'PACK_REFUSED',
-        message: 'Cannot open text.fence: it is not a ZIP file, or its end is missing.',
+        code: 'INVALID_SNAPSHOT',
+        message: 'Cannot open text.fence: it is not a ZIP file, or its end is missing',
       },
     });
   });

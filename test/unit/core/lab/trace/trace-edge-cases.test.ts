@@ -196,7 +196,10 @@ describe('tracing in a large log', () => {
     const view = await traceDirectory(directory, ordersRecord(1_000));
     const [wrote, ...others] = findNodes(view, 'partition.wrote');
     expect(others).toEqual([]);
-    expect(wrote).toMatchObject({ count: 2_000, description: { params: { records: 2_000, lastOffset: 1_999 } } });
+    expect(wrote).toMatchObject({
+      count: 2_000,
+      description: { params: { records: 2_000, lastOffset: 1_999 } },
+    });
     expect(wrote?.bytes).toHaveLength(3);
     expect(JSON.stringify(view).length).toBeLessThan(8_000);
   });
@@ -215,7 +218,7 @@ describe('tracing in a corrupt log', () => {
     const at = await writeFourBatches();
     overwrite(logFile(), (at[2] ?? 0) + 70, Buffer.from('damage'));
     await expect(traceDirectory(directory, ordersRecord(2))).rejects.toMatchObject({
-      failure: { code: 'DAMAGED' },
+      failure: { code: 'CORRUPT_LOG' },
     });
     expect((await traceDirectory(directory, ordersRecord(1))).outcome).toBe('committed');
   });
@@ -224,7 +227,7 @@ describe('tracing in a corrupt log', () => {
     const at = await writeFourBatches();
     overwrite(logFile(), at[2] ?? 0, Buffer.alloc(61));
     await expect(traceDirectory(directory, ordersRecord(2))).rejects.toMatchObject({
-      failure: { code: 'DAMAGED' },
+      failure: { code: 'CORRUPT_LOG' },
     });
     const view = await traceDirectory(directory, ordersRecord(1));
     expect(view.outcome).toBe('committed');
@@ -336,10 +339,15 @@ describe('tracing across partitions', () => {
         if (verdict !== 'committed') continue;
         const target = { kind: 'record', topic, partition, offset } as const;
         const other = findNodes(await traceDirectory(data, target), 'partition.commitMarker').find(
-          ({ topicPartition }) => topicPartition !== null && (topicPartition.topic !== topic || topicPartition.partition !== partition),
+          ({ topicPartition }) =>
+            topicPartition !== null &&
+            (topicPartition.topic !== topic || topicPartition.partition !== partition),
         );
         if (other?.topicPartition != null)
-          multiPartition = { target, lacking: `${other.topicPartition.topic}-${other.topicPartition.partition}` };
+          multiPartition = {
+            target,
+            lacking: `${other.topicPartition.topic}-${other.topicPartition.partition}`,
+          };
       }
     }
     if (multiPartition === undefined) throw new Error('no transaction wrote to two partitions');
