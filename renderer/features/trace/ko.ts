@@ -30,7 +30,7 @@ export const traceKo: Record<keyof typeof traceEn, string> = {
   'trace.partition.abortMarker':
     '{topicPartition}: 오프셋 {offset}에 ABORT 마커, 에포크 {epoch}, 코디네이터 에포크 {coordinatorEpoch}.',
   'trace.partition.rejected':
-    '{place:이/가} 에포크가 {epoch}인 배치를 거부합니다: {code} {error}. 아무것도 쓰지 않습니다.',
+    '{topicPartition:이/가} 에포크가 {epoch}인 배치를 거부합니다: {code} {error}. 아무것도 쓰지 않습니다.',
   'trace.partition.duplicate':
     '{topicPartition}에는 에포크 {epoch}, 시퀀스 {sequence}인 배치가 이미 있습니다. 아무것도 쓰지 않습니다.',
   'trace.partition.abortedIndex':
