@@ -72,7 +72,7 @@ describe('the record filter', () => {
     expect(parseRecordFilter('key:*').filter?.(marker)).toBe(false);
   });
 
-  it.each(['verdict:constructor', 'verdict:__proto__'])('rejects %s', (term) => {
+  it.each(['status:constructor', 'status:__proto__'])('rejects %s', (term) => {
     expect(parseRecordFilter(term).badTerm).toBe(term);
   });
 
