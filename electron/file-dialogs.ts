@@ -37,7 +37,10 @@ async function chooseSavePath(
 }
 
 /** Returns the save dialog's file type filter for an extension. */
-function getFileFilters({ archiveId, log, archive, csv, json }: DesktopLabels, extension: string): FileFilter[] {
+function getFileFilters(
+  { archiveId, log, archive, csv, json }: DesktopLabels,
+  extension: string,
+): FileFilter[] {
   const names = new Map(Object.entries({ fence: archiveId, log, zip: archive, csv, json }));
   const name = names.get(extension);
   return name === undefined ? [] : [{ name, extensions: [extension] }];

@@ -76,8 +76,8 @@ export async function runExport(args: ExportArguments): Promise<number> {
     assertOutputOutsideSource(args, out);
     checkOutputFile(args, out);
     return await runInterruptibly((signal) => {
-      const work = new Task({ clock, signal, onProgress: progress.show });
-      const context = { directory, out, work, progress };
+      const task = new Task({ clock, signal, onProgress: progress.show });
+      const context = { directory, out, task, progress };
       return args.partition === undefined ? exportSnapshot(args, context) : exportPartition(args, context);
     });
   } catch (error) {
@@ -153,15 +153,17 @@ function findUsageError({
 interface ExportContext {
   readonly directory: string;
   readonly out: string;
-  readonly work: Task;
+  readonly task: Task;
   readonly progress: ReadProgress;
 }
 
 async function exportSnapshot(args: ExportArguments, context: ExportContext): Promise<number> {
-  const { directory, out, work, progress } = context;
+  const { directory, out, task, progress } = context;
   const { disk, clock } = createNodePlatform();
   if (statUserPath(disk, directory).isFile)
-    throw new NotALogError(verbatim(`--data ${args.data} is a file; specify the log directory that contains it`));
+    throw new NotALogError(
+      verbatim(`--data ${args.data} is a file; specify the log directory that contains it`),
+    );
   const packing = new NodePacking();
   const selected = await resolveSelection(
     {
@@ -186,10 +188,10 @@ async function exportSnapshot(args: ExportArguments, context: ExportContext): Pr
     selects: (location) =>
       selected.selects(location) && (isInternalTopic(location.topic) || isInTimeRange(location.topic)),
     nowMs: clock.nowMs(),
-    work,
+    task,
   });
   const written = await writeArchive(
-    { disk, clock, packing, path: out, work },
+    { disk, clock, packing, path: out, task },
     {
       snapshot,
       selection: selected.selection,
@@ -211,13 +213,13 @@ async function createTimeRangeFilter(
 ): Promise<(topic: string) => boolean> {
   if (from === undefined && to === undefined) return () => true;
   const { disk, clock } = createNodePlatform();
-  const control = new Task({ clock });
+  const task = new Task({ clock });
   const topics = new Set<string>();
   for (const files of findPartitions(disk, directory)) {
     if (topics.has(files.topic) || isInternalTopic(files.topic)) continue;
     assertPartitionReadable(disk, files);
     const target = { timestamp: from ?? -1, fromOffset: files.checkpointedLogStart };
-    const found = await findOffsetByTimestamp({ disk, files }, target, control);
+    const found = await findOffsetByTimestamp({ disk, files }, target, task);
     if (found !== undefined && found.timestampMs <= (to ?? Number.POSITIVE_INFINITY)) topics.add(files.topic);
   }
   return (topic) => topics.has(topic);
@@ -245,7 +247,7 @@ function printExportResult(
 
 async function exportPartition(
   args: ExportArguments,
-  { directory, out, work, progress }: ExportContext,
+  { directory, out, task, progress }: ExportContext,
 ): Promise<number> {
   const { disk } = createNodePlatform();
   const files = findPartitions(disk, directory).find(
@@ -272,14 +274,14 @@ async function exportPartition(
           toOffset: null,
           fromMs: args.from ?? null,
           toMs: args.to ?? null,
-          work,
+          task,
           onCorruption: ({ file, position, reason }) => {
             corruption = `${file}: byte ${position}: ${reason}`;
           },
         })
       : readPrefix(disk, segment.path, segment.size);
   const kind = segment === undefined ? format : 'log';
-  const sizeBytes = await writeFile(disk, out, { pieces, kind, work });
+  const sizeBytes = await writeFile(disk, out, { pieces, kind, task });
   progress.clear();
   const warning = corruption === null ? '' : `\n  the export stopped at corrupt data: ${corruption}`;
   process.stdout.write(

@@ -42,7 +42,7 @@ export interface InspectOptions {
 interface PrintContext extends InspectOptions {
   readonly output: StandardOutput;
   readonly progress: ReadProgress;
-  readonly control: Task;
+  readonly task: Task;
 }
 
 /**
@@ -53,8 +53,8 @@ export async function runInspect(target: string, options: InspectOptions): Promi
   const { disk, clock } = createNodePlatform();
   const output = new StandardOutput();
   const progress = new ReadProgress('inspect', { stream: process.stderr, nowMs: () => clock.monotonicMs() });
-  const control = new Task({ clock, sliceMs: SLICE_MS, onProgress: progress.show });
-  const context = { ...options, output, progress, control };
+  const task = new Task({ clock, sliceMs: SLICE_MS, onProgress: progress.show });
+  const context = { ...options, output, progress, task };
   if (target === '') {
     output.printError(
       'inspect: the path is empty; specify a log directory, a partition directory or a file in one',
@@ -82,12 +82,12 @@ export async function runInspect(target: string, options: InspectOptions): Promi
 
 async function printPartitions(
   target: string,
-  { json, output, progress, control }: PrintContext,
+  { json, output, progress, task }: PrintContext,
 ): Promise<void> {
   const { disk } = createNodePlatform();
   let count = 0;
   let isPartition = false;
-  for await (const report of inspect(disk, target, control)) {
+  for await (const report of inspect(disk, target, task)) {
     progress.clear();
     isPartition = partitionName(report) === baseName(target);
     if (json) output.print(`${count === 0 ? '{"partitions":[\n' : ',\n'}${JSON.stringify(report)}`);

@@ -77,7 +77,7 @@ export async function runOpen(file: string, args: OpenArguments): Promise<number
   const folder = (extractDirectory ?? createTemporaryDirectory('pack')).replaceAll(path.sep, '/');
   try {
     const opened = await runInterruptibly((signal) =>
-      extractAndVerify(file, folder, { ...args, work: new Task({ clock, signal }) }),
+      extractAndVerify(file, folder, { ...args, task: new Task({ clock, signal }) }),
     );
     process.stdout.write(args.json ? formatJson(file, opened) : formatText(file, opened, args.language));
     return EXIT_OK;
@@ -125,7 +125,7 @@ function validateExtractDirectory(file: string, extractDirectory: string): strin
 async function extractAndVerify(
   file: string,
   folder: string,
-  { maxSize, work }: OpenArguments & { readonly work: Task },
+  { maxSize, task }: OpenArguments & { readonly task: Task },
 ): Promise<VerifiedSnapshot> {
   const { disk } = createNodePlatform();
   const facts = await extractArchive(
@@ -133,13 +133,13 @@ async function extractAndVerify(
       disk,
       packing: new NodePacking(),
       path: path.resolve(file).replaceAll(path.sep, '/'),
-      work,
+      task,
       unpackedMax: maxSize === undefined ? undefined : Number(maxSize),
     },
     folder,
   );
-  await verifyHistory(disk, folder, { facts, work });
-  const { verdicts, damages } = await verifyExtractedLogs(disk, folder, { facts, work });
+  await verifyHistory(disk, folder, { facts, task });
+  const { verdicts, damages } = await verifyExtractedLogs(disk, folder, { facts, task });
   const checks = [...facts.checks, ...damages];
   return { facts: { ...facts, checks }, verdicts, scenario: readScenario(disk, folder) };
 }

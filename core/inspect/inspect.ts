@@ -26,15 +26,15 @@ const NO_OP_TASK = { yieldIfDue: () => undefined, setRemaining: () => undefined 
 export async function* inspect(
   disk: Disk,
   path: string,
-  control: Pick<Task, 'yieldIfDue' | 'setRemaining'> = NO_OP_TASK,
+  task: Pick<Task, 'yieldIfDue' | 'setRemaining'> = NO_OP_TASK,
 ): AsyncGenerator<PartitionReport, void> {
   const partitions = findPartitions(disk, path);
-  control.setRemaining(
+  task.setRemaining(
     partitions.flatMap(({ segments }) => segments).reduce((bytes, { size }) => bytes + size, 0),
   );
   const checksAuxiliaryFiles = disk.stat(path)?.isDirectory === true;
   for (const files of partitions) {
-    const report = await reportPartition(disk, files, control);
+    const report = await reportPartition(disk, files, task);
     const sideFiles = checksAuxiliaryFiles
       ? [
           ...findUnreadableSegments(files, report.damage),

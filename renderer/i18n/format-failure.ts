@@ -6,5 +6,8 @@ export function formatFailure(
   { localizable }: Pick<LabFailure, 'localizable'>,
   text: Translator,
 ): { readonly title: string; readonly text: string | undefined } {
-  return { title: text.format(localizable.message), text: localizable.hint === null ? undefined : text.format(localizable.hint) };
+  return {
+    title: text.format(localizable.message),
+    text: localizable.hint === null ? undefined : text.format(localizable.hint),
+  };
 }

@@ -152,17 +152,17 @@ const CASES: { readonly [name: string]: SnapshotCase } = {
 
 /** Writes a snapshot archive of a log directory. */
 async function exportDirectory(data: string, path: string): Promise<void> {
-  const work = new Task({ clock });
+  const task = new Task({ clock });
   const snapshot = await snapshotDirectory({
     disk,
     packing,
     directory: data,
     selects: () => true,
     nowMs: clock.nowMs(),
-    work,
+    task,
   });
   await writeArchive(
-    { disk, clock, packing, path, work },
+    { disk, clock, packing, path, task },
     { snapshot, selection: SELECT_ALL, history: null, scenario: null, checks: [], writtenBy: 'a check' },
   );
 }
@@ -241,7 +241,7 @@ async function runCase(name: string, createSnapshot: SnapshotCase, kafkaCommand:
   const archivePath = join(folder, `${name}.fence`);
   const out = join(folder, `${name}-out`);
   await createSnapshot(archivePath);
-  const metadata = await extractArchive({ disk, packing, path: archivePath, work: new Task({ clock }) }, out);
+  const metadata = await extractArchive({ disk, packing, path: archivePath, task: new Task({ clock }) }, out);
   const reports: PartitionReport[] = [];
   for await (const report of inspect(disk, `${out}/logs`)) reports.push(report);
   const records = reports.reduce((sum, report) => sum + report.records.length, 0);

@@ -101,7 +101,9 @@ export class DesktopWindow {
     const data = { items: [], files: [...files], dragOperationsMask: 1 };
     const send = (type: 'dragEnter' | 'drop') =>
       debug.send('Input.dispatchDragEvent', { type, x: 600, y: 400, data });
-    const dropOverlay = this.page.getByText(/^(Drop to open read-only\.|여기에 놓으면 읽기 전용으로 엽니다\.)/);
+    const dropOverlay = this.page.getByText(
+      /^(Drop to open read-only\.|여기에 놓으면 읽기 전용으로 엽니다\.)/,
+    );
     await send('dragEnter');
     await expect(dropOverlay).toBeVisible();
     await send('drop');

@@ -176,7 +176,9 @@ test('the main process ignores IPC from other windows and reveals only paths tha
   await test.step('strips directories from the suggested file name', async () => {
     const documents = await app.evaluate(({ app: electron }) => electron.getPath('documents'));
     await desktopWindow.page.evaluate(() => window.fencepost?.chooseTarget('../../../etc/passwd.fence'));
-    expect(await desktopWindow.readDialogOptions()).toMatchObject({ defaultPath: path.join(documents, 'passwd.fence') });
+    expect(await desktopWindow.readDialogOptions()).toMatchObject({
+      defaultPath: path.join(documents, 'passwd.fence'),
+    });
   });
 
   await test.step('returns no path for a File constructed by the page', async () => {

@@ -150,7 +150,11 @@ function evaluateProfile(input: ConfigInput, profile: ClientProfile): ProfileRes
     if (!(error instanceof ConfigException)) throw error;
     const key = error.key ?? null;
     const line = key === null ? null : (given.get(key)?.line ?? null);
-    return { profile, started: null, startupError: { ...toJavaExceptionChain(error, client.name), key, line } };
+    return {
+      profile,
+      started: null,
+      startupError: { ...toJavaExceptionChain(error, client.name), key, line },
+    };
   }
 }
 
@@ -231,7 +235,8 @@ function compareProfiles(
 ): ProfileComparison {
   const { profile, startupError, started: resolved } = other;
   const idempotence = resolved?.idempotence ?? null;
-  if (resolved === null || current.started === null) return { profile, startupError, idempotence, differs: [] };
+  if (resolved === null || current.started === null)
+    return { profile, startupError, idempotence, differs: [] };
   const currentValues = new Map(describeSettings(input, current).map(({ key, value }) => [key, value]));
   const otherValues = new Map(describeSettings(input, other).map(({ key, value }) => [key, value]));
   // Compare only settings that are explicitly set or that Fencepost's client implements.

@@ -77,7 +77,12 @@ function annotateHeader(annotator: ByteAnnotator, batch: RecordBatch): void {
   );
   annotator.readField(
     (r) => r.int32(),
-    (value) => ({ name: 'partitionLeaderEpoch', type: 'int32', value, description: 'batch.partitionLeaderEpoch' }),
+    (value) => ({
+      name: 'partitionLeaderEpoch',
+      type: 'int32',
+      value,
+      description: 'batch.partitionLeaderEpoch',
+    }),
   );
   annotator.readField(
     (r) => r.int8(),

@@ -152,12 +152,18 @@ function addSpan(annotator: ByteAnnotator, span: FieldSpan, { name, depth }: Coo
 
 function describeField({ name, value }: FieldSpan): Pick<FieldInfo, 'description' | 'params'> {
   if (name === 'transactionStatus')
-    return { description: 'stored.transactionStatus', params: { name: formatTransactionState(Number(value)) } };
+    return {
+      description: 'stored.transactionStatus',
+      params: { name: formatTransactionState(Number(value)) },
+    };
   if (name === 'state')
     return { description: 'stored.memberState', params: { name: formatMemberState(String(value)) } };
   const [, base = name, index] = /^(.*?)(?:\[(\d+)\])?$/.exec(name) ?? [];
-  if (index !== undefined) return { description: 'stored.item', params: { name: base, number: Number(index) + 1 } };
-  return isStoredField(base) ? { description: `stored.is.${base}` } : { description: 'stored.field', params: { name } };
+  if (index !== undefined)
+    return { description: 'stored.item', params: { name: base, number: Number(index) + 1 } };
+  return isStoredField(base)
+    ? { description: `stored.is.${base}` }
+    : { description: 'stored.field', params: { name } };
 }
 
 /**

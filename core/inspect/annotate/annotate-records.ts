@@ -131,7 +131,13 @@ function annotateControl(annotator: ByteAnnotator, name: (field: string) => stri
   }));
   annotator.readField(
     (r) => r.int16(),
-    (value) => ({ name: name('key.version'), type: 'int16', value, description: 'control.keyVersion', depth }),
+    (value) => ({
+      name: name('key.version'),
+      type: 'int16',
+      value,
+      description: 'control.keyVersion',
+      depth,
+    }),
   );
   const type = annotator.readField(
     (r) => r.int16(),
@@ -156,13 +162,25 @@ function annotateControl(annotator: ByteAnnotator, name: (field: string) => stri
     if (size > 0)
       annotator.readField(
         (r) => r.view(size),
-        () => ({ name: name('value'), type: 'bytes', value: `${size} bytes`, description: 'record.value', depth }),
+        () => ({
+          name: name('value'),
+          type: 'bytes',
+          value: `${size} bytes`,
+          description: 'record.value',
+          depth,
+        }),
       );
     return;
   }
   annotator.readField(
     (r) => r.int16(),
-    (value) => ({ name: name('value.version'), type: 'int16', value, description: 'control.valueVersion', depth }),
+    (value) => ({
+      name: name('value.version'),
+      type: 'int16',
+      value,
+      description: 'control.valueVersion',
+      depth,
+    }),
   );
   annotator.readField(
     (r) => r.int32(),

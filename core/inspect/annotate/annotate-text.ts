@@ -19,7 +19,12 @@ function forEachLine(annotator: ByteAnnotator, visit: LineVisitor): void {
 export function annotateLeaderEpochs(annotator: ByteAnnotator): void {
   forEachLine(annotator, (text, i, at, size) => {
     if (i === 0)
-      annotator.addField(at, size, { name: 'version', type: 'text', value: text, description: 'epochs.version' });
+      annotator.addField(at, size, {
+        name: 'version',
+        type: 'text',
+        value: text,
+        description: 'epochs.version',
+      });
     else if (i === 1)
       annotator.addField(at, size, { name: 'count', type: 'text', value: text, description: 'epochs.count' });
     else {
@@ -39,9 +44,19 @@ export function annotateLeaderEpochs(annotator: ByteAnnotator): void {
 export function annotateOffsetCheckpoint(annotator: ByteAnnotator): void {
   forEachLine(annotator, (text, i, at, size) => {
     if (i === 0)
-      annotator.addField(at, size, { name: 'version', type: 'text', value: text, description: 'checkpoint.version' });
+      annotator.addField(at, size, {
+        name: 'version',
+        type: 'text',
+        value: text,
+        description: 'checkpoint.version',
+      });
     else if (i === 1)
-      annotator.addField(at, size, { name: 'count', type: 'text', value: text, description: 'checkpoint.count' });
+      annotator.addField(at, size, {
+        name: 'count',
+        type: 'text',
+        value: text,
+        description: 'checkpoint.count',
+      });
     else {
       const [topic = '', partition = '', offset = ''] = splitFields(text);
       annotator.addField(at, size, {
@@ -73,7 +88,12 @@ export function annotatePartitionMetadata(annotator: ByteAnnotator): void {
 export function annotateProperties(annotator: ByteAnnotator): void {
   forEachLine(annotator, (text, _, at, size) => {
     if (text.startsWith('#') || !text.includes('=')) {
-      annotator.addField(at, size, { name: 'comment', type: 'text', value: text, description: 'properties.comment' });
+      annotator.addField(at, size, {
+        name: 'comment',
+        type: 'text',
+        value: text,
+        description: 'properties.comment',
+      });
       return;
     }
     const equals = text.indexOf('=');
@@ -91,6 +111,11 @@ export function annotateProperties(annotator: ByteAnnotator): void {
 /** Annotates the clean shutdown marker, `.kafka_cleanshutdown`. */
 export function annotateCleanShutdown(annotator: ByteAnnotator): void {
   forEachLine(annotator, (text, _, at, size) => {
-    annotator.addField(at, size, { name: 'text', type: 'text', value: text, description: 'cleanShutdown.text' });
+    annotator.addField(at, size, {
+      name: 'text',
+      type: 'text',
+      value: text,
+      description: 'cleanShutdown.text',
+    });
   });
 }

@@ -10,7 +10,7 @@ export interface NextBatchSearch {
   /** Base offset of the segment. */
   readonly segment: number;
   readonly position: number;
-  readonly control: Task;
+  readonly task: Task;
 }
 
 /**
@@ -21,14 +21,14 @@ export interface NextBatchSearch {
 export async function findNextBatch(
   disk: Disk,
   { segments }: Pick<PartitionFiles, 'segments'>,
-  { segment, position, control }: NextBatchSearch,
+  { segment, position, task }: NextBatchSearch,
 ): Promise<BatchPositionView | null> {
   for (const log of segments) {
     const { baseOffset } = log;
     const file = baseOffset < segment ? undefined : openSegmentFile(disk, log);
     if (file === undefined) continue;
     const from = baseOffset === segment ? position + 1 : 0;
-    const found = await searchSegment(file, { baseOffset, from, control });
+    const found = await searchSegment(file, { baseOffset, from, task });
     if (found !== null) return found;
   }
   return null;
@@ -40,8 +40,8 @@ async function searchSegment(
   {
     baseOffset: segment,
     from,
-    control,
-  }: { readonly baseOffset: number; readonly from: number; readonly control: Task },
+    task,
+  }: { readonly baseOffset: number; readonly from: number; readonly task: Task },
 ): Promise<BatchPositionView | null> {
   try {
     const options = { segment, depth: 'contents', from, chunkSize: SMALL_CHUNK_SIZE } as const;
@@ -51,7 +51,7 @@ async function searchSegment(
       if (step === 'end') return null;
       const match = step === 'batch' ? scanner.head : step === 'checking' ? null : scanner.resumed;
       if (match !== null) return { segment, position: match.position, baseOffset: match.baseOffset };
-      if (scanner.readBytes > read) await control.yieldIfDue(scanner.readBytes - read);
+      if (scanner.readBytes > read) await task.yieldIfDue(scanner.readBytes - read);
     }
   } finally {
     file.close();

@@ -50,17 +50,17 @@ export async function readRecordAt(
   {
     location,
     request,
-    control,
+    task,
   }: {
     readonly location: LogPosition;
     readonly request: RecordContentsRequest;
-    readonly control: Task;
+    readonly task: Task;
   },
 ): Promise<RecordContentsView | null> {
   for await (const walked of walkBatches(disk, files, {
     from: location,
     depth: 'contents',
-    control,
+    task,
   })) {
     const { segment, scanner } = walked;
     const { head } = scanner;
@@ -78,7 +78,7 @@ export async function readRecordAt(
         ? null
         : toRecordContentsView({ ...found, headers: [] }, { ...request, isControl: false });
     }
-    const yieldIfDue = () => control.yieldIfDue(0);
+    const { yieldIfDue } = task;
     const found = await findRecord(await loadBatch(walked, yieldIfDue), request.offset, yieldIfDue);
     return found === null ? null : toRecordContentsView(found, { ...request, isControl: head.isControl });
   }

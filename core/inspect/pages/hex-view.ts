@@ -44,13 +44,13 @@ export interface HexViewTarget {
 }
 
 /** Returns the hex view of a file from a position. For a `.log`, it covers the batch that starts there. */
-export async function readFileHexView(disk: Disk, target: HexViewTarget, control: Task): Promise<ByteView> {
-  if (target.kind === 'log') return readBatchHexView(disk, target, control);
+export async function readFileHexView(disk: Disk, target: HexViewTarget, task: Task): Promise<ByteView> {
+  if (target.kind === 'log') return readBatchHexView(disk, target, task);
   const file = disk.open(target.path, 'read');
   try {
     const { baseOffset, position, kind } = target;
     const shownMax = getDisplayLimit(kind, position);
-    const yieldIfDue = () => control.yieldIfDue(0);
+    const { yieldIfDue } = task;
     const { bytes, ...view } = await readByteRange(file, target, {
       readMax: READ_BYTES_MAX,
       shownMax,
@@ -63,8 +63,8 @@ export async function readFileHexView(disk: Disk, target: HexViewTarget, control
 }
 
 /** Returns the hex view of the batch at a position in a `.log`. Any corruption is reported in `stop`. */
-export async function readBatchHexView(disk: Disk, target: HexViewTarget, control: Task): Promise<ByteView> {
-  const yieldIfDue = () => control.yieldIfDue(0);
+export async function readBatchHexView(disk: Disk, target: HexViewTarget, task: Task): Promise<ByteView> {
+  const { yieldIfDue } = task;
   const file = disk.open(target.path, 'read');
   try {
     const head = new MutableBatchHeader();

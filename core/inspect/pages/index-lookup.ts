@@ -142,7 +142,7 @@ export interface TimestampLookupResult {
 export async function findOffsetByTimestamp(
   { disk, files }: { readonly disk: Disk; readonly files: PartitionFiles },
   { timestamp, fromOffset }: { readonly timestamp: number; readonly fromOffset: number },
-  control: YieldingTask,
+  task: YieldingTask,
 ): Promise<TimestampLookupResult | undefined> {
   for (const [i, segment] of files.segments.entries()) {
     const isNewest = i === files.segments.length - 1;
@@ -154,12 +154,12 @@ export async function findOffsetByTimestamp(
       position: findSegmentPosition(disk, segment, times?.offset ?? segment.baseOffset),
     };
     const singleSegment = { ...files, segments: [segment] };
-    for await (const { scanner } of walkBatches(disk, singleSegment, { from, depth: 'headers', control })) {
+    for await (const { scanner } of walkBatches(disk, singleSegment, { from, depth: 'headers', task })) {
       if (scanner.head.maxTimestamp < timestamp || scanner.head.isControl) continue;
       const found = await findFirstRecord(scanner, { timestamp, fromOffset });
       if (found !== undefined) return found;
     }
-    await control.yieldIfDue(0);
+    await task.yieldIfDue();
   }
   return undefined;
 }

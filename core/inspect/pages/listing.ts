@@ -71,7 +71,7 @@ export function detectFileKind(name: string): SourceFileKind | undefined {
  * @throws {NotALogError} If it contains no Kafka files.
  * @throws {TaskCancelledError}
  */
-export async function listPath(disk: Disk, path: string, control: Task): Promise<PathListing> {
+export async function listPath(disk: Disk, path: string, task: Task): Promise<PathListing> {
   const trimmed = path.length > 1 && path.endsWith('/') ? path.slice(0, -1) : path;
   const stat = statUserPath(disk, trimmed);
   if (!stat.isDirectory) return listFile(disk, trimmed, stat.size);
@@ -89,12 +89,12 @@ export async function listPath(disk: Disk, path: string, control: Task): Promise
       sizeBytes: sumSegmentBytes([partition]),
     };
   }
-  return listLogDirectory(disk, trimmed, control);
+  return listLogDirectory(disk, trimmed, task);
 }
 
 const EMPTY_LISTING = { files: [], isCleanlyStopped: null, clusterId: null };
 
-async function listLogDirectory(disk: Disk, path: string, control: Task): Promise<PathListing> {
+async function listLogDirectory(disk: Disk, path: string, task: Task): Promise<PathListing> {
   const checkpoints = readCheckpoints(disk, path);
   const partitions: ListedPartition[] = [];
   const files: SourceFileView[] = [];
@@ -112,7 +112,7 @@ async function listLogDirectory(disk: Disk, path: string, control: Task): Promis
           ? listPartition(disk, `${path}/${name}`, topicPartition, checkpoints)
           : listIgnoredEntry(disk, `${path}/${name}`, topicPartition);
     if (listed !== undefined) partitions.push(listed);
-    await control.yieldIfDue(0);
+    await task.yieldIfDue();
   }
   if (partitions.length === 0 && files.length === 0) {
     throw new NotALogError(pathMessage('path.noPartitions', { path: baseName(path) }));

@@ -39,10 +39,10 @@ export function toPreliminaryView(listed: PartitionListing): SourcePartitionView
 export async function readLogEnd(
   disk: Disk,
   listed: PartitionListing,
-  control: Task,
+  task: Task,
 ): Promise<SourcePartitionView> {
   const { files } = listed;
-  const end = await findEnd(disk, files, control);
+  const end = await findEnd(disk, files, task);
   const leaderEpoch = Math.max(end.leaderEpoch, readLatestLeaderEpoch(disk, files));
   const damages = [...listed.damages, ...end.damages];
   const view = { ...toView(listed, { ...end, damages, leaderEpoch, open: [] }), isEndKnown: true };
@@ -60,10 +60,10 @@ export async function readLogEnd(
 export async function readPartitionState(
   disk: Disk,
   { files, end }: { readonly files: PartitionFiles; readonly end: SourcePartitionView },
-  control: Task,
+  task: Task,
 ): Promise<SourcePartitionView> {
   const { logEndOffset, logStartOffset } = end;
-  const openTransactions = await findOpenTransactions(disk, files, { logEndOffset, control });
+  const openTransactions = await findOpenTransactions(disk, files, { logEndOffset, task });
   const [oldest] = openTransactions;
   return {
     ...end,
@@ -80,10 +80,10 @@ export async function readPartitionState(
 export async function findLastStableOffset(
   disk: Disk,
   files: PartitionFiles,
-  control: YieldingTask,
+  task: YieldingTask,
 ): Promise<number> {
-  const { logEndOffset } = await findEnd(disk, files, control);
-  const [oldest] = await findOpenTransactions(disk, files, { logEndOffset, control });
+  const { logEndOffset } = await findEnd(disk, files, task);
+  const [oldest] = await findOpenTransactions(disk, files, { logEndOffset, task });
   return oldest === undefined ? logEndOffset : Math.max(oldest.firstOffset, files.checkpointedLogStart);
 }
 
@@ -128,7 +128,7 @@ function toView(
 async function findEnd(
   disk: Disk,
   files: PartitionFiles,
-  control: YieldingTask,
+  task: YieldingTask,
 ): Promise<{
   readonly logEndOffset: number;
   readonly leaderEpoch: number;
@@ -165,7 +165,7 @@ async function findEnd(
         const location = { file: name, segment: baseOffset, isNewest: true, next: scanner.resumed };
         damages.push(toCorruptionView(scanner.corruption, location));
       }
-      if (scanner.readBytes > read) await control.yieldIfDue(scanner.readBytes - read);
+      if (scanner.readBytes > read) await task.yieldIfDue(scanner.readBytes - read);
     }
   } finally {
     file.close();
@@ -176,14 +176,14 @@ async function findEnd(
 async function findOpenTransactions(
   disk: Disk,
   files: PartitionFiles,
-  { logEndOffset, control }: { readonly logEndOffset: number; readonly control: YieldingTask },
+  { logEndOffset, task }: { readonly logEndOffset: number; readonly task: YieldingTask },
 ): Promise<readonly OpenTransaction[]> {
   const tracker = new TransactionTracker();
   const start = loadLatestProducerSnapshot(disk, files, logEndOffset);
   for (const producer of start.producers) tracker.restore(producer);
   const from = findLogPosition(disk, files, start.offset);
   if (from !== undefined && start.offset < logEndOffset) {
-    for await (const { scanner } of walkBatches(disk, files, { from, depth: 'headers', control })) {
+    for await (const { scanner } of walkBatches(disk, files, { from, depth: 'headers', task })) {
       const { head } = scanner;
       if (head.baseOffset >= start.offset) tracker.add(head, head.count, scanner.tryReadMarker());
     }

@@ -20,7 +20,7 @@ const TAIL_MAX = 1 << 20;
 export async function runQuickCheck(
   disk: Disk,
   files: PartitionFiles,
-  control: Task,
+  task: Task,
 ): Promise<readonly CorruptionView[]> {
   const corruptions: CorruptionView[] = [];
   const newest = files.segments.at(-1);
@@ -35,9 +35,9 @@ export async function runQuickCheck(
       ? first
       : (first ?? findFirstCorruption(disk, segment, { from, isNewest, steps: Infinity }));
     if (found !== undefined) corruptions.push(found);
-    await control.yieldIfDue(0);
+    await task.yieldIfDue();
   }
-  return [...corruptions, ...(await validateAuxiliaryFiles(disk, files, control, { shapeOnly: true }))];
+  return [...corruptions, ...(await validateAuxiliaryFiles(disk, files, task, { shapeOnly: true }))];
 }
 
 /** Returns the first corruption within `steps` scanner steps of byte position `from`. */

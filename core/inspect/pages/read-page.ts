@@ -62,17 +62,17 @@ export interface PagedPartition {
 export async function readBatchPage(
   partition: PagedPartition,
   { fromOffset, direction, recordsMax: sizeMax, unit = 'records' }: BatchPageRequest,
-  control: Task,
+  task: Task,
 ): Promise<readonly BatchView[]> {
   const isDown = direction === 'down';
   if (!isDown)
-    return readRange(partition, { fromOffset, untilOffset: Infinity, sizeMax, isDown, unit }, control);
+    return readRange(partition, { fromOffset, untilOffset: Infinity, sizeMax, isDown, unit }, task);
   const { logStartOffset } = partition;
   // Widen the range until the page is full: compacted logs and pages counted in batches span more offsets.
   for (let span = sizeMax; ; span *= 4) {
     const start = Math.max(logStartOffset, fromOffset - span + 1);
     const request = { fromOffset: start, untilOffset: fromOffset, sizeMax, isDown, unit };
-    const views = await readRange(partition, request, control);
+    const views = await readRange(partition, request, task);
     const size = views.reduce((sum, view) => sum + countPageRows(view, unit), 0);
     if (size >= sizeMax || start === logStartOffset || (size > 0 && span >= sizeMax * SPAN_FACTOR_MAX[unit]))
       return views.toReversed();
@@ -82,7 +82,7 @@ export async function readBatchPage(
 async function readRange(
   partition: PagedPartition,
   { fromOffset, untilOffset, sizeMax, isDown, unit }: ScanRange,
-  control: Task,
+  task: Task,
 ): Promise<readonly BatchView[]> {
   const { disk, files, logStartOffset } = partition;
   const from = findLogPosition(disk, files, Math.max(logStartOffset, fromOffset - LOOK_AROUND_OFFSETS));
@@ -94,7 +94,7 @@ async function readRange(
   const page = new PageBuffer({ sizeMax, isDown, unit });
   let lookAheadBytes = 0;
   let isAtEnd = true;
-  for await (const current of walkBatches(disk, files, { from, depth: 'contents', control })) {
+  for await (const current of walkBatches(disk, files, { from, depth: 'contents', task })) {
     const { head } = current.scanner;
     const isFull = page.isFull || head.baseOffset > untilOffset;
     if (isFull) {
@@ -117,7 +117,7 @@ async function readRange(
         recordsMax: isDown ? sizeMax : page.remaining,
         isDown,
       };
-      Object.assign(batch, await readPageRecords(current, { range, topic: files.topic, control }));
+      Object.assign(batch, await readPageRecords(current, { range, topic: files.topic, task }));
     }
     page.add(batch);
   }
@@ -125,7 +125,7 @@ async function readRange(
   if (!isAtEnd && builder.hasUndecided) {
     builder.decideRemaining(await partition.openTransactions(), () => readAbortedRanges(disk, files));
   }
-  await flagUnindexedAborts({ disk, files }, { batches: page.batches, markers }, control);
+  await flagUnindexedAborts({ disk, files }, { batches: page.batches, markers }, task);
   return page.batches;
 }
 
@@ -134,11 +134,11 @@ async function readPageRecords(
   {
     range,
     topic,
-    control,
+    task,
   }: {
     readonly range: RecordSliceRequest;
     readonly topic: string;
-    readonly control: YieldingTask;
+    readonly task: YieldingTask;
   },
 ): Promise<ShownRecords> {
   const { scanner } = current;
@@ -147,6 +147,6 @@ async function readPageRecords(
   if (head.size > LOADABLE_BATCH_SIZE_MAX) return { records: [] };
   if (head.magic < 2) return readLegacyRecordViews(scanner.message(), range, topic);
   if (head.isControl) return { records: [] };
-  const yieldIfDue = () => control.yieldIfDue(0);
+  const { yieldIfDue } = task;
   return readRecordViews(await loadBatch(current, yieldIfDue), range, { topic, yieldIfDue });
 }

@@ -28,7 +28,7 @@ export async function flagUnindexedAborts(
     batches,
     markers,
   }: { readonly batches: readonly FlaggableBatch[]; readonly markers: ReadonlyMap<number, number> },
-  control: YieldingTask,
+  task: YieldingTask,
 ): Promise<void> {
   const indexedBySegment = new Map<number, ReadonlySet<number> | undefined>();
   for (const batch of batches) {
@@ -36,7 +36,7 @@ export async function flagUnindexedAborts(
     const segment = markers.get(markerOffset ?? -1);
     if (verdict !== 'aborted' || markerOffset === null || segment === undefined) continue;
     if (!indexedBySegment.has(segment))
-      indexedBySegment.set(segment, await readIndexedAborts({ disk, files }, segment, control));
+      indexedBySegment.set(segment, await readIndexedAborts({ disk, files }, segment, task));
     if (indexedBySegment.get(segment)?.has(markerOffset) === false) batch.isAbortUnindexed = true;
   }
 }
@@ -45,7 +45,7 @@ export async function flagUnindexedAborts(
 async function readIndexedAborts(
   { disk, files }: { readonly disk: Disk; readonly files: PartitionFiles },
   segment: number,
-  control: YieldingTask,
+  task: YieldingTask,
 ): Promise<ReadonlySet<number> | undefined> {
   const log = files.segments.find(({ baseOffset }) => baseOffset === segment)?.path;
   const path = log?.replace(/\.log$/, '.txnindex');
@@ -58,7 +58,7 @@ async function readIndexedAborts(
       let count = 0;
       for (const entry of iterateTransactionIndex(file)) {
         offsets.add(TXN_INDEX_ENTRY.read(entry).lastOffset);
-        if (++count % ENTRIES_PER_YIELD === 0) await control.yieldIfDue(0);
+        if (++count % ENTRIES_PER_YIELD === 0) await task.yieldIfDue();
       }
     } finally {
       file.close();

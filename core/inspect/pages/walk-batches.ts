@@ -15,7 +15,7 @@ export interface WalkOptions {
   readonly from: LogPosition;
   /** `headers` reads only batch headers; `contents` also verifies CRCs. */
   readonly depth: 'headers' | 'contents';
-  readonly control: YieldingTask;
+  readonly task: YieldingTask;
   /** If true, each segment is read only up to its listed size, ignoring later appends. */
   readonly isCut?: boolean;
   /** Called for each corrupt region that is skipped. */
@@ -37,7 +37,7 @@ export interface WalkedBatch {
 export async function* walkBatches(
   disk: Disk,
   files: PartitionFiles,
-  { from, depth, control, isCut = false, onCorruption }: WalkOptions,
+  { from, depth, task, isCut = false, onCorruption }: WalkOptions,
 ): AsyncGenerator<WalkedBatch, void> {
   for (const log of files.segments) {
     const { baseOffset: segment, size } = log;
@@ -56,7 +56,7 @@ export async function* walkBatches(
         const step = scanner.next();
         if (step === 'end') break;
         if (step === 'damage') onCorruption?.();
-        if (scanner.readBytes > read) await control.yieldIfDue(scanner.readBytes - read);
+        if (scanner.readBytes > read) await task.yieldIfDue(scanner.readBytes - read);
         if (step === 'batch') yield { segment, scanner, file };
       }
     } finally {

@@ -66,14 +66,14 @@ function applyLiveSizes(files: PartitionFiles, known: LivePartitionOffsets | und
 export async function computeOffsetSummary(
   { disk, clock }: { readonly disk: Disk; readonly clock: Clock },
   options: OffsetSummaryOptions,
-  control: Task,
+  task: Task,
 ): Promise<OffsetSummaryView> {
   const startedAtMs = clock.monotonicMs();
   const all = findPartitions(disk, options.path);
   const found = selectPartitions(all, options);
   const stateLogs = all.filter(isTransactionStateLog);
-  control.setRemaining(sumSegmentBytes(found) + sumSegmentBytes(stateLogs));
-  const transactionalIds = await readTransactionalIds(disk, stateLogs, control);
+  task.setRemaining(sumSegmentBytes(found) + sumSegmentBytes(stateLogs));
+  const transactionalIds = await readTransactionalIds(disk, stateLogs, task);
   const partitions: PartitionSummaryView[] = [];
   const checkpoints = new CheckpointCache(disk);
   for (const files of found) {
@@ -86,12 +86,12 @@ export async function computeOffsetSummary(
       depth: options.depth,
       checksAuxiliaryFiles: options.known === undefined && !isSingleFile(disk, options.path),
     });
-    partitions.push(await summarizer.summarize(control));
+    partitions.push(await summarizer.summarize(task));
   }
   return {
     atMs: clock.nowMs(),
     tookMs: clock.monotonicMs() - startedAtMs,
-    bytesRead: control.progress.doneBytes,
+    bytesRead: task.progress.doneBytes,
     partitions,
     counts: partitions.reduce((sum, { counts }) => addCounts(sum, counts), ZERO_COUNTS),
   };
@@ -99,20 +99,20 @@ export async function computeOffsetSummary(
 
 /**
  * Returns a function that summarises one partition of a log directory that is not in use. It validates auxiliary files
- * but does not resolve transactional IDs. An error thrown by `control` aborts the scan.
+ * but does not resolve transactional IDs. An error thrown by `task` aborts the scan.
  */
 export function createOffsetSummarizer(
   disk: Disk,
-): (files: PartitionFiles, control: YieldingTask) => Promise<PartitionSummaryView> {
+): (files: PartitionFiles, task: YieldingTask) => Promise<PartitionSummaryView> {
   const checkpoints = new CheckpointCache(disk);
-  return (files, control) =>
+  return (files, task) =>
     new PartitionSummarizer(disk, files, {
       ...resolveOffsets(files, {}, checkpoints),
       fromOffset: 0,
       transactionalIds: new Map(),
       depth: 'records',
       checksAuxiliaryFiles: true,
-    }).summarize(control);
+    }).summarize(task);
 }
 
 function isSingleFile(disk: Disk, path: string): boolean {

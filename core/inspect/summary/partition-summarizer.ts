@@ -81,7 +81,7 @@ export class PartitionSummarizer {
     this.#gaps = new GapClassifier(this.#offsets, { cleanedTo: context.cleanedTo, aborted });
   }
 
-  async summarize(control: YieldingTask): Promise<PartitionSummaryView> {
+  async summarize(task: YieldingTask): Promise<PartitionSummaryView> {
     const { segments } = this.#files;
     if (segments.length === 0)
       for (const corruption of reportUnreadableSegments(this.#files)) this.#corruptions.add(corruption);
@@ -97,7 +97,7 @@ export class PartitionSummarizer {
       }
       this.#gaps.isAfterCorruption = false;
       this.#nextOffset = Math.max(this.#nextOffset, segment.baseOffset);
-      await this.#scanSegment(segment, i === segments.length - 1, control);
+      await this.#scanSegment(segment, i === segments.length - 1, task);
     }
     if (this.#context.checksAuxiliaryFiles) {
       const corruptSegments = new Set(this.#corruptions.entries.map(({ segment }) => segment));
@@ -106,7 +106,7 @@ export class PartitionSummarizer {
         corruptSegments.size === 0 ? detectLostTail(this.#disk, this.#files, this.#nextOffset) : undefined;
       if (lostTail !== undefined) this.#corruptions.add(lostTail);
       this.#validateTransactionIndexes();
-      for (const corruption of await validateAuxiliaryFiles(this.#disk, this.#files, control, {
+      for (const corruption of await validateAuxiliaryFiles(this.#disk, this.#files, task, {
         corruptSegments,
         hasProducers: !this.#producers.isEmpty,
       }))
@@ -130,7 +130,7 @@ export class PartitionSummarizer {
     }
   }
 
-  async #scanSegment(segment: SegmentFile, isNewest: boolean, control: YieldingTask): Promise<void> {
+  async #scanSegment(segment: SegmentFile, isNewest: boolean, task: YieldingTask): Promise<void> {
     // A running broker may have deleted the segment since it was listed.
     const file = openSegmentFile(this.#disk, segment);
     this.#gaps.isSegmentDeleted = file === undefined;
@@ -152,7 +152,7 @@ export class PartitionSummarizer {
         }
         if (step === 'damage' && isNewest && scanner.isAtGrowingEnd) break;
         if (step === 'damage' || step === 'found') this.#recordCorruption(scanner, isNewest, step);
-        if (scanner.readBytes > read) await control.yieldIfDue(scanner.readBytes - read);
+        if (scanner.readBytes > read) await task.yieldIfDue(scanner.readBytes - read);
       }
     } finally {
       file.close();
@@ -229,7 +229,7 @@ export class PartitionSummarizer {
     const gaps: GapRange[] = [];
     let next = head.baseOffset;
     let count = 0;
-    let control: { readonly type: string; readonly coordinatorEpoch: number } | undefined;
+    let task: { readonly type: string; readonly coordinatorEpoch: number } | undefined;
     while (cursor.next()) {
       const offset = head.baseOffset + cursor.offsetDelta;
       if (offset < next || offset > head.lastOffset)
@@ -245,10 +245,10 @@ export class PartitionSummarizer {
       if (offset > next) gaps.push({ from: next, to: offset - 1 });
       next = offset + 1;
       if (offset >= logStartOffset) count++;
-      if (head.isControl) control ??= decodeControlRecord(cursor);
+      if (head.isControl) task ??= decodeControlRecord(cursor);
     }
     if (next <= head.lastOffset) gaps.push({ from: next, to: head.lastOffset });
-    if (control !== undefined) this.#countControlBatch(head, control);
+    if (task !== undefined) this.#countControlBatch(head, task);
     else {
       this.#offsets.records(head, count);
       const reference = this.#toBatchReference(head);
@@ -258,9 +258,9 @@ export class PartitionSummarizer {
 
   #countControlBatch(
     head: MutableBatchHeader,
-    control: { readonly type: string; readonly coordinatorEpoch: number },
+    task: { readonly type: string; readonly coordinatorEpoch: number },
   ): void {
-    const { type, coordinatorEpoch } = control;
+    const { type, coordinatorEpoch } = task;
     const reference = this.#toBatchReference(head);
     this.#gaps.resolveDeferred(
       reference,

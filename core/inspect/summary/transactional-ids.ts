@@ -26,12 +26,12 @@ export function isTransactionStateLog({ topic }: PartitionFiles): boolean {
 export async function readTransactionalIds(
   disk: Disk,
   stateLogs: readonly PartitionFiles[],
-  control: Task,
+  task: Task,
 ): Promise<ReadonlyMap<number, string>> {
   const ids = new Map<number, string>();
   const segments = stateLogs.flatMap((files) => files.segments);
   if (segments.reduce((sum, { size }) => sum + size, 0) > BYTES_MAX) return ids;
-  for (const segment of segments) await readSegment(disk, segment, ids, control);
+  for (const segment of segments) await readSegment(disk, segment, ids, task);
   return ids;
 }
 
@@ -39,7 +39,7 @@ async function readSegment(
   disk: Disk,
   log: SegmentFile,
   ids: Map<number, string>,
-  control: Task,
+  task: Task,
 ): Promise<void> {
   const file = log.size === 0 ? undefined : openSegmentFile(disk, log);
   if (file === undefined) return;
@@ -52,7 +52,7 @@ async function readSegment(
       if (step === 'batch' && scanner.head.magic === 2 && !scanner.head.isControl) {
         await readBatch(scanner, ids);
       }
-      if (scanner.readBytes > read) await control.yieldIfDue(scanner.readBytes - read);
+      if (scanner.readBytes > read) await task.yieldIfDue(scanner.readBytes - read);
     }
   } finally {
     file.close();

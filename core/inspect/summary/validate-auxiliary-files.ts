@@ -48,7 +48,7 @@ const CLEAN_START_EFFECTS: { readonly [kind: string]: StartUpEffect } = {
 export async function validateAuxiliaryFiles(
   disk: Disk,
   files: PartitionFiles,
-  control: YieldingTask,
+  task: YieldingTask,
   {
     shapeOnly = false,
     corruptSegments = new Set(),
@@ -73,7 +73,7 @@ export async function validateAuxiliaryFiles(
     }
     const file = entry.isFile ? identifyAuxiliaryFile(`${directory}/${name}`) : undefined;
     if (file === undefined || (matchSegmentFileName(name) !== undefined && file.baseOffset < first)) continue;
-    const reason = await findCorruption(disk, file, { control, shapeOnly });
+    const reason = await findCorruption(disk, file, { task, shapeOnly });
     if (reason === null) continue;
     const corruption = createAuxiliaryCorruption(file, reason);
     const isNewest = corruption.segment === segments.at(-1)?.baseOffset;
@@ -200,23 +200,23 @@ export function detectLostTail(
 export async function validateAuxiliaryFile(
   disk: Disk,
   path: string,
-  control: YieldingTask,
+  task: YieldingTask,
 ): Promise<Message | null> {
   const file = identifyAuxiliaryFile(path);
-  return file === undefined ? null : findCorruption(disk, file, { control, shapeOnly: false });
+  return file === undefined ? null : findCorruption(disk, file, { task, shapeOnly: false });
 }
 
 async function findCorruption(
   disk: Disk,
   file: AuxiliaryFile,
-  { control, shapeOnly }: { readonly control: YieldingTask; readonly shapeOnly: boolean },
+  { task, shapeOnly }: { readonly task: YieldingTask; readonly shapeOnly: boolean },
 ): Promise<Message | null> {
   try {
     const entries = readAuxiliaryEntries(disk, file, { shapeOnly });
     for (let i = 1; ; i++) {
       const { done, value } = entries.next();
       if (done === true) return value;
-      if (i % ENTRIES_PER_YIELD === 0) await control.yieldIfDue(0);
+      if (i % ENTRIES_PER_YIELD === 0) await task.yieldIfDue();
     }
   } catch (error) {
     if (error instanceof TaskCancelledError) throw error;

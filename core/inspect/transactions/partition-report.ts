@@ -93,11 +93,11 @@ interface PartitionContents {
 async function readContents(
   disk: Disk,
   files: PartitionFiles,
-  control: YieldingTask,
+  task: YieldingTask,
 ): Promise<PartitionContents> {
   const batches: InspectedBatch[] = [];
   for (const [i, segment] of files.segments.entries()) {
-    const corruption = await readInto(batches, disk, { segment, control });
+    const corruption = await readInto(batches, disk, { segment, task });
     // The offsets lost from a corrupt segment are below the next segment's base offset.
     if (corruption !== null) {
       const reachedBase = files.segments[i + 1]?.baseOffset ?? 0;
@@ -119,15 +119,15 @@ async function readContents(
 async function readInto(
   batches: InspectedBatch[],
   disk: Disk,
-  { segment, control }: { readonly segment: SegmentFile; readonly control: YieldingTask },
+  { segment, task }: { readonly segment: SegmentFile; readonly task: YieldingTask },
 ): Promise<SegmentReadFailure | null> {
   const file = openSegmentFile(disk, segment);
   if (file === undefined) return null;
   try {
     const reader = new SegmentReader(file, segment.baseOffset);
-    for await (const batch of reader.batches({ yieldIfDue: () => control.yieldIfDue(0) })) {
+    for await (const batch of reader.batches({ yieldIfDue: task.yieldIfDue })) {
       batches.push(batch);
-      await control.yieldIfDue(batch.size);
+      await task.yieldIfDue(batch.size);
     }
     return reader.failure;
   } finally {
@@ -138,10 +138,10 @@ async function readInto(
 async function readAfterCorruption(
   disk: Disk,
   files: PartitionFiles,
-  { from, control }: { readonly from: LogPosition; readonly control: YieldingTask },
+  { from, task }: { readonly from: LogPosition; readonly task: YieldingTask },
 ): Promise<RecordsAfterCorruption | undefined> {
   const batches: InspectedBatch[] = [];
-  for await (const { segment, scanner } of walkBatches(disk, files, { from, depth: 'contents', control })) {
+  for await (const { segment, scanner } of walkBatches(disk, files, { from, depth: 'contents', task })) {
     const batch = await tryReadBatch(scanner, segment);
     if (batch !== undefined) batches.push(batch);
   }
@@ -172,17 +172,12 @@ async function tryReadBatch(scanner: SegmentScanner, segment: number): Promise<I
 export async function reportPartition(
   disk: Disk,
   files: PartitionFiles,
-  control: YieldingTask,
+  task: YieldingTask,
 ): Promise<PartitionReport> {
-  const {
-    batches,
-    damage: corruption,
-    corruptSegment,
-    reachedBase,
-  } = await readContents(disk, files, control);
+  const { batches, damage: corruption, corruptSegment, reachedBase } = await readContents(disk, files, task);
   const from = { segment: corruptSegment, position: corruption?.position ?? 0 };
   const behindDamage =
-    corruption === null ? undefined : await readAfterCorruption(disk, files, { from, control });
+    corruption === null ? undefined : await readAfterCorruption(disk, files, { from, task });
   const { transactions, byBatch, firstUnstableOffset: unstable } = collectTransactions(batches);
   const baseOffsets = files.segments.map(({ baseOffset }) => baseOffset);
   const logStartOffset = Math.max(files.checkpointedLogStart, baseOffsets[0] ?? 0);

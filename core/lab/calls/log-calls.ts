@@ -44,11 +44,8 @@ export function createLogCalls(lab: Lab): NamespaceHandlers<'log' | 'topics'> {
     'log.batches': ({ topic, partition, direction, ...request }) =>
       readWithSequence(bus, () => {
         const read = direction === 'up' ? readBatchWindow : readBatchWindowBefore;
-        const control = new Task({ clock: lab.platform.clock });
-        return read(
-          { log: lab.log(topic, partition), history, yieldIfDue: () => control.yieldIfDue(0) },
-          request,
-        );
+        const task = new Task({ clock: lab.platform.clock });
+        return read({ log: lab.log(topic, partition), history, yieldIfDue: task.yieldIfDue }, request);
       }),
     'log.rejectedWrite': ({ id }) => lab.rejectedWrites.find(id),
     'log.rejectedWithoutLane': () =>
@@ -74,13 +71,13 @@ export function createLogCalls(lab: Lab): NamespaceHandlers<'log' | 'topics'> {
  */
 async function listPartitionViews(lab: Lab): Promise<readonly PartitionView[]> {
   const { disk, clock } = lab.platform;
-  const control = new Task({ clock });
+  const task = new Task({ clock });
   const views: PartitionView[] = [];
   for (const log of [...lab.broker.topics.all()].flatMap((topic) => lab.getLogs(topic.name))) {
     // The topic may have been deleted meanwhile.
     if (lab.broker.topics.log(log.topicPartition) !== log) continue;
     views.push(toPartitionView(log, lab.history, (path) => disk.stat(path)?.size));
-    const pause = control.yieldIfDue(0);
+    const pause = task.yieldIfDue();
     if (pause !== undefined) await pause;
   }
   return views.sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
@@ -92,10 +89,10 @@ async function readRecordContents(
   request: RecordContentsRequest,
 ): Promise<RecordContentsView> {
   const { offset } = request;
-  const control = new Task({ clock: lab.platform.clock });
+  const task = new Task({ clock: lab.platform.clock });
   const [batch] = log.batchesFrom(offset);
   const name = partitionName(log.topicPartition);
-  const record = batch === undefined ? null : await findRecord(batch, offset, () => control.yieldIfDue(0));
+  const record = batch === undefined ? null : await findRecord(batch, offset, task.yieldIfDue);
   if (batch === undefined || record === null) throw createNoRecordError(name, offset);
   return toRecordContentsView(record, { ...request, isControl: batch.isControl });
 }
@@ -110,7 +107,7 @@ async function readBatchBytes(
   log: PartitionLog,
   { topic, baseOffset }: { readonly topic: string; readonly baseOffset: number },
 ): Promise<ByteView> {
-  const control = new Task({ clock: lab.platform.clock });
+  const task = new Task({ clock: lab.platform.clock });
 
   const location = log.locate(baseOffset);
   const [batch] = log.batchesFrom(baseOffset);
@@ -128,7 +125,7 @@ async function readBatchBytes(
     ...(await explainBatch(batch.batchBytes, {
       shownMax: HEX_VIEW_BYTES_MAX,
       topic,
-      yieldIfDue: () => control.yieldIfDue(0),
+      yieldIfDue: task.yieldIfDue,
     })),
   };
 }

@@ -54,7 +54,7 @@ export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened' | 'summa
           async (source, { listed: { files }, view: { logStartOffset }, loadFullState }) => {
             const openTransactions = async () => (await loadFullState()).openTransactions;
             const partition = { disk, files, logStartOffset, openTransactions };
-            const views = await source.run((control) => readBatchPage(partition, input, control));
+            const views = await source.run((task) => readBatchPage(partition, input, task));
             return views.map((view) => ({
               ...view,
               transactionalId: source.findTransactionalId(view.producerId),
@@ -65,7 +65,7 @@ export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened' | 'summa
     'opened.offsetForTime': (input) =>
       withPartition(input, async (source, { listed: { files }, view }) => {
         const target = { timestamp: input.timestampMs, fromOffset: view.logStartOffset };
-        const found = await source.run((control) => findOffsetByTimestamp({ disk, files }, target, control));
+        const found = await source.run((task) => findOffsetByTimestamp({ disk, files }, target, task));
         return { offset: found?.offset ?? null, timestampMs: found?.timestampMs ?? -1 };
       }),
     'opened.fileBytes': (input) => readOpenedFileBytes(lab, input),
@@ -74,7 +74,7 @@ export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened' | 'summa
         const { segment: baseOffset, position, topic } = input;
         const path = getSegmentPath(listed, baseOffset);
         const location = { path, kind: 'log', baseOffset, position, topic } as const;
-        return source.run((control) => readBatchHexView(disk, location, control));
+        return source.run((task) => readBatchHexView(disk, location, task));
       }),
     'opened.record': (input) =>
       withPartition(input, async (source, { listed }) => {
@@ -82,8 +82,8 @@ export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened' | 'summa
         getSegmentPath(listed, segment);
         const location = { segment, position };
         const request = { topic, offset, bytesMax };
-        const found = await source.run((control) =>
-          readRecordAt(disk, listed.files, { location, request, control }),
+        const found = await source.run((task) =>
+          readRecordAt(disk, listed.files, { location, request, task }),
         );
         if (found === null) throw createNoRecordError(partitionName(listed.files), offset);
         return found;
@@ -92,7 +92,7 @@ export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened' | 'summa
       withPartition(input, (source, { listed }) => {
         const { segment, position } = input;
         getSegmentPath(listed, segment);
-        return source.run((control) => findNextBatch(disk, listed.files, { segment, position, control }));
+        return source.run((task) => findNextBatch(disk, listed.files, { segment, position, task }));
       }),
     'opened.offsetGaps': ({ id, ...location }) => withSequence(bus, opened.get(id).findKnownGaps(location)),
     'summary.read': (filter, control) =>
@@ -130,7 +130,7 @@ async function readOpenedFileBytes(lab: Lab, input: InputOf<'opened.fileBytes'>)
   }
   const baseOffset = parseSegmentFileName(baseName(path))?.baseOffset ?? 0;
   const location = { path, kind, baseOffset, position, topic };
-  return withUserErrors(path, () => source.run((control) => readFileHexView(disk, location, control)));
+  return withUserErrors(path, () => source.run((task) => readFileHexView(disk, location, task)));
 }
 
 function getSourceDirectory(source: DirectoryLogSource): string {

@@ -51,7 +51,11 @@ function findTraceEvents(lab: Lab, source: SnapshotRef): TraceEvents | null {
     case 'archive': {
       const archive = lab.snapshots?.getArchive(source.archiveId);
       if (archive === undefined)
-        throw labError('NO_SUCH_SNAPSHOT', labMessage('lab.snapshotNotOpen', { id: source.archiveId }), 'hint.reopen');
+        throw labError(
+          'NO_SUCH_SNAPSHOT',
+          labMessage('lab.snapshotNotOpen', { id: source.archiveId }),
+          'hint.reopen',
+        );
       if (archive.lines.length === 0) return null;
       const frames = new Set(
         archive.lines.flatMap((line) =>

@@ -125,7 +125,7 @@ export class DirectoryLogSource {
 
   /** Validates a single auxiliary file. Yields periodically, because an index can be large. */
   async #validateFile(path: string): Promise<void> {
-    const corruption = await this.run((control) => validateAuxiliaryFile(this.#options.disk, path, control));
+    const corruption = await this.run((task) => validateAuxiliaryFile(this.#options.disk, path, task));
     this.#fileCorruptions = new Map(corruption === null ? [] : [[baseName(path), corruption]]);
     this.#options.onChange('survey');
   }
@@ -134,7 +134,7 @@ export class DirectoryLogSource {
    * Runs a scan that is cancelled when this source is closed.
    * @throws {TaskCancelledError}
    */
-  async run<T>(scan: (control: Task) => Promise<T>): Promise<T> {
+  async run<T>(scan: (task: Task) => Promise<T>): Promise<T> {
     const task = new Task({ clock: this.#options.clock, signal: this.#abort.signal });
     task.throwIfCancelled();
     return scan(task);
@@ -188,7 +188,7 @@ export class DirectoryLogSource {
     const name = partitionName(listed.files);
     const cached = this.#cache.get(name);
     if (cached?.signature === listed.signature) return cached;
-    const end = this.run((control) => readLogEnd(this.#options.disk, listed, control));
+    const end = this.run((task) => readLogEnd(this.#options.disk, listed, task));
     const fresh: CachedPartition = {
       signature: listed.signature,
       end,
@@ -216,10 +216,10 @@ export class DirectoryLogSource {
     const isDirectory = this.#listing.kind !== 'file';
     cached.fullState ??= cached.end
       .then((end) =>
-        this.run(async (control) => {
+        this.run(async (task) => {
           const { disk } = this.#options;
-          const view = await readPartitionState(disk, { files, end }, control);
-          const quick = isDirectory ? await runQuickCheck(disk, files, control) : [];
+          const view = await readPartitionState(disk, { files, end }, task);
+          const quick = isDirectory ? await runQuickCheck(disk, files, task) : [];
           return { ...view, damages: [...view.damages, ...quick] };
         }),
       )
@@ -285,7 +285,7 @@ export class DirectoryLogSource {
     const { disk } = this.#options;
     const stateLogs = partitions.filter(isTransactionStateLog);
     if (stateLogs.length === 0) return;
-    this.#transactionalIds = await this.run((control) => readTransactionalIds(disk, stateLogs, control));
+    this.#transactionalIds = await this.run((task) => readTransactionalIds(disk, stateLogs, task));
     this.#options.onChange('survey');
   }
 
@@ -328,7 +328,7 @@ export class DirectoryLogSource {
 
   async #listAgain(): Promise<PathListing | undefined> {
     try {
-      return await this.run((control) => listPath(this.#options.disk, this.path, control));
+      return await this.run((task) => listPath(this.#options.disk, this.path, task));
     } catch (error) {
       if (error instanceof NotALogError) return undefined;
       throw error;

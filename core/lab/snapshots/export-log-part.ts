@@ -25,7 +25,7 @@ export interface LogPartSelection {
 
 interface LogPartExport extends LogPartSelection {
   readonly path: string;
-  readonly work: Task;
+  readonly task: Task;
 }
 
 /**
@@ -66,7 +66,7 @@ async function exportFromOpenedSource(
   packing: ArchiveCodecs,
   request: LogPartExport & { readonly opened: string },
 ): Promise<readonly SnapshotCheck[]> {
-  const { topic, partition, opened, part, path, work: task } = request;
+  const { topic, partition, opened, part, path, task } = request;
   const { disk } = lab.platform;
   const { files } = (await lab.opened.get(opened).partition({ topic, partition })).listed;
   if (part.kind !== 'partition') return exportFromFiles(lab, { ...request, part }, { files });
@@ -76,14 +76,14 @@ async function exportFromOpenedSource(
     .flatMap(({ name }) =>
       referenceFileIfExists(disk, `${files.directory}/${name}`, `${partitionName(files)}/${name}`),
     );
-  await writeZip({ disk, packing, path, work: task }, found);
+  await writeZip({ disk, packing, path, task }, found);
   return [];
 }
 
 async function exportLivePartition(
   lab: SnapshotServiceContext,
   packing: ArchiveCodecs,
-  { topic, partition, path, work: task }: LogPartExport,
+  { topic, partition, path, task }: LogPartExport,
 ): Promise<void> {
   const { disk, clock } = lab.platform;
   const selectedName = partitionName({ topic, partition });
@@ -100,7 +100,7 @@ async function exportLivePartition(
   });
   try {
     const files = snapshot.files.filter((file) => file.path.startsWith(`${selectedName}/`));
-    await writeZip({ disk, packing, path, work: task }, files);
+    await writeZip({ disk, packing, path, task }, files);
   } finally {
     snapshot.release();
   }
@@ -112,7 +112,7 @@ async function exportFromFiles(
   request: LogPartExport & { readonly part: Exclude<ExportScope, { readonly kind: 'partition' }> },
   { files, logEndOffset = Infinity }: { readonly files: PartitionSegments; readonly logEndOffset?: number },
 ): Promise<readonly SnapshotCheck[]> {
-  const { topic, partition, part, path, work: task } = request;
+  const { topic, partition, part, path, task } = request;
   const { disk } = lab.platform;
   if (part.kind === 'segment') {
     const segment = files.segments.find(({ baseOffset }) => baseOffset === part.baseOffset);
@@ -126,7 +126,7 @@ async function exportFromFiles(
     await writeFile(disk, path, {
       pieces: trackProgress(readPrefix(disk, segment.path, segment.size), task),
       kind: 'log',
-      work: task,
+      task,
     });
     return [];
   }
@@ -137,13 +137,13 @@ async function exportFromFiles(
     format: part.format,
     fromOffset: Math.max(part.fromOffset, files.checkpointedLogStart),
     toOffset: Math.min(part.toOffset ?? Infinity, logEndOffset),
-    work: task,
+    task,
     onCorruption: ({ file, position, reason }) => {
       const params = { file: baseName(file), position, reason: reason.text };
       checks.push({ check: 'recordsEnd', outcome: 'bad', params, messages: { reason } });
     },
   });
-  await writeFile(disk, path, { pieces: chunks, kind: part.format, work: task });
+  await writeFile(disk, path, { pieces: chunks, kind: part.format, task });
   return checks;
 }
 

@@ -27,7 +27,11 @@ export async function resolveLogSource(
     case 'archive': {
       const archive = lab.snapshots?.getArchive(ref.archiveId);
       if (archive === undefined)
-        throw labError('NO_SUCH_SNAPSHOT', labMessage('lab.snapshotNotOpen', { id: ref.archiveId }), 'hint.reopen');
+        throw labError(
+          'NO_SUCH_SNAPSHOT',
+          labMessage('lab.snapshotNotOpen', { id: ref.archiveId }),
+          'hint.reopen',
+        );
       const { view } = archive;
       return openDirectorySource(disk, { directory: view.directory, label: view.name, yieldIfDue });
     }

@@ -130,7 +130,7 @@ export class SnapshotService {
         const { disk, clock } = this.#lab.platform;
         const { packing, writtenBy } = this.#host;
         const written = await writeArchive(
-          { disk, clock, packing, path, work: task },
+          { disk, clock, packing, path, task },
           {
             snapshot,
             selection: selected.selection,
@@ -156,7 +156,7 @@ export class SnapshotService {
     options: { readonly path: string | null; readonly control?: TaskControl | undefined },
   ): Promise<ExportedFileView> {
     return this.#runExport(options, getExportFileName(part), async (path, task) => {
-      return exportLogPart(this.#lab, this.#host.packing, { ...part, path, work: task });
+      return exportLogPart(this.#lab, this.#host.packing, { ...part, path, task });
     });
   }
 
@@ -181,9 +181,9 @@ export class SnapshotService {
       const { disk } = this.#lab.platform;
       const folder = this.#host.makeFolder();
       try {
-        const facts = await extractArchive({ disk, packing: this.#host.packing, path, work: task }, folder);
-        await verifyHistory(disk, folder, { facts, work: task });
-        const logs = await verifyExtractedLogs(disk, folder, { facts, work: task });
+        const facts = await extractArchive({ disk, packing: this.#host.packing, path, task }, folder);
+        await verifyHistory(disk, folder, { facts, task });
+        const logs = await verifyExtractedLogs(disk, folder, { facts, task });
         const archiveId = `p${++this.#openedCount}`;
         const sizeBytes = disk.stat(path)?.size ?? 0;
         const opened = new OpenedArchive(disk, { archiveId, name, sizeBytes, folder, facts, logs });

@@ -28,7 +28,11 @@ export async function addConsumers(
   const { files, lastOffset, markerOffset, outcome, causes } = records;
   const partitionLabel = partitionName(files);
   const firstOffset = Math.max(records.firstOffset, files.checkpointedLogStart);
-  const add = (key: TraceMessageId, tone: TraceNode['tone'], params: TraceNode['description']['params']): void => {
+  const add = (
+    key: TraceMessageId,
+    tone: TraceNode['tone'],
+    params: TraceNode['description']['params'],
+  ): void => {
     const chapter = key === 'consumer.uncommittedGets' ? 'write' : 'end';
     graph.add({
       id: `${key} ${partitionLabel}`,
@@ -45,7 +49,8 @@ export async function addConsumers(
     if (firstOffset < endOffset)
       add(key, tone, toRangeParams({ firstOffset, lastOffset: Math.min(lastOffset, endOffset - 1) }));
   };
-  if (firstOffset > lastOffset) return add('consumer.belowLogStart', 'signal', { logStartOffset: firstOffset });
+  if (firstOffset > lastOffset)
+    return add('consumer.belowLogStart', 'signal', { logStartOffset: firstOffset });
 
   const highWatermark = findCheckpointedHighWatermark(source, files) ?? Number.POSITIVE_INFINITY;
   addBelow(highWatermark, 'consumer.uncommittedGets', 'normal');

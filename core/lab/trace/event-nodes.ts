@@ -94,7 +94,11 @@ function addFrames(
       lastAtMs: last.data.receivedAtMs,
       count: group.length,
       description: createTraceMessage(
-        data.responseSize < 0 ? 'requests.noResponse' : code === 0 ? 'requests.exchange' : 'requests.rejected',
+        data.responseSize < 0
+          ? 'requests.noResponse'
+          : code === 0
+            ? 'requests.exchange'
+            : 'requests.rejected',
         params,
       ),
       tone: isRejected ? 'rejected' : 'normal',

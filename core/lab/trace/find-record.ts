@@ -126,7 +126,7 @@ async function isIntact(
       const step = check.next();
       if (step === 'batch') return true;
       if (step !== 'checking') return false;
-      const pause = task.yieldIfDue(0);
+      const pause = task.yieldIfDue();
       if (pause !== undefined) await pause;
     }
   } finally {
@@ -160,7 +160,7 @@ async function readRecordPreview(
         const transactionalId = topic === TRANSACTION_STATE ? decodeTransactionalId(cursor.key) : null;
         return { key: preview(cursor.key), value: preview(cursor.value), transactionalId };
       }
-      const pause = cursor.index % YIELD_CHECK_INTERVAL === 0 ? task.yieldIfDue(0) : undefined;
+      const pause = cursor.index % YIELD_CHECK_INTERVAL === 0 ? task.yieldIfDue() : undefined;
       if (pause !== undefined) await pause;
     }
     return undefined;

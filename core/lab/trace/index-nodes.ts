@@ -100,7 +100,7 @@ async function findIndexEntry(
       const entry = TXN_INDEX_ENTRY.read(bytes);
       if (entry.producerId === producerId && entry.lastOffset === markerOffset) return { position, ...entry };
       position += TXN_INDEX_ENTRY.size;
-      const pause = position % (1024 * TXN_INDEX_ENTRY.size) === 0 ? task.yieldIfDue(0) : undefined;
+      const pause = position % (1024 * TXN_INDEX_ENTRY.size) === 0 ? task.yieldIfDue() : undefined;
       if (pause !== undefined) await pause;
     }
     return undefined;

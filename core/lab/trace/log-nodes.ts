@@ -99,12 +99,15 @@ export async function addPartition(
       column: 'partition',
       chapter: 'end',
       atMs: marker.timestampMs,
-      description: createTraceMessage(marker.type === 'COMMIT' ? 'partition.commitMarker' : 'partition.abortMarker', {
-        topicPartition: partitionLabel,
-        offset: marker.baseOffset,
-        epoch: marker.epoch,
-        coordinatorEpoch: marker.coordinatorEpoch,
-      }),
+      description: createTraceMessage(
+        marker.type === 'COMMIT' ? 'partition.commitMarker' : 'partition.abortMarker',
+        {
+          topicPartition: partitionLabel,
+          offset: marker.baseOffset,
+          epoch: marker.epoch,
+          coordinatorEpoch: marker.coordinatorEpoch,
+        },
+      ),
       tone: marker.type === 'COMMIT' ? 'good' : 'rejected',
       causes: [...(states.decided === undefined ? [] : [states.decided]), ...batchNodeIds],
       bytes: [toLogBytesRef(files, marker)],

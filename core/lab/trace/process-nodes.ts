@@ -95,7 +95,11 @@ function toStateNode({ state, signal }: LabEvent<'process.stateChanged'>['data']
       } as const;
     case 'dead':
       return signal === null
-        ? ({ process, tone: 'normal', description: createTraceMessage('process.ended', { process: label }) } as const)
+        ? ({
+            process,
+            tone: 'normal',
+            description: createTraceMessage('process.ended', { process: label }),
+          } as const)
         : ({
             process,
             tone: 'rejected',

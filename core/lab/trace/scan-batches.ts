@@ -20,8 +20,9 @@ export async function* scanBatchesFrom(
 ): AsyncGenerator<WalkedBatch, void> {
   if (from === undefined) return;
   task.setRemaining(countBytesFrom(files, from));
-  const control = { yieldIfDue: () => task.yieldIfDue(0) };
-  const options = { from, depth: 'headers', control, isCut: true, onCorruption } as const;
+  // Bytes are counted per batch below, so the walk must not count them again.
+  const uncounted = { yieldIfDue: () => task.yieldIfDue() };
+  const options = { from, depth: 'headers', task: uncounted, isCut: true, onCorruption } as const;
   for await (const batch of walkBatches(disk, files, options)) {
     const { size } = batch.scanner.head;
     yield batch;

@@ -73,7 +73,10 @@ function explainMissingPartitionData({
   const incomplete = missingFiles.find(({ files }) => files.length > 0);
   return incomplete === undefined
     ? null
-    : createTraceMessage('missing.auxiliaryFiles', { topicPartition: incomplete.topicPartition, files: incomplete.files.join(', ') });
+    : createTraceMessage('missing.auxiliaryFiles', {
+        topicPartition: incomplete.topicPartition,
+        files: incomplete.files.join(', '),
+      });
 }
 
 function explainMissingProcesses(

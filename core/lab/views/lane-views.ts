@@ -68,9 +68,9 @@ export class LaneViews {
     ].join(' ');
     const cached = this.#cache.get(log);
     if (cached?.key === key) return cached.batches;
-    const control = new Task({ clock });
+    const task = new Task({ clock });
     const batches = readBatchWindow(
-      { log, history, yieldIfDue: () => control.yieldIfDue(0) },
+      { log, history, yieldIfDue: task.yieldIfDue },
       { fromOffset, untilOffset: logEndOffset - 1 },
     ).then((views) => views.map((batch) => clipToLogStart(batch, logStartOffset)));
     this.#cache.set(log, { key, batches });

@@ -27,7 +27,7 @@ export interface ArchiveSource {
   readonly disk: Disk;
   readonly packing: ArchiveCodecs;
   readonly path: string;
-  readonly work: Task;
+  readonly task: Task;
   /** Maximum extracted size in bytes. The default depends on the archive size. */
   readonly unpackedMax?: number | undefined;
 }
@@ -86,11 +86,11 @@ async function withArchive<T>(
   archive: ArchiveSource,
   use: (reader: ZipReader, sums: ReadonlyMap<string, string>) => Promise<T>,
 ): Promise<T> {
-  const { disk, packing, path, work } = archive;
+  const { disk, packing, path, task } = archive;
   const file = disk.open(path, 'read');
   try {
     const bytesMax = archive.unpackedMax ?? Math.max(UNPACKED_MIN, file.size() * RATIO_MAX);
-    const yieldIfDue = async (): Promise<void> => work.yieldIfDue();
+    const yieldIfDue = async (): Promise<void> => task.yieldIfDue();
     const reader = await ZipReader.open(file, packing, { entriesMax: ENTRIES_MAX, bytesMax, yieldIfDue });
     const names = new Set(reader.entries.map(({ name }) => name));
     for (const needed of [ARCHIVE_FILES.facts, ARCHIVE_FILES.checksums]) {
@@ -98,7 +98,7 @@ async function withArchive<T>(
         throw new InvalidSnapshotError(snapshotMessage('snapshot.notASnapshot', { name: needed }));
     }
     const sums = parseChecksums(await readTextEntry(reader, ARCHIVE_FILES.checksums), names);
-    work.beginPhase(
+    task.beginPhase(
       'verify',
       reader.entries.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
     );
@@ -136,7 +136,7 @@ function parseChecksums(text: string, names: ReadonlySet<string>): ReadonlyMap<s
 }
 
 async function checkEntry(
-  { packing, work }: ArchiveSource,
+  { packing, task }: ArchiveSource,
   reader: ZipReader,
   options: {
     readonly entry: ZipEntry;
@@ -148,11 +148,11 @@ async function checkEntry(
   const digest = packing.sha256();
   let position = 0;
   for await (const chunk of reader.read(entry)) {
-    work.advance(chunk.length);
+    task.advance(chunk.length);
     digest.update(chunk);
     keep(chunk, position);
     position += chunk.length;
-    const pause = work.yieldIfDue();
+    const pause = task.yieldIfDue();
     if (pause !== undefined) await pause;
   }
   const expected = sums.get(entry.name);

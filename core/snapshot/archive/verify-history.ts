@@ -16,10 +16,10 @@ const NEWLINE = 0x0a;
 export async function verifyHistory(
   disk: Disk,
   folder: string,
-  { facts, work }: { readonly facts: SnapshotManifest; readonly work: Task },
+  { facts, task }: { readonly facts: SnapshotManifest; readonly task: Task },
 ): Promise<void> {
   const events = await countIfExists(disk, `${folder}/${ARCHIVE_FILES.timeline}`, (path) =>
-    countLines(disk, path, work),
+    countLines(disk, path, task),
   );
   if (events !== facts.timeline.events) {
     throw new InvalidSnapshotError(
@@ -31,7 +31,7 @@ export async function verifyHistory(
     );
   }
   const packets = await countIfExists(disk, `${folder}/${ARCHIVE_FILES.frames}`, (path) =>
-    countPackets(disk, path, work.yieldIfDue),
+    countPackets(disk, path, task.yieldIfDue),
   );
   if (packets !== facts.frames.packets) {
     throw new InvalidSnapshotError(
@@ -52,11 +52,11 @@ async function countIfExists(
   return disk.exists(path) ? count(path) : 0;
 }
 
-async function countLines(disk: Disk, path: string, work: Task): Promise<number> {
+async function countLines(disk: Disk, path: string, task: Task): Promise<number> {
   let lines = 0;
   for (const chunk of readPrefix(disk, path, disk.stat(path)?.size ?? 0)) {
     for (let at = chunk.indexOf(NEWLINE); at >= 0; at = chunk.indexOf(NEWLINE, at + 1)) lines++;
-    const pause = work.yieldIfDue();
+    const pause = task.yieldIfDue();
     if (pause !== undefined) await pause;
   }
   return lines;

@@ -46,7 +46,7 @@ type Offsets = Pick<
 export async function verifyExtractedLogs(
   disk: Disk,
   folder: string,
-  { facts, work }: { readonly facts: SnapshotManifest; readonly work: Task },
+  { facts, task }: { readonly facts: SnapshotManifest; readonly task: Task },
 ): Promise<VerifiedLogs> {
   const directory = `${folder}/${ARCHIVE_FILES.logs}`;
   const partitions = findPartitionsOrEmpty(disk, directory);
@@ -54,8 +54,8 @@ export async function verifyExtractedLogs(
   assertSamePartitions(declared, partitions);
   const sizeBytes = partitions.flatMap(({ segments }) => segments).reduce((sum, { size }) => sum + size, 0);
   // Each log is read twice: for transaction statuses and for the offset summary.
-  work.beginPhase('read', 2 * sizeBytes);
-  const read = createPartitionScanner(disk, { directory, point: facts.point, work });
+  task.beginPhase('read', 2 * sizeBytes);
+  const read = createPartitionScanner(disk, { directory, point: facts.point, task });
   const verdicts = new Map<string, RecordStatusCounts>();
   const damages: SnapshotCheck[] = [];
   for (const [name, entry] of declared) {
@@ -115,26 +115,26 @@ function createPartitionScanner(
   {
     directory,
     point,
-    work,
+    task,
   }: {
     readonly directory: string;
     readonly point: SnapshotManifest['point'];
-    readonly work: Task;
+    readonly task: Task;
   },
 ): (files: PartitionFiles) => Promise<PartitionScan> {
   const summarizeOffsets = createOffsetSummarizer(disk);
   const highWatermarks = readOffsetCheckpoint(disk, `${directory}/${HIGH_WATERMARK_CHECKPOINT}`);
   const recoveryPoints = readOffsetCheckpoint(disk, `${directory}/${RECOVERY_POINT_CHECKPOINT}`);
   const isCrashed = point === 'crashed';
-  const { yieldIfDue } = work;
+  const { yieldIfDue } = task;
   return async (files) => {
     const summary = await summarizePartition(disk, files, {
       checksCrc: isCrashed,
-      yieldIfDue: work.yieldIfDue,
-      onBatch: ({ batch }) => work.advance(batch.size),
+      yieldIfDue: task.yieldIfDue,
+      onBatch: ({ batch }) => task.advance(batch.size),
     });
     const offsetSummary = await summarizeOffsets(files, { yieldIfDue });
-    const lastStableOffset = await findLastStableOffset(disk, files, { yieldIfDue: () => yieldIfDue(0) });
+    const lastStableOffset = await findLastStableOffset(disk, files, { yieldIfDue: () => yieldIfDue() });
     const { segments } = files;
     const trusted = countTrustedSegments(segments, recoveryPoints.get(partitionName(files)) ?? 0);
     const validBytes = summary.validBytes.reduce((sum, bytes) => sum + bytes, 0);

@@ -45,7 +45,7 @@ export interface ArchiveTarget {
   readonly clock: Clock;
   readonly packing: ArchiveCodecs;
   readonly path: string;
-  readonly work: Task;
+  readonly task: Task;
 }
 
 export interface WrittenArchive {
@@ -151,14 +151,14 @@ class ArchiveWriter {
   }
 
   async #writeLogs(snapshot: LogSnapshot): Promise<void> {
-    const { work } = this.#target;
-    work.beginPhase(
+    const { task } = this.#target;
+    task.beginPhase(
       'logs',
       snapshot.files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
     );
     for (const { path, modifiedMs, contents } of snapshot.files) {
-      await this.#addChunks(`${ARCHIVE_FILES.logs}/${path}`, modifiedMs, trackProgress(contents(), work));
-      const pause = work.yieldIfDue();
+      await this.#addChunks(`${ARCHIVE_FILES.logs}/${path}`, modifiedMs, trackProgress(contents(), task));
+      const pause = task.yieldIfDue();
       if (pause !== undefined) await pause;
     }
     snapshot.assertUnchanged();
@@ -168,7 +168,7 @@ class ArchiveWriter {
     history,
     selection,
   }: ArchiveContents): Promise<Pick<SnapshotManifest, 'timeline' | 'frames'>> {
-    const { work } = this.#target;
+    const { task } = this.#target;
     const hasTimeline = hasPart(selection, 'timeline');
     const hasFrames = hasPart(selection, 'frames');
     const events = history?.events.filter((event) => isEventSelected(event, selection)) ?? [];
@@ -188,19 +188,19 @@ class ArchiveWriter {
         for (const event of events) yield Buffer.from(formatTimelineLine(event, { processOf, packetsOf }));
       };
       if (hasTimeline) {
-        work.beginPhase('timeline');
+        task.beginPhase('timeline');
         await this.#addChunks(
           ARCHIVE_FILES.timeline,
           this.#nowMs,
-          trackProgress(coalesceChunks(lines()), work),
+          trackProgress(coalesceChunks(lines()), task),
         );
       }
       if (hasFrames) {
-        work.beginPhase('frames');
+        task.beginPhase('frames');
         await this.#addChunks(
           ARCHIVE_FILES.frames,
           this.#nowMs,
-          trackProgress(coalesceChunks(capture.contents()), work),
+          trackProgress(coalesceChunks(capture.contents()), task),
         );
       }
     }
@@ -252,9 +252,9 @@ function checkEvictedFrames({
   return count <= 0 ? [] : [{ check: 'framesForgotten', outcome: 'note', params: { count } }];
 }
 
-function* trackProgress(chunks: Iterable<Buffer>, work: Task): Generator<Buffer, void> {
+function* trackProgress(chunks: Iterable<Buffer>, task: Task): Generator<Buffer, void> {
   for (const chunk of chunks) {
-    work.advance(chunk.length);
+    task.advance(chunk.length);
     yield chunk;
   }
 }

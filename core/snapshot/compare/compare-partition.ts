@@ -44,11 +44,11 @@ export interface PartitionComparison {
 export async function comparePartition(
   disk: Disk,
   sides: { readonly a: PartitionSource | undefined; readonly b: PartitionSource | undefined },
-  work: Task,
+  task: Task,
 ): Promise<PartitionComparison> {
-  const a = sides.a === undefined ? undefined : await scanPartition(disk, sides.a, work);
-  const b = sides.b === undefined ? undefined : await scanPartition(disk, sides.b, work);
-  const records = await compareRecords(disk, { a, b }, work);
+  const a = sides.a === undefined ? undefined : await scanPartition(disk, sides.a, task);
+  const b = sides.b === undefined ? undefined : await scanPartition(disk, sides.b, task);
+  const records = await compareRecords(disk, { a, b }, task);
   const epochs = findEpochChanges(a?.epochs ?? new Map(), b?.epochs ?? new Map());
   const { topic, partition } = sides.b ?? sides.a ?? { topic: '', partition: 0 };
   const [before, after] = [a?.point.segments ?? [], b?.point.segments ?? []];
@@ -87,14 +87,14 @@ function classifyChange(difference: Omit<PartitionDifference, 'change'>): Partit
   return isSame ? 'same' : 'changed';
 }
 
-async function scanPartition(disk: Disk, files: PartitionSource, work: Task): Promise<ScannedPartition> {
+async function scanPartition(disk: Disk, files: PartitionSource, task: Task): Promise<ScannedPartition> {
   const outcomes = new TransactionOutcomes();
   const epochs = new Map<number, number>();
   const summary = await summarizePartition(disk, files, {
     checksCrc: false,
-    yieldIfDue: work.yieldIfDue,
+    yieldIfDue: task.yieldIfDue,
     onBatch: ({ batch }) => {
-      work.advance(batch.size);
+      task.advance(batch.size);
       if (isLegacyFormat(batch) || batch.producerId < 0) return;
       epochs.set(batch.producerId, Math.max(batch.producerEpoch, epochs.get(batch.producerId) ?? -1));
     },
@@ -125,7 +125,7 @@ type ChangeCounts = { added: number; removed: number; altered: number };
 async function compareRecords(
   disk: Disk,
   { a, b }: { readonly a: ScannedPartition | undefined; readonly b: ScannedPartition | undefined },
-  work: Task,
+  task: Task,
 ): Promise<RecordChanges> {
   const before = a === undefined ? [].values() : iterateBatches(disk, a.files);
   const after = b === undefined ? [].values() : iterateBatches(disk, b.files);
@@ -143,7 +143,7 @@ async function compareRecords(
       else counts.added += right?.count ?? 0;
       if (order <= 0) left = nextBatch(before);
       if (order >= 0) right = nextBatch(after);
-      const pause = work.yieldIfDue();
+      const pause = task.yieldIfDue();
       if (pause !== undefined) await pause;
     }
   } finally {

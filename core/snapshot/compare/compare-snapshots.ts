@@ -17,13 +17,13 @@ import { readTransactionStates } from './transaction-states.ts';
 export async function compareSnapshots(
   disk: Disk,
   sources: { readonly a: LogSource; readonly b: LogSource },
-  work: Task,
+  task: Task,
 ): Promise<ComparisonView> {
   const { a, b } = sources;
   const sizes = [...a.partitions, ...b.partitions].flatMap(({ segments }) =>
     segments.map(({ size }) => size),
   );
-  work.beginPhase(
+  task.beginPhase(
     'compare',
     sizes.reduce((sum, size) => sum + size, 0),
   );
@@ -40,7 +40,7 @@ export async function compareSnapshots(
     segmentsRemoved: 0,
   };
   for (const name of new Set([...before.keys(), ...after.keys()])) {
-    const compared = await comparePartition(disk, { a: before.get(name), b: after.get(name) }, work);
+    const compared = await comparePartition(disk, { a: before.get(name), b: after.get(name) }, task);
     const { difference } = compared;
     if (isUnused(difference)) continue;
     partitions.push(difference);
@@ -57,7 +57,7 @@ export async function compareSnapshots(
     b: { label: b.label },
     cluster: compareClusterIds(a, b),
     partitions: partitions.sort(compareChangedFirst),
-    transactionalIds: await compareTransactionalIds(disk, sources, work),
+    transactionalIds: await compareTransactionalIds(disk, sources, task),
     totals,
   };
 }
@@ -88,10 +88,10 @@ function compareChangedFirst(a: PartitionDifference, b: PartitionDifference): nu
 async function compareTransactionalIds(
   disk: Disk,
   { a, b }: { readonly a: LogSource; readonly b: LogSource },
-  work: Task,
+  task: Task,
 ): Promise<readonly TransactionalIdDifference[]> {
-  const before = await readTransactionStates(disk, a, work);
-  const after = await readTransactionStates(disk, b, work);
+  const before = await readTransactionStates(disk, a, task);
+  const after = await readTransactionStates(disk, b, task);
   return [...new Set([...before.keys(), ...after.keys()])]
     .sort()
     .map((transactionalId) => ({

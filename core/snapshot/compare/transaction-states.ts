@@ -17,9 +17,9 @@ export interface TransactionalIdState {
 export async function readTransactionStates(
   disk: Disk,
   source: LogSource,
-  work: Task,
+  task: Task,
 ): Promise<ReadonlyMap<string, TransactionalIdState>> {
-  const states = await readTransactionMetadata(disk, source.partitions, work.yieldIfDue);
+  const states = await readTransactionMetadata(disk, source.partitions, task.yieldIfDue);
   return new Map(
     [...states].map(([id, { state, producerId, producerEpoch: epoch }]) => [
       id,

@@ -24,7 +24,7 @@ export interface RecordExportOptions {
   /** Inclusive timestamp range. Null or undefined means unbounded. */
   readonly fromMs?: number | null;
   readonly toMs?: number | null;
-  readonly work: Task;
+  readonly task: Task;
   /** Called if the export stops at corruption. Later records are not exported. */
   readonly onCorruption?: (corruption: SegmentReadFailure) => void;
 }
@@ -84,17 +84,17 @@ function isInRange(
  * @throws {TaskCancelledError} If cancelled. I/O errors propagate.
  */
 export async function* exportRecords(options: RecordExportOptions): AsyncGenerator<Buffer, void> {
-  const { format, work } = options;
+  const { format, task } = options;
   const outcomes = new TransactionOutcomes();
   const selectedSegments = selectSegments(options);
-  work.beginPhase('read', sumSegmentBytes(options.files.segments));
+  task.beginPhase('read', sumSegmentBytes(options.files.segments));
   await summarizePartition(options.disk, options.files, {
     checksCrc: false,
-    yieldIfDue: work.yieldIfDue,
-    onBatch: ({ batch }) => work.advance(batch.size),
+    yieldIfDue: task.yieldIfDue,
+    onBatch: ({ batch }) => task.advance(batch.size),
     onTransaction: (transaction) => outcomes.add(transaction),
   });
-  work.beginPhase('records', sumSegmentBytes(selectedSegments));
+  task.beginPhase('records', sumSegmentBytes(selectedSegments));
   let lines = format === 'csv' ? `${BYTE_ORDER_MARK}${COLUMNS.join(',')}\r\n` : '[';
   let isFirst = true;
   let recordsSinceYield = 0;
@@ -111,10 +111,10 @@ export async function* exportRecords(options: RecordExportOptions): AsyncGenerat
       }
       if (++recordsSinceYield < RECORDS_PER_YIELD) continue;
       recordsSinceYield = 0;
-      const pause = work.yieldIfDue();
+      const pause = task.yieldIfDue();
       if (pause !== undefined) await pause;
     }
-    work.advance(batch.size);
+    task.advance(batch.size);
   }
   yield Buffer.from(format === 'json' ? `${lines}\n]\n` : lines);
 }
@@ -134,15 +134,15 @@ function sumSegmentBytes(segments: Segments): number {
 }
 
 async function* readBatches(
-  { disk, toOffset, work, onCorruption }: RecordExportOptions,
+  { disk, toOffset, task, onCorruption }: RecordExportOptions,
   segments: Segments,
 ): AsyncGenerator<LazyBatch, void> {
   for (const { path, baseOffset, isPreallocated = false } of segments) {
     const file = Object.assign(disk.open(path, 'read'), { isPreallocated });
     try {
       const reader = new SegmentReader(file, baseOffset);
-      for await (const batch of reader.lazyBatches({ yieldIfDue: work.yieldIfDue })) {
-        const pause = work.yieldIfDue();
+      for await (const batch of reader.lazyBatches({ yieldIfDue: task.yieldIfDue })) {
+        const pause = task.yieldIfDue();
         if (pause !== undefined) await pause;
         // Stop at the end offset: a running broker may be appending beyond it.
         if (batch.baseOffset >= (toOffset ?? Infinity)) return;

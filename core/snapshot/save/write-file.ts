@@ -12,7 +12,7 @@ export async function writeFile(
   contents: {
     readonly pieces: Iterable<Buffer> | AsyncIterable<Buffer>;
     readonly kind: OutputKind;
-    readonly work: Task;
+    readonly task: Task;
   },
 ): Promise<number> {
   assertSafeOutputPath(disk, path, contents.kind);
@@ -22,10 +22,10 @@ export async function writeFile(
     const file = openPartial(disk, partial);
     try {
       for await (const chunk of contents.pieces) {
-        contents.work.throwIfCancelled();
+        contents.task.throwIfCancelled();
         file.write(size, chunk);
         size += chunk.length;
-        const pause = contents.work.yieldIfDue();
+        const pause = contents.task.yieldIfDue();
         if (pause !== undefined) await pause;
       }
     } finally {

@@ -11,25 +11,25 @@ export async function writeZip(
     readonly disk: Disk;
     readonly packing: ArchiveCodecs;
     readonly path: string;
-    readonly work: Task;
+    readonly task: Task;
   },
   files: readonly SnapshotFile[],
 ): Promise<void> {
-  const { disk, packing, path, work } = target;
+  const { disk, packing, path, task } = target;
   assertSafeOutputPath(disk, path, 'zip');
   const partial = `${path}.partial`;
   try {
     const file = openPartial(disk, partial);
     try {
       const zip = await ZipWriter.create(file, packing);
-      work.beginPhase(
+      task.beginPhase(
         'logs',
         files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
       );
       for (const { path: name, modifiedMs, sizeBytes, contents } of files) {
         await zip.add({ name, modifiedMs, contents: contents() });
-        work.advance(sizeBytes);
-        await work.yieldIfDue();
+        task.advance(sizeBytes);
+        await task.yieldIfDue();
       }
       await zip.finish();
     } finally {

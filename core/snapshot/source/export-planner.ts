@@ -49,22 +49,22 @@ interface PartitionScan {
  * transactions, and for corruption in segments and auxiliary files.
  */
 export function createExportPlanner(
-  { disk, directory, work }: { readonly disk: Disk; readonly directory: string; readonly work: Task },
+  { disk, directory, task }: { readonly disk: Disk; readonly directory: string; readonly task: Task },
   isClean: boolean,
 ): (files: PartitionFiles) => Promise<ExportRange> {
   const summarizeOffsets = createOffsetSummarizer(disk);
   const recoveryPoints = readOffsetCheckpoint(disk, `${directory}/${RECOVERY_POINT_CHECKPOINT}`);
-  const onBytesRead = work.yieldIfDue;
+  const onBytesRead = task.yieldIfDue;
   return async (files) => {
     const summary = await summarizePartition(disk, files, {
       checksCrc: !isClean,
-      yieldIfDue: work.yieldIfDue,
+      yieldIfDue: task.yieldIfDue,
     });
     const offsetSummary = await summarizeOffsets(files, { yieldIfDue: onBytesRead });
     const scan = { disk, files, summary, offsetSummary, yieldIfDue: onBytesRead };
     return isClean
       ? planAfterCleanShutdown(scan)
-      : planAfterCrash(scan, recoveryPoints.get(partitionName(files)) ?? 0, work);
+      : planAfterCrash(scan, recoveryPoints.get(partitionName(files)) ?? 0, task);
   };
 }
 

@@ -68,7 +68,7 @@ export interface DirectorySnapshotOptions {
   readonly directory: string;
   readonly selects: PartitionFilter;
   readonly nowMs: number;
-  readonly work: Task;
+  readonly task: Task;
 }
 
 /**
@@ -88,7 +88,7 @@ export async function snapshotDirectory(source: DirectorySnapshotOptions): Promi
 }
 
 async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnapshot> {
-  const { disk, directory, selects, work } = source;
+  const { disk, directory, selects, task } = source;
   assertNotLocked(disk, directory);
   const isClean = disk.exists(`${directory}/${CLEAN_SHUTDOWN_FILE}`);
   const ranges: ExportRange[] = [];
@@ -96,7 +96,7 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
   const found = findPartitions(disk, directory);
   assertDirectoryReadable(disk, directory);
   const planExport = createExportPlanner(source, isClean);
-  work.beginPhase('read', sumSegmentBytes(found.filter(selects)));
+  task.beginPhase('read', sumSegmentBytes(found.filter(selects)));
   for (const files of found) {
     if (!selects(files) || isMetadataTopic(files.topic)) continue;
     assertPartitionReadable(disk, files);
@@ -105,7 +105,7 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
     const range = await planExport(files);
     if (!isInternalTopic(files.topic) || range.logEndOffset > 0) ranges.push(range);
   }
-  const decided = await readPreparedTransactions(disk, ranges.map(toValidPrefix), work.yieldIfDue);
+  const decided = await readPreparedTransactions(disk, ranges.map(toValidPrefix), task.yieldIfDue);
   const checks: SnapshotCheck[] = [
     {
       check: isClean ? 'closedInOrder' : 'notClosedInOrder',
@@ -202,13 +202,13 @@ function toCheckpointedPartition({ files, summary, logEndOffset }: ExportRange):
 
 /** Returns the files that describe the directory as a whole: its IDs, its settings and the clean shutdown marker. */
 async function collectClusterFiles(source: DirectorySnapshotOptions): Promise<readonly SnapshotFile[]> {
-  const { disk, directory, nowMs, work } = source;
+  const { disk, directory, nowMs, task } = source;
   const copy = (name: string) => referenceFileIfExists(disk, `${directory}/${name}`, name);
   const meta = readMetaProperties(disk, directory);
   const stored = tryReadClusterState(disk, directory);
   const { state } = await importClusterState(disk, directory, {
     stored,
-    task: { yieldIfDue: work.yieldIfDue },
+    task: { yieldIfDue: task.yieldIfDue },
   });
   return [
     // An export is always a KRaft directory, like the topic IDs that it adds.

@@ -24,7 +24,12 @@ export type SelectedItem =
   | { readonly kind: 'archive'; readonly archiveId: string }
   /** A node of the open transaction trace. */
   | { readonly kind: 'traceNode'; readonly node: string }
-  | { readonly kind: 'rejectedWrite'; readonly topic: string; readonly partition: number; readonly id: number }
+  | {
+      readonly kind: 'rejectedWrite';
+      readonly topic: string;
+      readonly partition: number;
+      readonly id: number;
+    }
   | {
       readonly kind: 'epochEntry';
       readonly transactionalId: string;

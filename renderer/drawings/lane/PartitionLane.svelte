@@ -71,7 +71,16 @@
 
   const name = $derived(`${lane.topic}-${lane.partition}`);
   const scene = $derived(
-    layoutLane(lane, { size, width, t: text.t, hasConsumers, cellCount, cellWidth, rejectedWrites, incoming }),
+    layoutLane(lane, {
+      size,
+      width,
+      t: text.t,
+      hasConsumers,
+      cellCount,
+      cellWidth,
+      rejectedWrites,
+      incoming,
+    }),
   );
   const consumerNames = $derived(
     (hasConsumers ? lane.consumers : []).map(({ isolation, deliveredCount, countedFrom, waitsAt }) =>
@@ -167,15 +176,7 @@
     </svg>
     <div class={['scroller', { scrolls }]} bind:this={scroller} onscroll={onScroll}>
       <div class="track" style:width="{scene.trackWidth}px" style:height="{scene.height}px">
-        <LaneDrawing
-          {part}
-          {hatchId}
-          {motion}
-          {isBurst}
-          {hasNewMarker}
-          width={visibleWidth}
-          {scrollLeft}
-        />
+        <LaneDrawing {part} {hatchId} {motion} {isBurst} {hasNewMarker} width={visibleWidth} {scrollLeft} />
         <LaneGrid
           {name}
           describedBy="{hatchId}-description"

@@ -194,7 +194,9 @@ export class DemoStore {
   #findOutcome({ situation, values, processes }: DemoView): SelectedItem | undefined {
     if (situation !== 'rejected' && situation !== 'recovered') return undefined;
     const { topic, producer, abortOffset: offset } = values;
-    const write = this.scene.lanes[0]?.rejectedWrites.findLast(({ process }) => process === processes[producer]);
+    const write = this.scene.lanes[0]?.rejectedWrites.findLast(
+      ({ process }) => process === processes[producer],
+    );
     if (situation === 'rejected' && write !== undefined)
       return { kind: 'rejectedWrite', topic, partition: 0, id: write.id };
     return offset === undefined

@@ -56,7 +56,8 @@
   function open(row: OpenedRow): void {
     const group = opened.find(row.id);
     if (group !== null) void opener.open(group.view.path);
-    else if (row.archiveId !== null) void labWindow.attempt(() => opener.openArchiveLogs(row.archiveId ?? ''));
+    else if (row.archiveId !== null)
+      void labWindow.attempt(() => opener.openArchiveLogs(row.archiveId ?? ''));
   }
 
   function closeSource({ id, archiveId }: OpenedRow): void {

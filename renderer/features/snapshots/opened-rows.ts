@@ -77,7 +77,9 @@ export function buildOpenedRows(
 ): readonly OpenedRow[] {
   const names = assignDisplayNames({ archives, groups });
   return [
-    ...archives.map((archive) => toArchiveRow(archive, names.archives.get(archive.archiveId) ?? archive.name, text)),
+    ...archives.map((archive) =>
+      toArchiveRow(archive, names.archives.get(archive.archiveId) ?? archive.name, text),
+    ),
     ...groups.map((group) => {
       const { view } = group;
       const isFromArchive = findArchive(archives, view) !== undefined;

@@ -203,7 +203,8 @@ export class SnapshotsStore {
 
   async close(archiveId: string): Promise<void> {
     await this.#session.call('snapshots.close', { archiveId });
-    const isClosedArchive = (side: SnapshotRef | null) => side?.kind === 'archive' && side.archiveId === archiveId;
+    const isClosedArchive = (side: SnapshotRef | null) =>
+      side?.kind === 'archive' && side.archiveId === archiveId;
     if (isClosedArchive(this.sideA)) this.sideA = null;
     if (isClosedArchive(this.sideB)) this.sideB = { kind: 'lab' };
     await this.archives.reload();

@@ -40,7 +40,11 @@
 
   /** Opens the Snapshots area with this transaction's topics and transactional ID selected. */
   function prepareExport(): void {
-    const topics = new Set((view?.nodes ?? []).flatMap(({ topicPartition }) => (topicPartition === null ? [] : [topicPartition.topic])));
+    const topics = new Set(
+      (view?.nodes ?? []).flatMap(({ topicPartition }) =>
+        topicPartition === null ? [] : [topicPartition.topic],
+      ),
+    );
     snapshots.chooseTopics([...topics].filter((topic) => !topic.startsWith('__')));
     snapshots.chooseTransactionalIds(view?.transactionalId == null ? [] : [view.transactionalId]);
     labWindow.goTo('snapshots');

@@ -31,7 +31,10 @@ const GLYPHS: { readonly [key: string]: GlyphName } = {
 };
 
 /** Returns a node's glyph: by outcome for a write, by state for a coordinator record, and otherwise by message key. */
-export function getNodeGlyph({ description, tone }: TraceNode, outcome: TransactionTraceView['outcome']): GlyphName {
+export function getNodeGlyph(
+  { description, tone }: TraceNode,
+  outcome: TransactionTraceView['outcome'],
+): GlyphName {
   if (description.key === 'partition.wrote') return outcome;
   if (description.key === 'coordinator.recorded') {
     const state = String(description.params['state'] ?? '');

@@ -122,7 +122,10 @@ export class TraceStore {
     const source = this.query?.source;
     if (source === undefined || source.kind === 'lab') return null;
     if (source.kind === 'path') return source.path;
-    return this.#snapshots.archives.value.find(({ archiveId }) => archiveId === source.archiveId)?.directory ?? null;
+    return (
+      this.#snapshots.archives.value.find(({ archiveId }) => archiveId === source.archiveId)?.directory ??
+      null
+    );
   }
 }
 

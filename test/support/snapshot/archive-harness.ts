@@ -30,7 +30,7 @@ export class ArchiveHarness {
   write(name: string, contents: Partial<ArchiveContents> & { readonly snapshot: LogSnapshot }) {
     const { disk, clock, packing } = this;
     return writeArchive(
-      { disk, clock, packing, path: this.path(name), work: this.createTask() },
+      { disk, clock, packing, path: this.path(name), task: this.createTask() },
       {
         selection: { topics: [], transactionalIds: [], fromMs: null, toMs: null },
         history: null,
@@ -45,7 +45,7 @@ export class ArchiveHarness {
   extract(name: string, into = 'out', unpackedMax?: number): Promise<SnapshotManifest> {
     const { disk, packing } = this;
     return extractArchive(
-      { disk, packing, path: this.path(name), work: this.createTask(), unpackedMax },
+      { disk, packing, path: this.path(name), task: this.createTask(), unpackedMax },
       this.path(into),
     );
   }

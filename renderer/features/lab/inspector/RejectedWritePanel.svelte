@@ -148,7 +148,10 @@
     {/if}
   {/if}
 {:catch error}
-  <ErrorBlock title={text.t('rejection.loadFailed')} text={text.format(toLabFailure(error).localizable.message)} />
+  <ErrorBlock
+    title={text.t('rejection.loadFailed')}
+    text={text.format(toLabFailure(error).localizable.message)}
+  />
 {/await}
 {#if partitionWrites.length > 1}
   <InspectorSection title={text.t('rejection.inPartition')}>

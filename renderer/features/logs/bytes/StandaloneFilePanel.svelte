@@ -46,7 +46,11 @@
         machineText={formatDecodeError(bytes.stop, text)}
       />
     {/if}
-    <HexView {bytes} describeField={(field: ByteField) => formatFieldDescription(field, text)} hasFilePositions />
+    <HexView
+      {bytes}
+      describeField={(field: ByteField) => formatFieldDescription(field, text)}
+      hasFilePositions
+    />
   {:else if logs.hasReadFailed}
     <EmptyState title={text.t('logs.hexViewFailed')} />
   {/if}

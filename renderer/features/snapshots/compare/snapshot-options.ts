@@ -30,7 +30,10 @@ export function listSnapshotOptions(
   return [
     { value: '', label: text.t('snapshots.choose'), disabled: true },
     { value: 'lab', label: text.t('snapshots.lab') },
-    ...archives.map(({ archiveId, name }) => ({ value: `archive ${archiveId}`, label: names.archives.get(archiveId) ?? name })),
+    ...archives.map(({ archiveId, name }) => ({
+      value: `archive ${archiveId}`,
+      label: names.archives.get(archiveId) ?? name,
+    })),
     ...groups
       .filter(({ view }) => view.kind === 'log-directory' && findArchive(archives, view) === undefined)
       .map(({ view }) => ({ value: `path ${view.path}`, label: names.groups.get(view.id) ?? view.name })),

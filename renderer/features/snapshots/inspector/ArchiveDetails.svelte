@@ -64,7 +64,12 @@
           label: text.t('snapshots.details.point'),
           value: text.t(`snapshots.details.point.${archive.point}`),
         },
-        { key: 'cluster', label: text.t('snapshots.details.cluster'), value: archive.clusterId, isMono: true },
+        {
+          key: 'cluster',
+          label: text.t('snapshots.details.cluster'),
+          value: archive.clusterId,
+          isMono: true,
+        },
         {
           key: 'timeline',
           label: text.t('snapshots.details.timeline'),

@@ -34,7 +34,7 @@ async function findProblems(): Promise<unknown[]> {
     directory,
     selects: () => true,
     nowMs: 0,
-    work: archives.createTask(),
+    task: archives.createTask(),
   });
   return [
     ...problems.flat(),

@@ -76,7 +76,10 @@ describe('annotation of internal topic records', () => {
       const batch = buildBatch({ records: [{ timestamp: 1, key, value, headers: [] }] });
       return annotateBatch(batch, undefined, '__transaction_state')
         .fields.filter(({ name }) => /\.(key|value)\b/.test(name) || name.endsWith('.value'))
-        .map(({ name, description }) => `${name.replace('records[0].', '')} ${description.key.replace('bytes.', '')}`);
+        .map(
+          ({ name, description }) =>
+            `${name.replace('records[0].', '')} ${description.key.replace('bytes.', '')}`,
+        );
     };
     expect(descriptions(Buffer.from('0063ffff', 'hex'), Buffer.from('0001', 'hex'))).toEqual([
       'key.type stored.unknownType',
@@ -136,8 +139,10 @@ describe('annotation of compressed legacy messages', () => {
     const checksums = new Set<string>();
     for (const bytes of readMessages('magic1-0')) {
       const { fields, inside } = await explainBatch(bytes, { ...EXPLAIN, topic: null });
-      for (const { description } of fields) if (description.key.includes('headerChecksum')) checksums.add(description.key);
-      const relative = inside?.fields.filter(({ description }) => description.key === 'bytes.legacy.relativeOffset') ?? [];
+      for (const { description } of fields)
+        if (description.key.includes('headerChecksum')) checksums.add(description.key);
+      const relative =
+        inside?.fields.filter(({ description }) => description.key === 'bytes.legacy.relativeOffset') ?? [];
       const last = relative.at(-1)?.description.params['offset'];
       if (last !== undefined) expect(String(last)).toBe(fields[0]?.value);
     }

@@ -34,9 +34,9 @@ function write(...batches: readonly Buffer[]): void {
 function read(position: number, offset: number) {
   const [files] = findPartitions(disk, folder);
   if (files === undefined) throw new Error('nothing was written');
-  const control = new Task({ clock: new SimClock(0) });
+  const task = new Task({ clock: new SimClock(0) });
   const request = { topic: 'wide', offset, bytesMax: 100 };
-  return readRecordAt(disk, files, { location: { segment: 0, position }, request, control });
+  return readRecordAt(disk, files, { location: { segment: 0, position }, request, task });
 }
 
 describe.each([

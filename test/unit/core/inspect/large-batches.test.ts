@@ -45,14 +45,14 @@ function scanSteps(path: string): readonly ScanStep[] {
 }
 
 /** Counts the points at which the scan could yield. */
-async function readFirstPage(control: Task, recordsMax = 10): Promise<readonly BatchView[]> {
+async function readFirstPage(task: Task, recordsMax = 10): Promise<readonly BatchView[]> {
   const [files] = findPartitions(disk, folder);
   if (files === undefined) throw new Error('nothing was written');
   const openTransactions = () => Promise.resolve([]);
   return readBatchPage(
     { disk, files, logStartOffset: 0, openTransactions },
     { fromOffset: 0, direction: 'up', recordsMax },
-    control,
+    task,
   );
 }
 
@@ -85,9 +85,9 @@ describe('scanning large batches', () => {
 
   it('checks whether to yield while decoding records', async () => {
     write(buildBatchAt(0, { count: 20_000 }));
-    const control = new Task({ clock: new SimClock(0) });
-    const yieldIfDue = vi.spyOn(control, 'yieldIfDue');
-    const [batch] = await readFirstPage(control, 5000);
+    const task = new Task({ clock: new SimClock(0) });
+    const yieldIfDue = vi.spyOn(task, 'yieldIfDue');
+    const [batch] = await readFirstPage(task, 5000);
     expect(batch?.records).toHaveLength(5000);
     expect(yieldIfDue.mock.calls.length).toBeGreaterThan(70);
   });

@@ -1,4 +1,5 @@
 import { describe, expect, expectTypeOf, it, vi } from 'vitest';
+import { verbatim } from '#core/base/message.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { type EventBatch, EventFeed } from '#core/events/event-feed.ts';
 import type { Json } from '#core/events/events.ts';
@@ -10,7 +11,6 @@ import { serveLab } from '#core/lab-api/server.ts';
 import type { LabView } from '#core/lab-api/views/lab-views.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
-import { verbatim } from '#core/base/message.ts';
 
 function setUp(handlers: Partial<LabHandlers>) {
   const clock = new SimClock();

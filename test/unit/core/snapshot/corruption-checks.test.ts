@@ -37,7 +37,7 @@ describe('corruption checks during export', () => {
       directory,
       selects: () => true,
       nowMs: 0,
-      work: harness.createTask(),
+      task: harness.createTask(),
     });
   }
 

@@ -35,7 +35,7 @@ describe('export of records as CSV or JSON', () => {
       files,
       format: 'csv',
       ...range,
-      work: harness.createTask(),
+      task: harness.createTask(),
       onCorruption,
     } as const;
     for await (const chunk of exportRecords(options)) text += chunk.toString();
@@ -77,7 +77,7 @@ describe('export of records as CSV or JSON', () => {
       format: 'json',
       fromOffset: 0,
       toOffset: null,
-      work: harness.createTask(),
+      task: harness.createTask(),
     } as const;
     for await (const chunk of exportRecords(options)) json += chunk.toString();
     expect(JSON.parse(json)).toEqual([

@@ -237,9 +237,9 @@ describe('extraction of an untrusted snapshot archive', () => {
     }));
     harness.forge('many.fence', names);
     const abort = new AbortController();
-    const work = new Task({ clock: harness.clock, signal: abort.signal });
+    const task = new Task({ clock: harness.clock, signal: abort.signal });
     const opening = extractArchive(
-      { disk: harness.disk, packing: harness.packing, path: harness.path('many.fence'), work },
+      { disk: harness.disk, packing: harness.packing, path: harness.path('many.fence'), task },
       harness.path('out'),
     );
     abort.abort();

@@ -88,7 +88,7 @@ describe('prepared transactions in a log snapshot', () => {
       directory: archives.path('data'),
       selects: () => true,
       nowMs: 0,
-      work: archives.createTask(),
+      task: archives.createTask(),
     });
   }
 

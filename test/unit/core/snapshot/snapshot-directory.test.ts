@@ -51,7 +51,7 @@ describe('log snapshot of a directory', () => {
       directory,
       selects: ({ topic }) => topics === undefined || topics.includes(topic),
       nowMs: 0,
-      work: harness.createTask(),
+      task: harness.createTask(),
     });
   }
 
@@ -169,7 +169,7 @@ describe('log snapshot of a directory', () => {
     expect(indexes.map((name) => Number(name.slice(9, -6))).sort((a, b) => a - b)).toEqual([0, 4, 7, 11, 14]);
     const logs = await verifyExtractedLogs(harness.disk, harness.path('out'), {
       facts,
-      work: harness.createTask(),
+      task: harness.createTask(),
     });
     expect(logs.damages).toEqual([]);
   });
@@ -292,7 +292,7 @@ describe('log snapshot of a directory', () => {
       'is a pipe, a socket or a device',
     );
     const pieces = [Buffer.from('x')];
-    const options = { pieces, kind: 'csv', work: harness.createTask() } as const;
+    const options = { pieces, kind: 'csv', task: harness.createTask() } as const;
     const csv = writeFile(harness.disk, harness.path('pipe.fence'), options);
     await expect(csv).rejects.toThrow('is a pipe, a socket or a device');
     expect(statSync(harness.path('pipe.fence')).isFIFO()).toBe(true);
@@ -315,13 +315,13 @@ describe('log snapshot of a directory', () => {
     const logs = [...harness.readFiles('data').keys()].filter((name) => name.endsWith('.log')).sort();
     const { disk, packing } = harness;
     for (const removed of [logs.at(-1) ?? '', (logs.at(-1) ?? '').split('/')[0] ?? '']) {
-      const work = new Task({
+      const task = new Task({
         clock: harness.clock,
         onProgress: () => {
           rmSync(join(directory, removed), { recursive: true, force: true });
         },
       });
-      const source = { disk, packing, directory, selects: () => true, nowMs: 0, work };
+      const source = { disk, packing, directory, selects: () => true, nowMs: 0, task };
       await expect(snapshotDirectory(source).then(() => undefined)).rejects.toMatchObject({
         name: 'SnapshotChangedError',
         message: expect.stringContaining('was deleted while it was being read; try again'),

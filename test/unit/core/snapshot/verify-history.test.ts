@@ -40,7 +40,7 @@ describe('verification of the timeline and packet capture in a snapshot archive'
         timeline: { ...TIMELINE, ...timeline },
         frames: { count: 2, packets, brokerPort: 9092, byApi: {} },
       },
-      work: harness.createTask(),
+      task: harness.createTask(),
     });
   }
 
@@ -61,6 +61,6 @@ describe('verification of the timeline and packet capture in a snapshot archive'
   it('accepts an archive without a timeline or packet capture', async () => {
     harness.forge('none.fence', []);
     const facts = await harness.extract('none.fence');
-    await verifyHistory(harness.disk, harness.path('out'), { facts, work: harness.createTask() });
+    await verifyHistory(harness.disk, harness.path('out'), { facts, task: harness.createTask() });
   });
 });

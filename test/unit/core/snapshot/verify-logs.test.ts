@@ -27,7 +27,7 @@ describe('verification of the logs in a snapshot archive', () => {
   /** Exports a directory and extracts the archive. */
   async function exportAndExtract(directory: string): Promise<SnapshotManifest> {
     const { disk, packing } = harness;
-    const source = { disk, packing, directory, selects: () => true, nowMs: 0, work: harness.createTask() };
+    const source = { disk, packing, directory, selects: () => true, nowMs: 0, task: harness.createTask() };
     await harness.write('pack.fence', { snapshot: await snapshotDirectory(source) });
     return harness.extract('pack.fence');
   }
@@ -35,7 +35,7 @@ describe('verification of the logs in a snapshot archive', () => {
   function verify(manifest: SnapshotManifest): Promise<VerifiedLogs> {
     return verifyExtractedLogs(harness.disk, harness.path('out'), {
       facts: manifest,
-      work: harness.createTask(),
+      task: harness.createTask(),
     });
   }
 

@@ -34,8 +34,13 @@ function findField(name: string): ByteField {
 describe('copying from the hex view', () => {
   it('formats hex with 16 bytes per line', () => {
     const length = findField('records[0].length');
-    expect(formatForClipboard({ bytes: BYTES, field: length, describeField: describeField }, 'hex')).toBe('9c 01');
-    const lines = formatForClipboard({ bytes: BYTES, field: null, describeField: describeField }, 'hex').split('\n');
+    expect(formatForClipboard({ bytes: BYTES, field: length, describeField: describeField }, 'hex')).toBe(
+      '9c 01',
+    );
+    const lines = formatForClipboard(
+      { bytes: BYTES, field: null, describeField: describeField },
+      'hex',
+    ).split('\n');
     expect(lines[0]).toBe('00 00 00 00 00 00 00 04 00 00 00 81 00 00 00 00');
     expect(lines.join(' ').split(' ')).toHaveLength(141);
   });
@@ -54,7 +59,9 @@ describe('copying from the hex view', () => {
       hex: '00 00',
       description: 'describes producerEpoch',
     });
-    const all = JSON.parse(formatForClipboard({ bytes: BYTES, field: null, describeField: describeField }, 'json')) as {
+    const all = JSON.parse(
+      formatForClipboard({ bytes: BYTES, field: null, describeField: describeField }, 'json'),
+    ) as {
       fields: unknown[];
     };
     expect(all).toMatchObject({ file: 'x.log', position: 106, size: 141 });
@@ -62,10 +69,15 @@ describe('copying from the hex view', () => {
   });
 
   it('formats text with one line per field', () => {
-    const lines = formatForClipboard({ bytes: BYTES, field: null, describeField: describeField }, 'text').split('\n');
+    const lines = formatForClipboard(
+      { bytes: BYTES, field: null, describeField: describeField },
+      'text',
+    ).split('\n');
     expect(lines).toHaveLength(BYTES.fields.length);
     expect(lines[0]).toBe('     106  baseOffset:int64 = 4  [00 00 00 00 00 00 00 04]  describes baseOffset');
-    expect(lines).toContain('     167    records[0].length:varint = 78  [9c 01]  describes records[0].length');
+    expect(lines).toContain(
+      '     167    records[0].length:varint = 78  [9c 01]  describes records[0].length',
+    );
   });
 
   it('separates the continuation bit of each varint byte', () => {

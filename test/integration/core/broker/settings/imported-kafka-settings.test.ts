@@ -62,7 +62,7 @@ async function switchToExport() {
     directory,
     selects: () => true,
     nowMs: 0,
-    work: archives.createTask(),
+    task: archives.createTask(),
   });
   await archives.write('logs.fence', { snapshot });
   directory = archives.path('out/logs');

@@ -109,7 +109,12 @@ describe.each<TransactionVersion>([1, 2])(
       expect(b).toMatchObject({ id: view.processes.B, state: 'running' });
       const first = { topic: 'demo-orders', partition: 0 };
       expect(a?.coordinatorState?.lastMarker).toEqual({ type: 'ABORT', cause: 'fence', ...first, offset: 7 });
-      expect(b?.coordinatorState?.lastMarker).toEqual({ type: 'COMMIT', cause: 'commit', ...first, offset: 10 });
+      expect(b?.coordinatorState?.lastMarker).toEqual({
+        type: 'COMMIT',
+        cause: 'commit',
+        ...first,
+        offset: 10,
+      });
     });
 
     it('records the cause of each epoch', async () => {

@@ -80,7 +80,9 @@ describe('tracing in a running lab', () => {
   it('shows that the producer was resumed and then rejected by the partition and the coordinator', () => {
     const byId = new Map(zombie.nodes.map((node) => [node.id, node]));
     const rejectedRequests = findNodes(zombie, 'requests.rejected');
-    expect(rejectedRequests.map(({ description }) => [description.params['api'], description.params['code']])).toEqual(
+    expect(
+      rejectedRequests.map(({ description }) => [description.params['api'], description.params['code']]),
+    ).toEqual(
       expect.arrayContaining([
         ['Produce', 47],
         ['EndTxn', 90],
@@ -111,7 +113,9 @@ describe('tracing in a running lab', () => {
   });
 
   it('references request frames that wire.frameBytes can read', async () => {
-    const [produce] = findNodes(zombie, 'requests.exchange').filter(({ description }) => description.params['api'] === 'Produce');
+    const [produce] = findNodes(zombie, 'requests.exchange').filter(
+      ({ description }) => description.params['api'] === 'Produce',
+    );
     const [request] = produce?.bytes ?? [];
     if (request?.kind !== 'frame') throw new Error('no frame');
     const { frame, side } = request;
@@ -141,6 +145,8 @@ describe('tracing in a running lab', () => {
     const view = await traceRecord(LIVE_LAB, await findOffsetByStatus('committed'));
     expect(view.outcome).toBe('committed');
     expect(findNodes(view, 'consumer.committedGets').length).toBeGreaterThan(0);
-    expect(findNodes(view, 'requests.exchange').some(({ description }) => description.params['api'] === 'EndTxn')).toBe(true);
+    expect(
+      findNodes(view, 'requests.exchange').some(({ description }) => description.params['api'] === 'EndTxn'),
+    ).toBe(true);
   });
 });

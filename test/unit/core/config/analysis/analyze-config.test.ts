@@ -203,7 +203,10 @@ describe('comparison with other client versions', () => {
       '2.x',
     );
     expect(startupError).toBeNull();
-    expect(elsewhere.map((each) => each.startupError?.key)).toEqual(['client.dns.lookup', 'client.dns.lookup']);
+    expect(elsewhere.map((each) => each.startupError?.key)).toEqual([
+      'client.dns.lookup',
+      'client.dns.lookup',
+    ]);
   });
 });
 

@@ -41,7 +41,7 @@ interface RecordedPartition extends TopicPartition {
 const SETS = fs.readdirSync(fixturePath('log-dirs')).filter((name) => !name.includes('.'));
 const ORDERS_0 = { topic: 'orders', partition: 0 };
 const disk = new NodeDisk();
-const control = new Task({ clock: new SimClock() });
+const task = new Task({ clock: new SimClock() });
 
 function loadRecorded(set: string): readonly RecordedPartition[] {
   return JSON.parse(fs.readFileSync(fixturePath(`log-dirs/${set}/verdicts.json`), 'utf8')).partitions;
@@ -59,15 +59,11 @@ function copyFixture(set: string): LogHarness {
 
 async function openPartition(directory: string, partition: TopicPartition) {
   const listed = requireNonNull(
-    (await listPath(disk, `${directory}/${partitionName(partition)}`, control)).partitions[0],
+    (await listPath(disk, `${directory}/${partitionName(partition)}`, task)).partitions[0],
     'the partition',
   );
   const { files } = listed;
-  const view = await readPartitionState(
-    disk,
-    { files, end: await readLogEnd(disk, listed, control) },
-    control,
-  );
+  const view = await readPartitionState(disk, { files, end: await readLogEnd(disk, listed, task) }, task);
   const source = {
     disk,
     files,
@@ -77,7 +73,7 @@ async function openPartition(directory: string, partition: TopicPartition) {
   const batches = await readBatchPage(
     source,
     { fromOffset: view.logStartOffset, direction: 'up', recordsMax: 100_000 },
-    control,
+    task,
   );
   return describeOffsets(batches, view);
 }
@@ -137,13 +133,13 @@ async function compareReaders(directory: string) {
   const toStatus = ({ offset, verdict }: { offset: number; verdict: string }) => `${offset} ${verdict}`;
   const reports = [];
   for (const files of findPartitions(disk, directory)) {
-    const report = await reportPartition(disk, files, control);
+    const report = await reportPartition(disk, files, task);
     reports.push(report);
     const { topic, partition, logStartOffset: fromOffset, lastStableOffset } = report;
     const records = report.records.filter(({ offset }) => offset >= fromOffset);
     const expected = records.map(toStatus);
     expect((await openPartition(directory, files)).map(toStatus)).toEqual(expect.arrayContaining(expected));
-    expect(await findLastStableOffset(disk, files, control)).toBe(lastStableOffset);
+    expect(await findLastStableOffset(disk, files, task)).toBe(lastStableOffset);
 
     let json = '';
     for await (const chunk of exportRecords({
@@ -152,7 +148,7 @@ async function compareReaders(directory: string) {
       format: 'json',
       fromOffset,
       toOffset: null,
-      work: control,
+      task: task,
     }))
       json += chunk;
     expect(JSON.parse(json).map(toStatus)).toEqual(expected);
@@ -161,7 +157,7 @@ async function compareReaders(directory: string) {
     ).toMatchObject({ lastStableOffset });
 
     const count = (status: string) => records.filter(({ verdict }) => verdict === status).length;
-    expect(await createOffsetSummarizer(disk)(files, control)).toMatchObject({
+    expect(await createOffsetSummarizer(disk)(files, task)).toMatchObject({
       lastStableOffset,
       counts: {
         plain: count('plain'),
@@ -175,7 +171,7 @@ async function compareReaders(directory: string) {
 
     for (const { offset, verdict } of topic === '__transaction_state' ? [] : records) {
       const { record } = await readTrace(
-        { disk, logs, lab: null, task: control },
+        { disk, logs, lab: null, task },
         { kind: 'record', topic, partition, offset },
       );
       expect(record?.verdict, `${partitionName(files)}@${offset}`).toBe(verdict);
@@ -218,7 +214,7 @@ describe('the status of a record', () => {
       Buffer.concat([Buffer.alloc(100, 0xff), buildTestBatch({ count: 1, valueSize: 5_000_000 })]),
     );
     const files = requireNonNull(findPartitions(disk, harness.directory)[0], 'the partition');
-    expect((await reportPartition(disk, files, control)).behindDamage?.records).toMatchObject([
+    expect((await reportPartition(disk, files, task)).behindDamage?.records).toMatchObject([
       { verdict: 'plain', valueSize: 5_000_000 },
     ]);
   });

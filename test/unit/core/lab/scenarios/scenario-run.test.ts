@@ -86,7 +86,10 @@ describe('the prediction question', () => {
   test('pauses the run and records the chosen and correct options', async () => {
     const run = createRun();
     const pending = run.askQuestion();
-    expect(run.view()).toMatchObject({ state: 'awaitingChoice', question: { chosen: null, isSkipped: false } });
+    expect(run.view()).toMatchObject({
+      state: 'awaitingChoice',
+      question: { chosen: null, isSkipped: false },
+    });
     expect(run.answer('three')).toBe(false);
     expect(run.answer('one')).toBe(true);
     await pending;
@@ -107,7 +110,7 @@ describe('the prediction question', () => {
 
   test('rejects a choice before it is shown', () => {
     expect(createRun().answer('one')).toBe(false);
-    expect(() => createRun().setCorrectAnswer('one')).toThrow('Scenario told asks nothing.');
+    expect(() => createRun().setCorrectAnswer('one')).toThrow('Scenario told has no question.');
   });
 });
 

@@ -146,7 +146,9 @@ describe('tracing in a copied log directory', () => {
     const { producerId: _, ...recordRef } = await findAbortedRecord();
     const view = await readTrace(await openDirectory(copy), { kind: 'record', ...recordRef });
     rmSync(copy, { recursive: true });
-    expect(view.nodes.find(({ description }) => description.key === 'partition.noAbortedIndex')?.tone).toBe('rejected');
+    expect(view.nodes.find(({ description }) => description.key === 'partition.noAbortedIndex')?.tone).toBe(
+      'rejected',
+    );
   });
 
   it('traces by transactional ID', async () => {

@@ -45,7 +45,9 @@ describe('tracing a __transaction_state record', () => {
       if (view.nodes.filter(({ column }) => column === 'partition').length === 0) continue;
       expect(listMessageKeys(view, 'partition')).toContain('partition.wrote');
       // A transaction that only commits offsets delivers nothing to consumers.
-      const hasData = view.nodes.some(({ topicPartition }) => topicPartition !== null && !topicPartition.topic.startsWith('__'));
+      const hasData = view.nodes.some(
+        ({ topicPartition }) => topicPartition !== null && !topicPartition.topic.startsWith('__'),
+      );
       expect(listMessageKeys(view, 'consumer').length > 0).toBe(hasData);
     }
   });
@@ -101,7 +103,10 @@ describe('tracing a transactional __consumer_offsets record', () => {
         expect(view.transactionalId).not.toBeNull();
         expect(listMessageKeys(view, 'coordinator')).toContain('coordinator.recorded');
         const originNode = view.nodes.find(({ id }) => id === view.origin);
-        expect(originNode?.description).toMatchObject({ key: 'coordinator.offsets', params: { outcome: verdict } });
+        expect(originNode?.description).toMatchObject({
+          key: 'coordinator.offsets',
+          params: { outcome: verdict },
+        });
         tracedCount++;
       }
     }

@@ -57,8 +57,10 @@ async function traceAbortedBatch(): Promise<TransactionTraceView> {
 }
 
 function findReadCommittedKey({ nodes }: TransactionTraceView): string | undefined {
-  return nodes.find(({ description, topicPartition }) => description.key.startsWith('consumer.committed') && topicPartition?.topic === 'orders')
-    ?.description.key;
+  return nodes.find(
+    ({ description, topicPartition }) =>
+      description.key.startsWith('consumer.committed') && topicPartition?.topic === 'orders',
+  )?.description.key;
 }
 
 function findPartitionColumn({
