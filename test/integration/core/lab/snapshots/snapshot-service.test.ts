@@ -304,6 +304,7 @@ describe('the snapshot service', () => {
         check: 'recordsEnd',
         outcome: 'bad',
         params: expect.objectContaining({ file: '00000000000000000007.log', position: 0 }),
+        messages: { reason: expect.objectContaining({ params: { size: 78, remain: 30 } }) },
       },
     ]);
     expect(readFileSync(join(folder, 'cut.csv'), 'utf8').trimEnd().split('\r\n')).toHaveLength(8);
