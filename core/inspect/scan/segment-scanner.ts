@@ -291,9 +291,9 @@ export class SegmentScanner {
       expected,
       found: corruptionMessage('lab.damage.offset', { offset: this.#formatBaseOffset() }),
     });
-    const expectedRange = corruptionMessage('lab.damage.offsetInSegment', { from: this.#segment });
-    if (baseOffset < this.#segment) return fail('below-segment', expectedRange);
-    if (lastOffset - this.#segment > RELATIVE_OFFSET_MAX) return fail('outside-segment', expectedRange);
+    const describeRange = () => corruptionMessage('lab.damage.offsetInSegment', { from: this.#segment });
+    if (baseOffset < this.#segment) return fail('below-segment', describeRange());
+    if (lastOffset - this.#segment > RELATIVE_OFFSET_MAX) return fail('outside-segment', describeRange());
     if (baseOffset < this.#nextOffset)
       return fail('order', corruptionMessage('lab.damage.offsetFrom', { from: this.#nextOffset }));
     if (baseOffset === this.#nextOffset) return null;
