@@ -9,7 +9,7 @@ const BEGIN = '<!-- generated from the headers of core/broker/handlers: npm run 
 const END = '<!-- end of the generated part -->';
 
 /** Returns the paragraphs of a file's leading comment, each joined into one line. */
-function headerOf(source) {
+function readHeader(source) {
   const comment = /^\/\*\*([\s\S]*?)\*\//.exec(source)?.[1] ?? '';
   const lines = comment.split('\n').map((line) => line.replace(/^\s*\* ?/, '').trim());
   return lines
@@ -21,7 +21,7 @@ function headerOf(source) {
 
 /** Renders the section for one API. Throws unless the handler's header starts with the API's name and key. */
 function section(file) {
-  const paragraphs = headerOf(fs.readFileSync(path.join(HANDLERS, file), 'utf8'));
+  const paragraphs = readHeader(fs.readFileSync(path.join(HANDLERS, file), 'utf8'));
   const [, title, rest] = /^(\w+ \(\d+\))[,:.]?\s*(.*)$/s.exec(paragraphs[0] ?? '') ?? [];
   if (title === undefined)
     throw new Error(`${file} does not begin with its API, as in "EndTxn (26), v0 to v5: …"`);

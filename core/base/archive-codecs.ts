@@ -19,7 +19,10 @@ export interface Digest {
 /** A factory for compressors, decompressors and digests. */
 export interface ArchiveCodecs {
   /** A raw deflate `CompressionStream` that accepts a zlib level, 1 (fastest) to 9. */
- readonly DeflateStream: new (format: string, options?: { readonly level?: number }) => TransformStream;
+  readonly DeflateStream: new (
+    format: string,
+    options?: { readonly level?: number },
+  ) => TransformStream;
   inflater(): Inflater;
   sha256(): Digest;
 }

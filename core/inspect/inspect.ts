@@ -50,8 +50,10 @@ function findUnreadableSegments(
   { segments }: PartitionFiles,
   corruption: string | null,
 ): readonly AuxiliaryFileCorruption<Message>[] {
-  return segments.flatMap(({ path, refusal }) => {
-    if (refusal === undefined || corruption?.startsWith(`${path}: `) === true) return [];
-    return [{ file: baseName(path), damage: corruptionMessage('lab.side.cannotRead', { reason: refusal }) }];
+  return segments.flatMap(({ path, openError }) => {
+    if (openError === undefined || corruption?.startsWith(`${path}: `) === true) return [];
+    return [
+      { file: baseName(path), damage: corruptionMessage('lab.side.cannotRead', { reason: openError }) },
+    ];
   });
 }

@@ -7,4 +7,4 @@ const { Server } = require('node:net');
 Server.prototype.listen = function listen() {
   return this;
 };
-require('./no-patience.cjs');
+require('./zero-startup-timeout.cjs');

@@ -3,6 +3,6 @@ const { BrowserWindow } = require('electron');
 
 BrowserWindow.prototype.loadURL = () => {
   // Not earlier, or the wait for the lab could time out first.
-  require('./no-patience.cjs');
+  require('./zero-startup-timeout.cjs');
   return new Promise(() => undefined);
 };

@@ -7,7 +7,7 @@ import { createLargeDataDirectory } from './large-lab.ts';
 
 const LATE_PAGE = fileURLToPath(new URL('late-page.cjs', import.meta.url));
 const LATE_LAB = fileURLToPath(new URL('late-lab.cjs', import.meta.url));
-const DIALOGS = fileURLToPath(new URL('say-dialogs.cjs', import.meta.url));
+const DIALOGS = fileURLToPath(new URL('log-dialogs.cjs', import.meta.url));
 
 test('closing the window shuts the broker down cleanly and kills all producers, including paused ones', {
   tag: '@long',

@@ -120,18 +120,18 @@ interface Client {
 
 /** A coordinator and the client-side state of its members. */
 class GroupDriver {
-  readonly world: GroupHarness;
+  readonly harness: GroupHarness;
   readonly members = new Map<string, Client>();
   /** Generation of each classic member, by member ID. */
   readonly classic = new Map<string, number>();
   #leader = '';
 
-  constructor(world: GroupHarness) {
-    this.world = world;
+  constructor(harness: GroupHarness) {
+    this.harness = harness;
   }
 
   run(command: Command): unknown {
-    const { world } = this;
+    const { harness } = this;
     switch (command.do) {
       case 'beat':
         return this.heartbeat(command.memberId, command.given);
@@ -145,13 +145,13 @@ class GroupDriver {
       case 'end':
         return this.#end(command);
       case 'delete offset':
-        return world.groups.deleteOffsets('g', PARTITIONS.slice(command.place, command.place + 1));
+        return harness.groups.deleteOffsets('g', PARTITIONS.slice(command.place, command.place + 1));
       case 'delete group':
-        return world.groups.delete('g');
+        return harness.groups.delete('g');
       case 'topic':
         return this.#changeTopic(command);
       case 'wait':
-        return world.clock.advance(command.ms);
+        return harness.clock.advance(command.ms);
     }
   }
 
@@ -164,7 +164,7 @@ class GroupDriver {
       topicPartitions: [],
     };
     const fields = epoch === 0 ? first : { topicPartitions: this.#partitions(has) };
-    const response = this.world.heartbeat(memberId, given.memberEpoch ?? epoch, { ...fields, ...given });
+    const response = this.harness.heartbeat(memberId, given.memberEpoch ?? epoch, { ...fields, ...given });
     if (MUST_REJOIN.includes(response.error)) this.members.set(memberId, { epoch: 0, has: '' });
     else if (response.error === 'NONE' && response.epoch >= 0)
       this.members.set(memberId, { epoch: response.epoch, has: response.has ?? has });
@@ -175,27 +175,27 @@ class GroupDriver {
 
   #partitions(text: string) {
     return [...text.matchAll(/([\w-]+)\[([\d,]+)\]/g)].map(([, topic = '', ids = '']) => ({
-      topicId: this.world.topics.byName(topic)?.id ?? topic,
+      topicId: this.harness.topics.byName(topic)?.id ?? topic,
       partitions: ids.split(',').map(Number),
     }));
   }
 
   /** Runs JoinGroup and SyncGroup for all classic members, optionally adding one. */
   async #classicRound({ hasNew, topics: reads }: Command & { do: 'classic round' }): Promise<unknown> {
-    const { world, classic } = this;
+    const { harness, classic } = this;
     const metadata = encodeStored(ConsumerProtocolSubscription, 1, { topics: reads });
     // A new member, or the leader, starts the rebalance that all others then join.
     const known = [...classic.keys()].sort((a, b) => Number(b === this.#leader) - Number(a === this.#leader));
     const ids = [...(hasNew || classic.size === 0 ? [''] : []), ...known];
     const joins = ids.map((id) =>
-      world.join({
+      harness.join({
         memberId: id,
         protocols: [{ name: 'range', metadata }],
         sessionTimeoutMs: 1_800_000,
         rebalanceTimeoutMs: REBALANCE_TIMEOUT_MS,
       }),
     );
-    await world.clock.advance(0);
+    await harness.clock.advance(0);
     const joined = await Promise.all(joins);
     classic.clear();
     for (const { error, memberId: id, generationId, leader } of joined) {
@@ -203,21 +203,22 @@ class GroupDriver {
       classic.set(id, generationId);
       this.#leader = leader;
     }
-    const syncs = [...classic].map(([id, generationId]) => world.sync(id, generationId));
-    await world.clock.advance(0);
+    const syncs = [...classic].map(([id, generationId]) => harness.sync(id, generationId));
+    await harness.clock.advance(0);
     return [joined, await Promise.all(syncs)];
   }
 
   #classicHeartbeat(isLeaving: boolean): unknown {
-    const { world, classic } = this;
+    const { harness, classic } = this;
     const [first] = classic;
     if (first === undefined) return 'nobody';
     const [id, generationId] = first;
-    if (!isLeaving) return world.groups.heartbeat('g', { memberId: id, generationId, groupInstanceId: null });
+    if (!isLeaving)
+      return harness.groups.heartbeat('g', { memberId: id, generationId, groupInstanceId: null });
     // Leaving a classic group would leave the other members waiting for a rebalance.
-    if (classic.size > 1 && world.consumerGroup() === undefined) return 'not now';
+    if (classic.size > 1 && harness.consumerGroup() === undefined) return 'not now';
     classic.delete(id);
-    return world.groups.leave('g', [{ memberId: id, groupInstanceId: null }]);
+    return harness.groups.leave('g', [{ memberId: id, groupInstanceId: null }]);
   }
 
   #commit({ who, place: index, producerId }: Command & { do: 'commit' }): unknown {
@@ -229,7 +230,7 @@ class GroupDriver {
     }));
     const generationId = this.members.get(who)?.epoch ?? -1;
     const commit = { groupId: 'g', memberId: who, generationId, groupInstanceId: null, offsets };
-    const { groups } = this.world;
+    const { groups } = this.harness;
     return producerId < 0
       ? groups.commitOffsets({ ...commit, supportsMemberEpochs: true, retentionMs: -1 })
       : groups.commitTransactionalOffsets({ ...commit, producerId, producerEpoch: 0 });
@@ -237,12 +238,12 @@ class GroupDriver {
 
   #end({ producerId, isCommit }: Command & { do: 'end' }): unknown {
     const marker = { producerId, producerEpoch: 0, coordinatorEpoch: 0, transactionVersion: 1 };
-    return this.world.groups.completeTransaction({ partition: 0, ...marker, isCommit });
+    return this.harness.groups.completeTransaction({ partition: 0, ...marker, isCommit });
   }
 
   /** Creates the topic, adds partitions, or deletes it if `partitions` is 0. */
   #changeTopic({ topic, partitions }: Command & { do: 'topic' }): void {
-    const { topics: all, groups } = this.world;
+    const { topics: all, groups } = this.harness;
     const before = all.byName(topic);
     if (partitions === 0 && before !== undefined) {
       all.remove(topic);
@@ -255,14 +256,14 @@ class GroupDriver {
 
   /** Returns all externally observable group state. */
   captureState(): unknown {
-    const { world } = this;
+    const { harness } = this;
     return {
-      consumer: world.consumerGroup(),
-      classic: world.groups.describe('g'),
-      listed: world.groups.list(),
-      committed: world.fetch(PARTITIONS),
-      stable: world.fetch(PARTITIONS, true),
-      all: world
+      consumer: harness.consumerGroup(),
+      classic: harness.groups.describe('g'),
+      listed: harness.groups.list(),
+      committed: harness.fetch(PARTITIONS),
+      stable: harness.fetch(PARTITIONS, true),
+      all: harness
         .fetch(null)
         .offsets.map((offset) => JSON.stringify(offset))
         .sort(),
@@ -271,8 +272,8 @@ class GroupDriver {
 }
 
 /** Asserts that each partition has at most one owner. */
-function expectSingleOwners({ world }: GroupDriver): void {
-  const owned = (world.consumerGroup()?.members ?? []).flatMap(({ assignment }) =>
+function expectSingleOwners({ harness }: GroupDriver): void {
+  const owned = (harness.consumerGroup()?.members ?? []).flatMap(({ assignment }) =>
     assignment.flatMap(({ topicId, partitions }) => partitions.map((partition) => `${topicId}-${partition}`)),
   );
   expect(new Set(owned).size).toBe(owned.length);
@@ -280,19 +281,22 @@ function expectSingleOwners({ world }: GroupDriver): void {
 
 /** Asserts that the group becomes Stable under regular heartbeats, with every subscribed partition assigned. */
 async function expectConvergence(driver: GroupDriver): Promise<void> {
-  const { world, members, classic } = driver;
-  const isAway = world.consumerGroup()?.members.some(({ memberEpoch }) => memberEpoch === -2);
+  const { harness, members, classic } = driver;
+  const isAway = harness.consumerGroup()?.members.some(({ memberEpoch }) => memberEpoch === -2);
   if (isAway === true) driver.heartbeat('s1', { instanceId: 'i' });
   for (let round = 0; round < CONVERGENCE_ROUNDS; round++) {
     for (const id of members.keys()) driver.heartbeat(id);
     if (classic.size > 0) await driver.run({ do: 'classic round', hasNew: false, topics: ['t'] });
-    await world.clock.advance(1000);
+    await harness.clock.advance(1000);
   }
-  const group = world.consumerGroup();
+  const group = harness.consumerGroup();
   if (group === undefined || group.members.length === 0) return;
   expect(group.state).toBe('Stable');
   const names = new Set(group.members.flatMap(({ subscribedTopicNames }) => subscribedTopicNames));
-  const wanted = [...names].reduce((sum, name) => sum + (world.topics.byName(name)?.partitionCount ?? 0), 0);
+  const wanted = [...names].reduce(
+    (sum, name) => sum + (harness.topics.byName(name)?.partitionCount ?? 0),
+    0,
+  );
   const given = group.members.flatMap(({ assignment }) => assignment.flatMap(({ partitions }) => partitions));
   expect(given.length).toBeGreaterThanOrEqual(wanted);
 }
@@ -300,7 +304,7 @@ async function expectConvergence(driver: GroupDriver): Promise<void> {
 const step = fc.record({
   command,
   /** Whether the next log append fails. */
-  isRefused: fc.oneof(
+  failsAppend: fc.oneof(
     { weight: 9, arbitrary: fc.constant(false) },
     { weight: 1, arbitrary: fc.constant(true) },
   ),
@@ -314,20 +318,20 @@ test('a group coordinator returns the same responses and state with or without r
     fc.asyncProperty(fc.array(step, { maxLength: 60 }), async (plan) => {
       const steady = new GroupDriver(await GroupHarness.start(CONFIG));
       const restarting = new GroupDriver(await GroupHarness.start(CONFIG));
-      for (const { command: next, isRefused } of plan) {
-        const refusals: ErrorName[] = isRefused && !isClassic(next) ? ['NOT_ENOUGH_REPLICAS'] : [];
-        for (const { world } of [steady, restarting]) world.log.refusals.push(...refusals);
+      for (const { command: next, failsAppend } of plan) {
+        const injectedErrors: ErrorName[] = failsAppend && !isClassic(next) ? ['NOT_ENOUGH_REPLICAS'] : [];
+        for (const { harness } of [steady, restarting]) harness.log.injectedErrors.push(...injectedErrors);
         const response = await steady.run(next);
         expect(await restarting.run(next)).toEqual(response);
-        for (const { world } of [steady, restarting]) world.log.refusals.length = 0;
+        for (const { harness } of [steady, restarting]) harness.log.injectedErrors.length = 0;
         // Regex subscriptions are resolved in a separate tick.
-        await Promise.all([steady, restarting].map(({ world }) => world.clock.advance(0)));
-        await restarting.world.restart();
+        await Promise.all([steady, restarting].map(({ harness }) => harness.clock.advance(0)));
+        await restarting.harness.restart();
         expect(restarting.captureState()).toEqual(steady.captureState());
         expectSingleOwners(steady);
       }
       await expectConvergence(steady);
-      for (const { world } of [steady, restarting]) world.groups.close();
+      for (const { harness } of [steady, restarting]) harness.groups.close();
     }),
     { numRuns: 200 },
   );

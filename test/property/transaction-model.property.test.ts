@@ -35,7 +35,7 @@ interface Model {
 }
 
 interface Real {
-  readonly world: TransactionHarness;
+  readonly harness: TransactionHarness;
 }
 
 type Command = fc.AsyncCommand<Model, Real>;
@@ -77,11 +77,11 @@ const appendFailure = fc.oneof(
 
 abstract class RequestCommand implements Command {
   readonly name: string;
-  readonly isRefused: boolean;
+  readonly failsAppend: boolean;
 
-  constructor(name: string, isRefused: boolean) {
+  constructor(name: string, failsAppend: boolean) {
     this.name = name;
-    this.isRefused = isRefused;
+    this.failsAppend = failsAppend;
   }
 
   check(): boolean {
@@ -89,14 +89,14 @@ abstract class RequestCommand implements Command {
   }
 
   async run(model: Model, real: Real): Promise<void> {
-    if (this.isRefused) real.world.log.refusals.push('NOT_ENOUGH_REPLICAS');
-    const before = real.world.records().length;
-    this.send(model, real.world);
-    if (this.isRefused && real.world.log.refusals.length === 0) {
-      expect(real.world.records()).toHaveLength(before);
+    if (this.failsAppend) real.harness.log.injectedErrors.push('NOT_ENOUGH_REPLICAS');
+    const before = real.harness.records().length;
+    this.send(model, real.harness);
+    if (this.failsAppend && real.harness.log.injectedErrors.length === 0) {
+      expect(real.harness.records()).toHaveLength(before);
     }
-    real.world.log.refusals.length = 0;
-    expectMatchesModel(model, real.world);
+    real.harness.log.injectedErrors.length = 0;
+    expectMatchesModel(model, real.harness);
   }
 
   abstract send(model: Model, harness: TransactionHarness): void;
@@ -105,23 +105,23 @@ abstract class RequestCommand implements Command {
 
 /** Applies `change` unless the append is set to fail, and returns the expected error. */
 function applyUnlessAppendFails(request: RequestCommand, change: () => void): ErrorName {
-  if (request.isRefused) return 'COORDINATOR_NOT_AVAILABLE';
+  if (request.failsAppend) return 'COORDINATOR_NOT_AVAILABLE';
   change();
   return 'NONE';
 }
 
 class Init extends RequestCommand {
-  readonly expected: 'nobody' | number;
+  readonly expected: 'none' | number;
 
-  constructor(name: string, expected: 'nobody' | number, isRefused: boolean) {
-    super(name, isRefused);
+  constructor(name: string, expected: 'none' | number, failsAppend: boolean) {
+    super(name, failsAppend);
     this.expected = expected;
   }
 
   send(model: Model, harness: TransactionHarness): void {
     const id = model.ids.get(this.name);
     const expected =
-      this.expected === 'nobody' || id === undefined
+      this.expected === 'none' || id === undefined
         ? { producerId: -1, producerEpoch: -1 }
         : { producerId: id.producerId, producerEpoch: id.epoch + this.expected };
     // Epoch -1 means "none". With a real producer ID, it fails request validation.
@@ -165,7 +165,7 @@ class Init extends RequestCommand {
   }
 
   toString(): string {
-    return `init ${this.name} expecting ${this.expected}${this.isRefused ? ', refused' : ''}`;
+    return `init ${this.name} expecting ${this.expected}${this.failsAppend ? ', refused' : ''}`;
   }
 }
 
@@ -173,8 +173,8 @@ class Add extends RequestCommand {
   readonly epochBy: number;
   readonly partition: number;
 
-  constructor(name: string, epochBy: number, partition: number, isRefused: boolean) {
-    super(name, isRefused);
+  constructor(name: string, epochBy: number, partition: number, failsAppend: boolean) {
+    super(name, failsAppend);
     this.epochBy = epochBy;
     this.partition = partition;
   }
@@ -204,7 +204,7 @@ class Add extends RequestCommand {
   }
 
   toString(): string {
-    return `add orders-${this.partition} to ${this.name} at epoch ${this.epochBy}${this.isRefused ? ', refused' : ''}`;
+    return `add orders-${this.partition} to ${this.name} at epoch ${this.epochBy}${this.failsAppend ? ', refused' : ''}`;
   }
 }
 
@@ -213,8 +213,8 @@ class End extends RequestCommand {
   readonly commit: boolean;
   readonly requestVersion: 0 | 2;
 
-  constructor(name: string, epochBy: number, commit: boolean, requestVersion: 0 | 2, isRefused: boolean) {
-    super(name, isRefused);
+  constructor(name: string, epochBy: number, commit: boolean, requestVersion: 0 | 2, failsAppend: boolean) {
+    super(name, failsAppend);
     this.epochBy = epochBy;
     this.commit = commit;
     this.requestVersion = requestVersion;
@@ -267,7 +267,7 @@ class Wait implements Command {
     return true;
   }
 
-  async run(model: Model, { world: harness }: Real): Promise<void> {
+  async run(model: Model, { harness }: Real): Promise<void> {
     await harness.clock.advance(this.ms);
     for (const id of model.ids.values()) {
       if (this.ms > 2 * TIMEOUT_MS && id.state === 'Ongoing') fence(id, model.version);
@@ -286,7 +286,7 @@ class Crash implements Command {
     return true;
   }
 
-  async run(model: Model, { world: harness }: Real): Promise<void> {
+  async run(model: Model, { harness }: Real): Promise<void> {
     await harness.restart();
     for (const id of model.ids.values()) {
       id.last = -1;
@@ -340,7 +340,7 @@ function expectMatchesModel(model: Model, harness: TransactionHarness): void {
 
 const commands = [
   fc
-    .tuple(names, fc.oneof(fc.constant('nobody' as const), epochs), appendFailure)
+    .tuple(names, fc.oneof(fc.constant('none' as const), epochs), appendFailure)
     .map((args) => new Init(...args)),
   fc.tuple(names, epochs, fc.nat(2), appendFailure).map((args) => new Add(...args)),
   fc.tuple(names, epochs, fc.nat(2), appendFailure).map((args) => new Add(...args)),
@@ -361,7 +361,7 @@ describe.each([1, 2] as const)('transaction coordinator with transaction.version
         await harness.start();
         const setup = () => ({
           model: { version, ids: new Map(), producerIds: new Set<number>() },
-          real: { world: harness },
+          real: { harness },
         });
         await fc.asyncModelRun(setup, plan);
         harness.coordinator.close();

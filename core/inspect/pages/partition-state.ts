@@ -137,7 +137,7 @@ async function findEnd(
   const segment = files.segments.at(-1);
   // The listing already reports segments that cannot be opened.
   const file =
-    segment === undefined || segment.refusal !== undefined ? undefined : openSegmentFile(disk, segment);
+    segment === undefined || segment.openError !== undefined ? undefined : openSegmentFile(disk, segment);
   if (segment === undefined || file === undefined)
     return { logEndOffset: segment?.baseOffset ?? 0, leaderEpoch: -1, damages: [] };
   const { baseOffset, path } = segment;

@@ -26,7 +26,7 @@ export async function runQuickCheck(
   const newest = files.segments.at(-1);
   for (const segment of files.segments) {
     // The listing already reports segments that cannot be opened.
-    if (segment.refusal !== undefined) continue;
+    if (segment.openError !== undefined) continue;
     const isNewest = segment === newest;
     const first = findFirstCorruption(disk, segment, { from: 0, isNewest, steps: 1 });
     const from = isNewest ? 0 : findSegmentPosition(disk, segment, Number.MAX_SAFE_INTEGER);

@@ -17,7 +17,7 @@ export interface WalkOptions {
   readonly depth: 'headers' | 'contents';
   readonly task: YieldingTask;
   /** If true, each segment is read only up to its listed size, ignoring later appends. */
-  readonly isCut?: boolean;
+  readonly usesListedSize?: boolean;
   /** Called for each corrupt region that is skipped. */
   readonly onCorruption?: () => void;
 }
@@ -37,7 +37,7 @@ export interface WalkedBatch {
 export async function* walkBatches(
   disk: Disk,
   files: PartitionFiles,
-  { from, depth, task, isCut = false, onCorruption }: WalkOptions,
+  { from, depth, task, usesListedSize = false, onCorruption }: WalkOptions,
 ): AsyncGenerator<WalkedBatch, void> {
   for (const log of files.segments) {
     const { baseOffset: segment, size } = log;
@@ -50,7 +50,7 @@ export async function* walkBatches(
         depth,
         from: position,
         chunkSize: SMALL_CHUNK_SIZE,
-        ...(isCut ? { size: Math.min(size, file.size()) } : {}),
+        ...(usesListedSize ? { size: Math.min(size, file.size()) } : {}),
       });
       for (let read = 0; ; read = scanner.readBytes) {
         const step = scanner.next();

@@ -14,7 +14,7 @@ export interface SegmentFile {
   readonly path: string;
   readonly size: number;
   /** The reason why the file cannot be opened, if any. */
-  readonly refusal?: Message;
+  readonly openError?: Message;
   /** Set for an active segment that may end in unused space. */
   readonly isPreallocated?: boolean;
 }
@@ -66,9 +66,9 @@ function toSegmentFile(disk: Disk, directory: string, { name, isFile }: DiskEntr
   const parsed = matchSegmentFileName(name);
   if (!isFile || parsed?.kind !== 'log') return undefined;
   const path = `${directory}/${name}`;
-  const refusal = findOpenError(disk, path);
+  const openError = findOpenError(disk, path);
   const segment = { baseOffset: parsed.baseOffset, path, size: tryStat(disk, path)?.size ?? 0 };
-  return refusal === undefined ? segment : { ...segment, refusal };
+  return openError === undefined ? segment : { ...segment, openError };
 }
 
 /** Returns a `no-log` problem if a directory without segments still contains other partition files. */

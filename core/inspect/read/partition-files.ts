@@ -5,8 +5,8 @@ import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { type Message, MessageError } from '#core/base/message.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { comparePartitions, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
-import { describeUnresolvedEntry, findOpenError } from './file-access.ts';
 import { matchSegmentFileName, parseSegmentFileName } from '#core/format/file-names.ts';
+import { describeUnresolvedEntry, findOpenError } from './file-access.ts';
 import { readOffsetCheckpoint } from './offset-checkpoint.ts';
 import {
   type PartitionDirectoryProblem,
@@ -15,7 +15,6 @@ import {
 } from './partition-directory.ts';
 import { pathMessage } from './path-messages.ts';
 import { looksPreallocated } from './preallocation.ts';
-
 
 /** A partition on disk. */
 export interface PartitionFiles extends TopicPartition {

@@ -110,8 +110,8 @@ export function reportUnreadableSegments({
 }: PartitionFiles): readonly CorruptionView[] {
   const newest = segments.at(-1);
   const unreadable = segments.flatMap((segment) => {
-    if (segment.refusal === undefined) return [];
-    const found = corruptionMessage('lab.side.cannotRead', { reason: segment.refusal });
+    if (segment.openError === undefined) return [];
+    const found = corruptionMessage('lab.side.cannotRead', { reason: segment.openError });
     const location = { segment: segment.baseOffset, isNewest: segment === newest, next: null };
     return [
       toCorruptionView(createFileCorruption('unreadable', found), {

@@ -141,7 +141,7 @@ export class PartitionSummarizer {
         segment: segment.baseOffset,
         depth: 'contents',
         fromOffset: this.#nextOffset,
-        size: segment.refusal === undefined ? Math.min(segment.size, file.size()) : file.size(),
+        size: segment.openError === undefined ? Math.min(segment.size, file.size()) : file.size(),
       });
       for (let read = 0; ; read = scanner.readBytes) {
         const step = scanner.next();

@@ -1,8 +1,8 @@
-/** ID of a message in a transaction trace. The renderer translates it under `xray.…`. */
+/** ID of a message in a transaction trace. The renderer translates it under `trace.…`. */
 export type TraceMessageId =
   /** Process. */
   | 'process.started'
-  | 'process.said'
+  | 'process.output'
   | 'process.frozen'
   | 'process.thawed'
   | 'process.fenced'

@@ -1,8 +1,7 @@
 /** The IPC messages between the lab and a producer process. */
 
 import type { Json } from '#core/events/events.ts';
-import type { LabFailure, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
-import { type OutputLine } from '#core/lab-api/views/lab-views.ts';
+import type { LabFailure, OutputLine, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { BatchNotice } from './batch-notices.ts';
 import type { LoadPlan } from './load-plan.ts';
 import type { PipelinePlan } from './pipeline.ts';

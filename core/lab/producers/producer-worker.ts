@@ -17,11 +17,11 @@ import { runLoad } from './load-run.ts';
 import { createPipelineConsumerConfig, Pipeline, type PipelinePlan } from './pipeline.ts';
 import type {
   AcknowledgedRecord,
+  OutputDetails,
   PlannedRecord,
   ProducerCommand,
   ProducerReport,
 } from './producer-messages.ts';
-import { type OutputDetails } from './producer-messages.ts';
 import { buildProducerConfig, createSampleOrder } from './producer-plan.ts';
 
 export interface ProducerWorkerContext {

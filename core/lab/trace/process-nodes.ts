@@ -63,7 +63,7 @@ function toProcessNode(
       return {
         process,
         tone: 'normal',
-        description: createTraceMessage('process.said', { process: label, text: event.data.text }),
+        description: createTraceMessage('process.output', { process: label, text: event.data.text }),
       };
     case 'process.stateChanged':
       return toStateNode(event.data, process);

@@ -22,7 +22,7 @@ export async function* scanBatchesFrom(
   task.setRemaining(countBytesFrom(files, from));
   // Bytes are counted per batch below, so the walk must not count them again.
   const uncounted = { yieldIfDue: () => task.yieldIfDue() };
-  const options = { from, depth: 'headers', task: uncounted, isCut: true, onCorruption } as const;
+  const options = { from, depth: 'headers', task: uncounted, usesListedSize: true, onCorruption } as const;
   for await (const batch of walkBatches(disk, files, options)) {
     const { size } = batch.scanner.head;
     yield batch;

@@ -83,18 +83,18 @@ class NodeInflater implements Inflater {
 
 /** Wraps `TransformStream` instead of extending it, so that web streams are not loaded at start-up. */
 class DeflateStream {
-readonly readable: ReadableStream<Buffer>;
-readonly writable: WritableStream<Buffer>;
+  readonly readable: ReadableStream<Buffer>;
+  readonly writable: WritableStream<Buffer>;
 
-constructor(_format: string, { level }: { readonly level?: number } = {}) {
-const stream = new ChunkedZlibStream(zlib.createDeflateRaw({ level }));
-const { readable, writable } = new TransformStream<Buffer, Buffer>({
-transform: async (chunk, controller) => controller.enqueue(await stream.push(chunk)),
-flush: async (controller) => controller.enqueue(await stream.end()),
-});
-this.readable = readable;
-this.writable = writable;
-}
+  constructor(_format: string, { level }: { readonly level?: number } = {}) {
+    const stream = new ChunkedZlibStream(zlib.createDeflateRaw({ level }));
+    const { readable, writable } = new TransformStream<Buffer, Buffer>({
+      transform: async (chunk, controller) => controller.enqueue(await stream.push(chunk)),
+      flush: async (controller) => controller.enqueue(await stream.end()),
+    });
+    this.readable = readable;
+    this.writable = writable;
+  }
 }
 
 /** Deflate and SHA-256 backed by Node's zlib and crypto modules. */

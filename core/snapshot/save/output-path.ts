@@ -2,8 +2,8 @@ import type { Disk, DiskFile } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
 import { MessageError } from '#core/base/message.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
-import { snapshotMessage } from '../snapshot-messages.ts';
 import { matchSegmentFileName } from '#core/format/file-names.ts';
+import { snapshotMessage } from '../snapshot-messages.ts';
 
 /** Type of an output file, named after its extension. */
 export type OutputKind = 'fence' | 'csv' | 'json' | 'zip' | 'log';

@@ -45,8 +45,12 @@ export class EntryNames {
   add(name: string): void {
     const folded = foldName(name);
     const other = this.#byFoldedName.get(folded);
-    if (other === name) throw new InvalidSnapshotError(zipMessage('zip.duplicate', { name: quoteName(name) }));
-    if (other !== undefined) throw new InvalidSnapshotError(zipMessage('zip.collision', { name: quoteName(name), other: quoteName(other) }));
+    if (other === name)
+      throw new InvalidSnapshotError(zipMessage('zip.duplicate', { name: quoteName(name) }));
+    if (other !== undefined)
+      throw new InvalidSnapshotError(
+        zipMessage('zip.collision', { name: quoteName(name), other: quoteName(other) }),
+      );
     this.#byFoldedName.set(folded, name);
   }
 
@@ -54,7 +58,8 @@ export class EntryNames {
   validateParents(name: string): void {
     for (let slash = name.lastIndexOf('/'); slash > 0; slash = name.lastIndexOf('/', slash - 1)) {
       const parent = name.slice(0, slash);
-      if (this.#byFoldedName.has(foldName(parent))) throw new InvalidSnapshotError(zipMessage('zip.fileAndDirectory', { name: quoteName(parent) }));
+      if (this.#byFoldedName.has(foldName(parent)))
+        throw new InvalidSnapshotError(zipMessage('zip.fileAndDirectory', { name: quoteName(parent) }));
     }
   }
 }
@@ -65,5 +70,7 @@ export class EntryNames {
  */
 function foldName(name: string): string {
   const [directory = ''] = PARTITION_DIRECTORY.exec(name) ?? [];
-  return directory + name.slice(directory.length).normalize('NFKC').toUpperCase().toLowerCase().normalize('NFC');
+  return (
+    directory + name.slice(directory.length).normalize('NFKC').toUpperCase().toLowerCase().normalize('NFC')
+  );
 }

@@ -6,11 +6,11 @@ import type { Entry, FileEntry } from '@zip.js/zip.js';
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import { requireNonNull } from '#core/base/assert.ts';
 import type { DiskFile } from '#core/base/disk.ts';
+import { isDiskError } from '#core/base/disk-error.ts';
 import { crc32 } from '#core/protocol/records/checksum.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
 import { EntryNames, quoteName, validateEntryName } from './entry-name.ts';
 import { zipMessage } from './zip-messages.ts';
-import { isDiskError } from '#core/base/disk-error.ts';
 
 /** Limit on all headers together, which zip.js keeps in memory. */
 const HEADER_BYTES_MAX = 256 * 1024 * 1024;
@@ -61,9 +61,11 @@ export class ZipReader {
     let totalBytes = 0;
     for await (const entry of readCentralDirectory(file)) {
       await limits.yieldIfDue();
-      if (++count > limits.entriesMax) throw new InvalidSnapshotError(zipMessage('zip.tooManyEntries', { max: limits.entriesMax }));
+      if (++count > limits.entriesMax)
+        throw new InvalidSnapshotError(zipMessage('zip.tooManyEntries', { max: limits.entriesMax }));
       totalBytes += entry.uncompressedSize;
-      if (totalBytes > limits.bytesMax) throw new InvalidSnapshotError(zipMessage('zip.tooLarge', { max: limits.bytesMax }));
+      if (totalBytes > limits.bytesMax)
+        throw new InvalidSnapshotError(zipMessage('zip.tooLarge', { max: limits.bytesMax }));
       validateEntry(entry);
       if (entry.directory) continue;
       names.add(entry.filename);
@@ -100,10 +102,17 @@ export class ZipReader {
     if (crc >>> 0 !== entry.crc) throw new InvalidSnapshotError(zipMessage('zip.crcMismatch', { name }));
   }
 
-  async *#decompress({ name, isDeflated, position, compressedBytes }: ZipEntry): AsyncGenerator<Buffer, void> {
+  async *#decompress({
+    name,
+    isDeflated,
+    position,
+    compressedBytes,
+  }: ZipEntry): AsyncGenerator<Buffer, void> {
     const inflater = isDeflated ? this.#codecs.inflater() : undefined;
     const reject = (error: Error): never => {
-      throw new InvalidSnapshotError(zipMessage('zip.corruptData', { name: quoteName(name), reason: error.message }));
+      throw new InvalidSnapshotError(
+        zipMessage('zip.corruptData', { name: quoteName(name), reason: error.message }),
+      );
     };
     try {
       for (let done = 0; done < compressedBytes; done += CHUNK_SIZE) {
@@ -165,12 +174,15 @@ function validateEntry(entry: Entry): void {
   const { filename, directory, externalFileAttributes: attributes, compressionMethod: method } = entry;
   const name = quoteName(filename);
   validateEntryName(directory ? filename.replace(/\/$/, '') : filename);
-  if (entry.symlink || (attributes & WINDOWS_REPARSE_POINT) !== 0) throw new InvalidSnapshotError(zipMessage('zip.link', { name }));
+  if (entry.symlink || (attributes & WINDOWS_REPARSE_POINT) !== 0)
+    throw new InvalidSnapshotError(zipMessage('zip.link', { name }));
   const type = (attributes >>> 16) & UNIX_TYPE.mask;
   if (![0, UNIX_TYPE.file, UNIX_TYPE.directory].includes(type) || (directory && entry.uncompressedSize > 0))
     throw new InvalidSnapshotError(zipMessage('zip.specialFile', { name }));
-  if (((entry.rawBitFlag ?? 0) & ENCRYPTION_FLAGS) !== 0) throw new InvalidSnapshotError(zipMessage('zip.encrypted', { name }));
-  if (method !== METHOD.stored && method !== METHOD.deflated) throw new InvalidSnapshotError(zipMessage('zip.unsupportedMethod', { name, method }));
+  if (((entry.rawBitFlag ?? 0) & ENCRYPTION_FLAGS) !== 0)
+    throw new InvalidSnapshotError(zipMessage('zip.encrypted', { name }));
+  if (method !== METHOD.stored && method !== METHOD.deflated)
+    throw new InvalidSnapshotError(zipMessage('zip.unsupportedMethod', { name, method }));
 }
 
 /** Finds an entry's data, checking that its local header matches the central directory and that it overlaps no other. */
@@ -180,7 +192,8 @@ async function locateEntry(entry: FileEntry): Promise<ZipEntry> {
   for (const { extraField, rawExtraField } of [entry, local]) {
     // zip.js keeps one extra field per type. Another tool could take different sizes from a repeated ZIP64 field.
     const parsedBytes = [...(extraField?.values() ?? [])].reduce((sum, { data }) => sum + 4 + data.length, 0);
-    if (parsedBytes !== rawExtraField.length) throw new InvalidSnapshotError(zipMessage('zip.extraField', { name: quoteName(entry.filename) }));
+    if (parsedBytes !== rawExtraField.length)
+      throw new InvalidSnapshotError(zipMessage('zip.extraField', { name: quoteName(entry.filename) }));
   }
   return {
     name: entry.filename,

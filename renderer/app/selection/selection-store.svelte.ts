@@ -55,7 +55,7 @@ export function getSelectionKey(selected: SelectedItem): string {
     case 'batch':
       return `batch ${selected.opened ?? ''} ${selected.topic}-${selected.partition} ${selected.baseOffset}`;
     case 'traceNode':
-      return `xray ${selected.node}`;
+      return `trace ${selected.node}`;
     case 'archive':
       return `archive ${selected.archiveId}`;
     case 'rejectedWrite':

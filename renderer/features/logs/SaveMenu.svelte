@@ -4,8 +4,8 @@
   import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
   import type { ExportedFileView, ExportScope } from '#core/lab-api/views/snapshot-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
-  import { formatBytes } from '../../i18n/format-units.ts';
   import { formatSnapshotCheck } from '../../i18n/format-check.ts';
+  import { formatBytes } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import IconButton from '../../ui/controls/IconButton.svelte';
   import Popover from '../../ui/overlays/Popover.svelte';

@@ -1,7 +1,7 @@
 /** English text for the transaction trace. */
 export const traceEn = {
   'trace.process.started': 'Producer {process} starts as OS process {osPid}.',
-  'trace.process.said': '{process} prints: {text}',
+  'trace.process.output': '{process} prints: {text}',
   'trace.process.frozen': '{process} is paused.',
   'trace.process.thawed': '{process} is running.',
   'trace.process.fenced': '{process} is fenced.',

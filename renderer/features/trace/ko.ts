@@ -3,7 +3,7 @@ import type { traceEn } from './en.ts';
 /** Korean text for the transaction trace. */
 export const traceKo: Record<keyof typeof traceEn, string> = {
   'trace.process.started': '프로듀서 {process:이/가} 시작됩니다(OS 프로세스 {osPid}).',
-  'trace.process.said': '{process}의 출력: {text}',
+  'trace.process.output': '{process}의 출력: {text}',
   'trace.process.frozen': '{process:이/가} 일시 정지되었습니다.',
   'trace.process.thawed': '{process:이/가} 실행 중입니다.',
   'trace.process.fenced': '{process:이/가} 펜싱되었습니다.',

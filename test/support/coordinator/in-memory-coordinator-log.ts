@@ -13,7 +13,7 @@ import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 export class InMemoryCoordinatorLog implements CoordinatorLog {
   readonly #batches = new Map<string, RecordBatch[]>();
   /** Queue of errors for the next appends. NONE lets an append succeed. */
-  readonly refusals: ErrorName[] = [];
+  readonly injectedErrors: ErrorName[] = [];
   /** Options of every successful append, in order. */
   readonly options: (CoordinatorAppendOptions | undefined)[] = [];
 
@@ -22,7 +22,7 @@ export class InMemoryCoordinatorLog implements CoordinatorLog {
     bytes: Buffer,
     options?: CoordinatorAppendOptions,
   ): CoordinatorAppendResult {
-    const error = this.refusals.shift() ?? 'NONE';
+    const error = this.injectedErrors.shift() ?? 'NONE';
     if (error !== 'NONE') return { error, baseOffset: -1, lastOffset: -1 };
     this.options.push(options);
     const batch = new RecordBatch(bytes);

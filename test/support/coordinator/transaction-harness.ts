@@ -24,9 +24,9 @@ import { InMemoryCoordinatorLog } from './in-memory-coordinator-log.ts';
 export class InMemoryMarkerLog implements MarkerLog {
   readonly written: (Omit<TransactionMarkers, 'partitions'> & { readonly partition: string })[] = [];
   /** Queue of errors for the next write attempts, by partition name. Writes succeed once it is empty. */
-  readonly refusals = new Map<string, ErrorName[]>();
+  readonly injectedErrors = new Map<string, ErrorName[]>();
   /** An error returned for every write attempt, by partition name. */
-  readonly refuseAlways = new Map<string, ErrorName>();
+  readonly permanentErrors = new Map<string, ErrorName>();
   readonly deletedTopics = new Set<string>();
   attempts = 0;
 
@@ -35,7 +35,8 @@ export class InMemoryMarkerLog implements MarkerLog {
       partitions.map((entry) => {
         this.attempts++;
         const partition = partitionName(entry);
-        const error = this.refuseAlways.get(partition) ?? this.refusals.get(partition)?.shift() ?? 'NONE';
+        const error =
+          this.permanentErrors.get(partition) ?? this.injectedErrors.get(partition)?.shift() ?? 'NONE';
         if (error === 'NONE') this.written.push({ ...marker, partition });
         return error;
       }),

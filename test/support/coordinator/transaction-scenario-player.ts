@@ -100,7 +100,7 @@ export class TransactionScenarioPlayer {
       case 'sleep':
         return this.#harness.settle(step.ms);
       case 'refuseMarkers':
-        this.#harness.markers.refuseAlways.set('~t-0', 'MESSAGE_TOO_LARGE');
+        this.#harness.markers.permanentErrors.set('~t-0', 'MESSAGE_TOO_LARGE');
         return undefined;
       case 'deleteTopic':
         this.#harness.markers.deletedTopics.add(step.t ?? '');

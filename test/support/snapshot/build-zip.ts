@@ -25,11 +25,13 @@ const ZIP64_MARKER = 0xffffffff;
 
 /** Encodes little-endian integers, each given with its size in bytes. */
 function encode(...fields: readonly (readonly [size: 2 | 4 | 8, value: number])[]): Buffer {
-  return Buffer.concat(fields.map(([size, value]) => {
-    const bytes = Buffer.alloc(size);
-    bytes.writeUIntLE(value, 0, Math.min(size, 6));
-    return bytes;
-  }));
+  return Buffer.concat(
+    fields.map(([size, value]) => {
+      const bytes = Buffer.alloc(size);
+      bytes.writeUIntLE(value, 0, Math.min(size, 6));
+      return bytes;
+    }),
+  );
 }
 
 /** Builds a ZIP64 extra field. */
@@ -67,7 +69,9 @@ export function buildZip(entries: readonly ForgedEntry[]): Buffer {
     forged.local?.(local);
     forged.central?.(central);
     const hasDescriptor = (local.readUInt16LE(6) & 8) !== 0;
-    const descriptor = hasDescriptor ? encode([4, 0x08074b50], [4, crc], [8, compressed.length], [8, claimedSize]) : Buffer.alloc(0);
+    const descriptor = hasDescriptor
+      ? encode([4, 0x08074b50], [4, crc], [8, compressed.length], [8, claimedSize])
+      : Buffer.alloc(0);
     chunks.push(local, compressed, descriptor);
     headers.push(central);
     position += local.length + compressed.length + descriptor.length;

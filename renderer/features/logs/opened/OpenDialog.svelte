@@ -13,9 +13,7 @@
   const { opener } = useLabWindow();
   const EXAMPLE = '/var/lib/kafka/orders-0';
   const text = useText();
-  const problem = $derived(
-    opener.failure === null ? undefined : formatOpenError(opener.failure, text),
-  );
+  const problem = $derived(opener.failure === null ? undefined : formatOpenError(opener.failure, text));
 </script>
 
 <Dialog

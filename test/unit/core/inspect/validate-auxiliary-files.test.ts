@@ -11,7 +11,7 @@ const LOG = '00000000000000000000.log';
 let data: string;
 
 beforeEach(() => {
-  data = fs.mkdtempSync(path.join(os.tmpdir(), 'beside-missing-'));
+  data = fs.mkdtempSync(path.join(os.tmpdir(), 'auxiliary-missing-'));
   fs.cpSync(path.join(fixturePath('log-dirs/txn-basic'), 'data'), data, { recursive: true });
 });
 afterEach(() => fs.rmSync(data, { recursive: true, force: true }));

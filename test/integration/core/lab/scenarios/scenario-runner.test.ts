@@ -38,7 +38,7 @@ function createScenario(run: Scenario['run'], extra: Partial<Scenario> = {}): Sc
 function runSingleStep(context: ScenarioContext, observed: string): Promise<void> {
   return context.step(
     'only',
-    () => void context.check({ claim: 'C17', id: 'x', expected: 'as told', observed }),
+    () => void context.check({ claim: 'C17', id: 'x', expected: 'expected', observed }),
   );
 }
 
@@ -60,7 +60,7 @@ async function waitUntil(condition: () => boolean): Promise<void> {
 describe('the scenario runner', () => {
   test('runs one scenario at a time and keeps the latest run of each variant', async () => {
     const runner = new ScenarioRunner(running.lab, [
-      createScenario((context) => runSingleStep(context, 'as told')),
+      createScenario((context) => runSingleStep(context, 'expected')),
     ]);
     const { ended } = runner.start({ scenario: 'made-up', isInteractive: false });
     expect(catchErrorCode(() => runner.start({ scenario: 'made-up', isInteractive: false }))).toBe(
@@ -92,7 +92,7 @@ describe('the scenario runner', () => {
     const definition = createScenario(
       async (context) => {
         versions.push(context.lab.transactionVersion);
-        await runSingleStep(context, 'as told');
+        await runSingleStep(context, 'expected');
       },
       { variants: [KAFKA_4_TV2, KAFKA_4_TV1] },
     );
@@ -115,7 +115,7 @@ describe('the scenario runner', () => {
         await context.askQuestion();
         expect(context.lab.transactionVersion).toBe(1);
         context.setCorrectAnswer('one');
-        await runSingleStep(context, 'as told');
+        await runSingleStep(context, 'expected');
       },
       { variants: [KAFKA_4_TV1], question: ['one', 'two'] },
     );
@@ -155,7 +155,7 @@ describe('the scenario runner', () => {
   test("removes the previous run's processes when a new run replaces it", async () => {
     const definition = createScenario(async (context) => {
       await context.startReadyProducer({ name: 'one', topic: context.createTopic('t') });
-      await runSingleStep(context, 'as told');
+      await runSingleStep(context, 'expected');
     });
     const runner = new ScenarioRunner(running.lab, [definition]);
     const first = await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
@@ -329,7 +329,7 @@ describe('exporting a scenario run', () => {
     const runner = new ScenarioRunner(running.lab, [
       createScenario(async (context) => {
         context.createTopic('kept');
-        await runSingleStep(context, 'as told');
+        await runSingleStep(context, 'expected');
       }),
     ]);
     const view = await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
@@ -352,8 +352,8 @@ describe('exporting a scenario run', () => {
             step: 'only',
             claim: 'C17',
             id: 'x',
-            expected: 'as told',
-            observed: 'as told',
+            expected: 'expected',
+            observed: 'expected',
             ok: true,
             refs: [],
             result: 'passed',
@@ -366,7 +366,7 @@ describe('exporting a scenario run', () => {
 
   test('rejects a run that a newer run has replaced', async () => {
     const runner = new ScenarioRunner(running.lab, [
-      createScenario((context) => runSingleStep(context, 'as told')),
+      createScenario((context) => runSingleStep(context, 'expected')),
     ]);
     const first = await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
     await runner.start({ scenario: 'made-up', isInteractive: false }).ended;

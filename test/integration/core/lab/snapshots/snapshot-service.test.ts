@@ -27,7 +27,7 @@ import { fixturePath } from '../../../../support/log-harness.ts';
 const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
 
 describe('the snapshot service', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'fencepost-desk-'));
+  const folder = mkdtempSync(join(tmpdir(), 'fencepost-snapshot-'));
   let running: RunningLab;
   let client: LabClient;
 

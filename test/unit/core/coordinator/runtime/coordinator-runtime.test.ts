@@ -139,7 +139,7 @@ describe('a coordinator write operation', () => {
   });
 
   test('leaves the state unchanged and returns a client error if the append fails', () => {
-    log.refusals.push('NOT_ENOUGH_REPLICAS');
+    log.injectedErrors.push('NOT_ENOUGH_REPLICAS');
     expect(add(1)).toEqual({ error: 'COORDINATOR_NOT_AVAILABLE' });
     expect(shards[0]?.sum).toBe(0);
     expect(add(1)).toMatchObject({ error: 'NONE' });
@@ -156,7 +156,7 @@ describe('a coordinator write operation', () => {
     expect(runtime.writeMarker(0, end, { transactionVersion: 2 })).toMatchObject({ response: 0 });
     expect(shards[0]?.ends).toEqual([end]);
     expect(log.options).toEqual([{ transactionVersion: 2 }]);
-    log.refusals.push('INVALID_PRODUCER_EPOCH');
+    log.injectedErrors.push('INVALID_PRODUCER_EPOCH');
     expect(runtime.writeMarker(0, end)).toEqual({ error: 'INVALID_PRODUCER_EPOCH' });
     expect(shards[0]?.ends).toHaveLength(1);
   });

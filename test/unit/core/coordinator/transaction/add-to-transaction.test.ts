@@ -129,7 +129,7 @@ describe('adding partitions to a transaction', () => {
     const harness = await startWithProducer();
     add(harness, [ORDERS_0]);
     end(harness, true);
-    harness.log.refusals.push('MESSAGE_TOO_LARGE');
+    harness.log.injectedErrors.push('MESSAGE_TOO_LARGE');
     await harness.settle();
     expect(harness.coordinator.describe('tx').transaction).toMatchObject({
       state: 'PrepareCommit',
@@ -141,7 +141,7 @@ describe('adding partitions to a transaction', () => {
 
   test('changes nothing when the record cannot be written', async () => {
     const harness = await startWithProducer();
-    harness.log.refusals.push('KAFKA_STORAGE_ERROR');
+    harness.log.injectedErrors.push('KAFKA_STORAGE_ERROR');
     expect(add(harness, [ORDERS_0])).toBe('NOT_COORDINATOR');
     expect(harness.coordinator.describe('tx').transaction?.state).toBe('Empty');
   });

@@ -135,7 +135,7 @@ describe('InitProducerId without an open transaction', () => {
   test('leaves the state unchanged if the record cannot be written', async () => {
     const harness = await startCoordinator();
     init(harness);
-    harness.log.refusals.push('REQUEST_TIMED_OUT');
+    harness.log.injectedErrors.push('REQUEST_TIMED_OUT');
     expect(init(harness)).toEqual({
       error: 'COORDINATOR_NOT_AVAILABLE',
       producerId: -1,
@@ -195,7 +195,7 @@ describe('InitProducerId with an open transaction', () => {
     const harness = await startCoordinator(1);
     const first = init(harness);
     open(harness, first);
-    harness.log.refusals.push('NOT_ENOUGH_REPLICAS', 'NOT_ENOUGH_REPLICAS');
+    harness.log.injectedErrors.push('NOT_ENOUGH_REPLICAS', 'NOT_ENOUGH_REPLICAS');
     expect(init(harness).error).toBe('COORDINATOR_NOT_AVAILABLE');
     expect(init(harness).error).toBe('COORDINATOR_NOT_AVAILABLE');
     const commit = { transactionalId: 'tx', ...first, commit: true, transactionVersion: 0 };
@@ -213,7 +213,7 @@ describe('InitProducerId with an open transaction', () => {
     const harness = await startCoordinator(2);
     const first = init(harness);
     open(harness, first);
-    harness.log.refusals.push('NOT_ENOUGH_REPLICAS');
+    harness.log.injectedErrors.push('NOT_ENOUGH_REPLICAS');
     expect(init(harness).error).toBe('COORDINATOR_NOT_AVAILABLE');
     const commit = { transactionalId: 'tx', ...first, commit: true, transactionVersion: 2 };
     expect(harness.coordinator.endTransaction(commit)).toMatchObject({ error: 'NONE', producerEpoch: 1 });
@@ -222,7 +222,7 @@ describe('InitProducerId with an open transaction', () => {
 
 test('InitProducerId returns CONCURRENT_TRANSACTIONS to every caller in PrepareCommit (INV-07)', async () => {
   const harness = await startCoordinator();
-  harness.markers.refuseAlways.set('orders-0', 'MESSAGE_TOO_LARGE');
+  harness.markers.permanentErrors.set('orders-0', 'MESSAGE_TOO_LARGE');
   const first = init(harness);
   open(harness, first);
   const commit = { transactionalId: 'tx', ...first, commit: true, transactionVersion: 2 };

@@ -77,10 +77,10 @@ describe('transaction markers (INV-08)', () => {
 
   test('are all rewritten after a reload, because progress is not persisted', async () => {
     const harness = await startInPrepareCommit();
-    harness.markers.refuseAlways.set('orders-1', 'NOT_LEADER_OR_FOLLOWER');
+    harness.markers.permanentErrors.set('orders-1', 'NOT_LEADER_OR_FOLLOWER');
     await harness.settle();
     expect(getPendingPartitions(harness)).toEqual([1]);
-    harness.markers.refuseAlways.clear();
+    harness.markers.permanentErrors.clear();
     await harness.restart();
     expect(getPendingPartitions(harness)).toEqual([0, 1]);
     await harness.settle();
@@ -112,7 +112,7 @@ describe('a failed marker write', () => {
     'KAFKA_STORAGE_ERROR',
   ] as const)('is retried after %s, for that partition only', async (error) => {
     const harness = await startInPrepareCommit();
-    harness.markers.refusals.set('orders-1', [error, error]);
+    harness.markers.injectedErrors.set('orders-1', [error, error]);
     await harness.settle(1);
     expect(getPendingPartitions(harness)).toEqual([1]);
     expect(getState(harness)).toBe('PrepareCommit');
@@ -130,7 +130,7 @@ describe('a failed marker write', () => {
     'counts as written after %s, because the partition cannot hold transactional data',
     async (error) => {
       const harness = await startInPrepareCommit();
-      harness.markers.refuseAlways.set('orders-1', error);
+      harness.markers.permanentErrors.set('orders-1', error);
       await harness.settle();
       expect(getState(harness)).toBe('CompleteCommit');
     },
@@ -144,7 +144,7 @@ describe('a failed marker write', () => {
     'UNKNOWN_SERVER_ERROR',
   ] as const)('blocks the transactional ID after %s until the coordinator reloads', async (error) => {
     const harness = await startInPrepareCommit();
-    harness.markers.refuseAlways.set('orders-0', error);
+    harness.markers.permanentErrors.set('orders-0', error);
     await harness.settle(60_000);
     expect(harness.markers.attempts).toBe(2);
     expect(getPendingPartitions(harness)).toEqual([0]);
@@ -152,7 +152,7 @@ describe('a failed marker write', () => {
     expect(harness.coordinator.initProducerId(request).error).toBe('CONCURRENT_TRANSACTIONS');
     expect(harness.listEvents('txn.markerRefused')).toMatchObject([{ partition: 0, fate: 'stop' }]);
 
-    harness.markers.refuseAlways.clear();
+    harness.markers.permanentErrors.clear();
     await harness.restart();
     await harness.settle();
     expect(getState(harness)).toBe('CompleteCommit');
@@ -160,8 +160,8 @@ describe('a failed marker write', () => {
 
   test('is retried with exponential backoff', async () => {
     const harness = await startInPrepareCommit();
-    harness.markers.refuseAlways.set('orders-0', 'NOT_ENOUGH_REPLICAS');
-    harness.markers.refuseAlways.set('orders-1', 'NOT_ENOUGH_REPLICAS');
+    harness.markers.permanentErrors.set('orders-0', 'NOT_ENOUGH_REPLICAS');
+    harness.markers.permanentErrors.set('orders-1', 'NOT_ENOUGH_REPLICAS');
     const attempts: number[] = [];
     for (const atMs of [0, 20, 40, 80, 160]) {
       await harness.settle(atMs);
@@ -176,7 +176,7 @@ describe('a failed marker write', () => {
 describe('the Complete state record', () => {
   test('is retried while the log is unavailable', async () => {
     const harness = await startInPrepareCommit();
-    harness.log.refusals.push('NOT_ENOUGH_REPLICAS', 'REQUEST_TIMED_OUT');
+    harness.log.injectedErrors.push('NOT_ENOUGH_REPLICAS', 'REQUEST_TIMED_OUT');
     await harness.settle(1);
     expect(getState(harness)).toBe('PrepareCommit');
     await harness.settle(100);
@@ -186,7 +186,7 @@ describe('the Complete state record', () => {
 
   test('is abandoned after a non-retriable error until the coordinator reloads', async () => {
     const harness = await startInPrepareCommit();
-    harness.log.refusals.push('RECORD_LIST_TOO_LARGE');
+    harness.log.injectedErrors.push('RECORD_LIST_TOO_LARGE');
     await harness.settle(1000);
     expect(harness.coordinator.describe('tx').transaction).toMatchObject({
       state: 'PrepareCommit',

@@ -116,7 +116,7 @@ describe('the transaction timeout', () => {
     const harness = await new TransactionHarness(1, SCAN).start();
     init(harness, 1);
     open(harness);
-    harness.log.refusals.push('NOT_ENOUGH_REPLICAS', 'NOT_ENOUGH_REPLICAS');
+    harness.log.injectedErrors.push('NOT_ENOUGH_REPLICAS', 'NOT_ENOUGH_REPLICAS');
     await harness.clock.advance(20);
     expect(harness.history(2)).toEqual(['PrepareAbort 1000/1', 'CompleteAbort 1000/1']);
   });
@@ -203,7 +203,7 @@ describe('transactional ID expiration', () => {
   test('is retried if the tombstone cannot be written', async () => {
     const harness = await new TransactionHarness(2, EXPIRY).start();
     init(harness, 60000);
-    harness.log.refusals.push('NOT_ENOUGH_REPLICAS');
+    harness.log.injectedErrors.push('NOT_ENOUGH_REPLICAS');
     await harness.clock.advance(5500);
     expect(getState(harness)).toBe('Empty');
     await harness.clock.advance(1000);

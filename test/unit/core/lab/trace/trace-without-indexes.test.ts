@@ -19,7 +19,7 @@ const ORDERS_0 = { topic: 'orders', partition: 0 } as const;
 let copy: string;
 
 beforeEach(() => {
-  copy = mkdtempSync(join(tmpdir(), 'fencepost-beside-'));
+  copy = mkdtempSync(join(tmpdir(), 'fencepost-auxiliary-'));
 });
 afterEach(() => rmSync(copy, { recursive: true, force: true }));
 

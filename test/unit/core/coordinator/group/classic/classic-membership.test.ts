@@ -96,7 +96,7 @@ describe('SyncGroup', () => {
     const joining = harness.join();
     await harness.clock.advance(0);
     const { memberId } = await joining;
-    harness.log.refusals.push('NOT_ENOUGH_REPLICAS');
+    harness.log.injectedErrors.push('NOT_ENOUGH_REPLICAS');
     expect((await harness.sync(memberId, 1, { [memberId]: 'all' })).error).toBe('COORDINATOR_NOT_AVAILABLE');
     expect(harness.groups.describe('g').group?.state).toBe('PreparingRebalance');
   });

@@ -183,7 +183,7 @@ describe('leaving a consumer group', () => {
 
   test('retries fencing if the log append fails', async () => {
     harness.joinConsumerGroup('a');
-    harness.log.refusals.push('NOT_ENOUGH_REPLICAS');
+    harness.log.injectedErrors.push('NOT_ENOUGH_REPLICAS');
     await harness.clock.advance(45_000);
     expect(harness.consumerGroup()?.state).toBe('Stable');
     await harness.clock.advance(500);

@@ -107,7 +107,7 @@ describe('offsets of a group that never had members', () => {
   test('expire at the next check if the tombstone append fails', async () => {
     commit('t');
     await harness.clock.advance(RETENTION_MS - 1);
-    harness.log.refusals.push('NOT_ENOUGH_REPLICAS');
+    harness.log.injectedErrors.push('NOT_ENOUGH_REPLICAS');
     await harness.clock.advance(1);
     expect(listCommittedTopics()).toEqual(['t']);
     await harness.clock.advance(CHECK_MS);

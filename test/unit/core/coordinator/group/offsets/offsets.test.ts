@@ -254,7 +254,7 @@ describe('deleting offsets', () => {
 });
 
 test("does not create a group if the commit's append fails", () => {
-  harness.log.refusals.push('NOT_ENOUGH_REPLICAS');
+  harness.log.injectedErrors.push('NOT_ENOUGH_REPLICAS');
   expect(commit(1)).toBe('COORDINATOR_NOT_AVAILABLE');
   expect(harness.groups.list().groups).toEqual([]);
 });
