@@ -9,14 +9,6 @@ export type ClientProfile = '2.x' | '3.x' | '4.x';
 /** A client type whose configuration the doctor can check. */
 export type ExaminedClientName = 'producer' | 'consumer';
 
-export type ExamineConfigInput = {
-  /** The text of a `.properties` file, as `java.util.Properties` reads it. */
-  readonly text: string;
-  readonly profile: ClientProfile;
-  /** Defaults to `producer`. */
-  readonly client?: ExaminedClientName | undefined;
-};
-
 /** A setting's default in one client version. */
 export type SettingDefault = {
   /** Whether the setting exists in that version. */

@@ -78,11 +78,11 @@ const listOffsets = (views: readonly BatchView[]) =>
 const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => from + i);
 
 describe.each([
-  { whose: 'the lab', make: createLabLog, codec: CODEC.none, packed: 'plain' },
-  { whose: 'the lab', make: createLabLog, codec: CODEC.gzip, packed: 'in gzip' },
-  { whose: 'somebody', make: createExternalLog, codec: CODEC.none, packed: 'plain' },
-  { whose: 'somebody', make: createExternalLog, codec: CODEC.gzip, packed: 'in gzip' },
-])('paging through a batch of 100,000 records ($packed, log written by $whose)', ({ make, codec }) => {
+  { writer: 'the lab', make: createLabLog, codec: CODEC.none, packed: 'plain' },
+  { writer: 'the lab', make: createLabLog, codec: CODEC.gzip, packed: 'in gzip' },
+  { writer: 'another broker', make: createExternalLog, codec: CODEC.none, packed: 'plain' },
+  { writer: 'another broker', make: createExternalLog, codec: CODEC.gzip, packed: 'in gzip' },
+])('paging through a batch of 100,000 records ($packed, log written by $writer)', ({ make, codec }) => {
   let log: PagedLog;
   beforeAll(async () => {
     log = await make(codec);
