@@ -281,28 +281,31 @@ export class SegmentScanner {
   /** Returns a corruption if the current batch's offsets are out of order or outside the segment, otherwise null. */
   #checkOffsets(): SegmentCorruption | null {
     const { baseOffset, lastOffset, position, size } = this.head;
-    const fail = (
-      kind: 'order' | 'below-segment' | 'outside-segment',
-      expected: Message,
-    ): SegmentCorruption => ({
-      kind,
-      position,
-      at: position,
-      expected,
-      found: corruptionMessage('lab.damage.offset', { offset: this.#formatBaseOffset() }),
-    });
-    const describeRange = () => corruptionMessage('lab.damage.offsetInSegment', { from: this.#segment });
-    if (baseOffset < this.#segment) return fail('below-segment', describeRange());
-    if (lastOffset - this.#segment > RELATIVE_OFFSET_MAX) return fail('outside-segment', describeRange());
+    if (baseOffset < this.#segment || lastOffset - this.#segment > RELATIVE_OFFSET_MAX) {
+      const kind = baseOffset < this.#segment ? 'below-segment' : 'outside-segment';
+      return this.#createOffsetError(
+        kind,
+        corruptionMessage('lab.damage.offsetInSegment', { from: this.#segment }),
+      );
+    }
     if (baseOffset < this.#nextOffset)
-      return fail('order', corruptionMessage('lab.damage.offsetFrom', { from: this.#nextOffset }));
+      return this.#createOffsetError(
+        'order',
+        corruptionMessage('lab.damage.offsetFrom', { from: this.#nextOffset }),
+      );
     if (baseOffset === this.#nextOffset) return null;
     const next = this.#peekBaseOffset(position + size);
     if (next === undefined || next > lastOffset || next < this.#nextOffset) return null;
-    return fail(
+    return this.#createOffsetError(
       'order',
       corruptionMessage('lab.damage.offsetBetween', { from: this.#nextOffset, below: next }),
     );
+  }
+
+  #createOffsetError(kind: SegmentCorruption['kind'], expected: Message): SegmentCorruption {
+    const { position } = this.head;
+    const found = corruptionMessage('lab.damage.offset', { offset: this.#formatBaseOffset() });
+    return { kind, position, at: position, expected, found };
   }
 
   /** Formats the current batch's base offset without losing precision above 2^53. */
