@@ -109,11 +109,11 @@ async function printPartitions(
 /** Prints the offset summary. Memory use is bounded regardless of log size. */
 async function printOffsetSummary(
   target: string,
-  { json, output, progress, control }: PrintContext,
+  { json, output, progress, task }: PrintContext,
 ): Promise<void> {
   const { disk, clock } = createNodePlatform();
   const options = { path: target, topic: null, partition: 0, depth: 'records' } as const;
-  const summary = await computeOffsetSummary({ disk, clock }, options, control);
+  const summary = await computeOffsetSummary({ disk, clock }, options, task);
   progress.clear();
   if (json) {
     output.print(`${JSON.stringify(summary)}\n`);
