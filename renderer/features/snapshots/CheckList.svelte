@@ -20,10 +20,10 @@
 </script>
 
 <ul>
-  {#each checks as { check, outcome, params, messages = {} }, i (i)}
+  {#each checks as { check, outcome, params, messages }, i (i)}
     <li>
       <Glyph name={GLYPHS[outcome]} size={12} />
-      <span>{formatSnapshotCheck({ check, params, messages }, text)}</span>
+      <span>{formatSnapshotCheck({ check, params, messages: messages ?? {} }, text)}</span>
     </li>
   {/each}
 </ul>

@@ -103,7 +103,9 @@ describe('fencepost lab', () => {
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     const { port } = server.address() as { readonly port: number };
     const ownerPattern =
-      process.platform === 'linux' ? new RegExp(`Process .+ \\(${process.pid}\\) listens there`) : /listens/;
+      process.platform === 'linux'
+        ? new RegExp(`by .+ \\(OS process ${process.pid}\\)`)
+        : /use another port/i;
     for (const option of ['--port', '--ui-port']) {
       const data = join(directory, option);
       const args = option === '--port' ? ['--data', data] : ['--port', '0'];
@@ -146,7 +148,7 @@ describe('fencepost lab', () => {
     const first = spawnLab('--port', '0', '--data', directory);
     await first.lines;
     const { status, err } = await spawnLab('--port', '0', '--data', directory).ended;
-    expect(err).toMatch(/^lab: .+ Stop it, or use another directory\.\n$/);
+    expect(err).toMatch(/^lab: .+ Stop that process or use another directory\.\n$/);
     expect(status).toBe(1);
     first.child.kill('SIGTERM');
     expect(await first.ended).toMatchObject({ status: 0 });
