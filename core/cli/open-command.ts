@@ -163,10 +163,10 @@ function formatText(
     ...facts.checks.map((check) => `  ${formatSnapshotCheck(check)}`),
     ...facts.partitions.map(
       (entry) =>
-        `${partitionName(entry)}: log start ${entry.logStartOffset}, LSO ${entry.lastStableOffset}, LEO ${entry.logEndOffset}; ${formatCounts(verdicts.get(partitionName(entry)))}`,
+        `${partitionName(entry)}: log start ${entry.logStartOffset}, LSO ${entry.lastStableOffset}, LEO ${entry.logEndOffset}${formatCountsSuffix(verdicts.get(partitionName(entry)))}`,
     ),
-    `timeline: ${pluralize(timeline.events, 'event')}${timeline.firstMs === null ? '' : `, ${(((timeline.lastMs ?? 0) - timeline.firstMs) / 1000).toFixed(1)} s`}; ${formatCounts(timeline.byType)}`,
-    `frames: ${pluralize(frames.count, 'exchange')} in ${pluralize(frames.packets, 'packet')}; ${formatCounts(frames.byApi)}`,
+    `timeline: ${pluralize(timeline.events, 'event')}${timeline.firstMs === null ? '' : `, ${(((timeline.lastMs ?? 0) - timeline.firstMs) / 1000).toFixed(1)} s`}${formatCountsSuffix(timeline.byType)}`,
+    `frames: ${pluralize(frames.count, 'exchange')} in ${pluralize(frames.packets, 'packet')}${formatCountsSuffix(frames.byApi)}`,
     ...(scenario === null ? [] : formatScenario(scenario, language)),
   ];
   return `${lines.map(escapeUnprintable).join('\n')}\n`;
@@ -184,9 +184,9 @@ function formatScenario(scenario: SnapshotScenario, language: ScenarioLanguage):
   ];
 }
 
-function formatCounts(counts: { readonly [name: string]: number } = {}): string {
+function formatCountsSuffix(counts: { readonly [name: string]: number } = {}): string {
   const parts = Object.entries(counts).map(([name, count]) => `${name} ${count}`);
-  return parts.length === 0 ? 'nothing' : parts.join(', ');
+  return parts.length === 0 ? '' : `; ${parts.join(', ')}`;
 }
 
 function reportError(line: string, status: number): number {

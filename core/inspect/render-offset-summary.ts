@@ -29,6 +29,14 @@ const COUNT_LABELS: { readonly [kind in keyof OffsetCounts]: string } = {
   missing: 'missing',
 };
 
+const SINGULAR_LABELS: typeof COUNT_LABELS = {
+  ...COUNT_LABELS,
+  commitMarkers: 'COMMIT marker',
+  abortMarkers: 'ABORT marker',
+  otherControl: 'other control record',
+  compactedMarkers: 'compacted marker',
+};
+
 const CAUSE_LABELS: { readonly [cause in OffsetGapCause]: string } = {
   'commit-marker': 'COMMIT marker',
   'abort-marker': 'ABORT marker',
@@ -48,7 +56,7 @@ const FILE_LEVEL_KINDS: ReadonlySet<CorruptionView['kind']> = new Set(['side-fil
 function formatCounts(counts: OffsetCounts): string {
   const parts = (Object.keys(COUNT_LABELS) as (keyof OffsetCounts)[])
     .filter((kind) => counts[kind] > 0)
-    .map((kind) => `${counts[kind]} ${COUNT_LABELS[kind]}`);
+    .map((kind) => `${counts[kind]} ${(counts[kind] === 1 ? SINGULAR_LABELS : COUNT_LABELS)[kind]}`);
   return parts.length === 0 ? 'no offsets' : parts.join(', ');
 }
 

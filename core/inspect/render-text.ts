@@ -11,9 +11,11 @@ function renderRecord(record: RecordReport): string {
   const transaction = record.txnFirstOffset === null ? '' : ` txn from ${record.txnFirstOffset}`;
   const marker =
     record.kind === 'control' || record.markerOffset === null ? '' : ` marker at ${record.markerOffset}`;
+  const coordinatorEpoch =
+    record.coordinatorEpoch === null ? '' : ` coordinator epoch ${record.coordinatorEpoch}`;
   const content =
     record.kind === 'control'
-      ? ` coordinator epoch ${record.coordinatorEpoch ?? '?'}`
+      ? coordinatorEpoch
       : ` key ${record.key ?? 'null'} value ${record.value ?? 'null'}`;
   return `  ${String(record.offset).padStart(8)}  ${record.verdict.padEnd(13)}${producer}${sequence}${transaction}${marker}${content}`;
 }
@@ -22,7 +24,7 @@ function renderRecord(record: RecordReport): string {
 export function renderPartition(report: PartitionReport): string {
   const { topic, partition, logStartOffset, lastStableOffset, logEndOffset, segments, damage, records } =
     report;
-  const head = `${topic}-${partition}: log start ${logStartOffset}, LSO ${lastStableOffset}, LEO ${logEndOffset}, ${segments.length === 0 ? 'no segments' : `segments ${segments.join(' ')}`}`;
+  const head = `${topic}-${partition}: log start ${logStartOffset}, LSO ${lastStableOffset}, LEO ${logEndOffset}, ${segments.length === 0 ? 'no segments' : `segment base offsets ${segments.join(' ')}`}`;
   return [
     head,
     ...records.map(renderRecord),

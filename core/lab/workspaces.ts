@@ -192,7 +192,7 @@ export class Workspaces {
 
   /** Runs before a request is handled, so that no crash can leave an acknowledged record in a topic that is due for deletion. */
   #recordExternalUse({ api, clientId, request }: Exchange): void {
-    if ((api !== Produce && api !== InitProducerId) || this.#isTemporaryClient(clientId)) return;
+    if ((api !== Produce && api !== InitProducerId) || this.isTemporaryClient(clientId)) return;
     if (api === InitProducerId) {
       this.#release(
         this.#claims.filter(
@@ -210,7 +210,8 @@ export class Workspaces {
     }
   }
 
-  #isTemporaryClient(clientId: string | null): boolean {
+  /** Returns whether a client belongs to the demo, a scenario or an experiment, or is a lab process that was removed. */
+  isTemporaryClient(clientId: string | null): boolean {
     const { processes } = this.#options;
     if (processes.findProcessId(clientId) === null) return clientId !== null && this.#clientIds.has(clientId);
     return !processes

@@ -169,7 +169,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'InvalidTopicException',
     description: 'The topic name is invalid, or the topic is internal and must not be written to.',
-    hint: 'Use 1 to 249 characters of letters, digits, dot, underscore and hyphen.',
+    hint: 'Use 1 to 249 letters, digits, dots, underscores or hyphens. Avoid names that differ from an existing topic only by dot versus underscore, or by case.',
   },
   RECORD_LIST_TOO_LARGE: {
     code: 18,

@@ -22,7 +22,7 @@ test('exports a log snapshot of the demo, reopens it and compares it with the ru
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Export this run' }).click();
     await (await download).saveAs(file);
-    await expect(page.getByText(/^evidence\.fence was written/)).toBeVisible();
+    await expect(page.getByText(/^snapshot\.fence was written/)).toBeVisible();
     await expect(page.getByText(/Archive verified/)).toBeVisible();
   });
 

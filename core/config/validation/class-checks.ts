@@ -58,7 +58,7 @@ export function checkInstances({ key, names, role, profile, classPath }: ClassRe
 }
 
 function checkConstructor(key: string, name: string, role: ClassRole): void {
-  if (role !== 'unmakeable' && role !== 'interface') return;
+  if (role !== 'not-instantiable' && role !== 'interface') return;
   throw createInstantiationError(key, `Could not find a public no-argument constructor for ${name}`);
 }
 

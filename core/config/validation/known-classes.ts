@@ -2,7 +2,7 @@
 import type { ClientProfile } from '../client/client-profile.ts';
 
 /**
- * The Kafka plugin interface that a class implements. Otherwise `none` for an ordinary class, `unmakeable` for one
+ * The Kafka plugin interface that a class implements. Otherwise `none` for an ordinary class, `not-instantiable` for one
  * without a public no-argument constructor, or `interface` for an unrelated interface.
  */
 export type ClassRole =
@@ -14,7 +14,7 @@ export type ClassRole =
   | 'org.apache.kafka.clients.consumer.ConsumerPartitionAssignor'
   | 'org.apache.kafka.common.metrics.MetricsReporter'
   | 'none'
-  | 'unmakeable'
+  | 'not-instantiable'
   | 'interface';
 
 interface KnownClass {
@@ -73,11 +73,11 @@ const KNOWN_CLASSES: ReadonlyMap<string, KnownClass> = new Map<string, KnownClas
     'util.ArrayList util.HashMap util.HashSet util.LinkedList util.Properties util.Date util.Random',
   ),
   ...defineJdkClasses(
-    'unmakeable',
+    'not-instantiable',
     'lang.Boolean lang.Byte lang.Character lang.Double lang.Float lang.Integer lang.Long',
   ),
   ...defineJdkClasses(
-    'unmakeable',
+    'not-instantiable',
     'lang.Short lang.Class lang.Math lang.System util.Arrays util.Collections util.UUID',
   ),
   ...defineJdkClasses(

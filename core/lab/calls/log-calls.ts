@@ -28,6 +28,9 @@ export function createLogCalls(lab: Lab): NamespaceHandlers<'log' | 'topics'> {
   const { bus, history } = lab;
   return {
     'topics.create': async ({ topic, partitions }) => {
+      if (isInternalTopic(topic)) {
+        throw labError('BAD_INPUT', labMessage('lab.internalTopic', { topic }), 'hint.differentName');
+      }
       lab.workspaces.checkAccess('sandbox', { topic, transactionalId: null });
       await lab.createTopic(topic, partitions);
       return null;
@@ -51,6 +54,7 @@ export function createLogCalls(lab: Lab): NamespaceHandlers<'log' | 'topics'> {
     'log.rejectedWithoutLane': () =>
       lab.rejectedWrites
         .listLatest()
+        .filter(({ clientId }) => !lab.workspaces.isTemporaryClient(clientId))
         .filter((write) => isInternalTopic(write.topic) || lab.broker.topics.log(write) === undefined),
     'log.record': ({ topic, partition, offset, bytesMax }) =>
       readRecordContents(lab, lab.log(topic, partition), { topic, offset, bytesMax }),

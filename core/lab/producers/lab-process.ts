@@ -199,7 +199,7 @@ export class LabProcess implements ProcessListener {
     this.pausedOsState = osState;
     if (this.#pauseMethod === 'pipe') await this.#waitFor(stopped);
     const open = this.#reportedState?.state === 'IN_TRANSACTION' ? 'transaction open' : 'no transaction open';
-    this.#print(`${this.#pauseMethod === 'signal' ? 'SIGSTOP' : 'pause'}: stopped, ${open}`, {
+    this.#appendLine(`${this.#pauseMethod === 'signal' ? 'SIGSTOP' : 'pause'}: stopped, ${open}`, {
       tone: 'signal',
     });
     if (this.#state !== 'dead') this.#transitionTo('frozen');
@@ -228,7 +228,7 @@ export class LabProcess implements ProcessListener {
     if (this.#state === 'dead' || this.#isKillRequested) return this.#ended;
     this.#isKillRequested = true;
     this.#launched?.kill();
-    this.#print('SIGKILL: killed', { tone: 'signal' });
+    this.#appendLine('SIGKILL: killed', { tone: 'signal' });
     return this.#ended;
   }
 
@@ -337,11 +337,16 @@ export class LabProcess implements ProcessListener {
     });
   }
 
-  #print(text: string, { tone = 'normal', response }: OutputDetails = {}): void {
+  #print(text: string, details?: OutputDetails): void {
+    this.#appendLine(text, details);
+    this.#bus.publish('process.output', { process: this.id, text });
+  }
+
+  /** Shows a line without recording it as printed by the process, as needed for the signals that the lab sends. */
+  #appendLine(text: string, { tone = 'normal', response }: OutputDetails = {}): void {
     const frame =
       response === undefined ? null : this.#findFrame(this.clientId, response.api, response.errorCode);
     this.#output.push({ atMs: this.#clock.nowMs(), text, tone, frame });
     if (this.#output.length > LINES_MAX) this.#output.shift();
-    this.#bus.publish('process.output', { process: this.id, text });
   }
 }

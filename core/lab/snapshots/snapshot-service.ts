@@ -120,7 +120,7 @@ export class SnapshotService {
       readonly scenario: SnapshotScenario | null;
     },
   ): Promise<ExportedFileView> {
-    return this.#runExport(options, 'evidence.fence', async (path, task) => {
+    return this.#runExport(options, 'snapshot.fence', async (path, task) => {
       if (selection.parts?.length === 0) throw createEmptySelectionError();
       const selected = await this.#select(selection);
       const unknown = selected.checks.find(({ outcome }) => outcome === 'bad');

@@ -75,7 +75,7 @@ export const hexViewEn = {
   'bytes.snapshot.version': 'Version {value} of a producer snapshot.',
   'bytes.snapshot.crc': 'CRC-32C over the rest of the file. It matches.',
   'bytes.snapshot.crcWrong':
-    'CRC-32C over the rest of the file should be {computed}. Kafka would ignore this snapshot.',
+    'CRC-32C mismatch (computed {computed}). Kafka would ignore this producer snapshot.',
   'bytes.snapshot.count':
     'The snapshot holds the state of {value, plural, one {one producer ID} other {# producer IDs}}.',
   'bytes.snapshot.producerId': 'This entry holds the state of producer ID {value}.',

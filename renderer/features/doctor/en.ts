@@ -66,7 +66,7 @@ export const doctorEn = {
   'doctor.finding.class-not-of-kafka':
     '{class} is not a Kafka class. If it is not on the class path, the client fails with: {sentence}',
   'doctor.finding.serializer-not-given':
-    '{key} must be given here or to the constructor; otherwise: {sentence}',
+    'Set {key} here or pass a serializer to the constructor. Otherwise startup fails with: {sentence}',
   'doctor.finding.hosts-unchecked':
     'DNS resolution of {hosts} is not checked. The Java client warns about unresolvable hosts and fails if none resolves: ConfigException, "{sentence}".',
   'doctor.finding.jaas-elsewhere':

@@ -122,7 +122,7 @@
   .charts {
     display: grid;
     flex: none;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 300px), 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 440px), 1fr));
     gap: var(--gutter);
   }
   .machine {

@@ -69,7 +69,7 @@
   /* All rows share one grid so that their bars have the same scale. */
   ol {
     display: grid;
-    grid-template-columns: minmax(72px, 14ch) minmax(0, 1fr) minmax(112px, max-content);
+    grid-template-columns: minmax(0, max-content) minmax(96px, 1fr) max-content;
     gap: 10px 12px;
     align-items: center;
     padding: 14px 16px;

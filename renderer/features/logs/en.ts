@@ -251,7 +251,7 @@ export const logsEn = {
   'offsetSummary.producers': 'Producers',
   'offsetSummary.noProducers': 'No producer IDs found.',
   'offsetSummary.producersOmitted': '{count, plural, one {# more is} other {# more are}} not listed',
-  'offsetSummary.markerOnly': 'markers only',
+  'offsetSummary.noSequence': 'none in this epoch',
 
   'markerCause.label': 'cause',
   'markerCause.commit': 'the producer committed',

@@ -130,11 +130,11 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
 
   'corruption.title': '{byte}번 바이트에서 해석을 멈췄습니다. 마지막 정상 바이트는 {last}입니다.',
   'corruption.titleFirst': '파일의 시작인 0번 바이트에서 해석을 멈췄습니다.',
-  'corruption.titleFile': '{file:이/가} 손상되었습니다.',
-  'corruption.titleMissing': '{file:이/가} 없습니다.',
+  'corruption.titleFile': '{file} 파일이 손상되었습니다.',
+  'corruption.titleMissing': '{file} 파일이 없습니다.',
   'corruption.titleMissingSegment': '{file} 앞의 세그먼트가 없습니다.',
   'corruption.titleTooLarge': '{byte}번 바이트의 배치는 너무 커서 압축을 풀 수 없습니다.',
-  'corruption.titleUnreadable': '{file:을/를} 읽을 수 없습니다.',
+  'corruption.titleUnreadable': '{file} 파일을 읽을 수 없습니다.',
   'corruption.kind.cut':
     '파일이 배치 중간에서 끝납니다. 브로커가 쓰는 동안 복사했거나 비정상 종료된 것입니다.',
   'corruption.kind.length': '배치 길이가 올바르지 않습니다.',
@@ -155,12 +155,12 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'corruption.logAlsoCorrupt': '로그 세그먼트도 손상되었습니다.',
   'corruption.kind.unreadable': '나머지는 모두 읽었습니다.',
   'corruption.kind.no-log': '이 파티션에는 읽을 수 있는 세그먼트가 없습니다.',
-  'corruption.expected': '예상 {expected}, 실제 {found}',
+  'corruption.expected': '예상: {expected} / 실제: {found}',
   'corruption.bothStarts': 'Kafka를 시작하면 {effect}.',
   'corruption.twoStarts': '정상 종료 뒤에 Kafka를 시작하면 {clean}. 비정상 종료 뒤라면 {unclean}.',
   'corruption.effect.unnoticed': '손상을 감지하지 못하고 파일을 그대로 제공합니다',
   'corruption.effect.readers-fail': '시작은 되지만 컨슈머가 여기서 읽기에 실패합니다',
-  'corruption.effect.readers-skip': '시작은 되고, 컨슈머는 오류 없이 이 세그먼트의 나머지를 놓칩니다',
+  'corruption.effect.readers-skip': '컨슈머가 오류 없이 이 세그먼트의 나머지 레코드를 건너뜁니다',
   'corruption.effect.truncates': '로그를 여기서 자르고 뒤의 세그먼트를 지웁니다',
   'corruption.effect.end-falls':
     '로그 끝이 마지막 정상 배치로, 인덱스가 그보다 뒤를 가리키면 세그먼트의 시작으로 되돌아갑니다',
@@ -253,7 +253,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'offsetSummary.producers': '프로듀서',
   'offsetSummary.noProducers': '프로듀서 ID가 없습니다.',
   'offsetSummary.producersOmitted': '{count, number}개는 목록에 없습니다',
-  'offsetSummary.markerOnly': '마커만',
+  'offsetSummary.noSequence': '현재 에포크에 없음',
 
   'markerCause.label': '원인',
   'markerCause.commit': '프로듀서가 커밋',

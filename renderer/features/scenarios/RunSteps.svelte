@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A run's steps and the values observed in each. */
+  /** A run's steps and their states. */
   import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
   import type { ScenarioRunView, StepView } from '#core/lab-api/views/scenario-views.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
@@ -34,12 +34,6 @@
           <b>{text.t('scenarios.hiddenStep', { step: i + 1 })}</b>
         {:else}
           <b>{formatMessage(messages?.steps[step.id] ?? step.id, run.facts, '…')}</b>
-        {/if}
-        {#if step.checks.length > 0}
-          <span class="observed">
-            {text.t('scenarios.observed')}
-            <span class="mono">{step.checks.map(({ observed }) => observed).join(', ')}</span>
-          </span>
         {/if}
       </div>
       <Glyph name={GLYPHS[step.state]} size={12} />
@@ -104,18 +98,5 @@
   .waiting b {
     color: var(--text-3);
     font-weight: var(--fw-normal, 400);
-  }
-  .observed {
-    display: -webkit-box;
-    overflow: hidden;
-    color: var(--text-3);
-    font-size: var(--fs-dense);
-    overflow-wrap: anywhere;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 2;
-    line-clamp: 2;
-  }
-  .mono {
-    color: var(--text-2);
   }
 </style>

@@ -53,7 +53,7 @@ export const scenariosEn = {
   'scenarios.sourceHint.measured': 'Measured in this run, on the broker and client of the lab.',
   'scenarios.sourceHint.recorded': 'Compared with output that was recorded earlier from a real client.',
   'scenarios.sourceHint.emulated-client':
-    'The Fencepost client follows the rules of an older Java client. That release itself does not run.',
+    'Fencepost emulates an older Java client; the Java client itself is not run.',
   'scenarios.sourceHint.emulated-brokers':
     'One broker is advertised as several and serves their requests in sequence. A real cluster has different timings.',
   'scenarios.predictTitle': 'Predict the result',

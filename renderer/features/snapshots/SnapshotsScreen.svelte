@@ -54,7 +54,7 @@
     icon={Download}
     isBusy={snapshots.writing.isRunning}
     disabled={isDiskFull || snapshots.parts.length === 0 || isTimeRangeInvalid(snapshots)}
-    onclick={() => void labWindow.attempt(() => snapshots.export('evidence.fence', scenarios.exportableRun))}
+    onclick={() => void labWindow.attempt(() => snapshots.export('snapshot.fence', scenarios.exportableRun))}
   >
     {text.t('snapshots.export')}
   </Button>

@@ -29,9 +29,9 @@ export const snapshotsEn = {
   'snapshots.check.timelineForgotten': 'The oldest timeline events are no longer retained.',
   'snapshots.check.onlyLogs': 'A snapshot of a log directory has no timeline or requests.',
   'snapshots.check.roomEnough':
-    'Enough disk space: {neededBytes, number} bytes needed before compression, {freeBytes, number} free.',
+    'Enough disk space: logs and requests take {neededBytes, number} bytes before compression; {freeBytes, number} bytes are free.',
   'snapshots.check.roomMissing':
-    'Low disk space: {neededBytes, number} bytes needed before compression, {freeBytes, number} free.',
+    'Low disk space: logs and requests take {neededBytes, number} bytes before compression; {freeBytes, number} bytes are free.',
   'snapshots.check.checksumsAgree':
     'Archive verified: the checksums of {files, plural, one {# file} other {# files}} match.',
   'snapshots.subtitle': 'Export logs as one file for Kafka’s tools or a real broker',

@@ -22,14 +22,14 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
     '{partition}: Kafka의 로그 복구와 마찬가지로 손상된 세그먼트 뒤의 세그먼트 {segments, number}개는 제외됩니다.',
   'snapshots.check.recordsEnd':
     '레코드는 로그가 손상된 곳인 {file}의 {position}번 바이트에서 끝납니다: {reason}.',
-  'snapshots.check.leftOut': '{file:은/는} 제외됩니다: {reason}.',
+  'snapshots.check.leftOut': '{file} 파일은 제외됩니다: {reason}.',
   'snapshots.check.framesForgotten': '요청 {count, number}개의 바이트는 더는 보관되어 있지 않습니다.',
   'snapshots.check.timelineForgotten': '오래된 타임라인 이벤트는 보관 한도를 넘어 삭제되었습니다.',
   'snapshots.check.onlyLogs': '로그 디렉터리로 만든 스냅샷에는 타임라인과 요청이 없습니다.',
   'snapshots.check.roomEnough':
-    '디스크 공간이 충분합니다. 압축 전 크기는 {neededBytes, number}바이트, 여유 공간은 {freeBytes, number}바이트입니다.',
+    '디스크 공간이 충분합니다. 로그와 요청의 압축 전 크기는 {neededBytes, number}바이트, 여유 공간은 {freeBytes, number}바이트입니다.',
   'snapshots.check.roomMissing':
-    '디스크 공간이 부족합니다. 압축 전 크기는 {neededBytes, number}바이트, 여유 공간은 {freeBytes, number}바이트입니다.',
+    '디스크 공간이 부족합니다. 로그와 요청의 압축 전 크기는 {neededBytes, number}바이트, 여유 공간은 {freeBytes, number}바이트입니다.',
   'snapshots.check.checksumsAgree': '아카이브 검증 완료: 파일 {files, number}개의 체크섬이 일치합니다.',
   'snapshots.subtitle': 'Kafka 도구와 실제 브로커에서 읽을 수 있도록 로그를 파일 하나로 내보냅니다',
   'snapshots.openSnapshot': '스냅샷 열기',

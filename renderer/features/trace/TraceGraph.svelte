@@ -9,7 +9,7 @@
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { formatDateTime, formatRelativeTime } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  import { formatTraceNode, getNodeGlyph, splitHeading } from './trace-labels.ts';
+  import { formatTraceNode, getNodeGlyph } from './trace-labels.ts';
   import { findRelatedNodes, layoutTrace } from './trace-layout.ts';
 
   interface Props {
@@ -141,7 +141,6 @@
     </svg>
     {#each layout.boxes as { node, x, y, width: boxWidth, height } (node.id)}
       {@const description = formatTraceNode(node, text)}
-      {@const { head, rest } = splitHeading(description)}
       <time
         class="mono"
         title={node.atMs === null ? undefined : formatDateTime(node.atMs)}
@@ -173,8 +172,10 @@
       >
         <Glyph name={getNodeGlyph(node, view.outcome)} size={12} />
         <span class="message">
-          <b>{head}{node.count > 1 ? ` ${text.t('traceView.times', { count: node.count })}` : ''}</b>
-          <span>{rest.replaceAll(/(?<=[a-z])_/g, BREAKABLE)}</span>
+          {#if node.count > 1}
+            <b>{text.t('traceView.times', { count: node.count })}</b>
+          {/if}
+          {description.replaceAll(/(?<=[a-z])_/g, BREAKABLE)}
         </span>
       </button>
     {/each}
@@ -248,11 +249,7 @@
     white-space: pre;
   }
   b {
-    display: block;
-    overflow: hidden;
     font-weight: var(--fw-strong);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .node {
     position: absolute;
@@ -278,8 +275,6 @@
   }
   .rejected {
     border-color: var(--status-rejected);
-  }
-  .rejected b {
     color: var(--status-rejected);
   }
   .related {
@@ -298,11 +293,9 @@
     font-size: var(--fs-micro);
     /* A smaller value clips descenders and underscores. */
     line-height: 1.32;
-  }
-  .message span {
     display: -webkit-box;
     overflow: hidden;
-    color: var(--text-2);
+    align-self: start;
     -webkit-box-orient: vertical;
     -webkit-line-clamp: var(--lines);
     line-clamp: var(--lines);

@@ -17,7 +17,7 @@
   import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
   import KeyValueList from '../../ui/KeyValueList.svelte';
   import { formatPartitionName } from '../logs/partition-reader.ts';
-  import { formatTraceNode, getNodeGlyph, splitHeading } from './trace-labels.ts';
+  import { formatTraceNode, getNodeGlyph } from './trace-labels.ts';
 
   interface Props {
     readonly id: string;
@@ -77,8 +77,7 @@
 {:else}
   <InspectorHeader
     glyph={getNodeGlyph(node, trace.view?.outcome ?? 'plain')}
-    title={splitHeading(formatTraceNode(node, text)).head}
-    isMono
+    title={text.t(`traceView.column.${node.column}`)}
   />
   <InspectorSection>
     <p>{formatTraceNode(node, text)}</p>

@@ -49,9 +49,3 @@ export function getNodeGlyph(
 export function formatTraceNode({ description }: TraceNode, text: Translator): string {
   return text.t(`trace.${description.key}`, description.params);
 }
-
-/** Splits a description into a short heading and the remainder, at the first colon or comma. */
-export function splitHeading(description: string): { readonly head: string; readonly rest: string } {
-  const found = /^(.{2,36}?)[:,] (.+)$/.exec(description);
-  return { head: found?.[1] ?? description, rest: found?.[2] ?? '' };
-}

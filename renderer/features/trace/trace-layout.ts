@@ -9,12 +9,12 @@ export const TRACE_COLUMNS: readonly TraceColumn[] = [
   'consumer',
 ];
 export const TRACE_TIME_WIDTH = 88;
-/** Height of a node without its description lines. */
+/** Height of a node with one description line. */
 const NODE_HEIGHT = 23;
 const LINE_HEIGHT = 14.6;
-/** Minimum node widths for two and three description lines. Narrower nodes get four. */
-const TWO_LINES_FROM = 190;
-const THREE_LINES_FROM = 165;
+/** Minimum node widths for three and four description lines. Narrower nodes get five. */
+const THREE_LINES_FROM = 190;
+const FOUR_LINES_FROM = 165;
 const ROW_GAP = 6;
 const GAP = 16;
 const NODE_WIDTH_MIN = 124;
@@ -40,7 +40,7 @@ export interface TraceEdge {
 export interface TraceLayout {
   readonly width: number;
   readonly height: number;
-  /** Number of description lines below a node's title. */
+  /** Number of description lines in a node. */
   readonly lineCount: number;
   readonly boxes: readonly TraceBox[];
   readonly lines: readonly TraceEdge[];
@@ -54,8 +54,8 @@ export function layoutTrace(nodes: readonly TraceNode[], width: number): TraceLa
   const count = TRACE_COLUMNS.length;
   const space = width - TRACE_TIME_WIDTH - GAP * count;
   const nodeWidth = Math.max(NODE_WIDTH_MIN, Math.floor(space / count));
-  const lineCount = nodeWidth >= TWO_LINES_FROM ? 2 : nodeWidth >= THREE_LINES_FROM ? 3 : 4;
-  const height = Math.ceil(NODE_HEIGHT + lineCount * LINE_HEIGHT);
+  const lineCount = nodeWidth >= THREE_LINES_FROM ? 3 : nodeWidth >= FOUR_LINES_FROM ? 4 : 5;
+  const height = Math.ceil(NODE_HEIGHT + (lineCount - 1) * LINE_HEIGHT);
   const columns = TRACE_COLUMNS.map((column, index) => ({
     column,
     x: TRACE_TIME_WIDTH + index * (nodeWidth + GAP),

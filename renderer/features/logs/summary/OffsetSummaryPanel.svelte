@@ -127,8 +127,9 @@
   .lists {
     display: grid;
     flex: 1;
-    grid-template-rows: minmax(0, 1fr);
-    grid-template-columns: minmax(0, 1fr) minmax(0, 1.75fr);
+    grid-template-rows: repeat(2, minmax(140px, 1fr));
+    grid-template-columns: minmax(0, 1fr);
+    overflow-y: auto;
     min-height: 0;
     border-top: 1px solid var(--line);
   }
@@ -144,7 +145,7 @@
     min-height: 0;
   }
   section + section {
-    border-left: 1px solid var(--line);
+    border-top: 1px solid var(--line);
   }
   h3 {
     flex: none;

@@ -43,7 +43,7 @@
       id: 'seq',
       title: text.t('offsetSummary.col.lastSeq'),
       text: (producer) =>
-        producer.lastSequence < 0 ? text.t('offsetSummary.markerOnly') : String(producer.lastSequence),
+        producer.lastSequence < 0 ? text.t('offsetSummary.noSequence') : String(producer.lastSequence),
       isNumeric: true,
       isMono: true,
     },

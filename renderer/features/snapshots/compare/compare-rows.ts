@@ -82,7 +82,7 @@ function buildChangeRows(difference: PartitionDifference, text: Translator): rea
         pid,
         epoch,
       }),
-      { a: from, b: to },
+      { a: formatStatus(from, text), b: formatStatus(to, text) },
     ),
   );
   const epochs = difference.epochs.map(({ producerId: pid, from, to }) =>
@@ -102,6 +102,11 @@ function buildChangeRows(difference: PartitionDifference, text: Translator): rea
           }),
         ];
   return [...bytes, ...statuses, ...epochs];
+}
+
+function formatStatus(status: string, text: Translator): string {
+  const known = (['plain', 'open', 'committed', 'aborted'] as const).find((name) => name === status);
+  return known === undefined ? status : text.t(`glyph.${known}`);
 }
 
 const SEGMENTS_SHOWN = 4;

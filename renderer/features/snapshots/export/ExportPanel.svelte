@@ -123,7 +123,7 @@
     {:else if snapshots.writing.failure}
       <ErrorBlock
         isBar
-        title={text.t('snapshots.notWritten', { name: 'evidence.fence' })}
+        title={text.t('snapshots.notWritten', { name: 'snapshot.fence' })}
         text={snapshots.writing.failure.localizable.hint === null
           ? undefined
           : text.format(snapshots.writing.failure.localizable.hint)}

@@ -76,7 +76,7 @@ describe('localised error messages', () => {
       found: corruptionMessage('lab.damage.zeros'),
     };
     expect(formatSnapshotCheck({ check: 'damage', params: forged, messages }, korean)).toBe(
-      '손상된 상태로 포함된 파일: orders-0/00000000000000000000.txnindex: 350번 바이트부터 손상됨: 예상 배치, 실제 0으로 채워진 영역. ',
+      '손상된 상태로 포함된 파일: orders-0/00000000000000000000.txnindex: 350번 바이트부터 손상됨: 예상: 배치 / 실제: 0으로 채워진 영역. ',
     );
   });
 
@@ -126,7 +126,7 @@ describe('localised error messages', () => {
       }),
     };
     expect(formatDecodeError(stop, korean)).toBe(
-      '예상 61바이트 배치 헤더, 실제 30바이트: baseTimestamp 필드 8바이트 중 3바이트만 있음, 누락된 필드: maxTimestamp, producerId',
+      '예상: 61바이트 배치 헤더 / 실제: 30바이트: baseTimestamp 필드 8바이트 중 3바이트만 있음, 누락된 필드: maxTimestamp, producerId',
     );
   });
 });

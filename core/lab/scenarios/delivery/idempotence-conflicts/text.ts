@@ -31,7 +31,7 @@ const ko: typeof en = {
     C26: {
       statement:
         'enable.idempotence=true를 명시하고 acks를 0이나 1, retries를 0, 또는 동시 요청 수를 6 이상으로 설정하면 ConfigException이 발생해 프로듀서가 시작되지 않습니다.',
-      short: '멱등성 명시 후 충돌하면 오류',
+      short: '멱등성을 명시하면 설정 충돌 시 오류',
       note: '명시한 경우에만 해당합니다. 명시하지 않았다면 acks나 retries가 충돌할 때 멱등성이 꺼집니다(C27).',
     },
   },

@@ -5,7 +5,7 @@ const en = {
     C33: {
       statement:
         'The first record adds its partition to the transaction, changes the state to Ongoing and starts the timeout (1 minute by default).',
-      short: 'The first record adds its partition',
+      short: 'The first send adds the partition to the transaction',
       note: 'Before KIP-890, the client sends AddPartitionsToTxn. With transaction.version=2 (Kafka 4.0), Produce adds the partition implicitly.',
     },
   },

@@ -24,9 +24,9 @@ it('distinguishes directories with the same name by their parent directories', (
 });
 
 it("names an archive's logs after the archive and numbers archives with the same name", () => {
-  const archives = [createArchive('p1', 'evidence.fence'), createArchive('p2', 'evidence.fence')];
+  const archives = [createArchive('p1', 'snapshot.fence'), createArchive('p2', 'snapshot.fence')];
   const groups = [createGroup('o1', '/tmp/fencepost-pack-p2/logs'), createGroup('o2', '/lab/logs')];
   const names = assignDisplayNames({ archives, groups });
-  expect([...names.archives.values()]).toEqual(['evidence.fence', 'evidence.fence (2)']);
-  expect([...names.groups.values()]).toEqual(['evidence.fence (2)', 'logs']);
+  expect([...names.archives.values()]).toEqual(['snapshot.fence', 'snapshot.fence (2)']);
+  expect([...names.groups.values()]).toEqual(['snapshot.fence (2)', 'logs']);
 });

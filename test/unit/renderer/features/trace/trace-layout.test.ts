@@ -53,7 +53,7 @@ describe('the trace layout', () => {
 
   it('allows more text lines in narrow columns without overlapping nodes', () => {
     const [wide, narrow] = [layoutTrace(NODES, 1200), layoutTrace(NODES, 860)];
-    expect([wide.lineCount, narrow.lineCount]).toEqual([2, 4]);
+    expect([wide.lineCount, narrow.lineCount]).toEqual([3, 5]);
     for (const { boxes } of [wide, narrow])
       for (const [i, box] of boxes.entries())
         expect(box.y).toBeGreaterThan(i === 0 ? 0 : (boxes[i - 1]?.y ?? 0) + (boxes[i - 1]?.height ?? 0));
