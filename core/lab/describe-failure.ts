@@ -11,6 +11,11 @@ import { IllegalStateError, KafkaError } from '#core/protocol/kafka-error.ts';
 /** Converts any thrown value to a user-facing failure. */
 export function describeFailure(error: unknown): LabFailure {
   if (error instanceof LabError) return error.failure;
+  const failure = classifyError(error);
+  return failure.exception === null ? failure : { ...failure, exceptionMessage: describeError(error).text };
+}
+
+function classifyError(error: unknown): LabFailure {
   if (error instanceof KafkaError) return describeKafkaError(error);
   const message = describeError(error);
   if (error instanceof ConfigException)

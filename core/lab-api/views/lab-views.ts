@@ -444,6 +444,8 @@ export type TimelineItem =
 export type LabFailure = {
   readonly code: LabErrorCode | ErrorName;
   readonly exception: string | null;
+  /** The message of `exception` as it was thrown, without the lab's additions. */
+  readonly exceptionMessage?: string;
   readonly message: string;
   readonly hint: string | null;
   /** Translatable forms of `message` and `hint`. */

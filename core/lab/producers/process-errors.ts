@@ -1,4 +1,4 @@
-import { createLabFailure, LabError, labError } from '#core/lab-api/lab-error.ts';
+import { LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 
@@ -10,5 +10,9 @@ export function createProcessEndedError(process: string): LabError {
 /** Converts a command failure to a `LabError`, prefixing its message with the process label. */
 export function createCommandError(process: string, failure: LabFailure): LabError {
   const message = labMessage('lab.commandFailed', { process, reason: failure.localizable.message });
-  return new LabError(createLabFailure({ ...failure, message, hint: failure.localizable.hint }));
+  return new LabError({
+    ...failure,
+    message: message.text,
+    localizable: { ...failure.localizable, message },
+  });
 }

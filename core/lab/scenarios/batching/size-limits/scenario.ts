@@ -147,8 +147,7 @@ async function trySend(
     return { exception: 'NONE', message: '' };
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
-    const { exception, message } = error.failure;
-    // Strip the process label and error code prefix.
-    return { exception: exception ?? 'NONE', message: message.replace(/^[A-Z]\d*: (\d+ [A-Z_]+: )?/, '') };
+    const { exception, exceptionMessage = '' } = error.failure;
+    return { exception: exception ?? 'NONE', message: exceptionMessage };
   }
 }

@@ -75,8 +75,7 @@ async function tryStart(context: ScenarioContext, topic: string, id: Conflict) {
   const config = { ...EXPLICIT, ...CONFLICTS[id] };
   const { process, ready } = await context.startProducer({ name: id, topic, config });
   const failure = await catchFailure(ready);
-  const observed =
-    failure === undefined ? 'NONE' : `${failure.exception}: ${stripProcessLabel(failure.message)}`;
+  const observed = failure === undefined ? 'NONE' : `${failure.exception}: ${failure.exceptionMessage}`;
   return { id, process, observed };
 }
 
@@ -93,8 +92,4 @@ function getExpectedMessage(conflict: Conflict, profile: ScenarioContext['varian
         ? 'To use the idempotent producer, max.in.flight.requests.per.connection must be set to at most 5. Current value is 6.'
         : 'Must set max.in.flight.requests.per.connection to at most 5 to use the idempotent producer.';
   }
-}
-
-function stripProcessLabel(message: string): string {
-  return message.replace(/^[A-Z]\d*: /, '');
 }
