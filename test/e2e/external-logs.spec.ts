@@ -113,6 +113,7 @@ test('opens an Apache Kafka log directory and shows its offset summary and a tra
     await expect(page.getByText('24 offsets from 0 to 23')).toBeVisible();
     await expect(page.getByText('None. The LSO equals the log end offset, 24.')).toBeVisible();
     await expect(page.getByRole('grid', { name: 'Offset gaps' }).getByRole('row')).toHaveCount(1 + 8);
+    await expect(page.getByRole('grid', { name: 'Producers' })).toContainText('none in this epoch');
   });
 
   await test.step('jump to an offset', async () => {
