@@ -62,7 +62,7 @@ test('exports a snapshot to the chosen path and reopens it', {
     await exportTo(desktop.path('folder.fence'));
     await expect(alert).toContainText('Cannot write folder.fence: it is a directory');
     await page.getByRole('radio', { name: '한국어' }).click();
-    await expect(alert).toContainText('폴더');
+    await expect(alert).toContainText('디렉터리입니다');
     await page.getByRole('radio', { name: 'EN' }).click();
     expect(fs.readdirSync(desktop.folder).filter((name) => name.includes('.partial'))).toEqual([]);
     expect(fs.existsSync(path.join(forbidden, 'zombie.fence.partial'))).toBe(false);
@@ -119,7 +119,7 @@ test('saves records, a segment and a partition to the chosen paths', { tag: '@lo
 
   await test.step('shows no error if the dialog is cancelled', async () => {
     await save('Records as CSV', null);
-    await expect(page.getByText(/was not written/)).toHaveCount(0);
+    await expect(page.getByText(/was not saved|Cannot write/)).toHaveCount(0);
   });
   await test.step('reports a missing target directory', async () => {
     await save('Records as CSV', desktop.path('gone', 'r.csv'));

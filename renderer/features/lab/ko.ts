@@ -79,7 +79,7 @@ export const labKo: Record<keyof typeof labEn, string> = {
   'timeout.remaining': '{seconds}초 뒤 타임아웃',
   'timeout.overdue': '타임아웃, 중단 대기 중',
   'timeout.hint': 'transaction.timeout.ms가 지나면 코디네이터가 다음 주기 검사에서 트랜잭션을 중단합니다.',
-  'timeout.skip': '타임아웃으로 건너뛰기',
+  'timeout.skip': '타임아웃까지 건너뛰기',
   'timeout.skipHint':
     '코디네이터가 이 트랜잭션만 지금 타임아웃으로 처리합니다. 시계와 다른 트랜잭션에는 영향이 없습니다.',
 

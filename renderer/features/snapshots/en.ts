@@ -68,7 +68,7 @@ export const snapshotsEn = {
   'snapshots.written': '{name} was written, {size}',
   'snapshots.writtenTo': 'to {path}',
   'snapshots.downloaded': 'see your browser’s downloads',
-  'snapshots.notWritten': '{name} was not written',
+  'snapshots.notWritten': 'The snapshot was not saved',
   'snapshots.cancelled': 'Cancelled. No file was saved.',
   'snapshots.phase.begun': 'Preparing the export',
   'snapshots.phase.logs': 'Writing the logs',

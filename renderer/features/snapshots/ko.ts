@@ -64,7 +64,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.written': '{name:을/를} 저장했습니다. {size}',
   'snapshots.writtenTo': '저장 위치: {path}',
   'snapshots.downloaded': '브라우저의 다운로드 폴더를 확인하세요',
-  'snapshots.notWritten': '{name:을/를} 저장하지 못했습니다',
+  'snapshots.notWritten': '스냅샷을 저장하지 못했습니다',
   'snapshots.cancelled': '취소했습니다. 파일은 저장되지 않았습니다.',
   'snapshots.phase.begun': '내보내기 준비 중',
   'snapshots.phase.logs': '로그를 쓰는 중',

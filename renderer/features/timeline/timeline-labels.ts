@@ -62,7 +62,8 @@ export function formatTimelineItem(item: TimelineItem, t: Translate): string {
     case 'process':
       return t('timeline.describeProcess', {
         process: toProcessLabel(item.process),
-        state: t(`glyph.${item.state}`),
+        // The recorded state `fenced` covers every fatal error, not only an old epoch.
+        state: t(item.state === 'fenced' ? 'process.fatalError' : `glyph.${item.state}`),
       });
     case 'frame': {
       const { frame } = item;

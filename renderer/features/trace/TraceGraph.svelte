@@ -289,7 +289,6 @@
   }
   .message {
     min-width: 0;
-    font-family: var(--font-mono);
     font-size: var(--fs-micro);
     /* A smaller value clips descenders and underscores. */
     line-height: 1.32;

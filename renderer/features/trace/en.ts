@@ -4,7 +4,7 @@ export const traceEn = {
   'trace.process.output': '{process} prints: {text}',
   'trace.process.frozen': '{process} is paused.',
   'trace.process.thawed': '{process} is running.',
-  'trace.process.fenced': '{process} is fenced.',
+  'trace.process.fenced': '{process} stops after a fatal error.',
   'trace.process.ended': '{process} has exited.',
   'trace.process.killed': '{process} is killed by {signal}.',
   'trace.requests.exchange':

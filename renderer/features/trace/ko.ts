@@ -6,7 +6,7 @@ export const traceKo: Record<keyof typeof traceEn, string> = {
   'trace.process.output': '{process}의 출력: {text}',
   'trace.process.frozen': '{process:이/가} 일시 정지되었습니다.',
   'trace.process.thawed': '{process:이/가} 실행 중입니다.',
-  'trace.process.fenced': '{process:이/가} 펜싱되었습니다.',
+  'trace.process.fenced': '{process:이/가} 치명적 오류로 멈춥니다.',
   'trace.process.ended': '{process:이/가} 종료되었습니다.',
   'trace.process.killed': '{process:이/가} {signal:으로/로} 종료되었습니다.',
   'trace.requests.exchange':

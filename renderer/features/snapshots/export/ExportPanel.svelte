@@ -123,7 +123,7 @@
     {:else if snapshots.writing.failure}
       <ErrorBlock
         isBar
-        title={text.t('snapshots.notWritten', { name: 'snapshot.fence' })}
+        title={text.t('snapshots.notWritten')}
         text={snapshots.writing.failure.localizable.hint === null
           ? undefined
           : text.format(snapshots.writing.failure.localizable.hint)}
