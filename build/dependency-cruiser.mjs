@@ -1,4 +1,4 @@
-import { LAYERS, NODE_FOLDERS, RENDERER_SHARED_FILES } from './layers.mjs';
+import { LAYERS, NODE_FOLDERS, RENDERER_SHARED_FILES, TYPE_ONLY_IMPORTS } from './layers.mjs';
 
 const layerRules = Object.entries(LAYERS).map(([folder, allowed]) => ({
   name: `layer-${folder.replace('/', '-')}`,
@@ -8,7 +8,8 @@ const layerRules = Object.entries(LAYERS).map(([folder, allowed]) => ({
   to: {
     path: '^(core|electron|renderer)/',
     pathNot: [
-      `^(${[folder, ...allowed].join('|')})/`,
+      // test/tidy checks that the type-only imports are `import type`, which also covers Svelte components.
+      `^(${[folder, ...allowed, ...(TYPE_ONLY_IMPORTS[folder] ?? [])].join('|')})/`,
       ...(folder === 'renderer' ? [RENDERER_SHARED_FILES.source] : []),
     ],
   },

@@ -8,7 +8,7 @@ export const LAYERS = {
   'core/events': ['core/base'],
   'core/format': ['core/base', 'core/protocol'],
   'core/log': [...protocolAndBelow, 'core/format'],
-  'core/inspect': ['core/base', 'core/protocol', 'core/format', 'core/lab-api'],
+  'core/inspect': ['core/base', 'core/protocol', 'core/format'],
   'core/coordinator': protocolAndBelow,
   'core/snapshot': [
     ...protocolAndBelow,
@@ -60,6 +60,12 @@ export const LAYERS = {
   ],
   electron: ['core/host', 'core/lab-api'],
   renderer: ['core/lab-api'],
+};
+
+/** Folders from which a layer may additionally import with `import type`. */
+export const TYPE_ONLY_IMPORTS = {
+  'core/lab-api': ['core/inspect/views'],
+  renderer: ['core/inspect/views'],
 };
 
 /** Folders that may import Node's built-in modules. */

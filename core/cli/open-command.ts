@@ -139,8 +139,8 @@ async function extractAndVerify(
     folder,
   );
   await verifyHistory(disk, folder, { facts, task });
-  const { verdicts, damages } = await verifyExtractedLogs(disk, folder, { facts, task });
-  const checks = [...facts.checks, ...damages];
+  const { verdicts, corruptions } = await verifyExtractedLogs(disk, folder, { facts, task });
+  const checks = [...facts.checks, ...corruptions];
   return { facts: { ...facts, checks }, verdicts, scenario: readScenario(disk, folder) };
 }
 

@@ -1,4 +1,4 @@
-import { defineMessages } from '#core/base/message.ts';
+import { defineMessages, type Message } from '#core/base/message.ts';
 
 /**
  * Descriptions of corrupt files. `lab.damage` messages are the two halves of "expected …, found …" for a segment;
@@ -76,3 +76,8 @@ export const corruptionMessage = defineMessages({
   'lab.side.noLog':
     'the directory has no .log file: on startup, Kafka deletes the indexes and creates an empty log',
 });
+
+/** Returns whether a message reports a missing auxiliary file. */
+export function isMissingFile({ key }: Message): boolean {
+  return key === 'lab.side.missing' || key === 'lab.side.missingAborted';
+}

@@ -3,7 +3,7 @@ import { TaskCancelledError, type TaskProgress } from '#core/base/task.ts';
 import { NotALogError } from '#core/inspect/read/partition-files.ts';
 import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import type { OffsetSummaryOptions } from '#core/inspect/summary/offset-summary.ts';
-import type { OffsetSummaryView } from '#core/lab-api/views/log-source-views.ts';
+import type { OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { resolveChildProgram } from './entries.ts';
 import type { ScanProcessRequest, ScanReport } from './scan-messages.ts';
 

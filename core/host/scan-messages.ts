@@ -1,7 +1,7 @@
 import type { Message } from '#core/base/message.ts';
 import type { TaskProgress } from '#core/base/task.ts';
 import type { OffsetSummaryOptions } from '#core/inspect/summary/offset-summary.ts';
-import type { OffsetSummaryView } from '#core/lab-api/views/log-source-views.ts';
+import type { OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 
 /** An IPC message to the scan process. */
 export type ScanProcessRequest =

@@ -1,8 +1,8 @@
 import { isUtf8 } from '#core/base/utf8.ts';
-import type { ContentView, RecordContentsView } from '#core/lab-api/views/record-views.ts';
 import type { InspectedRecord } from './read/inspected-batch.ts';
 import { findRecordSchemas } from './stored/decode-coordinator-record.ts';
 import { describeCoordinatorRecord } from './stored/summarize-coordinator-record.ts';
+import type { ContentView, RecordContentsView } from './views/record-views.ts';
 
 /** Bit pattern of a UTF-8 continuation byte. */
 const CONTINUATION = 0x80;

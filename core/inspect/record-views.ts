@@ -1,11 +1,12 @@
 import { tablePreview } from '#core/base/preview.ts';
-import type { BatchView, RecordSlice, RecordView } from '#core/lab-api/views/lab-views.ts';
 import { openRecordsAsync, recordSequence, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
 import { type LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import { findRecordSchemas } from './stored/decode-coordinator-record.ts';
 import { summarizeCoordinatorRecord } from './stored/summarize-coordinator-record.ts';
+import type { BatchView, RecordSlice } from './views/log-views.ts';
+import type { RecordView } from './views/record-views.ts';
 
 /** Batches with more records are returned in slices. */
 const UNSLICED_RECORDS_MAX = 500;

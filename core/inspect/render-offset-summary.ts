@@ -2,16 +2,16 @@
 
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { pluralize } from '#core/base/pluralize.ts';
+import type { CorruptionView } from './views/corruption-views.ts';
+import { formatStartupEffects } from './views/startup-messages.ts';
 import type {
-  CorruptionView,
   OffsetCounts,
   OffsetGap,
   OffsetGapCause,
   OffsetSummaryView,
   PartitionSummaryView,
   ProducerSummaryView,
-} from '#core/lab-api/views/log-source-views.ts';
-import { formatStartupEffects } from './format-startup-effects.ts';
+} from './views/summary-views.ts';
 
 const COUNT_LABELS: { readonly [kind in keyof OffsetCounts]: string } = {
   plain: 'plain',

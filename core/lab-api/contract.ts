@@ -27,6 +27,15 @@ import {
   variant,
 } from 'valibot';
 import type { TaskControl } from '#core/base/task.ts';
+import type { ByteView } from '#core/inspect/views/byte-views.ts';
+import type {
+  BatchPositionView,
+  BatchView,
+  PartitionView,
+  SourcePartitionView,
+} from '#core/inspect/views/log-views.ts';
+import type { RecordContentsView } from '#core/inspect/views/record-views.ts';
+import type { KnownGapsView, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { type Call, command, query } from './call.ts';
 import { integerBetween, OFFSET_MAX, partitionNumber, topic, transactionalId } from './common-schemas.ts';
 import { snapshotContract } from './snapshot-contract.ts';
@@ -38,11 +47,8 @@ import type {
 import { DEMO_ACTION_KINDS, type DemoCheckpoint, type DemoView } from './views/demo-views.ts';
 import { EXPERIMENTS, type ExperimentsView } from './views/experiment-views.ts';
 import type {
-  BatchView,
-  ByteView,
   LabView,
   LaneView,
-  PartitionView,
   ProcessView,
   RejectedWriteDetails,
   RejectedWriteView,
@@ -51,14 +57,7 @@ import type {
   TransactionRecordView,
   TransactionView,
 } from './views/lab-views.ts';
-import type {
-  BatchPositionView,
-  KnownGapsView,
-  LogSourceView,
-  OffsetSummaryView,
-  SourcePartitionView,
-} from './views/log-source-views.ts';
-import type { RecordContentsView } from './views/record-views.ts';
+import type { LogSourceView } from './views/log-source-views.ts';
 import type { CourseText } from './views/scenario-text.ts';
 import type { ScenarioRunView, ScenariosView } from './views/scenario-views.ts';
 import type { SnapshotScenario, SnapshotSelection } from './views/snapshot-views.ts';

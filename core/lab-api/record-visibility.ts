@@ -1,4 +1,4 @@
-import type { BatchView, PartitionView } from './views/lab-views.ts';
+import type { BatchView, PartitionView } from '#core/inspect/views/log-views.ts';
 
 /**
  * The consumers that receive an offset now. `both`: both isolation levels. `aborted`, `aboveLso` and `markerAboveHw`: only

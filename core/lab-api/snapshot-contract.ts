@@ -17,9 +17,9 @@ import {
   variant,
 } from 'valibot';
 import type { Json } from '#core/events/events.ts';
+import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import { command, query } from './call.ts';
 import { integerBetween, OFFSET_MAX, partitionNumber, topic, transactionalId } from './common-schemas.ts';
-import type { ByteView } from './views/lab-views.ts';
 import {
   type ComparisonView,
   type ExportedFileView,

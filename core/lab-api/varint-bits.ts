@@ -1,7 +1,7 @@
 /**
  * Splits varints into bits on demand, because a hex view has thousands of them and only the selected one is expanded.
  */
-import type { VarintBits } from './views/byte-views.ts';
+import type { VarintBits } from '#core/inspect/views/byte-views.ts';
 
 /** Maps each varint field type to whether it uses zig-zag encoding. */
 const IS_ZIGZAG_BY_TYPE: { readonly [type: string]: boolean } = {

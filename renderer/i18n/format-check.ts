@@ -1,5 +1,5 @@
 import { verbatim } from '#core/base/message.ts';
-import { isStartUpEffect } from '#core/lab-api/views/log-source-views.ts';
+import { isStartUpEffect } from '#core/inspect/views/startup-messages.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { formatDecodeError } from './format-decode-error.ts';
 import type { Translator } from './use-text.svelte.ts';

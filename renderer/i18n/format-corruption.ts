@@ -1,4 +1,4 @@
-import type { CorruptionView } from '#core/lab-api/views/log-source-views.ts';
+import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import type { Translator } from './use-text.svelte.ts';
 
 /** Describes the kind of a corruption. `corruptions` lists all those in the same partition. */

@@ -1,4 +1,4 @@
-import type { DecodeFailureView } from '#core/lab-api/views/byte-views.ts';
+import type { DecodeFailureView } from '#core/inspect/views/byte-views.ts';
 import type { Translator } from './use-text.svelte.ts';
 
 /** Describes the expected and actual data at the position where decoding stopped. */

@@ -1,5 +1,4 @@
-import type { RecordView } from '#core/lab-api/views/lab-views.ts';
-import type { StoredMessage } from '#core/lab-api/views/stored-messages.ts';
+import type { RecordView, StoredMessage } from '#core/inspect/views/record-views.ts';
 import type { Translator } from './use-text.svelte.ts';
 
 /** Returns a record's key or value for a table cell, decoded for internal topics. Returns null if it is null. */

@@ -1,6 +1,6 @@
 /**
  * Applies single-bit flips and every truncation to a 10 KB segment, its indexes and a producer snapshot. Segment flips
- * outside batch headers are a seeded sample; `DAMAGE_EXHAUSTIVE=1` runs them all.
+ * outside batch headers are a seeded sample; `CORRUPTION_EXHAUSTIVE=1` runs them all.
  */
 import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -23,7 +23,7 @@ import { BufferFile } from '../support/fakes/buffer-file.ts';
 import { SeededRandom } from '../support/fakes/seeded-random.ts';
 import { buildTestBatch, buildTestMarker } from '../support/log-harness.ts';
 
-const IS_EXHAUSTIVE = process.env['DAMAGE_EXHAUSTIVE'] === '1';
+const IS_EXHAUSTIVE = process.env['CORRUPTION_EXHAUSTIVE'] === '1';
 const BASE_OFFSET = 1000;
 const HEADER_SIZE = 61;
 const SEGMENT_SIZE = 10_240;
@@ -81,7 +81,7 @@ function scan(
   for (let steps = 0; steps <= log.bytes.length + 1; steps++) {
     const step = scanner.next();
     if (step === 'end') return { batches, faults };
-    if (step === 'damage') faults.push(scanner.corruption as SegmentCorruption);
+    if (step === 'corrupt') faults.push(scanner.corruption as SegmentCorruption);
     if (step !== 'batch') continue;
     const { position, baseOffset, lastOffset, count } = scanner.head;
     batches.push({ position, baseOffset, lastOffset, count });
@@ -219,7 +219,7 @@ function describeMismatch(
     const isGap = within < 8 && index === intactBatches.length - 1 && (jumped?.baseOffset ?? 0) > baseOffset;
     return isGap && isSame(batches.slice(0, index), others) ? null : 'not found';
   }
-  if (faults.length > 1) return `${faults.length} damages`;
+  if (faults.length > 1) return `${faults.length} corruptions`;
   if (faults[0]?.position !== position) return `found at byte ${faults[0]?.position}, not at ${position}`;
   return isSame(batches, others) ? null : 'other batches are lost or changed';
 }
@@ -227,12 +227,12 @@ function describeMismatch(
 /** Collects all entries and the corruption message, if any. */
 function read(entries: AuxiliaryEntries): {
   readonly entries: readonly AuxiliaryEntry[];
-  readonly damage: string | null;
+  readonly corruption: string | null;
 } {
   const read: AuxiliaryEntry[] = [];
   for (let steps = 0; steps < 100_000; steps++) {
     const { done, value } = entries.next();
-    if (done === true) return { entries: read, damage: value?.text ?? null };
+    if (done === true) return { entries: read, corruption: value?.text ?? null };
     read.push(value);
   }
   throw new Error('the entries do not end');
@@ -324,11 +324,12 @@ describe.each(AUXILIARY_FILES)('$name', ({ bytes: make, entrySize, headSize, ope
     const wrong: number[] = [];
     for (let size = 0; size <= intact.length; size++) {
       auxiliaryFile.bytes = intact.subarray(0, size);
-      const { entries, damage } = read(open(auxiliaryFile));
+      const { entries, corruption } = read(open(auxiliaryFile));
       const complete = Math.max(0, Math.floor((size - headSize) / entrySize));
       const isWhole = headSize === 0 ? size % entrySize === 0 : size === intact.length;
       const isRight =
-        JSON.stringify(entries) === JSON.stringify(all.slice(0, complete)) && (damage === null) === isWhole;
+        JSON.stringify(entries) === JSON.stringify(all.slice(0, complete)) &&
+        (corruption === null) === isWhole;
       if (!isRight) wrong.push(size);
     }
     auxiliaryFile.bytes = Buffer.from(intact);
@@ -356,8 +357,8 @@ test('reports any bit flip in an offset index that would make a lookup skip its 
   const wrong: number[] = [];
   for (let bit = 0; bit < auxiliaryFile.bytes.length * 8; bit++) {
     flip(auxiliaryFile.bytes, bit);
-    const { damage } = read(readOffsetIndexEntries(auxiliaryFile, BigInt(BASE_OFFSET), file));
-    if (damage === null && skipsTargetBatch(auxiliaryFile)) wrong.push(bit);
+    const { corruption } = read(readOffsetIndexEntries(auxiliaryFile, BigInt(BASE_OFFSET), file));
+    if (corruption === null && skipsTargetBatch(auxiliaryFile)) wrong.push(bit);
     flip(auxiliaryFile.bytes, bit);
   }
   expect(wrong).toEqual([]);
@@ -376,7 +377,7 @@ test('detects every bit flip in a producer snapshot', () => {
   const wrong: number[] = [];
   for (let bit = 0; bit < auxiliaryFile.bytes.length * 8; bit++) {
     flip(auxiliaryFile.bytes, bit);
-    if (read(readProducerSnapshotEntries(auxiliaryFile)).damage === null) wrong.push(bit);
+    if (read(readProducerSnapshotEntries(auxiliaryFile)).corruption === null) wrong.push(bit);
     flip(auxiliaryFile.bytes, bit);
   }
   expect(wrong).toEqual([]);

@@ -5,7 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
 import { explainBatch } from '#core/inspect/annotate/explain-batch.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
-import type { PartitionSummaryView } from '#core/lab-api/views/log-source-views.ts';
+import type { PartitionSummaryView } from '#core/inspect/views/summary-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { buildTestBatch, buildTestMarker } from '../support/log-harness.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readRecordViews } from '#core/inspect/record-views.ts';
-import type { RecordSlice } from '#core/lab-api/views/lab-views.ts';
+import type { RecordSlice } from '#core/inspect/views/log-views.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';

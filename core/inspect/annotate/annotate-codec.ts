@@ -8,8 +8,9 @@
  *
  * Unrecognised data is shown as a single field. The record decoder reports any errors in it.
  */
-import type { ByteMessageId } from '#core/lab-api/views/byte-messages.ts';
+
 import { headerChecksum } from '#core/protocol/compression/lz4.ts';
+import type { ByteMessageId } from '../views/byte-messages.ts';
 import type { ByteAnnotator, FieldMessageParams } from './byte-annotator.ts';
 
 const GZIP_HEADER_SIZE = 10;

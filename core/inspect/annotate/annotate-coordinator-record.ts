@@ -1,5 +1,5 @@
 /** Annotates the keys and values of internal topics for the hex view, using their record schemas. */
-import { isStoredField } from '#core/lab-api/views/stored-fields.ts';
+
 import { ByteReader } from '#core/protocol/byte-reader.ts';
 import { annotateStruct, type FieldSpan } from '#core/protocol/schema/annotate.ts';
 import type { StoredDefinition } from '#core/protocol/schema/api.ts';
@@ -11,6 +11,7 @@ import {
 import type { CoordinatorRecordType } from '#core/protocol/stored/coordinator-record-type.ts';
 import { formatMemberState, formatTransactionState } from '../stored/state-names.ts';
 import { getRecordName } from '../stored/summarize-coordinator-record.ts';
+import { isStoredField } from '../views/byte-messages.ts';
 import type { ByteAnnotator, FieldInfo } from './byte-annotator.ts';
 
 /** Consumer protocol structures that group metadata embeds as bytes. */

@@ -13,10 +13,10 @@ import {
   PRODUCER_SNAPSHOT_HEADER,
   PRODUCER_SNAPSHOT_VERSION,
 } from '#core/format/producer-snapshot.ts';
-import type { ByteMessageId } from '#core/lab-api/views/byte-messages.ts';
-import type { SourceFileKind } from '#core/lab-api/views/log-source-views.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { formatChecksum } from '#core/protocol/records/checksum.ts';
+import type { ByteMessageId } from '../views/byte-messages.ts';
+import type { SourceFileKind } from '../views/log-views.ts';
 import { annotateBatch } from './annotate-batch.ts';
 import {
   annotateCleanShutdown,

@@ -1,5 +1,5 @@
 /** Annotates a request or response for the hex view, using the API's schema for the body. */
-import type { ByteField } from '#core/lab-api/views/lab-views.ts';
+
 import { findApiByKey } from '#core/protocol/api-registry.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { errorName } from '#core/protocol/errors.ts';
@@ -8,6 +8,7 @@ import type { FieldSpan } from '#core/protocol/schema/annotate.ts';
 import { annotateStruct } from '#core/protocol/schema/annotate.ts';
 import type { ApiDefinition } from '#core/protocol/schema/api.ts';
 import { isFlexible } from '#core/protocol/schema/codec.ts';
+import type { ByteField } from '../views/byte-views.ts';
 import type { ByteAnnotations, ByteAnnotator } from './byte-annotator.ts';
 import { annotate, createParseStop } from './byte-annotator.ts';
 

@@ -1,12 +1,12 @@
 /** Annotates data and control records for the hex view. */
 
 import { preview } from '#core/base/preview.ts';
-import type { ByteMessageId } from '#core/lab-api/views/byte-messages.ts';
 import { CONTROL_TYPES } from '#core/protocol/records/control-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { CoordinatorRecordType } from '#core/protocol/stored/coordinator-record-type.ts';
 import { readVarint, readVarlong } from '#core/protocol/varint.ts';
 import { findRecordSchemas } from '../stored/decode-coordinator-record.ts';
+import type { ByteMessageId } from '../views/byte-messages.ts';
 import { annotateCoordinatorRecord } from './annotate-coordinator-record.ts';
 import type { ByteAnnotator, FieldInfo } from './byte-annotator.ts';
 

@@ -2,9 +2,8 @@
 
 import type { Message } from '#core/base/message.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
-import type { DecodeFailureView } from '#core/lab-api/views/byte-views.ts';
-import type { ByteField } from '#core/lab-api/views/lab-views.ts';
 import { formatMismatch } from '../scan/corruption.ts';
+import type { ByteField, DecodeFailureView } from '../views/byte-views.ts';
 import type { ByteAnnotations } from './byte-annotator.ts';
 
 /** Maps each record field to the field that follows it. */

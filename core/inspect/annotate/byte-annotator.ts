@@ -1,7 +1,6 @@
-import type { ByteMessageId } from '#core/lab-api/views/byte-messages.ts';
-import type { DecodeFailureView } from '#core/lab-api/views/byte-views.ts';
-import type { ByteField } from '#core/lab-api/views/lab-views.ts';
 import { ByteReader, DecodeError } from '#core/protocol/byte-reader.ts';
+import type { ByteMessageId } from '../views/byte-messages.ts';
+import type { ByteField, DecodeFailureView } from '../views/byte-views.ts';
 
 /** Placeholder values for a field's localised description. */
 export type FieldMessageParams = { readonly [name: string]: string | number };

@@ -1,12 +1,12 @@
 /** Annotates a batch of any format version and, if it is compressed, its decompressed records. */
-import type { DecodeFailureView } from '#core/lab-api/views/byte-views.ts';
-import type { ByteField, ByteView } from '#core/lab-api/views/lab-views.ts';
+
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CODEC, codecName, decompress } from '#core/protocol/compression/compression.ts';
 import { decompressLz4 } from '#core/protocol/compression/lz4.ts';
 import { readRecordBytesAsync } from '#core/protocol/records/batch-reader.ts';
 import { computeInnerBaseOffset, LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
+import type { ByteField, ByteView, DecodeFailureView } from '../views/byte-views.ts';
 import { annotateBatchAsync } from './annotate-batch.ts';
 import { annotateInnerMessages, annotateLegacy } from './annotate-legacy.ts';
 import { annotateRecords } from './annotate-records.ts';

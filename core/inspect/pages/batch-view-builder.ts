@@ -1,10 +1,10 @@
 /** Derives the transaction status of a range of batches. The live log and opened directories share it, so that they agree. */
 
 import { type ScannedTransaction, TransactionTracker } from '#core/format/transaction-tracker.ts';
-import type { BatchView } from '#core/lab-api/views/lab-views.ts';
 import { CODECS } from '#core/protocol/compression/compression.ts';
 import type { Marker } from '#core/protocol/records/control-record.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
+import type { BatchView } from '../views/log-views.ts';
 
 /** A batch view that the builder updates in place when the transaction's outcome becomes known. */
 export type TrackedBatch = { -readonly [K in keyof BatchView]: BatchView[K] };

@@ -1,9 +1,9 @@
 import type { Disk, DiskFile } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
-import type { BatchPositionView } from '#core/lab-api/views/log-source-views.ts';
 import { openSegmentFile } from '../read/file-access.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
 import { SegmentScanner, SMALL_CHUNK_SIZE } from '../scan/segment-scanner.ts';
+import type { BatchPositionView } from '../views/log-views.ts';
 
 /** The position in a segment after which to search. */
 export interface NextBatchSearch {

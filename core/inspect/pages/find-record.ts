@@ -2,13 +2,13 @@
 
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
-import type { RecordContentsView } from '#core/lab-api/views/record-views.ts';
 import { openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import { readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
 import { type FoundRecord, type RecordContentsRequest, toRecordContentsView } from '../record-contents.ts';
 import { LOADABLE_BATCH_SIZE_MAX } from '../scan/batch-verifier.ts';
+import type { RecordContentsView } from '../views/record-views.ts';
 import { loadBatch } from './load-batch.ts';
 import { type LogPosition, walkBatches } from './walk-batches.ts';
 

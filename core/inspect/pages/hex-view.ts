@@ -5,9 +5,6 @@ import type { Task } from '#core/base/task.ts';
 import { OFFSET_INDEX_ENTRY, TIME_INDEX_ENTRY, TXN_INDEX_ENTRY } from '#core/format/indexes.ts';
 import { PRODUCER_SNAPSHOT_ENTRY, PRODUCER_SNAPSHOT_HEADER } from '#core/format/producer-snapshot.ts';
 import { SegmentCursor } from '#core/format/segment-cursor.ts';
-import type { DecodeFailureView } from '#core/lab-api/views/byte-views.ts';
-import type { ByteView } from '#core/lab-api/views/lab-views.ts';
-import type { SourceFileKind } from '#core/lab-api/views/log-source-views.ts';
 import { annotateFile } from '../annotate/annotate-file.ts';
 import { createMismatchStop } from '../annotate/annotate-truncated.ts';
 import { explainBatch } from '../annotate/explain-batch.ts';
@@ -15,6 +12,8 @@ import { baseName } from '../read/partition-files.ts';
 import { BatchVerifier } from '../scan/batch-verifier.ts';
 import type { SegmentCorruption } from '../scan/corruption.ts';
 import { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
+import type { ByteView, DecodeFailureView } from '../views/byte-views.ts';
+import type { SourceFileKind } from '../views/log-views.ts';
 
 /** Maximum bytes displayed in one hex view. */
 const HEX_VIEW_BYTES_MAX = 64 * 1024;

@@ -5,8 +5,6 @@ import type { Task } from '#core/base/task.ts';
 import { comparePartitions, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { matchSegmentFileName } from '#core/format/file-names.ts';
-import type { SegmentView } from '#core/lab-api/views/lab-views.ts';
-import type { CorruptionView, SourceFileKind, SourceFileView } from '#core/lab-api/views/log-source-views.ts';
 import { describeInvalidEntry, identifyAuxiliaryFile } from '../auxiliary/auxiliary-file.ts';
 import { describeNonFile, tryReadText, tryStat } from '../read/file-access.ts';
 import { readOffsetCheckpoint } from '../read/offset-checkpoint.ts';
@@ -23,6 +21,8 @@ import {
 import { pathMessage } from '../read/path-messages.ts';
 import { reportUnreadableSegments } from '../scan/corruption.ts';
 import { createInvalidEntryCorruption } from '../summary/validate-auxiliary-files.ts';
+import type { CorruptionView } from '../views/corruption-views.ts';
+import type { SegmentView, SourceFileKind, SourceFileView } from '../views/log-views.ts';
 
 const TEXT_SIZE_MAX = 1 << 16;
 
@@ -39,7 +39,7 @@ export interface ListedPartition {
   /** The checkpointed high watermark, if any. */
   readonly highWatermark: number | undefined;
   /** Problems found without reading contents: unreadable files and invalid file names or types. */
-  readonly damages: readonly CorruptionView[];
+  readonly corruptions: readonly CorruptionView[];
   /** Fingerprint of file sizes and modification times, used to detect changes. */
   readonly signature: string;
 }
@@ -159,7 +159,7 @@ function readCheckpoints(disk: Disk, logDirectory: string): Checkpoints {
 function describeFile(disk: Disk, path: string, name: string): SourceFileView | undefined {
   const kind = detectFileKind(name);
   if (kind === undefined) return undefined;
-  return { name, kind, sizeBytes: tryStat(disk, path)?.size ?? 0, damage: null };
+  return { name, kind, sizeBytes: tryStat(disk, path)?.size ?? 0, corruption: null };
 }
 
 function listFile(disk: Disk, path: string, size: number): PathListing {
@@ -214,14 +214,14 @@ function listIgnoredEntry(
     cause,
   } as const;
   const files = { ...topicPartition, directory, segments: [], checkpointedLogStart: 0, fault };
-  const damages = reportUnreadableSegments(files).map(
+  const corruptions = reportUnreadableSegments(files).map(
     (corruption): CorruptionView => ({
       ...corruption,
       cleanStart: 'passed-over',
       uncleanStart: 'passed-over',
     }),
   );
-  return { files, filesBySegment: new Map(), highWatermark: undefined, damages, signature: cause.text };
+  return { files, filesBySegment: new Map(), highWatermark: undefined, corruptions, signature: cause.text };
 }
 
 /**
@@ -247,13 +247,13 @@ function addAuxiliaryFiles(
   for (const views of filesBySegment.values()) views.push(...found.shared);
   const all =
     hasExplicitSegments || fault === undefined ? { ...files, segments } : { ...files, segments, fault };
-  const damages = hasExplicitSegments ? [] : [...reportUnreadableSegments(all), ...found.damages];
+  const corruptions = hasExplicitSegments ? [] : [...reportUnreadableSegments(all), ...found.corruptions];
   return {
     files: all,
     filesBySegment,
     highWatermark: highWatermarks.get(partitionName(files)),
-    damages,
-    signature: found.signature + damages.map(({ file, reason }) => `${file} ${reason}\n`).join(''),
+    corruptions,
+    signature: found.signature + corruptions.map(({ file, reason }) => `${file} ${reason}\n`).join(''),
   };
 }
 
@@ -261,12 +261,12 @@ function addAuxiliaryFiles(
 function groupFiles(disk: Disk, directory: string, { entries }: PartitionDirectoryListing) {
   const byBase = new Map<number, SegmentFileView[]>();
   const shared: SegmentFileView[] = [];
-  const damages: CorruptionView[] = [];
+  const corruptions: CorruptionView[] = [];
   let signature = '';
   for (const entry of entries) {
     const { name } = entry;
     const problem = describeInvalidEntry(disk, directory, entry);
-    if (problem !== undefined) damages.push(createInvalidEntryCorruption(name, problem));
+    if (problem !== undefined) corruptions.push(createInvalidEntryCorruption(name, problem));
     const kind = entry.isFile ? detectFileKind(name) : undefined;
     const stat = kind === undefined ? undefined : tryStat(disk, `${directory}/${name}`);
     // The file may have been deleted since the listing.
@@ -277,7 +277,7 @@ function groupFiles(disk: Disk, directory: string, { entries }: PartitionDirecto
     if (base === undefined) shared.push(view);
     else byBase.set(base, [...(byBase.get(base) ?? []), view]);
   }
-  return { byBase, shared, damages, signature };
+  return { byBase, shared, corruptions, signature };
 }
 
 function sumSegmentBytes(partitions: readonly ListedPartition[]): number {

@@ -1,4 +1,4 @@
-import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '../views/log-views.ts';
 
 /** Limits the total batch size of a page, to bound memory use. */
 const PAGE_BYTES_MAX = 64 * 1024 * 1024;

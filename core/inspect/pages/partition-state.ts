@@ -7,8 +7,6 @@ import type { Disk } from '#core/base/disk.ts';
 import type { Task, YieldingTask } from '#core/base/task.ts';
 import { findProducerSnapshotOffsets, LEADER_EPOCH_FILE, segmentFileName } from '#core/format/file-names.ts';
 import { TransactionTracker } from '#core/format/transaction-tracker.ts';
-import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
-import type { CorruptionView, SourcePartitionView } from '#core/lab-api/views/log-source-views.ts';
 import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';
 import { tryListDirectory } from '../auxiliary/auxiliary-file.ts';
 import { openSegmentFile, tryReadText } from '../read/file-access.ts';
@@ -16,6 +14,8 @@ import type { PartitionFiles } from '../read/partition-files.ts';
 import { toCorruptionView } from '../scan/corruption.ts';
 import { SegmentScanner, SMALL_CHUNK_SIZE } from '../scan/segment-scanner.ts';
 import { tryReadProducerSnapshot } from '../summary/auxiliary-state.ts';
+import type { CorruptionView } from '../views/corruption-views.ts';
+import type { PartitionView, SourcePartitionView } from '../views/log-views.ts';
 import { findLogPosition, findSegmentPosition } from './index-lookup.ts';
 import type { ListedPartition } from './listing.ts';
 import { walkBatches } from './walk-batches.ts';
@@ -23,13 +23,13 @@ import { walkBatches } from './walk-batches.ts';
 const TEXT_SIZE_MAX = 1 << 20;
 
 type OpenTransaction = PartitionView['openTransactions'][number];
-type PartitionListing = Pick<ListedPartition, 'files' | 'filesBySegment' | 'highWatermark' | 'damages'>;
+type PartitionListing = Pick<ListedPartition, 'files' | 'filesBySegment' | 'highWatermark' | 'corruptions'>;
 
 /** Returns a preliminary partition view, with offsets taken from the segment file names. */
 export function toPreliminaryView(listed: PartitionListing): SourcePartitionView {
   const last = listed.files.segments.at(-1)?.baseOffset ?? 0;
-  const { damages } = listed;
-  return toView(listed, { logEndOffset: last, leaderEpoch: -1, open: [], damages });
+  const { corruptions } = listed;
+  return toView(listed, { logEndOffset: last, leaderEpoch: -1, open: [], corruptions });
 }
 
 /**
@@ -44,8 +44,8 @@ export async function readLogEnd(
   const { files } = listed;
   const end = await findEnd(disk, files, task);
   const leaderEpoch = Math.max(end.leaderEpoch, readLatestLeaderEpoch(disk, files));
-  const damages = [...listed.damages, ...end.damages];
-  const view = { ...toView(listed, { ...end, damages, leaderEpoch, open: [] }), isEndKnown: true };
+  const corruptions = [...listed.corruptions, ...end.corruptions];
+  const view = { ...toView(listed, { ...end, corruptions, leaderEpoch, open: [] }), isEndKnown: true };
   const { highWatermark } = listed;
   if (highWatermark === undefined) return view;
   const { logStartOffset, logEndOffset } = view;
@@ -93,7 +93,7 @@ function toView(
     readonly logEndOffset: number;
     readonly leaderEpoch: number;
     readonly open: readonly OpenTransaction[];
-    readonly damages: readonly CorruptionView[];
+    readonly corruptions: readonly CorruptionView[];
   },
 ): SourcePartitionView {
   const { topic, partition, segments } = files;
@@ -121,7 +121,7 @@ function toView(
     isEndKnown: false,
     isSurveyed: false,
     isChecked: false,
-    damages: state.damages,
+    corruptions: state.corruptions,
   };
 }
 
@@ -132,16 +132,16 @@ async function findEnd(
 ): Promise<{
   readonly logEndOffset: number;
   readonly leaderEpoch: number;
-  readonly damages: readonly CorruptionView[];
+  readonly corruptions: readonly CorruptionView[];
 }> {
   const segment = files.segments.at(-1);
   // The listing already reports segments that cannot be opened.
   const file =
     segment === undefined || segment.openError !== undefined ? undefined : openSegmentFile(disk, segment);
   if (segment === undefined || file === undefined)
-    return { logEndOffset: segment?.baseOffset ?? 0, leaderEpoch: -1, damages: [] };
+    return { logEndOffset: segment?.baseOffset ?? 0, leaderEpoch: -1, corruptions: [] };
   const { baseOffset, path } = segment;
-  const damages: CorruptionView[] = [];
+  const corruptions: CorruptionView[] = [];
   let leaderEpoch = -1;
   try {
     const position = findSegmentPosition(disk, segment, Number.MAX_SAFE_INTEGER);
@@ -155,15 +155,15 @@ async function findEnd(
     });
     for (let read = 0; ; read = scanner.readBytes) {
       const step = scanner.next();
-      if (step === 'end') return { logEndOffset: scanner.nextOffset, leaderEpoch, damages };
-      if (step === 'damage' && scanner.isAtGrowingEnd)
-        return { logEndOffset: scanner.nextOffset, leaderEpoch, damages };
+      if (step === 'end') return { logEndOffset: scanner.nextOffset, leaderEpoch, corruptions };
+      if (step === 'corrupt' && scanner.isAtGrowingEnd)
+        return { logEndOffset: scanner.nextOffset, leaderEpoch, corruptions };
       if (step === 'batch') leaderEpoch = scanner.head.leaderEpoch;
-      if (step === 'found') damages.pop();
-      if ((step === 'damage' || step === 'found') && scanner.corruption !== null) {
+      if (step === 'found') corruptions.pop();
+      if ((step === 'corrupt' || step === 'found') && scanner.corruption !== null) {
         const name = path.slice(path.lastIndexOf('/') + 1);
         const location = { file: name, segment: baseOffset, isNewest: true, next: scanner.resumed };
-        damages.push(toCorruptionView(scanner.corruption, location));
+        corruptions.push(toCorruptionView(scanner.corruption, location));
       }
       if (scanner.readBytes > read) await task.yieldIfDue(scanner.readBytes - read);
     }

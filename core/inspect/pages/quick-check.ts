@@ -1,12 +1,12 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
-import type { CorruptionView } from '#core/lab-api/views/log-source-views.ts';
 import { openSegmentFile } from '../read/file-access.ts';
 import type { SegmentFile } from '../read/partition-directory.ts';
 import { baseName, type PartitionFiles } from '../read/partition-files.ts';
 import { toCorruptionView } from '../scan/corruption.ts';
 import { SegmentScanner, SMALL_CHUNK_SIZE } from '../scan/segment-scanner.ts';
 import { validateAuxiliaryFiles } from '../summary/validate-auxiliary-files.ts';
+import type { CorruptionView } from '../views/corruption-views.ts';
 import { findSegmentPosition } from './index-lookup.ts';
 
 /** Maximum bytes checked after a segment's last index entry. Longer tails are left to the full scan. */
@@ -58,8 +58,8 @@ function findFirstCorruption(
     });
     for (let i = 0; i < steps; i++) {
       const step = scanner.next();
-      if (step === 'end' || (step === 'damage' && scanner.isAtGrowingEnd)) return undefined;
-      if (step !== 'damage' || scanner.corruption === null) continue;
+      if (step === 'end' || (step === 'corrupt' && scanner.isAtGrowingEnd)) return undefined;
+      if (step !== 'corrupt' || scanner.corruption === null) continue;
       const location = { file: baseName(path), segment: baseOffset, isNewest, next: scanner.resumed };
       return toCorruptionView(scanner.corruption, location);
     }

@@ -5,7 +5,6 @@
 
 import type { Disk } from '#core/base/disk.ts';
 import type { Task, YieldingTask } from '#core/base/task.ts';
-import type { BatchView, PartitionView } from '#core/lab-api/views/lab-views.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
 import {
   type RecordSliceRequest,
@@ -15,6 +14,7 @@ import {
 } from '../record-views.ts';
 import { LOADABLE_BATCH_SIZE_MAX } from '../scan/batch-verifier.ts';
 import { readAbortedRanges } from '../summary/auxiliary-state.ts';
+import type { BatchView, PartitionView } from '../views/log-views.ts';
 import { BatchViewBuilder } from './batch-view-builder.ts';
 import { findLogPosition } from './index-lookup.ts';
 import { loadBatch } from './load-batch.ts';

@@ -7,8 +7,8 @@ import type { Disk } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { iterateTransactionIndex, TXN_INDEX_ENTRY } from '#core/format/indexes.ts';
-import type { BatchView } from '#core/lab-api/views/lab-views.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
+import type { BatchView } from '../views/log-views.ts';
 
 const ENTRIES_PER_YIELD = 1_024;
 

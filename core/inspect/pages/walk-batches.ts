@@ -55,7 +55,7 @@ export async function* walkBatches(
       for (let read = 0; ; read = scanner.readBytes) {
         const step = scanner.next();
         if (step === 'end') break;
-        if (step === 'damage') onCorruption?.();
+        if (step === 'corrupt') onCorruption?.();
         if (scanner.readBytes > read) await task.yieldIfDue(scanner.readBytes - read);
         if (step === 'batch') yield { segment, scanner, file };
       }

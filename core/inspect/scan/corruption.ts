@@ -2,8 +2,9 @@
 
 import type { Message } from '#core/base/message.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
-import type { CorruptionKind, CorruptionView, StartUpEffect } from '#core/lab-api/views/log-source-views.ts';
 import { baseName, type PartitionFiles } from '../read/partition-files.ts';
+import type { CorruptionKind, CorruptionView } from '../views/corruption-views.ts';
+import type { StartUpEffect } from '../views/startup-messages.ts';
 
 /** Corruption detected in a segment, before the next valid batch is known. */
 export interface SegmentCorruption {

@@ -1,8 +1,8 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import { Task, type TaskProgress } from '#core/base/task.ts';
-import type { OffsetSummaryView } from '#core/lab-api/views/log-source-views.ts';
 import { computeOffsetSummary, type OffsetSummaryOptions } from '../summary/offset-summary.ts';
+import type { OffsetSummaryView } from '../views/summary-views.ts';
 
 export interface RunningScan<T> {
   /** Rejects with `TaskCancelledError` or `NotALogError`. */

@@ -4,7 +4,7 @@
  *
  *   next() → 'batch'      `head` describes the next batch
  *          → 'checking'   part of a large batch or unused tail was verified; `head` is not valid yet
- *          → 'damage'     `corruption` describes the problem; a search may follow
+ *          → 'corrupt'    `corruption` describes the problem; a search may follow
  *          → 'searching'  part of the file was searched
  *          → 'found'      the search succeeded; `resumed` is the next valid batch
  *          → 'end'        end of file; `resumed` is null if the search failed
@@ -45,7 +45,7 @@ const MAGIC_CURRENT = 2;
 const ZEROS_SIZE = 1 << 12;
 const ZEROS = Buffer.alloc(ZEROS_SIZE + SIZE_UP_TO_MAGIC);
 
-export type ScanStep = 'batch' | 'checking' | 'damage' | 'searching' | 'found' | 'end';
+export type ScanStep = 'batch' | 'checking' | 'corrupt' | 'searching' | 'found' | 'end';
 
 export interface SegmentScannerOptions {
   /** Base offset from the segment's file name. */
@@ -148,7 +148,7 @@ export class SegmentScanner {
     this.resumed = null;
     this.#searchAt = -1;
     this.#position = this.#end;
-    return 'damage';
+    return 'corrupt';
   }
 
   #step(): ScanStep {
@@ -168,7 +168,7 @@ export class SegmentScanner {
     if (offsetError !== null) {
       this.corruption = offsetError;
       this.resumed = null;
-      return 'damage';
+      return 'corrupt';
     }
     this.#nextOffset = this.head.lastOffset + 1;
     this.#mayBeLegacyLog = this.head.magic < MAGIC_CURRENT;
@@ -266,12 +266,12 @@ export class SegmentScanner {
     if (isNextValid === true) {
       this.resumed = next === this.#end ? null : toResumePosition(this.#candidate);
       this.#position = next;
-      return 'damage';
+      return 'corrupt';
     }
     this.#declaredEnd = isNextValid === undefined ? next : -1;
     this.#searchAt = corruption.position + 1;
     this.#budget = SEARCH_BUDGET;
-    return 'damage';
+    return 'corrupt';
   }
 
   #readDeclaredSize(position: number): number {

@@ -1,13 +1,14 @@
 /** Builds short, localisable summaries of the keys and values of internal topics. */
+
+import type { CoordinatorRecordType } from '#core/protocol/stored/coordinator-record-type.ts';
+import type { JsonNode } from '../dump/record-json.ts';
+import { formatIndentedJson } from '../dump/record-json.ts';
 import type {
   StoredContents,
   StoredMessage,
   StoredMessageId,
   StoredRecordSummary,
-} from '#core/lab-api/views/stored-messages.ts';
-import type { CoordinatorRecordType } from '#core/protocol/stored/coordinator-record-type.ts';
-import type { JsonNode } from '../dump/record-json.ts';
-import { formatIndentedJson } from '../dump/record-json.ts';
+} from '../views/record-views.ts';
 import type { DecodedCoordinatorRecord, RecordDecodeProblem } from './decode-coordinator-record.ts';
 import { decodeCoordinatorRecord } from './decode-coordinator-record.ts';
 import { formatMemberState, formatTransactionState } from './state-names.ts';

@@ -1,4 +1,4 @@
-import type { CorruptionView } from '#core/lab-api/views/log-source-views.ts';
+import type { CorruptionView } from '../views/corruption-views.ts';
 
 const ENTRIES_MAX = 1000;
 

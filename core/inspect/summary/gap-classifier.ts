@@ -1,4 +1,4 @@
-import type { OffsetGap } from '#core/lab-api/views/log-source-views.ts';
+import type { OffsetGap } from '../views/summary-views.ts';
 import type { AbortedRange } from './auxiliary-state.ts';
 import type { OffsetCounter } from './offset-counter.ts';
 

@@ -1,5 +1,5 @@
 import type { Mutable } from '#core/base/mutable.ts';
-import type { OffsetGap, OffsetGapCause } from '#core/lab-api/views/log-source-views.ts';
+import type { OffsetGap, OffsetGapCause } from '../views/summary-views.ts';
 
 const GAPS_PER_CAUSE_MAX = 1000;
 

@@ -1,8 +1,8 @@
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
-import type { CorruptionView } from '#core/lab-api/views/log-source-views.ts';
 import type { SegmentFile } from '../read/partition-directory.ts';
 import { baseName } from '../read/partition-files.ts';
 import { toCorruptionView } from '../scan/corruption.ts';
+import type { CorruptionView } from '../views/corruption-views.ts';
 import type { GapRange } from './gap-classifier.ts';
 
 const GAPS_MAX = 100;

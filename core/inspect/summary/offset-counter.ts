@@ -1,7 +1,7 @@
 import type { Mutable } from '#core/base/mutable.ts';
 import { type ScannedTransaction, TransactionTracker } from '#core/format/transaction-tracker.ts';
-import type { OffsetCounts, OffsetGap, OffsetGapCause } from '#core/lab-api/views/log-source-views.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
+import type { OffsetCounts, OffsetGap, OffsetGapCause } from '../views/summary-views.ts';
 import { GapList } from './gap-list.ts';
 
 /** Maximum number of gaps held per producer ID while waiting for its marker. */

@@ -1,11 +1,6 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
-import type {
-  CorruptionView,
-  PartitionSummaryView,
-  SegmentSummaryView,
-} from '#core/lab-api/views/log-source-views.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { readControlKey, readMarkerValue } from '#core/protocol/records/control-record.ts';
@@ -18,6 +13,8 @@ import { isTooLarge } from '../scan/batch-too-large-error.ts';
 import { reportUnreadableSegments, toCorruptionView } from '../scan/corruption.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
 import { SegmentScanner } from '../scan/segment-scanner.ts';
+import type { CorruptionView } from '../views/corruption-views.ts';
+import type { PartitionSummaryView, SegmentSummaryView } from '../views/summary-views.ts';
 import { readAbortedRanges, readProducerSnapshotAt } from './auxiliary-state.ts';
 import { CorruptionList } from './corruption-list.ts';
 import { GapClassifier, type GapRange } from './gap-classifier.ts';
@@ -150,8 +147,8 @@ export class PartitionSummarizer {
           const pending = this.#countBatch(scanner, stats);
           if (pending !== undefined) await pending;
         }
-        if (step === 'damage' && isNewest && scanner.isAtGrowingEnd) break;
-        if (step === 'damage' || step === 'found') this.#recordCorruption(scanner, isNewest, step);
+        if (step === 'corrupt' && isNewest && scanner.isAtGrowingEnd) break;
+        if (step === 'corrupt' || step === 'found') this.#recordCorruption(scanner, isNewest, step);
         if (scanner.readBytes > read) await task.yieldIfDue(scanner.readBytes - read);
       }
     } finally {
@@ -310,7 +307,7 @@ export class PartitionSummarizer {
     if (corruption !== undefined) this.#corruptions.add(corruption);
   }
 
-  #recordCorruption(scanner: SegmentScanner, isNewest: boolean, step: 'damage' | 'found'): void {
+  #recordCorruption(scanner: SegmentScanner, isNewest: boolean, step: 'corrupt' | 'found'): void {
     this.#gaps.isAfterCorruption = true;
     const corruption = this.#describeCorruption(scanner, isNewest);
     if (corruption === undefined) return;

@@ -1,7 +1,7 @@
 import type { RawProducerSnapshotEntry } from '#core/format/producer-snapshot.ts';
-import type { ProducerSummaryView } from '#core/lab-api/views/log-source-views.ts';
 import { addSequence, NONE, subtractSequence } from '#core/protocol/records/record-batch.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
+import type { ProducerSummaryView } from '../views/summary-views.ts';
 
 const RETAINED_BATCHES = 5;
 /** Maximum number of producer IDs tracked. Beyond it, the least recently active one is evicted. */

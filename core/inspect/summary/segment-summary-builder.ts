@@ -1,6 +1,6 @@
-import type { SegmentSummaryView } from '#core/lab-api/views/log-source-views.ts';
 import { codecName } from '#core/protocol/compression/compression.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
+import type { SegmentSummaryView } from '../views/summary-views.ts';
 
 /** Accumulates the batch, record and codec statistics of one segment. */
 export class SegmentSummaryBuilder {

@@ -2,9 +2,10 @@ import type { Disk } from '#core/base/disk.ts';
 import type { Message } from '#core/base/message.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
-import type { CorruptionView, StartUpEffect } from '#core/lab-api/views/log-source-views.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
+import type { CorruptionView } from '../views/corruption-views.ts';
+import type { StartUpEffect } from '../views/startup-messages.ts';
 import { ABORTED_RANGES_MAX, type AbortedRange } from './auxiliary-state.ts';
 import { createAuxiliaryCorruption } from './validate-auxiliary-files.ts';
 
@@ -18,7 +19,7 @@ export interface ObservedAbort {
 }
 
 interface Finding {
-  readonly damage: CorruptionView;
+  readonly corruption: CorruptionView;
   /** True if compaction or retention could explain the mismatch, so that it is reported only for a complete log. */
   readonly needsWholeLog: boolean;
 }
@@ -142,7 +143,7 @@ export class TransactionIndexValidator {
     }
     return [...this.#findings.values()]
       .filter(({ needsWholeLog }) => isLogComplete || !needsWholeLog)
-      .map(({ damage: corruption }) => corruption);
+      .map(({ corruption }) => corruption);
   }
 
   #addFinding(
@@ -158,7 +159,7 @@ export class TransactionIndexValidator {
       baseOffset: BigInt(segment),
     } as const;
     this.#findings.set(segment, {
-      damage: { ...createAuxiliaryCorruption(indexFile, reason), cleanStart: effect },
+      corruption: { ...createAuxiliaryCorruption(indexFile, reason), cleanStart: effect },
       needsWholeLog,
     });
   }

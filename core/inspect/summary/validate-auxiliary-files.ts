@@ -9,7 +9,6 @@ import { TaskCancelledError, type YieldingTask } from '#core/base/task.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { matchSegmentFileName } from '#core/format/file-names.ts';
 import { TXN_INDEX_VERSION, truncateTxnIndexVersion } from '#core/format/indexes.ts';
-import type { CorruptionView, StartUpEffect } from '#core/lab-api/views/log-source-views.ts';
 import {
   type AuxiliaryFile,
   describeAuxiliaryReadError,
@@ -21,6 +20,8 @@ import {
 import { tryReadText } from '../read/file-access.ts';
 import { baseName, dirName, type PartitionFiles } from '../read/partition-files.ts';
 import { stringifyParams } from '../scan/corruption.ts';
+import type { CorruptionView } from '../views/corruption-views.ts';
+import type { StartUpEffect } from '../views/startup-messages.ts';
 
 const ENTRIES_PER_YIELD = 256;
 const TEXT_SIZE_MAX = 1 << 20;

@@ -4,7 +4,6 @@ import type { Disk } from '#core/base/disk.ts';
 import { preview } from '#core/base/preview.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
-import type { RecordStatus } from '#core/lab-api/views/lab-views.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import type { AuxiliaryFileCorruption } from '../auxiliary/auxiliary-file.ts';
 import { type LogPosition, walkBatches } from '../pages/walk-batches.ts';
@@ -15,6 +14,7 @@ import type { PartitionFiles } from '../read/partition-files.ts';
 import { readBatch } from '../read/read-batch.ts';
 import { SegmentReader } from '../read/segment-reader.ts';
 import type { SegmentScanner } from '../scan/segment-scanner.ts';
+import type { RecordStatus } from '../views/log-views.ts';
 import {
   collectTransactions,
   type InspectedTransaction,

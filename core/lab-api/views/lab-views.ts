@@ -7,13 +7,11 @@
 
 import type { Message } from '#core/base/message.ts';
 import type { EventPayload } from '#core/events/events.ts';
+import type { BatchView, MarkerCause, PartitionView } from '#core/inspect/views/log-views.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { LabErrorCode } from '../lab-error-code.ts';
 import type { WindowSettings } from '../window-settings.ts';
 import type { Workspace } from '../workspace.ts';
-import type { ByteMessageKey } from './byte-messages.ts';
-import type { DecodeFailureView } from './byte-views.ts';
-import type { StoredRecordSummary } from './stored-messages.ts';
 
 /** A query result with the sequence number of the latest event that it reflects. */
 export type Sequenced<T> = { readonly seq: number; readonly value: T };
@@ -48,18 +46,6 @@ export type LabView = {
   readonly given: { readonly kind: 'opened' | 'archive'; readonly id: string } | null;
 };
 
-/** The status of a record, marker or offset gap. `plain` means non-transactional. */
-export type RecordStatus =
-  | 'plain'
-  | 'open'
-  | 'committed'
-  | 'aborted'
-  | 'marker-commit'
-  | 'marker-abort'
-  | 'rejected'
-  | 'duplicate'
-  | 'gap';
-
 export type ProcessState = 'notStarted' | 'starting' | 'running' | 'frozen' | 'fenced' | 'dead';
 
 export type OutputLine = {
@@ -87,12 +73,6 @@ export type ProducerSettings = {
   /** Whether the process reports each batch in its accumulator. Defaults to false. */
   readonly tellsOfBatches?: boolean | undefined;
 };
-
-/**
- * The recorded reason for a transaction marker: the producer's EndTxn (`commit`, `abort`), InitProducerId from a new instance
- * (`fence`), the transaction timeout (`timeout`), or an administrative action such as WriteTxnMarkers (`admin`).
- */
-export type MarkerCause = 'commit' | 'abort' | 'fence' | 'timeout' | 'admin';
 
 /** A producer's ID, epoch and transaction state, as held by either the client or the broker. */
 export type ProducerStatusView = {
@@ -145,68 +125,6 @@ export type ProcessView = {
   )[];
 };
 
-export type RecordView = {
-  readonly offset: number;
-  readonly timestampMs: number;
-  /** A preview, as text or as hex with a `0x` prefix. */
-  readonly key: string | null;
-  readonly value: string | null;
-  /** A decoded summary, for records of internal topics. */
-  readonly stored?: StoredRecordSummary | undefined;
-  readonly keySize: number;
-  readonly valueSize: number;
-  /** The first 16 headers, with previews of their values. */
-  readonly headers: readonly (readonly [string, string | null])[];
-  readonly sequence: number;
-};
-
-export type BatchView = {
-  readonly segment: number;
-  readonly position: number;
-  readonly size: number;
-  readonly baseOffset: number;
-  readonly lastOffset: number;
-  readonly producerId: number;
-  readonly producerEpoch: number;
-  readonly baseSequence: number;
-  readonly codec: string;
-  readonly isTransactional: boolean;
-  readonly leaderEpoch: number;
-  readonly marker: {
-    readonly type: 'COMMIT' | 'ABORT';
-    readonly coordinatorEpoch: number;
-    /** Null if unknown: log files do not store the cause, so it is only available for markers written since the lab started. */
-    readonly cause: MarkerCause | null;
-  } | null;
-  readonly verdict: RecordStatus;
-  /** Offset of the marker that ended the batch's transaction. */
-  readonly markerOffset: number | null;
-  /** A control batch that is not a readable transaction marker, such as a KRaft leader change. */
-  readonly isNonMarkerControl?: true | undefined;
-  /** Aborted, but missing from the transaction index, so read_committed does not skip it. */
-  readonly isAbortUnindexed?: true | undefined;
-  /** First offset of its transaction in this partition. */
-  readonly transactionFirstOffset: number | null;
-  /** The lab process that wrote it, if one did. */
-  readonly process: string | null;
-  readonly transactionalId: string | null;
-  /** The count in the batch header. 0 if compaction removed all records. */
-  readonly recordCount: number;
-  /** Empty if only batch headers were requested or the records are corrupt. */
-  readonly records: readonly RecordView[];
-  /** Set if `records` is only a part of a large batch. */
-  readonly slice?: RecordSlice | undefined;
-};
-
-/** The loaded part of a large batch. */
-export type RecordSlice = {
-  /** First offset of the slice. `from` and `to` are inclusive, and all records between them are present. */
-  readonly from: number;
-  readonly to: number;
-  /** Index of the slice's first record in the batch. */
-  readonly index: number;
-};
-
 /** A batch that the broker rejected, drawn to the right of the log end. */
 export type RejectedWriteView = Pick<
   EventPayload<'produce.rejected'>,
@@ -238,42 +156,6 @@ export type ConsumerView = {
   readonly countedFrom: number | null;
   /** The last stable offset, if it is blocking the consumer. */
   readonly waitsAt: number | null;
-};
-
-export type SegmentView = {
-  readonly baseOffset: number;
-  readonly nextOffset: number;
-  readonly sizeBytes: number;
-  readonly isActive: boolean;
-  readonly files: readonly { readonly name: string; readonly kind: FileKind; readonly sizeBytes: number }[];
-};
-
-export type FileKind =
-  | 'log'
-  | 'index'
-  | 'timeindex'
-  | 'txnindex'
-  | 'snapshot'
-  | 'leader-epoch-checkpoint'
-  | 'partition-metadata';
-
-export type PartitionView = {
-  readonly topic: string;
-  readonly partition: number;
-  readonly isInternal: boolean;
-  readonly leaderEpoch: number;
-  readonly sizeBytes: number;
-  readonly logStartOffset: number;
-  readonly lastStableOffset: number;
-  readonly highWatermark: number;
-  readonly logEndOffset: number;
-  readonly segments: readonly SegmentView[];
-  readonly openTransactions: readonly {
-    readonly producerId: number;
-    readonly epoch: number;
-    readonly firstOffset: number;
-    readonly process: string | null;
-  }[];
 };
 
 /** A partition as drawn in a lane, with its recent batches, rejected writes and consumers. */
@@ -342,40 +224,6 @@ export type TransactionRecordView = {
     readonly startedAtMs: number;
     readonly clientTransactionVersion: number;
   } | null;
-};
-
-/** One annotated field in the hex view. */
-export type ByteField = {
-  /** Position within `ByteView.hex`, in bytes. */
-  readonly at: number;
-  readonly size: number;
-  readonly depth: number;
-  readonly name: string;
-  /** `int64`, `varint`, `utf8` … */
-  readonly type: string;
-  readonly value: string;
-  /** Whether the field is highlighted as significant: epoch, sequence number, attributes or marker type. */
-  readonly isDeciding?: boolean;
-  /** The translatable description of this value. `name`, `type` and `value` are implicit parameters. */
-  readonly description: {
-    readonly key: ByteMessageKey;
-    readonly params: { readonly [name: string]: string | number };
-  };
-};
-
-export type ByteView = {
-  readonly file: string;
-  /** Position of the first byte in the file. */
-  readonly position: number;
-  readonly fileSize: number;
-  /** Size in bytes of the batch, frame or rest of the file from `position`. `hex` may hold only a prefix. */
-  readonly wholeSize: number;
-  readonly hex: string;
-  readonly fields: readonly ByteField[];
-  /** The decoding failure, or null if all bytes were decoded. */
-  readonly stop: DecodeFailureView | null;
-  /** A nested view of the decompressed bytes. Its positions are relative to the first decompressed byte. */
-  readonly inside?: ByteView | undefined;
 };
 
 export type FrameView = {

@@ -2,7 +2,7 @@
  * View types for a transaction trace: a graph with five columns, time running downwards and edges from cause to effect.
  * A node is one event, or several identical events merged.
  */
-import type { FileKind, RecordStatus } from './lab-views.ts';
+import type { FileKind, RecordStatus } from '#core/inspect/views/log-views.ts';
 import type { TraceMessageId } from './trace-messages.ts';
 
 /** The subject of a trace: a record, or one transaction of a transactional ID. */

@@ -1,7 +1,8 @@
 import { annotateFrame } from '#core/inspect/annotate/annotate-frame.ts';
+import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { ByteView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { Lab } from '../lab.ts';
 import { toTimelineItems } from '../views/timeline-items.ts';
 import type { NamespaceHandlers } from './handler-support.ts';

@@ -1,7 +1,7 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
-import type { MarkerCause } from '#core/lab-api/views/lab-views.ts';
+import type { MarkerCause } from '#core/inspect/views/log-views.ts';
 
 const MARKERS_MAX = 50_000;
 

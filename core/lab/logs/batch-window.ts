@@ -16,7 +16,7 @@ import {
   readRecordViews,
 } from '#core/inspect/record-views.ts';
 import { MutableBatchHeader } from '#core/inspect/scan/mutable-batch-header.ts';
-import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { getLastOffset, isLegacyFormat } from '#core/log/segment/stored-batch.ts';
 import { readMarker } from '#core/protocol/records/control-record.ts';

@@ -4,12 +4,9 @@ import { partitionName, type TopicPartition } from '#core/base/topic-partition.t
 import { parseSegmentFileName } from '#core/format/file-names.ts';
 import type { ListedPartition, PathListing } from '#core/inspect/pages/listing.ts';
 import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
-import type {
-  CorruptionView,
-  IntegrityCheckView,
-  KnownGapsView,
-  OffsetSummaryView,
-} from '#core/lab-api/views/log-source-views.ts';
+import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
+import type { KnownGapsView, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
+import type { IntegrityCheckView } from '#core/lab-api/views/log-source-views.ts';
 import {
   computeSegmentSignatures,
   findFirstChangedSegment,
@@ -31,7 +28,7 @@ const GAPS_MAX = 100_000;
 /** The result of checking a partition, with the state of its files at that time. */
 interface PartitionCheckResult {
   readonly times: SegmentSignatures;
-  readonly damages: readonly CorruptionView[];
+  readonly corruptions: readonly CorruptionView[];
   /** Null after a partial recheck, or if there are too many gaps to retain. */
   readonly holes: KnownGapsView | null;
   /** True if the partition could not be read. */
@@ -135,14 +132,14 @@ export class BackgroundCheck {
   getResult(
     listed: ListedPartition,
     quickFindings: readonly CorruptionView[],
-  ): { readonly isChecked: boolean; readonly damages: readonly CorruptionView[] } {
+  ): { readonly isChecked: boolean; readonly corruptions: readonly CorruptionView[] } {
     const result = this.#results.get(partitionName(listed.files));
-    if (result === undefined || result.hasFailed) return { isChecked: false, damages: quickFindings };
+    if (result === undefined || result.hasFailed) return { isChecked: false, corruptions: quickFindings };
     const from = findFirstChangedSegment(result.times, listed);
-    if (from === undefined) return { isChecked: true, damages: result.damages };
-    const kept = result.damages.filter((corruption) => isBefore(corruption, from));
+    if (from === undefined) return { isChecked: true, corruptions: result.corruptions };
+    const kept = result.corruptions.filter((corruption) => isBefore(corruption, from));
     const fresh = quickFindings.filter((corruption) => !isBefore(corruption, from));
-    return { isChecked: !this.#isTooLarge, damages: [...kept, ...fresh] };
+    return { isChecked: !this.#isTooLarge, corruptions: [...kept, ...fresh] };
   }
 
   /** Returns a partition's offset gaps, or null unless a full check of its current files recorded them. */
@@ -178,11 +175,11 @@ export class BackgroundCheck {
   }
 
   #recordSummary({ partitions }: OffsetSummaryView, listed: ReadonlyMap<string, ListedPartition>): void {
-    for (const { damages, holes, holesLeftOut, ...topicPartition } of partitions) {
+    for (const { damages: corruptions, holes, holesLeftOut, ...topicPartition } of partitions) {
       const name = partitionName(topicPartition);
       const listedPartition = listed.get(name);
       if (listedPartition === undefined) continue;
-      const found = { damages, holes: { holes, holesLeftOut }, hasFailed: false };
+      const found = { corruptions, holes: { holes, holesLeftOut }, hasFailed: false };
       this.#storeResult(name, { ...found, times: computeSegmentSignatures(listedPartition) });
     }
   }
@@ -257,19 +254,19 @@ export class BackgroundCheck {
     this.#running = this.#scan(listed, { fromSegment, isQuiet: known !== undefined });
     const found = await this.#running.result.then(
       ({ partitions: [partition] }) => {
-        const { damages = [], holes = [], holesLeftOut = 0 } = partition ?? {};
-        return { damages, holes: fromSegment > 0 ? null : { holes, holesLeftOut }, hasFailed: false };
+        const { damages: corruptions = [], holes = [], holesLeftOut = 0 } = partition ?? {};
+        return { corruptions, holes: fromSegment > 0 ? null : { holes, holesLeftOut }, hasFailed: false };
       },
       (error: unknown) => {
         if (error instanceof TaskCancelledError) throw error;
-        return { damages: [], holes: null, hasFailed: true };
+        return { corruptions: [], holes: null, hasFailed: true };
       },
     );
-    const kept = known?.damages.filter((corruption) => isBefore(corruption, fromSegment)) ?? [];
+    const kept = known?.corruptions.filter((corruption) => isBefore(corruption, fromSegment)) ?? [];
     this.#storeResult(name, {
       ...found,
       times: computeSegmentSignatures(listed),
-      damages: [...kept, ...found.damages],
+      corruptions: [...kept, ...found.corruptions],
     });
     this.#scanBytes = 0;
     if (known === undefined) this.#doneBytes += sumSegmentSizes(listed);

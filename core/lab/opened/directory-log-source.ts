@@ -11,14 +11,11 @@ import { baseName, NotALogError, type PartitionFiles } from '#core/inspect/read/
 import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { isTransactionStateLog, readTransactionalIds } from '#core/inspect/summary/transactional-ids.ts';
 import { validateAuxiliaryFile } from '#core/inspect/summary/validate-auxiliary-files.ts';
+import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
+import type { KnownGapsView, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type {
-  KnownGapsView,
-  LogSourceView,
-  OffsetSummaryView,
-  SourcePartitionView,
-} from '#core/lab-api/views/log-source-views.ts';
+import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import { BackgroundCheck } from './background-check.ts';
 import { sortBySeverity } from './sort-by-severity.ts';
 
@@ -106,7 +103,7 @@ export class DirectoryLogSource {
       exists: this.#exists,
       partitionCount: partitions.length,
       sizeBytes,
-      files: files.map((file) => ({ ...file, damage: this.#fileCorruptions.get(file.name) ?? null })),
+      files: files.map((file) => ({ ...file, corruption: this.#fileCorruptions.get(file.name) ?? null })),
       isCleanlyStopped,
       clusterId,
       check: this.#check.view(),
@@ -119,8 +116,8 @@ export class DirectoryLogSource {
     if (files.length === 0) return;
     if (kind === 'file' && partitions.length === 0) void this.#validateFile(path).catch(() => undefined);
     if (kind !== 'log-directory') return;
-    const damages = findCorruptAuxiliaryFiles(this.#options.disk, path);
-    this.#fileCorruptions = new Map(damages.map(({ file, damage }) => [file, damage]));
+    const corruptions = findCorruptAuxiliaryFiles(this.#options.disk, path);
+    this.#fileCorruptions = new Map(corruptions.map(({ file, damage: reason }) => [file, reason]));
   }
 
   /** Validates a single auxiliary file. Yields periodically, because an index can be large. */
@@ -152,8 +149,8 @@ export class DirectoryLogSource {
     return this.#listing.partitions.map((listed) => {
       const cached = this.#cache.get(partitionName(listed.files));
       const view = cached?.signature === listed.signature ? cached.view : toPreliminaryView(listed);
-      const { damages, isChecked } = this.#check.getResult(listed, view.damages);
-      return { ...view, isChecked, damages: sortBySeverity(damages) };
+      const { corruptions, isChecked } = this.#check.getResult(listed, view.corruptions);
+      return { ...view, isChecked, corruptions: sortBySeverity(corruptions) };
     });
   }
 
@@ -220,7 +217,7 @@ export class DirectoryLogSource {
           const { disk } = this.#options;
           const view = await readPartitionState(disk, { files, end }, task);
           const quick = isDirectory ? await runQuickCheck(disk, files, task) : [];
-          return { ...view, damages: [...view.damages, ...quick] };
+          return { ...view, corruptions: [...view.corruptions, ...quick] };
         }),
       )
       .then((view) => {

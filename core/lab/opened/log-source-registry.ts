@@ -8,9 +8,10 @@ import { NotALogError, UnreadableError } from '#core/inspect/read/partition-file
 import { pathMessage } from '#core/inspect/read/path-messages.ts';
 import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import type { OffsetSummaryOptions } from '#core/inspect/summary/offset-summary.ts';
+import type { OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { LogSourceView, OffsetSummaryView } from '#core/lab-api/views/log-source-views.ts';
+import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import { DirectoryLogSource } from './directory-log-source.ts';
 
 const POLL_INTERVAL_MS = 2_000;

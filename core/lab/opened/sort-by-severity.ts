@@ -1,4 +1,5 @@
-import type { CorruptionView, StartUpEffect } from '#core/lab-api/views/log-source-views.ts';
+import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
+import type { StartUpEffect } from '#core/inspect/views/startup-messages.ts';
 
 /** Most severe first. */
 const SEVERITY_ORDER: readonly StartUpEffect[] = [

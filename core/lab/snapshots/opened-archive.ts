@@ -1,9 +1,9 @@
 import type { Disk } from '#core/base/disk.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { annotateFrame } from '#core/inspect/annotate/annotate-frame.ts';
+import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { ByteView } from '#core/lab-api/views/lab-views.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
 import { ARCHIVE_FILES, type SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
 import { readScenario } from '#core/snapshot/archive/read-scenario.ts';
@@ -34,7 +34,7 @@ export class OpenedArchive {
     },
   ) {
     const { facts, folder } = opened;
-    const { verdicts, checks, damages: corruptions } = opened.logs;
+    const { verdicts, checks, corruptions } = opened.logs;
     this.#disk = disk;
     this.folder = folder;
     this.view = {

@@ -1,8 +1,8 @@
 import { preview } from '#core/base/preview.ts';
 import { SegmentScanner, SMALL_CHUNK_SIZE } from '#core/inspect/scan/segment-scanner.ts';
+import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { RecordStatus } from '#core/lab-api/views/lab-views.ts';
 import type { TraceTarget } from '#core/lab-api/views/trace-views.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';

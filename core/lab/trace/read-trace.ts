@@ -5,9 +5,9 @@
  * Logs may be large, so reading starts near the target and most batches are counted rather than retained.
  */
 import { partitionName } from '#core/base/topic-partition.ts';
+import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { RecordStatus } from '#core/lab-api/views/lab-views.ts';
 import type { TraceTarget, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { addEvents } from './event-nodes.ts';

@@ -1,6 +1,7 @@
 import type { Clock } from '#core/base/clock.ts';
 import { Task } from '#core/base/task.ts';
-import type { BatchView, LaneView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
+import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { ConsumerPool } from '../consumers/consumer-pool.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';

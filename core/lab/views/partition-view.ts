@@ -1,4 +1,4 @@
-import type { FileKind, PartitionView } from '#core/lab-api/views/lab-views.ts';
+import type { FileKind, PartitionView } from '#core/inspect/views/log-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';
 

@@ -30,7 +30,7 @@ export interface VerifiedLogs {
   /** The manifest's checks, with translatable messages for the corruption that was found again. */
   readonly checks: readonly SnapshotCheck[];
   /** Corruption found in the logs that the manifest does not list. */
-  readonly damages: readonly SnapshotCheck[];
+  readonly corruptions: readonly SnapshotCheck[];
 }
 
 type Offsets = Pick<
@@ -57,16 +57,16 @@ export async function verifyExtractedLogs(
   task.beginPhase('read', 2 * sizeBytes);
   const read = createPartitionScanner(disk, { directory, point: facts.point, task });
   const verdicts = new Map<string, RecordStatusCounts>();
-  const damages: SnapshotCheck[] = [];
+  const corruptions: SnapshotCheck[] = [];
   for (const [name, entry] of declared) {
     const files = partitions.find((found) => partitionName(found) === name);
     if (files === undefined) continue;
     const found = await read(files);
     assertSameOffsets(entry, found);
     verdicts.set(name, found.verdicts);
-    damages.push(...found.damages);
+    corruptions.push(...found.corruptions);
   }
-  const byParams = new Map(damages.map(({ params, messages }) => [JSON.stringify(params), messages]));
+  const byParams = new Map(corruptions.map(({ params, messages }) => [JSON.stringify(params), messages]));
   const checks = facts.checks.map((check) => {
     const messages = byParams.get(JSON.stringify(check.params));
     return messages === undefined ? check : { ...check, messages };
@@ -74,7 +74,7 @@ export async function verifyExtractedLogs(
   return {
     verdicts,
     checks,
-    damages: damages.filter((corruption) => !isInManifest(facts.checks, corruption)),
+    corruptions: corruptions.filter((corruption) => !isInManifest(facts.checks, corruption)),
   };
 }
 
@@ -106,7 +106,7 @@ interface PartitionScan {
   readonly offsets: readonly [Offsets, ...Offsets[]];
   readonly highWatermark: number | undefined;
   readonly verdicts: RecordStatusCounts;
-  readonly damages: readonly SnapshotCheck[];
+  readonly corruptions: readonly SnapshotCheck[];
 }
 
 /** Returns a function that scans a partition the way `snapshotDirectory` did on export. */
@@ -142,7 +142,7 @@ function createPartitionScanner(
       offsets: [{ ...summary, sizeBytes: validBytes }, offsetSummary, { ...offsetSummary, lastStableOffset }],
       highWatermark: highWatermarks.get(partitionName(files)),
       verdicts: summary.verdicts,
-      damages: isCrashed
+      corruptions: isCrashed
         ? createCorruptionChecksAfterCrash(files, offsetSummary, {
             keptBytes: segments.map(({ size }) => size),
             trusted,

@@ -5,7 +5,7 @@ import { findLastStableOffset } from '#core/inspect/pages/partition-state.ts';
 import { readOffsetCheckpoint } from '#core/inspect/read/offset-checkpoint.ts';
 import { baseName, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import { createOffsetSummarizer } from '#core/inspect/summary/offset-summary.ts';
-import type { PartitionSummaryView } from '#core/lab-api/views/log-source-views.ts';
+import type { PartitionSummaryView } from '#core/inspect/views/summary-views.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { RECOVERY_POINT_CHECKPOINT } from '#core/log/directory/checkpoint-file.ts';
 import { createCorruptionChecks, createCorruptionChecksAfterCrash } from '../summary/corruption-checks.ts';
@@ -31,7 +31,7 @@ export interface ExportRange {
   /** The checkpointed recovery point after an unclean shutdown, otherwise 0. */
   readonly recoveryPoint: number;
   /** Corruption that is exported unchanged. */
-  readonly damages: readonly SnapshotCheck[];
+  readonly corruptions: readonly SnapshotCheck[];
   /** Truncated tails and excluded segments. */
   readonly truncations: readonly SnapshotCheck[];
 }
@@ -76,10 +76,10 @@ async function planAfterCleanShutdown({
   yieldIfDue: onBytesRead,
 }: PartitionScan): Promise<ExportRange> {
   const { segments } = files;
-  const { logEndOffset } = summary.damage === null ? summary : offsetSummary;
+  const { logEndOffset } = summary.corruption === null ? summary : offsetSummary;
   // A batch with a CRC mismatch may carry the wrong producer ID.
   const isLogValid =
-    summary.damage === null && offsetSummary.damages.every(({ kind }) => kind === 'side-file');
+    summary.corruption === null && offsetSummary.damages.every(({ kind }) => kind === 'side-file');
   const ends = isLogValid
     ? summary
     : await findCorruptLogEnds(disk, files, { logEndOffset, yieldIfDue: onBytesRead });
@@ -91,7 +91,7 @@ async function planAfterCleanShutdown({
     keptBytes: segments.map(({ size }) => size),
     trusted: segments.length,
     recoveryPoint: 0,
-    damages: createCorruptionChecks(offsetSummary),
+    corruptions: createCorruptionChecks(offsetSummary),
     truncations: [],
   };
 }
@@ -103,7 +103,7 @@ async function planAfterCrash(
 ): Promise<ExportRange> {
   const { segments } = files;
   const trusted = countTrustedSegments(segments, recoveryPoint);
-  const isTrustedSegmentCorrupt = summary.damage !== null && summary.validBytes.length <= trusted;
+  const isTrustedSegmentCorrupt = summary.corruption !== null && summary.validBytes.length <= trusted;
   const recovered = isTrustedSegmentCorrupt
     ? await summarizePartition(
         disk,
@@ -128,8 +128,8 @@ async function planAfterCrash(
     keptBytes,
     trusted,
     recoveryPoint: Math.min(recoveryPoint, ends.logEndOffset),
-    damages: createCorruptionChecksAfterCrash(files, offsetSummary, { keptBytes, trusted }),
-    truncations: hasOnlyUnusedSpace ? [] : createTruncationChecks(files, recovered.damage, keptBytes),
+    corruptions: createCorruptionChecksAfterCrash(files, offsetSummary, { keptBytes, trusted }),
+    truncations: hasOnlyUnusedSpace ? [] : createTruncationChecks(files, recovered.corruption, keptBytes),
   };
 }
 
@@ -148,7 +148,7 @@ async function findCorruptLogEnds(
 
 function createTruncationChecks(
   files: PartitionFiles,
-  corruption: PartitionScanSummary['damage'],
+  corruption: PartitionScanSummary['corruption'],
   keptBytes: readonly number[],
 ): readonly SnapshotCheck[] {
   if (corruption === null) return [];

@@ -121,7 +121,7 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
       decided,
     ),
     ...ranges.flatMap(({ truncations }) => truncations),
-    ...ranges.flatMap(({ damages }) => damages),
+    ...ranges.flatMap(({ corruptions }) => corruptions),
     ...(isClean ? [] : ranges.flatMap((range) => checkEpochCheckpoint(disk, range))),
     ...exclusions,
   ];

@@ -1,14 +1,12 @@
 /** Converts a partition's corruption into snapshot checks, which include the effect on Kafka's startup. */
 import { partitionName } from '#core/base/topic-partition.ts';
+import { isMissingFile } from '#core/format/corruption-messages.ts';
 import { PARTITION_METADATA_FILE } from '#core/format/file-names.ts';
-import { tryFormatStartupEffects } from '#core/inspect/format-startup-effects.ts';
 import { describeInvalidName } from '#core/inspect/read/invalid-names.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
-import {
-  type CorruptionView,
-  isMissingFile,
-  type PartitionSummaryView,
-} from '#core/lab-api/views/log-source-views.ts';
+import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
+import { tryFormatStartupEffects } from '#core/inspect/views/startup-messages.ts';
+import type { PartitionSummaryView } from '#core/inspect/views/summary-views.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 
 /** Maximum number of corruptions listed per partition, to keep the report readable. */
@@ -43,7 +41,8 @@ export function createCorruptionChecksAfterCrash(
 
 /** Excludes invalid file names and unreadable topic IDs, which have their own checks. */
 function shouldReport(corruption: CorruptionView): boolean {
-  const hasValidName = isMissingFile(corruption) || describeInvalidName(corruption.file) === undefined;
+  const hasValidName =
+    isMissingFile(corruption.says.found) || describeInvalidName(corruption.file) === undefined;
   return hasValidName && corruption.file !== PARTITION_METADATA_FILE;
 }
 

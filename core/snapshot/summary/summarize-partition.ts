@@ -29,7 +29,7 @@ export interface PartitionScanSummary {
   readonly openProducers: readonly number[];
   /** Length of each segment's valid prefix, in order. Segments after a corrupt one have no entry. */
   readonly validBytes: readonly number[];
-  readonly damage: { readonly path: string; readonly position: number; readonly reason: Message } | null;
+  readonly corruption: { readonly path: string; readonly position: number; readonly reason: Message } | null;
 }
 
 /** A batch with its segment and byte position. */
@@ -61,16 +61,16 @@ export async function summarizePartition(
 ): Promise<PartitionScanSummary> {
   const builder = new SummaryBuilder(options);
   const validBytes: number[] = [];
-  let damage: PartitionScanSummary['damage'] = null;
+  let corruption: PartitionScanSummary['corruption'] = null;
   for (const segment of files.segments) {
     builder.end = segment.baseOffset;
     const { validLength, reason } = await walkSegment(disk, segment, builder, options);
     validBytes.push(validLength);
     if (reason === undefined) continue;
-    damage = { path: segment.path, position: validLength, reason };
+    corruption = { path: segment.path, position: validLength, reason };
     break;
   }
-  return { ...builder.build(files), validBytes, damage };
+  return { ...builder.build(files), validBytes, corruption };
 }
 
 async function walkSegment(
@@ -149,7 +149,7 @@ class SummaryBuilder {
     }
   }
 
-  build(files: PartitionSegments): Omit<PartitionScanSummary, 'validBytes' | 'damage'> {
+  build(files: PartitionSegments): Omit<PartitionScanSummary, 'validBytes' | 'corruption'> {
     const logStartOffset = Math.max(files.checkpointedLogStart, files.segments[0]?.baseOffset ?? 0);
     const logEndOffset = Math.max(this.end, logStartOffset);
     const firstUnstableOffset = Math.min(this.#transactions.firstUnstableOffset ?? Infinity, logEndOffset);

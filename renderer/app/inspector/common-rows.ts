@@ -1,5 +1,5 @@
 /** Key-value rows shared by several inspector panels. */
-import type { MarkerCause } from '#core/lab-api/views/lab-views.ts';
+import type { MarkerCause } from '#core/inspect/views/log-views.ts';
 import { formatRelativeTime } from '../../i18n/format-units.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
 import type { KeyValueRow } from '../../ui/key-value-row.ts';

@@ -1,4 +1,4 @@
-import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { PartitionRef } from '../../features/logs/partition-reader.ts';
 
 /** A batch and its partition. */

@@ -1,4 +1,5 @@
-import type { BatchView, LaneView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
+import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { LabStore } from '../../features/lab/lab-store.svelte.ts';
 import type { LogsStore } from '../../features/logs/logs-store.svelte.ts';
 import { isLoadedAround } from '../../features/logs/paging/batch-slices.ts';

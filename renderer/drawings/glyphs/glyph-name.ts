@@ -1,5 +1,7 @@
 /** Glyph names and colours. The shape conveys the status, so that it never depends on colour alone. */
-import type { ProcessState, RecordStatus } from '#core/lab-api/views/lab-views.ts';
+
+import type { RecordStatus } from '#core/inspect/views/log-views.ts';
+import type { ProcessState } from '#core/lab-api/views/lab-views.ts';
 
 /** Outcome of a check. */
 export type CheckOutcome =

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Lists each field's position, name, type and value. Fields marked `isDeciding` are emphasised. */
-  import type { ByteField } from '#core/lab-api/views/lab-views.ts';
+  import type { ByteField } from '#core/inspect/views/byte-views.ts';
   import { VirtualRows } from '../../ui/table/virtual-rows.svelte.ts';
   import { findFieldForKey, formatFieldRange, getPathEnd, splitName } from './hex-view-layout.ts';
 

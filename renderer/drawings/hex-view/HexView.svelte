@@ -10,7 +10,7 @@
    *   they copy everything shown.
    */
   import { tick, untrack } from 'svelte';
-  import type { ByteField, ByteView } from '#core/lab-api/views/lab-views.ts';
+  import type { ByteField, ByteView } from '#core/inspect/views/byte-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { Copier } from '../../ui/copier.svelte.ts';
   import { getShortcutKey } from '../../ui/shortcuts.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
+  import type { ByteField, ByteView } from '#core/inspect/views/byte-views.ts';
   /** Shows the highlighted field's description and varint bits, or the reason decoding stopped, and the copy menu. */
   import { parseVarintBits } from '#core/lab-api/varint-bits.ts';
-  import type { ByteField, ByteView } from '#core/lab-api/views/lab-views.ts';
   import { formatDecodeError } from '../../i18n/format-decode-error.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';

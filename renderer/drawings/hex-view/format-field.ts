@@ -1,4 +1,4 @@
-import type { ByteField } from '#core/lab-api/views/lab-views.ts';
+import type { ByteField } from '#core/inspect/views/byte-views.ts';
 import { formatErrorCode } from '../../i18n/format-error-code.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
 

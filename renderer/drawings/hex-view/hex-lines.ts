@@ -1,5 +1,5 @@
 /** One byte of the hex pane, precomputed as plain values so that it is cheap to render. */
-import type { ByteField } from '#core/lab-api/views/lab-views.ts';
+import type { ByteField } from '#core/inspect/views/byte-views.ts';
 import { formatHexByte, formatHexPosition, toPrintableChar } from './hex-view-layout.ts';
 
 export interface HexCell {

@@ -1,6 +1,5 @@
 /** A clipboard format of the hex view. */
-import type { VarintBits } from '#core/lab-api/views/byte-views.ts';
-import type { ByteField, ByteView } from '#core/lab-api/views/lab-views.ts';
+import type { ByteField, ByteView, VarintBits } from '#core/inspect/views/byte-views.ts';
 
 export type CopyFormat = 'hex' | 'json' | 'text';
 

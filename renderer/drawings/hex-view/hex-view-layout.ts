@@ -1,5 +1,5 @@
 /** Byte-to-field mapping, formatting and keyboard navigation for the hex view. */
-import type { ByteField, ByteView } from '#core/lab-api/views/lab-views.ts';
+import type { ByteField, ByteView } from '#core/inspect/views/byte-views.ts';
 import { formatBytes } from '../../i18n/format-units.ts';
 
 export const BYTES_PER_LINE = 16;

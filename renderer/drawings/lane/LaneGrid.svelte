@@ -4,7 +4,7 @@
    * stop. Only the visible cells and the focused cell are rendered.
    */
   import { tick } from 'svelte';
-  import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+  import type { BatchView } from '#core/inspect/views/log-views.ts';
   import { getShortcutKey } from '../../ui/shortcuts.ts';
   import { findCellForKey } from './lane-cells.ts';
   import type { LaneCell } from './lane-scene.ts';

@@ -6,7 +6,8 @@
    * The drawing is hidden from assistive technology, which uses the overlaid `LaneGrid` instead.
    */
   import { untrack } from 'svelte';
-  import type { BatchView, LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
+  import type { BatchView } from '#core/inspect/views/log-views.ts';
+  import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import FollowButton from '../../ui/controls/FollowButton.svelte';
   import Marks from '../marks/Marks.svelte';

@@ -1,5 +1,5 @@
 /** Draws the batches and transaction markers of a lane. */
-import type { RecordStatus } from '#core/lab-api/views/lab-views.ts';
+import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
 import { createCellPath, createCirclePath, type Mark } from '../marks/mark.ts';
 import { fitText, measureText } from '../marks/text-width.ts';

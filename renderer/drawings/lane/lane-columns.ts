@@ -1,4 +1,5 @@
-import type { BatchView, RecordView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
+import type { RecordView } from '#core/inspect/views/record-views.ts';
 import { SEGMENT_GAP, TRACK_START } from './lane-geometry.ts';
 
 /** Runs of missing offsets longer than this take one column. */

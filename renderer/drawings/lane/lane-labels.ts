@@ -1,6 +1,8 @@
 /** Producer labels and accessible names for a lane. */
+
+import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import type { BatchView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
+import type { RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import type { LaneColumn } from './lane-columns.ts';
 

@@ -1,5 +1,6 @@
 /** Input and output types of the lane layout. They do not depend on the DOM or Svelte. */
-import type { BatchView, LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
+import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import type { Mark } from '../marks/mark.ts';
 import type { LaneColumns } from './lane-columns.ts';

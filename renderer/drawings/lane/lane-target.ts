@@ -1,5 +1,6 @@
 /** A selectable item in a lane. */
-import type { BatchView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
+import type { RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 
 export type LaneTarget =
   | { readonly kind: 'batch'; readonly batch: BatchView; readonly offset: number }

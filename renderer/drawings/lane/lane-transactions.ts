@@ -1,5 +1,5 @@
 /** A transaction as drawn in a lane: its batches, its marker and the level of its span. */
-import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
 
 export interface LaneTransaction {
   readonly key: string;

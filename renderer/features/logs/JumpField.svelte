@@ -1,7 +1,7 @@
 <script lang="ts">
   /** An input for an offset or a time. Enter selects the matching batch. */
   import Crosshair from '@lucide/svelte/icons/crosshair';
-  import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
+  import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import TextField from '../../ui/controls/TextField.svelte';

@@ -19,7 +19,7 @@
   const { logs, opened, opener, selection } = labWindow;
   const text = useText();
   const partition = $derived(logs.partition);
-  const corruptions = $derived(logs.openedPartition?.damages ?? []);
+  const corruptions = $derived(logs.openedPartition?.corruptions ?? []);
 
   /** Deselects a source that another window has closed. */
   $effect(() => {
@@ -60,14 +60,14 @@
     {#if partition}
       {#if logs.openedPartition && corruptions.length > 0}
         {#key `${partition.opened} ${formatPartitionName(partition)}`}
-          <CorruptionBanner partition={logs.openedPartition} damages={corruptions} />
+          <CorruptionBanner partition={logs.openedPartition} {corruptions} />
         {/key}
       {/if}
       {#if logs.openedPartition}
         <PartialCheckNotice partition={logs.openedPartition} />
       {/if}
       {#if logs.mode !== 'summary' && partition.segments.length > 0}
-        <SegmentsPanel {partition} damages={corruptions} />
+        <SegmentsPanel {partition} {corruptions} />
       {/if}
       <RecordsPanel {partition} />
       <BytesPanel {partition} />

@@ -3,7 +3,7 @@
    * Lists the lab's partitions by topic. Internal partitions come last and appear only if they have been written to.
    */
   import Folder from '@lucide/svelte/icons/folder';
-  import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
+  import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Panel from '../../ui/Panel.svelte';

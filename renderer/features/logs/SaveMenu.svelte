@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A menu that saves the partition, one segment, or its records to a file. */
   import FileDown from '@lucide/svelte/icons/file-down';
-  import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
+  import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import type { ExportedFileView, ExportScope } from '#core/lab-api/views/snapshot-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatSnapshotCheck } from '../../i18n/format-check.ts';

@@ -1,5 +1,6 @@
 import { untrack } from 'svelte';
-import type { BatchView, ByteView, FileKind, PartitionView } from '#core/lab-api/views/lab-views.ts';
+import type { ByteView } from '#core/inspect/views/byte-views.ts';
+import type { BatchView, FileKind, PartitionView } from '#core/inspect/views/log-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 import { nextFrame } from '../../ui/next-frame.ts';

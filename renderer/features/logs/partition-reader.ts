@@ -1,7 +1,8 @@
 /** Read access to a partition of the lab's broker or of an opened log source. */
 
-import type { BatchView, ByteView, FileKind } from '#core/lab-api/views/lab-views.ts';
-import type { RecordContentsView } from '#core/lab-api/views/record-views.ts';
+import type { ByteView } from '#core/inspect/views/byte-views.ts';
+import type { BatchView, FileKind } from '#core/inspect/views/log-views.ts';
+import type { RecordContentsView } from '#core/inspect/views/record-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 
 /** Identifies a partition. `opened` is the ID of an opened log source and is omitted for the lab's broker. */

@@ -1,6 +1,6 @@
 /** A table row for an open snapshot archive or log source. */
 
-import type { CorruptionView } from '#core/lab-api/views/log-source-views.ts';
+import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
 import type { CheckOutcome } from '../../drawings/glyphs/glyph-name.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
@@ -44,10 +44,11 @@ function toSourceRow(
   text: Translator,
 ): OpenedRow {
   const corruption = partitions
-    .flatMap((partition) => partition.damages)
+    .flatMap((partition) => partition.corruptions)
     .find(({ kind }) => !FILE_LEVEL_KINDS.has(kind));
   const hasCorruptFile =
-    view.files.some((file) => file.damage !== null) || partitions.some(({ damages }) => damages.length > 0);
+    view.files.some((file) => file.corruption !== null) ||
+    partitions.some(({ corruptions }) => corruptions.length > 0);
   const state: OpenedRow['state'] = !view.exists
     ? { glyph: 'notRun', label: text.t('snapshots.state.gone') }
     : corruption !== undefined

@@ -1,4 +1,4 @@
-import type { RecordStatus } from '#core/lab-api/views/lab-views.ts';
+import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import { getErrorColour } from '../../drawings/error-labels.ts';
 import { GLYPH_COLOURS } from '../../drawings/glyphs/glyph-name.ts';
 import { getStateStyle } from '../../drawings/glyphs/state-style.ts';

@@ -1,5 +1,7 @@
 /** Groups events into rows: one for requests, and one per process, transactional ID and partition. */
-import type { ProcessState, RecordStatus, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+
+import type { RecordStatus } from '#core/inspect/views/log-views.ts';
+import type { ProcessState, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { TimelineProcess } from './timeline-types.ts';
 
 export type ProcessItem = TimelineItem & { kind: 'process' };

@@ -1,9 +1,9 @@
 <script lang="ts">
   import Binary from '@lucide/svelte/icons/binary';
   import { untrack } from 'svelte';
+  import type { ByteField, ByteView } from '#core/inspect/views/byte-views.ts';
   /** Inspector panel for a trace node: its description, time, causes, effects and bytes. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
-  import type { ByteField, ByteView } from '#core/lab-api/views/lab-views.ts';
   import type { TraceBytesRef, TraceNode } from '#core/lab-api/views/trace-views.ts';
   import InspectorHeader from '../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../app/inspector/InspectorSection.svelte';

@@ -1,4 +1,5 @@
-import type { ByteView, LabFailure } from '#core/lab-api/views/lab-views.ts';
+import type { ByteView } from '#core/inspect/views/byte-views.ts';
+import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import type { SnapshotRef } from '#core/lab-api/views/snapshot-views.ts';
 import type {
   TraceBytesRef,

@@ -1,5 +1,6 @@
 /** The state needed to resolve a selection to a trace target. */
-import type { BatchView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
+import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { TraceTarget } from '#core/lab-api/views/trace-views.ts';
 import type { SelectedItem } from '../../app/selection/selection-store.svelte.ts';
 

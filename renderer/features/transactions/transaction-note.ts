@@ -1,4 +1,5 @@
-import type { PartitionView, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import type { PartitionView } from '#core/inspect/views/log-views.ts';
+import type { ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
 
 /** Returns the first partition whose last stable offset the transaction holds back, or null. */

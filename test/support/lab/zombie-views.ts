@@ -1,10 +1,9 @@
 /** Converts a `ZombieRun` to the views that the lab would return at a given step. */
+import type { BatchView, SegmentView } from '#core/inspect/views/log-views.ts';
 import type {
-  BatchView,
   ConsumerView,
   LaneView,
   RejectedWriteView,
-  SegmentView,
   TimelineItem,
   TransactionView,
 } from '#core/lab-api/views/lab-views.ts';

@@ -1,8 +1,9 @@
 import path from 'node:path';
-import { LAYERS, RENDERER_SHARED_FILES } from '../../../build/layers.mjs';
+import { LAYERS, RENDERER_SHARED_FILES, TYPE_ONLY_IMPORTS } from '../../../build/layers.mjs';
 import type { TextRule } from './text-rules.ts';
 
 const IMPORT = /(?:from|import)\s+['"](\.[^'"]+|#core\/[^'"]+)['"]/g;
+const TYPE_IMPORT = /import type \{[^}]*\} from '([^']+)'/g;
 
 function findLayer(file: string): string | undefined {
   return Object.keys(LAYERS).find((folder) => file.startsWith(`${folder}/`));
@@ -21,7 +22,11 @@ export const importsRespectLayers: TextRule = (file) => {
   const from = findLayer(file.path);
   if (from === undefined) return [];
   const allowed: readonly string[] = [from, ...(LAYERS[from as keyof typeof LAYERS] as readonly string[])];
-  return [...file.text.matchAll(IMPORT)].flatMap(([, specifier]) => {
+  const text = file.text.replace(TYPE_IMPORT, (statement, specifier: string) => {
+    const target = resolveImport(file.path, specifier);
+    return TYPE_ONLY_IMPORTS[from]?.some((folder) => target.startsWith(`${folder}/`)) ? '' : statement;
+  });
+  return [...text.matchAll(IMPORT)].flatMap(([, specifier]) => {
     const target = resolveImport(file.path, specifier as string);
     if (from === 'renderer' && RENDERER_SHARED_FILES.test(target)) return [];
     const to = findLayer(target);

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The hex view of the selected batch or of one of its segment's auxiliary files. */
-  import type { ByteField, PartitionView, SegmentView } from '#core/lab-api/views/lab-views.ts';
+  import type { ByteField } from '#core/inspect/views/byte-views.ts';
+  import type { PartitionView, SegmentView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatFieldDescription } from '../../../drawings/hex-view/format-field.ts';
   import HexView from '../../../drawings/hex-view/HexView.svelte';

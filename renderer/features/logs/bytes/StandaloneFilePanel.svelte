@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The hex view of an opened file that belongs to no partition. */
-  import type { ByteField } from '#core/lab-api/views/lab-views.ts';
+  import type { ByteField } from '#core/inspect/views/byte-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatFieldDescription } from '../../../drawings/hex-view/format-field.ts';
   import HexView from '../../../drawings/hex-view/HexView.svelte';
@@ -25,11 +25,11 @@
   );
 </script>
 
-{#if file?.damage}
+{#if file?.corruption}
   <ErrorBlock
     isBar
     title={text.t('corruption.titleFile', { file: file.name })}
-    machineText={text.format(file.damage)}
+    machineText={text.format(file.corruption)}
   />
 {/if}
 <Panel
@@ -39,7 +39,7 @@
   isLoading={bytes === null && !logs.hasReadFailed}
 >
   {#if bytes}
-    {#if bytes.stop && !file?.damage}
+    {#if bytes.stop && !file?.corruption}
       <ErrorBlock
         isBar
         title={text.t('hexView.stopped', { at: bytes.position + bytes.stop.at })}

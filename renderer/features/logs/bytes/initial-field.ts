@@ -1,4 +1,4 @@
-import type { ByteView } from '#core/lab-api/views/lab-views.ts';
+import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import { findRecordField } from '../../../drawings/hex-view/hex-view-layout.ts';
 
 const FIRST_RECORD = 'records[0]';

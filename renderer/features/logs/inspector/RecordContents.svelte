@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+  import type { BatchView } from '#core/inspect/views/log-views.ts';
   /** The selected record's key, value and headers. Large contents load on demand. */
-  import type { ContentView, RecordContentsView } from '#core/lab-api/views/record-views.ts';
+  import type { ContentView, RecordContentsView } from '#core/inspect/views/record-views.ts';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatInternalRecord } from '../../../i18n/format-record.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
+  import type { BatchView } from '#core/inspect/views/log-views.ts';
   /** The transaction status of a batch, and the consumers that receive one of its offsets now. */
   import { determineVisibility } from '#core/lab-api/record-visibility.ts';
-  import type { BatchView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import { isSamePartition, type PartitionRef } from '../partition-reader.ts';
@@ -50,6 +50,6 @@
     hw: partition.highWatermark,
   }),
 })}
-{#if openedPartition !== null && openedPartition.damages.length > 0}
+{#if openedPartition !== null && openedPartition.corruptions.length > 0}
   {text.t('inspector.visibility.corruption')}
 {/if}

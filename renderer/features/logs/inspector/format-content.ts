@@ -1,4 +1,4 @@
-import type { ContentView } from '#core/lab-api/views/record-views.ts';
+import type { ContentView } from '#core/inspect/views/record-views.ts';
 
 const CONTROL = /\p{Cc}/gu;
 const LAST_WITH_PICTURE = 0x1f;

@@ -7,7 +7,8 @@
   import Check from '@lucide/svelte/icons/check';
   import Copy from '@lucide/svelte/icons/copy';
   import Search from '@lucide/svelte/icons/search';
-  import { type CorruptionView, isMissingFile } from '#core/lab-api/views/log-source-views.ts';
+  import { isMissingFile } from '#core/format/corruption-messages.ts';
+  import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import { formatCorruptionKind } from '../../../i18n/format-corruption.ts';
@@ -20,7 +21,7 @@
 
   interface Props {
     readonly partition: OpenedPartition;
-    readonly damages: readonly CorruptionView[];
+    readonly corruptions: readonly CorruptionView[];
   }
 
   const FILE_LEVEL_KINDS: ReadonlySet<CorruptionView['kind']> = new Set([
@@ -29,14 +30,14 @@
     'no-log',
   ]);
 
-  const { partition, damages }: Props = $props();
+  const { partition, corruptions }: Props = $props();
   const labWindow = useLabWindow();
   const { logs, opened, selection } = labWindow;
   const text = useText();
   const copier = new Copier();
   let index = $state(0);
   let hasNoNextBatch = $state(false);
-  const corruption = $derived(damages[Math.min(index, damages.length - 1)]);
+  const corruption = $derived(corruptions[Math.min(index, corruptions.length - 1)]);
   /** Whether the corruption is at a position in a segment rather than in a whole file or directory. */
   const isInLog = $derived(corruption !== undefined && !FILE_LEVEL_KINDS.has(corruption.kind));
 
@@ -44,7 +45,8 @@
     if (corruption === undefined) return '';
     if (corruption.kind === 'unreadable')
       return text.t('corruption.titleUnreadable', { file: corruption.file });
-    if (isMissingFile(corruption)) return text.t('corruption.titleMissing', { file: corruption.file });
+    if (isMissingFile(corruption.says.found))
+      return text.t('corruption.titleMissing', { file: corruption.file });
     if (!isInLog) return text.t('corruption.titleFile', { file: corruption.file });
     const { position, file } = corruption;
     if (corruption.kind === 'missing-segment') return text.t('corruption.titleMissingSegment', { file });
@@ -63,7 +65,7 @@
     return corruption.kind === 'too-large' ? text.format(message) : formatDecodeError(corruption.says, text);
   });
   const kindDescription = $derived(
-    corruption === undefined ? '' : formatCorruptionKind(corruption, damages, text),
+    corruption === undefined ? '' : formatCorruptionKind(corruption, corruptions, text),
   );
   const startupEffects = $derived.by(() => {
     if (corruption === undefined) return '';
@@ -103,7 +105,7 @@
   }
 
   function showNext(): void {
-    index = (index + 1) % damages.length;
+    index = (index + 1) % corruptions.length;
     hasNoNextBatch = false;
   }
 </script>
@@ -132,9 +134,9 @@
         >
       {/if}
       <div class="aside">
-        {#if damages.length > 1}
+        {#if corruptions.length > 1}
           <Button size="small" kind="quiet" onclick={showNext}>
-            {text.t('corruption.more', { count: damages.length - 1 })}
+            {text.t('corruption.more', { count: corruptions.length - 1 })}
           </Button>
         {/if}
         <IconButton

@@ -85,7 +85,7 @@
       type="button"
       class="mono"
       aria-current={isOpen(partition) ? 'true' : undefined}
-      aria-label={partition.damages.length > 0 ? `${name}, ${text.t('opened.corrupt')}` : name}
+      aria-label={partition.corruptions.length > 0 ? `${name}, ${text.t('opened.corrupt')}` : name}
       onclick={() => open(partition)}
     >
       <span class="name split" title={name}
@@ -95,7 +95,7 @@
           <span>{partition.topic}</span>-{partition.partition}
         {/if}</span
       >
-      {#if partition.damages.length > 0}
+      {#if partition.corruptions.length > 0}
         <Glyph name="fails" size={12} />
       {:else if !partition.isEndKnown}
         <span class="end" title={text.t('opened.loadingEnd')}>…</span>
@@ -111,11 +111,11 @@
       aria-current={logs.standaloneFile?.opened === group.view.id && logs.standaloneFile.file === file.name
         ? 'true'
         : undefined}
-      aria-label={file.damage === null ? file.name : `${file.name}, ${text.t('opened.corrupt')}`}
+      aria-label={file.corruption === null ? file.name : `${file.name}, ${text.t('opened.corrupt')}`}
       onclick={() => openFile(group, file.name)}
     >
       <span class="name" title={file.name}>{shortenFileName(file.name)}</span>
-      {#if file.damage !== null}
+      {#if file.corruption !== null}
         <Glyph name="fails" size={12} />
       {/if}
     </button>

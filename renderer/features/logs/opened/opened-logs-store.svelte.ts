@@ -1,10 +1,6 @@
 /** A partition together with the ID of its opened log source. */
-import type {
-  BatchPositionView,
-  IntegrityCheckView,
-  LogSourceView,
-  SourcePartitionView,
-} from '#core/lab-api/views/log-source-views.ts';
+import type { BatchPositionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
+import type { IntegrityCheckView, LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import type { LabEventBatch, LabSession } from '../../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../../app/connection/live-view.svelte.ts';
 import { isSamePartition, type PartitionRef } from '../partition-reader.ts';

@@ -1,5 +1,6 @@
 /** Helpers for large batches, whose records are loaded in slices. */
-import type { BatchView, RecordSlice, RecordView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView, RecordSlice } from '#core/inspect/views/log-views.ts';
+import type { RecordView } from '#core/inspect/views/record-views.ts';
 
 /** An inclusive offset range. */
 type Extent = Pick<RecordSlice, 'from' | 'to'>;

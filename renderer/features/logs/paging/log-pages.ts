@@ -1,4 +1,4 @@
-import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { refreshFailures } from '../../../app/connection/refresh-failures.ts';
 import type { BatchRangeQuery } from '../partition-reader.ts';
 import { getLoadedRange, splitSlice } from './batch-slices.ts';

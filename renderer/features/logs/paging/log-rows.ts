@@ -1,5 +1,6 @@
 /** Rows of the log table: records and markers (or batches), offset gaps, and the LSO divider. */
-import type { BatchView, RecordView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
+import type { RecordView } from '#core/inspect/views/record-views.ts';
 import { getLoadedRange, getRecordAt } from './batch-slices.ts';
 import type { LoadedRange, LogBounds, PageUnit } from './log-pages.ts';
 import type { RowSpan } from './scroll-geometry.ts';

@@ -1,4 +1,4 @@
-import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { BatchRangeQuery } from '../partition-reader.ts';
 import { mergeSlices } from './batch-slices.ts';
 import { type LoadedRange, type LogBounds, LogPages, type PageUnit } from './log-pages.ts';

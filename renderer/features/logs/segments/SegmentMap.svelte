@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Draws the segments of a partition and their batches, scaled by size in bytes. */
   import { tick } from 'svelte';
-  import type { BatchView, SegmentView } from '#core/lab-api/views/lab-views.ts';
-  import type { CorruptionView } from '#core/lab-api/views/log-source-views.ts';
+  import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
+  import type { BatchView, SegmentView } from '#core/inspect/views/log-views.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import Hatches from '../../../drawings/marks/Hatches.svelte';
   import MarkCanvas from '../../../drawings/marks/MarkCanvas.svelte';
@@ -17,7 +17,7 @@
     readonly segments: readonly SegmentView[];
     /** The loaded batches, in offset order. */
     readonly batches: readonly BatchView[];
-    readonly damages?: readonly CorruptionView[];
+    readonly corruptions?: readonly CorruptionView[];
     readonly onCorruption?: ((corruption: CorruptionView) => void) | undefined;
     readonly selectedOffset?: number | null;
     readonly isLinked?: (batch: BatchView) => boolean;
@@ -31,7 +31,7 @@
     partition,
     segments,
     batches,
-    damages = [],
+    corruptions = [],
     onCorruption,
     selectedOffset = null,
     isLinked = () => false,
@@ -45,12 +45,12 @@
   let width = $state(0);
   let root: HTMLElement | undefined = $state();
   let focused = $state<number | null>(null);
-  const drawings = $derived(layoutSegments(segments, batches, { width, t: text.t, damages }));
+  const drawings = $derived(layoutSegments(segments, batches, { width, t: text.t, corruptions }));
   const marks = $derived(
     drawings.flatMap((drawing) => [
       ...drawing.marks,
       ...drawing.blocks.flatMap((block) => block.marks),
-      ...drawing.damages.flatMap((block) => block.marks),
+      ...drawing.corruptions.flatMap((block) => block.marks),
     ]),
   );
   const blocks = $derived(drawings.flatMap((drawing) => drawing.blocks));
@@ -119,7 +119,7 @@
       ></button>
     {/each}
     {#each drawings.flatMap(
-      (drawing) => drawing.damages,
+      (drawing) => drawing.corruptions,
     ) as block (`${block.corruption.segment} ${block.corruption.position}`)}
       <button
         type="button"

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { BatchView, PartitionView, SegmentView } from '#core/lab-api/views/lab-views.ts';
   /** The segment map of the open partition. */
-  import type { CorruptionView } from '#core/lab-api/views/log-source-views.ts';
+  import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
+  import type { BatchView, PartitionView, SegmentView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import LegendList from '../../../drawings/glyphs/LegendList.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -11,10 +11,10 @@
 
   interface Props {
     readonly partition: PartitionView & PartitionRef;
-    readonly damages: readonly CorruptionView[];
+    readonly corruptions: readonly CorruptionView[];
   }
 
-  const { partition, damages }: Props = $props();
+  const { partition, corruptions }: Props = $props();
   const labWindow = useLabWindow();
   const { logs, inspected, selection, layout } = labWindow;
   const text = useText();
@@ -54,7 +54,7 @@
     partition={formatPartitionName(partition)}
     segments={partition.segments}
     batches={oldestFirst}
-    {damages}
+    {corruptions}
     onCorruption={showCorruption}
     {selectedOffset}
     isLinked={(batch) => inspected.isLinked(partition, batch)}

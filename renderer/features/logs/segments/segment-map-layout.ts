@@ -1,5 +1,6 @@
-import type { BatchView, RecordStatus, SegmentView } from '#core/lab-api/views/lab-views.ts';
-import { type CorruptionView, isMissingFile } from '#core/lab-api/views/log-source-views.ts';
+import { isMissingFile } from '#core/format/corruption-messages.ts';
+import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
+import type { BatchView, RecordStatus, SegmentView } from '#core/inspect/views/log-views.ts';
 import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../../../drawings/glyphs/glyph-name.ts';
 import type { Mark } from '../../../drawings/marks/mark.ts';
 import { findFittingLabel, measureText } from '../../../drawings/marks/text-width.ts';
@@ -50,7 +51,7 @@ export interface SegmentDrawing {
   readonly width: number;
   readonly marks: readonly Mark[];
   readonly blocks: readonly SegmentBlock[];
-  readonly damages: readonly CorruptionBlock[];
+  readonly corruptions: readonly CorruptionBlock[];
   readonly files: readonly SegmentFileLabel[];
 }
 
@@ -71,20 +72,24 @@ function computeSegmentWidths(segments: readonly SegmentView[], width: number): 
 export function layoutSegments(
   segments: readonly SegmentView[],
   batches: readonly BatchView[],
-  options: { readonly width: number; readonly t: Translate; readonly damages?: readonly CorruptionView[] },
+  options: {
+    readonly width: number;
+    readonly t: Translate;
+    readonly corruptions?: readonly CorruptionView[];
+  },
 ): SegmentDrawing[] {
   const widths = computeSegmentWidths(segments, options.width);
   let x = 0;
   return segments.map((segment, index) => {
     const width = widths[index] ?? 0;
     const own = batches.filter((batch) => batch.segment === segment.baseOffset);
-    const corrupt = (options.damages ?? []).filter(
+    const corrupt = (options.corruptions ?? []).filter(
       (corruption) => corruption.segment === segment.baseOffset && corruption.kind !== 'side-file',
     );
     const context = { x, width, t: options.t };
     const corruptions = corrupt.map((corruption) => drawCorruption(corruption, segment, context));
-    const files = layoutFileLabels(segment, options.damages ?? [], context);
-    const drawing = { ...drawSegment(segment, own, context), damages: corruptions, files };
+    const files = layoutFileLabels(segment, options.corruptions ?? [], context);
+    const drawing = { ...drawSegment(segment, own, context), corruptions, files };
     x += width + GAP;
     return drawing;
   });
@@ -131,7 +136,7 @@ function drawSegment(
   segment: SegmentView,
   batches: readonly BatchView[],
   context: SegmentContext,
-): Omit<SegmentDrawing, 'damages' | 'files'> {
+): Omit<SegmentDrawing, 'corruptions' | 'files'> {
   const { x, width } = context;
   const { name, state } = fitCaption(segment, context);
   const tab = Math.min(Math.max(24, width - 20), 236);
@@ -270,7 +275,7 @@ function layoutFileLabels(
   const corrupt = new Set(corruptions.map(({ file }) => file));
   const findIndexKind = (kind: string) => INDEX_KINDS.find((candidate) => kind.endsWith(`.${candidate}`));
   const missing = corruptions
-    .filter((corruption) => corruption.segment === segment.baseOffset && isMissingFile(corruption))
+    .filter((corruption) => corruption.segment === segment.baseOffset && isMissingFile(corruption.says.found))
     .map(({ file }) => ({
       name: file,
       label: context.t('segments.missing', { file: `.${findIndexKind(file) ?? ''}` }),

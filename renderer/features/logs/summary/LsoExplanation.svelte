@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Explains which open transaction, if any, holds back the last stable offset. */
-  import type { PartitionSummaryView } from '#core/lab-api/views/log-source-views.ts';
+  import type { PartitionSummaryView } from '#core/inspect/views/summary-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import type { PartitionRef } from '../partition-reader.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Lists the offset ranges that deliver no records, with their causes. Selecting a row shows the related bytes. */
-  import type { OffsetGap } from '#core/lab-api/views/log-source-views.ts';
+  import type { OffsetGap } from '#core/inspect/views/summary-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatCount } from '../../../i18n/format.ts';
   import { formatOffsets } from '../../../i18n/format-units.ts';

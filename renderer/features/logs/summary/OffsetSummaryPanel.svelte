@@ -2,7 +2,7 @@
   /**
    * A partition's offset summary: counts by kind, offset gaps, the transaction that holds back the LSO, and producers.
    */
-  import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
+  import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';

@@ -2,7 +2,7 @@
   /**
    * The partition's producer state: each producer ID's epoch, last sequence, last five batches and open transaction.
    */
-  import type { ProducerSummaryView } from '#core/lab-api/views/log-source-views.ts';
+  import type { ProducerSummaryView } from '#core/inspect/views/summary-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatId } from '../../../i18n/format.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';

@@ -1,5 +1,5 @@
 /** A category of offsets in the offset summary. */
-import type { OffsetCounts, OffsetGapCause } from '#core/lab-api/views/log-source-views.ts';
+import type { OffsetCounts, OffsetGapCause } from '#core/inspect/views/summary-views.ts';
 import type { GlyphName } from '../../../drawings/glyphs/glyph-name.ts';
 
 export type OffsetKind = keyof OffsetCounts;

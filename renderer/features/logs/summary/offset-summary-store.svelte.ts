@@ -1,10 +1,10 @@
 import type { TaskControl } from '#core/base/task.ts';
-import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import type {
   OffsetGap,
   OffsetSummaryView,
   PartitionSummaryView,
-} from '#core/lab-api/views/log-source-views.ts';
+} from '#core/inspect/views/summary-views.ts';
+import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import { type LabSession, toLabFailure } from '../../../app/connection/lab-session.svelte.ts';
 import { isSamePartition, type PartitionRef } from '../partition-reader.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts" generics="T extends RecordRow | BatchRow">
   /** Shows the rows that match the filter, or otherwise the whole log, loaded as it scrolls. */
   import { type Snippet, untrack } from 'svelte';
-  import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
+  import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Table from '../../../ui/table/Table.svelte';

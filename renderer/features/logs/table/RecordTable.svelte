@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The log table with one row per record or marker. */
   import type { Snippet } from 'svelte';
-  import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
+  import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatId } from '../../../i18n/format.ts';
   import { formatRecordPart } from '../../../i18n/format-record.ts';

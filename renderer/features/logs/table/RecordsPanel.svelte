@@ -2,7 +2,7 @@
   /** Switches between the record table, the batch table and the offset summary, and holds the filter. */
   import ArrowDownUp from '@lucide/svelte/icons/arrow-down-up';
   import FilterIcon from '@lucide/svelte/icons/funnel';
-  import type { PartitionView } from '#core/lab-api/views/lab-views.ts';
+  import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -29,7 +29,7 @@
 
   /** A corrupt log must not be reported as empty. */
   const hasCorruptLog = $derived(
-    logs.openedPartition?.damages.some(({ kind }) => kind !== 'side-file') ?? false,
+    logs.openedPartition?.corruptions.some(({ kind }) => kind !== 'side-file') ?? false,
   );
   function formatFilterError(term: string): string {
     if (!term.startsWith('status:')) return text.t('logs.filterBad', { term });

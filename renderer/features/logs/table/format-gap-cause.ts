@@ -1,5 +1,5 @@
 /** Describes the known causes of an offset gap, or just its size if no scan has found a cause. */
-import type { OffsetGap } from '#core/lab-api/views/log-source-views.ts';
+import type { OffsetGap } from '#core/inspect/views/summary-views.ts';
 import type { Translator } from '../../../i18n/use-text.svelte.ts';
 import type { RowSpan } from '../paging/scroll-geometry.ts';
 

@@ -1,5 +1,6 @@
 /** Filter syntax of the record table: space-separated terms, all of which must match. */
-import type { RecordStatus, RecordView } from '#core/lab-api/views/lab-views.ts';
+import type { RecordStatus } from '#core/inspect/views/log-views.ts';
+import type { RecordView } from '#core/inspect/views/record-views.ts';
 
 /** The record fields that a filter can match. */
 export interface FilterSubject {

@@ -1,8 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import type { ByteField } from '#core/inspect/views/byte-views.ts';
   /** Inspector panel for a request and its response, including their bytes. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
-  import type { ByteField, FrameView } from '#core/lab-api/views/lab-views.ts';
+  import type { FrameView } from '#core/lab-api/views/lab-views.ts';
   import { createProducerRow, createTimeRow } from '../../../app/inspector/common-rows.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';

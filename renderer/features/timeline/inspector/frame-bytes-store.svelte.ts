@@ -1,5 +1,5 @@
 /** Loads the bytes of a request or its response. */
-import type { ByteView } from '#core/lab-api/views/lab-views.ts';
+import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { LabSession } from '../../../app/connection/lab-session.svelte.ts';
 
 export class FrameBytesStore {

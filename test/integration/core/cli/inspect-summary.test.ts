@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import type { OffsetSummaryView } from '#core/lab-api/views/log-source-views.ts';
+import type { OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { CLI_ARGS } from '../../../support/system/cli.ts';
 
 const LOG_DIRS = 'test/fixtures/log-dirs';

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type RunningLab, startLab } from '#core/host/start-lab.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { serveWindow } from '#core/lab/serve-window.ts';
 import { LabClient } from '#core/lab-api/client.ts';
-import type { BatchView } from '#core/lab-api/views/lab-views.ts';
 import { createProducerSettings, waitForProcess } from '../../../support/lab/running-lab.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
 

@@ -10,9 +10,9 @@ import type { RunningLab } from '#core/host/start-lab.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import { renderPartition } from '#core/inspect/render-text.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
+import type { BatchView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
-import type { BatchView } from '#core/lab-api/views/lab-views.ts';
-import type { LogSourceView, SourcePartitionView } from '#core/lab-api/views/log-source-views.ts';
+import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { startLabWithClient } from '../../../support/lab/running-lab.ts';
@@ -102,7 +102,7 @@ describe('an opened log directory', () => {
       const { topic, partition, logStartOffset, lastStableOffset, logEndOffset, segments } = expected;
       expect(views[i]).toMatchObject({ topic, partition, logStartOffset, lastStableOffset, logEndOffset });
       expect(views[i]?.segments.map(({ baseOffset }) => baseOffset)).toEqual(segments);
-      expect(views[i]).toMatchObject({ isSurveyed: true, damages: [] });
+      expect(views[i]).toMatchObject({ isSurveyed: true, corruptions: [] });
     }
   });
 
@@ -181,7 +181,7 @@ describe('an opened log directory', () => {
     const changed = (await listPartitions()).find(
       ({ topic, partition }) => topic === 'orders' && partition === 0,
     );
-    expect(changed).toMatchObject({ logEndOffset: 27, damages: [] });
+    expect(changed).toMatchObject({ logEndOffset: 27, corruptions: [] });
     fs.rmSync(data, { recursive: true });
     await expect(
       client.call('opened.batchBytes', {
@@ -264,7 +264,7 @@ describe('corruption in an opened log', () => {
     const view = (await listPartitions()).find(
       ({ topic, partition }) => topic === 'orders' && partition === 0,
     );
-    expect(view?.damages).toEqual(value.partitions[0]?.damages);
+    expect(view?.corruptions).toEqual(value.partitions[0]?.damages);
   });
 
   test.each([
@@ -291,7 +291,7 @@ describe('corruption in an opened log', () => {
       const view = (await listPartitions()).find(
         ({ topic, partition }) => topic === 'orders' && partition === 0,
       );
-      expect(view?.damages).toMatchObject([
+      expect(view?.corruptions).toMatchObject([
         { kind: 'cut', position, says: { found: { key: 'lab.damage.bytes' } } },
       ]);
     },
@@ -330,7 +330,7 @@ describe('corruption in an opened log', () => {
     const view = (await listPartitions()).find(
       ({ topic, partition }) => topic === 'orders' && partition === 0,
     );
-    expect(view?.damages).toMatchObject([{ kind: 'crc', position, cleanStart: 'readers-fail' }]);
+    expect(view?.corruptions).toMatchObject([{ kind: 'crc', position, cleanStart: 'readers-fail' }]);
   });
 });
 

@@ -6,9 +6,11 @@ import { toRecordContentsView } from '#core/inspect/record-contents.ts';
 import { readRecordViews } from '#core/inspect/record-views.ts';
 import { GROUP_RECORDS, TRANSACTION_RECORDS } from '#core/inspect/stored/decode-coordinator-record.ts';
 import { summarizeCoordinatorRecord } from '#core/inspect/stored/summarize-coordinator-record.ts';
-import type { RecordView } from '#core/lab-api/views/lab-views.ts';
-import type { RecordContentsView } from '#core/lab-api/views/record-views.ts';
-import type { StoredRecordSummary } from '#core/lab-api/views/stored-messages.ts';
+import type {
+  RecordContentsView,
+  RecordView,
+  StoredRecordSummary,
+} from '#core/inspect/views/record-views.ts';
 import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { en } from '../../../../renderer/i18n/en.ts';

@@ -6,7 +6,7 @@ import { Task } from '#core/base/task.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import { type ScanStep, SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
-import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
@@ -67,7 +67,7 @@ describe('scanning large batches', () => {
     const corrupt = buildBatchAt(0, { valueSize: 9 * MB });
     corrupt[8 * MB] = 1;
     const steps = scanSteps(write(corrupt, buildBatchAt(1, {})));
-    expect(steps.filter((step) => step !== 'checking')).toEqual(['damage', 'batch']);
+    expect(steps.filter((step) => step !== 'checking')).toEqual(['corrupt', 'batch']);
   });
 
   it('searches incrementally for a large batch after a corrupt one', () => {
@@ -75,8 +75,8 @@ describe('scanning large batches', () => {
     corrupt[70] = (corrupt[70] ?? 0) ^ 1;
     const steps = scanSteps(write(corrupt, buildBatchAt(1, { valueSize: 9 * MB }), buildBatchAt(2, {})));
     expect(steps.filter((step) => step === 'searching').length).toBeGreaterThanOrEqual(8);
-    expect(steps.filter((step) => step === 'damage' || step === 'found' || step === 'batch')).toEqual([
-      'damage',
+    expect(steps.filter((step) => step === 'corrupt' || step === 'found' || step === 'batch')).toEqual([
+      'corrupt',
       'found',
       'batch',
       'batch',

@@ -6,12 +6,12 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
+import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import type {
-  CorruptionView,
   OffsetCounts,
   OffsetSummaryView,
   PartitionSummaryView,
-} from '#core/lab-api/views/log-source-views.ts';
+} from '#core/inspect/views/summary-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 
 const LOG_DIRS = fileURLToPath(new URL('../../../fixtures/log-dirs', import.meta.url));

@@ -8,7 +8,7 @@ import { type ListedPartition, listPath } from '#core/inspect/pages/listing.ts';
 import { readLogEnd, readPartitionState } from '#core/inspect/pages/partition-state.ts';
 import { type BatchPageRequest, readBatchPage } from '#core/inspect/pages/read-page.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
-import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { type LargeSegment, writeLargeSegment } from '../../../bench/large-segment.ts';

@@ -4,7 +4,8 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
-import type { CorruptionView, StartUpEffect } from '#core/lab-api/views/log-source-views.ts';
+import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
+import type { StartUpEffect } from '#core/inspect/views/startup-messages.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { fixturePath } from '../../../support/log-harness.ts';
 

@@ -14,7 +14,8 @@ import { renderPartitionSummary } from '#core/inspect/render-offset-summary.ts';
 import { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
-import type { CorruptionView, SourcePartitionView } from '#core/lab-api/views/log-source-views.ts';
+import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
+import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { BufferFile } from '../../../support/fakes/buffer-file.ts';
 import { type DiskOperation, FailingDisk } from '../../../support/fakes/failing-disk.ts';
@@ -116,10 +117,10 @@ describe('a segment without read permission', () => {
 
   test('is reported in the listing, and the other segments can be paged', async () => {
     const entry = await listRolledPartition();
-    expect(toPreliminaryView(entry).damages).toEqual([
+    expect(toPreliminaryView(entry).corruptions).toEqual([
       expect.objectContaining({ file: middle, kind: 'unreadable', reason: DENIED }),
     ]);
-    expect((await readRolledState()).damages).toHaveLength(1);
+    expect((await readRolledState()).corruptions).toHaveLength(1);
     const partition = { disk, files: entry.files, logStartOffset: 0, openTransactions: async () => [] };
     const request = { fromOffset: 0, direction: 'up', recordsMax: 1000 } as const;
     const batches = await readBatchPage(partition, request, new Task({ clock }));
@@ -131,7 +132,7 @@ describe('a segment without read permission', () => {
     injectError('EACCES', 'open', `rolled-0/${logs.at(-1)}`);
     const { sideFiles } = await inspectTopic('rolled');
     expect(sideFiles).toContainEqual({ file: logs.at(-1), damage: DENIED });
-    expect((await readRolledState()).damages.map(({ file }) => file)).toEqual([middle, logs.at(-1)]);
+    expect((await readRolledState()).corruptions.map(({ file }) => file)).toEqual([middle, logs.at(-1)]);
   });
 });
 
@@ -156,7 +157,7 @@ test('reports a partition directory that cannot be listed and reads the other pa
   expect(await readSummaryCorruptions()).toEqual([
     expect.objectContaining({ file: 'rolled-0', kind: 'unreadable', reason: DENIED }),
   ]);
-  expect((await readRolledState()).damages).toEqual([
+  expect((await readRolledState()).corruptions).toEqual([
     expect.objectContaining({ file: 'rolled-0', kind: 'unreadable', reason: DENIED }),
   ]);
 });
@@ -166,7 +167,7 @@ test('reports every segment of a directory that can be listed but not entered', 
   disk.fails = (operation, path) => (operation !== 'list' && inside(path) ? 'EACCES' : undefined);
   const report = await inspectTopic('rolled');
   expect(report.damage).toBe(`${directory}/rolled-0/${logs[0]}: byte 0: ${DENIED}`);
-  const reported = new Set((await readRolledState()).damages.map(({ file }) => file));
+  const reported = new Set((await readRolledState()).corruptions.map(({ file }) => file));
   for (const log of logs) expect(reported).toContain(log);
 });
 
@@ -198,7 +199,7 @@ describe('directory entries that are not regular files', () => {
     expect(report.segments).not.toContain(Number(middle.slice(0, 20)));
     expect(report.sideFiles).toContainEqual({ file: middle, damage: corruption });
     expect(report.sideFiles).toContainEqual({ file: index, damage: corruption });
-    for (const corruptions of [await readSummaryCorruptions(), (await readRolledState()).damages])
+    for (const corruptions of [await readSummaryCorruptions(), (await readRolledState()).corruptions])
       expect(corruptions).toContainEqual(
         expect.objectContaining({
           file: middle,
@@ -247,7 +248,7 @@ describe('invalid segment file names', () => {
     expect(report).toMatchObject({ damage: null, segments: logs.map((name) => Number(name.slice(0, 20))) });
     expect(report.sideFiles).toContainEqual({ file, damage: corruption });
     const start = corruption === STARTUP_FAILURE ? 'does-not-start' : 'passed-over';
-    for (const corruptions of [await readSummaryCorruptions(), (await readRolledState()).damages])
+    for (const corruptions of [await readSummaryCorruptions(), (await readRolledState()).corruptions])
       expect(corruptions).toContainEqual(
         expect.objectContaining({ file, reason: corruption, cleanStart: start, uncleanStart: start }),
       );
@@ -286,7 +287,7 @@ test('finds a batch of any message format after a run of zeros of any length', (
       const file = new BufferFile(Buffer.concat([Buffer.alloc(zeros), log]));
       const scanner = new SegmentScanner(file, { segment: 0, depth: 'contents' });
       let step = scanner.next();
-      while (step === 'damage' || step === 'searching') step = scanner.next();
+      while (step === 'corrupt' || step === 'searching') step = scanner.next();
       expect([name, zeros, step, scanner.resumed?.position]).toEqual([name, zeros, 'found', zeros]);
     }
   }
@@ -350,7 +351,7 @@ describe('a partition directory without a .log file', () => {
       kind: 'no-log',
       reason: NO_LOG,
     });
-    expect((await readRolledState()).damages[0]).toMatchObject({
+    expect((await readRolledState()).corruptions[0]).toMatchObject({
       file: 'rolled-0',
       kind: 'no-log',
       reason: NO_LOG,

@@ -171,7 +171,7 @@ describe('log snapshot of a directory', () => {
       facts,
       task: harness.createTask(),
     });
-    expect(logs.damages).toEqual([]);
+    expect(logs.corruptions).toEqual([]);
   });
 
   it('takes the log end offset from the newest segment, despite a corrupt offset in an older one', async () => {

@@ -60,16 +60,16 @@ describe('verification of the logs in a snapshot archive', () => {
       if (isClean) writeFileSync(markerFile, '{"version":0,"brokerEpoch":-1}');
       else rmSync(markerFile, { force: true });
       const manifest = await exportAndExtract(data);
-      const { verdicts, damages } = await verify(manifest);
-      expect(damages).toEqual([]);
+      const { verdicts, corruptions } = await verify(manifest);
+      expect(corruptions).toEqual([]);
       expect(verdicts.size).toBe(manifest.partitions.length);
     },
   );
 
   it('accepts an archive without logs', async () => {
     harness.forge('pack.fence', []);
-    const { verdicts, damages } = await verify(await harness.extract('pack.fence'));
-    expect([verdicts.size, damages]).toEqual([0, []]);
+    const { verdicts, corruptions } = await verify(await harness.extract('pack.fence'));
+    expect([verdicts.size, corruptions]).toEqual([0, []]);
   });
 
   it.each([
@@ -114,11 +114,14 @@ describe('verification of the logs in a snapshot archive', () => {
     const file = harness.disk.open(log, 'write');
     file.write(17, Buffer.from([0xff]));
     file.close();
-    const { damages } = await verify(manifest);
-    expect(damages).toMatchObject([
+    const { corruptions } = await verify(manifest);
+    expect(corruptions).toMatchObject([
       { check: 'damage', outcome: 'bad', params: { file: 'orders-0/00000000000000000000.log', position: 0 } },
     ]);
-    const stored = damages.map(({ messages, ...check }) => check);
-    expect(await verify({ ...manifest, checks: stored })).toMatchObject({ checks: damages, damages: [] });
+    const stored = corruptions.map(({ messages, ...check }) => check);
+    expect(await verify({ ...manifest, checks: stored })).toMatchObject({
+      checks: corruptions,
+      corruptions: [],
+    });
   });
 });

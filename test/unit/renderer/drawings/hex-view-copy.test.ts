@@ -2,8 +2,8 @@ import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { annotateBatch } from '#core/inspect/annotate/annotate-batch.ts';
+import type { ByteField, ByteView } from '#core/inspect/views/byte-views.ts';
 import { parseVarintBits } from '#core/lab-api/varint-bits.ts';
-import type { ByteField, ByteView } from '#core/lab-api/views/lab-views.ts';
 import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
 import {
   formatForClipboard,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ByteField } from '#core/lab-api/views/lab-views.ts';
+import type { ByteField } from '#core/inspect/views/byte-views.ts';
 import {
   assignFieldTints,
   countPositionDigits,

@@ -1,5 +1,7 @@
 /** Builders for the record, batch and lane views used in renderer tests. */
-import type { BatchView, LaneView, RecordView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
+import type { RecordView } from '#core/inspect/views/record-views.ts';
+import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 import { en } from '../../../../renderer/i18n/en.ts';
 import { formatMessage } from '../../../../renderer/i18n/format.ts';
 import type { Translate } from '../../../../renderer/i18n/use-text.svelte.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { ClientError, createKafkaError } from '#core/client/client-error.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
+import type { ByteField } from '#core/inspect/views/byte-views.ts';
 import { describeFailure } from '#core/lab/describe-failure.ts';
 import { createCommandError } from '#core/lab/producers/process-errors.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { ByteField } from '#core/lab-api/views/lab-views.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { snapshotMessage } from '#core/snapshot/snapshot-messages.ts';
 import { formatFieldDescription } from '../../../../renderer/drawings/hex-view/format-field.ts';

@@ -3,8 +3,8 @@ import os from 'node:os';
 import path from 'node:path';
 import zlib from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import { DirectoryLogSource } from '#core/lab/opened/directory-log-source.ts';
-import type { SourcePartitionView } from '#core/lab-api/views/log-source-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
 import { crc32c } from '#core/protocol/records/checksum.ts';
@@ -84,7 +84,7 @@ async function waitForCheck(source: DirectoryLogSource): Promise<SourcePartition
 
 const shortName = (file: string): string => file.replace(/^0+(?=[0-9])/, '');
 
-const formatCorruptions = ({ damages: corruptions }: SourcePartitionView): readonly string[] =>
+const formatCorruptions = ({ corruptions }: SourcePartitionView): readonly string[] =>
   corruptions.map(({ file, kind, position, cleanStart, uncleanStart }) => {
     const detail = kind === 'side-file' ? '' : ` ${kind} at ${position}`;
     return `${shortName(file)}${detail}: ${cleanStart}, ${uncleanStart}`;
@@ -108,7 +108,7 @@ const TIME_INDEX = { entrySize: 12, entries: 7 };
 
 /** Corruption cases, each with the behaviour observed in Kafka 4.3.1 after a clean shutdown and after a crash. */
 const CORRUPTION_CASES: {
-  readonly [name: string]: readonly [damage: () => void, expected: readonly string[]];
+  readonly [name: string]: readonly [corruption: () => void, expected: readonly string[]];
 } = {
   'the last batch is truncated': [
     () => truncate('27.log', 225),
@@ -226,7 +226,7 @@ describe('the background integrity check', () => {
 
   test('identifies the ABORT marker that requires a missing transaction index', async () => {
     remove('0.txnindex');
-    const { damages: corruptions } = await waitForCheck(await open());
+    const { corruptions } = await waitForCheck(await open());
     expect(corruptions[0]?.says.found).toMatchObject({
       key: 'lab.side.missingAborted',
       params: { producerId: '1', offset: '4' },
@@ -252,14 +252,14 @@ describe('the background integrity check', () => {
 
   test('reports a base offset above 2^53 without rounding', async () => {
     editFile('27.log', (bytes) => void bytes.writeBigInt64BE(2n ** 63n - 1n, 175));
-    const { damages: corruptions } = await waitForCheck(await open());
+    const { corruptions } = await waitForCheck(await open());
     expect(corruptions[0]?.says.found.params).toEqual({ offset: '9223372036854775807' });
     expect(corruptions[1]?.says.found.params).toMatchObject({ first: '9223372036854775807' });
   });
 
   test('reports a batch that exceeds the decompression limit, and the limit', async () => {
     append('27.log', buildCompressionBomb(29));
-    const { damages: corruptions, logEndOffset } = await waitForCheck(await open());
+    const { corruptions, logEndOffset } = await waitForCheck(await open());
     expect(logEndOffset).toBe(30);
     expect(corruptions).toMatchObject([
       {
@@ -273,7 +273,11 @@ describe('the background integrity check', () => {
 });
 
 /** File name, function that corrupts the file, and expected message key. */
-const SINGLE_FILE_CASES: readonly (readonly [file: string, damage: () => void, key: string | undefined])[] = [
+const SINGLE_FILE_CASES: readonly (readonly [
+  file: string,
+  corruption: () => void,
+  key: string | undefined,
+])[] = [
   ['9.index', () => swapEntries('9.index', INDEX), 'lab.side.indexUnsorted'],
   ['9.timeindex', () => swapEntries('9.timeindex', TIME_INDEX), 'lab.side.timesUnsorted'],
   ['0.txnindex', () => truncate('0.txnindex', 20), 'lab.side.oddSize'],
@@ -284,7 +288,7 @@ describe('an index file opened without its log', () => {
   test.each(SINGLE_FILE_CASES)('validates %s', async (name, corrupt, key) => {
     corrupt();
     const source = await open(resolveSegmentFile(name));
-    const found = () => source.view().files[0]?.damage?.key;
+    const found = () => source.view().files[0]?.corruption?.key;
     if (key === undefined) expect(found()).toBeUndefined();
     else await expect.poll(found).toBe(key);
   });
@@ -300,8 +304,8 @@ describe('a broken symbolic link in place of a partition directory', () => {
     const source = await open();
     const [links, orders] = await source.partitions();
     const corruptions = [{ file: 'links-0', kind: 'unreadable', cleanStart: 'passed-over' }];
-    expect(links).toMatchObject({ topic: 'links', damages: corruptions });
-    expect(links?.damages[0]?.says.found.params['reason']).toMatchObject({ key });
+    expect(links).toMatchObject({ topic: 'links', corruptions });
+    expect(links?.corruptions[0]?.says.found.params['reason']).toMatchObject({ key });
     expect(orders?.topic).toBe('orders');
     await expect.poll(() => source.view().check.state).toBe('done');
   });
@@ -331,7 +335,7 @@ describe('a directory too large for the background check', () => {
     await expect.poll(async () => (await source.partitions())[0]?.isSurveyed).toBe(true);
     const [view] = await source.partitions();
     expect(view?.isChecked).toBe(false);
-    expect(view?.damages.map(({ file }) => shortName(file))).toEqual([
+    expect(view?.corruptions.map(({ file }) => shortName(file))).toEqual([
       '9.log',
       '12.log',
       '12.index',

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
 import {
   getLoadedRange,
   getRecordAt,

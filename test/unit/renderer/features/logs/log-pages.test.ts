@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { LoadedRange } from '../../../../../renderer/features/logs/paging/log-pages.ts';
 import { batch } from '../../drawings/view-builders.ts';
 import { buildHugeBatch, buildLog, PagingHarness } from './paging-harness.ts';

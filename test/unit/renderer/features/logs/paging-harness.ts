@@ -1,6 +1,6 @@
 /** An in-memory log that emulates the lab's `log.batches` call for paging tests. */
 
-import type { BatchView } from '#core/lab-api/views/lab-views.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
 import {
   type LoadedRange,
   LogPages,

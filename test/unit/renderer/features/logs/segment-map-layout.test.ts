@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { SegmentView } from '#core/lab-api/views/lab-views.ts';
+import type { SegmentView } from '#core/inspect/views/log-views.ts';
 import { measureText } from '../../../../../renderer/drawings/marks/text-width.ts';
 import { layoutSegments } from '../../../../../renderer/features/logs/segments/segment-map-layout.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';

@@ -1,7 +1,6 @@
 /** English descriptions of how Kafka reacts to corruption on startup. The UI has its own localised messages. */
-import { isStartUpEffect, type StartUpEffect } from '#core/lab-api/views/log-source-views.ts';
 
-const EFFECTS: { readonly [effect in StartUpEffect]: string } = {
+const EFFECTS = {
   unnoticed: 'does not detect the problem and serves the file',
   'readers-fail': 'starts, and consumers fail at this position',
   'readers-skip': 'starts, and consumers miss the rest of this segment without an error',
@@ -22,6 +21,14 @@ const EFFECTS: { readonly [effect in StartUpEffect]: string } = {
   'passed-over': 'ignores it',
   'set-aside': 'renames the partition directory to …-stray and creates an empty one',
 };
+
+/** The observed behaviour of Apache Kafka when it starts on a corrupt file. */
+export type StartUpEffect = keyof typeof EFFECTS;
+
+/** Returns whether an untrusted value is a `StartUpEffect`. */
+export function isStartUpEffect(value: unknown): value is StartUpEffect {
+  return typeof value === 'string' && Object.hasOwn(EFFECTS, value);
+}
 
 /** Formats the startup effects after a clean shutdown and after a crash, merging them if they are equal. */
 export function formatStartupEffects(clean: StartUpEffect, unclean: StartUpEffect): string {

@@ -1,5 +1,3 @@
-import type { StoredField } from './stored-fields.ts';
-
 /** ID of a field description in the hex view. The renderer translates it under `bytes.…`. */
 export type ByteMessageId =
   | 'batch.baseOffset'
@@ -129,3 +127,89 @@ export type ByteMessageId =
 
 /** The full translation key of a field description. */
 export type ByteMessageKey = `bytes.${ByteMessageId}`;
+
+/**
+ * Fields of internal topic records that have a description in the hex view, translated under `bytes.stored.is.…`. Names
+ * follow Kafka's schemas.
+ */
+const STORED_FIELDS = [
+  'transactionalId',
+  'producerId',
+  'previousProducerId',
+  'nextProducerId',
+  'producerEpoch',
+  'nextProducerEpoch',
+  'transactionTimeoutMs',
+  'transactionPartitions',
+  'topic',
+  'partitionIds',
+  'transactionLastUpdateTimestampMs',
+  'transactionStartTimestampMs',
+  'clientTransactionVersion',
+  'group',
+  'partition',
+  'offset',
+  'leaderEpoch',
+  'metadata',
+  'commitTimestamp',
+  'expireTimestamp',
+  'topicId',
+  'protocolType',
+  'generation',
+  'protocol',
+  'leader',
+  'currentStateTimestamp',
+  'members',
+  'memberId',
+  'groupInstanceId',
+  'clientId',
+  'clientHost',
+  'rebalanceTimeout',
+  'sessionTimeout',
+  'subscription',
+  'assignment',
+  'length',
+  'version',
+  'topics',
+  'userData',
+  'ownedPartitions',
+  'generationId',
+  'rackId',
+  'assignedPartitions',
+  'partitions',
+  'groupId',
+  'epoch',
+  'metadataHash',
+  'instanceId',
+  'subscribedTopicNames',
+  'subscribedTopicRegex',
+  'rebalanceTimeoutMs',
+  'serverAssignor',
+  'classicMemberMetadata',
+  'sessionTimeoutMs',
+  'supportedProtocols',
+  'name',
+  'assignmentEpoch',
+  'assignmentTimestamp',
+  'topicPartitions',
+  'memberEpoch',
+  'previousMemberEpoch',
+  'partitionsPendingRevocation',
+  'assignmentEpochs',
+  'regularExpression',
+  'timestamp',
+  'topicName',
+  'numPartitions',
+  'partitionMetadata',
+  'racks',
+  'tags',
+] as const;
+
+export type StoredField = (typeof STORED_FIELDS)[number];
+
+const NAMES: ReadonlySet<string> = new Set(STORED_FIELDS);
+
+/** Returns whether the hex view has a description for a field. */
+export function isStoredField(name: string): name is StoredField {
+  return NAMES.has(name);
+}

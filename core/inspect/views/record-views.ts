@@ -1,3 +1,39 @@
+/** Previews and full contents of records. */
+
+export type RecordView = {
+  readonly offset: number;
+  readonly timestampMs: number;
+  /** A preview, as text or as hex with a `0x` prefix. */
+  readonly key: string | null;
+  readonly value: string | null;
+  /** A decoded summary, for records of internal topics. */
+  readonly stored?: StoredRecordSummary | undefined;
+  readonly keySize: number;
+  readonly valueSize: number;
+  /** The first 16 headers, with previews of their values. */
+  readonly headers: readonly (readonly [string, string | null])[];
+  readonly sequence: number;
+};
+
+/** A key, value or header value, possibly truncated. */
+export type ContentView = {
+  /** `hex` (two digits per byte) if the bytes are not valid UTF-8. */
+  readonly form: 'text' | 'hex';
+  readonly text: string;
+  readonly sizeBytes: number;
+  readonly shownBytes: number;
+};
+
+/** The contents of a record. A null key or value is null in the record itself. */
+export type RecordContentsView = {
+  readonly offset: number;
+  readonly key: ContentView | null;
+  readonly value: ContentView | null;
+  readonly headers: readonly { readonly key: string; readonly value: ContentView | null }[];
+  /** The decoded contents, for records of internal topics. */
+  readonly stored?: StoredContents | undefined;
+};
+
 /** ID of a message that summarises an internal topic record. The renderer translates it under `stored.…`. */
 export type StoredMessageId =
   | 'key.transaction'

@@ -1,0 +1,62 @@
+/** Annotated bytes for the hex view. */
+import type { Message } from '#core/base/message.ts';
+import type { ByteMessageKey } from './byte-messages.ts';
+
+/** One annotated field in the hex view. */
+export type ByteField = {
+  /** Position within `ByteView.hex`, in bytes. */
+  readonly at: number;
+  readonly size: number;
+  readonly depth: number;
+  readonly name: string;
+  /** `int64`, `varint`, `utf8` … */
+  readonly type: string;
+  readonly value: string;
+  /** Whether the field is highlighted as significant: epoch, sequence number, attributes or marker type. */
+  readonly isDeciding?: boolean;
+  /** The translatable description of this value. `name`, `type` and `value` are implicit parameters. */
+  readonly description: {
+    readonly key: ByteMessageKey;
+    readonly params: { readonly [name: string]: string | number };
+  };
+};
+
+export type ByteView = {
+  readonly file: string;
+  /** Position of the first byte in the file. */
+  readonly position: number;
+  readonly fileSize: number;
+  /** Size in bytes of the batch, frame or rest of the file from `position`. `hex` may hold only a prefix. */
+  readonly wholeSize: number;
+  readonly hex: string;
+  readonly fields: readonly ByteField[];
+  /** The decoding failure, or null if all bytes were decoded. */
+  readonly stop: DecodeFailureView | null;
+  /** A nested view of the decompressed bytes. Its positions are relative to the first decompressed byte. */
+  readonly inside?: ByteView | undefined;
+};
+
+/**
+ * The position and cause of a decoding failure. `at` is the first invalid byte; `opened.findNextBatch` finds the next valid
+ * batch.
+ */
+export type DecodeFailureView = {
+  readonly at: number;
+  /** The error message in English. */
+  readonly reason: string;
+  /** The mismatch, as translatable messages. If `expected` is null, `found` is the complete message. */
+  readonly expected: Message | null;
+  readonly found: Message;
+};
+
+/**
+ * The encoding of a varint: seven bits per byte, least significant group first. The top bit is the continuation flag.
+ */
+export type VarintBits = {
+  /** The seven payload bits of each byte, in byte order. */
+  readonly groups: readonly string[];
+  /** The unsigned value, before zig-zag decoding. */
+  readonly raw: string;
+  /** Whether zig-zag decoding applies: n / 2 for even n, −(n + 1) / 2 for odd n. */
+  readonly isZigZag: boolean;
+};

@@ -1,0 +1,48 @@
+import type { Message } from '#core/base/message.ts';
+import type { StartUpEffect } from './startup-messages.ts';
+
+/** The reason why part of a file cannot be read. */
+export type CorruptionKind =
+  | 'cut'
+  | 'length'
+  | 'garbage'
+  | 'magic'
+  | 'crc'
+  | 'records'
+  /** Valid for Kafka, but the decompressed batch exceeds the inspector's memory limit. */
+  | 'too-large'
+  | 'zeros'
+  | 'order'
+  /** Offsets below the base offset of the segment, or so far above that its indexes cannot hold them. */
+  | 'below-segment'
+  | 'outside-segment'
+  | 'missing-segment'
+  | 'side-file'
+  /** The file or directory cannot be read at all, or not after `position`. */
+  | 'unreadable'
+  /** A partition's folder without any `.log`. */
+  | 'no-log';
+
+/** A corrupt region. Positions are byte positions in the file. */
+export type CorruptionView = {
+  readonly file: string;
+  /** Base offset of the segment, or −1 if the file belongs to none. */
+  readonly segment: number;
+  readonly kind: CorruptionKind;
+  /** Start of the corrupt batch. The byte before it is the last valid one. */
+  readonly position: number;
+  /** Position of the invalid byte. */
+  readonly at: number;
+  readonly expected: string;
+  readonly found: string;
+  /** A description in English. */
+  readonly reason: string;
+  /** Translatable forms of `expected` and `found`. `expected` is null for auxiliary files such as indexes. */
+  readonly says: { readonly expected: Message | null; readonly found: Message };
+  /** Start of the next valid batch, or null. */
+  readonly nextPosition: number | null;
+  readonly nextOffset: number | null;
+  /** The effect on a Kafka broker that starts after a clean shutdown. */
+  readonly cleanStart: StartUpEffect;
+  readonly uncleanStart: StartUpEffect;
+};

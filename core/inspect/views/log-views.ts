@@ -1,0 +1,136 @@
+/** Partitions, segments, batches and files, as read from a log directory. */
+import type { Message } from '#core/base/message.ts';
+import type { CorruptionView } from './corruption-views.ts';
+import type { RecordView } from './record-views.ts';
+
+/** The status of a record, marker or offset gap. `plain` means non-transactional. */
+export type RecordStatus =
+  | 'plain'
+  | 'open'
+  | 'committed'
+  | 'aborted'
+  | 'marker-commit'
+  | 'marker-abort'
+  | 'rejected'
+  | 'duplicate'
+  | 'gap';
+
+/**
+ * The recorded reason for a transaction marker: the producer's EndTxn (`commit`, `abort`), InitProducerId from a new instance
+ * (`fence`), the transaction timeout (`timeout`), or an administrative action such as WriteTxnMarkers (`admin`).
+ */
+export type MarkerCause = 'commit' | 'abort' | 'fence' | 'timeout' | 'admin';
+
+export type BatchView = {
+  readonly segment: number;
+  readonly position: number;
+  readonly size: number;
+  readonly baseOffset: number;
+  readonly lastOffset: number;
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  readonly baseSequence: number;
+  readonly codec: string;
+  readonly isTransactional: boolean;
+  readonly leaderEpoch: number;
+  readonly marker: {
+    readonly type: 'COMMIT' | 'ABORT';
+    readonly coordinatorEpoch: number;
+    /** Null if unknown: log files do not store the cause, so it is only available for markers written since the lab started. */
+    readonly cause: MarkerCause | null;
+  } | null;
+  readonly verdict: RecordStatus;
+  /** Offset of the marker that ended the batch's transaction. */
+  readonly markerOffset: number | null;
+  /** A control batch that is not a readable transaction marker, such as a KRaft leader change. */
+  readonly isNonMarkerControl?: true | undefined;
+  /** Aborted, but missing from the transaction index, so read_committed does not skip it. */
+  readonly isAbortUnindexed?: true | undefined;
+  /** First offset of its transaction in this partition. */
+  readonly transactionFirstOffset: number | null;
+  /** The lab process that wrote it, if one did. */
+  readonly process: string | null;
+  readonly transactionalId: string | null;
+  /** The count in the batch header. 0 if compaction removed all records. */
+  readonly recordCount: number;
+  /** Empty if only batch headers were requested or the records are corrupt. */
+  readonly records: readonly RecordView[];
+  /** Set if `records` is only a part of a large batch. */
+  readonly slice?: RecordSlice | undefined;
+};
+
+/** The loaded part of a large batch. */
+export type RecordSlice = {
+  /** First offset of the slice. `from` and `to` are inclusive, and all records between them are present. */
+  readonly from: number;
+  readonly to: number;
+  /** Index of the slice's first record in the batch. */
+  readonly index: number;
+};
+
+export type SegmentView = {
+  readonly baseOffset: number;
+  readonly nextOffset: number;
+  readonly sizeBytes: number;
+  readonly isActive: boolean;
+  readonly files: readonly { readonly name: string; readonly kind: FileKind; readonly sizeBytes: number }[];
+};
+
+export type FileKind =
+  | 'log'
+  | 'index'
+  | 'timeindex'
+  | 'txnindex'
+  | 'snapshot'
+  | 'leader-epoch-checkpoint'
+  | 'partition-metadata';
+
+export type PartitionView = {
+  readonly topic: string;
+  readonly partition: number;
+  readonly isInternal: boolean;
+  readonly leaderEpoch: number;
+  readonly sizeBytes: number;
+  readonly logStartOffset: number;
+  readonly lastStableOffset: number;
+  readonly highWatermark: number;
+  readonly logEndOffset: number;
+  readonly segments: readonly SegmentView[];
+  readonly openTransactions: readonly {
+    readonly producerId: number;
+    readonly epoch: number;
+    readonly firstOffset: number;
+    readonly process: string | null;
+  }[];
+};
+
+/** A partition of a log source. */
+export type SourcePartitionView = PartitionView & {
+  /** False until the log end is loaded. Until then, offsets are derived from file names. */
+  readonly isEndKnown: boolean;
+  /** False until the open transactions are loaded. Until then, the last stable offset is unknown. */
+  readonly isSurveyed: boolean;
+  /** Whether the background check or an offset summary has read every batch. */
+  readonly isChecked: boolean;
+  /** Corruption found so far; complete once `isChecked`. Log corruption comes first, then the most severe. */
+  readonly corruptions: readonly CorruptionView[];
+};
+
+/** The file types that the hex view can annotate. */
+export type SourceFileKind = FileKind | 'offset-checkpoint' | 'meta-properties' | 'clean-shutdown';
+
+/** A file at the top level of a log directory, or a single opened file. */
+export type SourceFileView = {
+  readonly name: string;
+  readonly kind: SourceFileKind;
+  readonly sizeBytes: number;
+  /** The file's corruption, or null if none can be detected without a scan. */
+  readonly corruption: Message | null;
+};
+
+/** The location of a batch in a log. */
+export type BatchPositionView = {
+  readonly segment: number;
+  readonly position: number;
+  readonly baseOffset: number;
+};
