@@ -3,7 +3,7 @@ import type { Disk } from '#core/base/disk.ts';
 import type { Network } from '#core/base/network.ts';
 import type { Random } from '#core/base/random.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
-import type { Interceptor } from './network/interceptor.ts';
+import type { Interceptor } from '#core/protocol/interceptor.ts';
 import type { TransactionVersion } from './settings/finalized-features.ts';
 import type { ProfileName } from './version-profile.ts';
 

@@ -5,13 +5,12 @@ import type { GroupCoordinator } from '#core/coordinator/group/group-coordinator
 import type { TransactionCoordinator } from '#core/coordinator/transaction/transaction-coordinator.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
+import { Interceptor } from '#core/protocol/interceptor.ts';
 import type { BrokerOptions, BrokerPlatform } from './broker-options.ts';
-import type { BrokerComponents } from './create-broker-components.ts';
-import { createBrokerComponents } from './create-broker-components.ts';
+import { type BrokerComponents, createBrokerComponents } from './create-broker-components.ts';
 import { GuardedClock } from './guarded-clock.ts';
 import { Connection } from './network/connection.ts';
 import { Dispatcher } from './network/dispatcher.ts';
-import { Interceptor } from './network/interceptor.ts';
 import type { TransactionVersion } from './settings/finalized-features.ts';
 import type { TopicCatalog } from './topics/topic-catalog.ts';
 

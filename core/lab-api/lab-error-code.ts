@@ -17,6 +17,7 @@ export type LabErrorCode =
   | 'INTERNAL_ERROR'
   | 'INVALID_CHUNK'
   | 'INVALID_SNAPSHOT'
+  | 'MISSING_CAPABILITY'
   | 'NOT_ABORTED'
   | 'NOT_A_LOG'
   | 'NOT_OPENED'

@@ -19,6 +19,8 @@ export const labMessage = defineMessages({
   'lab.experimentRunning': 'An experiment is already running.',
   'lab.noPartitionIn': 'Partition {partition} does not exist in {path}.',
   'lab.noPartition': 'Partition {partition} does not exist.',
+  'lab.missingCapability':
+    'This operation needs the "{capability}" capability, which the cluster at {bootstrap} does not have.',
   'lab.abortFailed': 'The coordinator could not abort the transaction of {transactionalId} ({error}).',
   'lab.sourceNotOpen': 'Log source {id} is not open.',
   'lab.relativePath': '{path} is not an absolute path.',
@@ -70,6 +72,7 @@ export const labMessage = defineMessages({
   'hint.captureLimit': 'Only the latest 32 MB of frames are retained.',
   'hint.waitOrCancel': 'Wait for it to finish, or cancel it.',
   'hint.selectAnother': 'Select a different one.',
+  'hint.useEmbeddedBroker': 'Use the built-in broker.',
   'hint.checkDisk': 'Check that the data folder is writable and has free space, then try again.',
   'hint.fullPath': 'Enter the full path.',
   'hint.restartProcess': 'Restart it or remove it.',

@@ -1,8 +1,7 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { Scope } from '#core/base/scope.ts';
-import { Broker } from '#core/broker/broker.ts';
-import { Interceptor } from '#core/broker/network/interceptor.ts';
+import type { Broker } from '#core/broker/broker.ts';
 import type { TransactionDescription } from '#core/coordinator/transaction/list-transactions.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
@@ -14,6 +13,8 @@ import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { BrokerLauncher } from './brokers/broker-launcher.ts';
+import { type Cluster, requireCapability } from './cluster/cluster.ts';
+import { EmbeddedCluster } from './cluster/embedded/embedded-cluster.ts';
 import { isUserVisibleEvent } from './consumers/consumer-client-id.ts';
 import { ConsumerPool } from './consumers/consumer-pool.ts';
 import type { Delivery, Isolation } from './consumers/lab-consumer.ts';
@@ -66,6 +67,7 @@ export class Lab implements LabContext {
   readonly directory: string;
   /** Lab state that survives a restart. */
   readonly state: StateStore;
+  readonly cluster: Cluster;
   readonly broker: Broker;
   readonly brokers: BrokerLauncher;
   readonly bus: EventBus;
@@ -103,20 +105,18 @@ export class Lab implements LabContext {
     const { platform, directory, port, transactionVersion } = options;
     const bus = new EventBus(platform.clock);
     const journal = new Journal(bus, { accepts: isUserVisibleEvent });
-    const interceptor = new Interceptor();
     const unsubscribe = bus.subscribe(({ type, data }) => {
       if (type === 'log.recovering') options.onRecovering?.(data);
     });
-    const broker = await Broker.start({
+    const cluster = await EmbeddedCluster.start({
       platform,
       bus,
       directory,
       port,
-      interceptor,
       config: {},
       ...(transactionVersion === undefined ? {} : { transactionVersion }),
     }).finally(unsubscribe);
-    const lab = new Lab(options, { bus, journal, broker });
+    const lab = new Lab(options, { bus, journal, cluster });
     // The coordinator may have resumed writing markers while the broker was starting.
     for (const event of journal.since(0)) lab.history.markerCauses.record(event);
     try {
@@ -134,11 +134,12 @@ export class Lab implements LabContext {
     parts: {
       readonly bus: EventBus;
       readonly journal: Journal;
-      readonly broker: Broker;
+      readonly cluster: EmbeddedCluster;
     },
   ) {
     const { platform, launcher, directory } = options;
-    const { bus, broker } = parts;
+    const { bus, cluster } = parts;
+    const { broker } = cluster;
     const { clock } = options.platform;
     const { disk } = platform;
     const findProcessId = (clientId: string | null): string | null => this.processes.findProcessId(clientId);
@@ -146,6 +147,7 @@ export class Lab implements LabContext {
     this.clock = clock;
     this.directory = directory;
     this.state = new StateStore(disk, directory);
+    this.cluster = cluster;
     this.broker = broker;
     this.brokers = options.brokers;
     this.bus = bus;
@@ -283,13 +285,7 @@ export class Lab implements LabContext {
    * @throws {LabError} NOT_ABORTED if the coordinator cannot write its decision.
    */
   skipToTimeout(transactionalId: string): void {
-    const error = this.broker.transactions.abortNow(transactionalId, 'timeout');
-    if (error === 'NONE') return;
-    throw labError(
-      'NOT_ABORTED',
-      labMessage('lab.abortFailed', { transactionalId, error }),
-      'hint.checkDisk',
-    );
+    requireCapability(this.cluster, 'control').skipToTimeout(transactionalId);
   }
 
   createTopic(topic: string, partitions: number): Promise<void> {

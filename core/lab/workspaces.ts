@@ -1,7 +1,6 @@
 import * as v from 'valibot';
 import { type Clock, sleep } from '#core/base/clock.ts';
 import type { Broker } from '#core/broker/broker.ts';
-import type { Exchange } from '#core/broker/network/interceptor.ts';
 import { INITIAL_LEADER_EPOCH } from '#core/broker/topics/catalog-recovery.ts';
 import type { Topic, TopicInit } from '#core/broker/topics/topic-catalog.ts';
 import { namesCollide } from '#core/broker/topics/topic-names.ts';
@@ -9,6 +8,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { OwnershipView, Workspace } from '#core/lab-api/workspace.ts';
+import type { Exchange } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
 import type { RequestData } from '#core/protocol/schema/api.ts';

@@ -14,6 +14,7 @@ import type { CheckRecorder } from '#core/events/produce-checks.ts';
 import type { AppendResult } from '#core/log/log-types.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
@@ -22,7 +23,6 @@ import { defineHandler } from '../handler.ts';
 import { hasCompleteHeader, isTransactional, readSingleBatch } from '../replica/produce-validation.ts';
 import { createAppendError } from '../replica/replica-manager.ts';
 import type { BrokerServices } from '../services.ts';
-import { isInternalTopic } from '../topics/topic-names.ts';
 import type {
   TransactionSupportedOperation,
   VerificationLookup,

@@ -9,6 +9,7 @@
  */
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
@@ -22,7 +23,7 @@ import {
 import type { BrokerServices } from '../services.ts';
 import { describePartition } from '../topics/describe-partition.ts';
 import type { Topic } from '../topics/topic-catalog.ts';
-import { isInternalTopic, validateTopicName } from '../topics/topic-names.ts';
+import { validateTopicName } from '../topics/topic-names.ts';
 
 type MetadataRequest = RequestData<typeof Metadata>;
 type TopicResponse = EncodableResponse<typeof Metadata>['topics'][number];

@@ -2,12 +2,12 @@
 import { isDiskError } from '#core/base/disk-error.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
 import { defineHandler } from '../handler.ts';
 import type { BrokerServices } from '../services.ts';
-import { isInternalTopic } from '../topics/topic-names.ts';
 
 const TO_HIGH_WATERMARK = -1;
 

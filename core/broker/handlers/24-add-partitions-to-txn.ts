@@ -9,11 +9,11 @@ import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { AddPartitionsToTxn } from '#core/protocol/messages/24-add-partitions-to-txn.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
 import { defineHandler } from '../handler.ts';
-import { isInternalTopic } from '../topics/topic-names.ts';
 import { downgradeFencedError } from '../transactions/fenced-error.ts';
 
 type AddRequest = RequestData<typeof AddPartitionsToTxn>;

@@ -4,8 +4,13 @@ import { ByteReader, DecodeError } from '#core/protocol/byte-reader.ts';
 import { ByteWriter } from '#core/protocol/byte-writer.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import { toFrame } from '#core/protocol/frame.ts';
-import type { RequestHeader } from '#core/protocol/headers.ts';
-import { readHeaderTags, readRequestHeader, writeResponseHeader } from '#core/protocol/headers.ts';
+import {
+  type RequestHeader,
+  readHeaderTags,
+  readRequestHeader,
+  writeResponseHeader,
+} from '#core/protocol/headers.ts';
+import type { Exchange, InterceptAction, Interceptor } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
 import type { ApiDefinition, RequestData } from '#core/protocol/schema/api.ts';
@@ -15,7 +20,6 @@ import { ProduceTrace } from '../replica/produce-trace.ts';
 import type { BrokerServices } from '../services.ts';
 import type { Connection, ResponseAction } from './connection.ts';
 import { toExchangeEvent } from './exchange-event.ts';
-import type { Exchange, InterceptAction, Interceptor } from './interceptor.ts';
 
 type Message = { readonly [field: string]: unknown };
 type DispatchResult = Message | NoResponseAction;

@@ -1,8 +1,8 @@
 /** Summarizes a request and its response, of any API, for the timeline. */
 import type { EventPayload } from '#core/events/events.ts';
+import type { CompletedExchange } from '#core/protocol/interceptor.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
-import type { CompletedExchange } from './interceptor.ts';
 
 type Message = { readonly [field: string]: unknown };
 /** Resolves topic IDs, which newer API versions send instead of names. */

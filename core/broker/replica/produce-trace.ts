@@ -5,12 +5,12 @@ import { CheckRecorder, type ProduceCheck } from '#core/events/produce-checks.ts
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CompressionError } from '#core/protocol/compression/compression-error.ts';
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
+import type { CompletedExchange } from '#core/protocol/interceptor.ts';
 import type { Produce } from '#core/protocol/messages/00-produce.ts';
 import { canReadSync, openRecords } from '#core/protocol/records/batch-reader.ts';
 import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { RequestData, ResponseData } from '#core/protocol/schema/api.ts';
 import type { TopicNameResolver } from '../network/exchange-event.ts';
-import type { CompletedExchange } from '../network/interceptor.ts';
 
 type Rejection = EventPayload<'produce.rejected'>;
 

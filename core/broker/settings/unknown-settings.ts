@@ -4,7 +4,7 @@
  */
 import type { BrokerConfig } from '#core/config/broker/broker-config.ts';
 import type { ClusterState, StoredTopic } from '#core/log/directory/cluster-file.ts';
-import { isInternalTopic } from '../topics/topic-names.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 
 type Configs = StoredTopic['configs'];
 

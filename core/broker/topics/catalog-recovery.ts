@@ -7,9 +7,9 @@ import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { CorruptBatchError } from '#core/log/segment/batch-walker.ts';
 import { isLegacyFormat } from '#core/log/segment/stored-batch.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import { getUnlistedTopicConfigs } from '../settings/unknown-settings.ts';
-import { isInternalTopic } from './topic-names.ts';
 
 /** The leader epoch of a new partition. */
 export const INITIAL_LEADER_EPOCH = 0;

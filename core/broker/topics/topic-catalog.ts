@@ -7,7 +7,7 @@ import type { EventBus } from '#core/events/event-bus.ts';
 import type { ClusterFile, StoredTopic } from '#core/log/directory/cluster-file.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
-import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import { CONSUMER_OFFSETS, isInternalTopic, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import type { BrokerSettings } from '../settings/broker-settings.ts';
@@ -15,7 +15,6 @@ import { resolveTopicConfig } from '../settings/topic-settings.ts';
 import { INITIAL_LEADER_EPOCH, recoverTopics } from './catalog-recovery.ts';
 import { PARTITIONS_PER_TICK, PartitionTaskQueue } from './partition-task-queue.ts';
 import { TopicDeletions } from './topic-deletions.ts';
-import { isInternalTopic } from './topic-names.ts';
 
 export interface Topic {
   readonly name: string;

@@ -2,17 +2,11 @@
  * Topic name validation.
  * @see Kafka's `Topic`
  */
-import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 
 /** The KRaft metadata topic. This broker has no controller, but the name is reserved. */
 export const CLUSTER_METADATA = '__cluster_metadata';
 
 const NAME_LENGTH_MAX = 249;
-
-/** True for topics that only coordinators may write to. */
-export function isInternalTopic(name: string): boolean {
-  return name === CONSUMER_OFFSETS || name === TRANSACTION_STATE;
-}
 
 /** Returns Kafka's error message for an invalid topic name, or undefined if the name is valid. */
 export function validateTopicName(name: string): string | undefined {

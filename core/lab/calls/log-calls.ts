@@ -1,6 +1,5 @@
 import { Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { isInternalTopic } from '#core/broker/topics/topic-names.ts';
 import { annotateFile } from '#core/inspect/annotate/annotate-file.ts';
 import { explainBatch } from '#core/inspect/annotate/explain-batch.ts';
 import { findRecord } from '#core/inspect/pages/find-record.ts';
@@ -11,6 +10,7 @@ import type { RecordContentsView } from '#core/inspect/views/record-views.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { Lab } from '../lab.ts';
 import { readBatchWindow, readBatchWindowBefore } from '../logs/batch-window.ts';

@@ -5,8 +5,7 @@
  */
 import type { Cancel } from '#core/base/clock.ts';
 import type { Broker } from '#core/broker/broker.ts';
-import type { InterceptAction } from '#core/broker/network/interceptor.ts';
-import { PASS } from '#core/broker/network/interceptor.ts';
+import { type InterceptAction, PASS } from '#core/protocol/interceptor.ts';
 import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
 

@@ -6,8 +6,8 @@
  */
 import type { Cancel } from '#core/base/clock.ts';
 import type { Broker } from '#core/broker/broker.ts';
-import { PASS } from '#core/broker/network/interceptor.ts';
 import type { RunMetrics, SlowBrokerResult } from '#core/lab-api/views/experiment-views.ts';
+import { PASS } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import type { RequestData } from '#core/protocol/schema/api.ts';
 import type { ExperimentContext } from './experiment-context.ts';

@@ -1,4 +1,4 @@
-import type { CompletedExchange } from '#core/broker/network/interceptor.ts';
+import type { CompletedExchange } from '#core/protocol/interceptor.ts';
 import { isLabConsumer } from '../consumers/consumer-client-id.ts';
 
 const BYTES_MAX = 32 * 1024 * 1024;

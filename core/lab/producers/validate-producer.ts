@@ -1,9 +1,9 @@
 import type { Broker } from '#core/broker/broker.ts';
-import { isInternalTopic } from '#core/broker/topics/topic-names.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import type { ProducerValidationView } from '#core/lab-api/views/config-views.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { LabClientOptions } from '../lab-clients.ts';
 import { buildProducerConfig } from './producer-plan.ts';
 

@@ -3,9 +3,9 @@
  * disk.
  */
 
-import { PASS } from '#core/broker/network/interceptor.ts';
 import type { EventPayload, EventType } from '#core/events/events.ts';
 import type { CheckLink } from '#core/lab-api/views/scenario-views.ts';
+import { PASS } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import type { LabProcess } from '../producers/lab-process.ts';

@@ -1,7 +1,7 @@
 /** Injects lost requests, lost ACKs and error responses through the broker's interceptor. */
-import type { Exchange } from '#core/broker/network/interceptor.ts';
-import { PASS } from '#core/broker/network/interceptor.ts';
+
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
+import { type Exchange, PASS } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import type { ApiDefinition, RequestData } from '#core/protocol/schema/api.ts';
 import type { ScenarioContext } from '../runner/scenario-context.ts';

@@ -1,7 +1,6 @@
 import { type Cancel, sleep } from '#core/base/clock.ts';
 import type { Scope } from '#core/base/scope.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
-import { PASS, type RequestHook, type ResponseHook } from '#core/broker/network/interceptor.ts';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import type { ClientObserver } from '#core/client/client-observer.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
@@ -16,6 +15,7 @@ import type {
   ScenarioVariant,
 } from '#core/lab-api/views/scenario-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
+import { PASS, type RequestHook, type ResponseHook } from '#core/protocol/interceptor.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { ApiDefinition } from '#core/protocol/schema/api.ts';
 import type { BrokerDirectory } from '../../brokers/broker-launcher.ts';

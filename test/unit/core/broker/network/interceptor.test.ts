@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Exchange, InterceptAction } from '#core/broker/network/interceptor.ts';
-import { Interceptor, PASS } from '#core/broker/network/interceptor.ts';
+import { type Exchange, type InterceptAction, Interceptor, PASS } from '#core/protocol/interceptor.ts';
 import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
 
 const exchange: Exchange = {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { isInternalTopic, namesCollide, validateTopicName } from '#core/broker/topics/topic-names.ts';
+import { namesCollide, validateTopicName } from '#core/broker/topics/topic-names.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 
 describe('topic names', () => {
   test.each(['orders', 'a', 'A.b_c-9', '__consumer_offsets', '...', 'x'.repeat(249)])(

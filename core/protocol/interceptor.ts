@@ -1,5 +1,5 @@
 import type { Cancel } from '#core/base/clock.ts';
-import type { ApiDefinition } from '#core/protocol/schema/api.ts';
+import type { ApiDefinition } from './schema/api.ts';
 
 /** A request as passed to hooks. */
 export interface Exchange {
@@ -32,7 +32,7 @@ export interface CompletedExchange extends Exchange {
  * The action that a hook applies to a request or response.
  * - `pass`: continue normally.
  * - `delay`: continue after `delayMs`.
- * - `answer`: send this response instead. From a request hook, this skips the handler.
+ * - `respond`: send this response instead. From a request hook, this skips the handler.
  * - `drop`: never respond but keep the connection open, like a lost ACK.
  * - `close`: close the connection.
  */

@@ -1,0 +1,125 @@
+import type { TopicPartition } from '#core/base/topic-partition.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { TransactionVersion, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import type { Interceptor } from '#core/protocol/interceptor.ts';
+
+/** The Kafka cluster that the lab runs against. No member is tied to one broker instance, so callers may keep any of them. */
+export interface Cluster extends Partial<ClusterCapabilities> {
+  /** The value of `bootstrap.servers`. */
+  readonly bootstrap: string;
+  /** The port of the bootstrap broker. */
+  readonly port: number;
+  readonly metadata: ClusterMetadata;
+  readonly admin: ClusterAdmin;
+  /** Releases the cluster. An embedded broker shuts down cleanly. */
+  close(): Promise<void>;
+}
+
+/** Features that the Kafka protocol does not offer. Use `requireCapability` where one is essential. */
+export interface ClusterCapabilities {
+  readonly files: ClusterFiles;
+  /** Hooks that hold, delay, replace or drop requests and responses. */
+  readonly faults: Pick<Interceptor, 'onRequest' | 'onResponse'>;
+  /** Observers of every client's requests. With this capability, the broker also publishes its events on the lab's bus. */
+  readonly brokerEvents: Pick<Interceptor, 'observe' | 'observeArrival'>;
+  readonly control: BrokerControl;
+}
+
+/**
+ * The last known state of the cluster, like a Kafka client's metadata cache. Reads are synchronous so that a view matches the
+ * event sequence number it is sent with. They reflect every completed `ClusterAdmin` call.
+ */
+export interface ClusterMetadata {
+  clusterId(): string;
+  /** Returns the finalized level of `transaction.version`. */
+  transactionVersion(): TransactionVersion;
+  /** Returns all topics, including internal ones. */
+  topics(): readonly ClusterTopic[];
+  topic(name: string): ClusterTopic | undefined;
+  /** Returns true if a name collides, ignoring case, with a topic that exists or is still being deleted. */
+  isTopicNameTaken(name: string): boolean;
+  transactions(): readonly ClusterTransaction[];
+  transaction(transactionalId: string): ClusterTransaction | undefined;
+  /** Returns the transactional ID that uses or used a producer ID. */
+  findTransactionalId(producerId: number): string | undefined;
+  /** Returns the `__transaction_state` partition that owns a transactional ID. */
+  coordinatorPartition(transactionalId: string): number;
+}
+
+/** Operations that every Kafka cluster offers through its admin API. */
+export interface ClusterAdmin {
+  /** Returns the error message that CreateTopics would return for a name, or undefined if the topic can be created. */
+  validateTopic(name: string): Promise<string | undefined>;
+  /** Creates a topic. The caller must pass a valid, unused name and valid configs. */
+  createTopic(topic: TopicSpec): Promise<ClusterTopic>;
+  /** Deletes those of the topics that exist, and resolves when their names can be reused. */
+  deleteTopics(names: readonly string[]): Promise<void>;
+  /** Aborts the open transaction of an ID and, if the cluster allows it, expires the ID. */
+  releaseTransactionalId(transactionalId: string): Promise<void>;
+  listGroups(): Promise<readonly string[]>;
+  /** Deletes those of the groups that have no members. */
+  deleteGroups(groupIds: readonly string[]): Promise<void>;
+}
+
+/** Access to the broker's data directory. */
+export interface ClusterFiles {
+  /** Returns warnings about settings that could not be determined from the directory. */
+  warnings(): readonly string[];
+  /** Returns true if records were written to a topic after the broker run that created it. */
+  hasRecordsFromLaterRun(topicId: string): boolean;
+}
+
+/** Direct control over the broker and its timers. */
+export interface BrokerControl {
+  setTransactionVersion(version: TransactionVersion): void;
+  /**
+   * Times out the open transaction of one transactional ID now; does nothing if it has already ended. Markers follow asynchronously.
+   * @throws {LabError} NOT_ABORTED if the coordinator cannot write its decision.
+   */
+  skipToTimeout(transactionalId: string): void;
+}
+
+/** The parameters of a topic to create. */
+export interface TopicSpec {
+  readonly name: string;
+  readonly partitions: number;
+  /** Topic-level configs. */
+  readonly overrides: { readonly [key: string]: string };
+}
+
+/** An existing topic. */
+export interface ClusterTopic {
+  readonly name: string;
+  readonly id: string;
+  readonly partitionCount: number;
+  readonly isInternal: boolean;
+}
+
+/** The coordinator's state for one transactional ID. */
+export interface ClusterTransaction
+  extends Omit<TransactionView, 'partitions' | 'startedAtMs' | 'processes' | 'epochHistory'> {
+  /** Excludes partitions whose marker is already written. */
+  readonly partitions: readonly TopicPartition[];
+  /** ms since the Unix epoch; −1 if no transaction was opened since the last InitProducerId. */
+  readonly startedAtMs: number;
+  /** True while the transition to CompleteCommit or CompleteAbort is pending. */
+  readonly isCompleting: boolean;
+}
+
+/**
+ * Returns an optional capability of a cluster.
+ * @throws {LabError} MISSING_CAPABILITY
+ */
+export function requireCapability<Name extends keyof ClusterCapabilities>(
+  cluster: Cluster,
+  name: Name,
+): NonNullable<Cluster[Name]> {
+  const capability = cluster[name];
+  if (capability !== undefined) return capability;
+  throw labError(
+    'MISSING_CAPABILITY',
+    labMessage('lab.missingCapability', { bootstrap: cluster.bootstrap, capability: name }),
+    'hint.useEmbeddedBroker',
+  );
+}
