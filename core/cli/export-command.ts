@@ -26,9 +26,8 @@ import { assertSafeOutputPath, isWithin, UnsafeOutputPathError } from '#core/sna
 import { writeFile } from '#core/snapshot/save/write-file.ts';
 import { assertPartitionReadable } from '#core/snapshot/source/assert-readable.ts';
 import { isInternalTopic, readPrefix, SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
-import { resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
+import { findTransactionTopics, resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
-import { findTransactionTopics } from '#core/snapshot/source/transaction-topics.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { formatSnapshotCheck } from './format-snapshot-check.ts';
 import { ReadProgress } from './read-progress.ts';
@@ -165,6 +164,7 @@ async function exportSnapshot(args: ExportArguments, context: ExportContext): Pr
       verbatim(`--data ${args.data} is a file; specify the log directory that contains it`),
     );
   const packing = new NodePacking();
+  const partitions = findPartitions(disk, directory);
   const selected = await resolveSelection(
     {
       topics: args.topic,
@@ -174,8 +174,8 @@ async function exportSnapshot(args: ExportArguments, context: ExportContext): Pr
       ...(args.part.length === 0 ? {} : { parts: args.part }),
     },
     {
-      topics: new Set(findPartitions(disk, directory).map(({ topic }) => topic)),
-      findTopics: (id) => findTransactionTopics(disk, directory, id),
+      topics: new Set(partitions.map(({ topic }) => topic)),
+      findTopics: (id) => findTransactionTopics(disk, partitions, id, task),
     },
   );
   const missing = selected.checks.find(({ outcome }) => outcome === 'bad');

@@ -4,10 +4,10 @@ import type { Task, YieldingTask } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { readOffsetCheckpoint } from '../read/offset-checkpoint.ts';
 import { dirName, findPartitions, type PartitionFiles } from '../read/partition-files.ts';
+import { isTransactionStateLog, readTransactionalIds } from '../transactions/transaction-log.ts';
 import type { OffsetSummaryView, PartitionSummaryView } from '../views/summary-views.ts';
 import { addCounts, ZERO_COUNTS } from './offset-counter.ts';
 import { PartitionSummarizer } from './partition-summarizer.ts';
-import { isTransactionStateLog, readTransactionalIds } from './transactional-ids.ts';
 
 /** The scope and depth of an offset summary. */
 export interface OffsetSummaryOptions {

@@ -9,8 +9,8 @@ import { readLogEnd, readPartitionState, toPreliminaryView } from '#core/inspect
 import { runQuickCheck } from '#core/inspect/pages/quick-check.ts';
 import { baseName, NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
-import { isTransactionStateLog, readTransactionalIds } from '#core/inspect/summary/transactional-ids.ts';
 import { validateAuxiliaryFile } from '#core/inspect/summary/validate-auxiliary-files.ts';
+import { isTransactionStateLog, readTransactionalIds } from '#core/inspect/transactions/transaction-log.ts';
 import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { KnownGapsView, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { labError } from '#core/lab-api/lab-error.ts';

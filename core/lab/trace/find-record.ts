@@ -1,5 +1,6 @@
 import { preview } from '#core/base/preview.ts';
 import { SegmentScanner, SMALL_CHUNK_SIZE } from '#core/inspect/scan/segment-scanner.ts';
+import { tryDecodeStateRecord } from '#core/inspect/transactions/transaction-log.ts';
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -12,7 +13,6 @@ import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
 import type { toLogBytesRef } from './file-bytes.ts';
 import { findScanStart, scanBatchesFrom } from './scan-batches.ts';
 import type { TraceSource } from './trace-source.ts';
-import { decodeTransactionalId } from './transaction-history.ts';
 
 /** Number of records to decode between checks for whether to yield. */
 const YIELD_CHECK_INTERVAL = 1_000;
@@ -157,7 +157,10 @@ async function readRecordPreview(
     while (cursor.next()) {
       if (head.baseOffset + cursor.offsetDelta === offset) {
         if (head.isControl) return EMPTY_PREVIEW;
-        const transactionalId = topic === TRANSACTION_STATE ? decodeTransactionalId(cursor.key) : null;
+        const transactionalId =
+          topic === TRANSACTION_STATE
+            ? (tryDecodeStateRecord(cursor.key, null)?.transactionalId ?? null)
+            : null;
         return { key: preview(cursor.key), value: preview(cursor.value), transactionalId };
       }
       const pause = cursor.index % YIELD_CHECK_INTERVAL === 0 ? task.yieldIfDue() : undefined;

@@ -1,10 +1,11 @@
 /** Trace nodes derived from log files: coordinator states, data batches, markers and committed offsets. */
 
 import { partitionName } from '#core/base/topic-partition.ts';
-import { decodeGroupRecord } from '#core/coordinator/group/group-records.ts';
 import type { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import type { TraceBytesRef } from '#core/lab-api/views/trace-views.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import { decodeStored } from '#core/protocol/schema/codec.ts';
+import { OffsetCommitKey, OffsetCommitValue } from '#core/protocol/stored/offset-commit.ts';
 import { addConsumers } from './consumer-nodes.ts';
 import { toLogBytesRef } from './file-bytes.ts';
 import { addAbortedIndex, addProducerState, toAbortIndexNodeId } from './index-nodes.ts';
@@ -50,7 +51,7 @@ export function addCoordinatorStates(
         description: createTraceMessage('coordinator.recorded', {
           state: stateRecord.state,
           producerId: stateRecord.producerId,
-          epoch: stateRecord.epoch,
+          epoch: stateRecord.producerEpoch,
           partitions: stateRecord.partitions.length,
           topicPartition: `${TRANSACTION_STATE}-${stateRecord.partition}`,
           offset: stateRecord.offset,
@@ -71,7 +72,7 @@ export function addCoordinatorStates(
 }
 
 function toStateBytesRef(stateRecord: TracedStateRecord): TraceBytesRef {
-  return toLogBytesRef({ topic: TRANSACTION_STATE, partition: stateRecord.partition }, stateRecord);
+  return toLogBytesRef({ topic: TRANSACTION_STATE, partition: stateRecord.partition }, stateRecord.batch);
 }
 
 /**
@@ -258,13 +259,10 @@ async function decodeOffsetCommits(
   try {
     const cursor = await scanner.records();
     while (cursor.next()) {
-      const record = cursor.key === null ? undefined : decodeGroupRecord(cursor.key, cursor.value);
-      if (record?.kind !== 'offset') continue;
-      const params = {
-        group: record.group,
-        topicPartition: partitionName(record),
-        offset: record.value?.offset ?? -1,
-      };
+      if (cursor.key === null || cursor.key.readInt16BE(0) > OffsetCommitKey.versions[1]) continue;
+      const key = decodeStored(OffsetCommitKey, cursor.key).value;
+      const offset = cursor.value === null ? -1 : decodeStored(OffsetCommitValue, cursor.value).value.offset;
+      const params = { group: key.group, topicPartition: partitionName(key), offset };
       found.push({ at: scanner.head.baseOffset + cursor.offsetDelta, params });
     }
   } catch (error) {

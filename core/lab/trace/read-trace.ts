@@ -87,8 +87,12 @@ async function traceTransaction(
     );
   // The marker and its Prepare and Complete records may carry the next epoch.
   const history =
-    findLastHistory((stateRecord) => stateRecord.state === 'Ongoing' && stateRecord.epoch === epoch) ??
-    findLastHistory((stateRecord) => stateRecord.epoch === epoch || stateRecord.epoch === epoch + 1);
+    findLastHistory(
+      (stateRecord) => stateRecord.state === 'Ongoing' && stateRecord.producerEpoch === epoch,
+    ) ??
+    findLastHistory(
+      (stateRecord) => stateRecord.producerEpoch === epoch || stateRecord.producerEpoch === epoch + 1,
+    );
   const names = new Set(history?.records.flatMap(({ partitions }) => partitions) ?? []);
   for (const files of source.logs.partitions) {
     if (names.size > 0 ? !names.has(partitionName(files)) : !isDataPartition(files)) continue;
@@ -125,8 +129,7 @@ async function readHistory(
   const { producerId } = primary.transaction;
   const markerMs = primary.marker?.timestampMs ?? null;
   const stateRecords = await readStates(source, source.logs, {
-    matches: ({ metadata }) =>
-      metadata?.producerId === producerId || metadata?.previousProducerId === producerId,
+    matches: (record) => record.producerId === producerId || record.previousProducerId === producerId,
     endedMs: markerMs,
   });
   const history = findHistory(groupByTransaction(stateRecords), primary.transaction, {

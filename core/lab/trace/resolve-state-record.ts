@@ -78,9 +78,9 @@ function inferDataProducer({ records }: TransactionHistory): {
   readonly epoch: number;
 } {
   const ongoing = records.find(({ state }) => state === 'Ongoing');
-  if (ongoing !== undefined) return ongoing;
+  if (ongoing !== undefined) return { producerId: ongoing.producerId, epoch: ongoing.producerEpoch };
   const [first] = records;
-  const { producerId = -1, epoch = -1, clientTransactionVersion = 0 } = first ?? {};
+  const { producerId = -1, producerEpoch: epoch = -1, clientTransactionVersion = 0 } = first ?? {};
   return { producerId, epoch: clientTransactionVersion >= 2 ? Math.max(0, epoch - 1) : epoch };
 }
 

@@ -1,16 +1,9 @@
-/** Reads a transactional ID's records from `__transaction_state` and groups them by transaction. */
-import { partitionName } from '#core/base/topic-partition.ts';
-import {
-  decodeTransactionRecord,
-  type TransactionRecord,
-} from '#core/coordinator/transaction/transaction-record.ts';
 import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
-import type { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
-import { DecodeError } from '#core/protocol/byte-reader.ts';
-import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import { recordTimestamp } from '#core/protocol/records/batch-reader.ts';
-import type { LogSource, PartitionSource } from '#core/snapshot/compare/log-source.ts';
-import { findScanStart, scanBatchesFrom, type TraceScanSource } from './scan-batches.ts';
+import type { BatchLocation, StoredTransaction } from '#core/inspect/transactions/transaction-log.ts';
+import { isTransactionStateLog, readTransactionLog } from '#core/inspect/transactions/transaction-log.ts';
+import type { TransactionRecordView } from '#core/lab-api/views/lab-views.ts';
+import type { LogSource } from '#core/snapshot/compare/log-source.ts';
+import { beginPartitionSearch, type TraceScanSource } from './scan-batches.ts';
 
 /** Number of recent matching records that are always retained. Up to twice as many are buffered. */
 const RECORDS_MAX = 1_000;
@@ -18,21 +11,8 @@ const RECORDS_MAX = 1_000;
 const COMPLETION_DELAY_MAX_MS = 60_000;
 
 /** A decoded `__transaction_state` record and the location of its batch. */
-export interface TracedStateRecord {
-  readonly transactionalId: string;
-  readonly partition: number;
-  readonly offset: number;
-  readonly timestampMs: number;
-  readonly state: string;
-  readonly producerId: number;
-  readonly epoch: number;
-  readonly partitions: readonly string[];
-  readonly timeoutMs: number;
-  readonly clientTransactionVersion: number;
-  readonly segment: number;
-  readonly position: number;
-  readonly size: number;
-  readonly baseOffset: number;
+export interface TracedStateRecord extends StoredTransaction, Omit<TransactionRecordView, 'value'> {
+  readonly batch: BatchLocation;
 }
 
 /**
@@ -46,7 +26,7 @@ export interface TransactionHistory {
 
 /** The criteria for a search of `__transaction_state`. */
 export interface StateSearch {
-  readonly matches: (record: TransactionRecord) => boolean;
+  readonly matches: (record: TracedStateRecord) => boolean;
   /** The transaction's end time, or null if unknown. The search stops at the first Complete record well after it. */
   readonly endedMs: number | null;
 }
@@ -61,92 +41,23 @@ export async function readStates(
   logs: Pick<LogSource, 'partitions'>,
   search: StateSearch,
 ): Promise<readonly TracedStateRecord[]> {
-  for (const files of logs.partitions) {
-    if (files.topic !== TRANSACTION_STATE) continue;
-    const records = await readPartition(source, files, search);
+  for (const files of logs.partitions.filter(isTransactionStateLog)) {
+    const records: TracedStateRecord[] = [];
+    const task = beginPartitionSearch(source, files);
+    for await (const { value, ...header } of readTransactionLog(source.disk, [files], task)) {
+      const record = value && { ...header, ...value };
+      if (record === null || !search.matches(record)) continue;
+      if (records.length >= 2 * RECORDS_MAX) records.splice(0, RECORDS_MAX);
+      records.push(record);
+      if (isPastSearchRange(record, search)) break;
+    }
     if (records.length > 0) return records;
   }
   return [];
 }
 
-async function readPartition(
-  source: TraceScanSource,
-  files: PartitionSource,
-  search: StateSearch,
-): Promise<readonly TracedStateRecord[]> {
-  const records: TracedStateRecord[] = [];
-  const from = findScanStart(source, files, 0);
-  for await (const { segment, scanner } of scanBatchesFrom(source, files, from)) {
-    const { head } = scanner;
-    if (head.magic < 2 || head.isControl || head.count === 0) continue;
-    if (head.lastOffset < files.checkpointedLogStart) continue;
-    for (const stateRecord of await readBatchStates(scanner, {
-      segment,
-      partition: files.partition,
-      search,
-    })) {
-      if (records.length >= 2 * RECORDS_MAX) records.splice(0, RECORDS_MAX);
-      records.push(stateRecord);
-      if (isPastSearchRange(stateRecord, search)) return records;
-    }
-  }
-  return records;
-}
-
 function isPastSearchRange({ state, timestampMs }: TracedStateRecord, { endedMs }: StateSearch): boolean {
   return endedMs !== null && state.startsWith('Complete') && timestampMs > endedMs + COMPLETION_DELAY_MAX_MS;
-}
-
-async function readBatchStates(
-  scanner: SegmentScanner,
-  options: { readonly segment: number; readonly partition: number; readonly search: StateSearch },
-): Promise<readonly TracedStateRecord[]> {
-  const { head } = scanner;
-  const { segment, partition, search } = options;
-  const records: TracedStateRecord[] = [];
-  try {
-    const batch = scanner.batch();
-    const cursor = await scanner.records();
-    while (cursor.next()) {
-      const decoded = tryDecode(cursor.key, cursor.value);
-      if (decoded?.metadata == null || !search.matches(decoded)) continue;
-      const { metadata, transactionalId } = decoded;
-      records.push({
-        transactionalId,
-        partition,
-        offset: head.baseOffset + cursor.offsetDelta,
-        timestampMs: recordTimestamp(batch, cursor),
-        state: metadata.state,
-        producerId: metadata.producerId,
-        epoch: metadata.producerEpoch,
-        partitions: metadata.partitions.map(partitionName),
-        timeoutMs: metadata.timeoutMs,
-        clientTransactionVersion: metadata.clientTransactionVersion,
-        segment,
-        position: head.position,
-        size: head.size,
-        baseOffset: head.baseOffset,
-      });
-    }
-  } catch (error) {
-    // Skip the corrupt batch; the offset summary reports it.
-    if (!(error instanceof DecodeError)) throw error;
-  }
-  return records;
-}
-
-function tryDecode(key: Buffer | null, value: Buffer | null): TransactionRecord | undefined {
-  try {
-    return key === null ? undefined : decodeTransactionRecord(key, value);
-  } catch (error) {
-    if (error instanceof RangeError) return undefined;
-    throw error;
-  }
-}
-
-/** Returns the transactional ID in a state record's key, or null if it has none. */
-export function decodeTransactionalId(key: Buffer | null): string | null {
-  return tryDecode(key, null)?.transactionalId ?? null;
 }
 
 /**
@@ -192,7 +103,7 @@ export function findHistory(
     const partitionNames = records.flatMap(({ partitions }) => partitions);
     if (partitionNames.length > 0 && !partitionNames.includes(target.name)) return false;
     const ongoing = records.find(({ state }) => state === 'Ongoing');
-    return ongoing === undefined || ongoing.epoch === transaction.epoch;
+    return ongoing === undefined || ongoing.producerEpoch === transaction.epoch;
   });
   const { markerMs } = target;
   if (markerMs === null)

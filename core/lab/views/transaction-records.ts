@@ -1,20 +1,8 @@
 import type { YieldingTask } from '#core/base/task.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
-import {
-  decodeTransactionRecord,
-  type TransactionRecord,
-} from '#core/coordinator/transaction/transaction-record.ts';
+import { decodeTransactionBatch } from '#core/inspect/transactions/transaction-log.ts';
 import type { TransactionRecordView } from '#core/lab-api/views/lab-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
-import { getLastOffset } from '#core/log/segment/stored-batch.ts';
-import {
-  canReadSync,
-  readRecords,
-  readRecordsAsync,
-  recordTimestamp,
-} from '#core/protocol/records/batch-reader.ts';
-import type { DefaultRecord } from '#core/protocol/records/record.ts';
-import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { canReadSync, openRecords, openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 
 /** Maximum records returned per transactional ID; the latest are kept. */
 const RECORDS_MAX = 1_000;
@@ -38,13 +26,14 @@ export async function readTransactionRecords(
     let next = end;
     let pause: Promise<void> | undefined;
     for (const batch of log.batchesFrom(from)) {
-      const records = canReadSync(batch) ? readRecords(batch) : await readRecordsAsync(batch);
-      if (!batch.isControl) addViews(views, { log, transactionalId, batch, records });
+      const cursor = canReadSync(batch) ? openRecords(batch) : await openRecordsAsync(batch);
+      for (const view of decodeTransactionBatch(log.topicPartition.partition, batch, cursor))
+        if (view.transactionalId === transactionalId) views.push(view);
       if (views.length >= 2 * RECORDS_MAX) views.splice(0, views.length - RECORDS_MAX);
-      if (getLastOffset(batch) + 1 >= end) break;
+      if (batch.lastOffset + 1 >= end) break;
       pause = task.yieldIfDue();
       if (pause === undefined) continue;
-      next = getLastOffset(batch) + 1;
+      next = batch.lastOffset + 1;
       break;
     }
     from = next;
@@ -63,52 +52,8 @@ export function readRecentTransactionRecords(
 ): readonly TransactionRecordView[] {
   const views: TransactionRecordView[] = [];
   for (const batch of log.batchesFrom(Math.max(log.logStartOffset, log.logEndOffset - NEWEST_OFFSETS))) {
-    if (batch.isControl) continue;
-    addViews(views, { log, transactionalId, batch, records: readRecords(batch) });
+    for (const view of decodeTransactionBatch(log.topicPartition.partition, batch, openRecords(batch)))
+      if (view.transactionalId === transactionalId) views.push(view);
   }
   return views;
-}
-
-function addViews(
-  views: TransactionRecordView[],
-  {
-    log,
-    transactionalId,
-    batch,
-    records,
-  }: {
-    readonly log: PartitionLog;
-    readonly transactionalId: string;
-    readonly batch: RecordBatch;
-    readonly records: Iterable<DefaultRecord>;
-  },
-): void {
-  for (const record of records) {
-    const decoded = record.key === null ? undefined : decodeTransactionRecord(record.key, record.value);
-    if (decoded?.transactionalId !== transactionalId) continue;
-    views.push({
-      partition: log.topicPartition.partition,
-      offset: batch.baseOffset + record.offsetDelta,
-      timestampMs: recordTimestamp(batch, record),
-      transactionalId,
-      version: decoded.version,
-      value: toValueView(decoded),
-    });
-  }
-}
-
-function toValueView({ metadata }: TransactionRecord): TransactionRecordView['value'] {
-  if (metadata === null) return null;
-  return {
-    state: metadata.state,
-    producerId: metadata.producerId,
-    previousProducerId: metadata.previousProducerId,
-    nextProducerId: metadata.nextProducerId,
-    producerEpoch: metadata.producerEpoch,
-    timeoutMs: metadata.timeoutMs,
-    partitions: metadata.partitions.map(partitionName),
-    lastUpdateMs: metadata.lastUpdateMs,
-    startedAtMs: metadata.startedAtMs,
-    clientTransactionVersion: metadata.clientTransactionVersion,
-  };
 }

@@ -1,6 +1,8 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
+import type { StoredTransaction } from '#core/inspect/transactions/transaction-log.ts';
+import { readLatestTransactions } from '#core/inspect/transactions/transaction-log.ts';
 import type {
   ComparisonView,
   PartitionDifference,
@@ -8,7 +10,6 @@ import type {
 } from '#core/lab-api/views/snapshot-views.ts';
 import { comparePartition } from './compare-partition.ts';
 import type { LogSource } from './log-source.ts';
-import { readTransactionStates } from './transaction-states.ts';
 
 /**
  * Returns the differences from log source `a` to `b`, partition by partition. The caller must release both sources.
@@ -90,14 +91,18 @@ async function compareTransactionalIds(
   { a, b }: { readonly a: LogSource; readonly b: LogSource },
   task: Task,
 ): Promise<readonly TransactionalIdDifference[]> {
-  const before = await readTransactionStates(disk, a, task);
-  const after = await readTransactionStates(disk, b, task);
+  const before = await readLatestTransactions(disk, a.partitions, task);
+  const after = await readLatestTransactions(disk, b.partitions, task);
+  const toState = (stored: StoredTransaction | undefined) =>
+    stored === undefined
+      ? null
+      : { state: stored.state, producerId: stored.producerId, epoch: stored.producerEpoch };
   return [...new Set([...before.keys(), ...after.keys()])]
     .sort()
     .map((transactionalId) => ({
       transactionalId,
-      a: before.get(transactionalId) ?? null,
-      b: after.get(transactionalId) ?? null,
+      a: toState(before.get(transactionalId)),
+      b: toState(after.get(transactionalId)),
     }))
     .filter((entry) => JSON.stringify(entry.a) !== JSON.stringify(entry.b));
 }

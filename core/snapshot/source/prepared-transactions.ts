@@ -4,17 +4,19 @@
  * consumers see different records than the snapshot reports. Snapshots therefore avoid this state or record it.
  */
 import type { Disk } from '#core/base/disk.ts';
+import type { YieldingTask } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { TransactionDescription } from '#core/coordinator/transaction/list-transactions.ts';
 import { isPrepared } from '#core/coordinator/transaction/transaction-state.ts';
+import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import { readLatestTransactions } from '#core/inspect/transactions/transaction-log.ts';
 import type { PreparedTransactionView, SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
-import { readTransactionMetadata, type StateLog } from '../summary/transaction-metadata.ts';
 
 /** Maximum number of transactional IDs named in the message. */
 const NAMED_MAX = 3;
 
 /** A scanned partition, with the producer IDs that have an open transaction in it. */
-export interface ScannedLog extends StateLog {
+export interface ScannedLog extends PartitionFiles {
   readonly openProducers: readonly number[];
 }
 
@@ -33,22 +35,21 @@ export function findPreparedTransactions(
     }));
 }
 
-/** Returns the prepared transactions recorded in `__transaction_state` on disk. I/O errors propagate. */
+/** Returns the prepared transactions recorded in `__transaction_state` on disk. */
 export async function readPreparedTransactions(
   disk: Disk,
   logs: readonly ScannedLog[],
-  yieldIfDue: () => Promise<void> | undefined,
+  task: YieldingTask,
 ): Promise<readonly PreparedTransactionView[]> {
   const open = new Map(logs.map((log) => [partitionName(log), new Set(log.openProducers)]));
-  const states = await readTransactionMetadata(disk, logs, yieldIfDue);
-  return [...states.values()]
-    .filter(({ state }) => isPrepared(state))
-    .map(({ transactionalId, producerId, producerEpoch, state, partitions }) => ({
+  return [...(await readLatestTransactions(disk, logs, task))]
+    .filter(([, { state }]) => state === 'PrepareCommit' || state === 'PrepareAbort')
+    .map(([transactionalId, { producerId, producerEpoch, state, partitions }]) => ({
       transactionalId,
       producerId,
       epoch: producerEpoch,
       outcome: state === 'PrepareCommit' ? 'committed' : 'aborted',
-      partitions: partitions.map(partitionName).filter((name) => open.get(name)?.has(producerId) === true),
+      partitions: partitions.filter((name) => open.get(name)?.has(producerId) === true),
     }));
 }
 

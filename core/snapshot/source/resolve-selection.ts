@@ -1,8 +1,14 @@
+import type { Disk } from '#core/base/disk.ts';
+import type { YieldingTask } from '#core/base/task.ts';
+import { parsePartitionName } from '#core/base/topic-partition.ts';
+import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import { isTransactionStateLog, readTransactionLog } from '#core/inspect/transactions/transaction-log.ts';
 import type {
   SnapshotArchivePart,
   SnapshotCheck,
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
+import { assertPartitionReadable } from './assert-readable.ts';
 import { isInternalTopic, type PartitionFilter } from './log-snapshot.ts';
 
 export interface ResolvedSelection {
@@ -50,4 +56,28 @@ export async function resolveSelection(
     selects: ({ topic }) => isEverything || topics.has(topic) || isInternalTopic(topic),
     checks,
   };
+}
+
+/**
+ * Returns the user topics that a transactional ID wrote to, according to the records retained in `__transaction_state`.
+ * Returns undefined if the ID has no records.
+ * @throws {NotALogError} If a file of that topic is unreadable.
+ */
+export async function findTransactionTopics(
+  disk: Disk,
+  partitions: readonly PartitionFiles[],
+  transactionalId: string,
+  task: YieldingTask,
+): Promise<ReadonlySet<string> | undefined> {
+  for (const files of partitions.filter(isTransactionStateLog)) assertPartitionReadable(disk, files);
+  let topics: Set<string> | undefined;
+  for await (const record of readTransactionLog(disk, partitions, task)) {
+    if (record.transactionalId !== transactionalId) continue;
+    topics ??= new Set();
+    for (const name of record.value?.partitions ?? []) {
+      const topic = parsePartitionName(name)?.topic ?? name;
+      if (!isInternalTopic(topic)) topics.add(topic);
+    }
+  }
+  return topics;
 }

@@ -105,7 +105,7 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
     const range = await planExport(files);
     if (!isInternalTopic(files.topic) || range.logEndOffset > 0) ranges.push(range);
   }
-  const decided = await readPreparedTransactions(disk, ranges.map(toValidPrefix), task.yieldIfDue);
+  const decided = await readPreparedTransactions(disk, ranges.map(toValidPrefix), task);
   const checks: SnapshotCheck[] = [
     {
       check: isClean ? 'closedInOrder' : 'notClosedInOrder',

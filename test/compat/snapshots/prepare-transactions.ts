@@ -1,5 +1,7 @@
 /** Simulates a crash after the coordinator has logged a transaction's outcome but before any marker is written. */
 import { coordinatorPartition } from '#core/base/java-hash.ts';
+import { Task } from '#core/base/task.ts';
+import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { BROKER_CONFIG } from '#core/config/broker/broker-config.ts';
 import { TOPIC_CONFIG } from '#core/config/broker/topic-config.ts';
 import { parseConfig } from '#core/config/definition/config-def.ts';
@@ -7,10 +9,10 @@ import { prepareTransition } from '#core/coordinator/transaction/transaction-met
 import { encodeTransactionRecord } from '#core/coordinator/transaction/transaction-record.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
+import { readLatestTransactions } from '#core/inspect/transactions/transaction-log.ts';
 import { LogManager } from '#core/log/log-manager.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
-import { readTransactionMetadata } from '#core/snapshot/summary/transaction-metadata.ts';
 
 /** The default `transaction.state.log.num.partitions`. */
 const STATE_PARTITIONS = 50;
@@ -21,7 +23,7 @@ const STATE_PARTITIONS = 50;
  */
 export async function prepareOpenTransactions(directory: string): Promise<number> {
   const { disk, clock, random } = createNodePlatform();
-  const states = await readTransactionMetadata(disk, findPartitions(disk, directory), () => undefined);
+  const states = await readLatestTransactions(disk, findPartitions(disk, directory), new Task({ clock }));
   const logs = await LogManager.open({
     disk,
     clock,
@@ -32,8 +34,16 @@ export async function prepareOpenTransactions(directory: string): Promise<number
     topicConfig: (topic) =>
       parseConfig(TOPIC_CONFIG, topic.startsWith('__') ? { 'cleanup.policy': 'compact' } : {}),
   });
-  const ongoing = [...states.values()].filter(({ state }) => state === 'Ongoing');
-  for (const [i, metadata] of ongoing.entries()) {
+  const ongoing = [...states].filter(([, { state }]) => state === 'Ongoing');
+  for (const [i, [transactionalId, stored]] of ongoing.entries()) {
+    const partitions = stored.partitions.flatMap((name) => parsePartitionName(name) ?? []);
+    const metadata = {
+      ...stored,
+      transactionalId,
+      partitions,
+      state: 'Ongoing',
+      lastProducerEpoch: -1,
+    } as const;
     const nowMs = clock.nowMs();
     const next = prepareTransition(metadata, {
       state: i % 2 === 0 ? 'PrepareCommit' : 'PrepareAbort',
@@ -41,7 +51,6 @@ export async function prepareOpenTransactions(directory: string): Promise<number
       producerEpoch: metadata.producerEpoch + 1,
       lastUpdateMs: nowMs,
     });
-    const { transactionalId } = metadata;
     const { key, value } = encodeTransactionRecord({ transactionalId, metadata: next, version: 1 });
     const log = logs.get({
       topic: '__transaction_state',

@@ -1,14 +1,9 @@
 import type { Disk } from '#core/base/disk.ts';
-import { coordinatorPartition } from '#core/base/java-hash.ts';
-import { decodeTransactionRecord } from '#core/coordinator/transaction/transaction-record.ts';
 import type { InspectedBatch } from '#core/inspect/read/inspected-batch.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import { SegmentReader } from '#core/inspect/read/segment-reader.ts';
-import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import { readTransactionLog } from '#core/inspect/transactions/transaction-log.ts';
 import { readControlKey } from '#core/protocol/records/control-record.ts';
-
-/** The default transaction.state.log.num.partitions. */
-const STATE_PARTITIONS = 50;
 
 /** Reads a data directory's segment files directly, so that it also works while the broker is down. */
 export class DataDirectoryReader {
@@ -22,14 +17,10 @@ export class DataDirectoryReader {
 
   /** Returns the stored states of a transactional ID, such as `Empty Ongoing PrepareCommit`. */
   async readStates(transactionalId: string): Promise<string> {
-    const partition = coordinatorPartition(transactionalId, STATE_PARTITIONS);
+    const partitions = findPartitions(this.#disk, this.#directory);
     const states: string[] = [];
-    for (const { records } of await this.#readBatches(`${TRANSACTION_STATE}-${partition}`)) {
-      for (const { key, value } of records) {
-        const decoded = key === null ? undefined : decodeTransactionRecord(key, value);
-        if (decoded?.transactionalId === transactionalId) states.push(decoded.metadata?.state ?? 'null');
-      }
-    }
+    for await (const record of readTransactionLog(this.#disk, partitions, { yieldIfDue: () => undefined }))
+      if (record.transactionalId === transactionalId) states.push(record.value?.state ?? 'null');
     return states.join(' ');
   }
 

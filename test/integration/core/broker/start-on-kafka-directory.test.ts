@@ -85,7 +85,7 @@ describe.each([
         readStates({ disk, task }, { ...source, partitions: [files] }, search),
       );
       const states = (await Promise.all(read)).flat();
-      for (const { producerId, epoch } of states) note(producerId, epoch);
+      for (const { producerId, producerEpoch } of states) note(producerId, producerEpoch);
       return { byProducer, ids: [...new Set(states.map(({ transactionalId }) => transactionalId))] };
     }
 
