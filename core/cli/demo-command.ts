@@ -55,7 +55,9 @@ async function play(lab: Lab, { transactionVersion, path, json }: DemoArguments)
     else print([`\n${step} ${title}`, ...output.map((line) => `  ${line}`), ...narration].join('\n  '));
   };
   if (!json)
-    print(`Fencing demo (${path}), transaction.version ${transactionVersion}, broker ${lab.bootstrap}`);
+    print(
+      `Fencing demo (${path}), transaction.version ${transactionVersion}, broker ${lab.cluster.bootstrap}`,
+    );
   for (
     let action = chooseAction(view, path);
     action && step < ACTIONS_MAX;

@@ -65,12 +65,13 @@ export async function runLab(args: LabArguments): Promise<number> {
     await running.stop();
     return reportError(formatStartFailure(error, { port: args.uiPort }), 1);
   }
-  for (const warning of running.lab.broker.warnings)
+  for (const warning of running.lab.cluster.files?.warnings() ?? [])
     process.stderr.write(`lab: warning: ${escapeUnprintable(warning)}\n`);
   // Installs the signal handlers first: a script may send a signal as soon as it has read the address.
   const exitStatus = waitForTermination();
   warnIfTemporary(running.lab);
-  const { bootstrap, directory: data } = running.lab;
+  const { bootstrap } = running.lab.cluster;
+  const data = running.lab.directory;
   process.stdout.write(
     args.json
       ? `${JSON.stringify({ open: host.address, bootstrap, data })}\n`

@@ -57,7 +57,7 @@ function reportResumed(trigger: string): void {
     text: `${trigger}: awake after ${(longestGapMs / 1000).toFixed(2)} s`,
     tone: 'signal',
   });
-  report({ kind: 'awake', pausedMs: longestGapMs });
+  report({ kind: 'resumed' });
   longestGapMs = 0;
 }
 
@@ -70,7 +70,7 @@ function waitOnPipe(): void {
 
 process.on('message', (message: ProducerCommand | { readonly kind: 'pause' }) => {
   if (message.kind === 'pause') {
-    report({ kind: 'frozen' }, waitOnPipe);
+    report({ kind: 'paused' }, waitOnPipe);
     return;
   }
   worker.receive(message);

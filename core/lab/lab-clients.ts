@@ -3,6 +3,7 @@
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import type { Cluster } from './cluster/cluster.ts';
 
 /** The client ID of `writePlain`. */
 export const SEED_CLIENT_ID = 'fencepost-seed';
@@ -16,18 +17,18 @@ export interface PartitionedRecord {
 
 export interface LabClientOptions {
   readonly platform: ClientPlatform;
-  readonly bootstrap: string;
+  readonly cluster: Cluster;
 }
 
-/** Creates a topic with replication factor 1 through the admin client. */
+/** Creates a topic with replication factor 1 through the admin client, so that the request is validated and recorded. */
 export async function createTopic(
-  { platform, bootstrap }: LabClientOptions,
+  { platform, cluster }: LabClientOptions,
   topic: string,
   partitions: number,
 ): Promise<void> {
   const admin = new KafkaAdmin({
     platform,
-    config: { 'bootstrap.servers': bootstrap, 'client.id': 'fencepost-admin' },
+    config: { 'bootstrap.servers': cluster.bootstrap, 'client.id': 'fencepost-admin' },
   });
   try {
     await admin.createTopics([{ name: topic, partitions, replicationFactor: 1 }]);
@@ -38,14 +39,14 @@ export async function createTopic(
 
 /** Writes records with a non-idempotent, non-transactional producer and waits for their acknowledgement. */
 export async function writePlain(
-  { platform, bootstrap }: LabClientOptions,
+  { platform, cluster }: LabClientOptions,
   topic: string,
   records: readonly PartitionedRecord[],
 ): Promise<void> {
   const producer = new KafkaProducer({
     platform,
     config: {
-      'bootstrap.servers': bootstrap,
+      'bootstrap.servers': cluster.bootstrap,
       'client.id': SEED_CLIENT_ID,
       'enable.idempotence': 'false',
       acks: 'all',

@@ -24,7 +24,7 @@ import { FrameStore } from './frames/frame-store.ts';
 import { EpochHistory } from './history/epoch-history.ts';
 import { ProducerHistory } from './history/producer-history.ts';
 import type { PartitionedRecord } from './lab-clients.ts';
-import { createTopic, type LabClientOptions, writePlain } from './lab-clients.ts';
+import { createTopic, writePlain } from './lab-clients.ts';
 import { RejectedWrites } from './logs/rejected-writes.ts';
 import { LogSourceRegistry } from './opened/log-source-registry.ts';
 import type { ProcessLauncher } from './producers/launcher.ts';
@@ -45,9 +45,9 @@ export interface LabOptions {
   readonly directory: string;
   /** The broker's port; 0 picks a free one. */
   readonly port: number;
-  readonly transactionVersion?: TransactionVersion;
+  readonly transactionVersion?: TransactionVersion | undefined;
   /** Reports the progress of log recovery after an unclean shutdown, before `start` resolves. */
-  readonly onRecovering?: (recovering: EventPayload<'log.recovering'>) => void;
+  readonly onRecovering?: ((recovering: EventPayload<'log.recovering'>) => void) | undefined;
   /** Host support for log snapshots, which are unavailable if this is omitted. */
   readonly snapshotPlatform?: SnapshotPlatform;
   /** Runs long scans. If omitted, they run on this thread and yield periodically. */
@@ -159,21 +159,19 @@ export class Lab implements LabContext {
       options.snapshotPlatform === undefined
         ? undefined
         : new SnapshotService(this, options.snapshotPlatform);
-    this.history = new ProducerHistory(bus, findProcessId, (id) =>
-      broker.transactions.findTransactionalId(id),
-    );
+    this.history = new ProducerHistory(bus, findProcessId, (id) => cluster.metadata.findTransactionalId(id));
     this.epochHistory = new EpochHistory(bus, findProcessId);
     this.rejectedWrites = new RejectedWrites(bus, findProcessId);
     this.processes = new ProcessManager({
       clock,
       bus,
       launcher,
-      bootstrap: () => this.bootstrap,
+      bootstrap: cluster.bootstrap,
       findFrame: (clientId, api, errorCode) => this.history.findLastFrame(clientId, api, errorCode),
       admit: (workspace, settings) => this.workspaces.admit(workspace, settings),
     });
     this.workspaces = new Workspaces({ clock, broker, processes: this.processes, state: this.state });
-    this.consumers = new ConsumerPool({ platform, bus, bootstrap: () => this.bootstrap });
+    this.consumers = new ConsumerPool({ platform, bus, cluster });
     this.lanes = new LaneViews({
       clock: platform.clock,
       history: this.history,
@@ -181,7 +179,7 @@ export class Lab implements LabContext {
       consumers: this.consumers,
       getFileSize: (path) => disk.stat(path)?.size,
     });
-    broker.interceptor.observe((exchange) => this.frames.add(exchange));
+    cluster.brokerEvents?.observe((exchange) => this.frames.add(exchange));
     const scans = options.scans ?? new InlineScanWorker(platform);
     this.opened = new LogSourceRegistry({ disk, clock, bus, scans });
     this.demo = new Demo(this);
@@ -189,12 +187,6 @@ export class Lab implements LabContext {
     this.experiments = new ExperimentRunner(this, options.machine);
     for (const listener of [this.journal, this.history, this.rejectedWrites, this.epochHistory])
       this.scope.add(() => listener.close());
-    this.scope.add(
-      bus.subscribe((event) => {
-        if (event.type !== 'topic.deleted') return;
-        this.consumers.forget(event.data.topic);
-      }),
-    );
   }
 
   get isStopped(): boolean {
@@ -204,10 +196,6 @@ export class Lab implements LabContext {
   /** The value of `bootstrap.servers` for the lab's broker. */
   get bootstrap(): string {
     return `127.0.0.1:${this.broker.port}`;
-  }
-
-  get pauseMethod(): 'signal' | 'pipe' {
-    return this.#launcher.pauseMethod;
   }
 
   get transactionVersion(): TransactionVersion {
@@ -231,7 +219,7 @@ export class Lab implements LabContext {
     await this.#launcher.close();
     await this.consumers.close();
     await this.opened.closeAll();
-    await this.broker.stop();
+    await this.cluster.close();
     this.scope.close();
   }
 
@@ -248,7 +236,8 @@ export class Lab implements LabContext {
 
   /** Returns the sorted names of all non-internal topics. */
   topicNames(): readonly string[] {
-    return [...this.broker.topics.all()]
+    return this.cluster.metadata
+      .topics()
       .filter((topic) => !topic.isInternal)
       .map((topic) => topic.name)
       .sort();
@@ -289,22 +278,18 @@ export class Lab implements LabContext {
   }
 
   createTopic(topic: string, partitions: number): Promise<void> {
-    return createTopic(this.#client, topic, partitions);
+    return createTopic(this, topic, partitions);
   }
 
   writePlain(topic: string, records: readonly PartitionedRecord[]): Promise<void> {
-    return writePlain(this.#client, topic, records);
+    return writePlain(this, topic, records);
   }
 
   watch(topic: string): void {
-    this.consumers.watch(this.getLogs(topic));
+    this.consumers.watch(this.cluster.metadata.partitions(topic));
   }
 
   delivery(topic: string, partition: number, isolation: Isolation): Delivery | undefined {
     return this.consumers.delivery(topic, partition, isolation);
-  }
-
-  get #client(): LabClientOptions {
-    return { platform: this.platform, bootstrap: this.bootstrap };
   }
 }

@@ -1,5 +1,6 @@
 import type { LabView } from '#core/lab-api/views/lab-views.ts';
 import { WINDOW_SETTINGS } from '#core/lab-api/window-settings.ts';
+import { requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
@@ -25,26 +26,27 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab'> {
     },
     'lab.setTransactionVersion': ({ transactionVersion }) => {
       lab.scenarios.assertIdle();
-      lab.transactionVersion = transactionVersion;
+      requireCapability(lab.cluster, 'control').setTransactionVersion(transactionVersion);
       return toLabView(lab);
     },
   };
 }
 
 function toLabView(lab: Lab): LabView {
+  const { bootstrap, port, metadata, files } = lab.cluster;
   return {
     startedAtMs: lab.startedAtMs,
     nowMs: lab.clock.nowMs(),
-    broker: { state: lab.isStopped ? 'stopped' : 'running', port: lab.broker.port, reason: null },
-    bootstrap: lab.bootstrap,
-    clusterId: lab.broker.clusterId,
+    broker: { state: lab.isStopped ? 'stopped' : 'running', port, reason: null },
+    bootstrap,
+    clusterId: metadata.clusterId(),
     dataDirectory: lab.directory,
     dataFallback: lab.dataFallback,
     windowSettings: lab.state.read(WINDOW_SETTINGS_KEY, WINDOW_SETTINGS) ?? {},
     kafkaVersion: KAFKA_VERSION,
-    transactionVersion: lab.transactionVersion,
-    hasSignals: lab.pauseMethod === 'signal',
-    hasUnknownSettings: lab.broker.warnings.length > 0,
+    transactionVersion: metadata.transactionVersion(),
+    hasSignals: lab.processes.pauseMethod === 'signal',
+    hasUnknownSettings: files !== undefined && files.warnings().length > 0,
     given: lab.launchTarget,
   };
 }

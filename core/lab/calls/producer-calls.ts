@@ -22,11 +22,11 @@ type ProcessAction = ProcessView['can'][number];
 export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
   const { processes, bus } = lab;
   const toView = (process: LabProcess): ProcessView =>
-    toProcessView(process, lab.history, (id) => lab.transaction(id));
+    toProcessView(process, lab.history, (id) => lab.cluster.metadata.transaction(id));
   const start = async (settings: ProducerSettings, workspace: Workspace): Promise<ProcessView> => {
     // Checked first, so that no topic is created for a rejected producer.
     lab.workspaces.checkAccess(workspace, settings);
-    if (lab.broker.topics.get(settings.topic) === undefined) {
+    if (lab.cluster.metadata.topic(settings.topic) === undefined) {
       await lab.createTopic(settings.topic, DEFAULT_PARTITIONS);
     }
     const { process } = await processes.start(settings, { workspace });

@@ -1,5 +1,6 @@
 import { Task } from '#core/base/task.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import { requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import { toTransactionView } from '../views/transaction-views.ts';
@@ -10,7 +11,7 @@ export function createTransactionCalls(lab: Lab): NamespaceHandlers<'transaction
   const { bus, epochHistory, processes } = lab;
   return {
     'transactions.list': () => {
-      const views = lab.broker.transactions
+      const views = lab.cluster.metadata
         .transactions()
         .map((transaction) => toTransactionView(transaction, epochHistory, processes.all()));
       return withSequence(
@@ -19,7 +20,7 @@ export function createTransactionCalls(lab: Lab): NamespaceHandlers<'transaction
       );
     },
     'transactions.skipToTimeout': ({ transactionalId }) => {
-      lab.skipToTimeout(transactionalId);
+      requireCapability(lab.cluster, 'control').skipToTimeout(transactionalId);
       return null;
     },
     'transactions.records': async ({ transactionalId }) => {

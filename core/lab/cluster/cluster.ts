@@ -37,6 +37,9 @@ export interface ClusterMetadata {
   /** Returns all topics, including internal ones. */
   topics(): readonly ClusterTopic[];
   topic(name: string): ClusterTopic | undefined;
+  /** Returns the partitions of a topic in order, without those that are still being created. */
+  partitions(topic: string): readonly ClusterPartition[];
+  partition(partition: TopicPartition): ClusterPartition | undefined;
   /** Returns true if a name collides, ignoring case, with a topic that exists or is still being deleted. */
   isTopicNameTaken(name: string): boolean;
   transactions(): readonly ClusterTransaction[];
@@ -94,6 +97,17 @@ export interface ClusterTopic {
   readonly id: string;
   readonly partitionCount: number;
   readonly isInternal: boolean;
+}
+
+/** The offsets and size of a partition at one point in time. */
+export interface ClusterPartition {
+  readonly topicPartition: TopicPartition;
+  readonly topicId: string;
+  readonly logStartOffset: number;
+  readonly lastStableOffset: number;
+  readonly highWatermark: number;
+  readonly logEndOffset: number;
+  readonly sizeBytes: number;
 }
 
 /** The coordinator's state for one transactional ID. */

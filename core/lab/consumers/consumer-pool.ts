@@ -1,5 +1,5 @@
 import type { ConsumerView } from '#core/lab-api/views/lab-views.ts';
-import type { PartitionLog } from '#core/log/partition-log.ts';
+import type { ClusterPartition } from '../cluster/cluster.ts';
 import { type Delivery, type Isolation, LabConsumer, type LabConsumerOptions } from './lab-consumer.ts';
 
 /** The lab's two consumers, one for each isolation level, shared by all topics. */
@@ -14,21 +14,16 @@ export class ConsumerPool {
   }
 
   /** Starts reading the partitions that are not being read yet. */
-  watch(logs: readonly PartitionLog[]): void {
+  watch(logs: readonly ClusterPartition[]): void {
     for (const consumer of this.#consumers) for (const log of logs) consumer.watch(log);
   }
 
-  /** Discards what was received from a deleted topic. */
-  forget(topic: string): void {
-    for (const consumer of this.#consumers) consumer.forget(topic);
-  }
-
   /** Returns what each consumer received from a partition, listing the offsets from `fromOffset` on. */
-  views(log: PartitionLog, fromOffset: number): readonly ConsumerView[] {
+  views(log: ClusterPartition, fromOffset: number): readonly ConsumerView[] {
     const { lastStableOffset, highWatermark } = log;
     return this.#consumers.flatMap((consumer) => {
       const delivery = consumer.find(log.topicPartition);
-      if (delivery?.log !== log) return [];
+      if (delivery?.topicId !== log.topicId) return [];
       const { isolation } = consumer;
       const { position, offsets, count, countedFrom, backlogEnd, hasFailed } = delivery;
       const isBlocked =

@@ -10,7 +10,7 @@ import type { ClientPlatform } from '#core/client/client-platform.ts';
 import type { Consumer } from '#core/client/consumer/consumer.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
-import type { PartitionLog } from '#core/log/partition-log.ts';
+import type { Cluster, ClusterPartition } from '../cluster/cluster.ts';
 import { getLabConsumerClientId } from './consumer-client-id.ts';
 
 /** A value of `isolation.level`. */
@@ -25,8 +25,7 @@ const POLL_MS = 1_000;
 const EMPTY_POLLS_MAX = 10;
 const RETRY_MS = 5_000;
 
-interface Progress {
-  readonly log: PartitionLog;
+interface Progress extends Pick<ClusterPartition, 'topicPartition' | 'topicId'> {
   /** Offset at which reading began if earlier records were skipped, else null. */
   readonly countedFrom: number | null;
   /** End of the records that were readable when watching began. `count` is incomplete below it. */
@@ -46,7 +45,7 @@ export type Delivery = Readonly<Progress>;
 export interface LabConsumerOptions {
   readonly platform: ClientPlatform;
   readonly bus: EventBus;
-  readonly bootstrap: () => string;
+  readonly cluster: Cluster;
 }
 
 /** The lab's consumer for one isolation level. Publishes `log.delivered` when it advances or fails. */
@@ -66,6 +65,7 @@ export class LabConsumer {
     this.isolation = isolation;
     this.#options = options;
     this.#unsubscribe = options.bus.subscribe(({ type, data }) => {
+      if (type === 'topic.deleted') this.#forget(data.topic);
       if (type !== 'log.appended' && type !== 'log.startRaised') return;
       const progress = this.#partitions.get(partitionName(data));
       if (progress?.hasFailed === false) this.#enqueue(progress);
@@ -73,15 +73,16 @@ export class LabConsumer {
   }
 
   /** Starts reading a partition, unless it is already being read. */
-  watch(log: PartitionLog): void {
+  watch(log: ClusterPartition): void {
     const known = this.find(log.topicPartition);
-    if (this.#isClosed || known?.log === log) return;
-    if (known !== undefined) this.forget(log.topicPartition.topic);
+    if (this.#isClosed || known?.topicId === log.topicId) return;
+    if (known !== undefined) this.#forget(log.topicPartition.topic);
     const tailOffset = log.logEndOffset - OFFSETS_MAX;
     const countedFrom =
       log.sizeBytes > BACKLOG_BYTES_MAX && tailOffset > log.logStartOffset ? tailOffset : null;
     const progress: Progress = {
-      log,
+      topicPartition: log.topicPartition,
+      topicId: log.topicId,
       countedFrom,
       backlogEnd: this.#readableEnd(log),
       position: countedFrom ?? log.logStartOffset,
@@ -95,9 +96,9 @@ export class LabConsumer {
   }
 
   /** Discards the state of a deleted topic, including the client's cached topic ID and fetched records. */
-  forget(topic: string): void {
+  #forget(topic: string): void {
     for (const [name, progress] of this.#partitions) {
-      if (progress.log.topicPartition.topic !== topic) continue;
+      if (progress.topicPartition.topic !== topic) continue;
       this.#partitions.delete(name);
       this.#pending.delete(progress);
       if (this.#client?.assigned.has(progress)) void this.#disconnect();
@@ -119,15 +120,14 @@ export class LabConsumer {
     await this.#disconnect();
   }
 
-  #readableEnd(log: PartitionLog): number {
+  #readableEnd(log: ClusterPartition): number {
     return this.isolation === 'read_committed' ? log.lastStableOffset : log.highWatermark;
   }
 
   #hasUnread(progress: Progress): boolean {
-    return (
-      this.find(progress.log.topicPartition) === progress &&
-      progress.position < this.#readableEnd(progress.log)
-    );
+    if (this.find(progress.topicPartition) !== progress) return false;
+    const log = this.#options.cluster.metadata.partition(progress.topicPartition);
+    return log?.topicId === progress.topicId && progress.position < this.#readableEnd(log);
   }
 
   #enqueue(progress: Progress): void {
@@ -152,7 +152,7 @@ export class LabConsumer {
 
   /** Polls one partition once. Returns false if it cannot be read. */
   async #poll(progress: Progress): Promise<boolean> {
-    const partition = progress.log.topicPartition;
+    const partition = progress.topicPartition;
     const consumer = this.#connect(progress);
     try {
       consumer.resume([partition]);
@@ -168,7 +168,7 @@ export class LabConsumer {
       this.#publish(progress);
       return true;
     } catch {
-      // A poll that was interrupted by forget() or close() is not a failure of this partition.
+      // A poll that was interrupted by a topic deletion or close() is not a failure of this partition.
       return this.#client?.consumer !== consumer;
     }
   }
@@ -184,9 +184,9 @@ export class LabConsumer {
     });
   }
 
-  #publish({ log, position, count }: Progress): void {
+  #publish({ topicPartition, position, count }: Progress): void {
     this.#options.bus.publish('log.delivered', {
-      ...log.topicPartition,
+      ...topicPartition,
       isolation: this.isolation,
       position,
       deliveredCount: count,
@@ -200,9 +200,9 @@ export class LabConsumer {
     if (assigned.has(progress)) return consumer;
     const watched = [...this.#partitions.values()];
     this.#client.assigned = new Set(watched);
-    consumer.assign(watched.map(({ log }) => log.topicPartition));
+    consumer.assign(watched.map(({ topicPartition }) => topicPartition));
     consumer.pause(consumer.assignment());
-    for (const { log, position } of watched) consumer.seek(log.topicPartition, position);
+    for (const { topicPartition, position } of watched) consumer.seek(topicPartition, position);
     return consumer;
   }
 
@@ -210,7 +210,7 @@ export class LabConsumer {
     return new KafkaConsumer({
       platform: this.#options.platform,
       config: {
-        'bootstrap.servers': this.#options.bootstrap(),
+        'bootstrap.servers': this.#options.cluster.bootstrap,
         'client.id': getLabConsumerClientId(this.isolation),
         'isolation.level': this.isolation,
         'enable.auto.commit': 'false',

@@ -1,8 +1,11 @@
 import { type Clock, sleep } from '#core/base/clock.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { Json } from '#core/events/events.ts';
+import { LabError, labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type {
+  LabFailure,
   OutputLine,
   ProcessState,
   ProcessView,
@@ -13,8 +16,6 @@ import { availableCommands } from './available-commands.ts';
 import { publishNotice } from './batch-notices.ts';
 import type { LaunchedProcess, ProcessExit, ProcessLauncher, ProcessListener } from './launcher.ts';
 import { LINE_CHARACTERS_MAX } from './launcher.ts';
-import { PendingCommands, type ProducerCommandResult } from './pending-commands.ts';
-import { createProcessEndedError } from './process-errors.ts';
 import type {
   AcknowledgedRecord,
   OutputDetails,
@@ -50,6 +51,7 @@ export interface LabProcessOptions {
 
 type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
 type Command = DistributiveOmit<ProducerCommand, 'id'>;
+type CommandResult = Extract<ProducerReport, { kind: 'done' }>;
 
 /**
  * The lab's handle on one producer process: its lifecycle state, output, reported producer state and pending commands.
@@ -64,17 +66,19 @@ export class LabProcess implements ProcessListener {
   readonly label: string;
   readonly workspace: Workspace;
   readonly clientId: string;
+  readonly settings: ProducerSettings;
   /** Time of the first launch. */
   readonly startedAtMs: number;
   /** The state letter that the OS reported at the last pause, such as `T`; null if it reports none. */
   pausedOsState: string | null = null;
-  readonly #bootstrap: string;
-  readonly #clock: Clock;
-  readonly #bus: EventBus;
-  readonly #findFrame: LabProcessOptions['findFrame'];
-  readonly #commands: PendingCommands;
+  readonly #options: LabProcessOptions;
+  /** The commands that await a response, by command ID. */
+  readonly #pending = new Map<
+    number,
+    { resolve(result: CommandResult): void; reject(error: LabError): void }
+  >();
   readonly #output: OutputLine[] = [];
-  readonly #settings: ProducerSettings;
+  #nextCommandId = 1;
   #launched: LaunchedProcess | undefined;
   #pauseMethod: 'signal' | 'pipe' = 'signal';
   #configNotes: string[] = [];
@@ -96,20 +100,13 @@ export class LabProcess implements ProcessListener {
     this.id = options.id;
     this.label = toProcessLabel(options.id);
     this.workspace = options.workspace;
-    this.#bootstrap = options.bootstrap;
-    this.#commands = new PendingCommands(this.label);
     this.clientId = options.clientId;
-    this.#settings = options.settings;
-    this.#clock = options.clock;
-    this.#bus = options.bus;
-    this.#findFrame = options.findFrame;
-    this.startedAtMs = this.#clock.nowMs();
+    this.settings = options.settings;
+    this.#options = options;
+    this.startedAtMs = this.#options.clock.nowMs();
     this.#sinceMs = this.startedAtMs;
   }
 
-  get settings(): ProducerSettings {
-    return this.#settings;
-  }
   get state(): ProcessState {
     return this.#state;
   }
@@ -141,14 +138,14 @@ export class LabProcess implements ProcessListener {
       this.onExit({ code: null, signal: null });
       throw error;
     }
-    this.#bus.publish('process.started', {
+    this.#options.bus.publish('process.started', {
       process: this.id,
       osPid: this.#launched.osPid,
       name: this.settings.name,
       transactionalId: this.settings.transactionalId,
     });
-    const { clientId, settings } = this;
-    const ready = this.command({ kind: 'start', bootstrap: this.#bootstrap, clientId, settings }).then(() => {
+    const { bootstrap, clientId, settings } = this.#options;
+    const ready = this.command({ kind: 'start', bootstrap, clientId, settings }).then(() => {
       if (this.#state === 'starting') this.#transitionTo('running');
       this.#stateBeforePause = 'running';
     });
@@ -161,7 +158,7 @@ export class LabProcess implements ProcessListener {
   /** Discards the state of the previous OS process, if there was one. */
   #prepareLaunch(): void {
     this.#state = 'starting';
-    this.#sinceMs = this.#clock.nowMs();
+    this.#sinceMs = this.#options.clock.nowMs();
     this.#launched = undefined;
     this.#reportedState = undefined;
     this.#exit = null;
@@ -183,10 +180,20 @@ export class LabProcess implements ProcessListener {
     return (await this.#send(command)).result;
   }
 
-  #send(command: Command): Promise<ProducerCommandResult> {
-    if (this.#launched === undefined || this.#state === 'dead')
-      return Promise.reject(createProcessEndedError(this.label));
-    return this.#commands.send((id) => this.#launched?.send({ ...command, id } as Json));
+  #send(command: Command): Promise<CommandResult> {
+    const launched = this.#requireAlive();
+    const id = this.#nextCommandId++;
+    return new Promise((resolve, reject) => {
+      this.#pending.set(id, { resolve, reject });
+      launched.send({ ...command, id } as Json);
+    });
+  }
+
+  #settle(result: CommandResult): void {
+    const pending = this.#pending.get(result.id);
+    this.#pending.delete(result.id);
+    if (result.failure === null) pending?.resolve(result);
+    else pending?.reject(createCommandError(this.label, result.failure));
   }
 
   /** Pauses the process. Returns the state letter that the OS reports, or null if unavailable. */
@@ -220,7 +227,7 @@ export class LabProcess implements ProcessListener {
 
   /** Waits for a confirmation, the process's exit or a timeout, whichever comes first. */
   async #waitFor(confirmation: Promise<void>): Promise<void> {
-    await Promise.race([confirmation, this.#ended, sleep(this.#clock, CONFIRMATION_TIMEOUT_MS)]);
+    await Promise.race([confirmation, this.#ended, sleep(this.#options.clock, CONFIRMATION_TIMEOUT_MS)]);
   }
 
   /** Kills the process, even if it is still being spawned, and resolves when it has exited. Does nothing if it is dead. */
@@ -248,21 +255,21 @@ export class LabProcess implements ProcessListener {
         this.#print(`note: ${report.note}`);
         return;
       case 'done':
-        this.#commands.settle(report);
+        this.#settle(report);
         return;
       case 'belief': {
         const { producerId, producerEpoch, state } = report;
         this.#reportedState = { producerId, producerEpoch, state };
-        this.#bus.publish('process.belief', { process: this.id, producerId, producerEpoch, state });
+        this.#options.bus.publish('process.belief', { process: this.id, producerId, producerEpoch, state });
         return;
       }
       case 'noticed':
-        publishNotice(this.#bus, this.id, report.notice);
+        publishNotice(this.#options.bus, this.id, report.notice);
         return;
-      case 'frozen':
+      case 'paused':
         this.#onPaused();
         return;
-      case 'awake':
+      case 'resumed':
         this.#onResumed();
         return;
       case 'fatal':
@@ -274,9 +281,10 @@ export class LabProcess implements ProcessListener {
 
   onExit(exit: ProcessExit): void {
     this.#exit = exit;
-    this.#endedAtMs = this.#clock.nowMs();
+    this.#endedAtMs = this.#options.clock.nowMs();
     this.#transitionTo('dead');
-    this.#commands.rejectAll();
+    for (const { reject } of this.#pending.values()) reject(createProcessEndedError(this.label));
+    this.#pending.clear();
     this.#resolveEnded();
   }
 
@@ -312,7 +320,7 @@ export class LabProcess implements ProcessListener {
 
   /** Returns the commands that are valid in the current state. */
   availableCommands(): ProcessView['can'] {
-    const isTransactional = this.#settings.transactionalId !== null;
+    const isTransactional = this.settings.transactionalId !== null;
     return availableCommands({
       state: this.#state,
       isTransactional,
@@ -328,8 +336,8 @@ export class LabProcess implements ProcessListener {
   #transitionTo(state: ProcessState): void {
     if (state === this.#state) return;
     this.#state = state;
-    this.#sinceMs = this.#clock.nowMs();
-    this.#bus.publish('process.stateChanged', {
+    this.#sinceMs = this.#options.clock.nowMs();
+    this.#options.bus.publish('process.stateChanged', {
       process: this.id,
       state,
       exitCode: this.#exit?.code ?? null,
@@ -339,14 +347,31 @@ export class LabProcess implements ProcessListener {
 
   #print(text: string, details?: OutputDetails): void {
     this.#appendLine(text, details);
-    this.#bus.publish('process.output', { process: this.id, text });
+    this.#options.bus.publish('process.output', { process: this.id, text });
   }
 
   /** Shows a line without recording it as printed by the process, as needed for the signals that the lab sends. */
   #appendLine(text: string, { tone = 'normal', response }: OutputDetails = {}): void {
     const frame =
-      response === undefined ? null : this.#findFrame(this.clientId, response.api, response.errorCode);
-    this.#output.push({ atMs: this.#clock.nowMs(), text, tone, frame });
+      response === undefined
+        ? null
+        : this.#options.findFrame(this.clientId, response.api, response.errorCode);
+    this.#output.push({ atMs: this.#options.clock.nowMs(), text, tone, frame });
     if (this.#output.length > LINES_MAX) this.#output.shift();
   }
+}
+
+/** Creates the error for a command sent to a process that has exited. */
+function createProcessEndedError(process: string): LabError {
+  return labError('PROCESS_ENDED', labMessage('lab.processExited', { process }), 'hint.restartProcess');
+}
+
+/** Converts a command failure to a `LabError`, prefixing its message with the process label. */
+export function createCommandError(process: string, failure: LabFailure): LabError {
+  const message = labMessage('lab.commandFailed', { process, reason: failure.localizable.message });
+  return new LabError({
+    ...failure,
+    message: message.text,
+    localizable: { ...failure.localizable, message },
+  });
 }

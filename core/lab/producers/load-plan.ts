@@ -46,5 +46,4 @@ export type LoadResult = {
   readonly bytes: number;
   /** Number of Produce requests sent. */
   readonly requests: number;
-  readonly requestBytes: number;
 };

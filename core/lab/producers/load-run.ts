@@ -20,8 +20,8 @@ export interface LoadContext {
   readonly random: LoadRandom;
   readonly cpu: CpuMeter;
   readonly producer: Producer;
-  /** Returns the number and total size of the Produce requests sent so far. */
-  readonly requests: () => { readonly count: number; readonly bytes: number };
+  /** Returns the number of Produce requests sent so far. */
+  readonly requests: () => number;
 }
 
 /** The counters of the current measurement. */
@@ -69,7 +69,6 @@ class LoadRun {
     await this.send({ count, untilMs: startedMs + durationMs });
     const elapsedMs = clock.monotonicMs() - startedMs;
     const cpuAfter = cpu.usage();
-    const requestsAfter = requests();
     const { acknowledged, failed, bytes, errors, latency } = this.#counters;
     return {
       acknowledged,
@@ -80,8 +79,7 @@ class LoadRun {
       cpuSystemMs: cpuAfter.systemMs - cpuBefore.systemMs,
       latencyMs: latency.summary(),
       bytes,
-      requests: requestsAfter.count - requestsBefore.count,
-      requestBytes: requestsAfter.bytes - requestsBefore.bytes,
+      requests: requests() - requestsBefore,
     };
   }
 

@@ -18,7 +18,7 @@ export interface ProcessManagerOptions {
   readonly clock: Clock;
   readonly bus: EventBus;
   readonly launcher: ProcessLauncher;
-  readonly bootstrap: () => string;
+  readonly bootstrap: string;
   readonly findFrame: LabProcessOptions['findFrame'];
   /** Called before a process is launched. Throws to prevent the launch. */
   readonly admit: (workspace: Workspace, settings: ProducerSettings) => void;
@@ -93,7 +93,7 @@ export class ProcessManager {
     if (externalBootstrap === undefined) admit(workspace, settings);
     const id = this.#nextId(workspace);
     const clientId = this.#findFreeClientId(`${settings.name}-${toProcessLabel(id)}`);
-    const bootstrap = externalBootstrap ?? this.#options.bootstrap();
+    const bootstrap = externalBootstrap ?? this.#options.bootstrap;
     const process = new LabProcess({ id, workspace, clientId, bootstrap, settings, clock, bus, findFrame });
     this.#processes.set(id, process);
     this.#idByClientId.set(clientId, id);

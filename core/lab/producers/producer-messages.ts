@@ -69,8 +69,8 @@ export type ProducerReport =
   /** An accumulator event. */
   | { readonly kind: 'noticed'; readonly notice: BatchNotice }
   /** The process is about to block on its pipe, to pause without signals. */
-  | { readonly kind: 'frozen' }
-  /** The process has resumed after `pausedMs`. */
-  | { readonly kind: 'awake'; readonly pausedMs: number }
+  | { readonly kind: 'paused' }
+  /** The process has resumed. */
+  | { readonly kind: 'resumed' }
   /** The producer is closing after a fatal error. */
   | { readonly kind: 'fatal'; readonly exception: string };

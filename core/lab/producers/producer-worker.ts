@@ -1,17 +1,17 @@
 import { type Cancel, type Clock, repeat } from '#core/base/clock.ts';
 import type { CpuMeter } from '#core/base/cpu-meter.ts';
 import { describeError } from '#core/base/message.ts';
+import { pluralize } from '#core/base/pluralize.ts';
 import type { Random } from '#core/base/random.ts';
 import type { ClientObserver, ProducerStateNotice, ResponseNotice } from '#core/client/client-observer.ts';
 import type { Consumer } from '#core/client/consumer/consumer.ts';
-import type { Producer } from '#core/client/producer/producer.ts';
+import type { Producer, RecordMetadata } from '#core/client/producer/producer.ts';
 import type { Json } from '#core/events/events.ts';
 import type { LabFailure, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import { IllegalStateError } from '#core/protocol/kafka-error.ts';
 import { describeFailure } from '../describe-failure.ts';
 import { createBatchObserver } from './batch-notices.ts';
-import { formatAcknowledgedOffsets } from './format-acknowledged-offsets.ts';
 import type { LoadPlan } from './load-plan.ts';
 import { runLoad } from './load-run.ts';
 import { createPipelineConsumerConfig, Pipeline, type PipelinePlan } from './pipeline.ts';
@@ -64,8 +64,7 @@ export class ProducerWorker {
   #generatedCount = 0;
   #stopAuto: Cancel = () => undefined;
   #lastStateKey = '';
-  /** The number and total size of the Produce requests sent. */
-  readonly #produced = { count: 0, bytes: 0 };
+  #produceRequests = 0;
   /** The response errors already printed during the current command. */
   readonly #printed = new Set<string>();
 
@@ -171,10 +170,8 @@ export class ProducerWorker {
       ...(settings.tellsOfBatches === true
         ? createBatchObserver((notice) => report({ kind: 'noticed', notice }))
         : {}),
-      onRequest: ({ api, sizeBytes }) => {
-        if (api !== 'Produce') return;
-        this.#produced.count++;
-        this.#produced.bytes += sizeBytes;
+      onRequest: ({ api }) => {
+        if (api === 'Produce') this.#produceRequests++;
       },
       onResponse: (notice) => this.#onResponse(notice),
       onStateChange: (notice) => this.#onStateChange(notice),
@@ -202,9 +199,7 @@ export class ProducerWorker {
     const producer = this.#requireProducer();
     const topic = this.#settings?.topic ?? '';
     if (this.#sentInTransaction > 0) {
-      this.#print(
-        `txn ${this.#transactionNumber}: sending ${records.length} more record${records.length === 1 ? '' : 's'}`,
-      );
+      this.#print(`txn ${this.#transactionNumber}: sending ${pluralize(records.length, 'more record')}`);
     }
     this.#sentInTransaction += records.length;
     const outcomes = await Promise.allSettled(
@@ -225,7 +220,7 @@ export class ProducerWorker {
   async #load(plan: LoadPlan): Promise<Json> {
     const { clock, random, cpu } = this.#context;
     const topic = plan.topic ?? this.#settings?.topic ?? '';
-    const requests = () => ({ ...this.#produced });
+    const requests = () => this.#produceRequests;
     this.#print(`load to ${topic}`);
     const result = await runLoad(
       { clock, random, cpu, producer: this.#requireProducer(), requests },
@@ -330,4 +325,19 @@ export class ProducerWorker {
     this.#lastStateKey = stateKey;
     this.#context.report({ kind: 'belief', producerId, producerEpoch, state });
   }
+}
+
+/** Formats the offset range of acknowledged records per partition, such as `orders-0 @5..6, orders-1 @3`. */
+function formatAcknowledgedOffsets(metadata: readonly RecordMetadata[]): string {
+  const spans = new Map<string, { first: number; last: number }>();
+  for (const { topic, partition, offset } of metadata) {
+    const span = spans.get(`${topic}-${partition}`) ?? { first: offset, last: offset };
+    span.first = Math.min(span.first, offset);
+    span.last = Math.max(span.last, offset);
+    spans.set(`${topic}-${partition}`, span);
+  }
+  return [...spans]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([name, { first, last }]) => `${name} @${first === last ? first : `${first}..${last}`}`)
+    .join(', ');
 }

@@ -1,21 +1,21 @@
-import type { Broker } from '#core/broker/broker.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import type { ProducerValidationView } from '#core/lab-api/views/config-views.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import type { LabClientOptions } from '../lab-clients.ts';
 import { buildProducerConfig } from './producer-plan.ts';
 
 /** Validates settings with the constructor that the producer process calls. The producer is closed before it can connect. */
 export async function validateProducer(
-  { platform, bootstrap, broker }: LabClientOptions & { readonly broker: Broker },
+  { platform, cluster }: LabClientOptions,
   settings: ProducerSettings,
 ): Promise<ProducerValidationView> {
-  const topicError = findTopicError(broker, settings.topic);
+  const topicError = await findTopicError(cluster, settings.topic);
   const errors = topicError === undefined ? [] : [topicError];
   try {
-    const config = buildProducerConfig({ bootstrap, clientId: settings.name, settings });
+    const config = buildProducerConfig({ bootstrap: cluster.bootstrap, clientId: settings.name, settings });
     const producer = new KafkaProducer({ platform, config, clientVersion: settings.profile });
     await producer.close(0);
     return { errors, notes: producer.configNotes };
@@ -25,7 +25,7 @@ export async function validateProducer(
   }
 }
 
-function findTopicError(broker: Broker, topic: string): string | undefined {
+async function findTopicError({ metadata, admin }: Cluster, topic: string): Promise<string | undefined> {
   if (isInternalTopic(topic)) return `Cannot append to internal topic ${topic}`;
-  return broker.topics.get(topic) === undefined ? broker.validateNewTopic(topic) : undefined;
+  return metadata.topic(topic) === undefined ? admin.validateTopic(topic) : undefined;
 }

@@ -1,13 +1,13 @@
 import { partitionName } from '#core/base/topic-partition.ts';
-import type { TransactionDescription } from '#core/coordinator/transaction/list-transactions.ts';
 import type { EpochHistoryEntry, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import type { ClusterTransaction } from '../cluster/cluster.ts';
 import type { EpochHistory } from '../history/epoch-history.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
 
 /** Returns the coordinator's state for a transactional ID, with its epoch history and the processes that use it. */
 export function toTransactionView(
-  transaction: TransactionDescription,
+  transaction: ClusterTransaction,
   epochHistory: EpochHistory,
   processes: readonly LabProcess[],
 ): TransactionView {
@@ -32,7 +32,7 @@ export function toTransactionView(
 
 /** Returns the epoch history of an ID. An ID from before this lab session has a single entry with an unknown cause. */
 function listEpochEntries(
-  { transactionalId, producerId, producerEpoch, lastUpdateMs }: TransactionDescription,
+  { transactionalId, producerId, producerEpoch, lastUpdateMs }: ClusterTransaction,
   epochHistory: EpochHistory,
   processes: readonly LabProcess[],
 ): readonly EpochHistoryEntry[] {
@@ -59,7 +59,7 @@ function listEpochEntries(
 export function toProcessView(
   process: LabProcess,
   history: ProducerHistory,
-  lookUp: (transactionalId: string) => TransactionDescription | undefined,
+  lookUp: (transactionalId: string) => ClusterTransaction | undefined,
 ): ProcessView {
   const { transactionalId } = process.settings;
   const transaction = transactionalId === null ? undefined : lookUp(transactionalId);

@@ -49,6 +49,33 @@ export class EmbeddedCluster implements Cluster {
     transactionVersion: () => this.broker.transactionVersion,
     topics: () => [...this.broker.topics.all()],
     topic: (name) => this.broker.topics.get(name),
+    partitions: (topic) =>
+      Array.from(
+        { length: this.metadata.topic(topic)?.partitionCount ?? 0 },
+        (_, partition) => this.metadata.partition({ topic, partition }) ?? [],
+      ).flat(),
+    partition: (partition) => {
+      const log = this.broker.topics.log(partition);
+      if (log === undefined) return undefined;
+      const {
+        topicPartition,
+        topicId,
+        logStartOffset,
+        lastStableOffset,
+        highWatermark,
+        logEndOffset,
+        sizeBytes,
+      } = log;
+      return {
+        topicPartition,
+        topicId,
+        logStartOffset,
+        lastStableOffset,
+        highWatermark,
+        logEndOffset,
+        sizeBytes,
+      };
+    },
     isTopicNameTaken: (name) =>
       this.broker.topics.whenRemoved(name) !== undefined ||
       this.metadata.topics().some((topic) => namesCollide(topic.name.toLowerCase(), name.toLowerCase())),

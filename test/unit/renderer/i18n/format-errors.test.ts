@@ -3,7 +3,7 @@ import { ClientError, createKafkaError } from '#core/client/client-error.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import type { ByteField } from '#core/inspect/views/byte-views.ts';
 import { describeFailure } from '#core/lab/describe-failure.ts';
-import { createCommandError } from '#core/lab/producers/process-errors.ts';
+import { createCommandError } from '#core/lab/producers/lab-process.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
