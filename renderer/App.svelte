@@ -1,12 +1,13 @@
 <script lang="ts">
   /** The application shell: title bar, navigation rail, main area, inspector, timeline and overlays. */
-  import { Tooltip } from 'bits-ui';
   import { untrack } from 'svelte';
+  import { createConnector } from './app/connection/connect.ts';
   import { desktop } from './app/connection/desktop.ts';
   import StatusBanners from './app/connection/StatusBanners.svelte';
+  import { connectFeatures, listAreas } from './app/feature.ts';
   import Inspector from './app/inspector/Inspector.svelte';
-  import { KeyboardShortcuts } from './app/keyboard-shortcuts.svelte.ts';
-  import { type LabWindow, setLabWindow } from './app/lab-window.svelte.ts';
+  import { runShortcut } from './app/keyboard-shortcuts.ts';
+  import { LabWindow, setLabWindow } from './app/lab-window.svelte.ts';
   import CommandPalette from './app/palette/CommandPalette.svelte';
   import LiveRegions from './app/shell/LiveRegions.svelte';
   import NavigationRail from './app/shell/NavigationRail.svelte';
@@ -16,36 +17,25 @@
   import ShortcutsDialog from './app/shell/ShortcutsDialog.svelte';
   import StartScreen from './app/shell/StartScreen.svelte';
   import TitleBar from './app/shell/TitleBar.svelte';
-  import DoctorScreen from './features/doctor/DoctorScreen.svelte';
-  import ExperimentsScreen from './features/experiments/ExperimentsScreen.svelte';
-  import LabScreen from './features/lab/LabScreen.svelte';
-  import LogsScreen from './features/logs/LogsScreen.svelte';
-  import DropTarget from './features/logs/opened/DropTarget.svelte';
-  import OpenDialog from './features/logs/opened/OpenDialog.svelte';
-  import ScenariosScreen from './features/scenarios/ScenariosScreen.svelte';
-  import SnapshotsScreen from './features/snapshots/SnapshotsScreen.svelte';
+  import { FEATURES } from './features/index.ts';
   import TimelineDock from './features/timeline/TimelineDock.svelte';
-  import TraceScreen from './features/trace/TraceScreen.svelte';
-  import TransactionsScreen from './features/transactions/TransactionsScreen.svelte';
   import { createTranslator } from './i18n/messages.svelte.ts';
   import { setText } from './i18n/use-text.svelte.ts';
   import ToastRegion from './ui/overlays/ToastRegion.svelte';
 
-  interface Props {
-    readonly labWindow: LabWindow;
-  }
-
-  const { labWindow }: Props = $props();
-  // The LabWindow instance does not change while the page is open.
-  // svelte-ignore state_referenced_locally
+  const labWindow = new LabWindow(createConnector(location));
   const { settings, session, layout, selection, inspected, toasts, panels } = labWindow;
-  // svelte-ignore state_referenced_locally
-  const keys = new KeyboardShortcuts(labWindow);
-  // svelte-ignore state_referenced_locally
   setLabWindow(labWindow);
   const text = createTranslator(() => settings.language);
   setText(text);
+  const features = FEATURES.map((createFeature) => createFeature(labWindow, text));
+  const shortcuts = features.flatMap((feature) => feature.shortcuts ?? []);
+  connectFeatures(labWindow, features);
 
+  const screen = $derived(
+    features.map((feature) => feature.screenOverride?.()).find(Boolean) ??
+      listAreas(features).find(({ id }) => id === labWindow.area)?.screen,
+  );
   const isReady = $derived(session.lab !== null && session.lab.broker.state !== 'starting');
   const inspectorWidth = $derived(layout.getInspectorWidth(labWindow.area));
   const timelineHeight = $derived(layout.getTimelineHeight(labWindow.area));
@@ -54,8 +44,7 @@
     inspectorWidth > 0 && (selection.current !== null || !(layout.isNarrow || layout.isPresenting)),
   );
 
-  $effect(() => untrack(() => labWindow.start()));
-  $effect(() => layout.trackWindowSize());
+  $effect(() => labWindow.ticker.start());
   $effect(() => labWindow.saveView());
   $effect(() => {
     const { batchToFetch } = inspected;
@@ -68,99 +57,95 @@
     root.lang = settings.language;
     desktop?.setLanguage(settings.language);
   });
+
+  function interceptInput(event: KeyboardEvent | PointerEvent): boolean {
+    return features.some((feature) => feature.interceptInput?.(event));
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    const isHandled = interceptInput(event) || runShortcut(shortcuts, event);
+    if (isHandled && event.key !== 'Tab' && event.key !== 'Escape') event.preventDefault();
+  }
 </script>
 
 <svelte:window
-  onkeydown={(event) => keys.onKeyDown(event)}
-  onpointerdowncapture={(event) => keys.onPointerDown(event.target)}
+  bind:innerWidth={layout.width}
+  bind:innerHeight={layout.height}
+  onkeydown={onKeyDown}
+  onpointerdowncapture={interceptInput}
 />
 
-<Tooltip.Provider delayDuration={350}>
-  <div
-    class={['app', { over: isInspectorOverlaid, narrow: layout.isNarrow }]}
-    style:zoom={layout.zoom}
-    style:width="{layout.width / layout.zoom}px"
-    style:height="{layout.height / layout.zoom}px"
-    style:--w-rail="{layout.railWidth}px"
-    style:--w-inspector="{isInspectorShown && !layout.isNarrow ? inspectorWidth : 0}px"
-    style:--h-timeline="{timelineHeight}px"
-  >
-    <header class="title" data-region><TitleBar /></header>
-    <NavigationRail />
-    <main data-region tabindex="-1">
-      <div class="workspace">
-        <StatusBanners />
-        {#if !isReady}
-          <StartScreen />
-        {:else if labWindow.trace.isOpen}
-          <TraceScreen />
-        {:else if labWindow.area === 'lab'}
-          <LabScreen />
-        {:else if labWindow.area === 'logs'}
-          <LogsScreen />
-        {:else if labWindow.area === 'transactions'}
-          <TransactionsScreen />
-        {:else if labWindow.area === 'scenarios'}
-          <ScenariosScreen />
-        {:else if labWindow.area === 'experiments'}
-          <ExperimentsScreen />
-        {:else if labWindow.area === 'snapshots'}
-          <SnapshotsScreen />
-        {:else}
-          <DoctorScreen />
-        {/if}
-      </div>
-      {#if !layout.isTimelineFolded}
-        <ResizeHandle
-          label={text.t('panel.resizeTimeline')}
-          side="bottom"
-          size={timelineHeight}
-          zoom={layout.zoom}
-          onResize={(height) => layout.dragTimeline(labWindow.area, height)}
-          onReset={() => settings.setTimelineHeight(labWindow.area, undefined)}
-        />
-      {/if}
-      <DropTarget />
-    </main>
-    {#if isInspectorShown}
-      <aside
-        class="inspector"
-        aria-label={text.t('inspector.title')}
-        data-region
-        tabindex="-1"
-        style:width="{inspectorWidth}px"
-      >
-        <Inspector />
-        <ResizeHandle
-          label={text.t('panel.resizeInspector')}
-          side="left"
-          size={inspectorWidth}
-          zoom={layout.zoom}
-          onResize={(width) => layout.dragInspector(labWindow.area, width)}
-          onReset={() => settings.setInspectorWidth(labWindow.area, undefined)}
-        />
-      </aside>
-    {/if}
-    <div class="timeline" data-region>
-      {#if session.lab !== null && !layout.isPresenting}
-        <TimelineDock />
+<div
+  class={['app', { over: isInspectorOverlaid, narrow: layout.isNarrow }]}
+  style:zoom={layout.zoom}
+  style:width="{layout.width / layout.zoom}px"
+  style:height="{layout.height / layout.zoom}px"
+  style:--w-rail="{layout.railWidth}px"
+  style:--w-inspector="{isInspectorShown && !layout.isNarrow ? inspectorWidth : 0}px"
+  style:--h-timeline="{timelineHeight}px"
+>
+  <header class="title" data-region><TitleBar /></header>
+  <NavigationRail {features} />
+  <main data-region tabindex="-1">
+    <div class="workspace">
+      <StatusBanners />
+      {#if !isReady}
+        <StartScreen />
+      {:else if screen}
+        <screen.component {...screen.props} />
       {/if}
     </div>
+    {#if !layout.isTimelineFolded}
+      <ResizeHandle
+        label={text.t('panel.resizeTimeline')}
+        side="bottom"
+        size={timelineHeight}
+        zoom={layout.zoom}
+        onResize={(height) => layout.dragTimeline(labWindow.area, height)}
+        onReset={() => settings.setTimelineHeight(labWindow.area, undefined)}
+      />
+    {/if}
+    {#each features.flatMap((feature) => feature.overlays ?? []) as Overlay (Overlay)}
+      <Overlay />
+    {/each}
+  </main>
+  {#if isInspectorShown}
+    <aside
+      class="inspector"
+      aria-label={text.t('inspector.title')}
+      data-region
+      tabindex="-1"
+      style:width="{inspectorWidth}px"
+    >
+      <Inspector {features} />
+      <ResizeHandle
+        label={text.t('panel.resizeInspector')}
+        side="left"
+        size={inspectorWidth}
+        zoom={layout.zoom}
+        onResize={(width) => layout.dragInspector(labWindow.area, width)}
+        onReset={() => settings.setInspectorWidth(labWindow.area, undefined)}
+      />
+    </aside>
+  {/if}
+  <div class="timeline" data-region>
+    {#if session.lab !== null && !layout.isPresenting}
+      <TimelineDock />
+    {/if}
   </div>
-  <CommandPalette />
-  {#if panels.isResetOpen}
-    <ResetDialog />
-  {/if}
-  {#if panels.isShortcutsOpen}
-    <ShortcutsDialog />
-  {/if}
-  <ToastRegion toasts={toasts.shown} onClose={(id) => toasts.close(id)} bottom="{timelineHeight}px" />
-  <OpenDialog />
-  <LiveRegions />
-  {#if layout.isPresenting}
-    <PointerRing />
-  {/if}
-</Tooltip.Provider>
+</div>
+<CommandPalette {features} />
+{#if panels.isResetOpen}
+  <ResetDialog />
+{/if}
+{#if panels.isShortcutsOpen}
+  <ShortcutsDialog {shortcuts} />
+{/if}
+<ToastRegion toasts={toasts.shown} onClose={(id) => toasts.close(id)} bottom="{timelineHeight}px" />
+<LiveRegions />
+{#if layout.isPresenting}
+  <PointerRing />
+{/if}
 
 <style>
   .app {
@@ -224,9 +209,6 @@
     background: var(--bg-0);
   }
   @media (max-width: 1023px), (max-height: 639px) {
-    .workspace {
-      min-height: 0;
-    }
     .workspace > :global(*) {
       flex-shrink: 0;
     }

@@ -3,9 +3,6 @@ import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { CheckLink, ClaimId, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import { DemoStore } from '../features/demo/demo-store.svelte.ts';
-import { DoctorStore } from '../features/doctor/doctor-store.svelte.ts';
-import { ExperimentsStore } from '../features/experiments/experiments-store.svelte.ts';
-import { KeyTesterStore } from '../features/experiments/key-tester-store.svelte.ts';
 import { LabStore } from '../features/lab/lab-store.svelte.ts';
 import type { ProcessAction } from '../features/lab/process/process-action.ts';
 import { LogsStore } from '../features/logs/logs-store.svelte.ts';
@@ -25,8 +22,7 @@ import { toTraceTarget } from '../features/trace/trace-target.ts';
 import { TransactionsStore } from '../features/transactions/transactions-store.svelte.ts';
 import type { Area } from './areas.ts';
 import type { Connector } from './connection/connect.ts';
-import { type LabEventBatch, LabSession, toLabFailure } from './connection/lab-session.svelte.ts';
-import { retryFailedRefreshes } from './connection/refresh-failures.ts';
+import { LabSession, toLabFailure } from './connection/lab-session.svelte.ts';
 import { Ticker } from './connection/ticker.svelte.ts';
 import { loadView, saveView } from './saved-view.ts';
 import { SelectedBatchStore } from './selection/selected-batch-store.svelte.ts';
@@ -40,7 +36,7 @@ import { ToastsStore } from './shell/toasts-store.svelte.ts';
 /** Margin before the start of a run, so that its first append is visible on the timeline. */
 const RUN_LEAD_MS = 200;
 
-/** The root of the renderer's state. Owns the feature stores, routes events to them, and navigates between features. */
+/** The state that features share, and the navigation between them. */
 export class LabWindow {
   readonly ticker = new Ticker();
   readonly settings: SettingsStore = new SettingsStore(
@@ -63,14 +59,10 @@ export class LabWindow {
   readonly opener: SourceOpener;
   readonly demo: DemoStore;
   readonly scenarios: ScenariosStore;
-  readonly doctor: DoctorStore;
-  readonly keyTester: KeyTesterStore;
-  readonly experiments: ExperimentsStore;
   readonly inspected: SelectedBatchStore;
   readonly trace: TraceStore;
   #area: Area = $state('lab');
   readonly #savedView = loadView();
-  #isInitialised = false;
   /** The selection to restore when the transaction trace closes. */
   #selectionBeforeTrace: SelectedItem | null = null;
 
@@ -93,13 +85,8 @@ export class LabWindow {
     });
     this.demo = new DemoStore(this);
     this.scenarios = new ScenariosStore(this.session, this.selection);
-    this.doctor = new DoctorStore(this.session);
-    this.keyTester = new KeyTesterStore(this.session);
-    this.experiments = new ExperimentsStore(this.session);
     this.inspected = new SelectedBatchStore(this.session, this.selection, this.labStore, this.logs);
-    this.#restoreView();
-    this.session.onReady(() => this.#reloadEverything());
-    this.session.onBatch((batch) => this.#handleEvents(batch));
+    this.restoreView();
   }
 
   get area(): Area {
@@ -115,15 +102,9 @@ export class LabWindow {
 
   /** The workspace that the current area shows; null in areas that show the whole broker. */
   get workspace(): Workspace | null {
-    if (this.area === 'lab') return this.labStore.mode === 'lab' ? 'sandbox' : 'demo';
+    if (this.area === 'lab') return this.labStore.mode;
     if (this.area === 'scenarios') return 'scenario';
     return this.area === 'experiments' ? 'experiment' : null;
-  }
-
-  /** Connects and starts the clock. Returns a function that stops the clock. */
-  start(): () => void {
-    this.session.start();
-    return this.ticker.start();
   }
 
   /** The origin for displayed times: the start of the demo or scenario on screen, otherwise the start of the lab. */
@@ -176,6 +157,12 @@ export class LabWindow {
 
   goTo(area: Area): void {
     this.area = area;
+  }
+
+  /** Shows the demo or the sandbox. */
+  openLab(mode: LabStore['mode']): void {
+    this.area = 'lab';
+    this.labStore.mode = mode;
   }
 
   /** Selects an exchange by its number; nothing happens when the timeline no longer has it. */
@@ -256,13 +243,6 @@ export class LabWindow {
     });
   }
 
-  /** Opens a claim in Scenarios. */
-  openClaim(claim: ClaimId): void {
-    this.area = 'scenarios';
-    this.scenarios.showList();
-    this.selection.select({ kind: 'claim', claim });
-  }
-
   /** Runs the first scenario of a claim. */
   async runClaim(claim: ClaimId): Promise<void> {
     const [scenario] = this.scenarios.findByClaim(claim);
@@ -289,13 +269,6 @@ export class LabWindow {
     await this.attempt(() => this.transactions.show(transactionalId));
   }
 
-  /** Opens the record table of the selected lane, or of the first lane. */
-  async openLane(): Promise<void> {
-    const selected = this.selection.current;
-    const lane = selected?.kind === 'batch' ? selected : this.labStore.lanes.value[0];
-    if (lane !== undefined) await this.openTable(lane);
-  }
-
   /** Opens the record table of a partition. */
   async openTable(ref: PartitionRef): Promise<void> {
     const selected = this.selection.current;
@@ -307,84 +280,20 @@ export class LabWindow {
 
   /** Saves the current area and mode for the next page load. */
   saveView(): void {
-    saveView({ area: this.area, isSandbox: this.labStore.mode === 'lab' });
+    saveView({ area: this.area, isSandbox: this.labStore.mode === 'sandbox' });
   }
 
-  #restoreView(): void {
+  /** Returns to the area and mode that were shown before the page was reloaded. */
+  restoreView(): void {
     const saved = this.#savedView;
     if (saved === null) return;
     this.#area = saved.area;
-    if (saved.isSandbox) this.labStore.mode = 'lab';
+    if (saved.isSandbox) this.labStore.mode = 'sandbox';
   }
 
   #showOpened(kind: OpenedKind): void {
     this.area = kind === 'archive' ? 'snapshots' : 'logs';
     if (this.selection.current?.kind === 'batch') this.selection.clear();
-  }
-
-  async #reloadEverything(): Promise<number> {
-    this.settings.restore(this.session.lab?.windowSettings ?? {});
-    const seq = await this.timeline.reload();
-    await Promise.all([
-      this.labStore.ownership.reload(),
-      this.labStore.processes.reload(),
-      this.labStore.lanes.reload(),
-      this.transactions.list.reload(),
-      this.labStore.rejectedWithoutLane.reload(),
-      this.logs.partitions.reload(),
-      this.opened.groups.reload(),
-      this.snapshots.archives.reload(),
-      this.demo.live.reload(),
-      this.scenarios.text.reload(),
-      this.scenarios.list.reload(),
-      this.experiments.live.reload(),
-    ]);
-    // Views that are not reloaded above may have failed while the connection was down.
-    await retryFailedRefreshes();
-    await this.#showStartupSource();
-    this.opener.start();
-    return seq;
-  }
-
-  /**
-   * Shows the path that the lab was started with. Runs only on the first connection, so reconnecting keeps the view.
-   */
-  async #showStartupSource(): Promise<void> {
-    const startupSource = this.session.lab?.given ?? null;
-    if (this.#isInitialised) return;
-    this.#isInitialised = true;
-    if (this.session.lab?.hasUnknownSettings)
-      this.toasts.add({ glyph: 'waiting', title: '', titleKey: 'toast.unknownSettings' });
-    if (startupSource === null) return;
-    await this.attempt(() => this.opener.showStartupSource(startupSource));
-    this.#restoreView();
-  }
-
-  /** Passes events to the stores and invalidates the affected views, which throttle their own reloads. */
-  #handleEvents(batch: LabEventBatch): void {
-    const areas = new Set(batch.events.map((event) => event.type.slice(0, event.type.indexOf('.'))));
-    // The types of dropped events are unknown.
-    if (batch.dropped > 0) areas.add('log').add('produce');
-    this.announcer.handleEvents(batch);
-    this.timeline.invalidate();
-    this.opened.handleEvents(batch);
-    // An external write to the demo's topic transfers it to the sandbox.
-    if (areas.has('topic') || areas.has('txn') || areas.has('log')) this.labStore.ownership.invalidate();
-    if (areas.has('opened')) this.opened.groups.invalidate();
-    if (areas.has('produce') || areas.has('topic')) this.labStore.rejectedWithoutLane.invalidate();
-    if (areas.has('produce')) this.labStore.lanes.invalidate();
-    if (areas.has('log') || areas.has('topic')) {
-      this.labStore.lanes.invalidate();
-      this.logs.partitions.invalidate();
-    }
-    if (areas.has('log') || areas.has('txn') || areas.has('process')) {
-      this.labStore.processes.invalidate();
-      this.transactions.invalidate();
-    }
-    if (areas.has('experiment')) this.experiments.live.invalidate();
-    if (areas.has('scenario')) this.scenarios.list.invalidate();
-    if (['demo', 'process', 'txn', 'log', 'topic'].some((area) => areas.has(area)))
-      this.demo.live.invalidate();
   }
 }
 

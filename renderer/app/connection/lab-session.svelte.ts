@@ -16,6 +16,12 @@ export type LabEventBatch = Parameters<EventBatchListener>[0];
 /** The connection state. `noKey`: the URL has no access key. `rejected`: the first connection attempt failed. */
 export type LabConnectionState = 'connecting' | 'connected' | 'lost' | 'rejected' | 'noKey';
 
+interface SessionListener {
+  /** Loads all state after each connection and returns the sequence number of the last event included. */
+  load(): Promise<number>;
+  onEvents(batch: LabEventBatch): void;
+}
+
 const RETRY_INITIAL_MS = 400;
 const RETRY_MAX_MS = 4000;
 
@@ -27,7 +33,7 @@ export function toLabFailure(error: unknown): LabFailure {
 
 /**
  * The connection to the lab, which carries calls and event batches. It reconnects with exponential backoff, after which
- * the `onReady` listeners reload all state.
+ * the listener reloads all state.
  */
 export class LabSession {
   connectionState: LabConnectionState = $state('connecting');
@@ -35,8 +41,7 @@ export class LabSession {
 
   readonly #connector: Connector;
   readonly #ticker: Ticker;
-  readonly #readyListeners: (() => Promise<number>)[] = [];
-  readonly #batchListeners: ((batch: LabEventBatch) => void)[] = [];
+  #listener: SessionListener | undefined;
   #client: LabClient | undefined;
   #retryTimer: ReturnType<typeof setTimeout> | undefined;
   #wasConnected = false;
@@ -47,25 +52,14 @@ export class LabSession {
     this.#ticker = ticker;
   }
 
-  /**
-   * Registers a listener that loads state after each connection and returns the sequence number of the last event
-   * included.
-   */
-  onReady(listener: () => Promise<number>): void {
-    this.#readyListeners.push(listener);
-  }
-
-  onBatch(listener: (batch: LabEventBatch) => void): void {
-    this.#batchListeners.push(listener);
-  }
-
   /** Whether calls can be made, which is the case before the initial load has finished. */
   get isOpen(): boolean {
     return this.#client !== undefined;
   }
 
   /** Connects, and reconnects whenever the connection is lost. */
-  start(): void {
+  start(listener: SessionListener): void {
+    this.#listener = listener;
     if (this.#connector.canConnect) void this.#connect();
     else this.connectionState = 'noKey';
   }
@@ -99,8 +93,8 @@ export class LabSession {
 
   async #loadEverything(client: LabClient): Promise<void> {
     await this.describe();
-    const seqs = await Promise.all(this.#readyListeners.map((listener) => listener()));
-    client.subscribe({ sinceSeq: Math.min(...seqs), onBatch: (batch) => this.#onBatch(client, batch) });
+    const sinceSeq = (await this.#listener?.load()) ?? 0;
+    client.subscribe({ sinceSeq, onBatch: (batch) => this.#onBatch(client, batch) });
   }
 
   /** Reloads the lab's description and synchronises the clock. */
@@ -117,7 +111,7 @@ export class LabSession {
 
   /** Dispatches events and resolves after the next animation frame, which applies backpressure to the lab. */
   async #onBatch(client: LabClient, batch: LabEventBatch): Promise<void> {
-    for (const listener of this.#batchListeners) listener(batch);
+    this.#listener?.onEvents(batch);
     if (batch.events.some((event) => event.type.startsWith('broker.') || event.type === 'lab.reset'))
       void trackRefresh(this, () => this.describe());
     if (batch.resync && client === this.#client) await this.#loadEverything(client);

@@ -3,18 +3,36 @@
   import Search from '@lucide/svelte/icons/search';
   import { Command, Dialog } from 'bits-ui';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import { type Feature, listAreas } from '../feature.ts';
   import { useLabWindow } from '../lab-window.svelte.ts';
-  import { searchPalette } from './palette-entries.ts';
+  import { findMatches, type PaletteGroup, searchPalette } from './palette-search.ts';
 
+  const { features }: { readonly features: readonly Feature[] } = $props();
   const labWindow = useLabWindow();
   const { panels } = labWindow;
   const text = useText();
   let query = $state('');
-  const groups = $derived(panels.isPaletteOpen ? searchPalette(labWindow, query, text) : []);
+  const groups = $derived(panels.isPaletteOpen ? searchPalette(listGroups(), query) : []);
 
   $effect(() => {
     if (!panels.isPaletteOpen) query = '';
   });
+
+  function listGroups(): readonly PaletteGroup[] {
+    const areas = listAreas(features).map(({ id, icon }, i) => ({
+      title: text.t(`area.${id}`),
+      hint: String(i + 1),
+      icon,
+      run: () => labWindow.goTo(id),
+    }));
+    const commands = features.flatMap((feature) => feature.commands?.() ?? []);
+    return [
+      { title: text.t('palette.goTo'), search: (term) => findMatches(term, areas) },
+      { title: text.t('palette.do'), search: (term) => findMatches(term, commands) },
+      { title: text.t('palette.do'), prefix: '>', search: (term) => findMatches(term, commands) },
+      ...features.flatMap((feature) => feature.paletteGroups?.() ?? []),
+    ];
+  }
 
   function run(action: () => void): void {
     panels.isPaletteOpen = false;
@@ -45,12 +63,16 @@
             </div>
             <Command.List class="palette-list">
               <Command.Viewport>
-                {#each groups as group (group.id)}
-                  <Command.Group value={group.id}>
+                {#each groups as group (group.title)}
+                  <Command.Group value={group.title}>
                     <Command.GroupHeading class="palette-heading">{group.title}</Command.GroupHeading>
                     <Command.GroupItems>
-                      {#each group.entries as entry (entry.id)}
-                        <Command.Item value={entry.id} class="palette-item" onSelect={() => run(entry.run)}>
+                      {#each group.entries as entry (entry.id ?? entry.title)}
+                        <Command.Item
+                          value="{group.title} {entry.id ?? entry.title}"
+                          class="palette-item"
+                          onSelect={() => run(entry.run)}
+                        >
                           <entry.icon size={16} strokeWidth={1.5} aria-hidden="true" />
                           <span>{entry.title}</span>
                           <span class="hint">{entry.hint}</span>

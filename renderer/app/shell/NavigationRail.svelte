@@ -1,17 +1,16 @@
 <script lang="ts">
   import { useText } from '../../i18n/use-text.svelte.ts';
   /** Navigation buttons for the areas, in the order of their number shortcuts. */
-  import { AREAS } from '../areas.ts';
+  import { type Feature, listAreas } from '../feature.ts';
   import { useLabWindow } from '../lab-window.svelte.ts';
-  import { AREA_ICONS } from './area-icons.ts';
 
+  const { features }: { readonly features: readonly Feature[] } = $props();
   const labWindow = useLabWindow();
   const text = useText();
 </script>
 
 <nav class="rail" aria-label={text.t('areas.label')} data-region>
-  {#each AREAS as area, i (area)}
-    {@const AreaIcon = AREA_ICONS[area]}
+  {#each listAreas(features) as { id: area, icon: AreaIcon }, i (area)}
     <button
       type="button"
       aria-current={labWindow.area === area ? 'page' : undefined}

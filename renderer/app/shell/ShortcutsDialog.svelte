@@ -1,48 +1,23 @@
 <script lang="ts">
-  import type { MessageKey } from '../../i18n/en.ts';
+  /** Lists the keyboard shortcuts of all features. */
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Dialog from '../../ui/overlays/Dialog.svelte';
   import { formatShortcut } from '../../ui/shortcuts.ts';
-  import { AREAS } from '../areas.ts';
+  import type { Shortcut } from '../keyboard-shortcuts.ts';
   import { useLabWindow } from '../lab-window.svelte.ts';
 
-  /** The keyboard shortcuts listed in the help dialog. */
-  const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly description: MessageKey }[] = [
-    { keys: ['Ctrl K'], description: 'keys.palette' },
-    { keys: ['/'], description: 'keys.filter' },
-    { keys: [`1–${AREAS.length}`], description: 'keys.areas' },
-    { keys: ['Space', '→', '←'], description: 'keys.demo' },
-    { keys: ['F', 'T', 'K K'], description: 'keys.process' },
-    { keys: ['N'], description: 'keys.newProducer' },
-    { keys: ['B'], description: 'keys.bytes' },
-    { keys: ['X'], description: 'traceView.keys' },
-    { keys: ['L'], description: 'keys.lane' },
-    { keys: ['['], description: 'keys.eventBefore' },
-    { keys: [']'], description: 'keys.eventAfter' },
-    { keys: ['O'], description: 'keys.order' },
-    { keys: ['Enter', 'Esc'], description: 'keys.hexView' },
-    { keys: ['←', '→'], description: 'keys.hexViewRecords' },
-    { keys: ['Tab', 'G'], description: 'keys.hexViewFields' },
-    { keys: ['C', 'H', 'J', 'T'], description: 'keys.hexViewCopy' },
-    { keys: ['Alt ←', 'Alt →'], description: 'keys.history' },
-    { keys: ['Esc'], description: 'keys.clear' },
-    { keys: ['I'], description: 'keys.inspector' },
-    { keys: ['`'], description: 'keys.timeline' },
-    { keys: ['Shift T'], description: 'keys.events' },
-    { keys: ['F6'], description: 'keys.regions' },
-    { keys: ['P'], description: 'keys.presenter' },
-    { keys: ['?'], description: 'keys.help' },
-  ];
-
+  const { shortcuts }: { readonly shortcuts: readonly Shortcut[] } = $props();
   const { panels } = useLabWindow();
   const text = useText();
 </script>
 
 <Dialog bind:isOpen={panels.isShortcutsOpen} title={text.t('keys.title')}>
   <dl>
-    {#each SHORTCUTS as { keys, description } (description)}
+    {#each shortcuts.filter(
+      ({ labels }) => labels?.length !== 0,
+    ) as { keys, labels, description } (description)}
       <dt>
-        {#each keys as key (key)}
+        {#each labels ?? Object.keys(keys ?? {}) as key (key)}
           <kbd>{formatShortcut(key)}</kbd>
         {/each}
       </dt>

@@ -27,16 +27,6 @@ export class LayoutStore {
     this.#settings = settings;
   }
 
-  /** Tracks the window size. Returns a function that stops tracking. */
-  trackWindowSize(): () => void {
-    const onResize = (): void => {
-      this.width = innerWidth;
-      this.height = innerHeight;
-    };
-    addEventListener('resize', onResize);
-    return () => removeEventListener('resize', onResize);
-  }
-
   /** Presenter mode enlarges everything as far as the demo still fits. */
   readonly zoom = $derived.by(() => {
     if (!this.isPresenting) return 1;

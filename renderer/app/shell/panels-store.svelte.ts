@@ -11,34 +11,7 @@ export class PanelsStore {
   protocolToConfirm: TransactionVersion | null = $state(null);
   isEventList = $state(false);
 
-  get isAnyOpen(): boolean {
-    return (
-      this.isPaletteOpen ||
-      this.isShortcutsOpen ||
-      this.isResetOpen ||
-      this.protocolToConfirm !== null ||
-      this.isAddProducerOpen ||
-      this.isAddTopicOpen
-    );
-  }
-
   togglePalette(): void {
     this.isPaletteOpen = !this.isPaletteOpen;
-  }
-
-  toggleEventList(): void {
-    this.isEventList = !this.isEventList;
-  }
-
-  openReset(): void {
-    this.isResetOpen = true;
-  }
-
-  openShortcuts(): void {
-    this.isShortcutsOpen = true;
-  }
-
-  openAddProducer(): void {
-    this.isAddProducerOpen = true;
   }
 }

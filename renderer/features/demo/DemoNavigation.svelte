@@ -27,7 +27,7 @@
       {text.t(demo.isPlaying ? 'demo.stop' : demo.hasStarted ? 'demo.playOn' : 'demo.play')}
     </Button>
   {/if}
-  <Button kind="quiet" size="small" icon={FlaskConical} onclick={() => (labStore.mode = 'lab')}>
+  <Button kind="quiet" size="small" icon={FlaskConical} onclick={() => (labStore.mode = 'sandbox')}>
     {text.t('demo.sandbox')}
   </Button>
   {#if demo.hasStarted}

@@ -2,7 +2,6 @@
   /** The config doctor: a properties editor and its analysis for the selected client version. */
   import { untrack } from 'svelte';
   import type { ClientProfile, ExaminedClientName } from '#core/lab-api/views/config-views.ts';
-  import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatFailure } from '../../i18n/format-failure.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
@@ -10,10 +9,11 @@
   import Panel from '../../ui/Panel.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
   import ConfigFindings from './ConfigFindings.svelte';
+  import { useDoctor } from './doctor-store.svelte.ts';
   import EffectiveSettings from './EffectiveSettings.svelte';
   import StartupResult from './StartupResult.svelte';
 
-  const { doctor } = useLabWindow();
+  const doctor = useDoctor();
   const text = useText();
   const PROFILES: readonly ClientProfile[] = ['2.x', '3.x', '4.x'];
   const CLIENTS: readonly ExaminedClientName[] = ['producer', 'consumer'];

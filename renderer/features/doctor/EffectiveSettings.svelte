@@ -1,19 +1,19 @@
 <script lang="ts">
   /** The effective configuration, with each value's source and its default in each client version. */
   import type { ConfigExaminationView, SettingView } from '#core/lab-api/views/config-views.ts';
-  import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import Panel from '../../ui/Panel.svelte';
   import Table from '../../ui/table/Table.svelte';
   import type { TableColumn } from '../../ui/table/table-column.ts';
+  import { useDoctor } from './doctor-store.svelte.ts';
 
   interface Props {
     readonly result: ConfigExaminationView;
   }
 
   const { result }: Props = $props();
-  const { doctor } = useLabWindow();
+  const doctor = useDoctor();
   const text = useText();
 
   const rows = $derived(

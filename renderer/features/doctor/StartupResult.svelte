@@ -3,16 +3,16 @@
    * Shows whether the client starts and whether idempotence is enabled, for the selected and the other client versions.
    */
   import type { ConfigExaminationView, IdempotenceView } from '#core/lab-api/views/config-views.ts';
-  import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import { useDoctor } from './doctor-store.svelte.ts';
 
   interface Props {
     readonly result: ConfigExaminationView;
   }
 
   const { result }: Props = $props();
-  const { doctor } = useLabWindow();
+  const doctor = useDoctor();
   const text = useText();
 
   function formatIdempotence({ isOn, reason, because }: IdempotenceView): string {

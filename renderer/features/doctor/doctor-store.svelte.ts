@@ -1,3 +1,4 @@
+import { createContext } from 'svelte';
 import type {
   ClientProfile,
   ConfigExaminationView,
@@ -93,3 +94,6 @@ export class DoctorStore {
     }
   }
 }
+
+/** Gets and sets the `DoctorStore` in the Svelte context. */
+export const [useDoctor, setDoctor] = createContext<DoctorStore>();

@@ -8,6 +8,7 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Progress from '../../ui/Progress.svelte';
+  import { useExperiments } from './experiments-store.svelte.ts';
   import ResultChart from './ResultChart.svelte';
   import RunsTable from './RunsTable.svelte';
   import { buildRunRows, buildSections } from './result-sections.ts';
@@ -18,7 +19,7 @@
 
   const { experiment }: Props = $props();
   const labWindow = useLabWindow();
-  const { experiments } = labWindow;
+  const experiments = useExperiments();
   const text = useText();
   const GIBIBYTE = 2 ** 30;
 

@@ -10,11 +10,12 @@
   import { Copier } from '../../ui/copier.svelte.ts';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
   import ExperimentResults from './ExperimentResults.svelte';
+  import { useExperiments } from './experiments-store.svelte.ts';
   import KeyTester from './KeyTester.svelte';
   import { buildRunRows, formatResultJson, formatRunsCsv } from './result-sections.ts';
 
   const labWindow = useLabWindow();
-  const { experiments } = labWindow;
+  const experiments = useExperiments();
   const text = useText();
   const copier = new Copier();
   const TABS = [...EXPERIMENTS, 'keys'] as const;

@@ -8,15 +8,15 @@
     KeyPartitionView,
     PartitionedKeyView,
   } from '#core/lab-api/views/config-views.ts';
-  import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatFailure } from '../../i18n/format-failure.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import TextField from '../../ui/controls/TextField.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Panel from '../../ui/Panel.svelte';
+  import { useKeyTester } from './key-tester-store.svelte.ts';
 
-  const { keyTester: tester } = useLabWindow();
+  const tester = useKeyTester();
   const text = useText();
   const { assignments } = $derived(tester);
 

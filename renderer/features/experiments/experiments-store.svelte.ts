@@ -1,4 +1,5 @@
 /** Holds the experiment results for this machine and the progress of the running experiment. */
+import { createContext } from 'svelte';
 import type {
   ExperimentName,
   ExperimentResultView,
@@ -35,3 +36,6 @@ export class ExperimentsStore {
     await this.live.reload();
   }
 }
+
+/** Gets and sets the `ExperimentsStore` in the Svelte context. */
+export const [useExperiments, setExperiments] = createContext<ExperimentsStore>();

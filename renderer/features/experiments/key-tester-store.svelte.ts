@@ -1,3 +1,4 @@
+import { createContext } from 'svelte';
 import type { KeyInput, KeyPartitionsView } from '#core/lab-api/views/config-views.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
@@ -50,3 +51,6 @@ export class KeyTesterStore {
 function parseKey(line: string): KeyInput {
   return line.startsWith('0x') ? { kind: 'hex', value: line.slice(2) } : { kind: 'text', value: line };
 }
+
+/** Gets and sets the `KeyTesterStore` in the Svelte context. */
+export const [useKeyTester, setKeyTester] = createContext<KeyTesterStore>();

@@ -15,7 +15,7 @@ export class LabStore {
   /** Rejected writes to partitions that are internal or do not exist. */
   readonly rejectedWithoutLane: LiveView<readonly RejectedWriteView[]>;
   readonly ownership: LiveView<OwnershipView>;
-  mode: 'demo' | 'lab' = $state('demo');
+  mode: 'demo' | 'sandbox' = $state('demo');
   /** Sandbox topics that the user has hidden. */
   hiddenTopics: readonly string[] = $state.raw([]);
 

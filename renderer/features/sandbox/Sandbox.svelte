@@ -41,10 +41,16 @@
     : text.t('lab.summary', { producers: labStore.sandboxProcesses.length, topics: labStore.topics.length })}
 >
   <Button icon={BookOpen} onclick={() => (labStore.mode = 'demo')}>{text.t('lab.demo')}</Button>
-  <Button onclick={() => panels.openReset()}>{text.t('reset.action')}</Button>
+  <Button onclick={() => (panels.isResetOpen = true)}>{text.t('reset.action')}</Button>
   <TopicChooser />
   <Button onclick={() => (panels.isAddTopicOpen = true)}>{text.t('lab.addTopic')}</Button>
-  <Button kind="primary" icon={Play} keyHint="N" data-primary onclick={() => panels.openAddProducer()}>
+  <Button
+    kind="primary"
+    icon={Play}
+    keyHint="N"
+    data-primary
+    onclick={() => (panels.isAddProducerOpen = true)}
+  >
     {text.t('lab.addProducer')}
   </Button>
 </ScreenHeader>

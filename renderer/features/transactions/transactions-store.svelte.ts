@@ -32,9 +32,4 @@ export class TransactionsStore {
     this.records.value = [];
     await this.records.reload();
   }
-
-  invalidate(): void {
-    this.list.invalidate();
-    if (this.shownId !== null) this.records.invalidate();
-  }
 }

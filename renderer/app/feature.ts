@@ -1,0 +1,108 @@
+/** The contract between the window and its features. See "Renderer features" in docs/architecture.md. */
+import type { Component } from 'svelte';
+import type { Translator } from '../i18n/use-text.svelte.ts';
+import type { Icon } from '../ui/icon.ts';
+import { AREAS, type Area } from './areas.ts';
+import type { LabEventBatch } from './connection/lab-session.svelte.ts';
+import type { LiveView } from './connection/live-view.svelte.ts';
+import { retryFailedRefreshes } from './connection/refresh-failures.ts';
+import type { Shortcut } from './keyboard-shortcuts.ts';
+import type { LabWindow } from './lab-window.svelte.ts';
+import type { PaletteEntry, PaletteGroup } from './palette/palette-search.ts';
+import type { SelectedItem } from './selection/selection-store.svelte.ts';
+
+/** A component and its props. Use `withProps` if it has any. */
+export interface Content {
+  readonly component: Component;
+  readonly props?: object;
+}
+
+/** Pairs a component with type-checked props. */
+export function withProps<Props extends object>(component: Component<Props>, props: NoInfer<Props>): Content {
+  return { component: component as Component, props };
+}
+
+type Prefix<Type> = Type extends `${infer Category}.${string}` ? Category : never;
+/** The first part of an event type, such as `log` for `log.appended`. */
+type EventCategory = Prefix<LabEventBatch['events'][number]['type']>;
+type SelectedByKind = { [Item in SelectedItem as Item['kind']]: Item };
+type InspectorPanels = {
+  readonly [Kind in keyof SelectedByKind]?: (selected: SelectedByKind[Kind]) => Content;
+};
+
+/** A feature's contributions to the window. Functions that return content or entries are evaluated reactively. */
+export interface Feature {
+  /** An entry in the navigation rail, labelled with the message `area.<id>`. */
+  readonly area?: { readonly id: Area; readonly icon: Icon; readonly screen: Content };
+  /** Returns a screen that temporarily replaces the current area's. */
+  readonly screenOverride?: () => Content | undefined;
+  /** Components that are mounted in every area, such as dialogs. */
+  readonly overlays?: readonly Component[];
+  /** The inspector panel for each kind of selected item. */
+  readonly inspector?: InspectorPanels;
+  /** Returns the inspector panel to show while nothing is selected. */
+  readonly defaultInspector?: () => Content | undefined;
+  /** Views that are loaded after every connection and invalidated by events. */
+  readonly views?: readonly {
+    readonly view: Pick<LiveView<unknown>, 'reload' | 'invalidate'>;
+    readonly invalidatedBy?: readonly EventCategory[];
+  }[];
+  /** Called after every connection, once the views of all features have loaded. */
+  readonly onLoaded?: (isFirstLoad: boolean) => Promise<void> | void;
+  readonly onEvents?: (batch: LabEventBatch) => void;
+  /** Returns entries for the palette's Commands group. */
+  readonly commands?: () => readonly PaletteEntry[];
+  /** Searchable palette groups, such as the transactional IDs. */
+  readonly paletteGroups?: () => readonly PaletteGroup[];
+  readonly shortcuts?: readonly Shortcut[];
+  /** Called for every key and pointer press. Returning true prevents the key from running a shortcut. */
+  readonly interceptInput?: (event: KeyboardEvent | PointerEvent) => boolean;
+}
+
+/** Creates a feature and any stores that only it uses. Called once, when the window opens. */
+export type FeatureFactory = (labWindow: LabWindow, text: Translator) => Feature;
+
+/** Returns the features' areas in navigation order. */
+export function listAreas(features: readonly Feature[]): readonly NonNullable<Feature['area']>[] {
+  return AREAS.flatMap((id) => features.find(({ area }) => area?.id === id)?.area ?? []);
+}
+
+/** Returns the inspector panel that a feature has registered for a selected item. */
+export function findInspectorPanel<Kind extends keyof SelectedByKind>(
+  features: readonly Feature[],
+  kind: Kind,
+  selected: SelectedByKind[Kind],
+): Content | undefined {
+  return features.map(({ inspector }) => inspector?.[kind]?.(selected)).find(Boolean);
+}
+
+/** Connects to the lab and keeps the features' views up to date. */
+export function connectFeatures(
+  { session, settings, timeline }: LabWindow,
+  features: readonly Feature[],
+): void {
+  const views = features.flatMap((feature) => feature.views ?? []);
+  let loadCount = 0;
+  session.start({
+    async load() {
+      settings.restore(session.lab?.windowSettings ?? {});
+      // Events resume from the timeline's position, so it must not be newer than any view.
+      const seq = await timeline.reload();
+      await Promise.all(views.map(({ view }) => view.reload()));
+      // Unregistered views may have failed while the connection was down.
+      await retryFailedRefreshes();
+      const isFirstLoad = loadCount++ === 0;
+      await Promise.all(features.map((feature) => feature.onLoaded?.(isFirstLoad)));
+      return seq;
+    },
+    onEvents(batch) {
+      const categories = new Set(batch.events.map(({ type }) => type.slice(0, type.indexOf('.'))));
+      // The types of dropped events are unknown.
+      if (batch.dropped > 0) categories.add('log').add('produce');
+      for (const feature of features) feature.onEvents?.(batch);
+      for (const { view, invalidatedBy } of views) {
+        if (invalidatedBy?.some((category) => categories.has(category))) view.invalidate();
+      }
+    },
+  });
+}

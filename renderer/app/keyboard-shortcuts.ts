@@ -1,0 +1,53 @@
+import type { MessageKey } from '../i18n/en.ts';
+import { getShortcutKey } from '../ui/shortcuts.ts';
+
+/** Related keys that share one row of the shortcuts dialog. */
+export interface Shortcut {
+  readonly description: MessageKey;
+  /** Actions by key name, such as `N`, `Shift T`, `Ctrl K` or `Alt ←`. Omit it if a component handles the keys. */
+  readonly keys?: { readonly [name: string]: (event: KeyboardEvent) => unknown };
+  /** The keys shown in the dialog. Defaults to the names in `keys`; an empty list hides the row. */
+  readonly labels?: readonly string[];
+  readonly when?: (event: KeyboardEvent) => boolean;
+  /** Whether it also applies in text fields and dialogs. */
+  readonly isGlobal?: boolean;
+}
+
+const KEY_NAMES: { readonly [key: string]: string } = {
+  ' ': 'Space',
+  Escape: 'Esc',
+  ArrowLeft: '←',
+  ArrowRight: '→',
+};
+const TEXT_FIELDS = 'input, textarea, select, [contenteditable="true"], [role="combobox"]';
+const OPEN_DIALOG = '[data-dialog-content][data-state="open"]';
+
+/** Returns whether an event's target is inside an element that matches a selector. */
+export function isTargetWithin({ target }: Event, selector: string): boolean {
+  return target instanceof Element && target.closest(selector) !== null;
+}
+
+function getKeyName(event: KeyboardEvent): string {
+  const key = getShortcutKey(event);
+  const isLetter = /^[a-z]$/i.test(key);
+  const name = isLetter ? key.toUpperCase() : (KEY_NAMES[key] ?? key);
+  if (event.ctrlKey || event.metaKey) return `Ctrl ${name}`;
+  if (event.altKey) return `Alt ${name}`;
+  // Some layouts need Shift to type digits and punctuation.
+  return event.shiftKey && isLetter ? `Shift ${name}` : name;
+}
+
+/** Runs the first shortcut that applies to a key press. Returns whether there was one. */
+export function runShortcut(shortcuts: readonly Shortcut[], event: KeyboardEvent): boolean {
+  const name = getKeyName(event);
+  // Text fields keep Alt+Arrow too: on a Mac it moves the caret by one word.
+  const isGlobalOnly =
+    isTargetWithin(event, TEXT_FIELDS) || (!event.altKey && document.querySelector(OPEN_DIALOG) !== null);
+  for (const { keys, when, isGlobal } of shortcuts) {
+    const action = keys?.[name];
+    if (action === undefined || (isGlobalOnly && !isGlobal) || when?.(event) === false) continue;
+    action(event);
+    return true;
+  }
+  return false;
+}

@@ -1,0 +1,49 @@
+import type { Icon } from '../../ui/icon.ts';
+
+/** One result in the command palette. Both its title and its hint are searched. */
+export interface PaletteEntry {
+  /** Unique within the group. Defaults to the title. */
+  readonly id?: string;
+  readonly title: string;
+  readonly hint?: string;
+  readonly icon: Icon;
+  readonly run: () => unknown;
+}
+
+/** A titled source of palette results. */
+export interface PaletteGroup {
+  readonly title: string;
+  /** If set, queries that start with this prefix search only this group, and other queries skip it. */
+  readonly prefix?: string;
+  /** Returns the results, best first, for a lower-case query without its prefix. */
+  readonly search: (query: string) => readonly PaletteEntry[];
+}
+
+const ENTRIES_MAX = 8;
+
+function rank(entry: PaletteEntry, query: string): number {
+  const title = entry.title.toLowerCase();
+  const hint = entry.hint?.toLowerCase();
+  if (title === query || hint === query) return 3;
+  if (title.startsWith(query)) return 2;
+  return title.includes(query) || hint?.includes(query) ? 1 : 0;
+}
+
+/** Returns the entries that match a lower-case query: exact matches first, then prefixes, then substrings. */
+export function findMatches(query: string, entries: readonly PaletteEntry[]): readonly PaletteEntry[] {
+  return entries.filter((entry) => rank(entry, query) > 0).sort((a, b) => rank(b, query) - rank(a, query));
+}
+
+/** Returns the best results of each group that has any for the user's input. */
+export function searchPalette(
+  groups: readonly PaletteGroup[],
+  input: string,
+): readonly { readonly title: string; readonly entries: readonly PaletteEntry[] }[] {
+  const trimmed = input.trim().toLowerCase();
+  const prefix = groups.find((group) => group.prefix && trimmed.startsWith(group.prefix))?.prefix;
+  const query = trimmed.slice(prefix?.length).trim();
+  return groups
+    .filter((group) => group.prefix === prefix)
+    .map(({ title, search }) => ({ title, entries: search(query).slice(0, ENTRIES_MAX) }))
+    .filter(({ entries }) => entries.length > 0);
+}

@@ -1,0 +1,79 @@
+import Keyboard from '@lucide/svelte/icons/keyboard';
+import Languages from '@lucide/svelte/icons/languages';
+import Presentation from '@lucide/svelte/icons/presentation';
+import SunMoon from '@lucide/svelte/icons/sun-moon';
+import { AREAS } from '../areas.ts';
+import type { FeatureFactory } from '../feature.ts';
+
+const FOCUSABLE = 'button:not(:disabled):not([tabindex="-1"]), a[href], input:not(:disabled), [tabindex="0"]';
+
+/** Registers the shortcuts that search and switch areas. */
+export const createNavigationFeature: FeatureFactory = (labWindow) => {
+  const { panels } = labWindow;
+
+  /** Focuses the current screen's filter, or opens the command palette if it has none. */
+  function focusFilter(): void {
+    const filter = document.querySelector<HTMLInputElement>('[data-filter] input');
+    if (filter === null) panels.togglePalette();
+    else filter.focus();
+  }
+
+  return {
+    shortcuts: [
+      { description: 'keys.palette', keys: { 'Ctrl K': () => panels.togglePalette() }, isGlobal: true },
+      { description: 'keys.filter', keys: { '/': focusFilter } },
+      {
+        description: 'keys.areas',
+        keys: Object.fromEntries(AREAS.map((area, i) => [i + 1, () => labWindow.goTo(area)])),
+        labels: [`1–${AREAS.length}`],
+      },
+    ],
+  };
+};
+
+/** Registers the window's own commands, shortcuts and notifications. */
+export const createShellFeature: FeatureFactory = (labWindow, { t }) => {
+  const { session, settings, layout, selection, panels, toasts, announcer } = labWindow;
+  const showShortcuts = () => (panels.isShortcutsOpen = true);
+  const toggleLanguage = () => settings.setLanguage(settings.language === 'en' ? 'ko' : 'en');
+
+  return {
+    onEvents: (batch) => announcer.handleEvents(batch),
+    onLoaded(isFirstLoad) {
+      if (isFirstLoad && session.lab?.hasUnknownSettings)
+        toasts.add({ glyph: 'waiting', title: '', titleKey: 'toast.unknownSettings' });
+    },
+    commands: () => [
+      { title: t('demo.present'), hint: 'P', icon: Presentation, run: () => layout.togglePresenting() },
+      { title: t('palette.theme'), icon: SunMoon, run: () => settings.toggleTheme() },
+      { title: t('palette.language'), icon: Languages, run: toggleLanguage },
+      { title: t('palette.keys'), hint: '?', icon: Keyboard, run: showShortcuts },
+    ],
+    shortcuts: [
+      {
+        description: 'keys.history',
+        keys: { 'Alt ←': () => selection.back(), 'Alt →': () => selection.forward() },
+      },
+      { description: 'keys.clear', keys: { Esc: () => selection.clear() } },
+      {
+        description: 'keys.inspector',
+        keys: { I: () => settings.hideInspector(!settings.isInspectorHidden) },
+      },
+      {
+        description: 'keys.regions',
+        keys: { F6: ({ shiftKey }) => cycleRegions(shiftKey ? -1 : 1) },
+        isGlobal: true,
+      },
+      { description: 'keys.presenter', keys: { P: () => layout.togglePresenting() } },
+      { description: 'keys.help', keys: { '?': showShortcuts } },
+    ],
+  };
+};
+
+function cycleRegions(step: -1 | 1): void {
+  const regions = [...document.querySelectorAll<HTMLElement>('[data-region]')];
+  const at = regions.findIndex((region) => region.contains(document.activeElement));
+  const from = at < 0 && step < 0 ? 0 : at;
+  const region = regions[(from + step + regions.length) % regions.length];
+  (region?.querySelector<HTMLElement>(FOCUSABLE) ?? region)?.focus();
+}

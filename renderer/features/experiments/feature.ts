@@ -1,0 +1,15 @@
+import FlaskConical from '@lucide/svelte/icons/flask-conical';
+import type { FeatureFactory } from '../../app/feature.ts';
+import ExperimentsScreen from './ExperimentsScreen.svelte';
+import { ExperimentsStore, setExperiments } from './experiments-store.svelte.ts';
+import { KeyTesterStore, setKeyTester } from './key-tester-store.svelte.ts';
+
+/** Registers the Experiments area. */
+export const createExperimentsFeature: FeatureFactory = ({ session }) => {
+  const experiments = setExperiments(new ExperimentsStore(session));
+  setKeyTester(new KeyTesterStore(session));
+  return {
+    area: { id: 'experiments', icon: FlaskConical, screen: { component: ExperimentsScreen } },
+    views: [{ view: experiments.live, invalidatedBy: ['experiment'] }],
+  };
+};

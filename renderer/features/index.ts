@@ -1,0 +1,30 @@
+import type { FeatureFactory } from '../app/feature.ts';
+import { createNavigationFeature, createShellFeature } from '../app/shell/feature.ts';
+import { createDemoFeature } from './demo/feature.ts';
+import { createDoctorFeature } from './doctor/feature.ts';
+import { createExperimentsFeature } from './experiments/feature.ts';
+import { createLabFeature } from './lab/feature.ts';
+import { createLogsFeature } from './logs/feature.ts';
+import { createSandboxFeature } from './sandbox/feature.ts';
+import { createScenariosFeature } from './scenarios/feature.ts';
+import { createSnapshotsFeature } from './snapshots/feature.ts';
+import { createTimelineFeature } from './timeline/feature.ts';
+import { createTraceFeature } from './trace/feature.ts';
+import { createTransactionsFeature } from './transactions/feature.ts';
+
+/** All features, in the order of the palette and the shortcuts dialog. If two shortcuts apply, the earlier one runs. */
+export const FEATURES: readonly FeatureFactory[] = [
+  createNavigationFeature,
+  createDemoFeature,
+  createLabFeature,
+  createSandboxFeature,
+  createLogsFeature,
+  createTransactionsFeature,
+  createScenariosFeature,
+  createExperimentsFeature,
+  createDoctorFeature,
+  createSnapshotsFeature,
+  createTraceFeature,
+  createTimelineFeature,
+  createShellFeature,
+];

@@ -1,0 +1,64 @@
+import Fence from '@lucide/svelte/icons/fence';
+import User from '@lucide/svelte/icons/user';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import { type FeatureFactory, withProps } from '../../app/feature.ts';
+import { findMatches } from '../../app/palette/palette-search.ts';
+import ProcessDetails from './inspector/ProcessDetails.svelte';
+import RejectedWritePanel from './inspector/RejectedWritePanel.svelte';
+import LabScreen from './LabScreen.svelte';
+import { describeProcessState } from './process/producer-state-labels.ts';
+
+/** K must be pressed twice within this time to kill a process. */
+const DOUBLE_PRESS_MS = 1000;
+
+/** Registers the Lab area, with its producer processes and partition lanes. */
+export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
+  const { labStore, selection } = labWindow;
+  let killPressedAtMs = 0;
+
+  function runOnSelected(action: 'pause' | 'resume' | 'kill'): void {
+    if (selection.current?.kind === 'process')
+      void labWindow.runProcessAction(selection.current.process, action);
+  }
+
+  function killOnDoublePress(): void {
+    const nowMs = performance.now();
+    if (nowMs - killPressedAtMs < DOUBLE_PRESS_MS) runOnSelected('kill');
+    killPressedAtMs = nowMs;
+  }
+
+  const listProducers = () =>
+    labStore.processes.value.map((process) => ({
+      id: process.id,
+      title: `${toProcessLabel(process.id)}  ${process.name}`,
+      hint: `${t(`workspace.${process.workspace}`)}, ${describeProcessState(process, t).label}`,
+      icon: User,
+      run: () => selection.select({ kind: 'process', process: process.id }),
+    }));
+
+  return {
+    area: { id: 'lab', icon: Fence, screen: { component: LabScreen } },
+    views: [
+      // An external write to the demo's topic transfers it to the sandbox.
+      { view: labStore.ownership, invalidatedBy: ['topic', 'txn', 'log'] },
+      { view: labStore.processes, invalidatedBy: ['log', 'txn', 'process'] },
+      { view: labStore.lanes, invalidatedBy: ['produce', 'log', 'topic'] },
+      { view: labStore.rejectedWithoutLane, invalidatedBy: ['produce', 'topic'] },
+    ],
+    inspector: {
+      process: ({ process }) => withProps(ProcessDetails, { id: process }),
+      rejectedWrite: (selected) => withProps(RejectedWritePanel, { selected }),
+    },
+    paletteGroups: () => [
+      { title: t('palette.producers'), search: (query) => findMatches(query, listProducers()) },
+    ],
+    shortcuts: [
+      {
+        description: 'keys.process',
+        keys: { F: () => runOnSelected('pause'), T: () => runOnSelected('resume'), K: killOnDoublePress },
+        labels: ['F', 'T', 'K K'],
+        when: () => labWindow.area === 'lab' && selection.current?.kind === 'process',
+      },
+    ],
+  };
+};

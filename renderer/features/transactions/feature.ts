@@ -1,0 +1,35 @@
+import Merge from '@lucide/svelte/icons/merge';
+import { type FeatureFactory, withProps } from '../../app/feature.ts';
+import { findMatches } from '../../app/palette/palette-search.ts';
+import EpochDetails from './inspector/EpochDetails.svelte';
+import StateChangeDetails from './inspector/StateChangeDetails.svelte';
+import TransactionDetails from './inspector/TransactionDetails.svelte';
+import TransactionsScreen from './TransactionsScreen.svelte';
+
+/** Registers the Transactions area. */
+export const createTransactionsFeature: FeatureFactory = (labWindow, { t }) => {
+  const { transactions } = labWindow;
+  const listIds = () =>
+    transactions.list.value.map(({ transactionalId, producerId, state }) => ({
+      title: transactionalId,
+      hint: `PID ${producerId}, ${state}`,
+      icon: Merge,
+      run: () => labWindow.openTransaction(transactionalId),
+    }));
+
+  return {
+    area: { id: 'transactions', icon: Merge, screen: { component: TransactionsScreen } },
+    views: [
+      { view: transactions.list, invalidatedBy: ['log', 'txn', 'process'] },
+      { view: transactions.records, invalidatedBy: ['log', 'txn', 'process'] },
+    ],
+    inspector: {
+      transaction: ({ transactionalId }) => withProps(TransactionDetails, { transactionalId }),
+      epochEntry: (selected) => withProps(EpochDetails, { selected }),
+      state: ({ state }) => withProps(StateChangeDetails, { state }),
+    },
+    paletteGroups: () => [
+      { title: t('palette.transactions'), search: (query) => findMatches(query, listIds()) },
+    ],
+  };
+};
