@@ -38,10 +38,10 @@ async function chooseSavePath(
 
 /** Returns the save dialog's file type filter for an extension. */
 function getFileFilters(
-  { archiveId, log, archive, csv, json }: DesktopLabels,
+  { snapshot, log, archive, csv, json }: DesktopLabels,
   extension: string,
 ): FileFilter[] {
-  const names = new Map(Object.entries({ fence: archiveId, log, zip: archive, csv, json }));
+  const names = new Map(Object.entries({ fence: snapshot, log, zip: archive, csv, json }));
   const name = names.get(extension);
   return name === undefined ? [] : [{ name, extensions: [extension] }];
 }

@@ -1,13 +1,11 @@
 /** Runs the lab in Electron's main process and stops it before the application quits. */
-import { app, MessageChannelMain, type WebContents } from 'electron';
-import { serveWindow } from '#core/host/serve-window.ts';
+
+import { app, MessageChannelMain, type MessagePortMain, type WebContents } from 'electron';
 import type { RunningLab } from '#core/host/start-lab.ts';
 import { getChosenDataDirectory, getDefaultDataDirectory, startUserLab } from '#core/host/user-lab.ts';
+import type { LabTransport } from '#core/lab-api/transport.ts';
 import type { CommandLine } from './command-line.ts';
-import { showStartFailure } from './failure.ts';
-import { exitAfterDialog } from './launcher.ts';
-import { createPortTransport } from './port-transport.ts';
-import { StartupMonitor } from './startup-timeout.ts';
+import { exitAfterDialog, monitorStartup, showStartFailure } from './startup.ts';
 
 export class LabHost {
   readonly #running: RunningLab;
@@ -17,9 +15,11 @@ export class LabHost {
   static async start({ data: dataOption, port }: CommandLine): Promise<LabHost | undefined> {
     const data = getChosenDataDirectory(dataOption);
     try {
-      const monitor = new StartupMonitor(data ?? getDefaultDataDirectory());
-      const lab = startUserLab({ data, port, onRecovering: (recovering) => monitor.setProgress(recovering) });
-      return new LabHost(await monitor.waitFor(lab));
+      return new LabHost(
+        await monitorStartup(data ?? getDefaultDataDirectory(), (onRecovering) =>
+          startUserLab({ data, port, onRecovering }),
+        ),
+      );
     } catch (error) {
       showStartFailure(error, { data, port });
       exitAfterDialog(1);
@@ -45,9 +45,24 @@ export class LabHost {
     contents.on('did-finish-load', () => {
       disconnect();
       const { port1, port2 } = new MessageChannelMain();
-      disconnect = serveWindow(this.#running, createPortTransport(port1));
+      disconnect = this.#running.serveWindow(createPortTransport(port1));
       contents.postMessage('fencepost:port', null, [port2]);
     });
     contents.once('destroyed', () => disconnect());
   }
+}
+
+/** Creates the lab's transport over a window's MessagePort. */
+function createPortTransport(port: MessagePortMain): LabTransport {
+  return {
+    send: (message) => port.postMessage(message),
+    onMessage: (listener) => {
+      port.on('message', (event) => listener(event.data));
+      port.start();
+    },
+    onClose: (listener) => {
+      port.once('close', listener);
+    },
+    close: () => port.close(),
+  };
 }

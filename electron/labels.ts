@@ -1,6 +1,6 @@
 /** Labels for the menu and dialogs. They use the window's language, or the system's until the window opens. */
 
-export type Language = 'en' | 'ko';
+import type { LogRecoveryEvent } from '#core/host/start-lab.ts';
 
 const en = {
   file: 'File',
@@ -34,7 +34,7 @@ const en = {
   openFileTitle: 'Open a Kafka file or a log snapshot (read-only)',
   openDirectoryTitle: 'Open a log directory or a partition directory (read-only)',
   saveTitle: 'Save as',
-  archiveId: 'Log snapshot',
+  snapshot: 'Log snapshot',
   log: 'Kafka log segment',
   archive: 'ZIP archive',
   csv: 'CSV',
@@ -47,7 +47,8 @@ const en = {
   pageLate: 'The window did not load. Restart Fencepost; if that does not help, rebuild it.',
   labLate: 'The lab has not started yet',
   labLateDetail: 'Log recovery after an unclean shutdown can take a while for a large data directory.',
-  labRecovering: 'Recovering {partition}, {number} of {count}: {percent} %',
+  labRecovering: ({ topic, partition, number, count }: LogRecoveryEvent, percent: number) =>
+    `Recovering ${topic}-${partition}, ${number} of ${count}: ${percent} %`,
   wait: 'Wait',
 };
 
@@ -85,7 +86,7 @@ const ko: DesktopLabels = {
   openFileTitle: 'Kafka 파일이나 로그 스냅샷을 읽기 전용으로 열기',
   openDirectoryTitle: '로그 디렉터리나 파티션 디렉터리를 읽기 전용으로 열기',
   saveTitle: '다른 이름으로 저장',
-  archiveId: '로그 스냅샷',
+  snapshot: '로그 스냅샷',
   log: 'Kafka 로그 세그먼트',
   archive: 'ZIP 파일',
   csv: 'CSV',
@@ -98,18 +99,17 @@ const ko: DesktopLabels = {
   pageLate: '창의 화면을 불러오지 못했습니다. Fencepost를 다시 시작하고, 그래도 안 되면 다시 빌드하세요.',
   labLate: '실습 환경이 아직 시작되지 않았습니다',
   labLateDetail: '비정상 종료 후에는 로그를 복구하므로 데이터가 많으면 시간이 걸립니다.',
-  labRecovering: '{partition} 복구 중, {count}개 중 {number}번째: {percent} %',
+  labRecovering: ({ topic, partition, number, count }, percent) =>
+    `${topic}-${partition} 복구 중, ${count}개 중 ${number}번째: ${percent} %`,
   wait: '기다리기',
 };
 
-const LABELS: { readonly [L in Language]: DesktopLabels } = { en, ko };
-
-/** Returns the labels for a language. */
-export function getLabels(language: Language): DesktopLabels {
-  return LABELS[language];
+/** Returns the labels for a language or locale. */
+export function getLabels(locale: string): DesktopLabels {
+  return { en, ko }[resolveLanguage(locale)];
 }
 
 /** Maps a locale such as `ko-KR` to a supported language, defaulting to English. */
-export function resolveLanguage(locale: string): Language {
+export function resolveLanguage(locale: string): 'en' | 'ko' {
   return locale.startsWith('ko') ? 'ko' : 'en';
 }

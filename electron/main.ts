@@ -1,14 +1,12 @@
 /** Entry point of the desktop application. The main process runs the lab and its broker, and opens one window. */
 import { app, type BrowserWindow, ipcMain, Menu } from 'electron';
 import { parseCommandLine } from './command-line.ts';
-import { showStartFailure } from './failure.ts';
 import { choosePath, registerDialogHandlers } from './file-dialogs.ts';
 import { LabHost } from './lab-host.ts';
-import { type DesktopLabels, getLabels, resolveLanguage } from './labels.ts';
-import { exitAfterDialog, reportStarted } from './launcher.ts';
+import { type DesktopLabels, getLabels } from './labels.ts';
 import { buildApplicationMenu } from './menu.ts';
 import { OpenRequests } from './open-requests.ts';
-import { waitForPageLoad } from './startup-timeout.ts';
+import { exitAfterDialog, reportStarted, showStartFailure, waitForPageLoad } from './startup.ts';
 import { isFromPage, loadPage, openWindow, registerScheme, secureSession } from './window.ts';
 
 const EXIT_USAGE = 2;
@@ -28,17 +26,15 @@ async function openByDialog(
 
 /** Installs the menu and keeps it in the renderer's language. Returns a getter for the current labels. */
 function installLocalizedMenu(window: BrowserWindow): () => DesktopLabels {
-  let currentLanguage = resolveLanguage(app.getLocale());
-  let labels = getLabels(currentLanguage);
+  let labels = getLabels(app.getLocale());
   const showMenu = (): void => {
     const open = (kind: 'file' | 'directory'): void => void openByDialog(window, labels, kind);
-    Menu.setApplicationMenu(buildApplicationMenu(labels, { open }));
+    Menu.setApplicationMenu(buildApplicationMenu(labels, open));
   };
   showMenu();
   ipcMain.on('fencepost:language', (event, language: unknown) => {
     if (!isFromPage(event, window) || (language !== 'en' && language !== 'ko')) return;
-    if (language === currentLanguage) return;
-    currentLanguage = language;
+    if (getLabels(language) === labels) return;
     labels = getLabels(language);
     showMenu();
   });
@@ -48,7 +44,7 @@ function installLocalizedMenu(window: BrowserWindow): () => DesktopLabels {
 async function start(): Promise<void> {
   await app.whenReady();
   if (commandLine.invalidOption !== undefined) {
-    const labels = getLabels(resolveLanguage(app.getLocale()));
+    const labels = getLabels(app.getLocale());
     showStartFailure(new Error(labels.invalidOption[commandLine.invalidOption]));
     exitAfterDialog(EXIT_USAGE);
     return;

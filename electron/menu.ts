@@ -1,15 +1,13 @@
 import { app, Menu, type MenuItemConstructorOptions } from 'electron';
 import type { DesktopLabels } from './labels.ts';
 
-/** Menu actions that are not built-in Electron roles. */
-export interface MenuActions {
-  readonly open: (kind: 'file' | 'directory') => void;
-}
-
 type MenuItems = MenuItemConstructorOptions[];
 
 /** Builds the standard desktop menu. Lab commands are in the window instead. */
-export function buildApplicationMenu(labels: DesktopLabels, { open }: MenuActions): Menu {
+export function buildApplicationMenu(
+  labels: DesktopLabels,
+  open: (kind: 'file' | 'directory') => void,
+): Menu {
   const isMac = process.platform === 'darwin';
   const file: MenuItems = [
     { id: 'open-file', label: labels.openFile, accelerator: 'CmdOrCtrl+O', click: () => open('file') },

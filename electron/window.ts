@@ -3,6 +3,10 @@
  * scheme and sandboxed without Node. Navigation, new windows, network access and all permissions except clipboard
  * writes are denied.
  */
+
+import { readFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import {
   BrowserWindow,
   type IpcMainEvent,
@@ -13,10 +17,11 @@ import {
   session,
 } from 'electron';
 import { getRendererDirectory } from '#core/host/entries.ts';
-import { readStaticFile } from '#core/host/static-files.ts';
-import { PRELOAD_PATH } from './paths.ts';
+import { getAssetHeaders } from '#core/host/static-files.ts';
 import { fitWindowSize } from './window-size.ts';
 
+/** The preload script, next to this bundle. A sandboxed renderer requires a single CommonJS file. */
+const PRELOAD_PATH = join(dirname(fileURLToPath(import.meta.url)), 'preload.cjs');
 const SCHEME = 'fencepost';
 const ORIGIN = `${SCHEME}://window`;
 const BACKGROUND = '#14181d';
@@ -57,11 +62,12 @@ export function secureSession(): void {
 
 function servePage({ protocol: schemes }: Session): void {
   const directory = getRendererDirectory();
-  schemes.handle(SCHEME, (request) => {
+  schemes.handle(SCHEME, async (request) => {
     const { pathname } = new URL(request.url);
-    const file = readStaticFile(directory, pathname, undefined);
-    if (file === undefined) return new Response('Not found', { status: 404 });
-    return new Response(new Uint8Array(file.bytes), { headers: { ...file.headers } });
+    const headers = getAssetHeaders(pathname);
+    const bytes = headers && (await readFile(join(directory, pathname)).catch(() => undefined));
+    if (headers === undefined || bytes === undefined) return new Response('Not found', { status: 404 });
+    return new Response(new Uint8Array(bytes), { headers });
   });
 }
 

@@ -64,7 +64,7 @@ async function runDesktop(executable, args) {
   }
 }
 
-/** Passes Electron's standard error through and watches it for the token that electron/launcher.ts prints. */
+/** Passes Electron's standard error through and watches it for the token that electron/startup.ts prints. */
 function followOutput(stderr, token) {
   const lines = createInterface({ input: stderr });
   const output = { hasStarted: false, errorLine: '', closed: once(lines, 'close') };

@@ -174,11 +174,6 @@ export const VERSION_PROFILES: { readonly [name in ProfileName]: VersionProfile 
   },
 };
 
-/** Returns whether the text names a version profile. */
-export function isProfileName(text: string): text is ProfileName {
-  return Object.hasOwn(VERSION_PROFILES, text);
-}
-
 function defineFeature(name: string, minVersion: number, maxVersion: number, level = maxVersion): Feature {
   return { name, minVersion, maxVersion, level };
 }

@@ -2,10 +2,10 @@
  * `fencepost bench lab [--only NAME] [--json]`: runs the lab's experiments headless. Metrics are printed as the median
  * of the runs, followed by the minimum and maximum.
  */
+
 import { TaskCancelledError } from '#core/base/task.ts';
-import { formatStartFailure } from '#core/host/start-failure.ts';
-import { type RunningLab, startLab } from '#core/host/start-lab.ts';
 import { runExperiment } from '#core/lab/experiments/run-experiment.ts';
+import type { Lab } from '#core/lab/lab.ts';
 import {
   type BenchmarkVariantView,
   EXPERIMENTS,
@@ -16,7 +16,9 @@ import {
   type SummaryStats,
   type TaggedExperimentResult,
 } from '#core/lab-api/views/experiment-views.ts';
+import { CommandError, EXIT_OK, printLine } from './command.ts';
 import { ProgressLine } from './progress-line.ts';
+import { withTemporaryLab } from './temporary-lab.ts';
 
 export interface BenchLabOptions {
   /** The experiment to run. Defaults to all. */
@@ -28,35 +30,26 @@ const BYTES_IN_GIB = 2 ** 30;
 const LABEL_WIDTH = 26;
 
 /** Runs the experiments, printing each result as it completes. SIGINT cancels the rest. Returns the exit status. */
-export async function runBenchLab({ only, json }: BenchLabOptions): Promise<number> {
-  let running: RunningLab;
-  try {
-    running = await startLab({ port: 0 });
-  } catch (error) {
-    process.stderr.write(`bench lab: ${formatStartFailure(error, { port: 0 })}\n`);
-    return 1;
-  }
-  const abort = new AbortController();
+export function runBenchLab(options: BenchLabOptions): Promise<number> {
+  return withTemporaryLab(({ lab }, signal) => runEach(lab, options, signal));
+}
+
+async function runEach(lab: Lab, { only, json }: BenchLabOptions, signal: AbortSignal): Promise<number> {
   const line = new ProgressLine(process.stderr);
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => abort.abort());
   try {
-    const { machine } = running.lab.experiments.describe();
+    const { machine } = lab.experiments.describe();
     printLine(json ? JSON.stringify({ machine }) : formatMachine(machine));
     for (const experiment of only === undefined ? EXPERIMENTS : [only]) {
       const progress = (update: ExperimentProgress): void => line.show(describeProgress(experiment, update));
-      const measured = await runExperiment(experiment, running.lab, { signal: abort.signal, progress });
+      const measured = await runExperiment(experiment, lab, { signal, progress });
       line.clear();
       printLine(json ? JSON.stringify(measured) : `\n${experiment}\n${formatResultTable(measured)}`);
     }
-    return 0;
+    return EXIT_OK;
   } catch (error) {
-    if (!(error instanceof TaskCancelledError)) throw error;
-    line.clear();
-    process.stderr.write('bench lab: cancelled\n');
-    return 1;
+    throw error instanceof TaskCancelledError ? new CommandError('cancelled') : error;
   } finally {
     line.clear();
-    await running.stop();
   }
 }
 
@@ -159,8 +152,4 @@ function formatPercentsById(values: { readonly [id: string]: number }): string {
   return Object.entries(values)
     .map(([id, value]) => `${id} ${value.toFixed(0)} %`)
     .join(', ');
-}
-
-function printLine(text: string): void {
-  process.stdout.write(`${text}\n`);
 }

@@ -2,14 +2,15 @@
  * `fencepost bench start [--rounds N] [--json]`: measures a broker's startup time and idle memory. Each round starts a
  * new process on a new data directory.
  */
-import type { ChildProcess } from 'node:child_process';
-import { execFileSync, spawn } from 'node:child_process';
+
+import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
-import {
-  createTemporaryDirectory,
-  removeTemporaryDirectory,
-} from '#core/platform/node/temporary-directory.ts';
+import { setTimeout as delay } from 'node:timers/promises';
+import { BrokerHost } from '#core/host/broker-host.ts';
+import { Watchdog } from '#core/host/watchdog.ts';
+import type { BrokerDirectory } from '#core/lab/brokers/broker-launcher.ts';
+import { EXIT_OK } from './command.ts';
 
 export interface BenchStartOptions {
   readonly rounds: number;
@@ -22,12 +23,19 @@ interface RoundResult {
 }
 
 const IDLE_MS = 3000;
-const READY_TIMEOUT_MS = 30_000;
 
 /** Runs the rounds and prints the minimum, median and maximum of each metric. Returns the exit status. */
 export async function runBenchStart({ rounds, json }: BenchStartOptions): Promise<number> {
   const results: RoundResult[] = [];
-  for (let i = 0; i < rounds; i++) results.push(await measureRound());
+  const watchdog = new Watchdog();
+  const brokers = new BrokerHost(watchdog);
+  try {
+    await watchdog.ready;
+    for (let i = 0; i < rounds; i++) results.push(await measureRound(brokers.createDirectory()));
+  } finally {
+    await brokers.close();
+    watchdog.close();
+  }
   const summary = {
     rounds,
     readyMs: computeStats(results.map(({ readyMs }) => readyMs)),
@@ -35,44 +43,17 @@ export async function runBenchStart({ rounds, json }: BenchStartOptions): Promis
     machine: `${os.cpus().length} × ${os.cpus()[0]?.model ?? 'unknown'}, Node ${process.versions.node}`,
   };
   process.stdout.write(json ? `${JSON.stringify(summary)}\n` : formatSummary(summary));
-  return 0;
+  return EXIT_OK;
 }
 
-async function measureRound(): Promise<RoundResult> {
-  const data = createTemporaryDirectory('bench');
+async function measureRound(directory: BrokerDirectory): Promise<RoundResult> {
   const started = performance.now();
-  const broker = spawn(
-    process.execPath,
-    [process.argv[1] as string, 'broker', '--port', '0', '--data', data],
-    {
-      stdio: ['ignore', 'pipe', 'inherit'],
-    },
-  );
-  try {
-    await waitUntilReady(broker);
-    const readyMs = performance.now() - started;
-    await new Promise((resolve) => setTimeout(resolve, IDLE_MS));
-    return { readyMs, idleRssMiB: readRssMiB(broker.pid as number) };
-  } finally {
-    broker.kill('SIGTERM');
-    if (broker.exitCode === null) await new Promise((resolve) => broker.once('exit', resolve));
-    removeTemporaryDirectory(data);
-  }
-}
-
-function waitUntilReady(broker: ChildProcess): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const timeout = setTimeout(
-      () => reject(new Error(`the broker was not ready within ${READY_TIMEOUT_MS} ms`)),
-      READY_TIMEOUT_MS,
-    );
-    broker.once('exit', (code) => reject(new Error(`the broker exited with status ${code}`)));
-    broker.stdout?.on('data', (chunk: Buffer) => {
-      if (!chunk.toString().startsWith('ready ')) return;
-      clearTimeout(timeout);
-      resolve();
-    });
-  });
+  const { osPid } = await directory.start({ port: 0, transactionVersion: 2 });
+  const readyMs = performance.now() - started;
+  await delay(IDLE_MS);
+  const idleRssMiB = readRssMiB(osPid);
+  await directory.remove();
+  return { readyMs, idleRssMiB };
 }
 
 /** Returns the resident set size of an OS process, in MiB. */

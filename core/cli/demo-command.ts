@@ -1,49 +1,36 @@
 /** `fencepost demo`: runs the fencing demo on a temporary broker and prints its narration and the producers' output. */
 
 import { IntlMessageFormat } from 'intl-messageformat';
-import { formatStartFailure } from '#core/host/start-failure.ts';
-import { type RunningLab, startLab } from '#core/host/start-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { DEMO_TEXT } from '#core/lab-api/demo-text.ts';
-import { LabError } from '#core/lab-api/lab-error.ts';
-import { chooseAction, type DemoPath, type DemoView, toTextParams } from '#core/lab-api/views/demo-views.ts';
-import { collectJsonFields } from './demo-json-fields.ts';
+import { chooseAction, type DemoView, toTextParams } from '#core/lab-api/views/demo-views.ts';
+import { CommandError, EXIT_FAILED, EXIT_OK, printLine } from './command.ts';
+import { withTemporaryLab } from './temporary-lab.ts';
 
 /** Bounds a run whose producers keep exiting. An undisturbed run takes at most six actions. */
 const ACTIONS_MAX = 12;
 
 /** Options of `fencepost demo`. */
 export interface DemoArguments {
-  readonly transactionVersion: 1 | 2;
-  readonly path: DemoPath;
+  readonly transactionVersion: '1' | '2';
+  /** Kill the producer instead of pausing it. */
+  readonly kill: boolean;
   readonly json: boolean;
 }
 
 /** Runs the demo. Returns exit status 0 if it reached the end of the chosen path, otherwise 1. */
-export async function runDemo(args: DemoArguments): Promise<number> {
-  let running: RunningLab;
-  try {
-    running = await startLab({ port: 0, transactionVersion: args.transactionVersion });
-  } catch (error) {
-    process.stderr.write(`demo: ${formatStartFailure(error, { port: 0 })}\n`);
-    return 1;
-  }
-  const stop = (): void => {
-    void running.stop().then(() => process.exit(1));
-  };
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, stop);
-  try {
-    return await play(running.lab, args);
-  } catch (error) {
-    if (!(error instanceof LabError)) throw error;
-    process.stderr.write(`demo: ${error.message} ${error.failure.hint ?? ''}\n`);
-    return 1;
-  } finally {
-    await running.stop();
-  }
+export function runDemo(args: DemoArguments): Promise<number> {
+  return withTemporaryLab(
+    ({ lab, stop }, signal) => {
+      signal.addEventListener('abort', () => void stop().then(() => process.exit(EXIT_FAILED)));
+      return play(lab, args);
+    },
+    args.transactionVersion === '1' ? 1 : 2,
+  );
 }
 
-async function play(lab: Lab, { transactionVersion, path, json }: DemoArguments): Promise<number> {
+async function play(lab: Lab, { transactionVersion, kill, json }: DemoArguments): Promise<number> {
+  const path = kill ? 'kill' : 'pause';
   const printed = new Map<string, number>();
   const facts = {};
   let step = 0;
@@ -51,11 +38,11 @@ async function play(lab: Lab, { transactionVersion, path, json }: DemoArguments)
   const report = (title: string, narration: readonly string[], ok = true): void => {
     const output = takeOutput(lab, printed);
     step++;
-    if (json) print(JSON.stringify({ step, ok, situation: view.situation, output, facts }));
-    else print([`\n${step} ${title}`, ...output.map((line) => `  ${line}`), ...narration].join('\n  '));
+    if (json) printLine(JSON.stringify({ step, ok, situation: view.situation, output, facts }));
+    else printLine([`\n${step} ${title}`, ...output.map((line) => `  ${line}`), ...narration].join('\n  '));
   };
   if (!json)
-    print(
+    printLine(
       `Fencing demo (${path}), transaction.version ${transactionVersion}, broker ${lab.cluster.bootstrap}`,
     );
   for (
@@ -64,11 +51,11 @@ async function play(lab: Lab, { transactionVersion, path, json }: DemoArguments)
     action = chooseAction(view, path)
   ) {
     view = await lab.demo.act(action);
-    if (lab.isStopped) return 1;
+    if (lab.isStopped) return EXIT_FAILED;
     Object.assign(facts, collectJsonFields(lab, view));
     report(formatText(DEMO_TEXT[`demo.action.${action.kind}`], action), formatNarration(view));
   }
-  const ok = view.situation === (path === 'kill' ? 'recovered' : 'rejected');
+  const ok = view.situation === (kill ? 'recovered' : 'rejected');
   const offsets = lab.delivery(view.values.topic, 0, 'read_committed')?.offsets;
   const delivered = offsets?.join(' ');
   Object.assign(facts, { deliveredCount: offsets?.length, delivered });
@@ -78,14 +65,14 @@ async function play(lab: Lab, { transactionVersion, path, json }: DemoArguments)
     ok,
   );
   if (!ok)
-    process.stderr.write(
-      `demo: the run did not reach the end of the ${path} path. See the steps above, and run it again.\n`,
+    throw new CommandError(
+      `the run did not reach the end of the ${path} path. See the steps above, and run it again.`,
     );
-  else if (!json)
-    print(
-      `\nRun it ${path === 'kill' ? 'without --kill to see a paused' : 'with --kill to see a killed'} producer.`,
+  if (!json)
+    printLine(
+      `\nRun it ${kill ? 'without --kill to see a paused' : 'with --kill to see a killed'} producer.`,
     );
-  return ok ? 0 : 1;
+  return EXIT_OK;
 }
 
 function formatNarration({ situation, sentences, values }: DemoView): readonly string[] {
@@ -111,10 +98,64 @@ function takeOutput(lab: Lab, printed: Map<string, number>): readonly string[] {
     .map(({ line }) => line);
 }
 
-function print(line: string): void {
-  process.stdout.write(`${line}\n`);
-}
-
 function formatText(message: string, params: { readonly [name: string]: number | string }): string {
   return String(new IntlMessageFormat(message, 'en-US').format(params));
+}
+
+/** Returns the fields that a step adds to `facts` in the output of `demo --json`. Their names are a stable interface. */
+function collectJsonFields(
+  lab: Lab,
+  { situation, values, processes, pendingKeys, steps }: DemoView,
+): { readonly [name: string]: number | string | null | undefined } {
+  const { osPid, epoch, producerId, partition, openFirst, openLast, lso, commitOffset, abortOffset } = values;
+  const a = lab.processes.all().find(({ id }) => id === processes.A);
+  const abort = {
+    initRefusals: values.initRetries,
+    abortOffset,
+    fenceEpoch: values.abortEpoch,
+    lsoAfterAbort: lso,
+  };
+  switch (situation) {
+    case 'open':
+      return {
+        osPidA: osPid,
+        producerId,
+        commitOffset,
+        partition,
+        openFirst,
+        openLast,
+        openEpoch: epoch,
+        lso,
+      };
+    case 'paused':
+      return { processState: a?.pausedOsState ?? '?' };
+    case 'takenOver':
+      return { ...abort, osPidB: osPid, twinEpoch: epoch };
+    case 'restarted':
+      return { ...abort, restartOsPid: osPid, restartEpoch: epoch };
+    case 'committed':
+      return {
+        twinFirst: values.commitFirst,
+        twinLast: values.commitLast,
+        twinCommitOffset: commitOffset,
+        finalEpoch: values.coordinatorEpoch,
+      };
+    case 'recovered':
+      return { restartCommitOffset: commitOffset, finalEpoch: values.coordinatorEpoch };
+    case 'zombie': {
+      const checkpoint = lab.demo.findCheckpoint(steps.findIndex((step) => step.situation === 'paused'));
+      const paused = checkpoint?.processes.find(({ id }) => id === processes.A);
+      return { frozenMs: paused && lab.clock.nowMs() - paused.sinceMs, nextKeys: pendingKeys.join(' ') };
+    }
+    case 'rejected':
+      return {
+        produceCode: values.rejectedCode,
+        produceError: values.rejectedError,
+        refusedRecords: lab.rejectedWrites.list(values.topic, 0).at(-1)?.recordCount,
+        endTxnCode: values.endTxnCode,
+        endTxnError: values.endTxnError,
+      };
+    default:
+      return {};
+  }
 }

@@ -3,21 +3,21 @@
  * --deep-iteration --print-data-log` does. Where that tool throws, this command prints the reason to stderr and exits
  * with 1.
  */
+
 import path from 'node:path';
 import { dump } from '#core/inspect/dump/dump.ts';
 import type { DumpDecoder, DumpFile, DumpOptions } from '#core/inspect/dump/dump-options.ts';
 import { DUMP_DEFAULTS, DumpFailure } from '#core/inspect/dump/dump-options.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { EXIT_FAILED, EXIT_OK, UsageError } from './command.ts';
 import { StandardOutput } from './standard-output.ts';
 
-/** The options of `kafka-dump-log`. `deepIteration` and `printDataLog` are accepted but always on. */
+/** The options of `kafka-dump-log`. */
 export interface DumpArguments {
   /** Comma-separated list of additional files. */
   readonly files?: string | undefined;
   readonly offsetsDecoder?: boolean | undefined;
   readonly transactionLogDecoder?: boolean | undefined;
-  readonly deepIteration?: boolean | undefined;
-  readonly printDataLog?: boolean | undefined;
   readonly skipRecordMetadata?: boolean | undefined;
   readonly indexSanityCheck?: boolean | undefined;
   readonly verifyIndexOnly?: boolean | undefined;
@@ -25,14 +25,6 @@ export interface DumpArguments {
   readonly maxMessageSize?: string | undefined;
   /** In bytes. */
   readonly maxBytes?: string | undefined;
-}
-
-const EXIT_OK = 0;
-const EXIT_FAILED = 1;
-const EXIT_USAGE = 2;
-
-class UsageError extends Error {
-  override readonly name = 'UsageError';
 }
 
 /** Dumps the files and returns the exit status. */
@@ -53,9 +45,9 @@ export async function runDump(files: readonly string[], args: DumpArguments): Pr
     await output.drain();
     return isComplete ? EXIT_OK : EXIT_FAILED;
   } catch (error) {
-    if (!(error instanceof UsageError || error instanceof DumpFailure)) throw error;
+    if (!(error instanceof DumpFailure)) throw error;
     output.printError(`dump: ${error.message.replaceAll('\n', ' ')}`);
-    return error instanceof UsageError ? EXIT_USAGE : EXIT_FAILED;
+    return EXIT_FAILED;
   }
 }
 

@@ -29,10 +29,20 @@ import { isInternalTopic, readPrefix, SnapshotChangedError } from '#core/snapsho
 import { findTransactionTopics, resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import packageJson from '../../package.json' with { type: 'json' };
+import {
+  CommandError,
+  EXIT_INTERRUPTED,
+  EXIT_OK,
+  printLine,
+  resolvePath,
+  runInterruptibly,
+  UsageError,
+} from './command.ts';
 import { formatSnapshotCheck } from './format-snapshot-check.ts';
-import { ReadProgress } from './read-progress.ts';
+import { ReadProgress } from './progress-line.ts';
 import { rejectSnapshotFile } from './reject-snapshot-file.ts';
-import { EXIT_INTERRUPTED, runInterruptibly } from './run-interruptibly.ts';
+
+const { disk, clock } = createNodePlatform();
 
 export interface ExportArguments {
   readonly data: string;
@@ -56,20 +66,12 @@ export interface ExportArguments {
   readonly json: boolean;
 }
 
-const EXIT_OK = 0;
-const EXIT_FAILED = 1;
-const EXIT_USAGE = 2;
-
-/** Runs the export. Returns a non-zero exit status if nothing was written. */
+/** Runs the export. Throws a `CommandError` if nothing was written. */
 export async function runExport(args: ExportArguments): Promise<number> {
   const usageError = findUsageError(args);
-  if (usageError !== undefined) {
-    printError(usageError);
-    return EXIT_USAGE;
-  }
-  const directory = path.resolve(args.data).replaceAll(path.sep, '/');
-  const out = path.resolve(args.out).replaceAll(path.sep, '/');
-  const { clock } = createNodePlatform();
+  if (usageError !== undefined) throw new UsageError(usageError);
+  const directory = resolvePath(args.data);
+  const out = resolvePath(args.out);
   const progress = new ReadProgress('export', { stream: process.stderr, nowMs: () => clock.monotonicMs() });
   try {
     assertOutputOutsideSource(args, out);
@@ -82,20 +84,16 @@ export async function runExport(args: ExportArguments): Promise<number> {
   } catch (error) {
     progress.clear();
     if (error instanceof TaskCancelledError) {
-      printError(`${args.out} was not written: it was interrupted`);
-      return EXIT_INTERRUPTED;
+      throw new CommandError(`${args.out} was not written: it was interrupted`, EXIT_INTERRUPTED);
     }
     const reason = formatExportError(error, args);
-    if (reason === undefined) throw error;
-    printError(`${args.out} was not written: ${reason}`);
-    return EXIT_FAILED;
+    throw reason === undefined ? error : new CommandError(`${args.out} was not written: ${reason}`);
   }
 }
 
 /** Rejects an output path inside the source directory, including its symlinked partition directories. */
 function assertOutputOutsideSource({ data }: ExportArguments, out: string): void {
-  const { disk } = createNodePlatform();
-  const directory = path.resolve(data).replaceAll(path.sep, '/');
+  const directory = resolvePath(data);
   const stat = statUserPath(disk, directory);
   rejectSnapshotFile(disk, data);
   const sourceDirectories = stat.isDirectory
@@ -106,7 +104,6 @@ function assertOutputOutsideSource({ data }: ExportArguments, out: string): void
 }
 
 function checkOutputFile({ force, format, segment }: ExportArguments, out: string): void {
-  const { disk } = createNodePlatform();
   // First, so that --force is not suggested for a file that it would not replace.
   assertSafeOutputPath(disk, out, segment === undefined ? format : 'log');
   if (!force && (disk.stat(out)?.size ?? 0) > 0)
@@ -158,7 +155,6 @@ interface ExportContext {
 
 async function exportSnapshot(args: ExportArguments, context: ExportContext): Promise<number> {
   const { directory, out, task, progress } = context;
-  const { disk, clock } = createNodePlatform();
   if (statUserPath(disk, directory).isFile)
     throw new NotALogError(
       verbatim(`--data ${args.data} is a file; specify the log directory that contains it`),
@@ -212,7 +208,6 @@ async function createTimeRangeFilter(
   { from, to }: Pick<ExportArguments, 'from' | 'to'>,
 ): Promise<(topic: string) => boolean> {
   if (from === undefined && to === undefined) return () => true;
-  const { disk, clock } = createNodePlatform();
   const task = new Task({ clock });
   const topics = new Set<string>();
   for (const files of findPartitions(disk, directory)) {
@@ -231,9 +226,7 @@ function printExportResult(
 ): void {
   if (json) {
     const { point, partitions, checks, decided } = facts;
-    process.stdout.write(
-      `${JSON.stringify({ file: out, sizeBytes, files, point, partitions, checks, decided })}\n`,
-    );
+    printLine(JSON.stringify({ file: out, sizeBytes, files, point, partitions, checks, decided }));
     return;
   }
   const hasProblems = facts.checks.some(({ check, outcome }) => outcome === 'bad' || check === 'cutTail');
@@ -249,7 +242,6 @@ async function exportPartition(
   args: ExportArguments,
   { directory, out, task, progress }: ExportContext,
 ): Promise<number> {
-  const { disk } = createNodePlatform();
   const files = findPartitions(disk, directory).find(
     (candidate) => partitionName(candidate) === args.partition,
   );
@@ -299,17 +291,11 @@ function formatExportError(error: unknown, { out, partition }: ExportArguments):
     const isUserTopicError =
       error instanceof UnreadableError && /\/(?!__)[^/]+-[0-9]+(\/[^/]+)?$/.test(error.path);
     const hint = isUserTopicError && partition === undefined ? '; or select other topics with --topic' : '';
-    return escapeUnprintable(error.message + hint);
+    return error.message + hint;
   }
-  if (error instanceof UnsafeOutputPathError)
-    return escapeUnprintable(`${error.message}; choose another --out`);
+  if (error instanceof UnsafeOutputPathError) return `${error.message}; choose another --out`;
   if (!isDiskError(error)) return undefined;
   const location = 'path' in error && typeof error.path === 'string' ? error.path : undefined;
-  if (location === undefined || location.startsWith(path.resolve(out)))
-    return escapeUnprintable(describeDiskError(error).text);
-  return escapeUnprintable(`${location} cannot be read: ${describeDiskError(error).text}`);
-}
-
-function printError(line: string): void {
-  process.stderr.write(`export: ${escapeUnprintable(line)}\n`);
+  if (location === undefined || location.startsWith(path.resolve(out))) return describeDiskError(error).text;
+  return `${location} cannot be read: ${describeDiskError(error).text}`;
 }

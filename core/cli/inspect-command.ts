@@ -4,7 +4,6 @@
  * counts and the cause of each gap instead.
  */
 
-import path from 'node:path';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { Task } from '#core/base/task.ts';
@@ -25,9 +24,12 @@ import { renderPartitionSummary, renderSummaryTotals } from '#core/inspect/rende
 import { renderAuxiliaryFileCorruption, renderEntry, renderPartition } from '#core/inspect/render-text.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { ReadProgress } from './read-progress.ts';
+import { EXIT_FAILED, EXIT_OK, resolvePath, UsageError } from './command.ts';
+import { ReadProgress } from './progress-line.ts';
 import { rejectSnapshotFile } from './reject-snapshot-file.ts';
 import { StandardOutput } from './standard-output.ts';
+
+const { disk, clock } = createNodePlatform();
 
 /** A long time slice is fine: the CLI yields only to update its progress line. */
 const SLICE_MS = 50;
@@ -50,18 +52,15 @@ interface PrintContext extends InspectOptions {
  * does not fail the command.
  */
 export async function runInspect(target: string, options: InspectOptions): Promise<number> {
-  const { disk, clock } = createNodePlatform();
   const output = new StandardOutput();
   const progress = new ReadProgress('inspect', { stream: process.stderr, nowMs: () => clock.monotonicMs() });
   const task = new Task({ clock, sliceMs: SLICE_MS, onProgress: progress.show });
   const context = { ...options, output, progress, task };
-  if (target === '') {
-    output.printError(
-      'inspect: the path is empty; specify a log directory, a partition directory or a file in one',
+  if (target === '')
+    throw new UsageError(
+      'the path is empty; specify a log directory, a partition directory or a file in one',
     );
-    return 2;
-  }
-  const resolved = path.resolve(target).replaceAll(path.sep, '/');
+  const resolved = resolvePath(target);
   try {
     rejectSnapshotFile(disk, target);
     const auxiliaryFile = options.summary ? undefined : identifyAuxiliaryFile(resolved);
@@ -75,16 +74,15 @@ export async function runInspect(target: string, options: InspectOptions): Promi
     progress.clear();
     if (!(error instanceof NotALogError)) throw error;
     output.printError(`inspect: ${escapeUnprintable(error.message)}`);
-    return 1;
+    return EXIT_FAILED;
   }
-  return 0;
+  return EXIT_OK;
 }
 
 async function printPartitions(
   target: string,
   { json, output, progress, task }: PrintContext,
 ): Promise<void> {
-  const { disk } = createNodePlatform();
   let count = 0;
   let isPartition = false;
   for await (const report of inspect(disk, target, task)) {
@@ -111,7 +109,6 @@ async function printOffsetSummary(
   target: string,
   { json, output, progress, task }: PrintContext,
 ): Promise<void> {
-  const { disk, clock } = createNodePlatform();
   const options = { path: target, topic: null, partition: 0, depth: 'records' } as const;
   const summary = await computeOffsetSummary({ disk, clock }, options, task);
   progress.clear();
@@ -131,7 +128,7 @@ async function printAuxiliaryFile(
   { json, output }: PrintContext,
 ): Promise<void> {
   const { name: file, kind } = auxiliaryFile;
-  const entries = readAuxiliaryEntries(createNodePlatform().disk, auxiliaryFile);
+  const entries = readAuxiliaryEntries(disk, auxiliaryFile);
   const next = (): ReturnType<AuxiliaryEntries['next']> => {
     try {
       return entries.next();

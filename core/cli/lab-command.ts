@@ -1,17 +1,15 @@
 /** `fencepost lab`: runs the lab and serves its UI to a browser. */
+
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { getRendererDirectory } from '#core/host/entries.ts';
 import { type LoopbackHost, openLoopbackHost } from '#core/host/loopback-host.ts';
-import { parsePort } from '#core/host/parse-port.ts';
-import { serveWindow } from '#core/host/serve-window.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
-import type { LogRecoveryEvent, RunningLab } from '#core/host/start-lab.ts';
+import type { LogRecoveryEvent } from '#core/host/start-lab.ts';
 import { getChosenDataDirectory, startUserLab } from '#core/host/user-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
-import { LabError } from '#core/lab-api/lab-error.ts';
+import { CommandError, EXIT_FAILED, parsePortOption, printError } from './command.ts';
 import { ProgressLine } from './progress-line.ts';
 import { formatRecoveryProgress } from './startup-reporter.ts';
 
@@ -21,67 +19,54 @@ export interface LabArguments {
   readonly data?: string | undefined;
   readonly open: boolean;
   readonly json: boolean;
-  /** Log snapshots, directories or files to open read-only at startup. */
-  readonly paths: readonly string[];
 }
 
 const SNAPSHOT_EXTENSION = /\.fence$/i;
 
-/** Runs a lab until a termination signal arrives. Returns the exit status. */
-export async function runLab(args: LabArguments): Promise<number> {
-  const port = args.port === undefined ? undefined : parsePort(args.port);
-  const uiPort = parsePort(args.uiPort);
-  if (Number.isNaN(port) || uiPort === undefined || Number.isNaN(uiPort)) {
-    return reportError('a port is a number from 0 (any free one) to 65535', 2);
-  }
+/** Runs a lab, with `paths` opened read-only, until a termination signal arrives. Returns the exit status. */
+export async function runLab(paths: readonly string[], args: LabArguments): Promise<number> {
+  const port = args.port === undefined ? undefined : parsePortOption('--port', args.port);
+  const uiPort = parsePortOption('--ui-port', args.uiPort);
   const directory = getRendererDirectory();
   if (!existsSync(join(directory, 'index.html'))) {
-    return reportError(`the UI is not built (${directory} has no index.html); run npm run build`, 1);
+    throw new CommandError(`the UI is not built (${directory} has no index.html); run npm run build`);
   }
-  const chosenData = getChosenDataDirectory(args.data);
-  let running: RunningLab;
+  const data = getChosenDataDirectory(args.data);
   const progress = new ProgressLine(process.stderr);
-  try {
-    const onRecovering = (recovering: LogRecoveryEvent): void =>
-      progress.show(formatRecoveryProgress(recovering));
-    running = await startUserLab({ port, data: chosenData, onRecovering }).finally(() => progress.clear());
-  } catch (error) {
-    return reportError(formatStartFailure(error, { port, data: chosenData }), 1);
-  }
-  let host: LoopbackHost;
-  try {
-    await openPaths(running.lab, args.paths);
-  } catch (error) {
-    await running.stop();
-    return reportError(formatOpenError(error), 1);
-  }
-  try {
-    host = await openLoopbackHost({
-      port: uiPort,
-      directory,
-      onWindow: (transport) => serveWindow(running, transport),
+  const onRecovering = (event: LogRecoveryEvent): void => progress.show(formatRecoveryProgress(event));
+  const running = await startUserLab({ port, data, onRecovering })
+    .finally(() => progress.clear())
+    .catch((error: unknown) => {
+      throw new CommandError(formatStartFailure(error, { port, data }));
     });
-  } catch (error) {
+  try {
+    await openPaths(running.lab, paths);
+    const host = await openLoopbackHost({ port: uiPort, directory, onWindow: running.serveWindow }).catch(
+      (error: unknown) => {
+        throw new CommandError(formatStartFailure(error, { port: uiPort }));
+      },
+    );
+    return await announceAndWait(running.lab, host, args).finally(host.close);
+  } finally {
     await running.stop();
-    return reportError(formatStartFailure(error, { port: args.uiPort }), 1);
   }
-  for (const warning of running.lab.cluster.files?.warnings() ?? [])
-    process.stderr.write(`lab: warning: ${escapeUnprintable(warning)}\n`);
+}
+
+/** Prints the lab's warnings and addresses, opens the browser, and resolves with the exit status on termination. */
+async function announceAndWait(lab: Lab, host: LoopbackHost, args: LabArguments): Promise<number> {
+  for (const warning of lab.cluster.files?.warnings() ?? []) printError('lab', `warning: ${warning}`);
   // Installs the signal handlers first: a script may send a signal as soon as it has read the address.
   const exitStatus = waitForTermination();
-  warnIfTemporary(running.lab);
-  const { bootstrap } = running.lab.cluster;
-  const data = running.lab.directory;
+  warnIfTemporary(lab);
+  const { bootstrap } = lab.cluster;
+  const data = lab.directory;
   process.stdout.write(
     args.json
       ? `${JSON.stringify({ open: host.address, bootstrap, data })}\n`
       : `open ${host.address}\nbroker ${bootstrap}, data ${data}\n`,
   );
   if (args.open) openBrowser(host.address);
-  const status = await exitStatus;
-  await host.close();
-  await running.stop();
-  return status;
+  return exitStatus;
 }
 
 /**
@@ -95,26 +80,20 @@ async function openPaths(lab: Lab, paths: readonly string[]): Promise<void> {
   }
 }
 
-async function openPath({ opened, snapshots: evidence }: Lab, path: string): Promise<Lab['launchTarget']> {
+async function openPath({ opened, snapshots }: Lab, path: string): Promise<Lab['launchTarget']> {
   if (!SNAPSHOT_EXTENSION.test(path)) return { kind: 'opened', id: (await opened.open(path)).id };
-  const view = await evidence?.open({ path, upload: null });
+  const view = await snapshots?.open({ path, upload: null });
   return view === undefined ? null : { kind: 'archive', id: view.archiveId };
 }
 
 function warnIfTemporary({ dataFallback }: Lab): void {
   if (dataFallback === null) return;
   const { directory, reason, detail } = dataFallback;
-  const remedy =
-    reason === 'locked' ? 'Stop the other lab' : `Repair or rename ${escapeUnprintable(directory)}`;
-  process.stderr.write(
-    `lab: this lab is temporary and its data is deleted on exit: ${escapeUnprintable(detail.text)}. ${remedy} and start again, or use --data DIR.\n`,
+  const remedy = reason === 'locked' ? 'Stop the other lab' : `Repair or rename ${directory}`;
+  printError(
+    'lab',
+    `this lab is temporary and its data is deleted on exit: ${detail.text}. ${remedy} and start again, or use --data DIR.`,
   );
-}
-
-function formatOpenError(error: unknown): string {
-  if (!(error instanceof LabError)) throw error;
-  const { message, hint } = error.failure;
-  return escapeUnprintable(hint === null ? message : `${message} ${hint}`);
 }
 
 /**
@@ -126,7 +105,8 @@ function waitForTermination(): Promise<number> {
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => resolve(0));
     process.once('uncaughtException', (error) => {
       const [first = '', topFrame = ''] = (error.stack ?? error.message).split('\n');
-      resolve(reportError(`exiting after an internal error: ${first} ${topFrame.trim()}`, 1));
+      printError('lab', `exiting after an internal error: ${first} ${topFrame.trim()}`);
+      resolve(EXIT_FAILED);
       if (process.env['FENCEPOST_DEBUG'] !== undefined) process.stderr.write(`${error.stack}\n`);
     });
   });
@@ -143,9 +123,4 @@ function openBrowser(address: string): void {
   spawn(command ?? '', args, { stdio: 'ignore', detached: true })
     .on('error', () => undefined)
     .unref();
-}
-
-function reportError(message: string, status: number): number {
-  process.stderr.write(`lab: ${message}\n`);
-  return status;
 }

@@ -8,17 +8,19 @@
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
 import { describeDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { LabError } from '#core/lab-api/lab-error.ts';
 import { EXPERIMENTS, type ExperimentName } from '#core/lab-api/views/experiment-views.ts';
 import { SNAPSHOT_ARCHIVE_PARTS } from '#core/lab-api/views/snapshot-views.ts';
 import packageJson from '../../package.json' with { type: 'json' };
+import type { BrokerArguments } from './broker-command.ts';
+import { CommandError, EXIT_FAILED, EXIT_OK, EXIT_USAGE, printError } from './command.ts';
+import type { DemoArguments } from './demo-command.ts';
 import type { DumpArguments } from './dump-command.ts';
 import type { ExportArguments } from './export-command.ts';
-import { addExamples } from './help-examples.ts';
+import { addExamples, stripHelpForUnknownCommand } from './help.ts';
+import type { LabArguments } from './lab-command.ts';
 import type { OpenArguments } from './open-command.ts';
-import { stripHelpForUnknownCommand } from './unknown-command-help.ts';
-
-const EXIT_FAILED = 1;
-const EXIT_USAGE = 2;
+import type { ScenarioRunArguments } from './scenario-command.ts';
 
 /** Collects the values of a repeatable option. */
 function collectValues(value: string, previous: readonly string[]): readonly string[] {
@@ -29,10 +31,7 @@ function createTransactionVersionOption(choices: readonly string[]): Option {
   return new Option('--transaction-version <version>', 'transaction.version feature level').choices(choices);
 }
 
-/** Receives the exit status of a command. */
-type ExitCallback = (status: number) => void;
-
-function createProgram(exit: ExitCallback): Command {
+function createProgram(): Command {
   const fencepost = new Command('fencepost')
     .description("A lab for Kafka's delivery guarantees, with a real broker and real producer processes.")
     .version(packageJson.version)
@@ -59,12 +58,12 @@ function createProgram(exit: ExitCallback): Command {
     addScenario,
     addBench,
   ])
-    add(fencepost, exit);
+    add(fencepost);
   addExamples(fencepost);
   return fencepost;
 }
 
-function addBroker(fencepost: Command, exit: ExitCallback): void {
+function addBroker(fencepost: Command): void {
   fencepost
     .command('broker')
     .description('Run a headless broker; prints "ready 127.0.0.1:PORT" when it accepts connections')
@@ -79,21 +78,13 @@ function addBroker(fencepost: Command, exit: ExitCallback): void {
       ]),
     )
     .option('--set <key=value>', 'set a broker config; can be repeated', collectValues, [])
-    .action(
-      async (options: {
-        port: string;
-        data: string;
-        transactionVersion?: string;
-        profile?: string;
-        set: readonly string[];
-      }) => {
-        const { runBroker } = await import('./broker-command.ts');
-        exit(await runBroker(options));
-      },
-    );
+    .action(async (options: BrokerArguments) => {
+      const { runBroker } = await import('./broker-command.ts');
+      flushAndExit(await runBroker(options));
+    });
 }
 
-function addLab(fencepost: Command, exit: ExitCallback): void {
+function addLab(fencepost: Command): void {
   fencepost
     .command('lab')
     .description('Run the lab and serve its UI to a browser')
@@ -103,47 +94,26 @@ function addLab(fencepost: Command, exit: ExitCallback): void {
     .option('--data <dir>', 'data directory (default: FENCEPOST_DATA, or the per-user data folder)')
     .option('--no-open', 'print the URL without opening a browser')
     .option('--json', 'print one JSON object instead of text', false)
-    .action(
-      async (
-        paths: readonly string[],
-        options: { port?: string; uiPort: string; data?: string; open: boolean; json: boolean },
-      ) => {
-        const { runLab } = await import('./lab-command.ts');
-        exit(await runLab({ ...options, paths }));
-      },
-    );
+    .action(async (paths: readonly string[], options: LabArguments) => {
+      const { runLab } = await import('./lab-command.ts');
+      flushAndExit(await runLab(paths, options));
+    });
 }
 
-function addDemo(fencepost: Command, exit: ExitCallback): void {
+function addDemo(fencepost: Command): void {
   fencepost
     .command('demo')
     .description('Run the fencing demo in the terminal, with real producer processes')
     .option('--kill', 'kill the producer mid-transaction and restart it, instead of pausing it', false)
     .addOption(createTransactionVersionOption(['1', '2']).default('2'))
     .option('--json', 'print one JSON object per step instead of text', false)
-    .action(
-      async ({
-        transactionVersion,
-        json,
-        kill,
-      }: {
-        transactionVersion: string;
-        json: boolean;
-        kill: boolean;
-      }) => {
-        const { runDemo } = await import('./demo-command.ts');
-        exit(
-          await runDemo({
-            transactionVersion: transactionVersion === '1' ? 1 : 2,
-            json,
-            path: kill ? 'kill' : 'pause',
-          }),
-        );
-      },
-    );
+    .action(async (options: DemoArguments) => {
+      const { runDemo } = await import('./demo-command.ts');
+      flushAndExit(await runDemo(options));
+    });
 }
 
-function addInspect(fencepost: Command, exit: ExitCallback): void {
+function addInspect(fencepost: Command): void {
   fencepost
     .command('inspect')
     .description('List the records in Kafka log files with their transaction status')
@@ -157,12 +127,12 @@ function addInspect(fencepost: Command, exit: ExitCallback): void {
     .addOption(new Option('--census').hideHelp().implies({ summary: true }))
     .action(async (target: string, options: { json: boolean; summary: boolean }) => {
       const { runInspect } = await import('./inspect-command.ts');
-      exit(await runInspect(target, options));
+      flushAndExit(await runInspect(target, options));
     });
 }
 
 /** Registers `dump` with the option names of `kafka-dump-log`, so that existing scripts keep working. */
-function addDump(fencepost: Command, exit: ExitCallback): void {
+function addDump(fencepost: Command): void {
   fencepost
     .command('dump')
     .description('Print log files as kafka-dump-log --deep-iteration --print-data-log does')
@@ -179,7 +149,7 @@ function addDump(fencepost: Command, exit: ExitCallback): void {
     .option('--max-bytes <bytes>', 'maximum number of bytes to read from each .log file')
     .action(async (files: readonly string[], options: DumpArguments) => {
       const { runDump } = await import('./dump-command.ts');
-      exit(await runDump(files, options));
+      flushAndExit(await runDump(files, options));
     });
 }
 
@@ -189,7 +159,7 @@ function createLanguageOption(): Option {
     .default('en');
 }
 
-function addScenario(fencepost: Command, exit: ExitCallback): void {
+function addScenario(fencepost: Command): void {
   const scenario = fencepost.command('scenario').description('List or run guided scenarios');
   scenario
     .command('list')
@@ -198,7 +168,7 @@ function addScenario(fencepost: Command, exit: ExitCallback): void {
     .addOption(createLanguageOption())
     .action(async (options: { json: boolean; language: 'en' | 'ko' }) => {
       const { runScenarioList } = await import('./scenario-command.ts');
-      exit(runScenarioList(options));
+      flushAndExit(runScenarioList(options));
     });
   scenario
     .command('run')
@@ -209,21 +179,10 @@ function addScenario(fencepost: Command, exit: ExitCallback): void {
     .option('--snapshots <dir>', 'save a log snapshot of each run in this directory')
     .addOption(new Option('--evidence <dir>', 'alias of --snapshots').hideHelp())
     .addOption(createLanguageOption())
-    .action(
-      async (
-        ids: readonly string[],
-        options: {
-          all: boolean;
-          json: boolean;
-          snapshots?: string;
-          evidence?: string;
-          language: 'en' | 'ko';
-        },
-      ) => {
-        const { runScenarios } = await import('./scenario-command.ts');
-        exit(await runScenarios(ids, { ...options, snapshots: options.snapshots ?? options.evidence }));
-      },
-    );
+    .action(async (ids: readonly string[], options: ScenarioRunArguments & { evidence?: string }) => {
+      const { runScenarios } = await import('./scenario-command.ts');
+      flushAndExit(await runScenarios(ids, { ...options, snapshots: options.snapshots ?? options.evidence }));
+    });
 }
 
 function collectParts(value: string, previous: readonly string[]): readonly string[] {
@@ -241,7 +200,7 @@ function parseTime(text: string): number {
   return ms;
 }
 
-function addExport(fencepost: Command, exit: ExitCallback): void {
+function addExport(fencepost: Command): void {
   fencepost
     .command('export')
     .description('Export a log directory as a log snapshot, or the records or a segment of one partition')
@@ -282,11 +241,11 @@ function addExport(fencepost: Command, exit: ExitCallback): void {
         return fencepost.error('export needs exactly one log directory: pass DIR or --data DIR');
       }
       const { runExport } = await import('./export-command.ts');
-      exit(await runExport({ ...options, data }));
+      flushAndExit(await runExport({ ...options, data }));
     });
 }
 
-function addOpen(fencepost: Command, exit: ExitCallback): void {
+function addOpen(fencepost: Command): void {
   fencepost
     .command('open')
     .description('Verify a log snapshot and summarise its contents')
@@ -297,7 +256,7 @@ function addOpen(fencepost: Command, exit: ExitCallback): void {
     .addOption(createLanguageOption())
     .action(async (file: string, options: OpenArguments) => {
       const { runOpen } = await import('./open-command.ts');
-      exit(await runOpen(file, options));
+      flushAndExit(await runOpen(file, options));
     });
 }
 
@@ -307,7 +266,7 @@ function parseRounds(text: string): number {
   throw new InvalidArgumentError('Expected a number from 1 to 100.');
 }
 
-function addBench(fencepost: Command, exit: ExitCallback): void {
+function addBench(fencepost: Command): void {
   const bench = fencepost.command('bench').description('Run benchmarks on this machine');
   bench
     .command('start')
@@ -316,7 +275,7 @@ function addBench(fencepost: Command, exit: ExitCallback): void {
     .option('--json', 'print one JSON object instead of text', false)
     .action(async (options: { rounds: number; json: boolean }) => {
       const { runBenchStart } = await import('./bench-start-command.ts');
-      exit(await runBenchStart(options));
+      flushAndExit(await runBenchStart(options));
     });
   bench
     .command('lab')
@@ -325,7 +284,7 @@ function addBench(fencepost: Command, exit: ExitCallback): void {
     .option('--json', 'print one JSON object per experiment, with every run', false)
     .action(async (options: { only?: ExperimentName; json: boolean }) => {
       const { runBenchLab } = await import('./bench-lab-command.ts');
-      exit(await runBenchLab(options));
+      flushAndExit(await runBenchLab(options));
     });
 }
 
@@ -364,18 +323,32 @@ function restoreWorkingDirectory(): void {
   if (script === 'fencepost') process.chdir(initialDirectory);
 }
 
+/** Prints the error that ended a command and returns the exit status. */
+function reportError(error: unknown): number {
+  // Commander prints its own errors. It also throws after printing `--help`, which is not an error.
+  if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT_OK : EXIT_USAGE;
+  if (error instanceof CommandError) {
+    printError(commandName, error.message);
+    return error.status;
+  }
+  if (error instanceof LabError) {
+    const { message, hint } = error.failure;
+    printError(commandName, hint === null ? message : `${message} ${hint}`);
+    return EXIT_FAILED;
+  }
+  const { message, stack } = error instanceof Error ? error : new Error(String(error));
+  printError('fencepost', message.replaceAll('\n', ' '));
+  if (process.env['FENCEPOST_DEBUG'] !== undefined) process.stderr.write(`${stack}\n`);
+  return EXIT_FAILED;
+}
+
 restoreWorkingDirectory();
-const fencepost = createProgram(flushAndExit);
+const fencepost = createProgram();
+/** The running command, such as `scenario run`. */
+let commandName = fencepost.name();
+fencepost.hook('preAction', (_, command) => {
+  commandName = command.parent === fencepost ? command.name() : `${command.parent?.name()} ${command.name()}`;
+});
 fencepost
   .parseAsync(stripHelpForUnknownCommand(fencepost, process.argv.slice(2)), { from: 'user' })
-  .catch((error: unknown) => {
-    if (error instanceof CommanderError) {
-      // Commander also throws after printing `--help`, which is not an error.
-      flushAndExit(error.exitCode === 0 ? 0 : EXIT_USAGE);
-      return;
-    }
-    const { message, stack } = error instanceof Error ? error : new Error(String(error));
-    process.stderr.write(`fencepost: ${escapeUnprintable(message.replaceAll('\n', ' '))}\n`);
-    if (process.env['FENCEPOST_DEBUG'] !== undefined) process.stderr.write(`${stack}\n`);
-    flushAndExit(EXIT_FAILED);
-  });
+  .catch((error: unknown) => flushAndExit(reportError(error)));

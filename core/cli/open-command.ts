@@ -31,9 +31,18 @@ import {
   isWithin,
   UnsafeOutputPathError,
 } from '#core/snapshot/save/output-path.ts';
+import {
+  CommandError,
+  EXIT_INTERRUPTED,
+  EXIT_OK,
+  resolvePath,
+  runInterruptibly,
+  UsageError,
+} from './command.ts';
 import { formatClaim } from './format-claim.ts';
 import { formatSnapshotCheck } from './format-snapshot-check.ts';
-import { EXIT_INTERRUPTED, runInterruptibly } from './run-interruptibly.ts';
+
+const { disk, clock } = createNodePlatform();
 
 export interface OpenArguments {
   readonly json: boolean;
@@ -44,37 +53,31 @@ export interface OpenArguments {
   readonly language: ScenarioLanguage;
 }
 
-const EXIT_OK = 0;
-const EXIT_FAILED = 1;
-const EXIT_USAGE = 2;
-
 interface VerifiedSnapshot {
   readonly facts: SnapshotManifest;
   readonly verdicts: ReadonlyMap<string, RecordStatusCounts>;
   readonly scenario: SnapshotScenario | null;
 }
 
-/** Verifies and prints a log snapshot. Returns the exit status, which is 1 if the snapshot is rejected. */
+/** Verifies and prints a log snapshot. Throws a `CommandError` if the snapshot is rejected. */
 export async function runOpen(file: string, args: OpenArguments): Promise<number> {
-  const { disk, clock } = createNodePlatform();
-  if (file === '') return reportError('the path is empty; specify a .fence file', EXIT_USAGE);
+  if (file === '') throw new UsageError('the path is empty; specify a .fence file');
   if (args.maxSize !== undefined && !/^[0-9]{1,15}$/.test(args.maxSize)) {
-    return reportError(`--max-size ${args.maxSize}: expected a number of bytes`, EXIT_USAGE);
+    throw new UsageError(`--max-size ${args.maxSize}: expected a number of bytes`);
   }
   if (tryStat(disk, file)?.isDirectory || isKafkaFileName(path.basename(file))) {
-    return reportError(
+    throw new CommandError(
       `${file} is not a .fence file; read Kafka's directories and files with "fencepost inspect ${file}"`,
-      EXIT_FAILED,
     );
   }
-  const extractDirectory = args.extract === undefined ? undefined : path.resolve(args.extract);
+  const extractDirectory = args.extract === undefined ? undefined : resolvePath(args.extract);
   if (extractDirectory !== undefined && disk.exists(extractDirectory))
-    return reportError(`${args.extract} exists; choose a new folder`, EXIT_FAILED);
+    throw new CommandError(`${args.extract} exists; choose a new folder`);
   const problem =
     extractDirectory === undefined ? undefined : validateExtractDirectory(file, extractDirectory);
   if (problem !== undefined)
-    return reportError(`${args.extract} was not created: ${problem}; choose another --extract`, EXIT_FAILED);
-  const folder = (extractDirectory ?? createTemporaryDirectory('pack')).replaceAll(path.sep, '/');
+    throw new CommandError(`${args.extract} was not created: ${problem}; choose another --extract`);
+  const folder = extractDirectory ?? resolvePath(createTemporaryDirectory('pack'));
   try {
     const opened = await runInterruptibly((signal) =>
       extractAndVerify(file, folder, { ...args, task: new Task({ clock, signal }) }),
@@ -84,17 +87,17 @@ export async function runOpen(file: string, args: OpenArguments): Promise<number
   } catch (error) {
     disk.removeDirectory(folder);
     if (error instanceof TaskCancelledError) {
-      return reportError(
+      throw new CommandError(
         `${file} cannot be opened: it was interrupted; no files were kept`,
         EXIT_INTERRUPTED,
       );
     }
     if (error instanceof InvalidSnapshotError)
-      return reportError(`${file} cannot be opened: ${error.message}`, EXIT_FAILED);
+      throw new CommandError(`${file} cannot be opened: ${error.message}`);
     if (error instanceof NotALogError)
-      return reportError(`${file} cannot be opened: its logs cannot be read; export it again`, EXIT_FAILED);
+      throw new CommandError(`${file} cannot be opened: its logs cannot be read; export it again`);
     if (isDiskError(error))
-      return reportError(`${file} cannot be opened: ${describeDiskError(error).text}`, EXIT_FAILED);
+      throw new CommandError(`${file} cannot be opened: ${describeDiskError(error).text}`);
     throw error;
   } finally {
     if (extractDirectory === undefined) disk.removeDirectory(folder);
@@ -107,14 +110,9 @@ function isKafkaFileName(name: string): boolean {
 
 /** Returns the reason why a directory is not a valid extraction target, or undefined if it is valid. */
 function validateExtractDirectory(file: string, extractDirectory: string): string | undefined {
-  const { disk } = createNodePlatform();
-  const [archivePath, targetPath] = [path.resolve(file), extractDirectory].map((entry) =>
-    entry.replaceAll(path.sep, '/'),
-  );
-  if (archivePath === undefined || targetPath === undefined) return undefined;
-  if (isWithin(disk, targetPath, archivePath)) return 'it is the log snapshot itself';
+  if (isWithin(disk, extractDirectory, resolvePath(file))) return 'it is the log snapshot itself';
   try {
-    assertOutsideKafkaDirectory(disk, targetPath);
+    assertOutsideKafkaDirectory(disk, extractDirectory);
   } catch (error) {
     if (error instanceof UnsafeOutputPathError) return error.message;
     throw error;
@@ -127,12 +125,11 @@ async function extractAndVerify(
   folder: string,
   { maxSize, task }: OpenArguments & { readonly task: Task },
 ): Promise<VerifiedSnapshot> {
-  const { disk } = createNodePlatform();
   const facts = await extractArchive(
     {
       disk,
       packing: new NodePacking(),
-      path: path.resolve(file).replaceAll(path.sep, '/'),
+      path: resolvePath(file),
       task,
       unpackedMax: maxSize === undefined ? undefined : Number(maxSize),
     },
@@ -187,9 +184,4 @@ function formatScenario(scenario: SnapshotScenario, language: ScenarioLanguage):
 function formatCountsSuffix(counts: { readonly [name: string]: number } = {}): string {
   const parts = Object.entries(counts).map(([name, count]) => `${name} ${count}`);
   return parts.length === 0 ? '' : `; ${parts.join(', ')}`;
-}
-
-function reportError(line: string, status: number): number {
-  process.stderr.write(`open: ${escapeUnprintable(line)}\n`);
-  return status;
 }

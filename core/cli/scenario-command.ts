@@ -3,10 +3,8 @@
  * failed or a run did not finish. Timing never affects the exit status.
  */
 
-import { resolve, sep } from 'node:path';
-import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { resolve } from 'node:path';
 import { formatStartFailure } from '#core/host/start-failure.ts';
-import { type RunningLab, startLab } from '#core/host/start-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
 import type { Scenario } from '#core/lab/scenarios/runner/scenario.ts';
@@ -21,8 +19,18 @@ import {
 import { makeDirectory } from '#core/platform/node/make-directory.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { assertOutsideKafkaDirectory, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
+import {
+  CommandError,
+  EXIT_FAILED,
+  EXIT_OK,
+  printError,
+  printLine,
+  resolvePath,
+  UsageError,
+} from './command.ts';
 import { formatCheckValues, formatClaim, formatClaimResult } from './format-claim.ts';
 import { ProgressLine } from './progress-line.ts';
+import { withTemporaryLab } from './temporary-lab.ts';
 
 export interface ScenarioListArguments {
   readonly json: boolean;
@@ -43,20 +51,6 @@ interface RunContext extends ScenarioRunArguments {
 /** Ensures that the process exits within a second of an interrupt. */
 const STOP_WAIT_MS = 900;
 
-/** One line of `--json`. */
-interface ClaimLine extends Omit<ClaimOutcome, 'verdict'> {
-  readonly scenario: string;
-  /** The reason why the run did not finish, or null. */
-  readonly failure: string | null;
-  readonly release: string | undefined;
-  readonly verdict: string;
-  readonly expected: string;
-  readonly observed: string;
-  readonly profile: string;
-  readonly transactionVersion: number;
-  readonly ms: number;
-}
-
 /** Prints every scenario with its claims. */
 export function runScenarioList({ json, language }: ScenarioListArguments): number {
   for (const { id, chapter, claims, variants, text } of CATALOGUE) {
@@ -64,12 +58,12 @@ export function runScenarioList({ json, language }: ScenarioListArguments): numb
     if (json) printLine(JSON.stringify({ scenario: id, chapter, title, claims, variants }));
     else printLine(`${id.padEnd(28)} ${claims.join(' ').padEnd(16)} ${title}`);
   }
-  return 0;
+  return EXIT_OK;
 }
 
 /**
- * Runs the scenarios selected by scenario ID, claim ID or `--all`. Returns the exit status, which is 2 for an unknown
- * ID.
+ * Runs the scenarios selected by scenario ID, claim ID or `--all`. Returns the exit status.
+ * @throws {UsageError} If an ID is unknown.
  */
 export async function runScenarios(ids: readonly string[], args: ScenarioRunArguments): Promise<number> {
   const unknown = ids.find((id) => !CATALOGUE.some((scenario) => matchesId(scenario, id)));
@@ -78,8 +72,7 @@ export async function runScenarios(ids: readonly string[], args: ScenarioRunArgu
       unknown === undefined
         ? 'specify scenario IDs or --all'
         : `there is no scenario ${JSON.stringify(unknown)}; "fencepost scenario list" shows all`;
-    process.stderr.write(`scenario run: ${reason}\n`);
-    return 2;
+    throw new UsageError(reason);
   }
   try {
     if (args.snapshots !== undefined) createSnapshotDirectory(resolve(args.snapshots));
@@ -88,37 +81,22 @@ export async function runScenarios(ids: readonly string[], args: ScenarioRunArgu
       error instanceof UnsafeOutputPathError
         ? `--snapshots ${args.snapshots}: ${error.message}; choose another folder`
         : formatStartFailure(error, { data: args.snapshots });
-    process.stderr.write(`scenario run: ${escapeUnprintable(reason)}\n`);
-    return 1;
+    throw new CommandError(reason);
   }
-  let running: RunningLab;
-  try {
-    running = await startLab({ port: 0 });
-  } catch (error) {
-    process.stderr.write(`scenario run: ${formatStartFailure(error, { port: 0 })}\n`);
-    return 1;
-  }
-  const interrupt = new AbortController();
-  const stop = (): void => {
-    interrupt.abort();
-    // Force an exit if the shutdown hangs. Exiting also kills the child processes.
-    setTimeout(() => process.exit(1), STOP_WAIT_MS);
-    void running.stop().then(() => process.exit(1));
-  };
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, stop);
-  try {
-    const selected = args.all
-      ? CATALOGUE
-      : CATALOGUE.filter((scenario) => ids.some((id) => matchesId(scenario, id)));
-    return await runEach(running.lab, selected, { ...args, signal: interrupt.signal });
-  } finally {
-    await running.stop();
-  }
+  const selected = CATALOGUE.filter((scenario) => args.all || ids.some((id) => matchesId(scenario, id)));
+  return withTemporaryLab(({ lab, stop }, signal) => {
+    signal.addEventListener('abort', () => {
+      // Force an exit if the shutdown hangs. Exiting also kills the child processes.
+      setTimeout(() => process.exit(EXIT_FAILED), STOP_WAIT_MS);
+      void stop().then(() => process.exit(EXIT_FAILED));
+    });
+    return runEach(lab, selected, { ...args, signal });
+  });
 }
 
 /** @throws {UnsafeOutputPathError} If the directory is inside a Kafka log directory. */
 function createSnapshotDirectory(folder: string): void {
-  assertOutsideKafkaDirectory(createNodePlatform().disk, `${folder.replaceAll(sep, '/')}/run.fence`);
+  assertOutsideKafkaDirectory(createNodePlatform().disk, `${resolvePath(folder)}/run.fence`);
   makeDirectory(folder);
 }
 
@@ -137,9 +115,9 @@ async function runEach(lab: Lab, selected: readonly Scenario[], args: RunContext
     const startedMs = performance.now();
     const view = await lab.scenarios.start({ scenario: id, variant, isInteractive: false }).ended;
     progress.clear();
-    if (args.signal.aborted) return 1;
+    if (args.signal.aborted) return EXIT_FAILED;
     const ms = Math.round(performance.now() - startedMs);
-    if (view.failure !== null) process.stderr.write(`scenario run: ${id}: ${view.failure}\n`);
+    if (view.failure !== null) printError('scenario run', `${id}: ${view.failure}`);
     if (args.snapshots !== undefined) await saveSnapshot(lab, view, args.snapshots);
     for (const outcome of view.outcomes) {
       outcomes.push(outcome);
@@ -150,7 +128,7 @@ async function runEach(lab: Lab, selected: readonly Scenario[], args: RunContext
     (kind) => `${outcomes.filter(({ result }) => result === kind).length} ${kind}`,
   );
   if (!args.json) printLine(totals.join(', '));
-  return outcomes.every(({ ok }) => ok) ? 0 : 1;
+  return outcomes.every(({ ok }) => ok) ? EXIT_OK : EXIT_FAILED;
 }
 
 /** Saves the run's logs, timeline, frames and results, for example as `FOLDER/zombie-is-fenced-4.x-tv2.fence`. */
@@ -164,12 +142,12 @@ async function saveSnapshot(lab: Lab, view: ScenarioRunView, folder: string): Pr
   await lab.snapshots.export(selection, { path, scenario });
 }
 
-/** @param ms Real elapsed time. The run may have advanced the lab's clock. */
+/** Returns one line of `--json`. `ms` is the real elapsed time, because the run may have advanced the lab's clock. */
 function toClaimLine(
   view: ScenarioRunView,
   { claim, ok, result, sources, verdict }: ClaimOutcome,
   ms: number,
-): ClaimLine {
+): object {
   const checks = listChecks(view, claim);
   return {
     scenario: view.scenario,
@@ -203,8 +181,4 @@ function printClaim(
 
 function listChecks({ steps }: ScenarioRunView, claim: ClaimId): readonly ScenarioCheckView[] {
   return steps.flatMap(({ checks }) => checks).filter((check) => check.claim === claim);
-}
-
-function printLine(line: string): void {
-  process.stdout.write(`${line}\n`);
 }

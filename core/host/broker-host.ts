@@ -1,21 +1,17 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { BrokerDirectory, BrokerLauncher, LaunchedBroker } from '#core/lab/brokers/broker-launcher.ts';
-import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import {
   createTemporaryDirectory,
   removeTemporaryDirectory,
 } from '#core/platform/node/temporary-directory.ts';
-import { type ChildProgram, resolveChildProgram } from './entries.ts';
+import { resolveChildProgram } from './entries.ts';
 import { splitLines } from './line-splitter.ts';
 import type { Watchdog } from './watchdog.ts';
 
 const READY_LINE = /^ready 127\.0\.0\.1:(\d+)$/;
 const READY_TIMEOUT_MS = 30_000;
 
-interface StartOptions {
-  readonly port: number;
-  readonly transactionVersion: TransactionVersion;
-}
+type StartOptions = Parameters<BrokerDirectory['start']>[0];
 
 /**
  * Runs `fencepost broker` child processes on temporary data directories. They never outlive the lab: they are killed on
@@ -23,18 +19,14 @@ interface StartOptions {
  */
 export class BrokerHost implements BrokerLauncher {
   readonly #watchdog: Watchdog;
-  readonly #program: ChildProgram;
   readonly #directories = new Set<TemporaryBrokerDirectory>();
 
-  constructor(watchdog: Watchdog, program: ChildProgram = resolveChildProgram('cli')) {
+  constructor(watchdog: Watchdog) {
     this.#watchdog = watchdog;
-    this.#program = program;
   }
 
   createDirectory(): BrokerDirectory {
-    const directory = new TemporaryBrokerDirectory(this.#watchdog, this.#program, () =>
-      this.#directories.delete(directory),
-    );
+    const directory = new TemporaryBrokerDirectory(this.#watchdog, () => this.#directories.delete(directory));
     this.#directories.add(directory);
     return directory;
   }
@@ -52,13 +44,11 @@ export class BrokerHost implements BrokerLauncher {
 class TemporaryBrokerDirectory implements BrokerDirectory {
   readonly directory = createTemporaryDirectory('broker');
   readonly #watchdog: Watchdog;
-  readonly #program: ChildProgram;
   readonly #onRemove: () => void;
   #running: BrokerProcess | undefined;
 
-  constructor(watchdog: Watchdog, program: ChildProgram, onRemove: () => void) {
+  constructor(watchdog: Watchdog, onRemove: () => void) {
     this.#watchdog = watchdog;
-    this.#program = program;
     this.#onRemove = onRemove;
   }
 
@@ -86,7 +76,7 @@ class TemporaryBrokerDirectory implements BrokerDirectory {
   }
 
   #spawn({ port, transactionVersion }: StartOptions): ChildProcess {
-    const { execArgv, path } = this.#program;
+    const { execArgv, path } = resolveChildProgram('cli');
     const data = ['--port', String(port), '--data', this.directory];
     const version = ['--transaction-version', String(transactionVersion)];
     return spawn(process.execPath, [...execArgv, path, 'broker', ...data, ...version], {

@@ -4,14 +4,17 @@
  * A WebSocket connection requires the random token in the printed URL. The Host and Origin headers are checked to
  * prevent DNS rebinding and cross-site WebSocket hijacking.
  */
+
 import { randomBytes, timingSafeEqual } from 'node:crypto';
+import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { WebSocketServer } from 'ws';
+import sirv from 'sirv';
+import { type RawData, type WebSocket, WebSocketServer } from 'ws';
+import type { Json } from '#core/events/events.ts';
 import type { LabTransport } from '#core/lab-api/transport.ts';
-import { createSocketTransport } from './socket-transport.ts';
-import { readStaticFile } from './static-files.ts';
+import { getAssetHeaders } from './static-files.ts';
 
 const LOOPBACK = '127.0.0.1';
 const TOKEN_BYTES = 24;
@@ -42,6 +45,8 @@ export interface LoopbackHost {
 export async function openLoopbackHost(options: LoopbackHostOptions): Promise<LoopbackHost> {
   const token = randomBytes(TOKEN_BYTES).toString('base64url');
   const sockets = new WebSocketServer({ noServer: true, maxPayload: MESSAGE_BYTES_MAX });
+  // `dev` looks files up on each request, so the UI can be rebuilt while the lab runs.
+  const serveFile = sirv(options.directory, { dev: true, extensions: [] });
   const server = createServer((request, response) => {
     const url = parseLocalUrl(request, server);
     const isRead = request.method === 'GET' || request.method === 'HEAD';
@@ -49,9 +54,15 @@ export async function openLoopbackHost(options: LoopbackHostOptions): Promise<Lo
       response.writeHead(url === undefined ? 403 : 405).end();
       return;
     }
-    const file = readStaticFile(options.directory, url.pathname, `ws://${url.host}`);
-    if (file === undefined) response.writeHead(404, { 'content-type': 'text/plain' }).end('Not found\n');
-    else response.writeHead(200, file.headers).end(file.bytes);
+    const notFound = (): void =>
+      void response.writeHead(404, { 'content-type': 'text/plain' }).end('Not found\n');
+    request.url = url.pathname === '/' ? '/index.html' : url.pathname;
+    const headers = getAssetHeaders(request.url, `ws://${url.host}`);
+    if (headers === undefined) return notFound();
+    for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
+    // sirv throws on a reversed range, which would stop the lab. The UI needs no ranges.
+    request.headers.range = undefined;
+    serveFile(request, response, notFound);
   });
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     // An upgraded socket has no error listener, so a connection reset would crash the lab.
@@ -62,7 +73,7 @@ export async function openLoopbackHost(options: LoopbackHostOptions): Promise<Lo
     }
     sockets.handleUpgrade(request, socket, head, (window) => options.onWindow(createSocketTransport(window)));
   });
-  await listen(server, options.port);
+  await once(server.listen(options.port, LOOPBACK), 'listening');
   const { port } = server.address() as AddressInfo;
   return {
     port,
@@ -95,20 +106,40 @@ function isAuthorized(request: IncomingMessage, server: Server, token: string): 
   return actual.length === expected.length && timingSafeEqual(actual, expected);
 }
 
-function listen(server: Server, port: number): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(port, LOOPBACK, () => {
-      server.off('error', reject);
-      resolve();
-    });
-  });
-}
-
 function close(server: Server, sockets: WebSocketServer): Promise<void> {
   for (const window of sockets.clients) window.terminate();
   return new Promise((resolve) => {
     server.close(() => resolve());
     server.closeAllConnections();
   });
+}
+
+/** Creates a transport that exchanges JSON messages over a WebSocket. Invalid JSON closes the connection. */
+function createSocketTransport(socket: WebSocket): LabTransport {
+  return {
+    send: (message) => {
+      if (socket.readyState === socket.OPEN) socket.send(JSON.stringify(message));
+    },
+    onMessage: (listener) => {
+      socket.on('message', (data: RawData) => {
+        const message = tryParseJson(String(data));
+        if (message === undefined) socket.close(1003, 'not JSON');
+        else listener(message);
+      });
+    },
+    onClose: (listener) => {
+      socket.once('close', listener);
+      // An unhandled `error` event would crash the lab. A `close` event follows it.
+      socket.on('error', () => undefined);
+    },
+    close: () => socket.close(),
+  };
+}
+
+function tryParseJson(text: string): Json | undefined {
+  try {
+    return JSON.parse(text) as Json;
+  } catch {
+    return undefined;
+  }
 }

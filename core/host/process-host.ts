@@ -1,5 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
+import { once } from 'node:events';
 import type { Writable } from 'node:stream';
+import { setTimeout as delay } from 'node:timers/promises';
 import type { Json } from '#core/events/events.ts';
 import type {
   LaunchedProcess,
@@ -11,11 +13,12 @@ import { readProcessState } from '#core/platform/node/process-info.ts';
 import { BrokerHost } from './broker-host.ts';
 import { type ChildProgram, resolveChildProgram } from './entries.ts';
 import { splitLines } from './line-splitter.ts';
-import { waitForProcessState } from './process-state.ts';
 import { Watchdog } from './watchdog.ts';
 
 /** The child's file descriptor for the pipe that pauses it on platforms without SIGSTOP. */
 const PAUSE_FD = 3;
+const STATE_POLL_MS = 2;
+const STATE_TIMEOUT_MS = 1_000;
 const CLOSE_TIMEOUT_MS = 2_000;
 
 export interface ProcessHostOptions {
@@ -48,13 +51,13 @@ export class ProcessHost implements ProcessLauncher {
   async launch(listener: ProcessListener): Promise<LaunchedProcess> {
     // Wait for the watchdog first, so that the child cannot be orphaned.
     await this.#watchdog.ready;
-    if (this.#isClosed) throw createClosingError();
+    if (this.#isClosed) throw Object.assign(new Error('The lab is closing.'), { code: 'ECANCELED' });
     const child = fork(this.#program.path, [], {
       execArgv: [...this.#program.execArgv],
       env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
       stdio: ['ignore', 'pipe', 'pipe', 'pipe', 'ipc'],
     });
-    await waitForSpawn(child);
+    await once(child, 'spawn');
     const forked = new ForkedProcess(child, this.pauseMethod);
     this.#running.add(forked);
     this.#watchdog.watch(forked.osPid);
@@ -69,7 +72,10 @@ export class ProcessHost implements ProcessLauncher {
     this.#isClosed = true;
     const exits = [...this.#running].map((forked) => forked.ended);
     for (const forked of this.#running) forked.kill();
-    await Promise.race([Promise.all([...exits, this.brokers.close()]), waitAtMost(CLOSE_TIMEOUT_MS)]);
+    await Promise.race([
+      Promise.all([...exits, this.brokers.close()]),
+      delay(CLOSE_TIMEOUT_MS, undefined, { ref: false }),
+    ]);
     this.#watchdog.close();
     process.off('exit', this.#killAll);
   }
@@ -125,20 +131,6 @@ class ForkedProcess implements LaunchedProcess {
   }
 }
 
-function createClosingError(): Error {
-  return Object.assign(new Error('The lab is closing.'), { code: 'ECANCELED' });
-}
-
-function waitForSpawn(child: ChildProcess): Promise<void> {
-  return new Promise((resolve, reject) => {
-    child.once('error', reject);
-    child.once('spawn', () => {
-      child.off('error', reject);
-      resolve();
-    });
-  });
-}
-
 function attachListener(child: ChildProcess, listener: ProcessListener, onEnd: () => void): void {
   child.on('message', (message) => listener.onMessage(message as unknown as Json));
   // Ignore the error from killing a process that has just exited.
@@ -157,8 +149,11 @@ function attachListener(child: ChildProcess, listener: ProcessListener, onEnd: (
   child.once('close', () => listener.onExit(exit));
 }
 
-function waitAtMost(ms: number): Promise<void> {
-  return new Promise((resolve) => {
-    setTimeout(resolve, ms).unref();
-  });
+/** Polls until the OS process state matches the predicate or cannot be read. Gives up after about a second. */
+async function waitForProcessState(pid: number, predicate: (state: string) => boolean): Promise<void> {
+  for (let waitedMs = 0; waitedMs < STATE_TIMEOUT_MS; waitedMs += STATE_POLL_MS) {
+    const state = readProcessState(pid);
+    if (state === null || predicate(state)) return;
+    await delay(STATE_POLL_MS);
+  }
 }

@@ -1,7 +1,10 @@
 import { resolve } from 'node:path';
+import type { Cancel } from '#core/base/clock.ts';
 import type { Platform } from '#core/base/platform.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { Lab } from '#core/lab/lab.ts';
+import { serveWindow } from '#core/lab/serve-window.ts';
+import type { LabTransport } from '#core/lab-api/transport.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { NodePacking } from '#core/platform/node/node-packing.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -36,6 +39,8 @@ export interface StartLabOptions {
 /** A lab on this machine. */
 export interface RunningLab {
   readonly lab: Lab;
+  /** Serves one window's calls until it disconnects or the returned function is called. */
+  serveWindow(transport: LabTransport): Cancel;
   /** Stops the processes and the broker and removes temporary files. Idempotent. */
   stop(): Promise<void>;
 }
@@ -68,10 +73,8 @@ export async function startLab(options: StartLabOptions = {}): Promise<RunningLa
           makeFolder: () => createTemporaryDirectory('pack').replaceAll('\\', '/'),
           writtenBy: `Fencepost ${packageJson.version}`,
         },
-        ...(options.onRecovering === undefined ? {} : { onRecovering: options.onRecovering }),
-        ...(options.transactionVersion === undefined
-          ? {}
-          : { transactionVersion: options.transactionVersion }),
+        onRecovering: options.onRecovering,
+        transactionVersion: options.transactionVersion,
       }),
     );
     removeStaleTemporaryDirectories();
@@ -80,7 +83,7 @@ export async function startLab(options: StartLabOptions = {}): Promise<RunningLa
       stopped ??= lab.stop().finally(removeTemporary);
       return stopped;
     };
-    return { lab, stop };
+    return { lab, serveWindow: (transport) => serveWindow(lab, transport), stop };
   } catch (error) {
     await launcher.close();
     removeTemporary();

@@ -1,6 +1,8 @@
-/** Serves the built renderer. Only files inside its directory and with a known extension are served. */
-import { readFileSync, statSync } from 'node:fs';
-import { extname, join, normalize, sep } from 'node:path';
+/** The allow-list and security headers for the built renderer, shared by the HTTP server and Electron's protocol handler. */
+import { extname } from 'node:path';
+
+/** Plain names only: without escapes, backslashes or leading dots, a path cannot leave the directory. */
+const ASSET_PATH = /^(\/[\w-][\w.-]*)+$/;
 
 const CONTENT_TYPES: { readonly [extension: string]: string } = {
   '.html': 'text/html; charset=utf-8',
@@ -13,47 +15,26 @@ const CONTENT_TYPES: { readonly [extension: string]: string } = {
   '.json': 'application/json; charset=utf-8',
 };
 
-export interface StaticFile {
-  readonly bytes: Buffer;
-  readonly headers: { readonly [name: string]: string };
-}
-
 /**
- * Returns the contents and response headers for a URL path, or undefined if there is no such file.
+ * Returns the response headers for a URL path, or undefined if the path must not be served.
  *
  * @param connectTo The origin to allow in the Content Security Policy's `connect-src`. Undefined allows none.
  */
-export function readStaticFile(
-  directory: string,
+export function getAssetHeaders(
   pathname: string,
-  connectTo: string | undefined,
-): StaticFile | undefined {
-  const relative = pathname === '/' ? 'index.html' : toSafePath(pathname);
-  const type = relative === undefined ? undefined : CONTENT_TYPES[extname(relative)];
-  if (relative === undefined || type === undefined) return undefined;
-  const bytes = readIfFile(join(directory, relative));
-  if (bytes === undefined) return undefined;
+  connectTo?: string,
+): { [name: string]: string } | undefined {
+  const type = CONTENT_TYPES[extname(pathname)];
+  if (type === undefined || !ASSET_PATH.test(pathname)) return undefined;
   return {
-    bytes,
-    headers: {
-      'content-type': type,
-      'cache-control': 'no-store',
-      'content-security-policy': buildSecurityPolicy(connectTo),
-      'x-content-type-options': 'nosniff',
-      'referrer-policy': 'no-referrer',
-      'cross-origin-opener-policy': 'same-origin',
-      'cross-origin-resource-policy': 'same-origin',
-    },
+    'content-type': type,
+    'cache-control': 'no-store',
+    'content-security-policy': buildSecurityPolicy(connectTo),
+    'x-content-type-options': 'nosniff',
+    'referrer-policy': 'no-referrer',
+    'cross-origin-opener-policy': 'same-origin',
+    'cross-origin-resource-policy': 'same-origin',
   };
-}
-
-/** Reads a regular file. Any error, such as ENOENT, ENOTDIR or ENAMETOOLONG, is treated as "not found". */
-function readIfFile(path: string): Buffer | undefined {
-  try {
-    return statSync(path).isFile() ? readFileSync(path) : undefined;
-  } catch {
-    return undefined;
-  }
 }
 
 /**
@@ -72,18 +53,4 @@ function buildSecurityPolicy(connectTo: string | undefined): string {
     "form-action 'none'",
     "frame-ancestors 'none'",
   ].join('; ');
-}
-
-/** Converts a URL path to a relative file path. Returns undefined if it is malformed or escapes the directory. */
-function toSafePath(pathname: string): string | undefined {
-  let decoded: string;
-  try {
-    decoded = decodeURIComponent(pathname);
-  } catch {
-    return undefined;
-  }
-  // Windows would open `index.html/` as a file.
-  if (decoded.includes('\0') || /[\\/]$/.test(decoded)) return undefined;
-  const path = normalize(decoded).replace(/^[\\/]+/, '');
-  return path === '..' || path.startsWith(`..${sep}`) ? undefined : path;
 }

@@ -1,26 +1,20 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
-import { type ChildProgram, resolveChildProgram } from './entries.ts';
+import { resolveChildProgram } from './entries.ts';
 
 const RESTART_DELAY_MS = 500;
 const READY_TIMEOUT_MS = 5_000;
 
 /** Manages the watchdog process: sends it the child processes to watch, and restarts it if it exits. */
 export class Watchdog {
-  readonly #program: ChildProgram;
+  readonly #program = resolveChildProgram('watchdog');
   readonly #pids = new Set<number>();
   #process: ChildProcess | undefined;
   #ready: Promise<void> = Promise.resolve();
   #isClosed = false;
 
-  constructor(program: ChildProgram = resolveChildProgram('watchdog')) {
-    this.#program = program;
+  constructor() {
     this.#start();
-  }
-
-  /** OS process ID of the watchdog. */
-  get osPid(): number | undefined {
-    return this.#process?.pid;
   }
 
   /** Resolves when the watchdog is ready, has failed to start or has timed out. */

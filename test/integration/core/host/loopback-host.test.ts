@@ -121,6 +121,10 @@ describe('malformed requests', () => {
     expect((await get('/')).status).toBe(200);
   });
 
+  it('ignores a reversed byte range', async () => {
+    expect((await get('/', { range: 'bytes=5-2' })).status).toBe(200);
+  });
+
   it('keeps serving after a client resets the connection during an upgrade', async () => {
     await new Promise<void>((resolve) => {
       const socket = connectRaw(host.port, '127.0.0.1', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ReadProgress } from '#core/cli/read-progress.ts';
+import { ReadProgress } from '#core/cli/progress-line.ts';
 
 const GIB = 1 << 30;
 

@@ -21,7 +21,7 @@ function simulateLoad(
   const producer = harness.producer(config);
   let cpuMs = 0;
   const cpu = { usage: () => ({ userMs: cpuMs++ * 10, systemMs: 1 }) };
-  const requests = () => ({ count: 0, bytes: 0 });
+  const requests = () => 0;
   const { clock, random } = harness.platform;
   return harness.settle(runLoad({ clock, random, cpu, producer, requests }, 't', { ...PLAN, ...plan }));
 }

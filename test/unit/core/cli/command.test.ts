@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
-import { runInterruptibly } from '#core/cli/run-interruptibly.ts';
+import { runInterruptibly } from '#core/cli/command.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
 
 describe('interruptible CLI tasks', () => {

@@ -1,0 +1,70 @@
+/** Conventions that all commands share: exit statuses, error output, path arguments and interruption. */
+import path from 'node:path';
+import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { parsePort } from '#core/host/parse-port.ts';
+
+export const EXIT_OK = 0;
+export const EXIT_FAILED = 1;
+export const EXIT_USAGE = 2;
+/** Conventional exit status after Ctrl+C. */
+export const EXIT_INTERRUPTED = 130;
+
+const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
+
+/** An expected failure. The entry point prints its message after the command's name and exits with its status. */
+export class CommandError extends Error {
+  override readonly name = 'CommandError';
+  readonly status: number;
+
+  constructor(message: string, status = EXIT_FAILED) {
+    super(message);
+    this.status = status;
+  }
+}
+
+/** An invalid argument or combination of options. */
+export class UsageError extends CommandError {
+  constructor(message: string) {
+    super(message, EXIT_USAGE);
+  }
+}
+
+/** Writes a line to stdout. */
+export function printLine(line: string): void {
+  process.stdout.write(`${line}\n`);
+}
+
+/** Writes an error or warning to stderr as one printable line. */
+export function printError(command: string, message: string): void {
+  process.stderr.write(`${command}: ${escapeUnprintable(message)}\n`);
+}
+
+/** Resolves a path argument to the form that `Disk` expects: absolute, with forward slashes. */
+export function resolvePath(argument: string): string {
+  return path.resolve(argument).replaceAll(path.sep, '/');
+}
+
+/**
+ * Parses the value of a port option.
+ * @throws {UsageError} If it is not a port number.
+ */
+export function parsePortOption(option: string, text: string): number {
+  const port = parsePort(text);
+  if (!Number.isNaN(port)) return port;
+  throw new UsageError(`${option} ${text}: a port is a number from 0 (any free one) to 65535`);
+}
+
+/**
+ * Runs `action` and aborts its signal on SIGINT or SIGTERM, so that it can remove partial output before the process exits.
+ * @throws {TaskCancelledError} If interrupted.
+ */
+export async function runInterruptibly<T>(action: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const abort = new AbortController();
+  const cancel = (): void => abort.abort();
+  for (const signal of SIGNALS) process.once(signal, cancel);
+  try {
+    return await action(abort.signal);
+  } finally {
+    for (const signal of SIGNALS) process.off(signal, cancel);
+  }
+}

@@ -1,0 +1,18 @@
+import { formatStartFailure } from '#core/host/start-failure.ts';
+import { type RunningLab, startLab } from '#core/host/start-lab.ts';
+import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import { CommandError, runInterruptibly } from './command.ts';
+
+/**
+ * Runs `action` in a lab with a free port and a temporary directory, then stops the lab. The signal aborts on SIGINT or SIGTERM.
+ * @throws {CommandError} If the lab cannot start.
+ */
+export async function withTemporaryLab<T>(
+  action: (running: RunningLab, signal: AbortSignal) => Promise<T>,
+  transactionVersion?: TransactionVersion,
+): Promise<T> {
+  const running = await startLab({ port: 0, transactionVersion }).catch((error: unknown) => {
+    throw new CommandError(formatStartFailure(error, { port: 0 }));
+  });
+  return runInterruptibly((signal) => action(running, signal).finally(running.stop));
+}

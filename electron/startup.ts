@@ -1,0 +1,75 @@
+/** Reports a slow or failed start to the user, and the outcome to `npm start`, which can fall back to the browser. */
+import { app, dialog } from 'electron';
+import { formatStartFailure } from '#core/host/start-failure.ts';
+import type { LogRecoveryEvent, StartLabOptions } from '#core/host/start-lab.ts';
+import { getLabels, resolveLanguage } from './labels.ts';
+
+
+const STARTUP_TIMEOUT_MS = 30_000;
+
+/** Waits for the page to load. Rejects with a localised error on timeout. */
+export async function waitForPageLoad(loaded: Promise<void>): Promise<void> {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const timeout = new Promise<never>((_resolve, reject) => {
+    timer = setTimeout(() => reject(new Error(getLabels(app.getLocale()).pageLate)), STARTUP_TIMEOUT_MS);
+  });
+  try {
+    await Promise.race([loaded, timeout]);
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+/**
+ * Waits for `start`. After each timeout, for example during a long log recovery, shows the progress and lets the user keep
+ * waiting or quit.
+ */
+export async function monitorStartup<T>(
+  dataDirectory: string,
+  start: (onRecovering: (event: LogRecoveryEvent) => void) => Promise<T>,
+): Promise<T> {
+  const labels = getLabels(app.getLocale());
+  const finished = new AbortController();
+  let progress: string | undefined;
+  const showDialog = async (): Promise<void> => {
+    const { response } = await dialog.showMessageBox({
+      type: 'question',
+      message: labels.labLate,
+      detail: [labels.labLateDetail, progress, dataDirectory].filter(Boolean).join('\n\n'),
+      buttons: [labels.wait, labels.quit],
+      defaultId: 0,
+      cancelId: 0,
+      signal: finished.signal,
+    });
+    if (finished.signal.aborted) return;
+    if (response === 1) exitAfterDialog(1);
+    else timer = setTimeout(() => void showDialog(), STARTUP_TIMEOUT_MS);
+  };
+  let timer = setTimeout(() => void showDialog(), STARTUP_TIMEOUT_MS);
+  try {
+    return await start((event) => {
+      progress = labels.labRecovering(event, Math.floor((100 * event.doneBytes) / event.totalBytes));
+    });
+  } finally {
+    clearTimeout(timer);
+    finished.abort();
+  }
+}
+
+/** Shows why the application cannot start and returns when the dialog is closed. */
+export function showStartFailure(error: unknown, { data, port }: StartLabOptions = {}): void {
+  const language = resolveLanguage(app.getLocale());
+  dialog.showErrorBox(getLabels(language).cannotStart, formatStartFailure(error, { data, port, language }));
+}
+
+/** Notifies `npm start`, if it started this process, that no fallback is needed. */
+export function reportStarted(): void {
+  const token = process.env['FENCEPOST_STARTED_TOKEN'];
+  if (token !== undefined) process.stderr.write(`${token}\n`);
+}
+
+/** Exits without a fallback to the browser, after a dialog has shown the reason. */
+export function exitAfterDialog(status: number): void {
+  reportStarted();
+  process.stderr.write('', () => app.exit(status));
+}
