@@ -7,7 +7,8 @@
   import type { KeyValueRow } from './key-value-row.ts';
 
   interface Props {
-    readonly rows: readonly KeyValueRow[];
+    /** `false` entries are skipped, so that a row can be conditional. */
+    readonly rows: readonly (KeyValueRow | false)[];
     readonly isDense?: boolean;
   }
 
@@ -17,11 +18,11 @@
 </script>
 
 <dl class={{ dense: isDense }}>
-  {#each rows as row (row.key)}
+  {#each rows.filter((row) => row !== false) as row}
     <dt>{row.label}</dt>
     <dd class={{ mono: row.isMono }}>
       {#if row.value === null}
-        <span class="unknown">{row.reason ?? text.t('ui.notKnown')}</span>
+        <span class="faint">{row.reason ?? text.t('ui.notKnown')}</span>
       {:else if row.onOpen}
         <button type="button" class="link" onclick={row.onOpen}>{row.value}</button>
       {:else}
@@ -31,10 +32,10 @@
           <button
             type="button"
             class="copy"
-            aria-label="{text.t(copier.isCopied(row.key) ? 'ui.copied' : 'ui.copy')}: {row.label}"
-            onclick={() => copier.copy(value, row.key)}
+            aria-label="{text.t(copier.isCopied(row.label) ? 'ui.copied' : 'ui.copy')}: {row.label}"
+            onclick={() => copier.copy(value, row.label)}
           >
-            {#if copier.isCopied(row.key)}
+            {#if copier.isCopied(row.label)}
               <Check size={12} strokeWidth={1.5} aria-hidden="true" />
             {:else}
               <Copy size={12} strokeWidth={1.5} aria-hidden="true" />
@@ -71,22 +72,6 @@
     font-size: var(--fs-dense);
     line-height: 1.55;
   }
-  .unknown {
-    color: var(--text-3);
-  }
-  .link {
-    padding: 0;
-    border: 0;
-    background: none;
-    color: var(--accent);
-    font: inherit;
-    text-align: left;
-    cursor: pointer;
-  }
-  .link:hover {
-    text-decoration: underline;
-    text-underline-offset: 2px;
-  }
   .copy {
     display: inline-grid;
     place-items: center;
@@ -94,13 +79,10 @@
     height: 20px;
     margin: -2px 0;
     padding: 0;
-    border: 0;
     border-radius: var(--r-1);
-    background: none;
     color: var(--text-3);
     vertical-align: middle;
     opacity: 0;
-    cursor: pointer;
   }
   dd:hover .copy,
   .copy:focus-visible {

@@ -1,6 +1,5 @@
 /** One line of a key-value list. */
 export interface KeyValueRow {
-  readonly key: string;
   readonly label: string;
   /** Null if unknown, in which case `reason` is shown. */
   readonly value: string | null;
@@ -9,4 +8,13 @@ export interface KeyValueRow {
   readonly isCopied?: boolean;
   /** Renders the value as a link. */
   readonly onOpen?: (() => void) | undefined;
+}
+
+/** Returns a row with a monospaced value. */
+export function createMonoRow(
+  label: string,
+  value: string | number | null,
+  options?: Partial<KeyValueRow>,
+): KeyValueRow {
+  return { label, value: value === null ? null : String(value), isMono: true, ...options };
 }

@@ -2,25 +2,21 @@
 import type { MarkerCause } from '#core/inspect/views/log-views.ts';
 import { formatRelativeTime } from '../../i18n/format-units.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
-import type { KeyValueRow } from '../../ui/key-value-row.ts';
+import { createMonoRow, type KeyValueRow } from '../../ui/key-value-row.ts';
 
 /** Returns the row for a producer ID and epoch. */
 export function createProducerRow(producerId: number, epoch: number, text: Translator): KeyValueRow {
   const value = text.t('inspector.pidEpoch', { pid: producerId, epoch });
-  return { key: 'pid', label: text.t('inspector.producer'), value, isMono: true };
+  return createMonoRow(text.t('inspector.producer'), value);
 }
 
 /** Returns the row for a timestamp, relative to the start of the run. */
 export function createTimeRow(atMs: number, runStartMs: number, text: Translator): KeyValueRow {
   const value = formatRelativeTime(atMs, runStartMs);
-  return { key: 'time', label: text.t('inspector.time'), value, isMono: true };
+  return createMonoRow(text.t('inspector.time'), value);
 }
 
 /** Returns the row that shows why a transaction marker was written. */
 export function createMarkerCauseRow(cause: MarkerCause | null, text: Translator): KeyValueRow {
-  return {
-    key: 'cause',
-    label: text.t('markerCause.label'),
-    value: text.t(`markerCause.${cause ?? 'unknown'}`),
-  };
+  return { label: text.t('markerCause.label'), value: text.t(`markerCause.${cause ?? 'unknown'}`) };
 }

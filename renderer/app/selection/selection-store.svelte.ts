@@ -2,6 +2,7 @@
 
 import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
+import type { PartitionRef } from '../../features/logs/partition-reader.ts';
 
 export type StateChangeItem = Extract<TimelineItem, { kind: 'state' }>;
 
@@ -86,6 +87,11 @@ export class SelectionStore {
     if (isSame) return;
     this.#history = [...this.#history.slice(0, this.#index + 1), selected].slice(-HISTORY_MAX);
     this.#index = this.#history.length - 1;
+  }
+
+  /** Selects a record of a batch, by default the first. */
+  selectBatch({ topic, partition, opened }: PartitionRef, baseOffset: number, offset = baseOffset): void {
+    this.select({ kind: 'batch', topic, partition, opened, baseOffset, offset });
   }
 
   clear(): void {

@@ -47,7 +47,7 @@
 
 {#snippet entryContent(entry: EpochHistoryEntry, holders: readonly EpochHolder[])}
   <span class="step"><span class="tick"></span><b>{entry.epoch}</b></span>
-  <span class="cause" title={formatCause(entry)}>{formatCause(entry)}</span>
+  <span class="cause truncate" title={formatCause(entry)}>{formatCause(entry)}</span>
   {@render holderList(holders)}
 {/snippet}
 
@@ -78,12 +78,12 @@
       {:else if row.kind === 'fold'}
         <div class="row fold">
           <span class="step"></span
-          ><span class="cause">{text.t('epochHistory.folded', { count: row.count })}</span>
+          ><span class="cause truncate">{text.t('epochHistory.folded', { count: row.count })}</span>
         </div>
       {:else}
         <div class="row fold">
           <span class="step"></span>
-          <span class="cause">
+          <span class="cause truncate">
             {text.t('epochHistory.earlierProducerId', { producerId: row.producerId, count: row.count })}
           </span>
           {@render holderList(row.holders)}
@@ -122,15 +122,10 @@
     width: 100%;
     height: var(--row);
     padding: 0 3px 0 12px;
-    border: 0;
     border-radius: var(--r-1);
-    background: none;
     color: var(--text-2);
     font-size: 0.72rem;
     text-align: left;
-  }
-  button.row {
-    cursor: pointer;
   }
   .step {
     position: relative;
@@ -195,10 +190,6 @@
   }
   .cause {
     flex: 1;
-    min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   button.row:hover .cause {
     text-decoration: underline;

@@ -45,7 +45,7 @@
       <fieldset>
         <legend>{part.title}</legend>
         {#each FORMATS as format (format)}
-          <button type="button" onclick={() => copy(part.copied, format)}>
+          <button type="button" class="menu-item" onclick={() => copy(part.copied, format)}>
             {text.t(`hexView.copy.${format}`)}
           </button>
         {/each}
@@ -70,17 +70,5 @@
     color: var(--text-3);
     font-size: var(--fs-dense);
     overflow-wrap: anywhere;
-  }
-  button {
-    min-height: 28px;
-    padding: 0 8px;
-    border: 0;
-    border-radius: var(--r-1);
-    background: none;
-    text-align: left;
-    cursor: pointer;
-  }
-  button:hover {
-    background: var(--bg-4);
   }
 </style>

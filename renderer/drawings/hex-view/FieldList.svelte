@@ -132,14 +132,14 @@
         onclick={() => onRowClick(index)}
         onpointermove={() => onHover(index)}
       >
-        <span class="position">{formatFieldRange(field, base)}</span>
-        <span class="name" style:--depth={Math.min(6, field.depth)} title={field.name}>
+        <span class="position faint truncate">{formatFieldRange(field, base)}</span>
+        <span class="name truncate" style:--depth={Math.min(6, field.depth)} title={field.name}>
           <span class={['path', { repeated: !hasNewPath(index) }]}>{name.path}</span
           ><span class={['path', 'end', { repeated: !hasNewPath(index) }]}>{getPathEnd(name.path)}</span
-          ><span class="leaf">{name.leaf}</span>
+          ><span class="truncate">{name.leaf}</span>
         </span>
-        <span class="type">{field.type}</span>
-        <span class="value" title={field.value}>{field.value}</span>
+        <span class="type faint truncate">{field.type}</span>
+        <span class="value truncate" title={field.value}>{field.value}</span>
       </div>
     {/if}
   {/each}
@@ -170,14 +170,6 @@
     white-space: nowrap;
     cursor: pointer;
   }
-  .field > span {
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
-  .position,
-  .type {
-    color: var(--text-3);
-  }
   .position {
     text-align: right;
   }
@@ -197,12 +189,6 @@
   .path:empty,
   .end {
     display: none;
-  }
-  .leaf {
-    flex: 0 1 auto;
-    min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
   .value {
     color: var(--text-1);

@@ -227,7 +227,7 @@
   );
 </script>
 
-<div class="hex-view" bind:clientWidth={width}>
+<div class="hex-view fill-column" bind:clientWidth={width}>
   <div class="panes">
     <HexPane
       bind:this={hexPane}
@@ -282,11 +282,6 @@
 
 <style>
   .hex-view {
-    display: flex;
-    flex: 1;
-    flex-direction: column;
-    min-width: 0;
-    min-height: 0;
     container-type: inline-size;
   }
   .panes {

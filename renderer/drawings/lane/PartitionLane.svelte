@@ -160,7 +160,7 @@
 
 <div class="lane" bind:clientWidth={width} style:height="{scene.height + (scrolls ? SCROLLBAR_HEIGHT : 0)}px">
   {#if width > 0}
-    <span class="description" id="{hatchId}-description">
+    <span class="sr-only" id="{hatchId}-description">
       {text.t('lane.name', {
         partition: name,
         lso: lane.lastStableOffset,
@@ -169,7 +169,7 @@
       })}
     </span>
     {#each consumerNames as consumerName}
-      <span class="description" role="img" aria-label={consumerName}></span>
+      <span class="sr-only" role="img" aria-label={consumerName}></span>
     {/each}
     <svg class="label" width={scene.labelWidth} height={scene.height} aria-hidden="true">
       <title>{hasConsumers ? [...consumerNames, text.t('lane.consumersHint')].join('\n') : name}</title>
@@ -201,9 +201,7 @@
         {/each}
       </div>
     </div>
-    {#if newCount > 0}
-      <div class="follow"><FollowButton count={newCount} onFollow={follow} /></div>
-    {/if}
+    <FollowButton count={newCount} place="end" onFollow={follow} />
   {/if}
 </div>
 
@@ -213,13 +211,6 @@
     display: flex;
     flex: none;
     min-width: 0;
-  }
-  .description {
-    position: absolute;
-    width: 1px;
-    height: 1px;
-    overflow: hidden;
-    clip-path: inset(50%);
   }
   .label {
     display: block;
@@ -241,10 +232,5 @@
     position: absolute;
     height: 15px;
     cursor: help;
-  }
-  .follow {
-    position: absolute;
-    right: 0;
-    bottom: 0;
   }
 </style>

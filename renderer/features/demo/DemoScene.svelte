@@ -8,6 +8,7 @@
   import LegendList from '../../drawings/glyphs/LegendList.svelte';
   import type { IncomingBatch } from '../../drawings/lane/lane-scene.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import { createMonoRow } from '../../ui/key-value-row.ts';
   import Panel from '../../ui/Panel.svelte';
   import Lanes from '../lab/Lanes.svelte';
   import ProcessCard from '../lab/process/ProcessCard.svelte';
@@ -38,13 +39,8 @@
   const { topic, transactionalId } = $derived(view.values);
   const version = $derived(session.lab?.transactionVersion ?? 2);
   const settings = $derived([
-    { key: 'id', label: 'transactional.id', value: transactionalId, isMono: true },
-    {
-      key: 'protocol',
-      label: text.t('demo.protocol'),
-      value: `transaction.version ${version}`,
-      isMono: true,
-    },
+    createMonoRow('transactional.id', transactionalId),
+    createMonoRow(text.t('demo.protocol'), `transaction.version ${version}`),
   ]);
   const extraCells = $derived(Math.max(0, (lanes[0]?.logEndOffset ?? 0) - OFFSETS));
   const nowMs = $derived(demo.checkpoint?.atMs ?? ticker.nowMs);

@@ -2,10 +2,10 @@
   /** The effective configuration, with each value's source and its default in each client version. */
   import type { ConfigExaminationView, SettingView } from '#core/lab-api/views/config-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  import Button from '../../ui/controls/Button.svelte';
   import Panel from '../../ui/Panel.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import Table from '../../ui/table/Table.svelte';
-  import type { TableColumn } from '../../ui/table/table-column.ts';
+  import { createMonoColumn, type TableColumn } from '../../ui/table/table-column.ts';
   import { useDoctor } from './doctor-store.svelte.ts';
 
   interface Props {
@@ -20,17 +20,17 @@
     doctor.showsAll ? result.settings : result.settings.filter(({ source }) => source !== 'default'),
   );
   const columns: readonly TableColumn<SettingView>[] = $derived([
-    { id: 'key', title: text.t('doctor.key'), text: ({ key }) => key, isMono: true, width: '30%' },
-    { id: 'value', title: text.t('doctor.value'), text: ({ value }) => formatValue(value), isMono: true },
-    { id: 'source', title: text.t('doctor.source'), text: formatSource, width: '16%' },
-    ...(['2.x', '3.x', '4.x'] as const).map((profile) => ({
-      id: profile,
-      title: text.t('doctor.default', { profile }),
-      text: ({ defaults }: SettingView) =>
-        defaults[profile].exists ? formatValue(defaults[profile].value) : '–',
-      isMono: true,
-      isDim: true,
-    })),
+    createMonoColumn(text.t('doctor.key'), ({ key }) => key, { width: '30%' }),
+    createMonoColumn(text.t('doctor.value'), ({ value }) => formatValue(value)),
+    { title: text.t('doctor.source'), text: formatSource, width: '16%' },
+    ...(['2.x', '3.x', '4.x'] as const).map((profile) =>
+      createMonoColumn(
+        text.t('doctor.default', { profile }),
+        ({ defaults }: SettingView) =>
+          defaults[profile].exists ? formatValue(defaults[profile].value) : '–',
+        { isDim: true },
+      ),
+    ),
   ]);
 
   function formatValue(value: string | null): string {

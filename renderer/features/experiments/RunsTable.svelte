@@ -3,7 +3,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Panel from '../../ui/Panel.svelte';
   import Table from '../../ui/table/Table.svelte';
-  import type { TableColumn } from '../../ui/table/table-column.ts';
+  import { createMonoColumn, createNumberColumn, type TableColumn } from '../../ui/table/table-column.ts';
   import { formatMetric, RUN_METRICS, type RunRow } from './result-sections.ts';
 
   interface Props {
@@ -14,26 +14,13 @@
   const text = useText();
 
   const columns: readonly TableColumn<RunRow>[] = $derived([
-    {
-      id: 'contender',
-      title: text.t('experiments.variant'),
-      text: ({ contender }) => contender,
-      isMono: true,
-    },
-    {
-      id: 'run',
-      title: text.t('experiments.round'),
-      text: ({ run }) => String(run),
-      isNumeric: true,
-      isMono: true,
-    },
-    ...RUN_METRICS.map((metric) => ({
-      id: metric,
-      title: text.t(`experiments.short.${metric}`),
-      text: ({ figures }: RunRow) => formatMetric(figures[metric]),
-      isNumeric: true,
-      isMono: true,
-    })),
+    createMonoColumn(text.t('experiments.variant'), ({ contender }) => contender),
+    createNumberColumn(text.t('experiments.round'), ({ run }) => run),
+    ...RUN_METRICS.map((metric) =>
+      createNumberColumn(text.t(`experiments.short.${metric}`), ({ figures }: RunRow) =>
+        formatMetric(figures[metric]),
+      ),
+    ),
   ]);
 </script>
 

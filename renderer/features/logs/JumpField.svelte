@@ -39,10 +39,9 @@
       }
       // Render the rows and the inspector in separate frames.
       await nextFrame();
-      const { topic, partition: number, opened } = partition;
       const { baseOffset } = batch;
       const offset = target.kind === 'offset' ? Math.max(baseOffset, target.offset) : baseOffset;
-      selection.select({ kind: 'batch', topic, partition: number, opened, baseOffset, offset });
+      selection.selectBatch(partition, baseOffset, offset);
     });
   }
 
@@ -77,17 +76,5 @@
     position: relative;
     flex: 0 1 190px;
     min-width: 120px;
-  }
-  /* Float the error so that the header's height does not change. */
-  .jump :global(.error) {
-    position: absolute;
-    top: 28px;
-    right: 0;
-    z-index: var(--z-popover);
-    width: 300px;
-    padding: 6px 9px;
-    border-radius: var(--r-2);
-    background: var(--bg-3);
-    box-shadow: var(--shadow-2);
   }
 </style>

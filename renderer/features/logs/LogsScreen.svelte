@@ -56,7 +56,7 @@
 <LogsHeader />
 <div class="columns">
   <PartitionTree />
-  <div class="main">
+  <div class="main fill-column">
     {#if partition}
       {#if logs.openedPartition && corruptions.length > 0}
         {#key `${partition.opened} ${formatPartitionName(partition)}`}
@@ -89,12 +89,7 @@
     min-height: 0;
   }
   .main {
-    display: flex;
-    flex: 1;
-    flex-direction: column;
     gap: var(--gutter);
-    min-width: 0;
-    min-height: 0;
     /* A corruption banner can make the panels overflow. */
     overflow-y: auto;
   }

@@ -44,23 +44,26 @@
       {@attach attachRovingTabindex}
     >
       {#each groups as { topic, partitions } (topic)}
-        <h3><Folder size={13} strokeWidth={1.5} aria-hidden="true" /><span title={topic}>{topic}</span></h3>
+        <h3>
+          <Folder size={13} strokeWidth={1.5} aria-hidden="true" />
+          <span class="truncate" title={topic}>{topic}</span>
+        </h3>
         {#each partitions as partition (partition.partition)}
           <button
             type="button"
-            class="mono"
+            class="tree-item mono"
             aria-current={isOpen(partition) ? 'true' : undefined}
             aria-label={formatPartitionName(partition)}
             onclick={() => open(partition)}
           >
-            <span class="name" title={formatPartitionName(partition)}
+            <span class="truncate" title={formatPartitionName(partition)}
               >{partition.isInternal ? `-${partition.partition}` : formatPartitionName(partition)}</span
             >
-            <span class="end">{partition.logEndOffset}</span>
+            <span class="faint">{partition.logEndOffset}</span>
           </button>
         {/each}
       {/each}
-      <OpenedTree />
+      <OpenedTree {isOpen} onOpen={open} />
     </div>
   </Panel>
 </div>
@@ -84,17 +87,11 @@
     font-size: var(--fs-dense);
     font-weight: var(--fw-normal);
   }
-  h3 span,
-  .name {
-    min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
   h3 :global(svg) {
     flex: none;
   }
-  button {
+  /* These rules also style the items of `OpenedTree`. */
+  .topics :global(.tree-item) {
     display: flex;
     align-items: center;
     justify-content: space-between;
@@ -102,20 +99,14 @@
     width: 100%;
     height: 26px;
     padding: 0 12px 0 32px;
-    border: 0;
-    background: none;
     font-size: var(--fs-dense);
-    cursor: pointer;
     outline-offset: -2px;
   }
-  button:hover {
-    background: var(--bg-3);
-  }
-  [aria-current="true"] {
+  .topics :global([aria-current="true"]) {
     background: var(--accent-tint);
     box-shadow: inset 2px 0 0 var(--accent);
   }
-  .end {
-    color: var(--text-3);
+  .topics :global(.tree-item:hover) {
+    background: var(--bg-3);
   }
 </style>

@@ -105,7 +105,7 @@
   {/snippet}
   <div class="list">
     {#each choices as choice (choice.id)}
-      <button type="button" onclick={() => void save(choice.part)}>{choice.label}</button>
+      <button type="button" class="menu-item" onclick={() => void save(choice.part)}>{choice.label}</button>
     {/each}
   </div>
 </Popover>
@@ -114,17 +114,5 @@
   .list {
     display: grid;
     min-width: 220px;
-  }
-  button {
-    height: 28px;
-    padding: 0 8px;
-    border: 0;
-    border-radius: var(--r-1);
-    background: none;
-    text-align: left;
-    cursor: pointer;
-  }
-  button:hover {
-    background: var(--bg-4);
   }
 </style>

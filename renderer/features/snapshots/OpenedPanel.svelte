@@ -14,7 +14,7 @@
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Panel from '../../ui/Panel.svelte';
   import Table from '../../ui/table/Table.svelte';
-  import type { TableColumn } from '../../ui/table/table-column.ts';
+  import { createMonoColumn, createNumberColumn, type TableColumn } from '../../ui/table/table-column.ts';
   import { buildOpenedRows, type OpenedRow } from './opened-rows.ts';
 
   const labWindow = useLabWindow();
@@ -25,25 +25,13 @@
   );
 
   const columns: readonly TableColumn<OpenedRow>[] = $derived([
-    { id: 'name', title: text.t('snapshots.col.name'), text: (row) => row.name, isMono: true },
-    { id: 'kind', title: text.t('snapshots.col.kind'), text: (row) => row.kind },
-    { id: 'from', title: text.t('snapshots.col.from'), text: (row) => row.from, isDim: true },
-    {
-      id: 'partitions',
-      title: text.t('snapshots.col.partitions'),
-      text: (row) => String(row.partitions),
-      isNumeric: true,
-      isMono: true,
-    },
-    {
-      id: 'size',
-      title: text.t('snapshots.col.size'),
-      text: (row) => formatBytes(row.sizeBytes),
-      isNumeric: true,
-      isMono: true,
-    },
-    { id: 'state', title: text.t('snapshots.col.state'), text: (row) => row.state.label, cell: state },
-    { id: 'close', title: '', text: () => '', cell: close, width: '36px' },
+    createMonoColumn(text.t('snapshots.col.name'), (row) => row.name),
+    { title: text.t('snapshots.col.kind'), text: (row) => row.kind },
+    { title: text.t('snapshots.col.from'), text: (row) => row.from, isDim: true },
+    createNumberColumn(text.t('snapshots.col.partitions'), (row) => row.partitions),
+    createNumberColumn(text.t('snapshots.col.size'), (row) => formatBytes(row.sizeBytes)),
+    { title: text.t('snapshots.col.state'), text: (row) => row.state.label, cell: state },
+    { title: '', text: () => '', cell: close, width: '36px' },
   ]);
 
   const isSelected = ({ archiveId }: OpenedRow) =>
@@ -80,7 +68,7 @@
   <EmptyState title={text.t('snapshots.none')} text={text.t('snapshots.none.body')} />
 {/snippet}
 
-<div class="opened">
+<div class="opened fill-column">
   <Panel title={text.t('snapshots.opened')} isFilled>
     {#snippet tools()}
       <Button size="small" kind="quiet" icon={FolderOpen} onclick={() => opener.showDialog()}>
@@ -113,10 +101,7 @@
 
 <style>
   .opened {
-    display: flex;
     flex: 0 0 168px;
-    flex-direction: column;
-    min-height: 0;
   }
   .job {
     padding: 8px 12px;

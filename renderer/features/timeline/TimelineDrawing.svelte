@@ -237,12 +237,9 @@
     z-index: 1;
     height: 14px;
     padding: 0 6px;
-    border: 0;
     border-radius: var(--r-1);
-    background: none;
     color: var(--accent);
     font: 11px / 1 var(--font-mono);
-    cursor: pointer;
   }
   .more::before {
     position: absolute;

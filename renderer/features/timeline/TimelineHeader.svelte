@@ -163,15 +163,7 @@
   .link {
     min-height: var(--hit-min);
     padding: 0 4px;
-    border: 0;
-    background: none;
-    color: var(--accent);
     white-space: nowrap;
-    cursor: pointer;
-  }
-  .link:hover {
-    text-decoration: underline;
-    text-underline-offset: 2px;
   }
   .filters {
     display: flex;
@@ -179,10 +171,8 @@
     gap: 8px;
     align-items: center;
     min-width: 0;
-    margin: 0;
     overflow: hidden;
     padding: 4px;
-    border: 0;
   }
   .strip {
     flex: 1;

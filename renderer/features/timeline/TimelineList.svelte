@@ -5,7 +5,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Table from '../../ui/table/Table.svelte';
-  import type { TableColumn } from '../../ui/table/table-column.ts';
+  import { createMonoColumn, type TableColumn } from '../../ui/table/table-column.ts';
   import { formatItemKind, formatItemSource, formatTimelineItem } from './timeline-labels.ts';
 
   interface Props {
@@ -20,22 +20,13 @@
   const text = useText();
   const newestFirst = $derived([...items].reverse());
   const columns: readonly TableColumn<TimelineItem>[] = $derived([
-    {
-      id: 'time',
-      title: text.t('timeline.time'),
-      text: (item) => formatRunTime(item.atMs - startedAtMs),
-      isMono: true,
+    createMonoColumn(text.t('timeline.time'), (item) => formatRunTime(item.atMs - startedAtMs), {
       isDim: true,
       width: '92px',
-    },
-    {
-      id: 'kind',
-      title: text.t('timeline.kind'),
-      text: (item) => formatItemKind(item, text.t),
-      width: '110px',
-    },
-    { id: 'where', title: text.t('timeline.where'), text: formatItemSource, isMono: true, width: '180px' },
-    { id: 'what', title: text.t('timeline.what'), text: (item) => formatTimelineItem(item, text.t) },
+    }),
+    { title: text.t('timeline.kind'), text: (item) => formatItemKind(item, text.t), width: '110px' },
+    createMonoColumn(text.t('timeline.where'), formatItemSource, { width: '180px' }),
+    { title: text.t('timeline.what'), text: (item) => formatTimelineItem(item, text.t) },
   ]);
 </script>
 

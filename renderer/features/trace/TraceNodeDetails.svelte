@@ -16,6 +16,7 @@
   import Button from '../../ui/controls/Button.svelte';
   import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
   import KeyValueList from '../../ui/KeyValueList.svelte';
+  import { createMonoRow } from '../../ui/key-value-row.ts';
   import { formatPartitionName } from '../logs/partition-reader.ts';
   import { formatTraceNode, getNodeGlyph } from './trace-labels.ts';
 
@@ -64,7 +65,11 @@
   <ul>
     {#each nodes as item (item.id)}
       <li>
-        <button type="button" onclick={() => selection.select({ kind: 'traceNode', node: item.id })}>
+        <button
+          type="button"
+          class="link"
+          onclick={() => selection.select({ kind: 'traceNode', node: item.id })}
+        >
           {formatTraceNode(item, text)}
         </button>
       </li>
@@ -80,47 +85,17 @@
     title={text.t(`traceView.column.${node.column}`)}
   />
   <InspectorSection>
-    <p>{formatTraceNode(node, text)}</p>
+    <p class="prose">{formatTraceNode(node, text)}</p>
     <KeyValueList
       rows={[
-        {
-          key: 'time',
-          label: text.t('traceView.when'),
-          value: formatTime(node.atMs),
+        createMonoRow(text.t('traceView.when'), formatTime(node.atMs), {
           reason: text.t('traceView.noTime'),
-          isMono: true,
-        },
-        ...(node.count > 1
-          ? [
-              { key: 'count', label: text.t('traceView.count'), value: String(node.count), isMono: true },
-              {
-                key: 'last',
-                label: text.t('traceView.last'),
-                value: formatTime(node.lastAtMs),
-                isMono: true,
-              },
-            ]
-          : []),
-        ...(node.process === null
-          ? []
-          : [
-              {
-                key: 'process',
-                label: text.t('traceView.process'),
-                value: toProcessLabel(node.process),
-                isMono: true,
-              },
-            ]),
-        ...(node.topicPartition === null
-          ? []
-          : [
-              {
-                key: 'topicPartition',
-                label: text.t('traceView.partition'),
-                value: formatPartitionName(node.topicPartition),
-                isMono: true,
-              },
-            ]),
+        }),
+        node.count > 1 && createMonoRow(text.t('traceView.count'), node.count),
+        node.count > 1 && createMonoRow(text.t('traceView.last'), formatTime(node.lastAtMs)),
+        node.process !== null && createMonoRow(text.t('traceView.process'), toProcessLabel(node.process)),
+        node.topicPartition !== null &&
+          createMonoRow(text.t('traceView.partition'), formatPartitionName(node.topicPartition)),
       ]}
     />
   </InspectorSection>
@@ -132,7 +107,7 @@
   {/if}
   <InspectorSection title={text.t('traceView.bytes')}>
     {#if node.bytes.length === 0}
-      <p class="none">{text.t('traceView.noBytes')}</p>
+      <p class="prose faint">{text.t('traceView.noBytes')}</p>
     {:else}
       <SegmentedControl
         label={text.t('traceView.bytes')}
@@ -158,28 +133,9 @@
 {/if}
 
 <style>
-  p {
-    font-size: var(--fs-read);
-    line-height: var(--lh-read);
-  }
-  .none {
-    color: var(--text-3);
-  }
   li {
     margin-bottom: 4px;
-  }
-  li button {
-    padding: 0;
-    border: 0;
-    background: none;
-    color: var(--accent);
     line-height: var(--lh-base);
-    text-align: left;
-    cursor: pointer;
-  }
-  li button:hover {
-    text-decoration: underline;
-    text-underline-offset: 2px;
   }
   .hex-view {
     display: flex;

@@ -58,7 +58,7 @@
           <div class="row">
             <button
               type="button"
-              class={['mono', { selected: isSelected(transaction) }]}
+              class={['mono truncate', { selected: isSelected(transaction) }]}
               onclick={() =>
                 selection.select({ kind: 'transaction', transactionalId: transaction.transactionalId })}
               title={transaction.transactionalId}
@@ -134,17 +134,12 @@
     height: 26px;
   }
   button {
-    min-width: 0;
     height: 24px;
     padding: 0 6px;
-    overflow: hidden;
     border: 1px solid var(--line-strong);
     border-radius: 4px;
     background: var(--bg-3);
     font-size: 0.6875rem;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-    cursor: pointer;
   }
   button:hover {
     border-color: var(--line-control);

@@ -8,7 +8,7 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import Panel from '../../ui/Panel.svelte';
   import Table from '../../ui/table/Table.svelte';
-  import type { TableColumn } from '../../ui/table/table-column.ts';
+  import { createMonoColumn, createNumberColumn, type TableColumn } from '../../ui/table/table-column.ts';
 
   const labWindow = useLabWindow();
   const { transactions, selection } = labWindow;
@@ -43,63 +43,29 @@
   }
 
   const columns: readonly TableColumn<TransactionRecordView>[] = $derived([
+    createNumberColumn(text.t('transactions.col.offset'), (record) => record.offset, { width: '64px' }),
+    createMonoColumn(
+      text.t('transactions.col.time'),
+      (record) => formatRelativeTime(record.timestampMs, labWindow.runStartMs),
+      { isDim: true, width: hasDates ? '188px' : '92px' },
+    ),
+    createMonoColumn(text.t('transactions.col.key'), (record) => record.transactionalId),
     {
-      id: 'offset',
-      title: text.t('transactions.col.offset'),
-      text: (record) => String(record.offset),
-      isNumeric: true,
-      isMono: true,
-      width: '64px',
-    },
-    {
-      id: 'time',
-      title: text.t('transactions.col.time'),
-      text: (record) => formatRelativeTime(record.timestampMs, labWindow.runStartMs),
-      isMono: true,
-      isDim: true,
-      width: hasDates ? '188px' : '92px',
-    },
-    {
-      id: 'key',
-      title: text.t('transactions.col.key'),
-      text: (record) => record.transactionalId,
-      isMono: true,
-    },
-    {
-      id: 'state',
       title: text.t('transactions.col.state'),
       text: (record) => record.value?.state ?? text.t('transactions.tombstone'),
       cell: stateCell,
     },
-    {
-      id: 'pid',
-      title: text.t('transactions.col.pid'),
-      text: (record) => String(record.value?.producerId ?? ''),
-      isNumeric: true,
-      isMono: true,
+    createNumberColumn(text.t('transactions.col.pid'), (record) => record.value?.producerId ?? '', {
       width: '64px',
-    },
-    {
-      id: 'epoch',
-      title: text.t('transactions.col.epoch'),
-      text: (record) => String(record.value?.producerEpoch ?? ''),
-      isNumeric: true,
-      isMono: true,
+    }),
+    createNumberColumn(text.t('transactions.col.epoch'), (record) => record.value?.producerEpoch ?? '', {
       width: '60px',
-    },
-    {
-      id: 'partitions',
-      title: text.t('transactions.col.partitions'),
-      text: (record) => record.value?.partitions.join(', ') || '–',
-      isMono: true,
-    },
-    {
-      id: 'version',
-      title: text.t('transactions.col.version'),
-      text: formatVersion,
-      isMono: true,
-      isDim: true,
-    },
+    }),
+    createMonoColumn(
+      text.t('transactions.col.partitions'),
+      (record) => record.value?.partitions.join(', ') || '–',
+    ),
+    createMonoColumn(text.t('transactions.col.version'), formatVersion, { isDim: true }),
   ]);
 </script>
 
@@ -114,7 +80,7 @@
   <EmptyState title={text.t('transactions.tailNone')} />
 {/snippet}
 
-<div class="tail">
+<div class="tail fill-column">
   <Panel {title} subtitle={text.t('transactions.tailSub')} isFilled>
     <Table
       label={title}
@@ -133,9 +99,6 @@
 
 <style>
   .tail {
-    display: flex;
     flex: 1 0 120px;
-    flex-direction: column;
-    min-height: 0;
   }
 </style>

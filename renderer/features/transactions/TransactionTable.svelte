@@ -8,7 +8,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Panel from '../../ui/Panel.svelte';
   import Table from '../../ui/table/Table.svelte';
-  import type { TableColumn } from '../../ui/table/table-column.ts';
+  import { createMonoColumn, createNumberColumn, type TableColumn } from '../../ui/table/table-column.ts';
   import AgeMeter from './AgeMeter.svelte';
   import { formatTransactionNote } from './transaction-note.ts';
 
@@ -51,46 +51,28 @@
   }
 
   const columns: readonly TableColumn<TransactionView>[] = $derived([
-    {
-      id: 'id',
-      title: text.t('transactions.col.id'),
-      text: (transaction) => transaction.transactionalId,
+    createMonoColumn(text.t('transactions.col.id'), (transaction) => transaction.transactionalId, {
       cell: idCell,
-      isMono: true,
-    },
+    }),
     {
-      id: 'state',
       title: text.t('transactions.col.state'),
       text: (transaction) => transaction.state,
       cell: stateCell,
       width: '136px',
     },
-    {
-      id: 'pid',
-      title: text.t('transactions.col.pid'),
-      text: (transaction) => String(transaction.producerId),
-      isNumeric: true,
-      isMono: true,
+    createNumberColumn(text.t('transactions.col.pid'), (transaction) => transaction.producerId, {
       width: '60px',
-    },
-    {
-      id: 'epoch',
-      title: text.t('transactions.col.epoch'),
-      text: (transaction) => String(transaction.producerEpoch),
-      isNumeric: true,
-      isMono: true,
+    }),
+    createNumberColumn(text.t('transactions.col.epoch'), (transaction) => transaction.producerEpoch, {
       width: '56px',
-    },
-    { id: 'open', title: text.t('transactions.col.openFor'), text: formatAge, cell: ageCell, width: '148px' },
+    }),
+    { title: text.t('transactions.col.openFor'), text: formatAge, cell: ageCell, width: '148px' },
+    createMonoColumn(
+      text.t('transactions.col.partitions'),
+      (transaction) => transaction.partitions.join(', ') || '–',
+    ),
+    createMonoColumn(text.t('transactions.col.producer'), formatProducers),
     {
-      id: 'partitions',
-      title: text.t('transactions.col.partitions'),
-      text: (transaction) => transaction.partitions.join(', ') || '–',
-      isMono: true,
-    },
-    { id: 'producer', title: text.t('transactions.col.producer'), text: formatProducers, isMono: true },
-    {
-      id: 'note',
       title: text.t('transactions.col.note'),
       text: (transaction) =>
         formatTransactionNote(transaction, logs.partitions.value, labStore.processes.value, text),
@@ -146,8 +128,5 @@
     grid-template-columns: 76px 44px;
     align-items: center;
     gap: 8px;
-  }
-  .faint {
-    color: var(--text-3);
   }
 </style>

@@ -4,17 +4,22 @@
 
   interface Props {
     readonly count: number;
+    /** Position in the nearest positioned ancestor. `end` is its bottom right corner. */
+    readonly place: 'top' | 'bottom' | 'end';
     readonly onFollow: () => void;
   }
 
-  const { count, onFollow }: Props = $props();
+  const { count, place, onFollow }: Props = $props();
   const text = useText();
 </script>
 
-<button type="button" onclick={onFollow}>{text.t('ui.follow', { count })}</button>
+{#if count > 0}
+  <button type="button" class={place} onclick={onFollow}>{text.t('ui.follow', { count })}</button>
+{/if}
 
 <style>
   button {
+    position: absolute;
     height: 24px;
     padding: 0 10px;
     border: 1px solid var(--accent);
@@ -23,6 +28,20 @@
     color: var(--accent);
     font-size: var(--fs-dense);
     white-space: nowrap;
-    cursor: pointer;
+  }
+  .top,
+  .bottom {
+    left: 50%;
+    translate: -50%;
+  }
+  .top {
+    top: 34px;
+  }
+  .bottom {
+    bottom: 8px;
+  }
+  .end {
+    right: 0;
+    bottom: 0;
   }
 </style>

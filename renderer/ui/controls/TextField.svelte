@@ -154,6 +154,18 @@
     color: var(--status-aborted);
     font-size: var(--fs-dense);
   }
+  /* Float the error so that the header's height does not change during typing. */
+  .header + .error {
+    position: absolute;
+    top: 28px;
+    right: 0;
+    z-index: var(--z-popover);
+    width: 300px;
+    padding: 6px 9px;
+    border-radius: var(--r-2);
+    background: var(--bg-3);
+    box-shadow: var(--shadow-2);
+  }
   .hint {
     color: var(--text-3);
     font-size: var(--fs-dense);

@@ -5,9 +5,9 @@
    */
   import { type Snippet, tick, untrack } from 'svelte';
   import FollowButton from '../controls/FollowButton.svelte';
-  import ErrorBlock from '../ErrorBlock.svelte';
-  import LoadingRows from './LoadingRows.svelte';
   import { ListTail, type TailSide } from './list-tail.svelte.ts';
+  import PlaceholderRows from './PlaceholderRows.svelte';
+  import TableHead from './TableHead.svelte';
   import TableRow from './TableRow.svelte';
   import type { TableColumn } from './table-column.ts';
   import { findRowForKey } from './table-keys.ts';
@@ -24,12 +24,9 @@
     readonly onSelect?: ((row: T) => void) | undefined;
     /** Called on double click or Enter. */
     readonly onOpen?: ((row: T) => void) | undefined;
-    /** A full-width divider above the row at `beforeIndex`. */
-    readonly pinned?: { readonly beforeIndex: number; readonly line: Snippet } | null;
     /** The edge at which new rows appear. The table follows it until the user scrolls away. */
     readonly tail?: TailSide | null;
     readonly isLoading?: boolean;
-    readonly error?: { readonly title: string; readonly text?: string } | null;
     readonly empty?: Snippet | undefined;
   }
 
@@ -42,10 +39,8 @@
     isLinked = () => false,
     onSelect,
     onOpen,
-    pinned = null,
     tail = null,
     isLoading = false,
-    error = null,
     empty,
   }: Props = $props();
 
@@ -157,20 +152,16 @@
   }
 </script>
 
-<div class="frame">
+<div class="frame fill-column">
   <div
-    class="box"
+    class="box fill-column"
     bind:this={container}
     bind:clientHeight={virtualRows.viewHeight}
     style:scroll-padding-top="{HEAD_HEIGHT}px"
     onscroll={onScroll}
   >
-    {#if error}
-      <ErrorBlock title={error.title} text={error.text} />
-    {:else if rows.length === 0 && !isLoading}
-      {#if empty}
-        {@render empty()}
-      {/if}
+    {#if rows.length === 0 && !isLoading}
+      {@render empty?.()}
     {:else}
       <table
         role={onSelect ? 'grid' : undefined}
@@ -178,25 +169,12 @@
         aria-rowcount={rows.length + 1}
         aria-busy={isLoading || undefined}
       >
-        <thead>
-          <tr aria-rowindex={1}>
-            {#each columns as column (column.id)}
-              <th scope="col" class={{ numeric: column.isNumeric }} style:width={column.width}>
-                {column.title}
-              </th>
-            {/each}
-          </tr>
-        </thead>
+        <TableHead {columns} />
         <tbody>
           {#if before > 0}
             <tr aria-hidden="true" style:height="{before}px"></tr>
           {/if}
           {#each shown as { row, index } (keyOf(row))}
-            {#if pinned && pinned.beforeIndex === index}
-              <tr class="pinned">
-                <td colspan={columns.length}>{@render pinned.line()}</td>
-              </tr>
-            {/if}
             <TableRow
               {row}
               {columns}
@@ -209,81 +187,30 @@
               onKeyDown={(event) => onKeyDown(event, row)}
             />
           {/each}
-          {#if pinned && pinned.beforeIndex >= rows.length && after === 0}
-            <tr class="pinned">
-              <td colspan={columns.length}>{@render pinned.line()}</td>
-            </tr>
-          {/if}
           {#if after > 0}
             <tr aria-hidden="true" style:height="{after}px"></tr>
           {/if}
           {#if isLoading && rows.length === 0}
-            <LoadingRows columnCount={columns.length} />
+            <PlaceholderRows count={6} columnCount={columns.length} />
           {/if}
         </tbody>
       </table>
     {/if}
   </div>
-  {#if follower.newCount > 0}
-    <div class={['follow', tail]}><FollowButton count={follower.newCount} onFollow={follow} /></div>
-  {/if}
+  <FollowButton count={follower.newCount} place={tail ?? 'bottom'} onFollow={follow} />
 </div>
 
 <style>
   .frame {
     position: relative;
-    display: flex;
-    flex: 1;
-    flex-direction: column;
-    min-width: 0;
-    min-height: 0;
   }
   .box {
-    flex: 1;
-    min-height: 0;
     overflow: auto;
-    display: flex;
-    flex-direction: column;
   }
   table {
     width: 100%;
+    color: var(--text-1);
     border-collapse: collapse;
     font-size: var(--fs-dense);
-  }
-  th {
-    position: sticky;
-    top: 0;
-    z-index: 1;
-    height: 26px;
-    padding: 0 10px;
-    background: var(--table-background, var(--bg-2));
-    box-shadow: inset 0 -1px 0 var(--line);
-    color: var(--text-3);
-    font-size: var(--fs-micro);
-    font-weight: var(--fw-medium);
-    text-align: left;
-    white-space: nowrap;
-  }
-  .pinned td {
-    padding: 0 10px;
-    white-space: nowrap;
-    height: 22px;
-    border-bottom: 1.5px solid var(--offset-lso);
-    background: var(--status-open-tint);
-  }
-  .numeric {
-    text-align: right;
-    font-variant-numeric: tabular-nums;
-  }
-  .follow {
-    position: absolute;
-    left: 50%;
-    translate: -50%;
-  }
-  .follow.top {
-    top: 34px;
-  }
-  .follow.bottom {
-    bottom: 8px;
   }
 </style>

@@ -30,8 +30,8 @@
   ondblclick={onOpen}
   onkeydown={onSelect ? onKeyDown : undefined}
 >
-  {#each columns as column (column.id)}
-    <td class={{ numeric: column.isNumeric, mono: column.isMono, dim: column.isDim }}>
+  {#each columns as column}
+    <td class={{ numeric: column.isNumeric, mono: column.isMono, faint: column.isDim }}>
       {#if column.cell}
         {@render column.cell(row)}
       {:else}
@@ -46,18 +46,11 @@
     height: var(--h-row);
     padding: 0 10px;
     border-bottom: 1px solid color-mix(in srgb, var(--line) 60%, transparent);
-    color: var(--text-1);
     white-space: nowrap;
   }
   .numeric {
     text-align: right;
     font-variant-numeric: tabular-nums;
-  }
-  .mono {
-    font-family: var(--font-mono);
-  }
-  .dim {
-    color: var(--text-3);
   }
   .live {
     cursor: pointer;

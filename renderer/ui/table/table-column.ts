@@ -2,7 +2,6 @@ import type { Snippet } from 'svelte';
 
 /** One column of a table. */
 export interface TableColumn<T> {
-  readonly id: string;
   readonly title: string;
   /** Returns the cell's plain text. */
   readonly text: (row: T) => string;
@@ -15,4 +14,22 @@ export interface TableColumn<T> {
   readonly isWide?: boolean;
   /** CSS width. */
   readonly width?: string;
+}
+
+/** Returns a column of monospaced text. */
+export function createMonoColumn<T>(
+  title: string,
+  text: (row: T) => string,
+  options?: Partial<TableColumn<T>>,
+): TableColumn<T> {
+  return { title, text, isMono: true, ...options };
+}
+
+/** Returns a monospaced, right-aligned column. */
+export function createNumberColumn<T>(
+  title: string,
+  read: (row: T) => number | string,
+  options?: Partial<TableColumn<T>>,
+): TableColumn<T> {
+  return createMonoColumn(title, (row) => String(read(row)), { isNumeric: true, ...options });
 }

@@ -3,19 +3,18 @@ import type { DemoView } from '#core/lab-api/views/demo-views.ts';
 import type { LabView } from '#core/lab-api/views/lab-views.ts';
 import { formatErrorLabel } from '../../../drawings/error-labels.ts';
 import type { Translator } from '../../../i18n/use-text.svelte.ts';
-import type { KeyValueRow } from '../../../ui/key-value-row.ts';
+import { createMonoRow, type KeyValueRow } from '../../../ui/key-value-row.ts';
 import type { DemoStore } from '../demo-store.svelte.ts';
 
 /** Returns the rows shown before producer A is started. */
 export function listSetupRows(lab: LabView, { values }: DemoView, text: Translator): readonly KeyValueRow[] {
   return [
-    { key: 'broker', label: text.t('inspector.broker'), value: lab.bootstrap },
+    { label: text.t('inspector.broker'), value: lab.bootstrap },
     {
-      key: 'files',
       label: text.t('inspector.files'),
       value: text.t('inspector.filesWhat', { directory: lab.dataDirectory }),
     },
-    { key: 'topic', label: text.t('inspector.topic'), value: values.topic },
+    { label: text.t('inspector.topic'), value: values.topic },
   ];
 }
 
@@ -42,7 +41,5 @@ export function listStateRows(
     [text.t('demo.row.abort'), formatMarker(values.abortOffset, values.abortEpoch)],
     [text.t('demo.row.commit'), formatMarker(values.commitOffset, values.commitEpoch)],
   ];
-  return rows.flatMap(([label, value]) =>
-    label && value ? [{ key: label, label, value, isMono: true }] : [],
-  );
+  return rows.flatMap(([label, value]) => (label && value ? [createMonoRow(label, value)] : []));
 }

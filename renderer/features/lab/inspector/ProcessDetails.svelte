@@ -9,6 +9,7 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Chip from '../../../ui/Chip.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import { createMonoRow } from '../../../ui/key-value-row.ts';
   import { describeProcessState } from '../process/producer-state-labels.ts';
   import ProcessStatus from './ProcessStatus.svelte';
   import { formatExit, listProducerStateRows, listSettingRows } from './process-rows.ts';
@@ -42,35 +43,23 @@
     <KeyValueList
       rows={[
         {
-          key: 'name',
           label: text.t('producer.name'),
           value: `${process.name} (${text.t(`workspace.${process.workspace}`)})`,
         },
-        {
-          key: 'osProcess',
-          label: text.t('inspector.osProcess'),
-          value: process.osPid === null ? null : String(process.osPid),
-          isMono: true,
-          isCopied: true,
-        },
-        {
-          key: 'started',
-          label: text.t('inspector.started'),
-          value: formatRelativeTime(process.startedAtMs, labWindow.runStartMs),
-          isMono: true,
-        },
+        createMonoRow(text.t('inspector.osProcess'), process.osPid, { isCopied: true }),
+        createMonoRow(
+          text.t('inspector.started'),
+          formatRelativeTime(process.startedAtMs, labWindow.runStartMs),
+        ),
         ...(process.endedAtMs === null
           ? []
           : [
-              {
-                key: 'ended',
-                label: text.t('inspector.ended'),
-                value: `${formatRelativeTime(process.endedAtMs, labWindow.runStartMs)}  ${formatExit(process, text)}`,
-                isMono: true,
-              },
+              createMonoRow(
+                text.t('inspector.ended'),
+                `${formatRelativeTime(process.endedAtMs, labWindow.runStartMs)}  ${formatExit(process, text)}`,
+              ),
             ]),
         {
-          key: 'freezes',
           label: text.t('inspector.pausesBy'),
           value: text.t(
             process.pauseMethod === 'signal' ? 'inspector.pausesBySignal' : 'inspector.pausesByPipe',

@@ -17,7 +17,7 @@
   import CommandBlock from '../../../ui/CommandBlock.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
-  import type { KeyValueRow } from '../../../ui/key-value-row.ts';
+  import { createMonoRow, type KeyValueRow } from '../../../ui/key-value-row.ts';
   import RequestList from '../../timeline/inspector/RequestList.svelte';
   import {
     formatDescribeCommand,
@@ -45,7 +45,7 @@
   );
 
   function createRow(label: string, value: string | null): KeyValueRow {
-    return { key: label, label, value: value ?? text.t('word.none'), isMono: true };
+    return createMonoRow(label, value ?? text.t('word.none'));
   }
 
   function describeRequest(write: RejectedWriteDetails): readonly KeyValueRow[] {

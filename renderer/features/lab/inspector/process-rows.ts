@@ -3,7 +3,7 @@
 import type { ProcessView, ProducerSettings, ProducerStatusView } from '#core/lab-api/views/lab-views.ts';
 import { createMarkerCauseRow } from '../../../app/inspector/common-rows.ts';
 import type { Translator } from '../../../i18n/use-text.svelte.ts';
-import type { KeyValueRow } from '../../../ui/key-value-row.ts';
+import { createMonoRow, type KeyValueRow } from '../../../ui/key-value-row.ts';
 
 /** Formats a process's exit code or signal. Returns an empty string if it has not exited. */
 export function formatExit(process: ProcessView, text: Translator): string {
@@ -19,26 +19,22 @@ export function listProducerStateRows(
   text: Translator,
 ): readonly KeyValueRow[] {
   if (producerState === null) {
-    return [{ key: 'producer', label: text.t('inspector.producer'), value: null }];
+    return [{ label: text.t('inspector.producer'), value: null }];
   }
   const marker = producerState.lastMarker;
   return [
-    {
-      key: 'producer',
-      label: text.t('inspector.producer'),
-      value: text.t('inspector.pidEpoch', { pid: producerState.producerId, epoch: producerState.epoch }),
-      isMono: true,
-    },
-    { key: 'state', label: stateLabel, value: producerState.transaction, isMono: true },
+    createMonoRow(
+      text.t('inspector.producer'),
+      text.t('inspector.pidEpoch', { pid: producerState.producerId, epoch: producerState.epoch }),
+    ),
+    createMonoRow(stateLabel, producerState.transaction),
     ...(marker === null
       ? []
       : [
-          {
-            key: 'marker',
-            label: text.t('inspector.lastMarker'),
-            value: `${marker.type} ${marker.topic}-${marker.partition} @${marker.offset}`,
-            isMono: true,
-          },
+          createMonoRow(
+            text.t('inspector.lastMarker'),
+            `${marker.type} ${marker.topic}-${marker.partition} @${marker.offset}`,
+          ),
           createMarkerCauseRow(marker.cause, text),
         ]),
   ];
@@ -46,15 +42,14 @@ export function listProducerStateRows(
 
 /** Returns rows for a producer's settings, labelled with Kafka's config names. */
 export function listSettingRows(settings: ProducerSettings): readonly KeyValueRow[] {
-  const createRow = (key: string, value: string): KeyValueRow => ({ key, label: key, value, isMono: true });
   return [
     ...(settings.transactionalId === null
       ? []
       : [
-          createRow('transactional.id', settings.transactionalId),
-          createRow('transaction.timeout.ms', String(settings.transactionTimeoutMs)),
+          createMonoRow('transactional.id', settings.transactionalId),
+          createMonoRow('transaction.timeout.ms', String(settings.transactionTimeoutMs)),
         ]),
-    createRow('topic', settings.topic),
-    ...Object.entries(settings.config).map(([key, value]) => createRow(key, value)),
+    createMonoRow('topic', settings.topic),
+    ...Object.entries(settings.config).map(([key, value]) => createMonoRow(key, value)),
   ];
 }

@@ -18,6 +18,7 @@
   import CommandBlock from '../../../ui/CommandBlock.svelte';
   import Button from '../../../ui/controls/Button.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import { createMonoRow } from '../../../ui/key-value-row.ts';
   import { formatAbortCommand } from '../../transactions/inspector/kafka-commands.ts';
   import OpenTransactionTimer from '../../transactions/inspector/OpenTransactionTimer.svelte';
   import { formatPartitionLabel } from '../partition-reader.ts';
@@ -86,10 +87,10 @@
   />
   <InspectorSection>
     <div><Chip glyph={batch.verdict} /></div>
-    <p class="description">
+    <p class="prose">
       <RecordStatus source={selected} {batch} offset={selected.offset} />
     </p>
-    <div class="buttons">
+    <div class="button-row">
       <Button
         size="small"
         icon={Binary}
@@ -116,80 +117,45 @@
       rows={[
         ...(batch.marker
           ? [
-              { key: 'type', label: text.t('inspector.markerType'), value: batch.marker.type, isMono: true },
+              createMonoRow(text.t('inspector.markerType'), batch.marker.type),
               createMarkerCauseRow(batch.marker.cause, text),
-              {
-                key: 'coordinator',
-                label: text.t('inspector.coordinatorEpoch'),
-                value: String(batch.marker.coordinatorEpoch),
-                isMono: true,
-              },
+              createMonoRow(text.t('inspector.coordinatorEpoch'), batch.marker.coordinatorEpoch),
             ]
           : []),
-        {
-          key: 'producer',
-          label: text.t('inspector.producer'),
-          value:
-            batch.producerId < 0
-              ? '-1'
-              : text.t('inspector.pidEpoch', { pid: batch.producerId, epoch: batch.producerEpoch }),
-          isMono: true,
-        },
-        { key: 'sequence', label: text.t('inspector.sequence'), value: sequences, isMono: true },
-        {
-          key: 'file',
-          label: text.t('inspector.file'),
-          value: `${String(batch.segment).padStart(20, '0')}.log`,
-          isMono: true,
-        },
-        {
-          key: 'bytes',
-          label: text.t('inspector.bytes'),
-          value: `${batch.position}..${batch.position + batch.size - 1}  (${batch.size})`,
-          isMono: true,
-        },
-        ...(batch.marker
-          ? []
-          : [{ key: 'codec', label: text.t('inspector.codec'), value: batch.codec, isMono: true }]),
-        {
-          key: 'time',
-          label: text.t('inspector.time'),
-          value: firstTimeMs === null ? null : formatTime(firstTimeMs),
-          isMono: true,
-        },
-      ].filter((row) => row.key !== 'time' || row.value !== null)}
+        createMonoRow(
+          text.t('inspector.producer'),
+          batch.producerId < 0
+            ? '-1'
+            : text.t('inspector.pidEpoch', { pid: batch.producerId, epoch: batch.producerEpoch }),
+        ),
+        createMonoRow(text.t('inspector.sequence'), sequences),
+        createMonoRow(text.t('inspector.file'), `${String(batch.segment).padStart(20, '0')}.log`),
+        createMonoRow(
+          text.t('inspector.bytes'),
+          `${batch.position}..${batch.position + batch.size - 1}  (${batch.size})`,
+        ),
+        batch.marker === null && createMonoRow(text.t('inspector.codec'), batch.codec),
+        firstTimeMs !== null && createMonoRow(text.t('inspector.time'), formatTime(firstTimeMs)),
+      ]}
     />
   </InspectorSection>
   {#if batch.transactionalId}
     <InspectorSection title={text.t('inspector.transactionHeading')}>
       <KeyValueList
         rows={[
-          {
-            key: 'id',
-            label: 'transactional.id',
-            value: batch.transactionalId,
-            isMono: true,
+          createMonoRow('transactional.id', batch.transactionalId, {
             onOpen: isLabPartition
               ? () => void labWindow.openTransaction(batch.transactionalId ?? '')
               : undefined,
-          },
-          {
-            key: 'first',
-            label: text.t('inspector.firstOffset'),
-            value: batch.transactionFirstOffset === null ? null : String(batch.transactionFirstOffset),
-            isMono: true,
-          },
-          {
-            key: 'marker',
-            label: text.t('inspector.marker'),
-            value: markerOffset === null ? null : `@${markerOffset}`,
+          }),
+          createMonoRow(text.t('inspector.firstOffset'), batch.transactionFirstOffset),
+          createMonoRow(text.t('inspector.marker'), markerOffset === null ? null : `@${markerOffset}`, {
             reason: isOpen ? text.t('inspector.noMarker') : undefined,
-            isMono: true,
-          },
+          }),
         ]}
       />
       {#if isLabPartition}
-        <div class="buttons">
+        <div class="button-row">
           <Button
             size="small"
             icon={Merge}
@@ -212,7 +178,7 @@
           <li class={{ current: record.offset === selected.offset }}>
             <span class="faint">{record.offset}</span>
             <span>{formatRecordPart(record, 'key', text) ?? 'null'}</span>
-            <span class="value">{formatRecordPart(record, 'value', text) ?? 'null'}</span>
+            <span class="value truncate">{formatRecordPart(record, 'value', text) ?? 'null'}</span>
           </li>
         {/each}
       </ol>
@@ -239,15 +205,6 @@
 {/if}
 
 <style>
-  .description {
-    font-size: var(--fs-read);
-    line-height: var(--lh-read);
-  }
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 6px;
-  }
   li {
     display: grid;
     grid-template-columns: max-content max-content minmax(0, 1fr);
@@ -262,13 +219,7 @@
   .current {
     background: var(--accent-tint);
   }
-  .faint {
-    color: var(--text-3);
-  }
   .value {
-    overflow: hidden;
     color: var(--text-2);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
 </style>

@@ -90,17 +90,8 @@
       const next = await opened.findNextBatch(partition, { segment, position });
       hasNoNextBatch = next === null;
       if (next === null) return;
-      const { topic, partition: number, opened: id } = partition;
-      const { baseOffset } = next;
-      await logs.jumpTo(baseOffset);
-      selection.select({
-        kind: 'batch',
-        topic,
-        partition: number,
-        opened: id,
-        baseOffset,
-        offset: baseOffset,
-      });
+      await logs.jumpTo(next.baseOffset);
+      selection.selectBatch(partition, next.baseOffset);
     });
   }
 

@@ -7,18 +7,19 @@
   import { formatByteProgress } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import IconButton from '../../../ui/controls/IconButton.svelte';
-  import {
-    formatPartitionLabel,
-    formatPartitionName,
-    isSamePartition,
-    shortenFileName,
-  } from '../partition-reader.ts';
+  import { formatPartitionLabel, formatPartitionName, shortenFileName } from '../partition-reader.ts';
   import type { OpenedGroup, OpenedPartition } from './opened-logs-store.svelte.ts';
   import { assignDisplayNames } from './opened-names.ts';
 
   /** Smaller sources are checked too quickly for progress to be useful. */
   const PROGRESS_MIN_BYTES = 16 * 1024 ** 2;
 
+  interface Props {
+    readonly isOpen: (partition: OpenedPartition) => boolean;
+    readonly onOpen: (partition: OpenedPartition) => void;
+  }
+
+  const { isOpen, onOpen }: Props = $props();
   const labWindow = useLabWindow();
   const { snapshots, logs, opened, opener, selection } = labWindow;
   const text = useText();
@@ -26,11 +27,6 @@
   /** Returns the files outside any partition. A single opened segment is listed as a partition instead. */
   const listStandaloneFiles = ({ view, partitions }: OpenedGroup) =>
     view.kind === 'file' && partitions.length > 0 ? [] : view.files;
-
-  function open(partition: OpenedPartition): void {
-    if (selection.current?.kind === 'batch') selection.clear();
-    void labWindow.attempt(() => logs.openPartition(partition));
-  }
 
   function openFile(group: OpenedGroup, file: string): void {
     if (selection.current?.kind === 'batch') selection.clear();
@@ -52,8 +48,6 @@
     if (state !== 'running' || totalBytes < PROGRESS_MIN_BYTES) return null;
     return text.t('opened.checking', formatByteProgress(doneBytes, totalBytes));
   }
-
-  const isOpen = (partition: OpenedPartition) => logs.open !== null && isSamePartition(logs.open, partition);
 </script>
 
 {#if opened.groups.value.length > 0}
@@ -62,7 +56,7 @@
 {#each opened.groups.value as group (group.view.id)}
   <div class="group">
     <Download size={13} strokeWidth={1.5} aria-hidden="true" />
-    <h3 title={group.view.path}><bdi>{getDisplayName(group)}</bdi></h3>
+    <h3 class="truncate" title={group.view.path}><bdi>{getDisplayName(group)}</bdi></h3>
     <IconButton
       size="small"
       icon={X}
@@ -83,38 +77,38 @@
     {@const isStandalone = name === partition.topic}
     <button
       type="button"
-      class="mono"
+      class="tree-item mono"
       aria-current={isOpen(partition) ? 'true' : undefined}
       aria-label={partition.corruptions.length > 0 ? `${name}, ${text.t('opened.corrupt')}` : name}
-      onclick={() => open(partition)}
+      onclick={() => onOpen(partition)}
     >
-      <span class="name split" title={name}
+      <span class="truncate split" title={name}
         >{#if isStandalone}
           {shortenFileName(name)}
         {:else}
-          <span>{partition.topic}</span>-{partition.partition}
+          <span class="truncate">{partition.topic}</span>-{partition.partition}
         {/if}</span
       >
       {#if partition.corruptions.length > 0}
         <Glyph name="fails" size={12} />
       {:else if !partition.isEndKnown}
-        <span class="end" title={text.t('opened.loadingEnd')}>…</span>
+        <span class="faint" title={text.t('opened.loadingEnd')}>…</span>
       {:else}
-        <span class="end">{partition.logEndOffset}</span>
+        <span class="faint">{partition.logEndOffset}</span>
       {/if}
     </button>
   {/each}
   {#each listStandaloneFiles(group) as file (file.name)}
     <button
       type="button"
-      class="mono"
+      class="tree-item mono"
       aria-current={logs.standaloneFile?.opened === group.view.id && logs.standaloneFile.file === file.name
         ? 'true'
         : undefined}
       aria-label={file.corruption === null ? file.name : `${file.name}, ${text.t('opened.corrupt')}`}
       onclick={() => openFile(group, file.name)}
     >
-      <span class="name" title={file.name}>{shortenFileName(file.name)}</span>
+      <span class="truncate" title={file.name}>{shortenFileName(file.name)}</span>
       {#if file.corruption !== null}
         <Glyph name="fails" size={12} />
       {/if}
@@ -149,47 +143,12 @@
     /* Truncate the start of the path, because the end is more distinctive. */
     direction: rtl;
   }
-  h3,
-  .name {
-    min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
   .split {
     display: flex;
-  }
-  .split span {
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
   p {
     padding: 0 12px 4px 32px;
     color: var(--text-3);
     font-size: var(--fs-dense);
-  }
-  button.mono {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: 8px;
-    width: 100%;
-    height: 26px;
-    padding: 0 12px 0 32px;
-    border: 0;
-    background: none;
-    font-size: var(--fs-dense);
-    cursor: pointer;
-    outline-offset: -2px;
-  }
-  button.mono:hover {
-    background: var(--bg-3);
-  }
-  [aria-current="true"] {
-    background: var(--accent-tint);
-    box-shadow: inset 2px 0 0 var(--accent);
-  }
-  .end {
-    color: var(--text-3);
   }
 </style>

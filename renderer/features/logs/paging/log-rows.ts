@@ -22,9 +22,15 @@ export type LogRow = RowSpan &
   );
 
 type RowOf<Kind extends LogRow['kind']> = Extract<LogRow, { readonly kind: Kind }>;
-export type RecordRow = RowOf<'record'>;
-export type BatchRow = RowOf<'batch'>;
+type RecordRow = RowOf<'record'>;
+type BatchRow = RowOf<'batch'>;
 export type GapRow = RowOf<'gap'>;
+export type DataRow = RecordRow | BatchRow;
+
+/** Returns whether a row shows a record, a marker or a batch. */
+export function isDataRow(row: LogRow): row is DataRow {
+  return row.kind === 'record' || row.kind === 'batch';
+}
 
 /** Keeps row objects stable, so that loading more batches does not re-render existing rows. */
 const rowCache = new WeakMap<BatchView, readonly RecordRow[]>();
@@ -49,9 +55,11 @@ function createRecordRows(batch: BatchView): readonly RecordRow[] {
   return batch.records.map((record, index) => row(record.offset, before + index));
 }
 
-/** Returns the record of a row, or undefined for a marker. */
-export function getRowRecord({ batch, recordIndex }: RecordRow): RecordView | undefined {
-  return recordIndex === null ? undefined : getRecordAt(batch, recordIndex);
+/** Returns the record of a row, or undefined for a marker or a whole batch. */
+export function getRowRecord(row: DataRow): RecordView | undefined {
+  return row.kind === 'batch' || row.recordIndex === null
+    ? undefined
+    : getRecordAt(row.batch, row.recordIndex);
 }
 
 /** Creates the row for a whole batch. */

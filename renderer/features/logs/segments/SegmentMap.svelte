@@ -169,10 +169,7 @@
   .block {
     position: absolute;
     padding: 0;
-    border: 0;
     border-radius: var(--r-1);
-    background: none;
-    cursor: pointer;
   }
   .block:hover {
     outline: 1px solid var(--accent);
@@ -199,13 +196,10 @@
     top: 57px;
     height: 17px;
     padding: 0;
-    border: 0;
-    background: none;
     color: var(--text-3);
     font: 10.5px / 17px var(--font-mono);
     white-space: nowrap;
     text-rendering: geometricPrecision;
-    cursor: pointer;
   }
   span.file {
     cursor: default;

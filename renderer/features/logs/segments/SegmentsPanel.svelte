@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The segment map of the open partition. */
   import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
-  import type { BatchView, PartitionView, SegmentView } from '#core/inspect/views/log-views.ts';
+  import type { PartitionView, SegmentView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import LegendList from '../../../drawings/glyphs/LegendList.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -22,12 +22,6 @@
   const selectedOffset = $derived(
     logs.source?.kind === 'batch' ? logs.source.baseOffset : (inspected.batch?.batch.baseOffset ?? null),
   );
-
-  function select(batch: BatchView): void {
-    const { topic, partition: number, opened } = partition;
-    const { baseOffset } = batch;
-    selection.select({ kind: 'batch', topic, partition: number, opened, baseOffset, offset: baseOffset });
-  }
 
   function showCorruption({ segment, position }: CorruptionView): void {
     void labWindow.attempt(() => logs.showBytes({ kind: 'position', segment, position }));
@@ -58,7 +52,7 @@
     onCorruption={showCorruption}
     {selectedOffset}
     isLinked={(batch) => inspected.isLinked(partition, batch)}
-    onSelect={select}
+    onSelect={(batch) => selection.selectBatch(partition, batch.baseOffset)}
     onFile={openFile}
   />
 </Panel>

@@ -35,7 +35,11 @@
   <b>{text.t('offsetSummary.pinned')}</b>
   {explanation}
   {#if blocker}
-    <button type="button" onclick={() => void labWindow.openOffset(partition, blocker.firstOffset)}>
+    <button
+      type="button"
+      class="link mono"
+      onclick={() => void labWindow.openOffset(partition, blocker.firstOffset)}
+    >
       @{blocker.firstOffset}
     </button>
   {/if}
@@ -57,14 +61,5 @@
   }
   button {
     padding: 0 2px;
-    border: 0;
-    background: none;
-    color: var(--accent);
-    font-family: var(--font-mono);
-    cursor: pointer;
-  }
-  button:hover {
-    text-decoration: underline;
-    text-underline-offset: 2px;
   }
 </style>

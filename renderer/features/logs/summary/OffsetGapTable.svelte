@@ -8,17 +8,16 @@
   import Chip from '../../../ui/Chip.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
   import Table from '../../../ui/table/Table.svelte';
-  import type { TableColumn } from '../../../ui/table/table-column.ts';
+  import { createNumberColumn, type TableColumn } from '../../../ui/table/table-column.ts';
   import type { PartitionRef } from '../partition-reader.ts';
   import { GAP_GLYPHS } from './offset-kinds.ts';
 
   interface Props {
     readonly holes: readonly OffsetGap[];
-    readonly leftOut: number;
     readonly partition: PartitionRef;
   }
 
-  const { holes, leftOut, partition }: Props = $props();
+  const { holes, partition }: Props = $props();
   const labWindow = useLabWindow();
   const text = useText();
   const highlightedOffset = $derived(labWindow.offsetSummary.getHighlightedOffset(partition));
@@ -30,25 +29,17 @@
   });
 
   const columns: readonly TableColumn<OffsetGap>[] = $derived([
+    createNumberColumn(
+      text.t('offsetSummary.col.offsets'),
+      (gap) => formatOffsets(gap.fromOffset, gap.toOffset),
+      { width: '110px' },
+    ),
+    createNumberColumn(
+      text.t('offsetSummary.col.count'),
+      (gap) => formatCount(gap.toOffset - gap.fromOffset + 1),
+      { isDim: true, width: '70px' },
+    ),
     {
-      id: 'offsets',
-      title: text.t('offsetSummary.col.offsets'),
-      text: (gap) => formatOffsets(gap.fromOffset, gap.toOffset),
-      isNumeric: true,
-      isMono: true,
-      width: '110px',
-    },
-    {
-      id: 'count',
-      title: text.t('offsetSummary.col.count'),
-      text: (gap) => formatCount(gap.toOffset - gap.fromOffset + 1),
-      isNumeric: true,
-      isMono: true,
-      isDim: true,
-      width: '70px',
-    },
-    {
-      id: 'cause',
       title: text.t('offsetSummary.col.cause'),
       text: (gap) => text.t(`offsetSummary.cause.${gap.cause}`),
       cell: cause,
@@ -84,14 +75,3 @@
   onOpen={open}
   {empty}
 />
-{#if leftOut > 0}
-  <p>{text.t('offsetSummary.gapsOmitted', { count: leftOut })}</p>
-{/if}
-
-<style>
-  p {
-    padding: 4px 12px;
-    color: var(--text-3);
-    font-size: var(--fs-dense);
-  }
-</style>

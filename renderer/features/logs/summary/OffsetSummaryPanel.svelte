@@ -83,15 +83,23 @@
     </div>
     <LsoExplanation {summary} {partition} />
     <div class="lists">
-      <section aria-label={text.t('offsetSummary.gaps')}>
+      <section class="fill-column" aria-label={text.t('offsetSummary.gaps')}>
         <h3>{text.t('offsetSummary.gaps')}</h3>
-        <OffsetGapTable holes={summary.holes} leftOut={summary.holesLeftOut} {partition} />
+        <OffsetGapTable holes={summary.holes} {partition} />
+        {#if summary.holesLeftOut > 0}
+          <p class="omitted faint">{text.t('offsetSummary.gapsOmitted', { count: summary.holesLeftOut })}</p>
+        {/if}
       </section>
-      <section aria-label={text.t('offsetSummary.producers')}>
+      <section class="fill-column" aria-label={text.t('offsetSummary.producers')}>
         <h3>
           {text.t('offsetSummary.producers')} <span class="faint">{text.t('offsetSummary.batchesAre')}</span>
         </h3>
-        <ProducerTable producers={summary.producers} leftOut={summary.producersLeftOut} {partition} />
+        <ProducerTable producers={summary.producers} {partition} />
+        {#if summary.producersLeftOut > 0}
+          <p class="omitted faint">
+            {text.t('offsetSummary.producersOmitted', { count: summary.producersLeftOut })}
+          </p>
+        {/if}
       </section>
     </div>
   </div>
@@ -135,14 +143,7 @@
   }
   .faint {
     margin-left: 6px;
-    color: var(--text-3);
     font-size: var(--fs-micro);
-  }
-  section {
-    display: flex;
-    flex-direction: column;
-    min-width: 0;
-    min-height: 0;
   }
   section + section {
     border-top: 1px solid var(--line);
@@ -153,5 +154,9 @@
     color: var(--text-3);
     font-size: var(--fs-dense);
     font-weight: var(--fw-medium);
+  }
+  .omitted {
+    padding: 4px 12px;
+    font-size: var(--fs-dense);
   }
 </style>

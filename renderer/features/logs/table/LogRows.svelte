@@ -1,52 +1,51 @@
-<script lang="ts" generics="T extends RecordRow | BatchRow">
+<script lang="ts">
   /** Shows the rows that match the filter, or otherwise the whole log, loaded as it scrolls. */
   import { type Snippet, untrack } from 'svelte';
   import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Chip from '../../../ui/Chip.svelte';
   import Table from '../../../ui/table/Table.svelte';
-  import type { TableColumn } from '../../../ui/table/table-column.ts';
   import { focusFields } from '../logs-focus.ts';
-  import type { BatchRow, GapRow, LogRow, RecordRow } from '../paging/log-rows.ts';
+  import type { DataRow, GapRow } from '../paging/log-rows.ts';
   import { formatPartitionName, isSamePartition, type PartitionRef } from '../partition-reader.ts';
-  import { formatGapCause } from './format-gap-cause.ts';
   import LogTable from './LogTable.svelte';
+  import { listBatchColumns, listRecordColumns } from './log-columns.ts';
 
   interface Props {
-    readonly label: string;
     readonly partition: PartitionView & PartitionRef;
-    readonly columns: readonly TableColumn<T>[];
-    /** The rows that match the filter. */
-    readonly found: readonly T[];
-    readonly isRow: (row: LogRow) => row is LogRow & T;
-    readonly offsetOf: (row: T) => number;
     readonly empty: Snippet;
   }
 
-  const { label, partition, columns, found, isRow, offsetOf, empty }: Props = $props();
+  const { partition, empty }: Props = $props();
   const labWindow = useLabWindow();
   const { logs, selection, inspected, offsetSummary } = labWindow;
   const text = useText();
 
-  const isSelected = (row: T) => inspected.isSelected(partition, row.batch);
-  const isLinked = (row: T) => inspected.isLinked(partition, row.batch);
+  /** Below this width record rows omit the position and size. Batch rows and the inspector also show them. */
+  const NARROW_PX = 810;
+  let width = $state(0);
+  const isNarrow = $derived(width > 0 && width < NARROW_PX);
+  const topic = $derived(partition.topic);
+  const showsBatches = $derived(logs.mode === 'batches');
+  const label = $derived(
+    text.t(showsBatches ? 'logs.batchesOf' : 'logs.recordsOf', { partition: formatPartitionName(partition) }),
+  );
+  const columns = $derived(
+    showsBatches
+      ? listBatchColumns(text, statusCell)
+      : listRecordColumns(text, statusCell, { topic, isNarrow }),
+  );
+  const found: readonly DataRow[] = $derived(showsBatches ? logs.matchingBatchRows : logs.matchingRows);
+
+  const isSelected = (row: DataRow) => inspected.isSelected(partition, row.batch);
+  const isLinked = (row: DataRow) => inspected.isLinked(partition, row.batch);
   const selectedOffset = $derived.by(() => {
     const selected = selection.current;
     return selected?.kind === 'batch' && isSamePartition(selected, partition) ? selected.offset : null;
   });
 
-  function select(row: T): void {
-    const { topic, partition: number, opened } = partition;
-    const { baseOffset } = row.batch;
-    selection.select({
-      kind: 'batch',
-      topic,
-      partition: number,
-      opened,
-      baseOffset,
-      offset: offsetOf(row),
-    });
-  }
+  const select = (row: DataRow) => selection.selectBatch(partition, row.batch.baseOffset, row.offset);
 
   const gaps = $derived(offsetSummary.getGaps(partition));
   /** Changes when the background check finishes or the opened log's end moves, which reloads the gaps. */
@@ -59,45 +58,59 @@
     untrack(() => void labWindow.attempt(() => offsetSummary.loadKnownGaps(partition)));
   });
 
+  /** Describes the known causes of an offset gap, or just its size if no scan has found a cause. */
+  function formatGapCause({ first, last }: GapRow): string {
+    const overlapping = gaps.filter(({ fromOffset, toOffset }) => fromOffset <= last && toOffset >= first);
+    const causes = [...new Set(overlapping.map(({ cause }) => cause))];
+    return causes.length > 0
+      ? causes.map((cause) => text.t(`offsetSummary.cause.${cause}`)).join('; ')
+      : text.t('logs.noRecord', { count: last - first + 1 });
+  }
+
   /** Opens the offset summary at a gap. */
   function showCause({ first }: GapRow): void {
     logs.mode = 'summary';
     void offsetSummary.explainOffset(partition, first);
   }
 
-  function open(row: T): void {
+  function open(row: DataRow): void {
     select(row);
     focusFields();
   }
 </script>
 
-{#if logs.isFiltering}
-  <Table
-    {label}
-    {columns}
-    rows={found}
-    keyOf={(row) => row.key}
-    {isSelected}
-    {isLinked}
-    onSelect={select}
-    onOpen={open}
-    tail={logs.isNewestFirst ? 'top' : 'bottom'}
-    isLoading={!logs.filtered.batches.isLoaded}
-    {empty}
-  />
-{:else}
-  <LogTable
-    {label}
-    scroll={logs.scroll}
-    {columns}
-    {isRow}
-    {isSelected}
-    {isLinked}
-    {selectedOffset}
-    onSelect={select}
-    onOpen={open}
-    causeOf={(gap) => formatGapCause(gap, gaps, text)}
-    onGap={showCause}
-    {empty}
-  />
-{/if}
+{#snippet statusCell({ batch }: DataRow)}
+  <Chip glyph={batch.verdict} isFlat />
+{/snippet}
+
+<div class="fill-column" bind:clientWidth={width}>
+  {#if logs.isFiltering}
+    <Table
+      {label}
+      {columns}
+      rows={found}
+      keyOf={(row) => row.key}
+      {isSelected}
+      {isLinked}
+      onSelect={select}
+      onOpen={open}
+      tail={logs.isNewestFirst ? 'top' : 'bottom'}
+      isLoading={!logs.filtered.batches.isLoaded}
+      {empty}
+    />
+  {:else}
+    <LogTable
+      {label}
+      scroll={logs.scroll}
+      {columns}
+      {isSelected}
+      {isLinked}
+      {selectedOffset}
+      onSelect={select}
+      onOpen={open}
+      causeOf={formatGapCause}
+      onGap={showCause}
+      {empty}
+    />
+  {/if}
+</div>

@@ -1,34 +1,33 @@
-<script lang="ts" generics="T extends RecordRow | BatchRow">
+<script lang="ts">
   /**
    * A virtualised table for a log of any length, with a scrollbar that spans all offsets. It is a single tab stop:
    * arrow and page keys move the selection, and Home and End go to the ends of the log.
    */
   import { type Snippet, tick, untrack } from 'svelte';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
   import FollowButton from '../../../ui/controls/FollowButton.svelte';
+  import PlaceholderRows from '../../../ui/table/PlaceholderRows.svelte';
+  import TableHead from '../../../ui/table/TableHead.svelte';
   import TableRow from '../../../ui/table/TableRow.svelte';
   import type { TableColumn } from '../../../ui/table/table-column.ts';
   import { findRowForKey } from '../../../ui/table/table-keys.ts';
-  import type { BatchRow, GapRow, LogRow, RecordRow } from '../paging/log-rows.ts';
+  import { type DataRow, type GapRow, isDataRow, type LogRow } from '../paging/log-rows.ts';
   import type { LogScroll } from '../paging/log-scroll.svelte.ts';
   import { ColumnWidths } from './column-widths.svelte.ts';
-  import LsoDivider from './LsoDivider.svelte';
   import OffsetGapRow from './OffsetGapRow.svelte';
-  import PlaceholderRows from './PlaceholderRows.svelte';
 
   interface Props {
     readonly label: string;
     readonly scroll: LogScroll;
-    readonly columns: readonly TableColumn<T>[];
-    /** Identifies the data rows that `columns` applies to. */
-    readonly isRow: (row: LogRow) => row is LogRow & T;
-    readonly isSelected: (row: T) => boolean;
+    readonly columns: readonly TableColumn<DataRow>[];
+    readonly isSelected: (row: DataRow) => boolean;
     /** Whether a row belongs to the same transaction as the selection. */
-    readonly isLinked: (row: T) => boolean;
+    readonly isLinked: (row: DataRow) => boolean;
     /** The selected offset, or null if the selection is not in this log. */
     readonly selectedOffset: number | null;
-    readonly onSelect: (row: T) => void;
+    readonly onSelect: (row: DataRow) => void;
     /** Called on Enter or a double click on a data row. */
-    readonly onOpen: (row: T) => void;
+    readonly onOpen: (row: DataRow) => void;
     /** Describes the cause of an offset gap. */
     readonly causeOf: (gap: GapRow) => string;
     /** Called on Enter or a double click on an offset gap. */
@@ -40,7 +39,6 @@
     label,
     scroll,
     columns,
-    isRow,
     isSelected,
     isLinked,
     selectedOffset,
@@ -51,6 +49,7 @@
     empty,
   }: Props = $props();
 
+  const text = useText();
   const HEAD_HEIGHT = 26;
 
   const GRID = 'grid';
@@ -63,7 +62,7 @@
   /** The position last set by the scrollbar. It is not written back, so that the thumb stays under the pointer. */
   let draggedPosition: unknown = null;
   let barTop = 0;
-  const widths = new ColumnWidths<T>();
+  const widths = new ColumnWidths<DataRow>();
 
   const rendered = $derived(scroll.rendered);
   const shown = $derived(scroll.rows.slice(rendered.first, rendered.end));
@@ -86,7 +85,7 @@
     if (row && row.offsetHeight > 0) scroll.rowHeight = row.offsetHeight;
   });
   $effect.pre(() => {
-    widths.grow(label, columns, shown.filter(isRow));
+    widths.grow(label, columns, shown.filter(isDataRow));
   });
   $effect(() => {
     const { topPx } = scroll.scrollbar;
@@ -124,14 +123,14 @@
 
   function select(row: LogRow): void {
     cursor = row.first;
-    if (!isRow(row)) return;
+    if (!isDataRow(row)) return;
     lastHandledOffset = row.offset;
     onSelect(row);
   }
 
   function open(row: LogRow): void {
     if (row.kind === 'gap') onGap(row);
-    else if (isRow(row)) onOpen(row);
+    else if (isDataRow(row)) onOpen(row);
   }
 
   async function moveTo(index: number, step: number): Promise<void> {
@@ -173,7 +172,7 @@
   }
 </script>
 
-<div class="frame">
+<div class="frame fill-column">
   {#if isEmpty}
     {@render empty()}
   {:else}
@@ -195,21 +194,18 @@
             aria-rowcount={scroll.isFullyLoaded ? scroll.rows.length + 1 : -1}
             aria-busy={rendered.blanksBefore + rendered.blanksAfter > 0 || undefined}
           >
-            <thead>
-              <tr aria-rowindex={1}>
-                {#each columns as column (column.id)}
-                  <th scope="col" class={{ numeric: column.isNumeric }} style:width={widths.getWidth(column)}>
-                    {column.title}
-                  </th>
-                {/each}
-              </tr>
-            </thead>
+            <TableHead {columns} getWidth={(column) => widths.getWidth(column)} />
             <tbody style:transform="translateY({rendered.topPx}px)">
               <PlaceholderRows count={rendered.blanksBefore} columnCount={columns.length} />
               {#each shown as row, at (row.key)}
                 {#if row.kind === 'lso'}
                   <tr class="line">
-                    <td colspan={columns.length}><LsoDivider offset={row.offset} /></td>
+                    <td colspan={columns.length}>
+                      <span class="lso"
+                        ><b class="mono" title={text.t('term.LSO')}>LSO {row.offset}</b>
+                        {text.t('logs.lsoLine')}</span
+                      >
+                    </td>
                   </tr>
                 {:else if row.kind === 'gap'}
                   <OffsetGapRow
@@ -221,7 +217,7 @@
                     onSelect={() => select(row)}
                     onOpen={() => open(row)}
                   />
-                {:else if isRow(row)}
+                {:else if isDataRow(row)}
                   <TableRow
                     {row}
                     {columns}
@@ -240,22 +236,13 @@
         </div>
       </div>
     </div>
-    {#if scroll.newCount > 0}
-      <div class={['follow', scroll.tail]}>
-        <FollowButton count={scroll.newCount} onFollow={() => scroll.follow()} />
-      </div>
-    {/if}
+    <FollowButton count={scroll.newCount} place={scroll.tail} onFollow={() => scroll.follow()} />
   {/if}
 </div>
 
 <style>
   .frame {
     position: relative;
-    display: flex;
-    flex: 1;
-    flex-direction: column;
-    min-width: 0;
-    min-height: 0;
   }
   .box {
     flex: 1;
@@ -278,19 +265,6 @@
     font-size: var(--fs-dense);
     table-layout: fixed;
   }
-  th {
-    position: relative;
-    z-index: 1;
-    height: 26px;
-    padding: 0 10px;
-    background: var(--table-background, var(--bg-2));
-    box-shadow: inset 0 -1px 0 var(--line);
-    color: var(--text-3);
-    font-size: var(--fs-micro);
-    font-weight: var(--fw-medium);
-    text-align: left;
-    white-space: nowrap;
-  }
   .view :global(td) {
     overflow: hidden;
     text-overflow: ellipsis;
@@ -302,19 +276,16 @@
     background: var(--status-open-tint);
     white-space: nowrap;
   }
-  .numeric {
-    text-align: right;
-    font-variant-numeric: tabular-nums;
+  .lso {
+    display: flex;
+    align-items: baseline;
+    gap: 12px;
+    color: var(--text-2);
+    font-size: var(--fs-micro);
+    line-height: 1;
   }
-  .follow {
-    position: absolute;
-    left: 50%;
-    translate: -50%;
-  }
-  .follow.top {
-    top: 34px;
-  }
-  .follow.bottom {
-    bottom: 8px;
+  b {
+    color: var(--offset-lso);
+    font-weight: var(--fw-strong);
   }
 </style>

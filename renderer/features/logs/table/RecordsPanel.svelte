@@ -15,8 +15,7 @@
   import type { PartitionRef } from '../partition-reader.ts';
   import SaveMenu from '../SaveMenu.svelte';
   import OffsetSummaryPanel from '../summary/OffsetSummaryPanel.svelte';
-  import BatchTable from './BatchTable.svelte';
-  import RecordTable from './RecordTable.svelte';
+  import LogRows from './LogRows.svelte';
   import { STATUS_FILTER_VALUES } from './record-filter.ts';
 
   interface Props {
@@ -138,10 +137,10 @@
     {/if}
     {#if logs.mode === 'summary'}
       <OffsetSummaryPanel {partition} />
-    {:else if logs.mode === 'records'}
-      <RecordTable {partition} {empty} />
     {:else}
-      <BatchTable {partition} {empty} />
+      {#key logs.mode}
+        <LogRows {partition} {empty} />
+      {/key}
     {/if}
   </Panel>
 </div>
@@ -165,18 +164,6 @@
     position: relative;
     width: 220px;
     height: 24px;
-  }
-  /* Float the error so that the header's height does not change during typing. */
-  .filter :global(.error) {
-    position: absolute;
-    top: 28px;
-    right: 0;
-    z-index: var(--z-popover);
-    width: 300px;
-    padding: 6px 9px;
-    border-radius: var(--r-2);
-    background: var(--bg-3);
-    box-shadow: var(--shadow-2);
   }
   .records :global(.panel),
   .records :global(header) {

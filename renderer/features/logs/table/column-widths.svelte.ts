@@ -20,30 +20,26 @@ function measureEm(text: string): number {
 
 /** Sizes a virtualised table's columns to fit the rows rendered so far. Columns never shrink while one log is shown. */
 export class ColumnWidths<T> {
-  #ems: { readonly [id: string]: number } = $state.raw({});
-  #minWidth = $state('0px');
+  #ems: { readonly [title: string]: number } = $state.raw({});
+  /** The table's minimum width as a CSS length. */
+  minWidth = $state('0px');
   #table = '';
 
   /** Widens the columns to fit these rows. A different `table` key resets the widths. */
   grow(table: string, columns: readonly TableColumn<T>[], rows: readonly T[]): void {
     const known = table === this.#table ? this.#ems : {};
-    const ems: { [id: string]: number } = {};
+    const ems: { [title: string]: number } = {};
     let isSame = table === this.#table;
     for (const column of columns) {
-      let em = Math.max(known[column.id] ?? 0, measureEm(column.title) * HEAD_SCALE);
+      let em = Math.max(known[column.title] ?? 0, measureEm(column.title) * HEAD_SCALE);
       if (column.cell === undefined) for (const row of rows) em = Math.max(em, measureEm(column.text(row)));
-      ems[column.id] = em;
-      if (em !== known[column.id]) isSame = false;
+      ems[column.title] = em;
+      if (em !== known[column.title]) isSame = false;
     }
     if (isSame) return;
     this.#table = table;
     this.#ems = ems;
-    this.#minWidth = `calc(${columns.map((column) => this.#toCssWidth(column)).join(' + ')})`;
-  }
-
-  /** The table's minimum width as a CSS length. */
-  get minWidth(): string {
-    return this.#minWidth;
+    this.minWidth = `calc(${columns.map((column) => this.#toCssWidth(column)).join(' + ')})`;
   }
 
   /** Returns a column's width as a CSS length, or undefined for the flexible column. */
@@ -52,7 +48,7 @@ export class ColumnWidths<T> {
   }
 
   #toCssWidth(column: TableColumn<T>): string {
-    const full = this.#ems[column.id] ?? 0;
+    const full = this.#ems[column.title] ?? 0;
     const em = column.isWide === true ? Math.min(full, WIDE_COLUMN_EM_MAX) : full;
     const needed = `var(--fs-dense) * ${em.toFixed(1)} + ${PADDING_PX}px`;
     return column.width === undefined ? `calc(${needed})` : `max(${column.width}, ${needed})`;

@@ -11,6 +11,7 @@
   import CommandBlock from '../../../ui/CommandBlock.svelte';
   import Button from '../../../ui/controls/Button.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import { createMonoRow } from '../../../ui/key-value-row.ts';
   import { formatPartitionName } from '../../logs/partition-reader.ts';
   import CheckList from '../CheckList.svelte';
   import ArchivedRun from './ArchivedRun.svelte';
@@ -52,38 +53,21 @@
   <InspectorSection title={text.t('snapshots.details.facts')}>
     <KeyValueList
       rows={[
+        createMonoRow(text.t('snapshots.col.size'), formatBytes(archive.sizeBytes)),
+        createMonoRow(text.t('snapshots.details.writtenBy'), archive.writtenBy),
         {
-          key: 'size',
-          label: text.t('snapshots.col.size'),
-          value: formatBytes(archive.sizeBytes),
-          isMono: true,
-        },
-        { key: 'by', label: text.t('snapshots.details.writtenBy'), value: archive.writtenBy, isMono: true },
-        {
-          key: 'point',
           label: text.t('snapshots.details.point'),
           value: text.t(`snapshots.details.point.${archive.point}`),
         },
+        createMonoRow(text.t('snapshots.details.cluster'), archive.clusterId),
         {
-          key: 'cluster',
-          label: text.t('snapshots.details.cluster'),
-          value: archive.clusterId,
-          isMono: true,
-        },
-        {
-          key: 'timeline',
           label: text.t('snapshots.details.timeline'),
           value: text.t('snapshots.details.events', { count: archive.timeline.events }),
         },
-        {
-          key: 'frames',
-          label: text.t('snapshots.details.frames'),
-          value: String(archive.frames.count),
-          isMono: true,
-        },
+        createMonoRow(text.t('snapshots.details.frames'), archive.frames.count),
       ]}
     />
-    <div class="buttons">
+    <div class="button-row">
       <Button
         size="small"
         icon={Logs}
@@ -104,12 +88,12 @@
   </InspectorSection>
   <InspectorSection title={text.t('snapshots.details.partitions')}>
     <KeyValueList
-      rows={archive.partitions.map((partition) => ({
-        key: formatPartitionName(partition),
-        label: formatPartitionName(partition),
-        value: `LSO ${partition.lastStableOffset}  LEO ${partition.logEndOffset}`,
-        isMono: true,
-      }))}
+      rows={archive.partitions.map((partition) =>
+        createMonoRow(
+          formatPartitionName(partition),
+          `LSO ${partition.lastStableOffset}  LEO ${partition.logEndOffset}`,
+        ),
+      )}
     />
   </InspectorSection>
   {#if examplePartition && hasLogs}
@@ -133,11 +117,6 @@
 {/if}
 
 <style>
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 6px;
-  }
   ol {
     margin: 6px 0;
     padding-left: 18px;

@@ -31,7 +31,7 @@
       <Chip glyph={combineOutcomes([outcome])} label={formatClaimResult(outcome, text)} />
     </div>
     <SourceLabels sources={outcome.sources} />
-    <p>{scenarios.findClaimText(text.language, outcome.claim)?.statement ?? ''}</p>
+    <p class="prose">{scenarios.findClaimText(text.language, outcome.claim)?.statement ?? ''}</p>
     <dl>
       {#each checks as check, i (i)}
         <div>
@@ -59,13 +59,10 @@
   p {
     margin: 4px 0 8px;
     color: var(--text-2);
-    font-size: var(--fs-read);
-    line-height: var(--lh-read);
   }
   dl {
     display: grid;
     gap: 6px;
-    margin: 0;
   }
   dd {
     margin: 0 0 0 16px;

@@ -15,6 +15,7 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import { createMonoRow } from '../../../ui/key-value-row.ts';
   import { FrameBytesStore } from './frame-bytes-store.svelte.ts';
 
   interface Props {
@@ -41,44 +42,18 @@
 <InspectorSection>
   <KeyValueList
     rows={[
-      {
-        key: 'response',
-        label: text.t('inspector.response'),
-        value: hasResponse ? formatErrorLabel(frame.errorCode) : text.t('inspector.noResponse'),
-        isMono: true,
-      },
-      { key: 'client', label: text.t('inspector.client'), value: frame.clientId, isMono: true },
-      ...(frame.process === null
-        ? []
-        : [
-            {
-              key: 'from',
-              label: text.t('inspector.from'),
-              value: toProcessLabel(frame.process),
-              isMono: true,
-            },
-          ]),
+      createMonoRow(
+        text.t('inspector.response'),
+        hasResponse ? formatErrorLabel(frame.errorCode) : text.t('inspector.noResponse'),
+      ),
+      createMonoRow(text.t('inspector.client'), frame.clientId),
+      frame.process !== null && createMonoRow(text.t('inspector.from'), toProcessLabel(frame.process)),
       createTimeRow(frame.atMs, labWindow.runStartMs, text),
-      {
-        key: 'took',
-        label: text.t('inspector.took'),
-        value: text.t('inspector.tookMs', { ms: frame.tookMs.toFixed(1) }),
-        isMono: true,
-      },
-      ...(frame.transactionalId === null
-        ? []
-        : [{ key: 'id', label: 'transactional.id', value: frame.transactionalId, isMono: true }]),
-      ...(frame.producerId < 0 ? [] : [createProducerRow(frame.producerId, frame.producerEpoch, text)]),
-      ...(frame.partitions.length === 0
-        ? []
-        : [
-            {
-              key: 'partitions',
-              label: text.t('inspector.partitions'),
-              value: frame.partitions.join(', '),
-              isMono: true,
-            },
-          ]),
+      createMonoRow(text.t('inspector.took'), text.t('inspector.tookMs', { ms: frame.tookMs.toFixed(1) })),
+      frame.transactionalId !== null && createMonoRow('transactional.id', frame.transactionalId),
+      frame.producerId >= 0 && createProducerRow(frame.producerId, frame.producerEpoch, text),
+      frame.partitions.length !== 0 &&
+        createMonoRow(text.t('inspector.partitions'), frame.partitions.join(', ')),
     ]}
   />
   {#if errorDescription}

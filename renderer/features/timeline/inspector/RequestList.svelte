@@ -3,7 +3,7 @@
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { FrameView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { formatErrorLabel, getErrorTone } from '../../../drawings/error-labels.ts';
+  import { formatErrorLabel, getErrorColour } from '../../../drawings/error-labels.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
 
   interface Props {
@@ -20,9 +20,9 @@
     <li>
       <button type="button" onclick={() => selection.select({ kind: 'frame', frame })}>
         <span class="faint">{toProcessLabel(frame.process) ?? '–'}</span>
-        <span class="api">{frame.api}</span>
+        <span class="truncate">{frame.api}</span>
         <span class="faint">v{frame.version}</span>
-        <span class={['code', getErrorTone(frame.errorCode)]}>
+        <span style:color="var(--{getErrorColour(frame.errorCode)})">
           {#if frame.responseSize < 0}
             <span aria-hidden="true">–</span>
             <span class="sr-only">{text.t('inspector.noResponse')}</span>
@@ -48,31 +48,11 @@
     width: 100%;
     height: 24px;
     padding: 0 2px;
-    border: 0;
     border-radius: var(--r-1);
-    background: none;
     text-align: left;
     white-space: nowrap;
-    cursor: pointer;
   }
   button:hover {
     background: var(--bg-3);
-  }
-  .api {
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
-  .faint,
-  .code {
-    color: var(--text-3);
-  }
-  .rejected {
-    color: var(--status-rejected);
-  }
-  .open {
-    color: var(--status-open);
-  }
-  .aborted {
-    color: var(--status-aborted);
   }
 </style>

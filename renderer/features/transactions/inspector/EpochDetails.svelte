@@ -8,6 +8,7 @@
   import type { SelectedItem } from '../../../app/selection/selection-store.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import { createMonoRow } from '../../../ui/key-value-row.ts';
   /** One epoch: its cause and the processes that last used it. */
   import ProcessStatus from '../../lab/inspector/ProcessStatus.svelte';
 
@@ -36,7 +37,7 @@
     title={text.t('inspector.epoch', { epoch: entry.epoch })}
   />
   <InspectorSection>
-    <p>
+    <p class="prose">
       {text.t(`inspector.epoch.${entry.cause}`, {
         process: toProcessLabel(entry.process) ?? text.t('epochHistory.unknownClient'),
       })}
@@ -48,29 +49,16 @@
   <InspectorSection>
     <KeyValueList
       rows={[
-        {
-          key: 'id',
-          label: 'transactional.id',
-          value: selected.transactionalId,
-          isMono: true,
+        createMonoRow('transactional.id', selected.transactionalId, {
           onOpen: () => selection.select({ kind: 'transaction', transactionalId: selected.transactionalId }),
-        },
+        }),
         createProducerRow(entry.producerId, entry.epoch, text),
         createTimeRow(entry.atMs, labWindow.runStartMs, text),
-        {
-          key: 'holders',
-          label: text.t('inspector.epoch.heldBy'),
-          value: entry.holders.map(toProcessLabel).join(', ') || text.t('word.none'),
-          isMono: true,
-        },
+        createMonoRow(
+          text.t('inspector.epoch.heldBy'),
+          entry.holders.map(toProcessLabel).join(', ') || text.t('word.none'),
+        ),
       ]}
     />
   </InspectorSection>
 {/if}
-
-<style>
-  p {
-    font-size: var(--fs-read);
-    line-height: var(--lh-read);
-  }
-</style>

@@ -21,7 +21,7 @@
 
 <div class="line">
   <StateGlyph state={transaction.state} />
-  <span>
+  <span class="faint">
     {text.t('inspector.transaction.openFor', {
       age: toWholeSeconds(ageMs),
       timeout: toWholeSeconds(transaction.timeoutMs),
@@ -34,19 +34,12 @@
   nowMs={ticker.nowMs}
   onSkip={() => void labWindow.attempt(() => labStore.skipToTimeout(transaction.transactionalId))}
 />
-<p>{text.t('inspector.transaction.countdown')}</p>
+<p class="prose">{text.t('inspector.transaction.countdown')}</p>
 
 <style>
   .line {
     display: flex;
     align-items: center;
     gap: 8px;
-  }
-  .line span {
-    color: var(--text-3);
-  }
-  p {
-    font-size: var(--fs-read);
-    line-height: var(--lh-read);
   }
 </style>

@@ -9,6 +9,7 @@
   import { hasMessage } from '../../../i18n/messages.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import { createMonoRow } from '../../../ui/key-value-row.ts';
   import { getStateGlyph } from './state-glyph.ts';
 
   interface Props {
@@ -27,27 +28,16 @@
 <InspectorHeader glyph={getStateGlyph(state.state)} title={state.state} isMono />
 <InspectorSection>
   <StateGlyph state={state.state} />
-  <p>{causeLabel}</p>
+  <p class="prose">{causeLabel}</p>
 </InspectorSection>
 <InspectorSection>
   <KeyValueList
     rows={[
-      {
-        key: 'id',
-        label: 'transactional.id',
-        value: state.transactionalId,
-        isMono: true,
+      createMonoRow('transactional.id', state.transactionalId, {
         onOpen: () => void labWindow.openTransaction(state.transactionalId),
-      },
+      }),
       createProducerRow(state.producerId, state.epoch, text),
       createTimeRow(state.atMs, labWindow.runStartMs, text),
     ]}
   />
 </InspectorSection>
-
-<style>
-  p {
-    font-size: var(--fs-read);
-    line-height: var(--lh-read);
-  }
-</style>

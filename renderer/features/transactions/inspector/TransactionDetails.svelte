@@ -10,6 +10,7 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import CommandBlock from '../../../ui/CommandBlock.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import { createMonoRow } from '../../../ui/key-value-row.ts';
   import { computeJavaHash, formatDescribeCommand } from './kafka-commands.ts';
   import OpenTransactionTimer from './OpenTransactionTimer.svelte';
   import { getStateGlyph } from './state-glyph.ts';
@@ -48,58 +49,41 @@
   <InspectorSection title={text.t('inspector.describe')}>
     <KeyValueList
       rows={[
-        {
-          key: 'coordinator',
-          label: text.t('inspector.coordinator'),
-          value: text.t('inspector.stateTail', { partition: transaction.coordinatorPartition }),
-          isMono: true,
-        },
-        {
-          key: 'hash',
-          label: 'hashCode',
-          value: `${computeJavaHash(transactionalId)} → ${transaction.coordinatorPartition}`,
-          isMono: true,
-        },
-        {
-          key: 'pid',
-          label: text.t('inspector.transaction.pidEpoch'),
-          value: `${transaction.producerId}, ${transaction.producerEpoch}`,
-          isMono: true,
-          isCopied: true,
-        },
-        {
-          key: 'started',
-          label: text.t('inspector.started'),
-          value:
-            transaction.startedAtMs < 0
-              ? text.t('word.none')
-              : formatRelativeTime(transaction.startedAtMs, labWindow.runStartMs),
-          isMono: true,
-        },
-        {
-          key: 'updated',
-          label: text.t('inspector.transaction.updatedAt'),
-          value: formatRelativeTime(transaction.lastUpdateMs, labWindow.runStartMs),
-          isMono: true,
-        },
-        {
-          key: 'timeout',
-          label: text.t('inspector.timeout'),
-          value: text.t('transactions.ageOf', { age: toWholeSeconds(transaction.timeoutMs) }),
-          isMono: true,
-        },
-        {
-          key: 'partitions',
-          label: text.t('inspector.partitions'),
-          value: transaction.partitions.join(', ') || text.t('word.none'),
-          isMono: true,
-        },
-        {
-          key: 'protocol',
-          label: text.t('inspector.transaction.protocol'),
-          value: text.t('inspector.transaction.rules', { version: transaction.clientTransactionVersion }),
-          isMono: true,
-        },
+        createMonoRow(
+          text.t('inspector.coordinator'),
+          text.t('inspector.stateTail', { partition: transaction.coordinatorPartition }),
+        ),
+        createMonoRow(
+          'hashCode',
+          `${computeJavaHash(transactionalId)} → ${transaction.coordinatorPartition}`,
+        ),
+        createMonoRow(
+          text.t('inspector.transaction.pidEpoch'),
+          `${transaction.producerId}, ${transaction.producerEpoch}`,
+          { isCopied: true },
+        ),
+        createMonoRow(
+          text.t('inspector.started'),
+          transaction.startedAtMs < 0
+            ? text.t('word.none')
+            : formatRelativeTime(transaction.startedAtMs, labWindow.runStartMs),
+        ),
+        createMonoRow(
+          text.t('inspector.transaction.updatedAt'),
+          formatRelativeTime(transaction.lastUpdateMs, labWindow.runStartMs),
+        ),
+        createMonoRow(
+          text.t('inspector.timeout'),
+          text.t('transactions.ageOf', { age: toWholeSeconds(transaction.timeoutMs) }),
+        ),
+        createMonoRow(
+          text.t('inspector.partitions'),
+          transaction.partitions.join(', ') || text.t('word.none'),
+        ),
+        createMonoRow(
+          text.t('inspector.transaction.protocol'),
+          text.t('inspector.transaction.rules', { version: transaction.clientTransactionVersion }),
+        ),
       ]}
     />
   </InspectorSection>

@@ -1,0 +1,37 @@
+<script lang="ts" generics="T">
+  /** The sticky header row of a table. */
+  import type { TableColumn } from './table-column.ts';
+
+  interface Props {
+    readonly columns: readonly TableColumn<T>[];
+    readonly getWidth?: (column: TableColumn<T>) => string | undefined;
+  }
+
+  const { columns, getWidth = (column) => column.width }: Props = $props();
+</script>
+
+<thead>
+  <tr aria-rowindex={1}>
+    {#each columns as column}
+      <th scope="col" style:text-align={column.isNumeric ? 'right' : 'left'} style:width={getWidth(column)}>
+        {column.title}
+      </th>
+    {/each}
+  </tr>
+</thead>
+
+<style>
+  th {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+    height: 26px;
+    padding: 0 10px;
+    background: var(--table-background, var(--bg-2));
+    box-shadow: inset 0 -1px 0 var(--line);
+    color: var(--text-3);
+    font-size: var(--fs-micro);
+    font-weight: var(--fw-medium);
+    white-space: nowrap;
+  }
+</style>
