@@ -23,8 +23,6 @@ export interface DiskFile {
   truncate(size: number): void;
   /** Flushes all writes to the device (fdatasync) without blocking the event loop. */
   sync(): Promise<void>;
-  /** Blocking version of `sync`, for shutdown and checkpoints. */
-  syncNow(): void;
   close(): void;
 }
 

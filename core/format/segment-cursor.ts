@@ -1,5 +1,5 @@
 import { LENGTH, MAGIC } from '#core/protocol/records/batch-layout.ts';
-import { LENGTH_MIN, SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
+import { LENGTH_MIN, SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-reader.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
 
 const NO_BYTES = Buffer.alloc(0);

@@ -4,19 +4,24 @@
  * @see Kafka's `UnifiedLog.append`
  */
 import { isDiskError } from '#core/base/disk-error.ts';
-import type { ErrorName } from '#core/protocol/errors.ts';
-import { ERRORS } from '#core/protocol/errors.ts';
-import type { Marker } from '#core/protocol/records/control-record.ts';
-import { readMarker } from '#core/protocol/records/control-record.ts';
+import { ERRORS, type ErrorName } from '#core/protocol/errors.ts';
+import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { roll } from './log-roll.ts';
 import type { LogState } from './log-state.ts';
 import type { AppendOptions, AppendResult } from './log-types.ts';
-import type { ValidBatch } from './log-validator.ts';
-import { checkStructure, validateBatch } from './log-validator.ts';
-import type { ProducerValidationResult } from './producer-state/producer-append.ts';
-import { checkDataBatch, checkMarker } from './producer-state/producer-append.ts';
-import type { AppendRejection, BatchValidationContext } from './record-validation.ts';
+import {
+  type AppendRejection,
+  type BatchValidationContext,
+  checkStructure,
+  type ValidBatch,
+  validateBatch,
+} from './log-validator.ts';
+import {
+  checkDataBatch,
+  checkMarker,
+  type ProducerValidationResult,
+} from './producer-state/producer-append.ts';
 import type { LogSegment } from './segment/log-segment.ts';
 
 /** Errors for which Kafka returns −1 as the log start offset. */

@@ -3,12 +3,20 @@
  * transactions among them.
  * @see Kafka's `UnifiedLog.read`, `LocalLog.read`, `LocalLog.addAbortedTransactions`
  */
+
+import { openRecordsAsync, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { AbortedTxn } from './indexes/transaction-index.ts';
 import type { LogState } from './log-state.ts';
-import type { AbortedTransaction, FetchIsolation, ReadOptions, ReadResult } from './log-types.ts';
+import type {
+  AbortedTransaction,
+  FetchIsolation,
+  ReadOptions,
+  ReadResult,
+  TimestampAndOffset,
+} from './log-types.ts';
 import type { BatchPosition, LogSegment } from './segment/log-segment.ts';
-import { getLastOffset } from './segment/stored-batch.ts';
+import { getLastOffset, getLeaderEpoch, getMaxTimestamp, isLegacyFormat } from './segment/stored-batch.ts';
 
 const NO_RECORDS = Buffer.alloc(0);
 const NO_TRANSACTIONS: readonly AbortedTransaction[] = [];
@@ -149,6 +157,68 @@ export function locate(
   for (const segment of state.segments.from(offset)) {
     const first = segment.translateOffset(offset);
     if (first !== undefined) return { segment: segment.baseOffset, position: first.position };
+  }
+  return undefined;
+}
+
+/**
+ * Finds the lowest-offset record whose timestamp is at or after `timestamp`.
+ * @see Kafka's `UnifiedLog.fetchOffsetByTimestamp`, `FileRecords.searchForTimestamp`
+ */
+export async function findByTimestamp(
+  state: LogState,
+  timestamp: number,
+): Promise<TimestampAndOffset | undefined> {
+  const segment = state.segments.all().find((candidate) => candidate.largestTimestamp >= timestamp);
+  if (segment === undefined) return undefined;
+  const { offset } = segment.indexes.times.lookup(timestamp);
+  for (const batch of readBatchesFrom(segment, Math.max(offset, state.logStartOffset))) {
+    if (getMaxTimestamp(batch) < timestamp) continue;
+    const found = await findFirstRecord(batch, { timestamp, offset: state.logStartOffset });
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+/** Finds the first record with the log's largest timestamp. */
+export async function findMaxTimestamp(state: LogState): Promise<TimestampAndOffset | undefined> {
+  let best: LogSegment | undefined;
+  for (const segment of state.segments.all()) {
+    const { timestamp } = segment.indexes.maxTimestamp;
+    if (timestamp >= 0 && timestamp > (best?.indexes.maxTimestamp.timestamp ?? -1)) best = segment;
+  }
+  if (best === undefined) return undefined;
+  const { timestamp, offset } = best.indexes.maxTimestamp;
+  for (const batch of readBatchesFrom(best, offset)) {
+    if (getMaxTimestamp(batch) === timestamp) return findFirstRecord(batch, { timestamp, offset: 0 });
+  }
+  return undefined;
+}
+
+function* readBatchesFrom(segment: LogSegment, offset: number): Generator<RecordBatch, void> {
+  const { position } = segment.indexes.offsets.lookup(offset);
+  const walker = segment.walk({ position, mode: 'contents', reusesBuffer: false });
+  for (let batch = walker.next(); batch !== undefined; batch = walker.next()) yield batch;
+}
+
+/** Finds the first record in a batch with at least the given timestamp and offset. */
+async function findFirstRecord(
+  batch: RecordBatch,
+  minimum: { readonly timestamp: number; readonly offset: number },
+): Promise<TimestampAndOffset | undefined> {
+  if (isLegacyFormat(batch)) {
+    // For compressed legacy messages, only the wrapper's offset and timestamp are used.
+    const offset = getLastOffset(batch);
+    if (offset < minimum.offset) return undefined;
+    return { timestamp: getMaxTimestamp(batch), offset, leaderEpoch: -1 };
+  }
+  const cursor = await openRecordsAsync(batch);
+  while (cursor.next()) {
+    const timestamp = recordTimestamp(batch, cursor);
+    const offset = batch.baseOffset + cursor.offsetDelta;
+    if (timestamp >= minimum.timestamp && offset >= minimum.offset) {
+      return { timestamp, offset, leaderEpoch: getLeaderEpoch(batch) };
+    }
   }
   return undefined;
 }

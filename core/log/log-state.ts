@@ -6,7 +6,7 @@ import type { EventBus } from '#core/events/event-bus.ts';
 import type { FileHolds } from './directory/file-holds.ts';
 import type { LeaderEpochCache } from './leader-epoch-cache.ts';
 import type { LogConfig, LogSettings } from './log-config.ts';
-import type { ProducerSnapshotFiles } from './producer-state/producer-snapshot-files.ts';
+import type { ProducerSnapshotFiles } from './producer-state/producer-snapshot.ts';
 import type { ProducerStateManager } from './producer-state/producer-state-manager.ts';
 import { VerificationState } from './producer-state/verification-state.ts';
 import { LogSegment } from './segment/log-segment.ts';

@@ -2,16 +2,21 @@ import { isDiskError } from '#core/base/disk-error.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import type { CleanableRange } from './cleaner/cleanable-range.ts';
-import { computeCleanableRange } from './cleaner/cleanable-range.ts';
-import type { CleaningOptions, CleaningResult } from './cleaner/cleaning-round.ts';
-import { cleanLog } from './cleaner/cleaning-round.ts';
+import { type CleanableRange, computeCleanableRange } from './cleaner/cleanable-range.ts';
+import { type CleaningOptions, type CleaningResult, cleanLog } from './cleaner/cleaning-round.ts';
 import type { AbortedTxn } from './indexes/transaction-index.ts';
 import { appendBatch } from './log-append.ts';
-import type { LogCapture } from './log-capture.ts';
-import { captureLog } from './log-capture.ts';
+import { captureLog, type LogCapture } from './log-capture.ts';
 import type { LogConfig } from './log-config.ts';
-import { batchesFrom, collectAborted, getUpperBoundOffset, locate, readLog } from './log-read.ts';
+import {
+  batchesFrom,
+  collectAborted,
+  findByTimestamp,
+  findMaxTimestamp,
+  getUpperBoundOffset,
+  locate,
+  readLog,
+} from './log-read.ts';
 import { flush } from './log-roll.ts';
 import type { LogState } from './log-state.ts';
 import type {
@@ -29,7 +34,6 @@ import type {
 import { hasOngoingTransaction } from './producer-state/producer-append.ts';
 import { applyRetention, maybeIncrementLogStartOffset } from './retention.ts';
 import type { LogSegment } from './segment/log-segment.ts';
-import { findByTimestamp, findMaxTimestamp } from './timestamp-lookup.ts';
 
 /**
  * The log of one partition. It assigns offsets and maintains this invariant:

@@ -14,9 +14,8 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
-import type { CompactionCase } from './compaction/cases.ts';
-import { CASES, PHASES } from './compaction/cases.ts';
+import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
+import { CASES, type CompactionCase, PHASES } from './compaction/cases.ts';
 import { ClusterClients } from './compaction/clients.ts';
 import { dumpPartition, listLogFiles, maskTimestamps } from './compaction/partition-dump.ts';
 

@@ -4,8 +4,12 @@ import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CODEC, CODECS, compressAsync, decompressAsync } from '#core/protocol/compression/compression.ts';
 import { CompressionError } from '#core/protocol/compression/compression-error.ts';
 import { buildBatchAsync } from '#core/protocol/records/batch-builder.ts';
-import { openRecordsAsync, readRecordsAsync, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
-import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
+import {
+  iterateBatches,
+  openRecordsAsync,
+  readRecordsAsync,
+  recordTimestamp,
+} from '#core/protocol/records/batch-reader.ts';
 import { readMarker } from '#core/protocol/records/control-record.ts';
 import { LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';

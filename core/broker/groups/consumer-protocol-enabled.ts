@@ -1,4 +1,4 @@
-import type { BrokerServices } from '../services.ts';
+import type { BrokerServices } from '../handler.ts';
 
 /**
  * Returns whether the consumer rebalance protocol is configured and `group.version` is finalized at 1 or higher.

@@ -12,22 +12,19 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import type { CheckRecorder } from '#core/events/produce-checks.ts';
 import type { AppendResult } from '#core/log/log-types.ts';
-import type { ErrorName } from '#core/protocol/errors.ts';
-import { errorCode } from '#core/protocol/errors.ts';
+import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
-import type { HandlerResult, RequestContext } from '../handler.ts';
-import { defineHandler } from '../handler.ts';
+import { type BrokerServices, defineHandler, type HandlerResult, type RequestContext } from '../handler.ts';
 import { hasCompleteHeader, isTransactional, readSingleBatch } from '../replica/produce-validation.ts';
 import { createAppendError } from '../replica/replica-manager.ts';
-import type { BrokerServices } from '../services.ts';
-import type {
-  TransactionSupportedOperation,
-  VerificationLookup,
+import {
+  type TransactionSupportedOperation,
+  toProduceError,
+  type VerificationLookup,
 } from '../transactions/transaction-verification.ts';
-import { toProduceError } from '../transactions/transaction-verification.ts';
 
 type ProduceRequest = RequestData<typeof Produce>;
 
@@ -62,7 +59,7 @@ function handle(
       else {
         const checks = context.produceTrace?.checks[t]?.[p];
         const slot = validatePartition(context, {
-          ...resolveTopic(topic, context),
+          topic: resolveTopic(topic, context),
           partition: index,
           records,
           checks,
@@ -104,9 +101,8 @@ function checkRequest(
 function resolveTopic(
   topic: { readonly name: string; readonly topicId: string },
   { version, services }: RequestContext,
-): { readonly topic: string | undefined; readonly isById: boolean } {
-  if (version < USES_TOPIC_IDS_SINCE) return { topic: topic.name, isById: false };
-  return { topic: services.topics.findName(topic.topicId), isById: true };
+): string | undefined {
+  return version < USES_TOPIC_IDS_SINCE ? topic.name : services.topics.findName(topic.topicId);
 }
 
 /** Validates one partition before the append, in the same order as Kafka. */
@@ -114,7 +110,6 @@ function validatePartition(
   { version, clientId, services }: RequestContext,
   input: {
     readonly topic: string | undefined;
-    readonly isById: boolean;
     readonly partition: number;
     readonly records: Buffer | null;
     readonly checks: CheckRecorder | undefined;

@@ -7,20 +7,17 @@
  *
  * Not implemented: racks, multiple listeners and offline replicas.
  */
-import type { ErrorName } from '#core/protocol/errors.ts';
-import { errorCode } from '#core/protocol/errors.ts';
+import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
-import type { RequestContext } from '../handler.ts';
-import { defineHandler } from '../handler.ts';
+import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
 import {
   AUTHORIZED_OPERATIONS_OMITTED,
   CLUSTER_OPERATIONS,
   TOPIC_OPERATIONS,
 } from '../security/authorized-operations.ts';
-import type { BrokerServices } from '../services.ts';
 import { describePartition } from '../topics/describe-partition.ts';
 import type { Topic } from '../topics/topic-catalog.ts';
 import { validateTopicName } from '../topics/topic-names.ts';

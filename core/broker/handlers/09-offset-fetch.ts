@@ -10,14 +10,11 @@ import type {
   FetchOffsetsRequest,
   OffsetFetchPartition,
 } from '#core/coordinator/group/group-requests.ts';
-import type { ErrorName } from '#core/protocol/errors.ts';
-import { errorCode } from '#core/protocol/errors.ts';
+import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { OffsetFetch } from '#core/protocol/messages/09-offset-fetch.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
-import type { RequestContext } from '../handler.ts';
-import { defineHandler } from '../handler.ts';
-import type { BrokerServices } from '../services.ts';
+import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
 
 type OffsetFetchRequest = RequestData<typeof OffsetFetch>;
 type OffsetFetchResponse = EncodableResponse<typeof OffsetFetch>;

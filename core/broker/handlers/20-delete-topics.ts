@@ -5,14 +5,11 @@
  * is deleted and every topic returns REQUEST_TIMED_OUT.
  */
 import { groupBy } from '#core/base/group-by.ts';
-import type { ErrorName } from '#core/protocol/errors.ts';
-import { ERRORS, errorCode } from '#core/protocol/errors.ts';
+import { ERRORS, type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { DeleteTopics } from '#core/protocol/messages/20-delete-topics.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
-import type { HandlerResult, RequestContext } from '../handler.ts';
-import { defineHandler } from '../handler.ts';
-import type { BrokerServices } from '../services.ts';
+import { type BrokerServices, defineHandler, type HandlerResult, type RequestContext } from '../handler.ts';
 import type { Topic } from '../topics/topic-catalog.ts';
 
 type TopicResponse = EncodableResponse<typeof DeleteTopics>['responses'][number];

@@ -1,13 +1,10 @@
 /** DeleteRecords (21), v0 to v2: advances the log start offset of partitions. Offset −1 means the high watermark. */
 import { isDiskError } from '#core/base/disk-error.ts';
-import type { ErrorName } from '#core/protocol/errors.ts';
-import { errorCode } from '#core/protocol/errors.ts';
+import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
-import type { RequestContext } from '../handler.ts';
-import { defineHandler } from '../handler.ts';
-import type { BrokerServices } from '../services.ts';
+import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
 
 const TO_HIGH_WATERMARK = -1;
 

@@ -3,14 +3,11 @@
  * truncation.
  */
 import type { EpochEndOffset } from '#core/log/log-types.ts';
-import type { ErrorName } from '#core/protocol/errors.ts';
-import { errorCode } from '#core/protocol/errors.ts';
+import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { OffsetForLeaderEpoch } from '#core/protocol/messages/23-offset-for-leader-epoch.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
-import type { RequestContext } from '../handler.ts';
-import { defineHandler } from '../handler.ts';
+import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
 import { checkCurrentLeaderEpoch } from '../replica/replica-manager.ts';
-import type { BrokerServices } from '../services.ts';
 
 type PartitionRequest = RequestData<typeof OffsetForLeaderEpoch>['topics'][number]['partitions'][number];
 

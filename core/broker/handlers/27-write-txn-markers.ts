@@ -7,15 +7,12 @@
  */
 import { groupBy } from '#core/base/group-by.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { ErrorName } from '#core/protocol/errors.ts';
-import { errorCode } from '#core/protocol/errors.ts';
+import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { WriteTxnMarkers } from '#core/protocol/messages/27-write-txn-markers.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
-import type { RequestContext } from '../handler.ts';
-import { defineHandler } from '../handler.ts';
-import type { BrokerServices } from '../services.ts';
+import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
 
 /** The result of writing one marker to one partition. */
 interface MarkerResult {

@@ -4,13 +4,10 @@
  *
  * Not implemented: broker loggers and client metrics, which return no entries.
  */
-import type { ErrorName } from '#core/protocol/errors.ts';
-import { ERRORS, errorCode } from '#core/protocol/errors.ts';
+import { ERRORS, type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { DescribeConfigs } from '#core/protocol/messages/32-describe-configs.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
-import type { RequestContext } from '../handler.ts';
-import { defineHandler } from '../handler.ts';
-import type { BrokerServices } from '../services.ts';
+import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
 import type { ConfigEntry } from '../settings/config-entry.ts';
 import { isInteger, matchesNodeId, RESOURCE_TYPES } from '../settings/config-resources.ts';
 import { describeTopicConfigs } from '../settings/topic-settings.ts';

@@ -5,13 +5,10 @@
  * As in Kafka 4.3, a topic that takes the request above 10,000 new partitions returns UNKNOWN_SERVER_ERROR.
  */
 import { groupBy } from '#core/base/group-by.ts';
-import type { ErrorName } from '#core/protocol/errors.ts';
-import { errorCode } from '#core/protocol/errors.ts';
+import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { CreatePartitions } from '#core/protocol/messages/37-create-partitions.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
-import type { HandlerResult, RequestContext } from '../handler.ts';
-import { defineHandler } from '../handler.ts';
-import type { BrokerServices } from '../services.ts';
+import { type BrokerServices, defineHandler, type HandlerResult, type RequestContext } from '../handler.ts';
 import type { Topic } from '../topics/topic-catalog.ts';
 import { METADATA_RECORDS_MAX } from '../topics/topic-creation.ts';
 

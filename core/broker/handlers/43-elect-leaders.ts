@@ -2,13 +2,10 @@
  * ElectLeaders (43), v0 to v2: returns ELECTION_NOT_NEEDED, because every partition has one replica. As in Kafka, a
  * request for all partitions omits those that need no election.
  */
-import type { ErrorName } from '#core/protocol/errors.ts';
-import { errorCode } from '#core/protocol/errors.ts';
+import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { ElectLeaders } from '#core/protocol/messages/43-elect-leaders.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
-import type { RequestContext } from '../handler.ts';
-import { defineHandler } from '../handler.ts';
-import type { BrokerServices } from '../services.ts';
+import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
 
 const UNCLEAN = 1;
 

@@ -5,9 +5,7 @@
 import { errorCode } from '#core/protocol/errors.ts';
 import { AlterPartitionReassignments } from '#core/protocol/messages/45-alter-partition-reassignments.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
-import type { RequestContext } from '../handler.ts';
-import { defineHandler } from '../handler.ts';
-import type { BrokerServices } from '../services.ts';
+import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
 import type { AlterResourceResult } from '../settings/config-resources.ts';
 
 type AlterRequest = RequestData<typeof AlterPartitionReassignments>;

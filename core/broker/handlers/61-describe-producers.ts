@@ -1,11 +1,8 @@
 /** DescribeProducers (61), v0: returns the active producers of partitions and their open transactions (KIP-664). */
-import type { ErrorName } from '#core/protocol/errors.ts';
-import { ERRORS, errorCode } from '#core/protocol/errors.ts';
+import { ERRORS, type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { DescribeProducers } from '#core/protocol/messages/61-describe-producers.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
-import type { RequestContext } from '../handler.ts';
-import { defineHandler } from '../handler.ts';
-import type { BrokerServices } from '../services.ts';
+import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
 import { validateTopicName } from '../topics/topic-names.ts';
 
 type PartitionResponse = EncodableResponse<typeof DescribeProducers>['topics'][number]['partitions'][number];

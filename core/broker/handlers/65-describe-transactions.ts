@@ -3,9 +3,7 @@ import { groupBy } from '#core/base/group-by.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { DescribeTransactions } from '#core/protocol/messages/65-describe-transactions.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
-import type { RequestContext } from '../handler.ts';
-import { defineHandler } from '../handler.ts';
-import type { BrokerServices } from '../services.ts';
+import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
 
 type StateResponse = EncodableResponse<typeof DescribeTransactions>['transactionStates'][number];
 

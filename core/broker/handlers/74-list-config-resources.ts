@@ -7,9 +7,7 @@
 import { errorCode } from '#core/protocol/errors.ts';
 import { ListConfigResources } from '#core/protocol/messages/74-list-config-resources.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
-import type { RequestContext } from '../handler.ts';
-import { defineHandler } from '../handler.ts';
-import type { BrokerServices } from '../services.ts';
+import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
 import { RESOURCE_TYPES } from '../settings/config-resources.ts';
 
 /** The supported resource types, in the order in which Kafka lists them. */

@@ -2,15 +2,12 @@
  * DescribeTopicPartitions (75), v0: returns topics and their partitions in pages, sorted by topic name (KIP-966). The
  * requested page size is capped at max.request.partition.size.limit, and the cursor marks the start of the next page.
  */
-import type { ErrorName } from '#core/protocol/errors.ts';
-import { errorCode } from '#core/protocol/errors.ts';
+import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { DescribeTopicPartitions } from '#core/protocol/messages/75-describe-topic-partitions.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
-import type { RequestContext } from '../handler.ts';
-import { defineHandler } from '../handler.ts';
+import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
 import { TOPIC_OPERATIONS } from '../security/authorized-operations.ts';
-import type { BrokerServices } from '../services.ts';
 import { describePartition } from '../topics/describe-partition.ts';
 import type { Topic } from '../topics/topic-catalog.ts';
 import { validateTopicName } from '../topics/topic-names.ts';

@@ -1,5 +1,7 @@
 /** All supported APIs, in API key order. The ApiVersions response is built from this list. */
-import type { ServedApi } from '../handler.ts';
+
+import type { ApiVersionRange, ServedApi } from '../handler.ts';
+import type { VersionProfile } from '../version-profile.ts';
 import { produce } from './00-produce.ts';
 import { fetch } from './01-fetch.ts';
 import { listOffsets } from './02-list-offsets.ts';
@@ -109,3 +111,26 @@ export const SERVED_APIS: readonly ServedApi[] = [
   listConfigResources,
   describeTopicPartitions,
 ];
+
+/** Returns the APIs and version ranges available in the profile's Kafka release. */
+export function getServedApis({ maxVersions }: VersionProfile): readonly ServedApi[] {
+  if (maxVersions === undefined) return SERVED_APIS;
+  return SERVED_APIS.flatMap((served) => {
+    const [min, max] = served.versions;
+    const cap = maxVersions[served.api.key];
+    return cap === undefined || cap < min
+      ? []
+      : [{ ...served, versions: [min, Math.min(max, cap)] as const }];
+  });
+}
+
+/** Returns the version ranges to list in ApiVersions. */
+export function getAdvertisedRanges(apis: readonly ServedApi[]): ApiVersionRange[] {
+  return apis
+    .filter(({ isAdvertised }) => isAdvertised)
+    .map(({ api, advertisedMin, versions }) => ({
+      apiKey: api.key,
+      minVersion: advertisedMin,
+      maxVersion: versions[1],
+    }));
+}

@@ -15,9 +15,8 @@ import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
 import type { ApiDefinition, RequestData } from '#core/protocol/schema/api.ts';
 import { isFlexible, requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
-import type { NoResponseAction, RequestContext, ServedApi } from '../handler.ts';
+import type { BrokerServices, NoResponseAction, RequestContext, ServedApi } from '../handler.ts';
 import { ProduceTrace } from '../replica/produce-trace.ts';
-import type { BrokerServices } from '../services.ts';
 import type { Connection, ResponseAction } from './connection.ts';
 import { toExchangeEvent } from './exchange-event.ts';
 

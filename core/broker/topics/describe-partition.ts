@@ -1,5 +1,5 @@
 import { errorCode } from '#core/protocol/errors.ts';
-import type { BrokerServices } from '../services.ts';
+import type { BrokerServices } from '../handler.ts';
 import type { Topic } from './topic-catalog.ts';
 
 /**

@@ -2,7 +2,7 @@ import { assert } from '#core/base/assert.ts';
 import type { Clock } from '#core/base/clock.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { GroupCoordinator } from '#core/coordinator/group/group-coordinator.ts';
-import type { MarkerLog, TransactionMarkers } from '#core/coordinator/transaction/marker-log.ts';
+import type { MarkerLog, TransactionMarkers } from '#core/coordinator/transaction/marker-sender.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { buildMarkerBatch } from '#core/protocol/records/control-record.ts';

@@ -7,18 +7,20 @@ import type { EventBus } from '#core/events/event-bus.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import type { CoordinatorLog } from '../runtime/coordinator-log.ts';
-import type { CoordinatorOutcome } from '../runtime/coordinator-runtime.ts';
-import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
+import { type CoordinatorOutcome, CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
 import { joinErrorResponse } from './classic/classic-group.ts';
 import { syncErrorResponse } from './classic/classic-rebalance.ts';
 import { heartbeatGroup, joinGroup, leaveGroup, syncGroup } from './classic-request-routing.ts';
 import { processConsumerHeartbeat } from './consumer/consumer-heartbeat.ts';
 import { findConsumerGroup } from './consumer/consumer-leave.ts';
 import type { ConsumerHeartbeatRequest, ConsumerHeartbeatResult } from './consumer/consumer-requests.ts';
-import type { TopicImage } from './consumer/topic-image.ts';
-import { TopicVersions } from './consumer/topic-versions.ts';
-import type { ConsumerGroupDescription } from './group-descriptions.ts';
-import { describeClassicGroup, describeConsumerGroup, toGroupListing } from './group-descriptions.ts';
+import { type TopicImage, TopicVersions } from './consumer/topic-image.ts';
+import {
+  type ConsumerGroupDescription,
+  describeClassicGroup,
+  describeConsumerGroup,
+  toGroupListing,
+} from './group-descriptions.ts';
 import type { GroupRecord } from './group-records.ts';
 import type {
   CommitRequest,
@@ -37,13 +39,16 @@ import type {
   TransactionalCommitRequest,
 } from './group-requests.ts';
 import { GroupError } from './group-result.ts';
-import type { GroupShardConfig } from './group-shard.ts';
-import { GroupShard } from './group-shard.ts';
-import type { CommitResult } from './offsets/offset-commits.ts';
-import { commitOffsets, fetchCommittedOffsets, validateOffsetFetch } from './offsets/offset-commits.ts';
-import type { OffsetDeletionResult } from './offsets/offset-deletion.ts';
+import { GroupShard, type GroupShardConfig } from './group-shard.ts';
+import {
+  type CommitResult,
+  commitOffsets,
+  fetchCommittedOffsets,
+  validateOffsetFetch,
+} from './offsets/offset-commits.ts';
 import {
   createTopicTombstones,
+  type OffsetDeletionResult,
   prepareGroupDeletion,
   prepareOffsetDeletion,
 } from './offsets/offset-deletion.ts';

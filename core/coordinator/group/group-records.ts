@@ -10,9 +10,11 @@ import { OffsetCommitKey, OffsetCommitValue } from '#core/protocol/stored/offset
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import type { EncodedRecord } from '../runtime/coordinator-shard.ts';
 import type { ClassicGroup } from './classic/classic-group.ts';
-import type { ConsumerGroupRecord } from './consumer/consumer-group-records.ts';
-import { encodeConsumerGroupRecord } from './consumer/consumer-group-records.ts';
-import { decodeConsumerGroupRecord } from './consumer/decode-consumer-group-record.ts';
+import {
+  type ConsumerGroupRecord,
+  decodeConsumerGroupRecord,
+  encodeConsumerGroupRecord,
+} from './consumer/consumer-group-records.ts';
 
 const OFFSET_KEY_VERSION = 1;
 const GROUP_KEY_VERSION = 2;

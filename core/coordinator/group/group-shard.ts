@@ -13,22 +13,19 @@ import type { CoordinatorTimer } from '../runtime/coordinator-timer.ts';
 import { ClassicGroup } from './classic/classic-group.ts';
 import { ClassicMember } from './classic/classic-member.ts';
 import { ClassicMembership } from './classic/classic-membership.ts';
-import type { ClassicGroupConfig } from './classic/classic-rebalance.ts';
-import { ClassicRebalance } from './classic/classic-rebalance.ts';
+import { type ClassicGroupConfig, ClassicRebalance } from './classic/classic-rebalance.ts';
 import type { ConsumerContext, ConsumerGroupConfig } from './consumer/consumer-context.ts';
 import type { ConsumerGroup } from './consumer/consumer-group.ts';
 import { fenceOnTimeout } from './consumer/consumer-leave.ts';
-import type { FenceMember } from './consumer/consumer-timers.ts';
-import { ConsumerTimers } from './consumer/consumer-timers.ts';
-import { MetadataHashes } from './consumer/metadata-hash.ts';
-import type { TopicImage } from './consumer/topic-image.ts';
+import { ConsumerTimers, type FenceMember } from './consumer/consumer-timers.ts';
+import { MetadataHashes, type TopicImage, type TopicVersions } from './consumer/topic-image.ts';
 import { TopicRegexResolver } from './consumer/topic-regex-resolver.ts';
-import type { TopicVersions } from './consumer/topic-versions.ts';
-import type { GroupMetadata, GroupRecord } from './group-records.ts';
 import {
   createGroupMetadataRecord,
   decodeGroupRecord,
   encodeGroupRecord,
+  type GroupMetadata,
+  type GroupRecord,
   getMemberAssignments,
 } from './group-records.ts';
 import type { GroupResult } from './group-result.ts';

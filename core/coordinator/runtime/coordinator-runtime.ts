@@ -1,13 +1,18 @@
 import { AssertionError, assert } from '#core/base/assert.ts';
-import type { Clock } from '#core/base/clock.ts';
-import { sleep } from '#core/base/clock.ts';
+import { type Clock, sleep } from '#core/base/clock.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
-import { buildMarkerBatch } from '#core/protocol/records/control-record.ts';
-import { NONE } from '#core/protocol/records/record-batch.ts';
-import { mapAppendError } from './append-errors.ts';
+import {
+  canReadSync,
+  readRecords,
+  readRecordsAsync,
+  recordTimestamp,
+} from '#core/protocol/records/batch-reader.ts';
+import { buildMarkerBatch, readMarker } from '#core/protocol/records/control-record.ts';
+import type { DefaultRecord as StoredRecord } from '#core/protocol/records/record.ts';
+import { NONE, type RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { CoordinatorAppendOptions, CoordinatorLog } from './coordinator-log.ts';
 import type {
   CoordinatorResult,
@@ -16,7 +21,6 @@ import type {
   TransactionEnd,
 } from './coordinator-shard.ts';
 import { CoordinatorTimer } from './coordinator-timer.ts';
-import { readDataRecords, replayBatch } from './replay-batch.ts';
 
 /** Batches to replay before yielding to the event loop. */
 const BATCHES_PER_TICK = 2000;
@@ -283,4 +287,70 @@ function toAppendFailure(error: Exclude<ErrorName, 'NONE'>): { readonly error: E
   const mapped = mapAppendError(error);
   assert(mapped !== 'NONE', `${error} must not become NONE`);
   return { error: mapped };
+}
+
+/**
+ * Maps the error of a failed coordinator append to the error returned to the client.
+ * @see Kafka's `TransactionStateManager.appendTransactionToLog`, `CoordinatorOperationExceptionHelper`
+ */
+export function mapAppendError(error: ErrorName): ErrorName {
+  switch (error) {
+    case 'UNKNOWN_TOPIC_OR_PARTITION':
+    case 'NOT_ENOUGH_REPLICAS':
+    case 'NOT_ENOUGH_REPLICAS_AFTER_APPEND':
+    case 'REQUEST_TIMED_OUT':
+      return 'COORDINATOR_NOT_AVAILABLE';
+    case 'NOT_LEADER_OR_FOLLOWER':
+    case 'KAFKA_STORAGE_ERROR':
+      return 'NOT_COORDINATOR';
+    case 'MESSAGE_TOO_LARGE':
+    case 'RECORD_LIST_TOO_LARGE':
+      return 'UNKNOWN_SERVER_ERROR';
+    default:
+      return error;
+  }
+}
+
+/**
+ * Returns the data records of a batch, or a promise if another broker compressed it and it cannot be read
+ * synchronously.
+ * @throws {RangeError} If the records are malformed.
+ */
+function readDataRecords(batch: RecordBatch): Iterable<StoredRecord> | Promise<Iterable<StoredRecord>> {
+  if (batch.isControl) return [];
+  return canReadSync(batch) ? readRecords(batch) : readRecordsAsync(batch);
+}
+
+/** Replays one batch into a shard. Returns the number of data records in it. */
+function replayBatch<R>(
+  shard: CoordinatorShard<R>,
+  batch: RecordBatch,
+  records: Iterable<StoredRecord>,
+): number {
+  if (batch.isControl) {
+    const marker = readMarker(batch);
+    if (marker !== undefined) {
+      const { producerId, producerEpoch } = batch;
+      const { type, coordinatorEpoch } = marker;
+      shard.replayTransactionEnd?.(
+        { producerId, producerEpoch, commit: type === 'COMMIT', coordinatorEpoch },
+        batch.baseOffset,
+      );
+    }
+    return 0;
+  }
+  let count = 0;
+  for (const record of records) {
+    count++;
+    if (record.key === null) continue;
+    const decoded = shard.decode(record.key, record.value);
+    if (decoded === undefined) continue;
+    shard.replay(decoded, {
+      offset: batch.baseOffset + record.offsetDelta,
+      timestampMs: recordTimestamp(batch, record),
+      producerId: batch.isTransactional ? batch.producerId : NONE,
+      producerEpoch: batch.isTransactional ? batch.producerEpoch : NONE,
+    });
+  }
+  return count;
 }

@@ -4,10 +4,13 @@
  */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
-import type { TransactionDecision } from './transaction-decision.ts';
-import { includesPartition, mergePartitions, prepareTransition } from './transaction-metadata.ts';
-import type { TransactionEntry } from './transaction-shard.ts';
-import { getPendingPartitions } from './transaction-shard.ts';
+import {
+  includesPartition,
+  mergePartitions,
+  prepareTransition,
+  type TransactionDecision,
+} from './transaction-metadata.ts';
+import { getPendingPartitions, type TransactionEntry } from './transaction-shard.ts';
 import { isPrepared } from './transaction-state.ts';
 
 /** An AddPartitionsToTxn request with the current state of its transactional ID. */

@@ -17,9 +17,15 @@
  *   `TransactionMetadata.prepareAbortOrCommit`
  */
 import { NONE } from '#core/protocol/records/record-batch.ts';
-import type { AllocateProducerId, TransactionDecision } from './transaction-decision.ts';
-import type { TransactionMetadata } from './transaction-metadata.ts';
-import { EPOCH_MAX, isEpochExhausted, prepareTransition, supportsEpochBump } from './transaction-metadata.ts';
+import {
+  type AllocateProducerId,
+  EPOCH_MAX,
+  isEpochExhausted,
+  prepareTransition,
+  supportsEpochBump,
+  type TransactionDecision,
+  type TransactionMetadata,
+} from './transaction-metadata.ts';
 import type { TransactionEntry } from './transaction-shard.ts';
 import { isComplete, isPrepared } from './transaction-state.ts';
 

@@ -16,13 +16,14 @@
  */
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
-import type { AllocateProducerId, TransactionDecision } from './transaction-decision.ts';
-import type { TransactionMetadata } from './transaction-metadata.ts';
 import {
+  type AllocateProducerId,
   createTransactionMetadata,
   isEpochExhausted,
   NO_TIMEOUT_MS,
   prepareTransition,
+  type TransactionDecision,
+  type TransactionMetadata,
 } from './transaction-metadata.ts';
 import type { InitProducerIdRequest, TransactionConfig } from './transaction-requests.ts';
 import type { TransactionEntry } from './transaction-shard.ts';

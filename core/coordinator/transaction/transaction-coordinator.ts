@@ -1,5 +1,4 @@
-import type { Cancel, Clock } from '#core/base/clock.ts';
-import { repeat } from '#core/base/clock.ts';
+import { type Cancel, type Clock, repeat } from '#core/base/clock.ts';
 import { coordinatorPartition } from '#core/base/java-hash.ts';
 import { Scope } from '#core/base/scope.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
@@ -10,15 +9,22 @@ import type { CoordinatorLog } from '../runtime/coordinator-log.ts';
 import { decideAddPartitions, verifyPartitionsInTransaction } from './add-to-transaction.ts';
 import { decideEndTxn } from './end-transaction.ts';
 import { decideInitProducerId, parseInitRequest, validateInitRequest } from './init-producer-id.ts';
-import type { ListedTransactions, TransactionDescription, TransactionFilter } from './list-transactions.ts';
-import { describeEntry, listTransactions } from './list-transactions.ts';
-import type { MarkerLog } from './marker-log.ts';
-import type { ProducerIdAllocator } from './producer-id-manager.ts';
-import { ProducerIdManager } from './producer-id-manager.ts';
+import {
+  describeEntry,
+  type ListedTransactions,
+  listTransactions,
+  type TransactionDescription,
+  type TransactionFilter,
+} from './list-transactions.ts';
+import type { MarkerLog } from './marker-sender.ts';
+import { type ProducerIdAllocator, ProducerIdManager } from './producer-id-manager.ts';
 import { isExpired, isTimedOut, splitIntoTombstoneBatches } from './timeouts.ts';
-import type { TransactionDecision } from './transaction-decision.ts';
-import type { TransactionMetadata } from './transaction-metadata.ts';
-import { prepareComplete, supportsEpochBump } from './transaction-metadata.ts';
+import {
+  prepareComplete,
+  supportsEpochBump,
+  type TransactionDecision,
+  type TransactionMetadata,
+} from './transaction-metadata.ts';
 import type {
   AddPartitionsRequest,
   EndTransactionRequest,
@@ -28,8 +34,11 @@ import type {
   TxnProducerIdentity,
 } from './transaction-requests.ts';
 import type { TransactionEntry } from './transaction-shard.ts';
-import type { TransitionResult, TxnRequestInfo } from './transaction-state-manager.ts';
-import { TransactionStateManager } from './transaction-state-manager.ts';
+import {
+  TransactionStateManager,
+  type TransitionResult,
+  type TxnRequestInfo,
+} from './transaction-state-manager.ts';
 
 export interface TransactionCoordinatorInit {
   readonly clock: Clock;

@@ -5,12 +5,12 @@
  * persisted, so, as in Kafka, an InitProducerId retry after a coordinator reload is fenced.
  * @see Kafka's `TransactionMetadata`, `TxnTransitMetadata`
  */
+
 import { assert } from '#core/base/assert.ts';
-import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
+import { comparePartitions, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { ErrorName } from '#core/protocol/errors.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
-import type { TransactionState } from './transaction-state.ts';
-import { VALID_PREVIOUS_STATES } from './transaction-state.ts';
+import { type TransactionState, VALID_PREVIOUS_STATES } from './transaction-state.ts';
 
 /**
  * The largest int16. Never issued to clients, so that the coordinator can always bump the epoch to fence a producer.
@@ -129,3 +129,15 @@ export function includesPartition(
     (topicPartition) => topicPartition.partition === partition && topicPartition.topic === topic,
   );
 }
+
+/** Returns a new producer ID, or undefined if none is currently available. */
+export type AllocateProducerId = () => number | undefined;
+
+/**
+ * The coordinator's decision on a request: append a state transition, reject the request, or succeed without a write
+ * because the requested state is already reached.
+ */
+export type TransactionDecision =
+  | { readonly kind: 'write'; readonly next: TransactionMetadata }
+  | { readonly kind: 'reject'; readonly error: Exclude<ErrorName, 'NONE'> }
+  | { readonly kind: 'accept' };

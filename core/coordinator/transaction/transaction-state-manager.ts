@@ -1,24 +1,23 @@
 import type { Clock } from '#core/base/clock.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
-import type { ErrorName } from '#core/protocol/errors.ts';
-import { ERRORS } from '#core/protocol/errors.ts';
+import { ERRORS, type ErrorName } from '#core/protocol/errors.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 import type { CoordinatorLog } from '../runtime/coordinator-log.ts';
 import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
 import { decideEpochFence, prepareFenceProducerEpoch } from './end-transaction.ts';
-import type { MarkerLog } from './marker-log.ts';
-import { MarkerSender } from './marker-sender.ts';
+import { type MarkerLog, MarkerSender } from './marker-sender.ts';
 import type { ProducerIdManager } from './producer-id-manager.ts';
-import type { TransactionDecision } from './transaction-decision.ts';
-import { EPOCH_MAX, prepareComplete, supportsEpochBump } from './transaction-metadata.ts';
-import type { TransactionRecord } from './transaction-record.ts';
-import { canBeStored, getTransactionLogValueVersion } from './transaction-record.ts';
-import type { TransactionEntry } from './transaction-shard.ts';
-import { getPendingPartitions, TransactionShard } from './transaction-shard.ts';
-import type { TransactionState } from './transaction-state.ts';
-import { isPrepared } from './transaction-state.ts';
+import {
+  EPOCH_MAX,
+  prepareComplete,
+  supportsEpochBump,
+  type TransactionDecision,
+} from './transaction-metadata.ts';
+import { canBeStored, getTransactionLogValueVersion, type TransactionRecord } from './transaction-record.ts';
+import { getPendingPartitions, type TransactionEntry, TransactionShard } from './transaction-shard.ts';
+import { isPrepared, type TransactionState } from './transaction-state.ts';
 
 /** The cause of a state transition, as reported in `txn.stateChanged` events. */
 export type TransactionCause =

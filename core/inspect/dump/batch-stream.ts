@@ -1,6 +1,6 @@
 import type { DiskFile } from '#core/base/disk.ts';
 import { SegmentCursor } from '#core/format/segment-cursor.ts';
-import { LENGTH_MIN } from '#core/protocol/records/batch-scanner.ts';
+import { LENGTH_MIN } from '#core/protocol/records/batch-reader.ts';
 import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { DumpFailure } from './dump-options.ts';
 

@@ -94,9 +94,6 @@ class UnreadableFile implements DiskFile {
   sync(): Promise<void> {
     return Promise.reject(this.#error);
   }
-  syncNow(): void {
-    throw this.#error;
-  }
   close(): void {
     // Nothing is open.
   }

@@ -5,7 +5,7 @@ import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { SegmentCursor } from '#core/format/segment-cursor.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
-import { nextBatchSize, SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
+import { nextBatchSize, SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-reader.ts';
 import { formatChecksum } from '#core/protocol/records/checksum.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';

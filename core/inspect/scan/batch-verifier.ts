@@ -4,7 +4,7 @@ import type { SegmentCursor } from '#core/format/segment-cursor.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { LENGTH, MAGIC } from '#core/protocol/records/batch-layout.ts';
-import { SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
+import { SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-reader.ts';
 import { crc32, crc32c, formatChecksum } from '#core/protocol/records/checksum.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
 import type { SegmentCorruption } from './corruption.ts';

@@ -21,8 +21,13 @@ import { SegmentCursor } from '#core/format/segment-cursor.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { LENGTH, MAGIC } from '#core/protocol/records/batch-layout.ts';
-import { canReadSync, openRecords, openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
-import { LENGTH_MIN, SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-scanner.ts';
+import {
+  canReadSync,
+  LENGTH_MIN,
+  openRecords,
+  openRecordsAsync,
+  SIZE_UP_TO_MAGIC,
+} from '#core/protocol/records/batch-reader.ts';
 import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_HEADER_SIZE, RecordBatch, readLong } from '#core/protocol/records/record-batch.ts';

@@ -1,8 +1,10 @@
 import type { Disk, DiskFile } from '#core/base/disk.ts';
-import { CLEANED_SUFFIX, segmentFileName } from '#core/format/file-names.ts';
+import { CLEANED_SUFFIX, SWAP_SUFFIX, segmentFileName } from '#core/format/file-names.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { SegmentIndexes } from '../indexes/segment-indexes.ts';
 import type { AbortedTxn } from '../indexes/transaction-index.ts';
+import type { LogState } from '../log-state.ts';
+import type { LogSegment } from '../segment/log-segment.ts';
 import { syncFile } from '../sync-file.ts';
 
 const FILE_KINDS = ['log', 'index', 'timeindex', 'txnindex'] as const;
@@ -101,5 +103,46 @@ export class CleanedSegment {
 
   #path(kind: (typeof FILE_KINDS)[number], suffix: string): string {
     return `${this.#directory}/${segmentFileName(this.baseOffset, kind)}${suffix}`;
+  }
+}
+
+/**
+ * Thrown when a segment swap fails midway. Reads continue from the old files, and the next startup recovers the swap.
+ */
+export class SwapError extends Error {
+  override readonly name = 'SwapError';
+}
+
+/**
+ * Replaces segments with their cleaned segment in three crash-safe steps:
+ *
+ * 1. Rename `.cleaned` to `.swap`. After a crash before this completes, recovery discards the cleaned segment.
+ * 2. Rename the originals to `.deleted`. After a crash from here on, recovery completes the swap.
+ * 3. Remove the `.swap` suffix.
+ *
+ * The steps run synchronously, so a fetch sees either the old segments or the new one.
+ * @throws {SwapError} If a step fails.
+ * @see Kafka's `LocalLog.replaceSegments`
+ */
+export function replaceSegments(
+  state: LogState,
+  cleaned: CleanedSegment,
+  originals: readonly LogSegment[],
+): void {
+  try {
+    cleaned.changeFileSuffixes(CLEANED_SUFFIX, SWAP_SUFFIX);
+    const deletedPaths = originals.flatMap((segment) => {
+      const snapshot =
+        segment.baseOffset === cleaned.baseOffset
+          ? undefined
+          : state.snapshots.markDeleted(segment.baseOffset);
+      return [...segment.markDeleted(), ...(snapshot === undefined ? [] : [snapshot])];
+    });
+    cleaned.changeFileSuffixes(SWAP_SUFFIX, '');
+    for (const segment of originals) state.segments.remove(segment);
+    state.segments.add(state.openSegment(cleaned.baseOffset));
+    state.environment.removeLater(deletedPaths, state.config['file.delete.delay.ms']);
+  } catch (error) {
+    throw new SwapError(`segment ${cleaned.baseOffset} could not be replaced`, { cause: error });
   }
 }

@@ -18,8 +18,7 @@ import {
 } from '../directory/cluster-file.ts';
 import { readMetaProperties } from '../directory/meta-properties.ts';
 import { readTopicId } from '../directory/partition-metadata.ts';
-import type { MetadataImage } from './metadata-image.ts';
-import { readKraftMetadata } from './metadata-log.ts';
+import { type MetadataImage, readKraftMetadata } from './metadata-log.ts';
 
 /** Kafka writes no record for a feature at level 0. */
 const DISABLED_FEATURES = {

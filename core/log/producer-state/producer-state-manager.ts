@@ -1,13 +1,14 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import { hashMapCapacity, javaLongHash, toHashMapOrder } from '#core/base/java-hash.ts';
-import type { Marker } from '#core/protocol/records/control-record.ts';
-import { readMarker } from '#core/protocol/records/control-record.ts';
-import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { NONE } from '#core/protocol/records/record-batch.ts';
+import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
+import { NONE, type RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { LogSettings } from '../log-config.ts';
 import type { ActiveProducer } from '../log-types.ts';
-import { decodeProducerSnapshot, encodeProducerSnapshot } from './producer-snapshot.ts';
-import type { ProducerSnapshotFiles } from './producer-snapshot-files.ts';
+import {
+  decodeProducerSnapshot,
+  encodeProducerSnapshot,
+  type ProducerSnapshotFiles,
+} from './producer-snapshot.ts';
 import { ProducerStateEntry } from './producer-state-entry.ts';
 
 /** A transaction that a marker ended. */

@@ -1,5 +1,5 @@
 import { SegmentCursor } from '#core/format/segment-cursor.ts';
-import { LENGTH_MIN } from '#core/protocol/records/batch-scanner.ts';
+import { LENGTH_MIN } from '#core/protocol/records/batch-reader.ts';
 import { BATCH_LOG_OVERHEAD, RecordBatch } from '#core/protocol/records/record-batch.ts';
 
 /** Reads up to `length` bytes at a file position and returns the number of bytes read. */

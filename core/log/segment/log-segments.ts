@@ -46,11 +46,6 @@ export class LogSegments {
     if (index >= 0) this.#segments.splice(index, 1);
   }
 
-  /** Returns the last segment whose base offset is at or below `offset`, if any. */
-  floor(offset: number): LogSegment | undefined {
-    return this.#segments[this.#floorIndex(offset)];
-  }
-
   /** Returns the segment that follows `segment`, if any. */
   after(segment: LogSegment): LogSegment | undefined {
     return this.#segments[this.#floorIndex(segment.baseOffset) + 1];

@@ -4,7 +4,6 @@ import {
   type Dirent,
   existsSync,
   fdatasync,
-  fdatasyncSync,
   fstatSync,
   fsyncSync,
   ftruncateSync,
@@ -78,10 +77,6 @@ class NodeDiskFile implements DiskFile {
         else resolve();
       });
     });
-  }
-
-  syncNow(): void {
-    fdatasyncSync(this.#fd);
   }
 
   close(): void {

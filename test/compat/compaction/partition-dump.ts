@@ -1,8 +1,7 @@
 /** Dumps a partition directory as comparable text, omitting timestamps and values that depend on them. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readRecordsAsync } from '#core/protocol/records/batch-reader.ts';
-import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
+import { iterateBatches, readRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 
 export interface PartitionDumpOptions {

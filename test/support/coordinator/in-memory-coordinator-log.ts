@@ -1,12 +1,11 @@
-import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type {
   CoordinatorAppendOptions,
   CoordinatorAppendResult,
   CoordinatorLog,
 } from '#core/coordinator/runtime/coordinator-log.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
-import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
+import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 
 /** In-memory partitions of an internal topic. They survive coordinator restarts, and appends can be made to fail. */

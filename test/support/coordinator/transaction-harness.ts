@@ -1,8 +1,7 @@
-import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { BROKER_CONFIG } from '#core/config/broker/broker-config.ts';
 import { parseConfig } from '#core/config/definition/config-def.ts';
-import type { MarkerLog, TransactionMarkers } from '#core/coordinator/transaction/marker-log.ts';
+import type { MarkerLog, TransactionMarkers } from '#core/coordinator/transaction/marker-sender.ts';
 import type { ProducerIdAllocator } from '#core/coordinator/transaction/producer-id-manager.ts';
 import { TransactionCoordinator } from '#core/coordinator/transaction/transaction-coordinator.ts';
 import type { TransactionMetadata } from '#core/coordinator/transaction/transaction-metadata.ts';
@@ -10,8 +9,7 @@ import {
   decodeTransactionRecord,
   encodeTransactionRecord,
 } from '#core/coordinator/transaction/transaction-record.ts';
-import type { AnyEvent } from '#core/events/event-bus.ts';
-import { EventBus } from '#core/events/event-bus.ts';
+import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload, EventType } from '#core/events/events.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';

@@ -25,9 +25,6 @@ export class BufferFile implements DiskFile {
   sync(): never {
     return this.write();
   }
-  syncNow(): never {
-    return this.write();
-  }
   close(): void {
     // No resources to release.
   }

@@ -119,10 +119,6 @@ class FailingFile implements DiskFile {
     this.#disk.check('sync', this.path);
     await this.#file.sync();
   }
-  syncNow(): void {
-    this.#disk.check('sync', this.path);
-    this.#file.syncNow();
-  }
   close(): void {
     this.#file.close();
   }

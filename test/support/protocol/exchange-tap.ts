@@ -3,7 +3,7 @@ import { ByteReader } from '#core/protocol/byte-reader.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { FrameSplitter } from '#core/protocol/frame.ts';
 import { readHeaderTags, readRequestHeader, readResponseHeaderTags } from '#core/protocol/headers.ts';
-import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
+import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import type { ApiDefinition } from '#core/protocol/schema/api.ts';
 import { isFlexible, requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
 import type { AnyMessage } from '../client/scripted-broker.ts';

@@ -1,8 +1,7 @@
 import { errorName } from '#core/protocol/errors.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import { ListOffsets } from '#core/protocol/messages/02-list-offsets.ts';
-import { readRecords } from '#core/protocol/records/batch-reader.ts';
-import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
+import { iterateBatches, readRecords } from '#core/protocol/records/batch-reader.ts';
 import { readMarker } from '#core/protocol/records/control-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';

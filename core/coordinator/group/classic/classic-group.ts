@@ -4,8 +4,23 @@ import type { ErrorName } from '#core/protocol/errors.ts';
 import { readSubscribedTopics } from '../embedded-protocol.ts';
 import type { JoinGroupResult, MemberIdentity, MemberProtocol } from '../group-requests.ts';
 import type { ClassicMember } from './classic-member.ts';
-import type { GroupState } from './group-state.ts';
-import { VALID_PREVIOUS_GROUP_STATES } from './group-state.ts';
+
+/**
+ * The states of a classic group and their valid transitions.
+ * @see Kafka's `ClassicGroupState`
+ */
+export type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable' | 'Dead';
+
+const VALID_PREVIOUS_GROUP_STATES: { readonly [S in GroupState]: readonly GroupState[] } = {
+  /** No members; committed offsets may remain. */
+  Empty: ['PreparingRebalance'],
+  /** Waiting for the members to join the next generation. */
+  PreparingRebalance: ['Stable', 'CompletingRebalance', 'Empty'],
+  /** Waiting for the leader's assignment. */
+  CompletingRebalance: ['PreparingRebalance'],
+  Stable: ['CompletingRebalance'],
+  Dead: ['Stable', 'PreparingRebalance', 'CompletingRebalance', 'Empty', 'Dead'],
+};
 
 /** The protocol type that consumers send in JoinGroup. */
 export const CONSUMER_PROTOCOL_TYPE = 'consumer';

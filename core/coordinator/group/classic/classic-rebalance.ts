@@ -3,10 +3,8 @@ import type { EventBus } from '#core/events/event-bus.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { CoordinatorTimer } from '../../runtime/coordinator-timer.ts';
 import type { SyncGroupResult } from '../group-requests.ts';
-import type { ClassicGroup } from './classic-group.ts';
-import { joinErrorResponse } from './classic-group.ts';
+import { type ClassicGroup, type GroupState, joinErrorResponse } from './classic-group.ts';
 import type { ClassicMember } from './classic-member.ts';
-import type { GroupState } from './group-state.ts';
 
 /** Settings of classic groups. */
 export interface ClassicGroupConfig {

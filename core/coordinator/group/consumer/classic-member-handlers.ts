@@ -8,8 +8,7 @@ import type { ErrorName } from '#core/protocol/errors.ts';
 import { randomUuid } from '#core/protocol/uuid.ts';
 import { CONSUMER_PROTOCOL_TYPE, joinErrorResponse } from '../classic/classic-group.ts';
 import { syncErrorResponse } from '../classic/classic-rebalance.ts';
-import type { Subscription } from '../embedded-protocol.ts';
-import { readSubscription } from '../embedded-protocol.ts';
+import { readSubscription, type Subscription } from '../embedded-protocol.ts';
 import { canDowngradeReplacing, convertToClassicGroup, toEmbeddedAssignment } from '../group-conversion.ts';
 import type {
   JoinGroupResult,
@@ -20,26 +19,22 @@ import type {
   SyncGroupResult,
   SyncRequest,
 } from '../group-requests.ts';
-import type { GroupResult } from '../group-result.ts';
-import { GroupError, GroupResultDraft, responseOnly } from '../group-result.ts';
-import type { TopicPartitions } from './assignment.ts';
-import { withoutEpochs } from './assignment.ts';
+import { GroupError, type GroupResult, GroupResultDraft, responseOnly } from '../group-result.ts';
+import { type TopicPartitions, withoutEpochs } from './assignment.ts';
 import type { ConsumerContext } from './consumer-context.ts';
 import { fencedInstanceError, unknownInstanceError } from './consumer-errors.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
-import { validateGroupSize } from './consumer-heartbeat.ts';
+import { replaceStaticMember, validateGroupSize } from './consumer-heartbeat.ts';
 import { fenceMembers, findLeavingMember } from './consumer-leave.ts';
-import type { ConsumerMember } from './consumer-member.ts';
-import { createMember } from './consumer-member.ts';
-import type { MemberChange } from './consumer-update.ts';
+import { type ConsumerMember, createMember } from './consumer-member.ts';
 import {
+  type MemberChange,
   maybeUpdateRegexes,
   maybeUpdateTargetAssignment,
   reconcileMember,
   refreshMetadata,
   updateMemberSubscription,
 } from './consumer-update.ts';
-import { replaceStaticMember } from './replace-static-member.ts';
 
 /** Handles JoinGroup from a classic member of a consumer group. */
 export function handleClassicJoin(

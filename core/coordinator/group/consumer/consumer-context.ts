@@ -3,8 +3,7 @@ import type { Random } from '#core/base/random.ts';
 import type { ClassicRebalance } from '../classic/classic-rebalance.ts';
 import type { GroupTable } from '../group-table.ts';
 import type { ConsumerTimers } from './consumer-timers.ts';
-import type { MetadataHashes } from './metadata-hash.ts';
-import type { TopicImage } from './topic-image.ts';
+import type { MetadataHashes, TopicImage } from './topic-image.ts';
 import type { TopicRegexResolver } from './topic-regex-resolver.ts';
 
 /**

@@ -128,13 +128,6 @@ export class ConsumerGroup {
     return false;
   }
 
-  /** Number of members that use the classic protocol. */
-  get classicMemberCount(): number {
-    let count = 0;
-    for (const { classic } of this.#members.values()) if (classic !== null) count++;
-    return count;
-  }
-
   /** Returns true if a joining classic member shares a protocol with all existing classic members. */
   supportsClassicProtocols(protocolType: string, protocols: readonly MemberProtocol[]): boolean {
     if (protocolType !== 'consumer') return false;

@@ -1,9 +1,7 @@
 import { randomUuid } from '#core/protocol/uuid.ts';
 import { getOrMaybeCreateConsumerGroup } from '../group-conversion.ts';
-import type { GroupResult } from '../group-result.ts';
-import { GroupError, GroupResultDraft, responseOnly } from '../group-result.ts';
-import type { TopicPartitions } from './assignment.ts';
-import { epochAssignmentsEqual, isSubset } from './assignment.ts';
+import { GroupError, type GroupResult, GroupResultDraft, responseOnly } from '../group-result.ts';
+import { EMPTY_ASSIGNMENT, epochAssignmentsEqual, isSubset, type TopicPartitions } from './assignment.ts';
 import type { ConsumerContext } from './consumer-context.ts';
 import {
   fencedEpochError,
@@ -15,18 +13,27 @@ import {
 } from './consumer-errors.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
 import { leaveConsumerGroup } from './consumer-leave.ts';
-import type { ConsumerMember } from './consumer-member.ts';
-import { createMember, JOIN_EPOCH, LEAVE_EPOCH, STATIC_LEAVE_EPOCH } from './consumer-member.ts';
-import type { ConsumerHeartbeatRequest, ConsumerHeartbeatResult } from './consumer-requests.ts';
-import type { MemberChange } from './consumer-update.ts';
 import {
+  type ConsumerMember,
+  createMember,
+  JOIN_EPOCH,
+  LEAVE_EPOCH,
+  STATIC_LEAVE_EPOCH,
+} from './consumer-member.ts';
+import type { ConsumerHeartbeatRequest, ConsumerHeartbeatResult } from './consumer-requests.ts';
+import {
+  type MemberChange,
   maybeUpdateRegexes,
   maybeUpdateTargetAssignment,
   reconcileMember,
   refreshMetadata,
   updateMemberSubscription,
 } from './consumer-update.ts';
-import { replaceStaticMember } from './replace-static-member.ts';
+import {
+  createCurrentAssignmentRecord,
+  createMemberRecord,
+  createMemberTombstones,
+} from './member-records.ts';
 
 /**
  * Handles ConsumerGroupHeartbeat, which a member uses to join, keep its session alive, change its subscription,
@@ -181,4 +188,30 @@ function validateMemberEpoch(
   return memberEpoch < member.memberEpoch && missedEpochBump
     ? undefined
     : fencedEpochError(member, memberEpoch);
+}
+
+/**
+ * Replaces a static member that rejoins with a new member ID. The replacement inherits the assignment and starts at
+ * epoch 0.
+ * @see Kafka's `GroupMetadataManager.replaceMember`
+ */
+export function replaceStaticMember(
+  { groupId, targets }: ConsumerGroup,
+  existing: ConsumerMember,
+  { memberId, draft }: { readonly memberId: string; readonly draft: GroupResultDraft },
+): ConsumerMember {
+  const replacement: ConsumerMember = {
+    ...existing,
+    memberId,
+    memberEpoch: JOIN_EPOCH,
+    previousMemberEpoch: JOIN_EPOCH,
+  };
+  const target = targets.get(existing.memberId) ?? EMPTY_ASSIGNMENT;
+  draft.add(
+    ...createMemberTombstones(groupId, existing.memberId),
+    createMemberRecord(groupId, replacement),
+    { kind: 'target', group: groupId, memberId, value: target },
+    createCurrentAssignmentRecord(groupId, replacement),
+  );
+  return replacement;
 }

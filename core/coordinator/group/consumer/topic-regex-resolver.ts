@@ -2,14 +2,11 @@ import type { Clock } from '#core/base/clock.ts';
 import { setsEqual } from '#core/base/sets-equal.ts';
 import type { CoordinatorTimer } from '../../runtime/coordinator-timer.ts';
 import { compilePattern } from '../../transaction/id-pattern.ts';
-import type { GroupResult } from '../group-result.ts';
-import { GroupResultDraft, responseOnly } from '../group-result.ts';
+import { type GroupResult, GroupResultDraft, responseOnly } from '../group-result.ts';
 import type { GroupTable } from '../group-table.ts';
 import type { ConsumerGroup, ResolvedRegex } from './consumer-group.ts';
-import type { MetadataHashes } from './metadata-hash.ts';
 import { computeSubscribedRegexes, computeSubscribedTopics } from './subscriptions.ts';
-import type { TopicImage } from './topic-image.ts';
-import type { TopicVersions } from './topic-versions.ts';
+import type { MetadataHashes, TopicImage, TopicVersions } from './topic-image.ts';
 
 /** Minimum interval between resolutions for one group. */
 const MIN_INTERVAL_MS = 10_000;

@@ -22,11 +22,6 @@ export class OffsetStore {
   /** Producer id → group → partition. */
   readonly #pending = new Map<number, Map<string, Offsets>>();
 
-  /** Returns the groups with at least one committed offset. */
-  groups(): Iterable<string> {
-    return this.#committed.keys();
-  }
-
   get(group: string, topicPartition: TopicPartition): OffsetEntry | undefined {
     return this.#committed.get(group)?.get(partitionName(topicPartition))?.entry;
   }

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { annotateBatch } from '#core/inspect/annotate/annotate-batch.ts';
 import { explainBatch } from '#core/inspect/annotate/explain-batch.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
-import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
+import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import { crc32 } from '#core/protocol/records/checksum.ts';
 import { encodeStored } from '#core/protocol/schema/codec.ts';
 import { OffsetCommitKey, OffsetCommitValue } from '#core/protocol/stored/offset-commit.ts';

@@ -10,7 +10,7 @@ import { parseVarintBits } from '#core/lab-api/varint-bits.ts';
 import { ByteWriter } from '#core/protocol/byte-writer.ts';
 import { writeRequestHeader, writeResponseHeader } from '#core/protocol/headers.ts';
 import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
-import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
+import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import { requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
 import { en } from '../../../../renderer/i18n/en.ts';
 import { buildTestBatch } from '../../../support/log-harness.ts';

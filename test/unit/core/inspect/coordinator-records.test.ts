@@ -11,7 +11,7 @@ import type {
   RecordView,
   StoredRecordSummary,
 } from '#core/inspect/views/record-views.ts';
-import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
+import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { en } from '../../../../renderer/i18n/en.ts';
 

@@ -3,7 +3,7 @@ import type { LogManager } from '#core/log/log-manager.ts';
 import type { FetchIsolation } from '#core/log/log-types.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
-import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
+import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import {
   append,
   appendMarker,

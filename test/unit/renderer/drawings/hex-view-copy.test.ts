@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { annotateBatch } from '#core/inspect/annotate/annotate-batch.ts';
 import type { ByteField, ByteView } from '#core/inspect/views/byte-views.ts';
 import { parseVarintBits } from '#core/lab-api/varint-bits.ts';
-import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
+import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import {
   formatForClipboard,
   formatVarintBits,

@@ -1,8 +1,7 @@
 import type { Assignment } from '../assignment.ts';
 import type { GroupSpec, ServerAssignor } from './assignor.ts';
 import { assignRanges } from './range.ts';
-import { assignUniformHeterogeneous } from './uniform-heterogeneous.ts';
-import { assignUniformHomogeneous } from './uniform-homogeneous.ts';
+import { assignUniformHeterogeneous, assignUniformHomogeneous } from './uniform.ts';
 
 /** The built-in server-side assignors by name. Kafka also accepts custom Java classes. */
 export const SERVER_ASSIGNORS: { readonly [name: string]: ServerAssignor } = {

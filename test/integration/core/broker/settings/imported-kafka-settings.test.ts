@@ -4,7 +4,7 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { Broker } from '#core/broker/broker.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { readClusterState } from '#core/log/directory/cluster-file.ts';
-import { MetadataImage } from '#core/log/kraft/metadata-image.ts';
+import { MetadataImage } from '#core/log/kraft/metadata-log.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { fixturePath } from '../../../../support/log-harness.ts';

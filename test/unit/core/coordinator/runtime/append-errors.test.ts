@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mapAppendError } from '#core/coordinator/runtime/append-errors.ts';
+import { mapAppendError } from '#core/coordinator/runtime/coordinator-runtime.ts';
 
 test.each([
   ['UNKNOWN_TOPIC_OR_PARTITION', 'COORDINATOR_NOT_AVAILABLE'],

@@ -11,8 +11,7 @@ import {
   getTransactionLogValueVersion,
 } from '#core/coordinator/transaction/transaction-record.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
-import { readRecords } from '#core/protocol/records/batch-reader.ts';
-import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
+import { iterateBatches, readRecords } from '#core/protocol/records/batch-reader.ts';
 import { TransactionHarness } from '../../../../support/coordinator/transaction-harness.ts';
 
 const FOLDER = new URL('../../../../fixtures/coordinator/transaction-state/', import.meta.url);

@@ -2,9 +2,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { CLEANER_CHECKPOINT, readOffsetCheckpoint } from '#core/log/directory/checkpoint-file.ts';
-import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
-import type { ConfigOverrides } from '../../../../support/log-harness.ts';
-import { fixturePath, LogHarness, topicConfig } from '../../../../support/log-harness.ts';
+import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
+import {
+  type ConfigOverrides,
+  fixturePath,
+  LogHarness,
+  topicConfig,
+} from '../../../../support/log-harness.ts';
 
 interface TopicFixture {
   readonly cleanedAtMs: number;

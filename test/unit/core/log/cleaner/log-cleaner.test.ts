@@ -5,8 +5,7 @@ import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
-import { readRecords } from '#core/protocol/records/batch-reader.ts';
-import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
+import { iterateBatches, readRecords } from '#core/protocol/records/batch-reader.ts';
 import { FailingDisk } from '../../../../support/fakes/failing-disk.ts';
 import { runUntilIdle } from '../../../../support/fakes/simulated-time.ts';
 import {

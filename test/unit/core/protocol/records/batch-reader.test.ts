@@ -6,13 +6,13 @@ import { buildBatch, buildBatchAsync } from '#core/protocol/records/batch-builde
 import {
   canReadSync,
   forEachRecord,
+  iterateBatches,
   openRecords,
   readRecords,
   readRecordsAsync,
   recordSequence,
   recordTimestamp,
 } from '#core/protocol/records/batch-reader.ts';
-import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
 import { RecordBatch, writeBatchHeader } from '#core/protocol/records/record-batch.ts';
 import { formatPreview, loadKafkaSegments } from '../../../../support/kafka-batches.ts';
 import { PLAIN_BATCH } from '../../../../support/protocol/record-vectors.ts';

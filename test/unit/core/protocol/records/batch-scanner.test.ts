@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
-import { iterateBatches, nextBatchSize } from '#core/protocol/records/batch-scanner.ts';
+import { iterateBatches, nextBatchSize } from '#core/protocol/records/batch-reader.ts';
 import { loadKafkaSegments } from '../../../../support/kafka-batches.ts';
 import { COMMIT_MARKER, PLAIN_BATCH } from '../../../../support/protocol/record-vectors.ts';
 

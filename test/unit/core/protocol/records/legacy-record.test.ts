@@ -2,8 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { codecName } from '#core/protocol/compression/compression.ts';
 import { CompressionError } from '#core/protocol/compression/compression-error.ts';
-import { readRecordsAsync, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
-import { iterateBatches } from '#core/protocol/records/batch-scanner.ts';
+import { iterateBatches, readRecordsAsync, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
 import { LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import { formatPreview, loadKafkaSegments } from '../../../../support/kafka-batches.ts';
 

@@ -1,8 +1,7 @@
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { loadXxh3 } from '#core/base/xxh3.ts';
-import { MetadataHashes } from '#core/coordinator/group/consumer/metadata-hash.ts';
-import type { TopicMetadata } from '#core/coordinator/group/consumer/topic-image.ts';
+import { MetadataHashes, type TopicMetadata } from '#core/coordinator/group/consumer/topic-image.ts';
 import { FakeTopicImage } from '../../../../../support/coordinator/fake-topic-image.ts';
 
 const xxh3 = await loadXxh3();

@@ -1,4 +1,5 @@
 import type { Disk } from '#core/base/disk.ts';
+import type { EntryField } from '#core/format/entry-layout.ts';
 
 const INITIAL_CAPACITY = 32;
 
@@ -10,7 +11,7 @@ const INITIAL_CAPACITY = 32;
  * segments are at or above the recovery point.
  * @see Kafka's `AbstractIndex`
  */
-export class IndexEntries {
+export abstract class AbstractIndex {
   readonly path: string;
   readonly entrySize: number;
   readonly #disk: Disk;
@@ -32,13 +33,17 @@ export class IndexEntries {
     return this.#count;
   }
 
+  get sizeBytes(): number {
+    return this.count * this.entrySize;
+  }
+
   /** The entry buffer. Entry n starts at n × `entrySize`. An append may replace the buffer. */
-  get bytes(): Buffer {
+  protected get bytes(): Buffer {
     return this.#load();
   }
 
   /** True if the file is up to date. */
-  get isStored(): boolean {
+  get #isStored(): boolean {
     return (
       this.#bytes === undefined ||
       (this.#storedCount === this.#count && this.#fileSize === this.#count * this.entrySize)
@@ -46,7 +51,7 @@ export class IndexEntries {
   }
 
   /** Allocates an entry at the end and returns its position in `bytes` for the caller to fill. */
-  allocateEntry(): number {
+  protected allocateEntry(): number {
     const bytes = this.#load();
     const position = this.#count * this.entrySize;
     if (position + this.entrySize > bytes.length) {
@@ -56,13 +61,6 @@ export class IndexEntries {
     }
     this.#count++;
     return position;
-  }
-
-  /** Keeps the first `count` entries. */
-  truncate(count: number): void {
-    this.#load();
-    this.#count = Math.min(count, this.#count);
-    this.#storedCount = Math.min(this.#storedCount, this.#count);
   }
 
   /** Discards all entries without reading the file. */
@@ -81,7 +79,7 @@ export class IndexEntries {
   /** Writes pending entries and trims the file to their total size. */
   store(): void {
     const bytes = this.#bytes;
-    if (bytes === undefined || this.isStored) return;
+    if (bytes === undefined || this.#isStored) return;
     const file = this.#disk.open(this.path, 'write');
     try {
       const from = this.#storedCount * this.entrySize;
@@ -97,7 +95,20 @@ export class IndexEntries {
 
   /** Frees the buffer unless it has unwritten changes. */
   release(): void {
-    if (this.isStored) this.#bytes = undefined;
+    if (this.#isStored) this.#bytes = undefined;
+  }
+
+  /** Binary-searches for the last slot whose `field` is at most `value`. Returns −1 if there is none. */
+  protected floorSlot(value: number, field: EntryField<string>): number {
+    const { bytes, count } = this;
+    let low = 0;
+    let high = count;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if (field.read(bytes, middle * this.entrySize) <= value) low = middle + 1;
+      else high = middle;
+    }
+    return low - 1;
   }
 
   #load(): Buffer {
