@@ -92,6 +92,17 @@ export class Task {
   }
 
   /**
+   * Awaits an operation that has no cancellation of its own.
+   * @throws {TaskCancelledError} As soon as the task is cancelled. The operation's result is then ignored.
+   */
+  race<T>(operation: Promise<T>): Promise<T> {
+    return new Promise((resolve, reject) => {
+      const removeListener = onAbort(this.#options.signal, () => reject(new TaskCancelledError()));
+      void operation.then(resolve, reject).finally(removeListener);
+    });
+  }
+
+  /**
    * Counts processed bytes and yields to the event loop if the time slice has expired.
    * @returns A promise that the caller must await, or undefined within a slice so that hot loops allocate nothing.
    * @throws {TaskCancelledError}

@@ -3,9 +3,10 @@
  * of the runs, followed by the minimum and maximum.
  */
 
-import { TaskCancelledError } from '#core/base/task.ts';
-import { runExperiment } from '#core/lab/experiments/run-experiment.ts';
+import { onAbort, TaskCancelledError } from '#core/base/task.ts';
+import { runExperiment } from '#core/lab/experiments/experiment-runner.ts';
 import type { Lab } from '#core/lab/lab.ts';
+import { Run } from '#core/lab/runs/runner.ts';
 import {
   type BenchmarkVariantView,
   EXPERIMENTS,
@@ -35,13 +36,15 @@ export function runBenchLab(options: BenchLabOptions): Promise<number> {
 }
 
 async function runEach(lab: Lab, { only, json }: BenchLabOptions, signal: AbortSignal): Promise<number> {
+  const run = new Run(lab, 'experiment');
+  onAbort(signal, () => run.stop());
   const line = new ProgressLine(process.stderr);
   try {
     const { machine } = lab.experiments.describe();
     printLine(json ? JSON.stringify({ machine }) : formatMachine(machine));
     for (const experiment of only === undefined ? EXPERIMENTS : [only]) {
       const progress = (update: ExperimentProgress): void => line.show(describeProgress(experiment, update));
-      const measured = await runExperiment(experiment, lab, { signal, progress });
+      const measured = await runExperiment(experiment, run, progress);
       line.clear();
       printLine(json ? JSON.stringify(measured) : `\n${experiment}\n${formatResultTable(measured)}`);
     }

@@ -29,7 +29,7 @@ import { RejectedWrites } from './logs/rejected-writes.ts';
 import { LogSourceRegistry } from './opened/log-source-registry.ts';
 import type { ProcessLauncher } from './producers/launcher.ts';
 import { ProcessManager } from './producers/process-manager.ts';
-import type { LabContext } from './scenarios/runner/lab-context.ts';
+import type { LabContext } from './runs/lab-context.ts';
 import { ScenarioRunner } from './scenarios/runner/scenario-runner.ts';
 import { type SnapshotPlatform, SnapshotService } from './snapshots/snapshot-service.ts';
 import { StateStore } from './state-store.ts';

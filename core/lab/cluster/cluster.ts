@@ -3,6 +3,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { TransactionVersion, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { Interceptor } from '#core/protocol/interceptor.ts';
+import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 
 /** The Kafka cluster that the lab runs against. No member is tied to one broker instance, so callers may keep any of them. */
 export interface Cluster extends Partial<ClusterCapabilities> {
@@ -71,6 +72,8 @@ export interface ClusterFiles {
   warnings(): readonly string[];
   /** Returns true if records were written to a topic after the broker run that created it. */
   hasRecordsFromLaterRun(topicId: string): boolean;
+  /** Returns a partition's stored batches from an offset on. Does not yield, so it suits only short ranges. */
+  readBatches(partition: TopicPartition, fromOffset: number): readonly RecordBatch[];
 }
 
 /** Direct control over the broker and its timers. */

@@ -1,18 +1,45 @@
 import { assert, unreachable } from '#core/base/assert.ts';
-import type { Cancel } from '#core/base/clock.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { DemoAction, DemoRole } from '#core/lab-api/views/demo-views.ts';
+import { requireCapability } from '../cluster/cluster.ts';
 import type { PartitionedRecord } from '../lab-clients.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
-import type { DemoContext } from './demo-context.ts';
+import { runTransaction, sendOrAbort } from '../runs/producer-actions.ts';
+import type { Run } from '../runs/runner.ts';
 import { type ClientRecord, DemoRecorder } from './demo-recorder.ts';
 import type { DemoObservation, ObservedProducer } from './observation.ts';
-import { FIRST_ORDERS, OPEN_ORDERS, ZOMBIE_ORDERS } from './orders.ts';
 
 const SERVICE = 'order-service';
 /** The default of transaction.max.timeout.ms, so that a speaker can stop and talk. */
 const TRANSACTION_TIMEOUT_MS = 900_000;
+
+/** Non-transactional records, present from the start. */
+export const PLAIN_ORDERS: readonly PartitionedRecord[] = [
+  { partition: 0, key: 'o-15', value: '{"eur":12}' },
+  { partition: 0, key: 'o-16', value: '{"eur":7}' },
+  { partition: 1, key: 'o-14', value: '{"eur":31}' },
+];
+
+/** The first transaction, which A commits. */
+const FIRST_ORDERS: readonly PartitionedRecord[] = [
+  { partition: 0, key: 'o-17', value: '{"eur":40}' },
+  { partition: 0, key: 'o-18', value: '{"eur":9}' },
+  { partition: 1, key: 'o-19', value: '{"eur":5}' },
+];
+
+/** The transaction that A leaves open. Its successor writes the same records again. */
+const OPEN_ORDERS: readonly PartitionedRecord[] = [
+  { partition: 0, key: 'o-20', value: '{"eur":88}' },
+  { partition: 0, key: 'o-21', value: '{"eur":3}' },
+  { partition: 1, key: 'o-22', value: '{"eur":64}' },
+];
+
+/** The batch that is sent with an old epoch. */
+export const ZOMBIE_ORDERS: readonly PartitionedRecord[] = [
+  { partition: 0, key: 'o-23', value: '{"eur":17}' },
+  { partition: 0, key: 'o-24', value: '{"eur":2}' },
+];
 
 /** The fields of `DemoProducer` that a restart resets. */
 const INITIAL_STATE = { isBusy: false, exception: undefined, initRetries: 0, wasRejected: false };
@@ -25,26 +52,25 @@ interface DemoProducer extends ClientRecord {
 
 /** One run of the demo: its topic, transactional ID and producers. Performs actions and reports the observed state. */
 export class DemoRun {
+  readonly run: Run;
+  /** Later than the removal of the previous run, which used the same names. */
   readonly startedAtMs: number;
   readonly topic: string;
   readonly transactionalId: string;
-  /** Stops recording. The run's resources are removed with the demo workspace. */
-  readonly close: Cancel;
-  readonly #lab: DemoContext;
   readonly #recorder: DemoRecorder;
   readonly #producers: DemoProducer[] = [];
   #isTopicDeleted = false;
 
-  /** Creates an empty topic and reserves a transactional ID in the demo workspace. */
-  constructor(lab: DemoContext) {
-    this.#lab = lab;
-    this.startedAtMs = lab.clock.nowMs();
-    this.topic = lab.workspaces.createTopic('demo', { name: 'demo-orders', partitions: 2, overrides: {} });
-    this.transactionalId = lab.workspaces.reserveTransactionalId('demo', `demo-${SERVICE}`);
+  /** Reserves a transactional ID and starts recording. `topic` must be empty. */
+  constructor(run: Run, startedAtMs: number, topic: string) {
+    this.run = run;
+    this.startedAtMs = startedAtMs;
+    this.topic = topic;
+    this.transactionalId = run.reserveTransactionalId(`demo-${SERVICE}`);
     this.#recorder = new DemoRecorder(this.topic, this.transactionalId, (clientId) =>
       this.#producers.find(({ process }) => process.clientId === clientId),
     );
-    this.close = lab.bus.subscribe((event) => this.#onEvent(event));
+    run.onStop(run.lab.bus.subscribe((event) => this.#onEvent(event)));
   }
 
   /** Returns the process in a role, or undefined if it has not been started. */
@@ -59,9 +85,9 @@ export class DemoRun {
     return {
       topic,
       transactionalId,
-      log: this.#isTopicDeleted ? undefined : this.#lab.getLogs(topic)[0],
-      consumerPosition: this.#lab.delivery(topic, 0, 'read_committed')?.position,
-      coordinator: this.#lab.transaction(transactionalId),
+      log: this.#isTopicDeleted ? undefined : this.run.lab.cluster.metadata.partitions(topic)[0],
+      consumerPosition: this.run.lab.delivery(topic, 0, 'read_committed')?.position,
+      coordinator: this.run.lab.cluster.metadata.transaction(transactionalId),
       producers: this.#producers.map(observeProducer),
       transactions,
       rejection,
@@ -88,16 +114,16 @@ export class DemoRun {
       case 'resume':
         return process.resume();
       case 'restart':
-        await this.#lab.processes.restart(process);
+        await this.run.lab.processes.restart(process);
         return;
       case 'skipToTimeout':
-        return this.#lab.skipToTimeout(this.transactionalId);
+        return requireCapability(this.run.lab.cluster, 'control').skipToTimeout(this.transactionalId);
       case 'open':
         return this.#track(producer, this.#leaveOpen(process));
       case 'commit':
         return this.#track(producer, this.#commitNext(process));
       case 'send':
-        return this.#track(producer, sendAsZombie(process));
+        return this.#track(producer, sendOrAbort(process, ZOMBIE_ORDERS));
       default:
         return unreachable(kind);
     }
@@ -109,12 +135,11 @@ export class DemoRun {
       transactionalId: this.transactionalId,
       topic: this.topic,
       recordsPerTransaction: OPEN_ORDERS.length,
-      transactionsPerSecond: 0,
       transactionTimeoutMs: TRANSACTION_TIMEOUT_MS,
       // Keeps records that are sent together in one batch.
       config: { 'linger.ms': '20' },
     };
-    const { process, ready } = await this.#lab.processes.start(settings, { workspace: 'demo' });
+    const { process, ready } = await this.run.startProducer(settings);
     const producer = { role, process, initCount: 0, ...INITIAL_STATE };
     this.#producers.push(producer);
     this.#track(producer, role === 'A' ? ready.then(() => this.#leaveOpen(process)) : ready);
@@ -122,13 +147,12 @@ export class DemoRun {
 
   async #leaveOpen(process: LabProcess): Promise<void> {
     if (!this.#hasCommitted()) await this.#commitNext(process);
-    await send(process, OPEN_ORDERS);
+    await runTransaction(process, OPEN_ORDERS, 'open');
   }
 
   /** Commits the first orders that are not committed yet, as an application that resumes from its input would. */
   async #commitNext(process: LabProcess): Promise<void> {
-    await send(process, this.#hasCommitted() ? OPEN_ORDERS : FIRST_ORDERS);
-    await process.command({ kind: 'commit' });
+    await runTransaction(process, this.#hasCommitted() ? OPEN_ORDERS : FIRST_ORDERS, 'commit');
   }
 
   #hasCommitted(): boolean {
@@ -145,7 +169,7 @@ export class DemoRun {
       })
       .then(() => {
         producer.isBusy = false;
-        this.#lab.bus.publish('demo.changed', {});
+        this.run.lab.bus.publish('demo.changed', {});
       });
   }
 
@@ -176,20 +200,4 @@ function observeProducer({ process, initCount, ...recorded }: DemoProducer): Obs
         : reportedState.producerEpoch,
     isRestarted: initCount > 1,
   };
-}
-
-/** Sends records, beginning a transaction first unless the client has one open. */
-async function send(process: LabProcess, records: readonly PartitionedRecord[]): Promise<void> {
-  if (process.reportedState?.state === 'READY') await process.command({ kind: 'begin' });
-  await process.command({ kind: 'send', count: 0, records });
-}
-
-/** Sends a batch and aborts on an abortable error, as the KafkaProducer documentation recommends. */
-async function sendAsZombie(process: LabProcess): Promise<void> {
-  try {
-    await send(process, ZOMBIE_ORDERS);
-  } catch (error) {
-    if (process.reportedState?.state !== 'ABORTABLE_ERROR') throw error;
-    await process.command({ kind: 'abort' });
-  }
 }

@@ -1,4 +1,3 @@
-import { sleep } from '#core/base/clock.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import {
   type DemoAction,
@@ -7,32 +6,30 @@ import {
   type DemoView,
   isInProgress,
 } from '#core/lab-api/views/demo-views.ts';
+import type { LabContext } from '../runs/lab-context.ts';
+import { Runner } from '../runs/runner.ts';
 import { toProcessView, toTransactionView } from '../views/transaction-views.ts';
-import type { DemoContext } from './demo-context.ts';
-import { DemoRun } from './demo-run.ts';
+import { DemoRun, PLAIN_ORDERS, ZOMBIE_ORDERS } from './demo-run.ts';
 import { narrate } from './narrate.ts';
-import { PLAIN_ORDERS, ZOMBIE_ORDERS } from './orders.ts';
 
-const POLL_MS = 10;
-/** Limits a wait to about a minute. Polls are counted because the lab's clock can be advanced. */
-const POLLS_MAX = 6_000;
 /** Records kept per partition in a checkpoint: more than fit on screen. */
 const CHECKPOINT_RECORDS = 50;
 
 /** The fencing demo. Owns the current run and its checkpoints, so that all windows share them and a reload loses nothing. */
 export class Demo {
-  readonly #lab: DemoContext;
-  #run: DemoRun | undefined;
+  readonly #lab: LabContext;
+  #demoRun: DemoRun | undefined;
   #checkpoints: readonly DemoCheckpoint[] = [];
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #runner: Runner;
 
-  constructor(lab: DemoContext) {
+  constructor(lab: LabContext) {
     this.#lab = lab;
+    this.#runner = new Runner(lab, 'demo');
   }
 
   /** Returns the current state. The first call creates the demo topic. */
   describe(): Promise<DemoView> {
-    return this.#enqueue(async () => this.#capture(this.#run ?? (await this.#startRun())));
+    return this.#runner.enqueue(async () => this.#capture(this.#demoRun ?? (await this.#startRun())));
   }
 
   /** Returns the checkpoint for an index into `DemoView.steps`, or null if there is none. */
@@ -42,7 +39,7 @@ export class Demo {
 
   /** Removes the current run, even in the middle of a step, and starts a new one. */
   reset(): Promise<DemoView> {
-    return this.#enqueue(async () => this.#capture(await this.#startRun()));
+    return this.#runner.enqueue(async () => this.#capture(await this.#startRun()));
   }
 
   /**
@@ -52,58 +49,45 @@ export class Demo {
    * @throws {LabError} If a process cannot be spawned.
    */
   async act(action: DemoAction): Promise<DemoView> {
-    await this.#enqueue(async () => {
-      const run = this.#run ?? (await this.#startRun());
-      await this.#capture(run);
-      const { actions } = narrate(run.observe());
+    await this.#runner.enqueue(async () => {
+      const demoRun = this.#demoRun ?? (await this.#startRun());
+      await this.#capture(demoRun);
+      const { actions } = narrate(demoRun.observe());
       if (!actions.some(({ kind, producer }) => kind === action.kind && producer === action.producer)) return;
       try {
-        await run.perform(action);
+        await demoRun.perform(action);
       } catch (error) {
         if (!(error instanceof LabError && error.failure.code === 'PROCESS_ENDED')) throw error;
       }
     });
-    const run = this.#run;
-    for (
-      let poll = 0;
-      poll < POLLS_MAX && run !== undefined && run === this.#run && !isSettled(run);
-      poll++
-    ) {
-      await sleep(this.#lab.clock, POLL_MS);
-    }
+    const demoRun = this.#demoRun;
+    await demoRun?.run.waitFor(() => isSettled(demoRun));
     return this.describe();
-  }
-
-  #enqueue<T>(task: () => Promise<T>): Promise<T> {
-    const result = this.#queue.then(task);
-    // The caller receives the error; later tasks still run.
-    this.#queue = result.catch(() => undefined);
-    return result;
   }
 
   async #startRun(): Promise<DemoRun> {
     const lab = this.#lab;
-    this.#run?.close();
-    this.#run = undefined;
+    const run = this.#runner.begin();
+    this.#demoRun = undefined;
     this.#checkpoints = [];
-    await lab.workspaces.clear('demo');
-    const run = new DemoRun(lab);
-    this.#run = run;
-    await lab.writePlain(run.topic, PLAIN_ORDERS);
+    await run.clearWorkspace();
+    const demoRun = new DemoRun(run, lab.clock.nowMs(), await run.createTopic('demo-orders', 2));
+    this.#demoRun = demoRun;
+    await lab.writePlain(demoRun.topic, PLAIN_ORDERS);
     lab.bus.publish('demo.changed', {});
-    return run;
+    return demoRun;
   }
 
   /** Returns the current view and stores it as the latest checkpoint. Returning to an earlier step drops the steps after it. */
-  async #capture(run: DemoRun): Promise<DemoView> {
-    this.#lab.watch(run.topic);
-    const narration = narrate(run.observe());
+  async #capture(demoRun: DemoRun): Promise<DemoView> {
+    this.#lab.watch(demoRun.topic);
+    const narration = narrate(demoRun.observe());
     const { situation, values, actions } = narration;
     const steps = this.#checkpoints.at(-1)?.view.steps ?? [];
     const current = {
       ...narration,
-      startedAtMs: run.startedAtMs,
-      processes: { A: run.findProcess('A')?.id ?? null, B: run.findProcess('B')?.id ?? null },
+      startedAtMs: demoRun.startedAtMs,
+      processes: { A: demoRun.findProcess('A')?.id ?? null, B: demoRun.findProcess('B')?.id ?? null },
       pendingKeys: actions.some(({ kind }) => kind === 'send') ? ZOMBIE_ORDERS.map(({ key }) => key) : [],
       steps,
     };
@@ -120,7 +104,7 @@ export class Demo {
     const lab = this.#lab;
     const { topic, transactionalId } = view.values;
     const processes = lab.processes.all().filter(({ workspace }) => workspace === 'demo');
-    const transaction = lab.transaction(transactionalId);
+    const transaction = lab.cluster.metadata.transaction(transactionalId);
     return {
       atMs: lab.clock.nowMs(),
       view,
@@ -140,8 +124,8 @@ function moveToStep(steps: readonly DemoStep[], step: DemoStep): readonly DemoSt
 }
 
 /** Returns true when no step is in progress and the consumer has read as much of the demo's records as it can. */
-function isSettled(run: DemoRun): boolean {
-  const observed = run.observe();
+function isSettled(demoRun: DemoRun): boolean {
+  const observed = demoRun.observe();
   const { log, consumerPosition } = observed;
   if (isInProgress(narrate(observed).situation)) return false;
   const marker = observed.transactions.findLast((transaction) => transaction.marker !== undefined)?.marker;

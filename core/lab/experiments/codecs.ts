@@ -3,14 +3,13 @@
  * repeatedly compressing one block. Record latency is measured end to end, with one producer process per codec.
  */
 
-import { type Clock, sleep } from '#core/base/clock.ts';
+import type { Clock } from '#core/base/clock.ts';
 import type { Random } from '#core/base/random.ts';
-import { TaskCancelledError } from '#core/base/task.ts';
 import type { CodecRow, CodecsResult } from '#core/lab-api/views/experiment-views.ts';
-import type { CodecName } from '#core/protocol/compression/compression.ts';
 import {
   CODEC,
   CODECS,
+  type CodecName,
   compress,
   compressAsync,
   decompress,
@@ -18,24 +17,14 @@ import {
   hasSyncSupport,
 } from '#core/protocol/compression/compression.ts';
 import { LoadValues } from '../producers/load-values.ts';
-import type { ExperimentContext } from './experiment-context.ts';
-import type { ExperimentControl } from './experiment-control.ts';
-import { runBenchmark } from './run-benchmark.ts';
+import type { Run } from '../runs/runner.ts';
+import { type RunListener, runBenchmark } from './run-benchmark.ts';
 import { computeSummaryStats } from './summary-stats.ts';
 
-export interface CodecsOptions {
+const DEFAULTS = {
   /** Size of the uncompressed block; also used as batch.size. */
-  readonly blockBytes: number;
-  /** Number of times the block is compressed and decompressed. */
-  readonly repeats: number;
-  readonly rounds: number;
-  readonly valueSize: number;
-  readonly ratePerSecond: number;
-  readonly durationMs: number;
-}
-
-export const CODECS_DEFAULTS: CodecsOptions = {
   blockBytes: 16_384,
+  /** Number of times the block is compressed and decompressed. */
   repeats: 200,
   rounds: 3,
   valueSize: 200,
@@ -43,29 +32,28 @@ export const CODECS_DEFAULTS: CodecsOptions = {
   durationMs: 2_000,
 };
 
-/** Time after which the measurement yields to the event loop. */
-const SLICE_MS = 4;
-
 type BlockMetrics = Pick<CodecRow, 'ratio' | 'compressMicros' | 'decompressMicros'>;
+
+/** The number of measured runs with the default options. */
+export const CODECS_RUNS = CODECS.length * DEFAULTS.rounds;
 
 /**
  * Measures compression ratio, speed and producer latency for each codec.
  * @throws {TaskCancelledError}
  */
 export async function measureCodecs(
-  context: ExperimentContext & { readonly platform: { readonly random: Random } },
-  options: Partial<CodecsOptions> = {},
-  control: ExperimentControl = {},
+  run: Run,
+  options: Partial<typeof DEFAULTS> = {},
+  onRun?: RunListener,
 ): Promise<CodecsResult> {
-  const { blockBytes, repeats, rounds, ...rest } = { ...CODECS_DEFAULTS, ...options };
-  const { valueSize, ratePerSecond, durationMs } = rest;
-  const block = createBlock(context.platform.random, valueSize, blockBytes);
+  const { blockBytes, repeats, rounds, valueSize, ratePerSecond, durationMs } = { ...DEFAULTS, ...options };
+  const block = createBlock(run.lab.platform.random, valueSize, blockBytes);
   const blocks = new Map<CodecName, BlockMetrics>();
   for (const codec of CODECS) {
-    blocks.set(codec, await measureBlock(context.clock, CODEC[codec], block, repeats, control.signal));
+    blocks.set(codec, await measureBlock(run, CODEC[codec], block, repeats));
   }
   const variants = await runBenchmark(
-    context,
+    run,
     {
       experiment: 'codecs',
       contenders: CODECS.map((codec) => ({
@@ -74,17 +62,9 @@ export async function measureCodecs(
       })),
       partitions: 1,
       rounds,
-      load: {
-        durationMs,
-        warmupCount: ratePerSecond,
-        keys: 'none',
-        valueSize,
-        valueKind: 'json',
-        ratePerSecond,
-        inFlightMax: 20_000,
-      },
+      load: { durationMs, warmupCount: ratePerSecond, valueSize, ratePerSecond, inFlightMax: 20_000 },
     },
-    control,
+    onRun,
   );
   const codecs = variants.map((producer) => ({
     codec: producer.id,
@@ -102,11 +82,11 @@ function createBlock(random: Random, valueSize: number, blockBytes: number): Buf
 }
 
 async function measureBlock(
-  clock: Clock,
+  { lab: { clock }, task }: Run,
   codec: number,
   block: Buffer,
+  /** Number of times the block is compressed and decompressed. */
   repeats: number,
-  signal: AbortSignal | undefined,
 ): Promise<BlockMetrics> {
   const isSync = hasSyncSupport(codec);
   const compressBlock = (): Buffer | Promise<Buffer> => (isSync ? compress : compressAsync)(codec, block);
@@ -115,14 +95,10 @@ async function measureBlock(
     (isSync ? decompress : decompressAsync)(codec, compressed);
   const compressMicros: number[] = [];
   const decompressMicros: number[] = [];
-  let sliceMs = clock.monotonicMs();
   for (let i = 0; i < repeats; i++) {
     compressMicros.push(await measureMicros(clock, compressBlock));
     decompressMicros.push(await measureMicros(clock, decompressBlock));
-    if (clock.monotonicMs() - sliceMs < SLICE_MS) continue;
-    if (signal?.aborted === true) throw new TaskCancelledError();
-    await sleep(clock, 0);
-    sliceMs = clock.monotonicMs();
+    await task.yieldIfDue();
   }
   return {
     ratio: block.length / compressed.length,

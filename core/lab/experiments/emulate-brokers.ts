@@ -3,11 +3,12 @@
  * cluster, a producer then has separate connections, in-flight limits and requests per node. The single real broker
  * still handles the requests sequentially.
  */
+
 import type { Cancel } from '#core/base/clock.ts';
-import type { Broker } from '#core/broker/broker.ts';
 import { type InterceptAction, PASS } from '#core/protocol/interceptor.ts';
 import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
+import { type Cluster, requireCapability } from '../cluster/cluster.ts';
 
 type MetadataResponse = ResponseData<typeof Metadata>;
 
@@ -15,19 +16,29 @@ type MetadataResponse = ResponseData<typeof Metadata>;
 const FIRST_NODE = 101;
 
 /** Advertises `count` brokers to the given clients only. Partition n is led by broker n modulo `count`. */
-export function emulateBrokers(broker: Broker, clientIds: ReadonlySet<string | null>, count: number): Cancel {
-  return broker.interceptor.onResponse(Metadata.key, ({ clientId }, response): InterceptAction => {
-    const metadata = response as unknown as MetadataResponse;
-    const [realBroker] = metadata.brokers;
-    if (!clientIds.has(clientId) || realBroker === undefined) return PASS;
-    const nodes = Array.from({ length: count }, (_unused, n) => ({ ...realBroker, nodeId: FIRST_NODE + n }));
-    const topics = metadata.topics.map((topic) => ({
-      ...topic,
-      partitions: topic.partitions.map((partition) => ({
-        ...partition,
-        leaderId: FIRST_NODE + (partition.partitionIndex % count),
-      })),
-    }));
-    return { kind: 'respond', response: { ...metadata, brokers: [...metadata.brokers, ...nodes], topics } };
-  });
+export function emulateBrokers(
+  cluster: Cluster,
+  clientIds: ReadonlySet<string | null>,
+  count: number,
+): Cancel {
+  return requireCapability(cluster, 'faults').onResponse(
+    Metadata.key,
+    ({ clientId }, response): InterceptAction => {
+      const metadata = response as unknown as MetadataResponse;
+      const [realBroker] = metadata.brokers;
+      if (!clientIds.has(clientId) || realBroker === undefined) return PASS;
+      const nodes = Array.from({ length: count }, (_unused, n) => ({
+        ...realBroker,
+        nodeId: FIRST_NODE + n,
+      }));
+      const topics = metadata.topics.map((topic) => ({
+        ...topic,
+        partitions: topic.partitions.map((partition) => ({
+          ...partition,
+          leaderId: FIRST_NODE + (partition.partitionIndex % count),
+        })),
+      }));
+      return { kind: 'respond', response: { ...metadata, brokers: [...metadata.brokers, ...nodes], topics } };
+    },
+  );
 }

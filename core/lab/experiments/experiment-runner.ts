@@ -1,22 +1,57 @@
 import { describeError } from '#core/base/message.ts';
-import { TaskCancelledError } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type {
   ExperimentName,
   ExperimentProgress,
+  ExperimentResults,
   ExperimentResultView,
   ExperimentsView,
   MachineView,
+  TaggedExperimentResult,
 } from '#core/lab-api/views/experiment-views.ts';
-import { type ExperimentRunnerContext, runExperiment } from './run-experiment.ts';
+import type { LabContext } from '../runs/lab-context.ts';
+import { type Run, Runner } from '../runs/runner.ts';
+import { ACKS_RUNS, measureAcks } from './acks.ts';
+import { BATCHING_RUNS, measureBatching } from './batching.ts';
+import { CODECS_RUNS, measureCodecs } from './codecs.ts';
+import { IDEMPOTENCE_RUNS, measureIdempotenceCost } from './idempotence-cost.ts';
+import { measurePartitioners, PARTITIONERS_RUNS } from './partitioners.ts';
+import type { RunListener } from './run-benchmark.ts';
+import { measureSlowBroker, SLOW_BROKER_RUNS } from './slow-broker.ts';
 
-interface RunningExperiment {
-  readonly experiment: ExperimentName;
-  readonly startedAtMs: number;
-  readonly abort: AbortController;
-  readonly ended: Promise<void>;
-  progress: ExperimentProgress;
+type Experiment<Result> = {
+  readonly total: number;
+  readonly measure: (run: Run, options: object, onRun: RunListener) => Promise<Result>;
+};
+
+const DEFINITIONS: { readonly [E in ExperimentName]: Experiment<ExperimentResults[E]> } = {
+  partitioner: {
+    total: PARTITIONERS_RUNS + SLOW_BROKER_RUNS,
+    measure: async (...args) => ({
+      race: await measurePartitioners(...args),
+      slowBroker: await measureSlowBroker(...args),
+    }),
+  },
+  batching: { total: BATCHING_RUNS, measure: measureBatching },
+  codecs: { total: CODECS_RUNS, measure: measureCodecs },
+  acks: { total: ACKS_RUNS, measure: measureAcks },
+  idempotence: { total: IDEMPOTENCE_RUNS, measure: measureIdempotenceCost },
+};
+
+/**
+ * Runs an experiment with its default options, and reports progress before each measured run.
+ * @throws {TaskCancelledError}
+ */
+export async function runExperiment(
+  experiment: ExperimentName,
+  run: Run,
+  onProgress: (progress: ExperimentProgress) => void,
+): Promise<TaggedExperimentResult> {
+  const { total, measure } = DEFINITIONS[experiment];
+  let done = 0;
+  const result = await measure(run, {}, (label) => onProgress({ done: done++, total, label }));
+  return { experiment, result } as TaggedExperimentResult;
 }
 
 /**
@@ -24,30 +59,22 @@ interface RunningExperiment {
  * of each in memory.
  */
 export class ExperimentRunner {
-  readonly #context: ExperimentRunnerContext;
+  readonly #runner: Runner;
   readonly #machine: MachineView;
   readonly #results = new Map<ExperimentName, ExperimentResultView>();
-  #running: RunningExperiment | undefined;
+  #running: ExperimentsView['running'] = null;
   /** The failure of the last experiment; null if it succeeded or was cancelled. */
   #failure: ExperimentsView['failure'] = null;
 
-  constructor(context: ExperimentRunnerContext, machine: MachineView) {
-    this.#context = context;
+  constructor(lab: LabContext, machine: MachineView) {
+    this.#runner = new Runner(lab, 'experiment');
     this.#machine = machine;
   }
 
   describe(): ExperimentsView {
-    const running = this.#running;
     return {
       machine: this.#machine,
-      running:
-        running === undefined
-          ? null
-          : {
-              experiment: running.experiment,
-              startedAtMs: running.startedAtMs,
-              progress: running.progress,
-            },
+      running: this.#running,
       results: [...this.#results.values()],
       failure: this.#failure,
     };
@@ -55,7 +82,7 @@ export class ExperimentRunner {
 
   /** @throws {LabError} EXPERIMENT_BUSY if an experiment is running. */
   assertIdle(): void {
-    if (this.#running !== undefined) {
+    if (this.#running !== null) {
       throw labError('EXPERIMENT_BUSY', labMessage('lab.experimentRunning'), 'hint.waitOrCancel');
     }
   }
@@ -63,19 +90,16 @@ export class ExperimentRunner {
   /** Starts an experiment. @throws {LabError} EXPERIMENT_BUSY */
   start(experiment: ExperimentName): void {
     this.assertIdle();
-    const abort = new AbortController();
-    const startedAtMs = this.#context.clock.nowMs();
+    const run = this.#runner.begin();
+    const startedAtMs = run.lab.clock.nowMs();
     this.#failure = null;
-    const progress = { done: 0, total: 1, label: '' };
-    // Deferred, so that `#running` is set before the first progress report.
-    const ended = Promise.resolve().then(() => this.#measure(experiment, startedAtMs, abort.signal));
-    this.#running = { experiment, startedAtMs, abort, ended, progress };
+    this.#running = { experiment, startedAtMs, progress: { done: 0, total: 1, label: '' } };
+    void this.#runner.enqueue(() => this.#measure(experiment, run, startedAtMs));
   }
 
   /** Cancels the running experiment and resolves when its processes have exited. */
-  async cancel(): Promise<void> {
-    this.#running?.abort.abort();
-    await this.#running?.ended;
+  cancel(): Promise<void> {
+    return this.#runner.cancel();
   }
 
   /** Cancels the running experiment and discards all results. */
@@ -85,28 +109,18 @@ export class ExperimentRunner {
     this.#failure = null;
   }
 
-  async #measure(experiment: ExperimentName, startedAtMs: number, signal: AbortSignal): Promise<void> {
-    try {
-      const progress = (update: ExperimentProgress): void => this.#reportProgress(update);
-      const measured = await runExperiment(experiment, this.#context, { signal, progress }).finally(() =>
-        this.#context.workspaces.clear('experiment'),
-      );
-      const atMs = this.#context.clock.nowMs();
+  async #measure(experiment: ExperimentName, run: Run, startedAtMs: number): Promise<void> {
+    const { lab } = run;
+    const result = await run.execute(async () => {
+      const measured = await runExperiment(experiment, run, (progress) => {
+        this.#running = { experiment, startedAtMs, progress };
+        lab.bus.publish('experiment.progressed', { experiment, done: progress.done, total: progress.total });
+      });
+      const atMs = lab.clock.nowMs();
       this.#results.set(experiment, { ...measured, atMs, tookMs: atMs - startedAtMs });
-    } catch (error) {
-      if (!(error instanceof TaskCancelledError)) {
-        this.#failure = { experiment, reason: describeError(error) };
-      }
-    }
-    this.#running = undefined;
-    this.#context.bus.publish('experiment.progressed', { experiment, done: 0, total: 0 });
-  }
-
-  #reportProgress(progress: ExperimentProgress): void {
-    const running = this.#running;
-    if (running === undefined) return;
-    running.progress = progress;
-    const { done, total } = progress;
-    this.#context.bus.publish('experiment.progressed', { experiment: running.experiment, done, total });
+    });
+    if (result.state === 'failed') this.#failure = { experiment, reason: describeError(result.error) };
+    this.#running = null;
+    lab.bus.publish('experiment.progressed', { experiment, done: 0, total: 0 });
   }
 }

@@ -8,68 +8,55 @@
  * lifetime. The increase in producer CPU time per record is also reported, because it does not depend on CPU
  * contention.
  */
+
 import { requireNonNull } from '#core/base/assert.ts';
 import type {
   BenchmarkVariantView,
   IdempotenceResult,
   RunMetrics,
 } from '#core/lab-api/views/experiment-views.ts';
-import type { ExperimentContext } from './experiment-context.ts';
-import type { ExperimentControl } from './experiment-control.ts';
-import type { BenchmarkOptions } from './run-benchmark.ts';
-import { runBenchmark } from './run-benchmark.ts';
+import type { Run } from '../runs/runner.ts';
+import { type RunListener, type RunTimeLimit, runBenchmark } from './run-benchmark.ts';
 import { computeSummaryStats, mergeVariantResults } from './summary-stats.ts';
 
-export interface IdempotenceOptions {
-  readonly pairs: number;
-  /** Runs per variant in a pair. Should be even, so that each variant goes first equally often. */
-  readonly runsPerPair: number;
-  /** Reuses the same processes for all pairs. Faster, but a poorly optimised process then biases every pair. */
-  readonly keepsProcesses: boolean;
-  readonly valueSize: number;
-  /** Records that each variant sends before its first measured run. */
-  readonly warmupCount: number;
-  /** Records per run. */
-  readonly count: number;
-  /** Time limit per run; unlimited if omitted. */
-  readonly runMsMax?: number;
-  readonly partitions: number;
-}
-
-export const IDEMPOTENCE_DEFAULTS: IdempotenceOptions = {
+const DEFAULTS = {
   pairs: 7,
+  /** Runs per variant in a pair. Should be even, so that each variant goes first equally often. */
   runsPerPair: 6,
+  /** Reuses the same processes for all pairs. Faster, but a poorly optimised process then biases every pair. */
   keepsProcesses: false,
-  valueSize: 100,
+  /** Records that each variant sends before its first measured run. */
   warmupCount: 300_000,
+  /** Records per run. */
   count: 100_000,
   partitions: 3,
 };
+
+/** The number of measured runs with the default options. */
+export const IDEMPOTENCE_RUNS = 2 * DEFAULTS.runsPerPair * DEFAULTS.pairs;
 
 /**
  * Measures the throughput and CPU cost of idempotence, in percent.
  * @throws {TaskCancelledError}
  */
 export async function measureIdempotenceCost(
-  context: ExperimentContext,
-  options: Partial<IdempotenceOptions> = {},
-  control: ExperimentControl = {},
+  run: Run,
+  options: Partial<typeof DEFAULTS> & RunTimeLimit = {},
+  onRun?: RunListener,
 ): Promise<IdempotenceResult> {
   const {
     pairs: pairCount,
     runsPerPair,
     keepsProcesses,
-    valueSize,
     warmupCount,
     count,
     runMsMax,
     partitions,
-  } = { ...IDEMPOTENCE_DEFAULTS, ...options };
+  } = { ...DEFAULTS, ...options };
   const benchmarkCount = keepsProcesses ? 1 : pairCount;
-  const total = 2 * runsPerPair * pairCount;
   const [idempotentResults, plainResults]: [BenchmarkVariantView[], BenchmarkVariantView[]] = [[], []];
   for (let i = 0; i < benchmarkCount; i++) {
-    const options: BenchmarkOptions = {
+    const benchmark = {
       experiment: 'idempotence',
       contenders: ['true', 'false'].map((enabled) => ({
         id: enabled === 'true' ? 'idempotent' : 'plain',
@@ -77,22 +64,9 @@ export async function measureIdempotenceCost(
       })),
       partitions,
       rounds: (runsPerPair * pairCount) / benchmarkCount,
-      load: {
-        ...(runMsMax === undefined ? {} : { durationMs: runMsMax }),
-        count,
-        warmupCount,
-        keys: 'none',
-        valueSize,
-        valueKind: 'json',
-        ratePerSecond: 0,
-        inFlightMax: 10_000,
-      },
+      load: { ...(runMsMax === undefined ? {} : { durationMs: runMsMax }), count, warmupCount },
     };
-    const completedRuns = (i * total) / benchmarkCount;
-    const [idempotent, plain] = await runBenchmark(context, options, {
-      ...control,
-      progress: ({ done, label }) => control.progress?.({ done: completedRuns + done, total, label }),
-    });
+    const [idempotent, plain] = await runBenchmark(run, benchmark, onRun);
     idempotentResults.push(requireNonNull(idempotent, 'the idempotent run'));
     plainResults.push(requireNonNull(plain, 'the non-idempotent run'));
   }

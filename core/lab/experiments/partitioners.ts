@@ -7,39 +7,26 @@
  * single request, unlike in a real cluster. Round robin uses the 4.x implementation, which does not skip partitions
  * (KAFKA-9965).
  */
+
 import type {
   BenchmarkVariantView,
   MetricName,
   PartitionersResult,
 } from '#core/lab-api/views/experiment-views.ts';
-import type { ExperimentContext } from './experiment-context.ts';
-import type { ExperimentControl } from './experiment-control.ts';
-import type { BenchmarkVariantPlan } from './run-benchmark.ts';
-import { runBenchmark } from './run-benchmark.ts';
-
-export interface PartitionersOptions {
-  readonly partitions: number;
-  readonly brokers: number;
-  readonly rounds: number;
-  readonly valueSize: number;
-  /** Records per burst. */
-  readonly burst: number;
-  /** Bursts per run. */
-  readonly bursts: number;
-  readonly lingerMs: number;
-  readonly compression: string;
-}
+import type { Run } from '../runs/runner.ts';
+import { type RunListener, runBenchmark } from './run-benchmark.ts';
+import type { BenchmarkVariantPlan } from './summary-stats.ts';
 
 const WARMUP_BURSTS = 40;
 
-export const PARTITIONERS_DEFAULTS: PartitionersOptions = {
+const DEFAULTS = {
   partitions: 16,
   brokers: 16,
   rounds: 5,
-  valueSize: 100,
+  /** Records per burst. */
   burst: 64,
+  /** Bursts per run. */
   bursts: 300,
-  lingerMs: 0,
   compression: 'none',
 };
 
@@ -54,38 +41,31 @@ export function createPartitionerVariants(config: {
   ];
 }
 
+/** The number of measured runs with the default options. */
+export const PARTITIONERS_RUNS = createPartitionerVariants({}).length * DEFAULTS.rounds;
+
 /**
  * Measures batching, latency and CPU time for each partitioner.
  * @throws {TaskCancelledError}
  */
 export async function measurePartitioners(
-  context: ExperimentContext,
-  options: Partial<PartitionersOptions> = {},
-  control: ExperimentControl = {},
+  run: Run,
+  options: Partial<typeof DEFAULTS> = {},
+  onRun?: RunListener,
 ): Promise<PartitionersResult> {
-  const { partitions, brokers, rounds, ...rest } = { ...PARTITIONERS_DEFAULTS, ...options };
-  const { valueSize, burst, bursts, lingerMs, compression } = rest;
-  const config = { 'linger.ms': String(lingerMs), 'compression.type': compression };
+  const { partitions, brokers, rounds, burst, bursts, compression } = { ...DEFAULTS, ...options };
+  const config = { 'linger.ms': '0', 'compression.type': compression };
   const variants = await runBenchmark(
-    context,
+    run,
     {
       experiment: 'partitioner',
       contenders: createPartitionerVariants(config),
       partitions,
       brokers,
       rounds,
-      load: {
-        count: bursts * burst,
-        warmupCount: WARMUP_BURSTS * burst,
-        burst,
-        keys: 'none',
-        valueSize,
-        valueKind: 'json',
-        ratePerSecond: 0,
-        inFlightMax: burst,
-      },
+      load: { count: bursts * burst, warmupCount: WARMUP_BURSTS * burst, burst, inFlightMax: burst },
     },
-    control,
+    onRun,
   );
   return {
     partitions,

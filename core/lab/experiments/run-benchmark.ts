@@ -1,25 +1,23 @@
 import type { Cancel } from '#core/base/clock.ts';
 import { Scope } from '#core/base/scope.ts';
 import type { BenchmarkVariantView, RunMetrics } from '#core/lab-api/views/experiment-views.ts';
-import type { ClientMajorVersion } from '#core/lab-api/views/scenario-views.ts';
-import type { LoadPlan } from '../producers/load-plan.ts';
-import { BenchmarkVariant } from './benchmark-variant.ts';
+import type { LabProcess } from '../producers/lab-process.ts';
+import type { LoadResult } from '../producers/load-plan.ts';
+import { type Load, sendLoad } from '../runs/producer-actions.ts';
+import type { Run } from '../runs/runner.ts';
 import { emulateBrokers } from './emulate-brokers.ts';
-import type { ExperimentContext } from './experiment-context.ts';
-import type { ExperimentControl } from './experiment-control.ts';
-import { toVariantView } from './summary-stats.ts';
+import { type BenchmarkVariantPlan, toVariantView } from './summary-stats.ts';
 
-/** The producer configuration of one benchmark variant. */
-export interface BenchmarkVariantPlan {
-  readonly id: string;
-  readonly config: { readonly [key: string]: string };
-  /** The Java client generation whose defaults and behaviour the producer follows. Defaults to 4.x. */
-  readonly profile?: ClientMajorVersion;
-  /** A specific Java client release. Overrides `profile`. */
-  readonly release?: string;
-}
+/** Maximum wait for the broker to append records sent with acks=0. */
+const WRITE_WAIT_MS = 5_000;
 
-export interface BenchmarkOptions {
+/** Called with a variant's ID before each of its measured runs. */
+export type RunListener = (label: string) => void;
+
+/** An optional time limit for each throughput run. */
+export type RunTimeLimit = { readonly runMsMax?: number };
+
+interface BenchmarkOptions {
   readonly experiment: string;
   readonly contenders: readonly BenchmarkVariantPlan[];
   readonly partitions: number;
@@ -29,7 +27,7 @@ export interface BenchmarkOptions {
   readonly injectFault?: (clientIds: ReadonlySet<string | null>) => Cancel;
   /** Number of runs per variant. */
   readonly rounds: number;
-  readonly load: LoadPlan;
+  readonly load: Load;
 }
 
 /**
@@ -37,41 +35,113 @@ export interface BenchmarkOptions {
  * round, so that a drift in machine speed does not bias the comparison.
  * @throws {TaskCancelledError}
  */
-export async function runBenchmark(
-  context: ExperimentContext,
-  { experiment, contenders: plans, partitions, brokers, injectFault, rounds, load }: BenchmarkOptions,
-  { signal, progress }: ExperimentControl,
+export function runBenchmark(
+  run: Run,
+  options: BenchmarkOptions,
+  onRun?: RunListener,
 ): Promise<readonly BenchmarkVariantView[]> {
-  const entries: { readonly variant: BenchmarkVariant; readonly runs: RunMetrics[] }[] = [];
-  const total = plans.length * rounds;
-  let done = 0;
-  const hooks = new Scope();
-  try {
-    const starts = await Promise.allSettled(
-      plans.map(({ profile = '4.x', ...plan }) =>
-        BenchmarkVariant.start(context, { experiment, ...plan, profile, partitions }),
-      ),
-    );
-    for (const start of starts) {
-      if (start.status === 'fulfilled') entries.push({ variant: start.value, runs: [] });
-    }
-    const failed = starts.find((start) => start.status === 'rejected');
-    if (failed !== undefined) throw failed.reason;
-    const clientIds = new Set(entries.map(({ variant }) => variant.clientId));
-    if (brokers !== undefined) hooks.add(emulateBrokers(context.broker, clientIds, brokers));
-    if (injectFault !== undefined) hooks.add(injectFault(clientIds));
+  const { rounds, load } = options;
+  return withVariants(run, options, async (variants) => {
+    const entries = variants.map((variant) => ({ ...variant, runs: [] as RunMetrics[] }));
     for (let round = 0; round < rounds; round++) {
-      const warmupCount = round === 0 ? load.warmupCount : 0;
-      for (const { variant, runs } of round % 2 === 0 ? entries : entries.toReversed()) {
-        progress?.({ done, total, label: variant.options.id });
-        runs.push(await variant.run({ ...load, warmupCount: warmupCount ?? 0 }, signal));
-        done++;
+      for (const { plan, measure, runs } of round % 2 === 0 ? entries : entries.toReversed()) {
+        onRun?.(plan.id);
+        runs.push(await measure(round === 0 ? load : { ...load, warmupCount: 0 }));
       }
     }
-    progress?.({ done, total, label: '' });
+    return entries.map(({ plan, runs }) => toVariantView(plan, runs));
+  });
+}
+
+/** A started variant. Its process and topic are reused across runs, so that the process stays warmed up. */
+interface Variant {
+  readonly plan: BenchmarkVariantPlan;
+  readonly measure: (load: Load) => Promise<RunMetrics>;
+}
+
+/** Starts a process and a topic for each variant, awaits `use`, and removes them again. */
+export async function withVariants<T>(
+  run: Run,
+  { experiment, contenders, partitions, brokers, injectFault }: Omit<BenchmarkOptions, 'rounds' | 'load'>,
+  use: (variants: readonly Variant[]) => Promise<T>,
+): Promise<T> {
+  const clientIds = new Set<string>();
+  const faults = new Scope();
+  const starts = contenders.map(async (plan): Promise<Variant> => {
+    const { id, config, release } = plan;
+    const name = `${experiment}-${id}`;
+    const topic = await run.createTopic(`experiment-${name}`, partitions);
+    const { process, ready } = await run.startProducer({ name, topic, config, profile: '4.x', release });
+    await run.task.race(ready);
+    clientIds.add(process.clientId);
+    return { plan, measure: (load) => run.task.race(measureLoad(run, process, partitions, load)) };
+  });
+  try {
+    const variants = await Promise.all(starts);
+    if (brokers !== undefined) faults.add(emulateBrokers(run.lab.cluster, clientIds, brokers));
+    if (injectFault !== undefined) faults.add(injectFault(clientIds));
+    return await use(variants);
   } finally {
-    hooks.close();
-    await Promise.all(entries.map(({ variant }) => variant.close()));
+    faults.close();
+    await Promise.allSettled(starts);
+    await run.clearWorkspace();
   }
-  return entries.map(({ variant: { options }, runs }) => toVariantView(options, runs));
+}
+
+/** The totals of the appends to one topic. */
+interface Appends {
+  batches: number;
+  bytes: number;
+  records: number;
+  readonly recordsByPartition: number[];
+}
+
+async function measureLoad(
+  run: Run,
+  process: LabProcess,
+  partitions: number,
+  { warmupCount = 0, ...load }: Load,
+): Promise<RunMetrics> {
+  // Warm up in a separate load, so that its appends are not counted.
+  if (warmupCount > 0) await sendLoad(process, { ...load, ratePerSecond: 0, count: warmupCount });
+  const recordsByPartition = new Array<number>(partitions).fill(0);
+  const written: Appends = { batches: 0, bytes: 0, records: 0, recordsByPartition };
+  // Counts the appends as they happen, because the journal would drop events during a long load.
+  const unsubscribe = run.lab.bus.subscribe(({ type, data }) => {
+    if (type !== 'log.appended' || data.topic !== process.settings.topic) return;
+    written.batches++;
+    written.bytes += data.size;
+    written.records += data.recordCount;
+    recordsByPartition[data.partition] = (recordsByPartition[data.partition] ?? 0) + data.recordCount;
+  });
+  try {
+    const result = await sendLoad(process, load);
+    await run.waitFor(() => written.records >= result.acknowledged, WRITE_WAIT_MS);
+    return toRunMetrics(result, written);
+  } finally {
+    unsubscribe();
+  }
+}
+
+function toRunMetrics(result: LoadResult, written: Appends): RunMetrics {
+  const { acknowledged, failed, elapsedMs, latencyMs, cpuUserMs, cpuSystemMs, bytes, requests } = result;
+  const { batches, bytes: bytesOnDisk, recordsByPartition } = written;
+  return {
+    acknowledged,
+    failed,
+    elapsedMs,
+    recordsPerSecond: (acknowledged * 1000) / elapsedMs,
+    megabytesPerSecond: bytes / 1000 / elapsedMs,
+    p50Ms: latencyMs.p50,
+    p90Ms: latencyMs.p90,
+    p99Ms: latencyMs.p99,
+    maxMs: latencyMs.max,
+    cpuMs: cpuUserMs + cpuSystemMs,
+    requests,
+    batches,
+    recordsPerBatch: written.records / batches,
+    bytesOnDisk,
+    ratio: bytes / bytesOnDisk,
+    recordsByPartition,
+  };
 }

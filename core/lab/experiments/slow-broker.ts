@@ -4,38 +4,27 @@
  * receives more than its share. The built-in partitioner switches by bytes produced and considers queue sizes
  * (KIP-794).
  */
+
 import type { Cancel } from '#core/base/clock.ts';
-import type { Broker } from '#core/broker/broker.ts';
 import type { RunMetrics, SlowBrokerResult } from '#core/lab-api/views/experiment-views.ts';
 import { PASS } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import type { RequestData } from '#core/protocol/schema/api.ts';
-import type { ExperimentContext } from './experiment-context.ts';
-import type { ExperimentControl } from './experiment-control.ts';
+import { type Cluster, requireCapability } from '../cluster/cluster.ts';
+import type { Run } from '../runs/runner.ts';
 import { createPartitionerVariants } from './partitioners.ts';
-import { runBenchmark } from './run-benchmark.ts';
+import { type RunListener, runBenchmark } from './run-benchmark.ts';
 import { computeSummaryStats } from './summary-stats.ts';
 
-export interface SlowBrokerOptions {
+const DEFAULTS = {
   /** Number of emulated brokers. Each leads one partition. */
-  readonly brokers: number;
-  readonly delayMs: number;
-  readonly rounds: number;
-  readonly valueSize: number;
-  readonly ratePerSecond: number;
-  readonly durationMs: number;
-}
-
-export const SLOW_BROKER_DEFAULTS: SlowBrokerOptions = {
   brokers: 3,
   delayMs: 20,
   rounds: 3,
-  valueSize: 100,
   ratePerSecond: 1_000,
   durationMs: 3_000,
 };
 
-const EXPERIMENT = 'slow-broker';
 /**
  * With one in-flight request, a 20 ms delay creates a backlog even on a busy machine. Small batches produce enough
  * partition choices for a meaningful share.
@@ -47,36 +36,31 @@ const CONFIG = {
 } as const;
 const SLOW_PARTITION = 0;
 
+/** The number of measured runs with the default options. */
+export const SLOW_BROKER_RUNS = createPartitionerVariants(CONFIG).length * DEFAULTS.rounds;
+
 /**
  * Measures the share of records that each partitioner sends to the slow broker.
  * @throws {TaskCancelledError}
  */
 export async function measureSlowBroker(
-  context: ExperimentContext,
-  options: Partial<SlowBrokerOptions> = {},
-  control: ExperimentControl = {},
+  run: Run,
+  options: Partial<typeof DEFAULTS> = {},
+  onRun?: RunListener,
 ): Promise<SlowBrokerResult> {
-  const { brokers, delayMs, rounds, ...rest } = { ...SLOW_BROKER_DEFAULTS, ...options };
-  const { valueSize, ratePerSecond, durationMs } = rest;
+  const { brokers, delayMs, rounds, ratePerSecond, durationMs } = { ...DEFAULTS, ...options };
   const variants = await runBenchmark(
-    context,
+    run,
     {
-      experiment: EXPERIMENT,
+      experiment: 'slow-broker',
       contenders: createPartitionerVariants(CONFIG),
       partitions: brokers,
       brokers,
       rounds,
-      injectFault: (clientIds) => delaySlowPartition(context.broker, clientIds, delayMs),
-      load: {
-        durationMs,
-        keys: 'none',
-        valueSize,
-        valueKind: 'json',
-        ratePerSecond,
-        inFlightMax: 20_000,
-      },
+      injectFault: (clientIds) => delaySlowPartition(run.lab.cluster, clientIds, delayMs),
+      load: { durationMs, ratePerSecond, inFlightMax: 20_000 },
     },
-    control,
+    onRun,
   );
   const slowShare = Object.fromEntries(
     variants.map(({ id, runs }) => [id, computeSummaryStats(runs.map(computeSlowShare))] as const),
@@ -90,8 +74,12 @@ function computeSlowShare({ recordsByPartition }: RunMetrics): number {
 }
 
 /** Delays the given clients' Produce requests that include the slow partition. */
-function delaySlowPartition(broker: Broker, clientIds: ReadonlySet<string | null>, delayMs: number): Cancel {
-  return broker.interceptor.onRequest(Produce.key, ({ clientId, request }) => {
+function delaySlowPartition(
+  cluster: Cluster,
+  clientIds: ReadonlySet<string | null>,
+  delayMs: number,
+): Cancel {
+  return requireCapability(cluster, 'faults').onRequest(Produce.key, ({ clientId, request }) => {
     if (!clientIds.has(clientId)) return PASS;
     const { topicData } = request as unknown as RequestData<typeof Produce>;
     const isSlow = topicData.some(({ partitionData }) =>

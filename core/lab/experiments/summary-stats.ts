@@ -5,7 +5,14 @@ import type {
   RunMetrics,
   SummaryStats,
 } from '#core/lab-api/views/experiment-views.ts';
-import type { BenchmarkVariantOptions } from './benchmark-variant.ts';
+
+/** The producer configuration of one benchmark variant. */
+export interface BenchmarkVariantPlan {
+  readonly id: string;
+  readonly config: { readonly [key: string]: string };
+  /** The Java client release whose defaults and behaviour the producer follows. Defaults to the latest. */
+  readonly release?: string;
+}
 
 const METRICS = [
   ...(['acknowledged', 'failed', 'elapsedMs', 'recordsPerSecond', 'megabytesPerSecond'] as const),
@@ -40,8 +47,8 @@ export function mergeVariantResults(parts: readonly BenchmarkVariantView[]): Ben
 
 /** Returns a variant's configuration, runs and summary statistics. */
 export function toVariantView(
-  { id, config, profile, release }: BenchmarkVariantOptions,
+  { id, config, release }: BenchmarkVariantPlan,
   runs: readonly RunMetrics[],
 ): BenchmarkVariantView {
-  return { id, config, profile, release: release ?? null, runs, summary: summarizeRuns(runs) };
+  return { id, config, profile: '4.x', release: release ?? null, runs, summary: summarizeRuns(runs) };
 }

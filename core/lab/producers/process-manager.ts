@@ -30,7 +30,8 @@ interface StartOptions {
   readonly externalBootstrap?: string | undefined;
 }
 
-interface StartedProcess {
+/** A launched process whose producer may still be initialising. */
+export interface StartedProcess {
   readonly process: LabProcess;
   /** Resolves when the producer is initialised; rejects if initialisation fails or the process exits first. */
   readonly ready: Promise<unknown>;

@@ -1,21 +1,18 @@
 /** Helpers for scenarios that run a short version of an experiment. */
+
 import type { BenchmarkVariantView, MetricName } from '#core/lab-api/views/experiment-views.ts';
-import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
 import type { ScenarioContext } from './runner/scenario-context.ts';
 
 /** Checks that every variant completed all its runs without a failed record. */
 export function checkRuns(
   context: ScenarioContext,
-  claim: ClaimId,
   variants: readonly BenchmarkVariantView[],
   rounds: number,
 ): void {
   const successful = variants.filter(
     ({ runs, summary }) => runs.length === rounds && summary.failed.max === 0 && summary.acknowledged.min > 0,
   );
-  context.check({
-    claim,
-    id: 'runs',
+  context.check('runs', {
     expected: `${variants.length} × ${rounds}`,
     observed: `${successful.length} × ${rounds}`,
   });

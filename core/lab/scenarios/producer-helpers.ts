@@ -1,14 +1,8 @@
-/**
- * Helpers for the partitioner and batching scenarios, which send records and inspect them in the accumulator and on
- * disk.
- */
+/** Helpers that create records and follow them through the accumulator. */
 
 import type { EventPayload, EventType } from '#core/events/events.ts';
-import type { CheckLink } from '#core/lab-api/views/scenario-views.ts';
 import { PASS } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
-import { readRecords } from '#core/protocol/records/batch-reader.ts';
-import type { LabProcess } from '../producers/lab-process.ts';
 import type { PlannedRecord } from '../producers/producer-messages.ts';
 import type { ScenarioContext } from './runner/scenario-context.ts';
 
@@ -26,37 +20,10 @@ export function createKeylessRecords(count: number, size = 0): readonly PlannedR
   }));
 }
 
-/** Sends the records and resolves when all are acknowledged. */
-export async function send(process: LabProcess, records: readonly PlannedRecord[]): Promise<void> {
-  await process.command({ kind: 'send', count: 0, records });
-}
-
 /** Prevents an unhandled rejection if the run ends before `command` is awaited. Returns the same promise. */
 export function markHandled<T>(command: Promise<T>): Promise<T> {
   command.catch(() => undefined);
   return command;
-}
-
-/** A stored record with its partition and offset. */
-export interface StoredTextRecord {
-  readonly partition: number;
-  readonly offset: number;
-  readonly key: string | null;
-  readonly value: string;
-}
-
-/** Returns all records of a topic, ordered by partition and offset. */
-export function readStoredRecords(context: ScenarioContext, topic: string): readonly StoredTextRecord[] {
-  return context.lab.getLogs(topic).flatMap((_, partition) =>
-    context.batches(topic, partition).flatMap((batch) =>
-      [...readRecords(batch)].map(({ offsetDelta, key, value }) => ({
-        partition,
-        offset: batch.baseOffset + offsetDelta,
-        key: key?.toString() ?? null,
-        value: value?.toString() ?? '',
-      })),
-    ),
-  );
 }
 
 /** Returns the payloads of the events of one type and topic after `mark`. */
@@ -107,12 +74,15 @@ export function holdProduceRequests(
   return { held: () => held, free };
 }
 
-/** Returns a reference to the batch at offset 0 of a partition. */
-export function createFirstBatchRef(topic: string, partition: number): CheckLink {
-  return { kind: 'batch', topic, partition, baseOffset: 0 };
+/** The record that the delivery scenarios duplicate or lose. */
+export const ORDER: PlannedRecord = { partition: 0, key: 'order-1', value: '{"eur":40}' };
+
+/** Creates the keys `customer-0`, `customer-1`, …, whose partitions were recorded from real clients. */
+export function createKeys(count: number): readonly string[] {
+  return Array.from({ length: count }, (_, i) => `customer-${i}`);
 }
 
-/** Joins values with spaces, or returns `[]` if there are none. */
-export function formatValues(values: readonly (number | string)[]): string {
-  return values.length === 0 ? '[]' : values.join(' ');
+/** Creates one record per key and leaves its partition to the partitioner. */
+export function createKeyedRecords(keys: readonly string[], value: string): readonly PlannedRecord[] {
+  return keys.map((key) => ({ partition: null, key, value }));
 }

@@ -7,9 +7,6 @@ import { canReadSync, openRecords, openRecordsAsync } from '#core/protocol/recor
 /** Maximum records returned per transactional ID; the latest are kept. */
 const RECORDS_MAX = 1_000;
 
-/** Number of offsets at the end of a partition that the synchronous read covers. */
-const NEWEST_OFFSETS = 1_000;
-
 /**
  * Returns the records of one transactional ID in a __transaction_state partition, oldest first. Yields periodically, so
  * concurrent appends, compaction and deletion may or may not be reflected.
@@ -40,20 +37,4 @@ export async function readTransactionRecords(
     await pause;
   }
   return views.slice(-RECORDS_MAX);
-}
-
-/**
- * Like `readTransactionRecords`, but synchronous and limited to the last 1,000 offsets. For scenarios, which have just
- * written them.
- */
-export function readRecentTransactionRecords(
-  log: PartitionLog,
-  transactionalId: string,
-): readonly TransactionRecordView[] {
-  const views: TransactionRecordView[] = [];
-  for (const batch of log.batchesFrom(Math.max(log.logStartOffset, log.logEndOffset - NEWEST_OFFSETS))) {
-    for (const view of decodeTransactionBatch(log.topicPartition.partition, batch, openRecords(batch)))
-      if (view.transactionalId === transactionalId) views.push(view);
-  }
-  return views;
 }

@@ -111,6 +111,10 @@ export class EmbeddedCluster implements Cluster {
   readonly files: ClusterFiles = {
     warnings: () => this.broker.warnings,
     hasRecordsFromLaterRun: (topicId) => hasRecordsFromLaterRun(this.broker, topicId),
+    readBatches: (partition, fromOffset) => {
+      const log = this.broker.topics.log(partition);
+      return log === undefined ? [] : [...log.batchesFrom(Math.max(fromOffset, log.logStartOffset))];
+    },
   };
 
   readonly control: BrokerControl = {

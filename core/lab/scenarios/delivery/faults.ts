@@ -3,10 +3,8 @@
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { type Exchange, PASS } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
-import type { ApiDefinition, RequestData } from '#core/protocol/schema/api.ts';
+import type { RequestData } from '#core/protocol/schema/api.ts';
 import type { ScenarioContext } from '../runner/scenario-context.ts';
-
-const PRODUCE = Produce as unknown as ApiDefinition;
 
 /**
  * Producer timeouts for fault scenarios, so that an unexpected failure does not take the default two minutes to
@@ -31,7 +29,7 @@ export function loseNextAck(
   clientId: string,
   beforeDisconnect: (baseOffset: number) => Promise<void> | void = () => undefined,
 ): void {
-  const cancel = context.onResponse(PRODUCE, clientId, async (_, response) => {
+  const cancel = context.onResponse(Produce, clientId, async (_, response) => {
     cancel();
     const { responses } = response as ProduceOffsets;
     await beforeDisconnect(responses[0]?.partitionResponses[0]?.baseOffset ?? -1);
@@ -41,7 +39,7 @@ export function loseNextAck(
 
 /** Closes the connection when the client's next Produce request arrives, without handling the request. */
 export function loseNextRequest(context: ScenarioContext, clientId: string): void {
-  const cancel = context.onRequest(PRODUCE, clientId, () => {
+  const cancel = context.onRequest(Produce, clientId, () => {
     cancel();
     return { kind: 'close' };
   });
@@ -54,7 +52,7 @@ export function rejectProduce(
   { number, error }: { readonly number: number; readonly error: ErrorName },
 ): void {
   let count = 0;
-  const cancel = context.onRequest(PRODUCE, clientId, (exchange) => {
+  const cancel = context.onRequest(Produce, clientId, (exchange) => {
     if (++count < number) return PASS;
     cancel();
     return { kind: 'respond', response: createErrorResponse(exchange, error) };

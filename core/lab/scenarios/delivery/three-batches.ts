@@ -5,12 +5,15 @@
  * The producer can send all three in one tick, because a warm-up record has already fetched the metadata, opened the
  * connection and obtained the producer ID.
  */
+
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
 import type { PlannedRecord } from '../../producers/producer-messages.ts';
+import { send } from '../../runs/producer-actions.ts';
+import type { RunProducerSettings } from '../../runs/runner.ts';
+import { listProducedBatches, type ProducedBatch } from '../produce-frames.ts';
 import type { ScenarioContext } from '../runner/scenario-context.ts';
 import { rejectProduce, SHORT_TIMEOUTS } from './faults.ts';
-import { listProducedBatches, type ProducedBatch } from './produce-frames.ts';
 
 /** The index of each batch's first record. */
 const BATCH_STARTS: readonly number[] = [0, 11, 21];
@@ -29,32 +32,25 @@ const CONFIG = {
   ...SHORT_TIMEOUTS,
 } as const;
 
-interface ThreeBatches {
-  /** In the order in which they arrived at the broker. */
-  readonly requests: readonly ProducedBatch[];
-}
-
 /** Starts a producer and warms it up with one record to partition 1. The topic must have two partitions. */
 export async function startWarmProducer(
   context: ScenarioContext,
-  options: {
-    readonly name: string;
-    readonly topic: string;
-    readonly config: { readonly [key: string]: string };
-  },
+  { name, topic, config }: RunProducerSettings,
 ): Promise<LabProcess> {
-  const { name, topic, config } = options;
   const process = await context.startReadyProducer({ name, topic, config: { ...CONFIG, ...config } });
-  await process.command({ kind: 'send', count: 1, records: [{ partition: 1, key: 'first', value: '' }] });
+  await send(process, [{ partition: 1, key: 'first', value: '' }]);
   return process;
 }
 
-/** Sends the three batches and rejects the second once with NOT_ENOUGH_REPLICAS. Resolves when all are acknowledged. */
-export async function sendThreeBatches(context: ScenarioContext, process: LabProcess): Promise<ThreeBatches> {
+/** Sends the three batches and rejects the second once with NOT_ENOUGH_REPLICAS. Returns the requests in order of arrival. */
+export async function sendThreeBatches(
+  context: ScenarioContext,
+  process: LabProcess,
+): Promise<readonly ProducedBatch[]> {
   const mark = context.mark();
   rejectProduce(context, process.clientId, { number: 2, error: 'NOT_ENOUGH_REPLICAS' });
-  await process.command({ kind: 'send', count: RECORDS, records: RECORDS_TO_SEND });
-  return { requests: listProducedBatches(context, mark, process.clientId) };
+  await send(process, RECORDS_TO_SEND);
+  return listProducedBatches(context, mark, process.clientId);
 }
 
 const RECORDS_TO_SEND: readonly PlannedRecord[] = Array.from({ length: RECORDS }, (_, index) => ({
@@ -80,13 +76,5 @@ export function formatBatchOrder(context: ScenarioContext, topic: string): strin
       const count = (BATCH_STARTS[number + 1] ?? RECORDS) - (BATCH_STARTS[number] ?? 0);
       return number >= 0 && count === batch.recordCount ? `B${number}` : `${first}+${batch.recordCount}`;
     })
-    .join(' ');
-}
-
-/** Formats the base offsets in partition 0, such as `0 11 21`. */
-export function formatBaseOffsets(context: ScenarioContext, topic: string): string {
-  return context
-    .batches(topic, 0)
-    .map(({ baseOffset }) => baseOffset)
     .join(' ');
 }

@@ -1,47 +1,63 @@
-import { type Cancel, sleep } from '#core/base/clock.ts';
-import type { Scope } from '#core/base/scope.ts';
-import { TaskCancelledError } from '#core/base/task.ts';
+import { requireNonNull } from '#core/base/assert.ts';
+import type { Cancel } from '#core/base/clock.ts';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import type { ClientObserver } from '#core/client/client-observer.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
-import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type {
+  CheckLink,
   ClaimConclusion,
   ClaimId,
   ResultSource,
   ScenarioCheckView,
   ScenarioVariant,
 } from '#core/lab-api/views/scenario-views.ts';
-import type { PartitionLog } from '#core/log/partition-log.ts';
 import { PASS, type RequestHook, type ResponseHook } from '#core/protocol/interceptor.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import type { ApiDefinition } from '#core/protocol/schema/api.ts';
+import type { ApiDefinition, EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
 import type { BrokerDirectory } from '../../brokers/broker-launcher.ts';
+import { type ClusterPartition, requireCapability } from '../../cluster/cluster.ts';
 import { emulateBrokers } from '../../experiments/emulate-brokers.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
-import type { LabContext } from './lab-context.ts';
-import { ScenarioFailure } from './scenario-errors.ts';
-import type { ScenarioRun } from './scenario-run.ts';
-
-const POLL_MS = 5;
-/** Only a stuck run waits this long; it then ends as inconclusive. */
-const WAIT_MS = 60_000;
+import type { StartedProcess } from '../../producers/process-manager.ts';
+import type { LabContext } from '../../runs/lab-context.ts';
+import { type Probe, Run, type RunProducerSettings } from '../../runs/runner.ts';
+import { sendRawRequest } from '../raw-request.ts';
+import { ScenarioFailure, type ScenarioOutline, type ScenarioRun } from './scenario-run.ts';
 
 type Config = { readonly [key: string]: string };
 
 /** The journal's summary of a request and its response. */
 export type JournalFrame = LabEvent<'frame.exchanged'>['data'];
 
-/** The fields that checks and observations share. Values are Kafka's names and numbers, the same in every language. */
-type CheckFields = Pick<ScenarioCheckView, 'claim' | 'id' | 'observed'> &
-  Partial<Pick<ScenarioCheckView, 'refs' | 'sources'>>;
+/** Kafka's names and numbers, which are the same in every language. A missing value is shown as `null`. */
+type CheckValue = string | number | null | undefined | readonly (string | number)[];
 
-export interface ScenarioContextOptions {
-  /** The emulation that the scenario's checks rest on. */
-  readonly sources: readonly ResultSource[];
-  readonly lab: LabContext;
+/** Captured exchanges. Undefined entries are skipped. */
+type Frames = readonly ({ readonly frame: number } | undefined)[];
+
+/** The data that the window can open from a check. */
+interface CheckLinks {
+  readonly process?: LabProcess;
+  readonly transactionalId?: string | null;
+  readonly requests?: Frames;
+  readonly responses?: Frames;
+  readonly refs?: readonly CheckLink[];
+}
+
+/** The fields that checks and observations share. */
+interface CheckFields extends CheckLinks {
+  /** Defaults to the scenario's first claim. */
+  readonly claim?: ClaimId;
+  /** Defaults to the scenario's sources. */
+  readonly sources?: readonly ResultSource[];
+  readonly observed: CheckValue;
+}
+
+interface ScenarioContextOptions {
+  readonly run: Run;
+  readonly scenario: ScenarioOutline;
   /**
    * The prefix of the run's topic names. Unique per run, so that clients left over from an earlier run cannot write to
    * its topics.
@@ -51,8 +67,6 @@ export interface ScenarioContextOptions {
   readonly scenarioRun: ScenarioRun;
   /** Shows the question and resolves when the run may continue. */
   readonly askQuestion: () => Promise<void>;
-  /** Closed when the run ends. */
-  readonly scope: Scope;
 }
 
 /**
@@ -62,21 +76,14 @@ export interface ScenarioContextOptions {
 export class ScenarioContext {
   readonly lab: LabContext;
   readonly variant: ScenarioVariant;
+  readonly #run: Run;
   readonly #options: ScenarioContextOptions;
 
   constructor(options: ScenarioContextOptions) {
-    this.lab = options.lab;
+    this.lab = options.run.lab;
+    this.#run = options.run;
     this.variant = options.variant;
     this.#options = options;
-  }
-
-  /**
-   * The options, for operations that modify the lab.
-   * @throws {TaskCancelledError} If the run has stopped.
-   */
-  get #activeOptions(): ScenarioContextOptions {
-    this.#options.scenarioRun.throwIfStopped();
-    return this.#options;
   }
 
   /** Values to interpolate into the scenario's localised text. */
@@ -84,9 +91,11 @@ export class ScenarioContext {
     return this.#options.scenarioRun.facts;
   }
 
-  /** Aborted when the run is cancelled. Pass it to long-running operations. */
-  get signal(): AbortSignal {
-    return this.#options.scenarioRun.signal;
+  /** Runs an experiment in the experiment workspace, which keeps its processes and topics out of the scenario's. */
+  measure<O, R>(experiment: (run: Run, options: O) => Promise<R>, options: NoInfer<O>): Promise<R> {
+    const run = new Run(this.lab, 'experiment');
+    this.#run.onStop(() => run.stop());
+    return experiment(run, options);
   }
 
   /**
@@ -108,24 +117,30 @@ export class ScenarioContext {
   }
 
   /** Records a comparison whose result does not depend on the machine's speed. `ok` defaults to equality of the two values. */
-  check({ ok, ...check }: CheckFields & { readonly expected: string; readonly ok?: boolean }): void {
-    this.#record({ ...check, result: (ok ?? check.expected === check.observed) ? 'passed' : 'failed' });
+  check(id: string, fields: CheckFields & { readonly expected: CheckValue; readonly ok?: boolean }): void {
+    const expected = formatValue(fields.expected);
+    const ok = fields.ok ?? expected === formatValue(fields.observed);
+    this.#record({ id, expected, result: ok ? 'passed' : 'failed' }, fields);
   }
 
   /** Records a measurement that depends on timing. It cannot fail; outside its expected range it is inconclusive. */
-  observe({
-    isInRange = true,
-    ...fields
-  }: CheckFields & { readonly expected?: string; readonly isInRange?: boolean }): void {
-    this.#record({ expected: '', ...fields, result: isInRange ? 'observed' : 'inconclusive' });
+  observe(
+    id: string,
+    fields: CheckFields & { readonly expected?: string; readonly isInRange?: boolean },
+  ): void {
+    const { expected = '', isInRange = true } = fields;
+    this.#record({ id, expected, result: isInRange ? 'observed' : 'inconclusive' }, fields);
   }
 
-  #record(check: CheckFields & Pick<ScenarioCheckView, 'expected' | 'result'>): void {
-    const sources = new Set(check.sources ?? this.#options.sources);
+  #record(check: Pick<ScenarioCheckView, 'id' | 'expected' | 'result'>, fields: CheckFields): void {
+    const { scenario } = this.#options;
+    const sources = new Set(fields.sources ?? scenario.sources);
     if (this.variant.profile !== '4.x') sources.add('emulated-client');
     this.#options.scenarioRun.check({
-      refs: [],
+      claim: requireNonNull(fields.claim ?? scenario.claims[0], 'a claim'),
       ...check,
+      observed: formatValue(fields.observed),
+      refs: toLinks(fields),
       sources: sources.size > 0 ? [...sources] : ['measured'],
     });
   }
@@ -136,161 +151,140 @@ export class ScenarioContext {
   }
 
   /** Creates an empty topic for this run and returns its prefixed name. */
-  createTopic(
+  async createTopic(
     name: string,
     { partitions = 1, config = {} }: { partitions?: number; config?: Config } = {},
-  ): string {
-    const { lab, prefix, scenarioRun } = this.#activeOptions;
-    const resolved = lab.workspaces.createTopic('scenario', {
-      name: `${prefix}-${name}`,
-      partitions,
-      overrides: config,
-    });
-    lab.watch(resolved);
+  ): Promise<string> {
+    const { prefix, scenarioRun } = this.#options;
+    const resolved = await this.#run.createTopic(`${prefix}-${name}`, partitions, config);
+    this.lab.watch(resolved);
     scenarioRun.showTopic(resolved);
     return resolved;
   }
 
   /** Reserves and returns an unused transactional ID for this run. */
   reserveTransactionalId(name: string): string {
-    const { lab, prefix } = this.#activeOptions;
-    return lab.workspaces.reserveTransactionalId('scenario', `${prefix}-${name}`);
+    return this.#run.reserveTransactionalId(`${this.#options.prefix}-${name}`);
   }
 
   /** Reserves exactly this transactional ID. @throws {ScenarioFailure} If it is in use, because the run would fence its producer. */
   reserveExactId(transactionalId: string): void {
-    if (
-      this.#activeOptions.lab.workspaces.reserveTransactionalId('scenario', transactionalId) ===
-      transactionalId
-    )
-      return;
+    if (this.#run.reserveTransactionalId(transactionalId) === transactionalId) return;
     throw new ScenarioFailure(
       `The transactional.id ${transactionalId} is in use. Run this scenario from the command line instead.`,
     );
   }
 
   /** Reserves and returns an unused group ID for this run. */
-  reserveGroupId(name: string): string {
-    const { lab, prefix } = this.#activeOptions;
-    return lab.workspaces.reserveGroupId('scenario', `${prefix}-${name}`);
+  async reserveGroupId(name: string): Promise<string> {
+    this.#run.task.throwIfCancelled();
+    return this.lab.workspaces.reserveGroupId('scenario', `${this.#options.prefix}-${name}`);
   }
 
   /**
    * Starts a producer process with the variant's client profile and waits until it is initialised.
    * @param externalBootstrap The `bootstrap.servers` of a broker other than the lab's.
    */
-  async startReadyProducer(
-    settings: Pick<ProducerSettings, 'name' | 'topic'> & Partial<ProducerSettings>,
-    externalBootstrap?: string,
-  ): Promise<LabProcess> {
+  async startReadyProducer(settings: RunProducerSettings, externalBootstrap?: string): Promise<LabProcess> {
     const { process, ready } = await this.startProducer(settings, externalBootstrap);
     await ready;
     return process;
   }
 
   /** Like `startReadyProducer`, but does not wait for initialisation. Use it when initialisation may fail. */
-  async startProducer(
-    settings: Pick<ProducerSettings, 'name' | 'topic'> & Partial<ProducerSettings>,
-    externalBootstrap?: string,
-  ): Promise<{ readonly process: LabProcess; readonly ready: Promise<unknown> }> {
-    const { lab, scenarioRun, scope, variant } = this.#activeOptions;
-    const resolved = {
-      transactionalId: null,
-      recordsPerTransaction: 1,
-      transactionsPerSecond: 0,
-      transactionTimeoutMs: 60_000,
-      config: {},
-      profile: variant.profile,
-      tellsOfBatches: true,
-      ...settings,
-    };
-    const started = await lab.processes.start(resolved, { workspace: 'scenario', externalBootstrap });
-    if (scenarioRun.isStopped) {
-      started.ready.catch(() => undefined);
-      await lab.processes.remove(started.process);
-      throw new TaskCancelledError();
-    }
-    scenarioRun.showProcess(started.process.id);
-    scope.add(() => {
-      if (started.process.state !== 'dead') void started.process.kill();
-    });
+  async startProducer(settings: RunProducerSettings, externalBootstrap?: string): Promise<StartedProcess> {
+    const resolved = { profile: this.variant.profile, tellsOfBatches: true, ...settings };
+    const started = await this.#run.startProducer(resolved, externalBootstrap);
+    this.#options.scenarioRun.showProcess(started.process.id);
     return started;
   }
 
   /** Creates a producer in the lab's own process, for cases that do not need a separate process. */
   createProducer(config: Config, observer?: ClientObserver): KafkaProducer {
-    const { scope } = this.#activeOptions;
-    const { platform, bootstrap, workspaces } = this.lab;
+    const { platform, cluster, workspaces } = this.lab;
     const clientId = workspaces.registerClient(config['client.id'] ?? 'scenario-producer');
     const producer = new KafkaProducer({
       platform,
-      config: { ...config, 'bootstrap.servers': bootstrap, 'client.id': clientId },
+      config: { ...config, 'bootstrap.servers': cluster.bootstrap, 'client.id': clientId },
       observer,
       clientVersion: this.variant.profile,
     });
-    scope.add(() => void producer.close(0));
+    this.#run.onStop(() => void producer.close(0));
     return producer;
   }
 
   /** Creates a consumer in the lab's own process. It connects to the lab's broker unless `config` specifies another. */
   createConsumer(config: Config): KafkaConsumer {
-    const { scope } = this.#activeOptions;
-    const { platform, bootstrap } = this.lab;
+    const { platform, cluster } = this.lab;
     const consumer = new KafkaConsumer({
       platform,
-      config: { 'bootstrap.servers': bootstrap, 'allow.auto.create.topics': 'false', ...config },
+      config: { 'bootstrap.servers': cluster.bootstrap, 'allow.auto.create.topics': 'false', ...config },
     });
-    scope.add(() => void consumer.close(0).catch(() => undefined));
+    this.#run.onStop(() => void consumer.close(0).catch(() => undefined));
     return consumer;
   }
 
-  createAdmin(bootstrap: string = this.lab.bootstrap): KafkaAdmin {
-    const { scope } = this.#activeOptions;
+  createAdmin(bootstrap: string = this.lab.cluster.bootstrap): KafkaAdmin {
     const admin = new KafkaAdmin({
       platform: this.lab.platform,
       config: { 'bootstrap.servers': bootstrap, 'client.id': 'scenario-admin' },
     });
-    scope.add(() => void admin.close());
+    this.#run.onStop(() => void admin.close());
     return admin;
+  }
+
+  /** Sends one request with an explicit version, by default to the lab's broker. */
+  sendRequest<A extends ApiDefinition>(
+    api: A,
+    version: number,
+    body: EncodableRequest<A>,
+    { clientId = 'scenario-admin', port = this.lab.cluster.port } = {},
+  ): Promise<ResponseData<A>> {
+    this.#run.task.throwIfCancelled();
+    return sendRawRequest(this.lab.platform, { api, version, body, port, clientId });
   }
 
   /** Creates a data directory for an additional broker. The directory and its broker are removed when the run ends. */
   createBrokerDirectory(): BrokerDirectory {
-    const { scope } = this.#activeOptions;
     const directory = this.lab.brokers.createDirectory();
-    scope.add(() => void directory.remove());
+    this.#run.onStop(() => void directory.remove());
     return directory;
   }
 
   /** Intercepts one client's requests before they are handled, until the returned function is called or the run ends. */
   onRequest(api: ApiDefinition, clientId: string, hook: RequestHook): Cancel {
-    const { scope, lab } = this.#activeOptions;
     const scoped: RequestHook = (exchange) => (exchange.clientId === clientId ? hook(exchange) : PASS);
-    return addToScope(scope, lab.broker.interceptor.onRequest(api.key, scoped));
+    return this.#run.onStop(requireCapability(this.lab.cluster, 'faults').onRequest(api.key, scoped));
   }
 
   /** Intercepts the responses to one client after its requests have taken effect. */
   onResponse(api: ApiDefinition, clientId: string, hook: ResponseHook): Cancel {
-    const { scope, lab } = this.#activeOptions;
     const scoped: ResponseHook = (exchange, response) =>
       exchange.clientId === clientId ? hook(exchange, response) : PASS;
-    return addToScope(scope, lab.broker.interceptor.onResponse(api.key, scoped));
+    return this.#run.onStop(requireCapability(this.lab.cluster, 'faults').onResponse(api.key, scoped));
   }
 
   /** Advertises `count` brokers to one client until the run ends. */
   emulateBrokers(clientId: string, count: number): void {
-    const { scope, lab } = this.#activeOptions;
-    scope.add(emulateBrokers(lab.broker, new Set([clientId]), count));
+    this.#run.onStop(emulateBrokers(this.lab.cluster, new Set([clientId]), count));
   }
 
-  log(topic: string, partition: number): PartitionLog {
-    return this.lab.log(topic, partition);
+  /** Returns the offsets of a topic's partitions, in partition order. */
+  partitions(topic: string): readonly ClusterPartition[] {
+    return this.lab.cluster.metadata.partitions(topic);
   }
 
-  /** Returns all stored batches of a partition, from the log start offset. */
-  batches(topic: string, partition: number): readonly RecordBatch[] {
-    const log = this.log(topic, partition);
-    return log.logEndOffset > log.logStartOffset ? [...log.batchesFrom(log.logStartOffset)] : [];
+  /** Returns a partition's log end offset. @throws {ScenarioFailure} If its topic was deleted. */
+  endOffset(topic: string, partition = 0): number {
+    const found = this.lab.cluster.metadata.partition({ topic, partition });
+    if (found === undefined) throw new ScenarioFailure(`${topic} was deleted. Run the scenario again.`);
+    return found.logEndOffset;
+  }
+
+  /** Returns the stored batches of a partition. @throws {ScenarioFailure} If its topic was deleted. */
+  batches(topic: string, partition: number, fromOffset = 0): readonly RecordBatch[] {
+    if (fromOffset >= this.endOffset(topic, partition)) return [];
+    return requireCapability(this.lab.cluster, 'files').readBatches({ topic, partition }, fromOffset);
   }
 
   /** Returns the current event sequence number, for use with `events` and `frames`. */
@@ -321,27 +315,28 @@ export class ScenarioContext {
 
   /**
    * Polls `probe` until it returns a value other than undefined or false.
-   * @throws {ScenarioFailure} With `timeoutMessage` after `waitMs`.
+   * @throws {ScenarioFailure} With `timeoutMessage` after a minute.
    */
-  async eventually<T>(
-    probe: () => T | undefined | false | Promise<T | undefined | false>,
-    timeoutMessage: string,
-    waitMs: number = WAIT_MS,
-  ): Promise<T> {
-    const { clock } = this.lab.platform;
-    const untilMs = clock.monotonicMs() + waitMs;
-    for (;;) {
-      const value = await probe();
-      if (value !== undefined && value !== false) return value;
-      if (clock.monotonicMs() >= untilMs) throw new ScenarioFailure(timeoutMessage);
-      this.#options.scenarioRun.throwIfStopped();
-      await sleep(clock, POLL_MS);
-    }
+  async eventually<T>(probe: Probe<T>, timeoutMessage: string): Promise<T> {
+    const value = await this.#run.waitFor(probe);
+    this.#run.task.throwIfCancelled();
+    if (value === undefined) throw new ScenarioFailure(timeoutMessage);
+    return value;
   }
 }
 
-/** Registers `cancel` to run when `scope` closes, and returns it. */
-function addToScope(scope: Scope, cancel: Cancel): Cancel {
-  scope.add(cancel);
-  return cancel;
+/** Formats a check value. List items are separated by spaces, and an empty list is `[]`. */
+export function formatValue(value: CheckValue): string {
+  return Array.isArray(value) ? value.join(' ') || '[]' : String(value ?? null);
+}
+
+function toLinks({ process, transactionalId, requests, responses, refs = [] }: CheckLinks): CheckLink[] {
+  const links = [...refs];
+  if (process) links.push({ kind: 'process', process: process.id });
+  if (transactionalId) links.push({ kind: 'transaction', transactionalId });
+  for (const sent of requests ?? [])
+    if (sent) links.push({ kind: 'frame', frame: sent.frame, side: 'request' });
+  for (const sent of responses ?? [])
+    if (sent) links.push({ kind: 'frame', frame: sent.frame, side: 'response' });
+  return links;
 }

@@ -1,21 +1,46 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { Mutable } from '#core/base/mutable.ts';
-import { TaskCancelledError } from '#core/base/task.ts';
-import type {
-  ClaimConclusion,
-  ClaimId,
-  ClaimOutcome,
-  QuestionView,
-  ScenarioCheckView,
-  ScenarioRunView,
-  ScenarioVariant,
-  StepView,
+import type { Task } from '#core/base/task.ts';
+import {
+  type Chapter,
+  type ClaimConclusion,
+  type ClaimId,
+  type ClaimOutcome,
+  type QuestionView,
+  RESULT_SOURCES,
+  type ResultSource,
+  type ScenarioCheckView,
+  type ScenarioRunView,
+  type ScenarioVariant,
+  type StepView,
 } from '#core/lab-api/views/scenario-views.ts';
-import { decideOutcome } from './claim-outcome.ts';
-import { ScenarioFailure } from './scenario-errors.ts';
-import type { ScenarioOutline } from './scenario-outline.ts';
+import type { RunResult } from '../../runs/runner.ts';
 
-export interface ScenarioRunOptions {
+/** The static description of a scenario: its claims, variants and steps. */
+export interface ScenarioOutline {
+  /** A kebab-case ID that must never change. */
+  readonly id: string;
+  readonly chapter: Chapter;
+  /** The claims for which each run reports an outcome. */
+  readonly claims: readonly ClaimId[];
+  /** The client and transaction versions to run with. A version-dependent claim needs a variant for each behaviour. */
+  readonly variants: readonly ScenarioVariant[];
+  /** The step IDs, in order. Each has a description in the scenario's localised text. */
+  readonly steps: readonly string[];
+  /** The emulation that its checks rest on in every variant, if any. */
+  readonly sources?: readonly ResultSource[];
+  /** The two to four options of the quiz question that is shown before the key step. */
+  readonly question?: readonly string[];
+}
+
+/** Thrown when a scenario cannot continue, for example because an expected event did not occur. */
+export class ScenarioFailure extends Error {
+  override readonly name = 'ScenarioFailure';
+}
+
+interface ScenarioRunOptions {
+  /** Cancelled when the run stops, which ends scenario code that outlives it. */
+  readonly task: Task;
   readonly clock: Clock;
   readonly scenario: ScenarioOutline;
   readonly run: number;
@@ -38,7 +63,6 @@ export class ScenarioRun {
   #state: ScenarioRunView['state'] = 'running';
   #endedAtMs: number | null = null;
   #failure: string | null = null;
-  readonly #abort = new AbortController();
   #onAnswer: () => void = () => undefined;
 
   constructor(options: ScenarioRunOptions) {
@@ -62,26 +86,8 @@ export class ScenarioRun {
     return this.#options.isInteractive;
   }
 
-  /** True once the run has ended or cancellation has been requested. */
-  get isStopped(): boolean {
-    return this.signal.aborted || this.hasEnded;
-  }
-
-  /** Aborted when the run is cancelled. */
-  get signal(): AbortSignal {
-    return this.#abort.signal;
-  }
-
-  /** Returns a promise that never resolves, and rejects with `TaskCancelledError` once the run is cancelled. */
-  rejectOnCancel(): Promise<never> {
-    if (this.signal.aborted) return Promise.reject(new TaskCancelledError());
-    return new Promise((_, reject) => {
-      this.signal.addEventListener('abort', () => reject(new TaskCancelledError()));
-    });
-  }
-
   async step<T>(id: string, action: () => Promise<T> | T): Promise<T> {
-    this.throwIfStopped();
+    this.#options.task.throwIfCancelled();
     const step = this.#steps.find((candidate) => candidate.id === id);
     if (step === undefined) throw new Error(`Scenario ${this.#options.scenario.id} has no step ${id}.`);
     const { clock, onChange } = this.#options;
@@ -90,7 +96,7 @@ export class ScenarioRun {
     onChange();
     try {
       const value = await action();
-      this.throwIfStopped();
+      this.#options.task.throwIfCancelled();
       step.state = summariseChecks(step.checks);
       return value;
     } catch (error) {
@@ -106,17 +112,18 @@ export class ScenarioRun {
   }
 
   async askQuestion(): Promise<void> {
-    this.throwIfStopped();
+    this.#options.task.throwIfCancelled();
     const { question: options = [] } = this.#options.scenario;
     const isSkipped = !this.#options.isInteractive;
     this.#question = { options, chosen: null, isSkipped, right: null };
     if (isSkipped) return;
     this.#state = 'awaitingChoice';
     this.#options.onChange();
-    await new Promise<void>((resolve) => {
-      this.#onAnswer = resolve;
-    });
-    this.throwIfStopped();
+    await this.#options.task.race(
+      new Promise<void>((resolve) => {
+        this.#onAnswer = resolve;
+      }),
+    );
     this.#state = 'running';
     this.#options.onChange();
   }
@@ -141,7 +148,7 @@ export class ScenarioRun {
   }
 
   check(check: ScenarioCheckView): void {
-    this.throwIfStopped();
+    this.#options.task.throwIfCancelled();
     const step = this.#steps.find(({ state }) => state === 'running');
     if (step === undefined) throw new Error(`Check ${check.id} belongs to no step.`);
     step.checks = [...step.checks, check];
@@ -162,35 +169,18 @@ export class ScenarioRun {
     this.#options.onChange();
   }
 
-  /** Requests cancellation. Does nothing if the run has ended. */
-  cancel(): void {
-    if (this.hasEnded) return;
-    this.#abort.abort();
-    this.#onAnswer();
-  }
-
-  /**
-   * Stops scenario code that outlives its run. Cancellation does not await that code, because a hook or process could
-   * block it indefinitely.
-   * @throws {TaskCancelledError} If the run has ended or was cancelled.
-   */
-  throwIfStopped(): void {
-    if (this.isStopped) throw new TaskCancelledError();
-  }
-
-  /** Ends the run. `error` is the cause if it ended early. */
-  end(error?: Error): void {
+  /** Records how the run ended. */
+  end(result: RunResult): void {
     this.#endedAtMs = this.#options.clock.nowMs();
     for (const step of this.#steps) {
       if (step.state !== 'running') continue;
       step.state = 'inconclusive';
       step.endedAtMs = this.#endedAtMs;
     }
-    if (error === undefined) this.#state = 'done';
-    else if (this.signal.aborted) this.#state = 'cancelled';
-    else {
-      this.#state = 'failed';
-      this.#failure = error instanceof ScenarioFailure ? error.message : `${error.name}: ${error.message}`;
+    this.#state = result.state;
+    if (result.state === 'failed') {
+      const { error } = result;
+      this.#failure = error instanceof ScenarioFailure ? error.message : String(error);
     }
     this.#options.onChange();
   }
@@ -233,4 +223,30 @@ export class ScenarioRun {
 function summariseChecks(checks: readonly ScenarioCheckView[]): StepView['state'] {
   if (checks.some(({ result }) => result === 'failed')) return 'failed';
   return checks.some(({ result }) => result === 'inconclusive') ? 'inconclusive' : 'done';
+}
+
+/** The part of an ended run that concerns one claim. */
+interface ClaimChecks {
+  readonly checks: readonly ScenarioCheckView[];
+  /** The scenario's conclusion, which applies only if the checks support it. */
+  readonly verdict: ClaimConclusion;
+  /** False if the run crashed, timed out or was cancelled. */
+  readonly isComplete: boolean;
+}
+
+const INCONCLUSIVE = { result: 'inconclusive', verdict: { kind: 'inconclusive' } } as const;
+
+/** Combines a claim's checks into its outcome. Only a failed deterministic check in a complete run refutes a claim. */
+function decideOutcome(claim: ClaimId, { checks, verdict, isComplete }: ClaimChecks): ClaimOutcome {
+  const used = new Set(checks.flatMap((check) => check.sources));
+  // No older client runs in the lab, so every version boundary rests on the emulation.
+  if ('version' in verdict) used.add('emulated-client');
+  const common = { claim, sources: RESULT_SOURCES.filter((source) => used.has(source)) };
+  const results = new Set(checks.map(({ result }) => result));
+  if (!isComplete || checks.length === 0) return { ...common, ok: false, ...INCONCLUSIVE };
+  if (results.has('failed'))
+    return { ...common, ok: false, result: 'failed', verdict: { kind: 'doesNotHold' } };
+  if (results.has('inconclusive')) return { ...common, ok: true, ...INCONCLUSIVE };
+  const restsOnTiming = results.has('observed') && (verdict.kind === 'measured' || !results.has('passed'));
+  return { ...common, ok: true, result: restsOnTiming ? 'observed' : 'passed', verdict };
 }

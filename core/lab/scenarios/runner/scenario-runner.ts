@@ -1,6 +1,5 @@
 import * as v from 'valibot';
 import { isDiskError } from '#core/base/disk-error.ts';
-import { Scope } from '#core/base/scope.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { CLAIM_OUTCOME } from '#core/lab-api/stored-run.ts';
@@ -12,13 +11,14 @@ import type {
   ScenarioVariant,
   ScenarioView,
 } from '#core/lab-api/views/scenario-views.ts';
+import type { SnapshotScenario, SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
+import { requireCapability } from '../../cluster/cluster.ts';
+import type { LabContext } from '../../runs/lab-context.ts';
+import { type Run, Runner } from '../../runs/runner.ts';
 import { CATALOGUE } from '../catalogue.ts';
-import type { LabContext } from './lab-context.ts';
 import type { Scenario } from './scenario.ts';
 import { ScenarioContext } from './scenario-context.ts';
-import { ScenarioFailure } from './scenario-errors.ts';
-import { type ScenarioExport, toScenarioExport } from './scenario-export.ts';
-import { ScenarioRun } from './scenario-run.ts';
+import { ScenarioFailure, type ScenarioOutline, ScenarioRun } from './scenario-run.ts';
 
 const PROGRESS_KEY = 'scenarios.progress';
 const PROGRESS = v.record(v.string(), v.array(CLAIM_OUTCOME));
@@ -45,10 +45,11 @@ interface RunningScenario {
  */
 export class ScenarioRunner {
   readonly #lab: LabContext;
+  readonly #runner: Runner;
   readonly #catalogue: readonly Scenario[];
   readonly #lastRuns = new Map<string, ScenarioRunView>();
   #progress: { readonly [variantKey: string]: readonly ClaimOutcome[] };
-  #running: RunningScenario | undefined;
+  #running: ScenarioRun | undefined;
   #nextRun = 1;
   #queue: ScenarioRunRequest[] = [];
   /**
@@ -59,6 +60,7 @@ export class ScenarioRunner {
 
   constructor(lab: LabContext, catalogue: readonly Scenario[] = CATALOGUE) {
     this.#lab = lab;
+    this.#runner = new Runner(lab, 'scenario');
     this.#catalogue = catalogue;
     this.#progress = lab.state.read(PROGRESS_KEY, PROGRESS) ?? {};
   }
@@ -67,14 +69,14 @@ export class ScenarioRunner {
   restoreTransactionVersion(chosen?: TransactionVersion): void {
     const saved = this.#lab.state.read(USER_VERSION_KEY, v.picklist([0, 1, 2]));
     if (saved === undefined) return;
-    this.#lab.transactionVersion = chosen ?? saved;
+    requireCapability(this.#lab.cluster, 'control').setTransactionVersion(chosen ?? saved);
     this.#lab.state.write(USER_VERSION_KEY, null);
   }
 
   list(): ScenariosView {
     return {
       scenarios: this.#catalogue.map((scenario) => this.#view(scenario)),
-      current: this.#running?.scenarioRun.view() ?? null,
+      current: this.#running?.view() ?? null,
       waitingRuns: this.#queue.length,
     };
   }
@@ -87,18 +89,19 @@ export class ScenarioRunner {
     const scenario = this.#getScenario(request.scenario);
     const variant = resolveVariant(scenario, request.variant);
     this.assertIdle();
-    const run = this.#nextRun++;
+    const run = this.#runner.begin();
     const scenarioRun = new ScenarioRun({
       clock: this.#lab.clock,
       scenario,
-      run,
+      run: this.#nextRun++,
+      task: run.task,
       variant,
       isInteractive: request.isInteractive,
-      onChange: () => this.#publishChange(scenarioRun, run, scenario.id),
+      onChange: () => this.#publishChange(scenarioRun),
     });
-    const ended = this.#runAndSave(scenario, variant, run, scenarioRun);
-    this.#running = { scenarioRun, ended };
-    return this.#running;
+    this.#running = scenarioRun;
+    const ended = this.#runner.enqueue(() => this.#runAndSave(scenario, variant, run, scenarioRun));
+    return { scenarioRun, ended };
   }
 
   /**
@@ -132,7 +135,7 @@ export class ScenarioRunner {
    * @throws {LabError} NO_PENDING_QUESTION
    */
   answer(option: string | null): void {
-    if (this.#running?.scenarioRun.answer(option) !== true) {
+    if (this.#running?.answer(option) !== true) {
       throw labError('NO_PENDING_QUESTION', labMessage('lab.noQuestion'));
     }
   }
@@ -140,8 +143,7 @@ export class ScenarioRunner {
   /** Cancels the current run and all queued runs. Resolves when the current run has ended. */
   async cancel(): Promise<void> {
     this.#queue = [];
-    this.#running?.scenarioRun.cancel();
-    await this.#running?.ended;
+    await this.#runner.cancel();
   }
 
   /** Cancels any run and deletes the scenario data. Data that the disk cannot delete now is deleted at the next start. */
@@ -168,17 +170,11 @@ export class ScenarioRunner {
   async #runAndSave(
     scenario: Scenario,
     variant: ScenarioVariant,
-    run: number,
+    run: Run,
     scenarioRun: ScenarioRun,
   ): Promise<ScenarioRunView> {
-    try {
-      await this.#deleteData();
-      scenarioRun.throwIfStopped();
-      await this.#perform(scenario, variant, scenarioRun);
-      scenarioRun.end();
-    } catch (error) {
-      scenarioRun.end(error instanceof Error ? error : new Error(String(error)));
-    }
+    this.#removeLinks();
+    scenarioRun.end(await run.execute(() => this.#perform(scenario, variant, run, scenarioRun)));
     const view = scenarioRun.view();
     try {
       if (view.state === 'cancelled') await this.#deleteData();
@@ -189,53 +185,49 @@ export class ScenarioRunner {
     } finally {
       this.#running = undefined;
     }
-    this.#publishChange(scenarioRun, run, scenario.id);
+    this.#publishChange(scenarioRun);
     this.#startNext();
     return view;
   }
 
-  async #perform(scenario: Scenario, variant: ScenarioVariant, scenarioRun: ScenarioRun): Promise<void> {
+  async #perform(
+    scenario: Scenario,
+    variant: ScenarioVariant,
+    run: Run,
+    scenarioRun: ScenarioRun,
+  ): Promise<void> {
     const lab = this.#lab;
-    const scope = new Scope();
-    const hasOtherVersion = (): boolean => lab.transactionVersion !== variant.transactionVersion;
+    const { metadata } = lab.cluster;
+    const hasOtherVersion = (): boolean => metadata.transactionVersion() !== variant.transactionVersion;
     const applyVersion = (): void => {
       if (!hasOtherVersion()) return;
-      lab.state.write(USER_VERSION_KEY, lab.transactionVersion);
-      lab.transactionVersion = variant.transactionVersion;
+      lab.state.write(USER_VERSION_KEY, metadata.transactionVersion());
+      requireCapability(lab.cluster, 'control').setTransactionVersion(variant.transactionVersion);
     };
     const restoreVersion = (): void =>
-      this.restoreTransactionVersion(hasOtherVersion() ? lab.transactionVersion : undefined);
+      this.restoreTransactionVersion(hasOtherVersion() ? metadata.transactionVersion() : undefined);
     // The version is broker-wide, and the user can work in the demo or the sandbox while a question is open.
     const askQuestion = async (): Promise<void> => {
       if (!scenarioRun.isInteractive || hasOtherVersion()) return scenarioRun.askQuestion();
-      scenarioRun.throwIfStopped();
+      run.task.throwIfCancelled();
       restoreVersion();
       await scenarioRun.askQuestion();
-      scenarioRun.throwIfStopped();
+      run.task.throwIfCancelled();
       applyVersion();
     };
-    scope.add(restoreVersion);
     try {
       applyVersion();
       const prefix = this.#newPrefix(scenario);
-      const context = new ScenarioContext({
-        lab,
-        prefix,
-        variant,
-        scenarioRun,
-        askQuestion,
-        scope,
-        sources: scenario.sources ?? [],
-      });
-      // A cancelled run may be blocked, so it is not awaited. Closing the scope ends its processes and hooks.
-      await Promise.race([scenario.run(context), scenarioRun.rejectOnCancel()]);
+      const context = new ScenarioContext({ run, scenario, prefix, variant, scenarioRun, askQuestion });
+      // A fault or a paused process can block a cancelled scenario indefinitely, so it is not awaited.
+      await run.task.race(scenario.run(context));
       if (hasOtherVersion()) {
         throw new ScenarioFailure(
           'The transaction version was changed during the run. Run the scenario again.',
         );
       }
     } finally {
-      scope.close();
+      restoreVersion();
     }
   }
 
@@ -254,8 +246,12 @@ export class ScenarioRunner {
     this.#lab.state.write(PROGRESS_KEY, this.#progress);
   }
 
-  async #deleteData(): Promise<void> {
+  #removeLinks(): void {
     for (const [key, view] of this.#lastRuns) if (view.hasData) this.#lastRuns.set(key, removeLinks(view));
+  }
+
+  async #deleteData(): Promise<void> {
+    this.#removeLinks();
     await this.#lab.workspaces.clear('scenario');
     await this.#lab.workspaces.clear('experiment');
   }
@@ -266,8 +262,9 @@ export class ScenarioRunner {
     return scenario;
   }
 
-  #publishChange(scenarioRun: ScenarioRun, run: number, scenario: string): void {
-    this.#lab.bus.publish('scenario.changed', { run, scenario, state: scenarioRun.view().state });
+  #publishChange(scenarioRun: ScenarioRun): void {
+    const { run, scenario, state } = scenarioRun.view();
+    this.#lab.bus.publish('scenario.changed', { run, scenario, state });
   }
 
   #view({ id, chapter, claims, variants, steps, question }: Scenario): ScenarioView {
@@ -306,4 +303,45 @@ function resolveVariant(scenario: Scenario, requested: ScenarioVariant | undefin
     throw labError('NO_SUCH_VARIANT', labMessage('lab.noVariant', { id }));
   }
   return variant;
+}
+
+/** The topics, time range, definition and results of a scenario run, for inclusion in a log snapshot. */
+interface ScenarioExport {
+  readonly selection: SnapshotSelection;
+  readonly scenario: SnapshotScenario;
+}
+
+/** Returns the input for exporting a run as a log snapshot. */
+function toScenarioExport(
+  { id, chapter, claims, steps, question }: ScenarioOutline,
+  run: ScenarioRunView,
+): ScenarioExport {
+  const { profile, transactionVersion, release, outcomes } = run;
+  const checks = run.steps.flatMap((step) =>
+    step.checks.map((check) => ({ step: step.id, ...check, ok: check.result !== 'failed' })),
+  );
+  return {
+    selection: {
+      topics: run.topics,
+      transactionalIds: [],
+      fromMs: run.startedAtMs,
+      toMs: run.endedAtMs,
+    },
+    scenario: {
+      id,
+      definition: {
+        chapter,
+        claims,
+        steps,
+        question: question ?? null,
+        profile,
+        transactionVersion,
+        ...(release === undefined ? {} : { release }),
+      },
+      verdicts: outcomes.map((outcome) => ({
+        ...outcome,
+        checks: checks.filter(({ claim }) => claim === outcome.claim),
+      })),
+    },
+  };
 }

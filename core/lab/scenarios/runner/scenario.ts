@@ -2,7 +2,7 @@ import { RELEASE_BY_PROFILE } from '#core/config/client/client-profile.ts';
 import type { ScenarioLanguage, ScenarioText } from '#core/lab-api/views/scenario-text.ts';
 import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { ScenarioContext } from './scenario-context.ts';
-import type { ScenarioOutline } from './scenario-outline.ts';
+import type { ScenarioOutline } from './scenario-run.ts';
 
 /** A guided scenario, defined in `<chapter>/<id>/scenario.ts` and listed in its `chapter.ts`. */
 export interface Scenario extends ScenarioOutline {

@@ -1,63 +1,41 @@
-/** Helpers for the transaction scenarios, which run transactions and inspect markers, records and coordinator state. */
+/** Helpers for the transaction scenarios, which run transactions and inspect responses and coordinator state. */
+
+import { requireNonNull } from '#core/base/assert.ts';
 import { coordinatorPartition } from '#core/base/java-hash.ts';
-import { LabError } from '#core/lab-api/lab-error.ts';
+import { decodeTransactionBatch } from '#core/inspect/transactions/transaction-log.ts';
 import type { TransactionRecordView } from '#core/lab-api/views/lab-views.ts';
-import type { CheckLink } from '#core/lab-api/views/scenario-views.ts';
-import { errorName } from '#core/protocol/errors.ts';
+import { type ErrorName, errorCode, errorName } from '#core/protocol/errors.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import { readRecords } from '#core/protocol/records/batch-reader.ts';
-import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
-import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { openRecords } from '#core/protocol/records/batch-reader.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
 import type { PlannedRecord } from '../../producers/producer-messages.ts';
-import { readRecentTransactionRecords } from '../../views/transaction-records.ts';
+import { runTransaction } from '../../runs/producer-actions.ts';
+import { consumeKeys, formatMarkers, listDataBatches, listMarkers, toBatchRefs } from '../log-contents.ts';
 import type { JournalFrame, ScenarioContext } from '../runner/scenario-context.ts';
 
-/** A marker with its offset and batch. */
-export type StoredMarker = Marker & { readonly offset: number; readonly batch: RecordBatch };
+/** Limits reads of __transaction_state, which can be large. A scenario has just written the records it checks. */
+const RECENT_OFFSETS = 1_000;
 
-/** Returns the markers of a partition in offset order. */
-export function listMarkers(
-  context: ScenarioContext,
-  topic: string,
-  partition: number,
-): readonly StoredMarker[] {
-  return context.batches(topic, partition).flatMap((batch) => {
-    const marker = readMarker(batch);
-    return marker === undefined ? [] : [{ ...marker, offset: batch.baseOffset, batch }];
-  });
-}
-
-/** Returns the non-control batches of a partition in offset order. */
-export function listDataBatches(
-  context: ScenarioContext,
-  topic: string,
-  partition: number,
-): readonly RecordBatch[] {
-  return context.batches(topic, partition).filter((batch) => !batch.isControl);
-}
-
-/** Formats markers, such as `COMMIT@2 ABORT@5`. */
-export function formatMarkers(markers: readonly Pick<StoredMarker, 'type' | 'offset'>[]): string {
-  return markers.map(({ type, offset }) => `${type}@${offset}`).join(' ') || '[]';
-}
-
-/** Returns a reference through which the window can open a batch. */
-export function toBatchRef(topic: string, partition: number, { baseOffset }: RecordBatch): CheckLink {
-  return { kind: 'batch', topic, partition, baseOffset };
-}
-
-/** Returns the keys of a topic's data records, ordered by partition and offset. */
-export function listStoredKeys(context: ScenarioContext, topic: string): readonly string[] {
-  return context.lab
-    .getLogs(topic)
-    .flatMap((_, partition) => listDataBatches(context, topic, partition))
-    .flatMap((batch) => [...readRecords(batch)].map(({ key }) => key?.toString('utf8') ?? ''));
+/** Returns the transactional ID of a transactional producer. */
+export function getTransactionalId({ settings }: LabProcess): string {
+  return requireNonNull(settings.transactionalId, 'a transactional ID');
 }
 
 /** Returns the __transaction_state partition of a transactional ID. */
 export function getStatePartition(context: ScenarioContext, transactionalId: string): number {
-  return coordinatorPartition(transactionalId, context.lab.getLogs(TRANSACTION_STATE).length);
+  return coordinatorPartition(transactionalId, context.partitions(TRANSACTION_STATE).length);
+}
+
+/** Returns an ID's recent records in one partition of __transaction_state, oldest first. */
+export function readStateRecords(
+  context: ScenarioContext,
+  partition: number,
+  transactionalId: string,
+): readonly TransactionRecordView[] {
+  return context
+    .batches(TRANSACTION_STATE, partition, context.endOffset(TRANSACTION_STATE, partition) - RECENT_OFFSETS)
+    .flatMap((batch) => [...decodeTransactionBatch(partition, batch, openRecords(batch))])
+    .filter((record) => record.transactionalId === transactionalId);
 }
 
 /** Returns an ID's records in __transaction_state, oldest first. Records up to a tombstone belong to an earlier run and are skipped. */
@@ -65,10 +43,7 @@ export function listStateRecords(
   context: ScenarioContext,
   transactionalId: string,
 ): readonly TransactionRecordView[] {
-  const records = readRecentTransactionRecords(
-    context.log(TRANSACTION_STATE, getStatePartition(context, transactionalId)),
-    transactionalId,
-  );
+  const records = readStateRecords(context, getStatePartition(context, transactionalId), transactionalId);
   return records.slice(records.findLastIndex(({ value }) => value === null) + 1);
 }
 
@@ -80,24 +55,25 @@ export function formatStates(records: readonly TransactionRecordView[]): string 
 /** Waits until the coordinator has stored the final state, which happens after the EndTxn response. */
 export async function waitForCompletion(
   context: ScenarioContext,
-  transactionalId: string,
-  state: 'CompleteCommit' | 'CompleteAbort',
+  process: LabProcess,
+  state: 'CompleteCommit' | 'CompleteAbort' = 'CompleteCommit',
 ): Promise<void> {
+  const transactionalId = getTransactionalId(process);
   await context.eventually(
     () => formatStates(listStateRecords(context, transactionalId).slice(-1)) === state,
     `The transaction of ${transactionalId} did not become ${state}.`,
   );
 }
 
-/** Awaits a producer command and returns `NONE` or the name of its error. */
-export async function awaitOutcome(command: Promise<unknown>): Promise<string> {
-  try {
-    await command;
-    return 'NONE';
-  } catch (error) {
-    if (error instanceof LabError) return error.failure.code;
-    throw error;
-  }
+/** Writes one order per key to partition 0 in a transaction, and waits until its markers are written. */
+export async function completeOrders(
+  context: ScenarioContext,
+  process: LabProcess,
+  keys: readonly string[],
+  end: 'commit' | 'abort' = 'commit',
+): Promise<void> {
+  await runTransaction(process, createOrders(0, ...keys), end);
+  await waitForCompletion(context, process, end === 'commit' ? 'CompleteCommit' : 'CompleteAbort');
 }
 
 /** Creates one order record per key for a partition. */
@@ -105,31 +81,9 @@ export function createOrders(partition: number, ...keys: readonly string[]): rea
   return keys.map((key) => ({ partition, key, value: `{"order":"${key}"}` }));
 }
 
-/** Sends the records and resolves when all are acknowledged. */
-export function send(process: LabProcess, records: readonly PlannedRecord[]): Promise<unknown> {
-  return process.command({ kind: 'send', count: 0, records });
-}
-
-/** Begins a transaction, sends, and commits or aborts; `open` leaves it open. */
-export async function runTransaction(
-  process: LabProcess,
-  records: readonly PlannedRecord[],
-  end: 'commit' | 'abort' | 'open',
-): Promise<void> {
-  await process.command({ kind: 'begin' });
-  await send(process, records);
-  if (end !== 'open') await process.command({ kind: end });
-}
-
-/** Returns an exchange's top-level or first partition error code, or undefined if there was no exchange. */
-export function findErrorCode(frame: JournalFrame | undefined): number | undefined {
-  if (frame === undefined) return undefined;
-  return frame.errorCode === 0 ? (frame.partitionErrors[0]?.errorCode ?? 0) : frame.errorCode;
-}
-
 /** Formats an error code with its name, such as `47 INVALID_PRODUCER_EPOCH`. */
-export function formatResponseCode(code: number | undefined): string {
-  return code === undefined ? 'null' : `${code} ${errorName(code)}`;
+export function formatResponseCode(code: number): string {
+  return `${code} ${errorName(code)}`;
 }
 
 /** Returns a process's latest request to an API after `mark`. */
@@ -141,10 +95,49 @@ export function findLastFrame(
   return context.frames(mark, { clientId: process.clientId, api }).at(-1);
 }
 
-/** Returns a list with a reference to the request or response, or an empty list if `frame` is undefined. */
-export function toFrameRefs(
+/** Checks an exchange's top-level or first partition error code. */
+export function checkResponse(
+  context: ScenarioContext,
+  id: string,
   frame: JournalFrame | undefined,
-  side: 'request' | 'response' = 'request',
-): readonly CheckLink[] {
-  return frame === undefined ? [] : [{ kind: 'frame', frame: frame.frame, side }];
+  expected: ErrorName,
+): void {
+  context.check(id, {
+    expected: formatResponseCode(errorCode(expected)),
+    observed: frame && formatResponseCode(frame.errorCode || (frame.partitionErrors[0]?.errorCode ?? 0)),
+    responses: [frame],
+  });
+}
+
+/** Formats a producer ID and epoch, such as `PID=7, epoch=0`. */
+export function formatProducer(
+  producer?: { readonly producerId: number; readonly producerEpoch: number } | null,
+): string {
+  return `PID=${producer?.producerId}, epoch=${producer?.producerEpoch}`;
+}
+
+/** Starts a second instance and checks that its initTransactions() aborts the two records that `first` left open. */
+export async function checkTakeover(context: ScenarioContext, first: LabProcess): Promise<LabProcess> {
+  const { topic } = first.settings;
+  const mark = context.mark();
+  const openEpoch = listDataBatches(context, topic, 0).at(-1)?.producerEpoch ?? -1;
+  const successor = await context.startReadyProducer(first.settings);
+  const responses = context.frames(mark, { clientId: successor.clientId, api: 'InitProducerId' });
+  const rejected = responses.find((frame) => frame.errorCode !== 0);
+  checkResponse(context, 'waited', rejected, 'CONCURRENT_TRANSACTIONS');
+  const [abort] = listMarkers(context, topic, 0);
+  context.check('aborted', {
+    expected: `ABORT@2, epoch=${openEpoch + 1}`,
+    observed: abort && `${formatMarkers([abort])}, epoch=${abort.batch.producerEpoch}`,
+    refs: toBatchRefs(topic, [abort?.batch]),
+  });
+  return successor;
+}
+
+/** Checks that the two orders that a successor wrote again are stored twice but committed once. */
+export async function checkRewrittenOrders(context: ScenarioContext, topic: string): Promise<void> {
+  const committed = await consumeKeys(context, topic, 'read_committed');
+  const all = await consumeKeys(context, topic, 'read_uncommitted');
+  context.check('committed', { expected: 'o-1 o-2', observed: committed });
+  context.check('all', { expected: 'o-1 o-2 o-1 o-2', observed: all });
 }

@@ -1,17 +1,17 @@
 import type { LabProcess } from '../../../producers/lab-process.ts';
 import type { PlannedRecord } from '../../../producers/producer-messages.ts';
+import { send } from '../../../runs/producer-actions.ts';
+import { readStoredRecords } from '../../log-contents.ts';
 import {
   BATCH_SIZE,
   createKeylessRecords,
-  formatValues,
   LONG_LINGER_MS,
   listTopicEvents,
   markHandled,
-  readStoredRecords,
   waitForClosedBatches,
 } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
-import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { formatValue, type ScenarioContext } from '../../runner/scenario-context.ts';
 import { text } from './text.ts';
 
 const VALUE_SIZE = 100;
@@ -44,7 +44,7 @@ async function run(context: ScenarioContext): Promise<void> {
 
 /** Starts a producer with a one-minute linger.ms, so that batches close only because of their size. */
 async function startLingeringProducer(context: ScenarioContext, name: string): Promise<[LabProcess, string]> {
-  const topic = context.createTopic(name);
+  const topic = await context.createTopic(name);
   const config = { 'linger.ms': String(LONG_LINGER_MS) };
   return [await context.startReadyProducer({ name, topic, config }), topic];
 }
@@ -52,9 +52,7 @@ async function startLingeringProducer(context: ScenarioContext, name: string): P
 async function sendManyRecords(context: ScenarioContext): Promise<void> {
   const [process, topic] = await startLingeringProducer(context, 'many');
   const mark = context.mark();
-  const sent = markHandled(
-    process.command({ kind: 'send', count: 0, records: createKeylessRecords(RECORDS, VALUE_SIZE) }),
-  );
+  const sent = markHandled(send(process, createKeylessRecords(RECORDS, VALUE_SIZE)));
   const full = await context.eventually(() => {
     const written = listTopicEvents(context, mark, 'log.appended', topic);
     const remaining = RECORDS - written.reduce((sum, { recordCount }) => sum + recordCount, 0);
@@ -62,28 +60,25 @@ async function sendManyRecords(context: ScenarioContext): Promise<void> {
   }, 'Full batches were not sent.');
   const reasons = (await waitForClosedBatches(context, mark, topic, full.length)).map(({ reason }) => reason);
   const sizes = full.map(({ size }) => size);
-  context.textParams['sizes'] = formatValues(sizes);
-  context.textParams['counts'] = formatValues(full.map(({ recordCount }) => recordCount));
-  context.check({
+  context.textParams['sizes'] = formatValue(sizes);
+  context.textParams['counts'] = formatValue(full.map(({ recordCount }) => recordCount));
+  context.check('bound', {
     claim: 'C10',
-    id: 'bound',
     expected: `≤ ${BATCH_SIZE}`,
-    observed: formatValues(sizes),
+    observed: sizes,
     ok: sizes.length > 1 && sizes.every((size) => size <= BATCH_SIZE),
     refs: full.map(({ partition, baseOffset }) => ({ kind: 'batch', topic, partition, baseOffset })),
   });
-  context.check({
+  context.check('close', {
     claim: 'C10',
-    id: 'close',
     expected: `> ${BATCH_SIZE - RECORD_BYTES_MAX}`,
-    observed: formatValues(sizes),
+    observed: sizes,
     ok: sizes.every((size) => size > BATCH_SIZE - RECORD_BYTES_MAX),
   });
-  context.check({
+  context.check('reasons', {
     claim: 'C10',
-    id: 'reasons',
-    expected: String(reasons.length),
-    observed: String(reasons.filter((reason) => reason === 'noRoom').length),
+    expected: reasons.length,
+    observed: reasons.filter((reason) => reason === 'noRoom').length,
   });
   await process.command({ kind: 'flush' });
   await sent;
@@ -97,7 +92,7 @@ async function sendLargeRecord(context: ScenarioContext): Promise<void> {
     { partition: null, key: null, value: 'L'.repeat(LARGE_VALUE_SIZE) },
     ...createKeylessRecords(1, VALUE_SIZE),
   ];
-  const sent = markHandled(process.command({ kind: 'send', count: 0, records }));
+  const sent = markHandled(send(process, records));
   await context.eventually(
     () => listTopicEvents(context, mark, 'log.appended', topic).length >= 2,
     'The large record was not sent.',
@@ -109,27 +104,24 @@ async function sendLargeRecord(context: ScenarioContext): Promise<void> {
   const [, largeBatch] = all;
   context.setCorrectAnswer('alone');
   context.textParams['largeBytes'] = largeBatch?.size ?? 0;
-  context.check({
+  context.check('counts', {
     claim: 'C12',
-    id: 'counts',
     expected: '1 1 1',
-    observed: formatValues(all.map(({ recordCount }) => recordCount)),
+    observed: all.map(({ recordCount }) => recordCount),
     refs: all.map(({ partition, baseOffset }) => ({ kind: 'batch', topic, partition, baseOffset })),
   });
-  context.check({
+  context.check('larger', {
     claim: 'C12',
-    id: 'larger',
     expected: `> ${LARGE_VALUE_SIZE}`,
-    observed: String(largeBatch?.size ?? 0),
+    observed: largeBatch?.size ?? 0,
     ok: (largeBatch?.size ?? 0) > LARGE_VALUE_SIZE,
   });
   // The large record was sent immediately, while the record after it lingered.
-  context.check({ claim: 'C12', id: 'atOnce', expected: '2', observed: String(before.length) });
+  context.check('atOnce', { claim: 'C12', expected: 2, observed: before.length });
   const sizes = readStoredRecords(context, topic).map(({ value }) => value.length);
-  context.check({
+  context.check('whole', {
     claim: 'C12',
-    id: 'whole',
     expected: `${VALUE_SIZE} ${LARGE_VALUE_SIZE} ${VALUE_SIZE}`,
-    observed: formatValues(sizes),
+    observed: sizes,
   });
 }

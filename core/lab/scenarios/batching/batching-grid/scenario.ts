@@ -41,16 +41,13 @@ export const batchingGrid: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const { cells } = await context.step('grid', () =>
-    measureBatching(context.lab, GRID, { signal: context.signal }),
-  );
+  const { cells } = await context.step('grid', () => context.measure(measureBatching, GRID));
   await context.step('compare', () => compare(context, cells));
 }
 
 function compare(context: ScenarioContext, cells: readonly BatchingCell[]): void {
   checkRuns(
     context,
-    'C15',
     cells.flatMap(({ throughput, latency }) => [throughput, latency]),
     GRID.rounds,
   );
@@ -62,9 +59,7 @@ function compare(context: ScenarioContext, cells: readonly BatchingCell[]): void
   const [few = Number.NaN, many = Number.NaN] = throughputSummaries.map(
     (entry) => entry?.recordsPerBatch.median,
   );
-  context.check({
-    claim: 'C15',
-    id: 'records',
+  context.check('records', {
     expected: `≤ ${SMALL_RECORDS}, ≥ ${LARGE_RECORDS}`,
     observed: `${few.toFixed(1)}, ${many.toFixed(1)}`,
     ok: few <= SMALL_RECORDS && many >= LARGE_RECORDS,
@@ -72,9 +67,7 @@ function compare(context: ScenarioContext, cells: readonly BatchingCell[]): void
   const [small = Number.NaN, large = Number.NaN] = throughputSummaries.map(
     (entry) => entry?.recordsPerSecond.median,
   );
-  context.observe({
-    claim: 'C15',
-    id: 'throughput',
+  context.observe('throughput', {
     expected: `> ${Math.round(small)}/s`,
     observed: `${Math.round(large)}/s ${large > small ? '>' : '≤'} ${Math.round(small)}/s`,
     isInRange: large > small,
@@ -83,22 +76,18 @@ function compare(context: ScenarioContext, cells: readonly BatchingCell[]): void
     (lingerMs) => findCell(LARGE_BATCH_SIZE, lingerMs)?.latency.summary.p50Ms.median ?? Number.NaN,
   ) as [number, number];
   // At this rate a batch never fills, so the median record waits for about half of linger.ms.
-  context.observe({
-    claim: 'C15',
-    id: 'latency',
+  context.observe('latency', {
     expected: `≥ ${LINGER_MS / 4} ms`,
     observed: `${lingerP50Ms.toFixed(1)} ms`,
     isInRange: lingerP50Ms >= LINGER_MS / 4,
   });
-  context.observe({
-    claim: 'C15',
-    id: 'atOnce',
+  context.observe('atOnce', {
     expected: `< ${lingerP50Ms.toFixed(1)} ms`,
     observed: `${noLingerP50Ms.toFixed(1)} ms`,
     isInRange: noLingerP50Ms < lingerP50Ms,
   });
   const grid = cells.map(formatCell).join('; ');
-  context.observe({ claim: 'C15', id: 'grid', observed: grid });
+  context.observe('grid', { observed: grid });
   context.setConclusion('C15', {
     kind: 'measured',
     value: `${Math.round(small)}/s → ${Math.round(large)}/s, p50 ${noLingerP50Ms.toFixed(1)} → ${lingerP50Ms.toFixed(1)} ms`,

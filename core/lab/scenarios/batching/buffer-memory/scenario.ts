@@ -1,11 +1,9 @@
-import type { LoadPlan, LoadResult } from '../../../producers/load-plan.ts';
-import { catchFailure } from '../../delivery/catch-failure.ts';
+import { catchFailure, type Load, send, sendLoad } from '../../../runs/producer-actions.ts';
 import {
   createKeylessRecords,
   holdProduceRequests,
   listTopicEvents,
   markHandled,
-  send,
 } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
@@ -19,14 +17,7 @@ const FITTING_RECORDS = Math.floor(BUFFER_MEMORY / (VALUE_SIZE + 100));
 const RECORDS = FITTING_RECORDS + 1;
 const MAX_BLOCK_MS = 500;
 
-const LOAD: LoadPlan = {
-  count: RECORDS,
-  keys: 'none',
-  valueSize: VALUE_SIZE,
-  valueKind: 'repeated',
-  ratePerSecond: 0,
-  inFlightMax: RECORDS,
-};
+const LOAD: Load = { count: RECORDS, valueSize: VALUE_SIZE, valueKind: 'repeated', inFlightMax: RECORDS };
 
 /** Claim C09: unsent records occupy buffer memory. When it is exhausted, send() blocks for up to max.block.ms. */
 export const bufferMemory: Scenario = {
@@ -48,7 +39,7 @@ async function run(context: ScenarioContext): Promise<void> {
 
 /** Stalls the broker, so that the last record cannot allocate memory and fails after max.block.ms. */
 async function exhaustBuffer(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('full');
+  const topic = await context.createTopic('full');
   const process = await context.startReadyProducer({
     name: topic,
     topic,
@@ -61,51 +52,40 @@ async function exhaustBuffer(context: ScenarioContext): Promise<void> {
   );
   const broker = holdProduceRequests(context, process.clientId);
   const mark = context.mark();
-  const load = markHandled(process.request({ kind: 'load', load: LOAD }));
-  const createEventFinder = (phase: string) => () => {
-    for (const event of context.events(mark)) {
-      if (event.type === 'producer.memoryWaited' && event.data.what === phase) return event;
-    }
-    return undefined;
-  };
-  const waiting = await context.eventually(createEventFinder('waiting'), 'No record waited for memory.');
+  const load = markHandled(sendLoad(process, LOAD));
+  const waiting = await context.eventually(
+    () => listMemoryWaits(context, mark, 'waiting')[0],
+    'No record waited for memory.',
+  );
   const exhausted = await context.eventually(
-    createEventFinder('exhausted'),
+    () => listMemoryWaits(context, mark, 'exhausted')[0],
     'send() did not time out waiting for buffer memory.',
   );
   broker.free();
-  const result = (await load) as unknown as LoadResult;
-  const { availableBytes } = waiting.data;
+  const result = await load;
+  const { availableBytes } = waiting;
   context.textParams['availableBytes'] = availableBytes;
   context.setCorrectAnswer('waits');
   const reserved = listTopicEvents(context, mark, 'producer.batchCreated', topic).map(
     (batch) => batch.reservedBytes,
   );
-  context.check({
-    claim: 'C09',
-    id: 'memory',
-    expected: String(BUFFER_MEMORY),
-    observed: String(availableBytes + reserved.reduce((sum, bytes) => sum + bytes, 0)),
+  context.check('memory', {
+    expected: BUFFER_MEMORY,
+    observed: availableBytes + reserved.reduce((sum, bytes) => sum + bytes, 0),
   });
-  const blockedMs = exhausted.data.waitedMs;
+  const blockedMs = exhausted.waitedMs;
   context.textParams['blockedMs'] = Math.round(blockedMs);
-  context.check({
-    claim: 'C09',
-    id: 'blocked',
+  context.check('blocked', {
     expected: `≥ ${MAX_BLOCK_MS} ms`,
     observed: `${Math.round(blockedMs)} ms`,
     ok: blockedMs >= MAX_BLOCK_MS,
   });
-  context.check({
-    claim: 'C09',
-    id: 'fits',
+  context.check('fits', {
     expected: `${FITTING_RECORDS} / 1`,
     observed: `${result.acknowledged} / ${result.failed}`,
-    refs: [{ kind: 'process', process: process.id }],
+    process,
   });
-  context.check({
-    claim: 'C09',
-    id: 'error',
+  context.check('error', {
     expected: 'BufferExhaustedException',
     observed: Object.keys(result.errors).join(', ') || '[]',
   });
@@ -113,31 +93,27 @@ async function exhaustBuffer(context: ScenarioContext): Promise<void> {
 
 /** Repeats the load, but releases the broker in time. The first response frees memory and unblocks the last record. */
 async function releaseBuffer(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('freed');
+  const topic = await context.createTopic('freed');
   const process = await context.startReadyProducer({ name: topic, topic });
   const broker = holdProduceRequests(context, process.clientId);
   const mark = context.mark();
-  const load = markHandled(process.request({ kind: 'load', load: LOAD }));
-  const countMemoryEvents = (phase: string): number =>
-    context
-      .events(mark)
-      .filter((event) => event.type === 'producer.memoryWaited' && event.data.what === phase).length;
+  const load = markHandled(sendLoad(process, LOAD));
+  const countMemoryEvents = (phase: string): number => listMemoryWaits(context, mark, phase).length;
   await context.eventually(
     () => countMemoryEvents('waiting') > 0 && broker.held() > 0,
     'No record waited for memory.',
   );
   broker.free();
-  const result = (await load) as unknown as LoadResult;
-  context.check({
-    claim: 'C09',
-    id: 'granted',
+  const result = await load;
+  context.check('granted', {
     expected: '1 / 1',
     observed: `${countMemoryEvents('waiting')} / ${countMemoryEvents('granted')}`,
   });
-  context.check({
-    claim: 'C09',
-    id: 'all',
-    expected: `${RECORDS} / 0`,
-    observed: `${result.acknowledged} / ${result.failed}`,
-  });
+  context.check('all', { expected: `${RECORDS} / 0`, observed: `${result.acknowledged} / ${result.failed}` });
+}
+
+function listMemoryWaits(context: ScenarioContext, mark: number, phase: string) {
+  return context
+    .events(mark)
+    .flatMap(({ type, data }) => (type === 'producer.memoryWaited' && data.what === phase ? [data] : []));
 }

@@ -21,16 +21,13 @@ export const codecs: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   await context.askQuestion();
-  const result = await context.step('measure', () =>
-    measureCodecs(context.lab, LOAD, { signal: context.signal }),
-  );
+  const result = await context.step('measure', () => context.measure(measureCodecs, LOAD));
   await context.step('compare', () => compare(context, result.codecs));
 }
 
 function compare(context: ScenarioContext, rows: readonly CodecRow[]): void {
   checkRuns(
     context,
-    'C16',
     rows.map(({ producer }) => producer),
     LOAD.rounds,
   );
@@ -41,26 +38,22 @@ function compare(context: ScenarioContext, rows: readonly CodecRow[]): void {
   const best = Math.min(ratio('gzip'), ratio('zstd'));
   const fast = Math.max(ratio('lz4'), ratio('snappy'));
   context.setCorrectAnswer('zstd');
-  context.check({
-    claim: 'C16',
-    id: 'ratio',
+  context.check('ratio', {
     expected: 'gzip, zstd > lz4, snappy',
     observed: formatPerCodec(rows, ({ ratio: value }) => value.toFixed(1)),
     ok: best > fast,
   });
   const slow = Math.min(micros('gzip'), micros('zstd'));
   const quick = Math.max(micros('lz4'), micros('snappy'));
-  context.observe({
-    claim: 'C16',
-    id: 'micros',
+  context.observe('micros', {
     expected: 'lz4, snappy < gzip, zstd',
     observed: formatPerCodec(rows, ({ compressMicros }) => `${Math.round(compressMicros.min)}`),
     isInRange: quick < slow,
   });
   const p50 = formatPerCodec(rows, ({ producer }) => producer.summary.p50Ms.median.toFixed(1));
-  context.observe({ claim: 'C16', id: 'p50', observed: p50 });
+  context.observe('p50', { observed: p50 });
   const decompress = formatPerCodec(rows, ({ decompressMicros }) => `${Math.round(decompressMicros.min)}`);
-  context.observe({ claim: 'C16', id: 'decompress', observed: decompress });
+  context.observe('decompress', { observed: decompress });
   context.setConclusion('C16', {
     kind: 'measured',
     value: `gzip × ${ratio('gzip').toFixed(1)}, zstd × ${ratio('zstd').toFixed(1)}, lz4 × ${ratio('lz4').toFixed(1)}, snappy × ${ratio('snappy').toFixed(1)}`,

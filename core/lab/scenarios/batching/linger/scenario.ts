@@ -1,12 +1,7 @@
-import {
-  createKeylessRecords,
-  formatValues,
-  holdProduceRequests,
-  listTopicEvents,
-  send,
-} from '../../producer-helpers.ts';
+import { send } from '../../../runs/producer-actions.ts';
+import { createKeylessRecords, holdProduceRequests, listTopicEvents } from '../../producer-helpers.ts';
 import { createVariant, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
-import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { formatValue, type ScenarioContext } from '../../runner/scenario-context.ts';
 import { text } from './text.ts';
 
 const LINGER_MS = 300;
@@ -38,7 +33,7 @@ async function run(context: ScenarioContext): Promise<void> {
 
 /** Sends far less than batch.size, and checks that the records leave in one batch when linger.ms expires. */
 async function checkLingerExpiry(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('expires');
+  const topic = await context.createTopic('expires');
   const config = { 'linger.ms': String(LINGER_MS) };
   const process = await context.startReadyProducer({ name: 'expires', topic, config });
   const mark = context.mark();
@@ -46,22 +41,19 @@ async function checkLingerExpiry(context: ScenarioContext): Promise<void> {
   const [closed] = listTopicEvents(context, mark, 'producer.batchClosed', topic);
   const written = listTopicEvents(context, mark, 'log.appended', topic);
   context.textParams['waitedMs'] = Math.round(closed?.waitedMs ?? 0);
-  context.check({
+  context.check('batch', {
     claim: 'C11',
-    id: 'batch',
-    expected: String(RECORDS),
-    observed: formatValues(written.map(({ recordCount }) => recordCount)),
+    expected: RECORDS,
+    observed: written.map(({ recordCount }) => recordCount),
     refs: [{ kind: 'batch', topic, partition: 0, baseOffset: 0 }],
   });
-  context.check({
+  context.check('reason', {
     claim: 'C11',
-    id: 'reason',
     expected: 'linger.ms',
     observed: closed?.reason === 'linger' ? 'linger.ms' : '?',
   });
-  context.check({
+  context.check('waited', {
     claim: 'C11',
-    id: 'waited',
     expected: `≥ ${LINGER_MS} ms`,
     observed: `${(closed?.waitedMs ?? 0).toFixed(1)} ms`,
     ok: (closed?.waitedMs ?? 0) >= LINGER_MS,
@@ -73,7 +65,7 @@ async function checkLingerExpiry(context: ScenarioContext): Promise<void> {
  * wait.
  */
 async function checkDefaultLinger(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('default');
+  const topic = await context.createTopic('default');
   const process = await context.startReadyProducer({ name: 'default', topic });
   await send(process, createKeylessRecords(1));
   const mark = context.mark();
@@ -83,22 +75,26 @@ async function checkDefaultLinger(context: ScenarioContext): Promise<void> {
   const isZero = context.variant.profile !== '4.x';
   context.textParams['shortestMs'] = Math.round(shortest * 100) / 100;
   context.setCorrectAnswer(isZero ? 'zero' : 'five');
-  const reading = { claim: 'C14', id: 'shortest', observed: `${shortest.toFixed(2)} ms` } as const;
+  const reading = { claim: 'C14', observed: `${shortest.toFixed(2)} ms` } as const;
   const hasLingered = shortest >= LINGER_SINCE_4_MS;
   // The lower bound holds on any machine; the upper bound does not.
-  if (isZero) context.observe({ ...reading, expected: `< ${LINGER_SINCE_4_MS} ms`, isInRange: !hasLingered });
-  else context.check({ ...reading, expected: `≥ ${LINGER_SINCE_4_MS} ms`, ok: hasLingered });
-  context.check({
+  if (isZero)
+    context.observe('shortest', {
+      ...reading,
+      expected: `< ${LINGER_SINCE_4_MS} ms`,
+      isInRange: !hasLingered,
+    });
+  else context.check('shortest', { ...reading, expected: `≥ ${LINGER_SINCE_4_MS} ms`, ok: hasLingered });
+  context.check('single', {
     claim: 'C14',
-    id: 'single',
     expected: `${SINGLE_SENDS} × 1`,
-    observed: `${closed.length} × ${formatValues([...new Set(closed.map(({ recordCount }) => recordCount))])}`,
+    observed: `${closed.length} × ${formatValue([...new Set(closed.map(({ recordCount }) => recordCount))])}`,
   });
 }
 
 /** Checks that, even with linger.ms=0, records sent while the only in-flight request is pending form one batch. */
 async function checkBatchingUnderBackpressure(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('busy');
+  const topic = await context.createTopic('busy');
   const producer = context.createProducer({
     'client.id': topic,
     'linger.ms': '0',
@@ -112,10 +108,5 @@ async function checkBatchingUnderBackpressure(context: ScenarioContext): Promise
   free();
   await Promise.all([first, ...queued]);
   const batches = listTopicEvents(context, mark, 'log.appended', topic).map(({ recordCount }) => recordCount);
-  context.check({
-    claim: 'C14',
-    id: 'behind',
-    expected: `1 ${BUSY_RECORDS}`,
-    observed: formatValues(batches),
-  });
+  context.check('behind', { claim: 'C14', expected: `1 ${BUSY_RECORDS}`, observed: batches });
 }

@@ -1,7 +1,5 @@
-import { LabError } from '#core/lab-api/lab-error.ts';
-import type { CheckLink } from '#core/lab-api/views/scenario-views.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
-import { send } from '../../producer-helpers.ts';
+import { catchFailure, send } from '../../../runs/producer-actions.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { text } from './text.ts';
@@ -41,7 +39,7 @@ export const sizeLimits: Scenario = {
 const CONFIG = { 'batch.size': '2000000' };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('limits');
+  const topic = await context.createTopic('limits');
   const process = await context.startReadyProducer({ name: 'limits', topic, config: CONFIG });
   await context.askQuestion();
   await context.step('client', () => checkClientLimit(context, process));
@@ -56,22 +54,18 @@ async function checkClientLimit(context: ScenarioContext, process: LabProcess): 
   const frames = context.frames(mark, { clientId: process.clientId, api: 'Produce' });
   context.setCorrectAnswer('client');
   context.textParams['clientSays'] = outcome.message;
-  context.check({
-    claim: 'C13',
-    id: 'clientRefuses',
+  context.check('clientRefuses', {
     expected: 'RecordTooLargeException',
     observed: outcome.exception,
-    refs: [{ kind: 'process', process: process.id }],
+    process,
   });
-  context.check({
-    claim: 'C13',
-    id: 'clientSays',
+  context.check('clientSays', {
     expected:
       `The message is ${TOO_LARGE_TO_SEND + ESTIMATED_OVERHEAD} bytes when serialized which is larger than ${REQUEST_MAX}, ` +
       'which is the value of the max.request.size configuration.',
     observed: outcome.message,
   });
-  context.check({ claim: 'C13', id: 'noFrame', expected: '0', observed: String(frames.length) });
+  context.check('noFrame', { expected: 0, observed: frames.length });
 }
 
 /** Raises max.request.size and checks that the broker rejects the same record because of message.max.bytes. */
@@ -79,52 +73,26 @@ async function checkBrokerLimit(context: ScenarioContext, topic: string): Promis
   const config = { ...CONFIG, 'max.request.size': '2000000' };
   const process = await context.startReadyProducer({ name: 'large-requests', topic, config });
   const rejection = await sendRejectedRecord(context, process, TOO_LARGE_TO_SEND);
-  context.check({
-    claim: 'C13',
-    id: 'brokerRefuses',
-    expected: String(MESSAGE_TOO_LARGE),
-    ...rejection.code,
-  });
-  context.check({
-    claim: 'C13',
-    id: 'brokerException',
-    expected: 'RecordTooLargeException',
-    observed: rejection.exception,
-  });
-  context.check({
-    claim: 'C13',
-    id: 'nothingStored',
-    expected: '0',
-    observed: formatLogEndOffset(context, topic),
-  });
+  context.check('brokerRefuses', { expected: MESSAGE_TOO_LARGE, ...rejection.code });
+  context.check('brokerException', { expected: 'RecordTooLargeException', observed: rejection.exception });
+  context.check('nothingStored', { expected: 0, observed: context.endOffset(topic) });
   // The limit applies to the batch, not the record. A batch of exactly that size is accepted.
   await send(process, [{ partition: null, key: null, value: 'x'.repeat(BATCH_MAX - BATCH_OVERHEAD) }]);
   const [stored] = context.batches(topic, 0);
-  context.check({
-    claim: 'C13',
-    id: 'largestStored',
-    expected: String(BATCH_MAX),
-    observed: String(stored?.batchBytes.length ?? 0),
+  context.check('largestStored', {
+    expected: BATCH_MAX,
+    observed: stored?.batchBytes.length ?? 0,
     refs: [{ kind: 'batch', topic, partition: 0, baseOffset: 0 }],
   });
 }
 
 /** Checks the topic-level max.message.bytes override. */
 async function checkTopicLimit(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('small', { config: { [TOPIC_SETTING]: String(TOPIC_MAX) } });
+  const topic = await context.createTopic('small', { config: { [TOPIC_SETTING]: String(TOPIC_MAX) } });
   const process = await context.startReadyProducer({ name: 'small', topic, config: CONFIG });
   const rejection = await sendRejectedRecord(context, process, TOO_LARGE_FOR_TOPIC);
-  context.check({ claim: 'C13', id: 'topicRefuses', expected: String(MESSAGE_TOO_LARGE), ...rejection.code });
-  context.check({
-    claim: 'C13',
-    id: 'topicStored',
-    expected: '0',
-    observed: formatLogEndOffset(context, topic),
-  });
-}
-
-function formatLogEndOffset(context: ScenarioContext, topic: string): string {
-  return String(context.log(topic, 0).logEndOffset);
+  context.check('topicRefuses', { expected: MESSAGE_TOO_LARGE, ...rejection.code });
+  context.check('topicStored', { expected: 0, observed: context.endOffset(topic) });
 }
 
 /** Sends a record that the broker rejects. Returns the response's error code and the client's exception. */
@@ -132,22 +100,18 @@ async function sendRejectedRecord(context: ScenarioContext, process: LabProcess,
   const mark = context.mark();
   const { exception } = await trySend(process, size);
   const [frame] = context.frames(mark, { clientId: process.clientId, api: 'Produce' });
-  const refs: readonly CheckLink[] =
-    frame === undefined ? [] : [{ kind: 'frame', frame: frame.frame, side: 'response' }];
-  return { code: { observed: String(frame?.partitionErrors[0]?.errorCode ?? 'NONE'), refs }, exception };
+  return {
+    code: { observed: frame?.partitionErrors[0]?.errorCode ?? 'NONE', responses: [frame] },
+    exception,
+  };
 }
 
 async function trySend(
   process: LabProcess,
   size: number,
 ): Promise<{ readonly exception: string; readonly message: string }> {
-  try {
-    const records = [{ partition: null, key: null, value: 'x'.repeat(size) }];
-    await process.command({ kind: 'send', count: 0, records });
-    return { exception: 'NONE', message: '' };
-  } catch (error) {
-    if (!(error instanceof LabError)) throw error;
-    const { exception, exceptionMessage = '' } = error.failure;
-    return { exception: exception ?? 'NONE', message: exceptionMessage };
-  }
+  const failure = await catchFailure(
+    send(process, [{ partition: null, key: null, value: 'x'.repeat(size) }]),
+  );
+  return { exception: failure?.exception ?? 'NONE', message: failure?.exceptionMessage ?? '' };
 }

@@ -1,16 +1,18 @@
 import { measureAcks } from '../../../experiments/acks.ts';
+import { send } from '../../../runs/producer-actions.ts';
 import { checkRuns } from '../../benchmark-helpers.ts';
+import { formatStoredKeys } from '../../log-contents.ts';
+import { listProducedBatches, type ProducedBatch } from '../../produce-frames.ts';
+import { ORDER } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { formatStoredKeys } from '../log-contents.ts';
-import { listProducedBatches, type ProducedBatch } from '../produce-frames.ts';
 import { text } from './text.ts';
 
 /** The acks settings to compare, each with its check ID and expected number of responses. */
 const SETTINGS = [
-  { acks: '0', check: 'answers0', answers: '0' },
-  { acks: '1', check: 'answers1', answers: '1' },
-  { acks: 'all', check: 'answersAll', answers: '1' },
+  { acks: '0', check: 'answers0', responses: '0' },
+  { acks: '1', check: 'answers1', responses: '1' },
+  { acks: 'all', check: 'answersAll', responses: '1' },
 ] as const;
 
 /** A small load, so that all runs finish within seconds. */
@@ -34,22 +36,15 @@ async function run(context: ScenarioContext): Promise<void> {
     const sent = await Promise.all(
       SETTINGS.map(async (setting) => ({ ...setting, ...(await sendOne(context, setting.acks)) })),
     );
-    for (const { check, answers, requests } of sent) {
-      context.check({
-        claim: 'C19',
-        id: check,
-        expected: answers,
-        observed: String(requests.filter(({ error }) => error !== undefined).length),
-        refs: requests.map(({ frame }) => ({ kind: 'frame', frame, side: 'request' })),
+    for (const { check, responses, requests } of sent) {
+      context.check(check, {
+        expected: responses,
+        observed: requests.filter(({ error }) => error !== undefined).length,
+        requests,
       });
     }
     context.setCorrectAnswer('nothing');
-    context.check({
-      claim: 'C19',
-      id: 'stored',
-      expected: 'order-1 order-1 order-1',
-      observed: sent.map(({ keys }) => keys).join(' '),
-    });
+    context.check('stored', { expected: 'order-1 order-1 order-1', observed: sent.map(({ keys }) => keys) });
   });
   await context.step('load', () => measure(context));
 }
@@ -59,12 +54,11 @@ async function sendOne(
   context: ScenarioContext,
   acks: string,
 ): Promise<{ readonly requests: readonly ProducedBatch[]; readonly keys: string }> {
-  const topic = context.createTopic(`acks-${acks}`);
+  const topic = await context.createTopic(`acks-${acks}`);
   const config = { acks, 'enable.idempotence': 'false' };
   const process = await context.startReadyProducer({ name: `acks-${acks}`, topic, config });
   const mark = context.mark();
-  const record = { partition: 0, key: 'order-1', value: '{"eur":40}' };
-  await process.command({ kind: 'send', count: 1, records: [record] });
+  await send(process, [ORDER]);
   const requests = await context.eventually(() => {
     const produced = listProducedBatches(context, mark, process.clientId);
     return produced.length > 0 && produced;
@@ -73,18 +67,10 @@ async function sendOne(
 }
 
 async function measure(context: ScenarioContext): Promise<void> {
-  const { throughput, latency } = await measureAcks(context.lab, LOAD, { signal: context.signal });
-  checkRuns(context, 'C19', [...throughput, ...latency], LOAD.rounds);
+  const { throughput, latency } = await context.measure(measureAcks, LOAD);
+  checkRuns(context, [...throughput, ...latency], LOAD.rounds);
   const rates = throughput.map(({ summary }) => Math.round(summary.recordsPerSecond.median));
-  context.observe({
-    claim: 'C19',
-    id: 'throughput',
-    observed: rates.join(' / '),
-  });
+  context.observe('throughput', { observed: rates.join(' / ') });
   const times = latency.map(({ summary }) => summary.p50Ms.median);
-  context.observe({
-    claim: 'C19',
-    id: 'latency',
-    observed: times.map((ms) => ms.toFixed(2)).join(' / '),
-  });
+  context.observe('latency', { observed: times.map((ms) => ms.toFixed(2)).join(' / ') });
 }

@@ -1,12 +1,11 @@
-import type { PlannedRecord } from '../../../producers/producer-messages.ts';
+import { send } from '../../../runs/producer-actions.ts';
+import { formatStoredKeys, listBatchRefs } from '../../log-contents.ts';
+import { listProducedBatches } from '../../produce-frames.ts';
+import { ORDER } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { loseNextAck, loseNextRequest, SHORT_TIMEOUTS } from '../faults.ts';
-import { formatStoredKeys, listBatchRefs } from '../log-contents.ts';
-import { listProducedBatches } from '../produce-frames.ts';
 import { text } from './text.ts';
-
-const RECORD: PlannedRecord = { partition: 0, key: 'order-1', value: '{"eur":40}' };
 
 /**
  * Claim C17: a producer retries when it receives no response. A lost ACK causes a duplicate; a lost request does not.
@@ -23,7 +22,10 @@ export const atLeastOnce: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topics = { ack: context.createTopic('ack-lost'), request: context.createTopic('request-lost') };
+  const topics = {
+    ack: await context.createTopic('ack-lost'),
+    request: await context.createTopic('request-lost'),
+  };
   const config = { ...SHORT_TIMEOUTS, 'enable.idempotence': 'false', acks: 'all', 'retry.backoff.ms': '20' };
   const [first, second] = await context.step('start', () =>
     Promise.all([
@@ -35,54 +37,28 @@ async function run(context: ScenarioContext): Promise<void> {
   await context.step('lostAck', async () => {
     const mark = context.mark();
     loseNextAck(context, first.clientId);
-    const acknowledged = await first.command({ kind: 'send', count: 1, records: [RECORD] });
+    const acknowledged = await send(first, [ORDER]);
     const requests = listProducedBatches(context, mark, first.clientId);
     context.setCorrectAnswer('two');
-    context.check({
-      claim: 'C17',
-      id: 'sentTwice',
-      expected: '2',
-      observed: String(requests.length),
-      refs: requests.map(({ frame }) => ({ kind: 'frame', frame, side: 'request' })),
-    });
-    context.check({
-      claim: 'C17',
-      id: 'duplicate',
+    context.check('sentTwice', { expected: 2, observed: requests.length, requests });
+    context.check('duplicate', {
       expected: 'order-1 order-1',
       observed: formatStoredKeys(context, topics.ack),
       refs: listBatchRefs(context, topics.ack),
     });
-    context.check({
-      claim: 'C17',
-      id: 'ackedOffset',
-      expected: '1',
-      observed: acknowledged.map(({ offset }) => offset).join(' '),
-    });
+    context.check('ackedOffset', { expected: 1, observed: acknowledged.map(({ offset }) => offset) });
   });
   await context.step('lostRequest', async () => {
     const mark = context.mark();
     loseNextRequest(context, second.clientId);
-    const acknowledged = await second.command({ kind: 'send', count: 1, records: [RECORD] });
+    const acknowledged = await send(second, [ORDER]);
     const requests = listProducedBatches(context, mark, second.clientId);
-    context.check({
-      claim: 'C17',
-      id: 'sentTwiceToo',
-      expected: '2',
-      observed: String(requests.length),
-      refs: requests.map(({ frame }) => ({ kind: 'frame', frame, side: 'request' })),
-    });
-    context.check({
-      claim: 'C17',
-      id: 'once',
+    context.check('sentTwiceToo', { expected: 2, observed: requests.length, requests });
+    context.check('once', {
       expected: 'order-1',
       observed: formatStoredKeys(context, topics.request),
       refs: listBatchRefs(context, topics.request),
     });
-    context.check({
-      claim: 'C17',
-      id: 'onceOffset',
-      expected: '0',
-      observed: acknowledged.map(({ offset }) => offset).join(' '),
-    });
+    context.check('onceOffset', { expected: 0, observed: acknowledged.map(({ offset }) => offset) });
   });
 }

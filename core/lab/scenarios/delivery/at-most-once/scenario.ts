@@ -1,10 +1,10 @@
 import type { LabProcess } from '../../../producers/lab-process.ts';
+import { awaitOutcome, send } from '../../../runs/producer-actions.ts';
+import { formatStoredKeys, listBatchRefs } from '../../log-contents.ts';
+import { listProducedBatches } from '../../produce-frames.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { catchFailure } from '../catch-failure.ts';
 import { loseNextRequest, SHORT_TIMEOUTS } from '../faults.ts';
-import { formatStoredKeys, listBatchRefs } from '../log-contents.ts';
-import { listProducedBatches } from '../produce-frames.ts';
 import { text } from './text.ts';
 
 /** Claim C18: without retries, the records of a lost request are lost. */
@@ -20,7 +20,10 @@ export const atMostOnce: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topics = { retries: context.createTopic('retries-0'), acks: context.createTopic('acks-0') };
+  const topics = {
+    retries: await context.createTopic('retries-0'),
+    acks: await context.createTopic('acks-0'),
+  };
   const [noRetries, noAcks] = await context.step('start', () =>
     Promise.all([
       context.startReadyProducer({
@@ -38,46 +41,41 @@ async function run(context: ScenarioContext): Promise<void> {
   await context.askQuestion();
   await context.step('noRetries', async () => {
     const mark = context.mark();
-    await send(noRetries, 'A');
+    await sendKey(noRetries, 'A');
     loseNextRequest(context, noRetries.clientId);
-    const failure = await catchFailure(send(noRetries, 'B'));
-    await send(noRetries, 'C');
+    const outcome = await awaitOutcome(sendKey(noRetries, 'B'));
+    await sendKey(noRetries, 'C');
     context.setCorrectAnswer('ac');
-    context.check({
-      claim: 'C18',
-      id: 'toldOfLoss',
-      expected: 'NETWORK_EXCEPTION',
-      observed: failure?.code ?? 'NONE',
-    });
-    checkLoss(context, mark, { process: noRetries, topic: topics.retries, suffix: '' });
+    context.check('toldOfLoss', { expected: 'NETWORK_EXCEPTION', observed: outcome });
+    checkLoss(context, mark, noRetries, '');
   });
   await context.step('noAcks', async () => {
     const mark = context.mark();
-    await send(noAcks, 'A');
+    await sendKey(noAcks, 'A');
     await context.eventually(
       () => formatStoredKeys(context, topics.acks) === 'A',
       'The record A of the producer with acks=0 did not arrive.',
     );
     const connections = await countConnections(noAcks);
     loseNextRequest(context, noAcks.clientId);
-    const failure = await catchFailure(send(noAcks, 'B'));
+    const outcome = await awaitOutcome(sendKey(noAcks, 'B'));
     // Until the producer detects the disconnect, it would write C to the closed connection and lose that too.
     await context.eventually(
       async () => (await countConnections(noAcks)) < connections,
       'The producer did not detect the disconnect.',
     );
-    await send(noAcks, 'C');
+    await sendKey(noAcks, 'C');
     await context.eventually(
       () => formatStoredKeys(context, topics.acks).includes('C'),
       'The record C did not arrive.',
     );
-    context.check({ claim: 'C18', id: 'toldNothing', expected: 'NONE', observed: failure?.code ?? 'NONE' });
-    checkLoss(context, mark, { process: noAcks, topic: topics.acks, suffix: 'NoAcks' });
+    context.check('toldNothing', { expected: 'NONE', observed: outcome });
+    checkLoss(context, mark, noAcks, 'NoAcks');
   });
 }
 
-function send(process: LabProcess, key: string): Promise<unknown> {
-  return process.command({ kind: 'send', count: 1, records: [{ partition: 0, key, value: key }] });
+function sendKey(process: LabProcess, key: string): Promise<unknown> {
+  return send(process, [{ partition: 0, key, value: key }]);
 }
 
 async function countConnections(process: LabProcess): Promise<number> {
@@ -85,24 +83,13 @@ async function countConnections(process: LabProcess): Promise<number> {
   return metrics['connection-count'];
 }
 
-function checkLoss(
-  context: ScenarioContext,
-  mark: number,
-  run: { readonly process: LabProcess; readonly topic: string; readonly suffix: '' | 'NoAcks' },
-): void {
-  const requests = listProducedBatches(context, mark, run.process.clientId);
-  context.check({
-    claim: 'C18',
-    id: `requests${run.suffix}`,
-    expected: '3',
-    observed: String(requests.length),
-    refs: requests.map(({ frame }) => ({ kind: 'frame', frame, side: 'request' })),
-  });
-  context.check({
-    claim: 'C18',
-    id: `log${run.suffix}`,
+function checkLoss(context: ScenarioContext, mark: number, process: LabProcess, suffix: string): void {
+  const { topic } = process.settings;
+  const requests = listProducedBatches(context, mark, process.clientId);
+  context.check(`requests${suffix}`, { expected: 3, observed: requests.length, requests });
+  context.check(`log${suffix}`, {
     expected: 'A C',
-    observed: formatStoredKeys(context, run.topic),
-    refs: listBatchRefs(context, run.topic),
+    observed: formatStoredKeys(context, topic),
+    refs: listBatchRefs(context, topic),
   });
 }

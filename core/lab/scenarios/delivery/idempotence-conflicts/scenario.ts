@@ -1,6 +1,6 @@
+import { catchFailure } from '../../../runs/producer-actions.ts';
 import { createVariant, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { catchFailure } from '../catch-failure.ts';
 import { text } from './text.ts';
 
 const EXPLICIT = { 'enable.idempotence': 'true' };
@@ -29,7 +29,7 @@ export const idempotenceConflicts: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('orders');
+  const topic = await context.createTopic('orders');
   const mark = context.mark();
   await context.step('agree', async () => {
     const process = await context.startReadyProducer({
@@ -37,24 +37,16 @@ async function run(context: ScenarioContext): Promise<void> {
       topic,
       config: { ...EXPLICIT, acks: 'all', 'max.in.flight.requests.per.connection': '5' },
     });
-    context.check({
-      claim: 'C26',
-      id: 'starts',
-      expected: '1',
-      observed: process.state === 'running' ? '1' : '0',
-      refs: [{ kind: 'process', process: process.id }],
-    });
+    context.check('starts', { expected: 1, observed: process.state === 'running' ? '1' : '0', process });
   });
   const rejected = await context.step('conflict', async () => {
     const conflicts = Object.keys(CONFLICTS) as Conflict[];
     const attempts = await Promise.all(conflicts.map((id) => tryStart(context, topic, id)));
     for (const { id, process, observed } of attempts) {
-      context.check({
-        claim: 'C26',
-        id,
+      context.check(id, {
         expected: `ConfigException: ${getExpectedMessage(id, context.variant.profile)}`,
         observed,
-        refs: [{ kind: 'process', process: process.id }],
+        process,
       });
     }
     return attempts.map(({ process }) => process);
@@ -66,7 +58,7 @@ async function run(context: ScenarioContext): Promise<void> {
     );
     const clients = new Set(rejected.map(({ clientId }) => clientId));
     const frames = context.frames(mark).filter(({ clientId }) => clients.has(clientId ?? ''));
-    context.check({ claim: 'C26', id: 'frames', expected: '0', observed: String(frames.length) });
+    context.check('frames', { expected: 0, observed: frames.length });
   });
 }
 

@@ -28,25 +28,16 @@ export const idempotenceCost: Scenario = {
 };
 
 async function measure(context: ScenarioContext): Promise<void> {
-  const { pairs, costPercent, idempotent, plain } = await measureIdempotenceCost(context.lab, LOAD, {
-    signal: context.signal,
-  });
+  const { pairs, costPercent, idempotent, plain } = await context.measure(measureIdempotenceCost, LOAD);
   const allSucceeded = [idempotent, plain].every(
     ({ summary }) => summary.failed.max === 0 && summary.acknowledged.min > 0,
   );
-  context.check({
-    claim: 'C25',
-    id: 'pairs',
-    expected: String(PAIRS),
-    observed: String(allSucceeded ? pairs.length : 0),
-  });
+  context.check('pairs', { expected: PAIRS, observed: allSucceeded ? pairs.length : 0 });
   const { median, min, max } = costPercent;
   const value = `${formatPercent(median)} % (${formatPercent(min)}..${formatPercent(max)})`;
   context.textParams['costPercent'] = Math.round(median * 10) / 10;
   // Use the median, because noise can make a single pair show a higher cost or even a gain.
-  context.observe({
-    claim: 'C25',
-    id: 'cost',
+  context.observe('cost', {
     expected: `≤ ${COST_PERCENT_MAX} %`,
     observed: `${formatPercent(median)} %`,
     isInRange: median <= COST_PERCENT_MAX,

@@ -1,8 +1,8 @@
 import type { LabProcess } from '../../../producers/lab-process.ts';
+import { catchFailure } from '../../../runs/producer-actions.ts';
+import { listBatchRefs } from '../../log-contents.ts';
 import { createVariant, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { catchFailure } from '../catch-failure.ts';
-import { listBatchRefs } from '../log-contents.ts';
 import { text } from './text.ts';
 
 type Profile = ScenarioContext['variant']['profile'];
@@ -44,9 +44,9 @@ export const idempotenceDefault: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   const expected = EXPECTED[context.variant.profile];
   const topics = {
-    nothing: context.createTopic('defaults'),
-    acks: context.createTopic('acks-1'),
-    inFlight: context.createTopic('in-flight-6'),
+    nothing: await context.createTopic('defaults'),
+    acks: await context.createTopic('acks-1'),
+    inFlight: await context.createTopic('in-flight-6'),
   };
   await context.step('nothing', async () => {
     const process = await context.startReadyProducer({ name: 'defaults', topic: topics.nothing });
@@ -58,15 +58,9 @@ async function run(context: ScenarioContext): Promise<void> {
     const { process, ready } = await context.startProducer({ name: 'acks-1', topic: topics.acks, config });
     const failure = await catchFailure(ready);
     context.setCorrectAnswer('off');
-    context.check({
-      claim: 'C27',
-      id: 'told',
-      expected: NONE,
-      observed: failure?.exception ?? failure?.code ?? NONE,
-      refs: [{ kind: 'process', process: process.id }],
-    });
+    context.check('told', { expected: NONE, observed: failure?.exception ?? failure?.code ?? NONE, process });
     await checkProducerId(context, process, { id: 'acks', expected: NO_ID });
-    context.check({ claim: 'C27', id: 'note', expected: expected.note, observed: readConfigNotes(process) });
+    context.check('note', { expected: expected.note, observed: process.configNotes.join(' ') || NONE });
   });
   await context.step('inFlight', async () => {
     const config = { 'max.in.flight.requests.per.connection': '6' };
@@ -80,12 +74,10 @@ async function run(context: ScenarioContext): Promise<void> {
       await checkProducerId(context, process, { id: 'inFlight', expected: expected.inFlight });
       return;
     }
-    context.check({
-      claim: 'C27',
-      id: 'inFlight',
+    context.check('inFlight', {
       expected: expected.inFlight,
       observed: failure.exception ?? failure.code,
-      refs: [{ kind: 'process', process: process.id }],
+      process,
     });
   });
   context.setConclusion('C27', { kind: 'since', version: EFFECTIVE_SINCE });
@@ -95,7 +87,7 @@ async function run(context: ScenarioContext): Promise<void> {
 async function checkProducerId(
   context: ScenarioContext,
   process: LabProcess,
-  check: { readonly id: string; readonly expected: string },
+  { id, expected }: { readonly id: string; readonly expected: string },
 ): Promise<void> {
   await process.command({ kind: 'send', count: 1, records: null });
   const { topic } = process.settings;
@@ -103,10 +95,5 @@ async function checkProducerId(
     .batches(topic, 0)
     .map(({ hasProducerId, producerId }) => (hasProducerId ? HAS_ID : String(producerId)))
     .join(' ');
-  context.check({ claim: 'C27', ...check, observed, refs: listBatchRefs(context, topic) });
-}
-
-/** Returns the configuration notes that the producer printed, or `NONE`. */
-function readConfigNotes({ configNotes: notes }: LabProcess): string {
-  return notes.length === 0 ? NONE : notes.join(' ');
+  context.check(id, { expected, observed, refs: listBatchRefs(context, topic) });
 }

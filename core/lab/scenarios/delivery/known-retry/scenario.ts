@@ -1,14 +1,13 @@
 import type { ProducerState } from '#core/client/admin/admin.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
-import type { PlannedRecord } from '../../../producers/producer-messages.ts';
+import { send } from '../../../runs/producer-actions.ts';
+import { formatStoredKeys, listBatchRefs } from '../../log-contents.ts';
+import { listProducedBatches } from '../../produce-frames.ts';
+import { markHandled, ORDER } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { loseNextAck, SHORT_TIMEOUTS } from '../faults.ts';
-import { formatStoredKeys, listBatchRefs } from '../log-contents.ts';
-import { listProducedBatches } from '../produce-frames.ts';
 import { text } from './text.ts';
-
-const RECORD: PlannedRecord = { partition: 0, key: 'order-1', value: '{"eur":40}' };
 
 /**
  * Claim C20: the broker tracks sequence numbers per producer ID and partition, and recognises a retried batch as a
@@ -26,7 +25,7 @@ export const knownRetry: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('orders');
+  const topic = await context.createTopic('orders');
   const admin = context.createAdmin();
   const describeProducers = async (): Promise<readonly ProducerState[]> =>
     (await admin.describeProducers([{ topic, partition: 0 }]))[0] ?? [];
@@ -38,7 +37,7 @@ async function run(context: ScenarioContext): Promise<void> {
       config: { ...SHORT_TIMEOUTS, 'retry.backoff.ms': '20' },
     });
     const observed = formatProducerStates(await describeProducers());
-    context.check({ claim: 'C20', id: 'before', expected: '[]', observed });
+    context.check('before', { expected: '[]', observed });
     return started;
   });
   await context.askQuestion();
@@ -52,15 +51,11 @@ async function run(context: ScenarioContext): Promise<void> {
       resolve();
     });
   });
-  const sent = process.command({ kind: 'send', count: 1, records: [RECORD] });
-  // Prevents an unhandled rejection if the run is cancelled before this is awaited.
-  sent.catch(() => undefined);
+  const sent = markHandled(send(process, [ORDER]));
   await context.step('write', async () => {
     await Promise.race([written, sent]);
-    context.check({ claim: 'C20', id: 'firstAnswer', expected: '0', observed: String(lostOffset) });
-    context.check({
-      claim: 'C20',
-      id: 'afterWrite',
+    context.check('firstAnswer', { expected: 0, observed: lostOffset });
+    context.check('afterWrite', {
       expected: `PID=${findProducerId(context, startMark, process)}, epoch=0, sequence=0`,
       observed: formatProducerStates(stateAfterWrite),
     });
@@ -69,40 +64,24 @@ async function run(context: ScenarioContext): Promise<void> {
     const acknowledged = await sent;
     const requests = listProducedBatches(context, mark, process.clientId);
     context.setCorrectAnswer('acknowledged');
-    context.textParams['producerId'] = requests[0]?.producerId ?? -1;
-    context.check({
-      claim: 'C20',
-      id: 'sameSequence',
+    context.textParams['producerId'] = requests[0]?.batch.producerId ?? -1;
+    context.check('sameSequence', {
       expected: '0 0',
-      observed: requests.map(({ baseSequence }) => baseSequence).join(' '),
-      refs: requests.map(({ frame }) => ({ kind: 'frame', frame, side: 'request' })),
+      observed: requests.map(({ batch }) => batch.baseSequence),
+      requests,
     });
-    context.check({
-      claim: 'C20',
-      id: 'secondAnswer',
+    context.check('secondAnswer', {
       expected: 'NONE 0',
-      observed: requests
-        .slice(1)
-        .map(({ error, baseOffset }) => `${error} ${baseOffset}`)
-        .join(' '),
-      refs: requests.slice(1).map(({ frame }) => ({ kind: 'frame', frame, side: 'response' })),
+      observed: requests.slice(1).map(({ error, baseOffset }) => `${error} ${baseOffset}`),
+      responses: requests.slice(1),
     });
-    context.check({
-      claim: 'C20',
-      id: 'acked',
-      expected: '0',
-      observed: acknowledged.map(({ offset }) => offset).join(' '),
-    });
-    context.check({
-      claim: 'C20',
-      id: 'onDisk',
+    context.check('acked', { expected: 0, observed: acknowledged.map(({ offset }) => offset) });
+    context.check('onDisk', {
       expected: 'order-1',
       observed: formatStoredKeys(context, topic),
       refs: listBatchRefs(context, topic),
     });
-    context.check({
-      claim: 'C20',
-      id: 'afterRetry',
+    context.check('afterRetry', {
       expected: `PID=${findProducerId(context, startMark, process)}, epoch=0, sequence=0`,
       observed: formatProducerStates(await describeProducers()),
     });

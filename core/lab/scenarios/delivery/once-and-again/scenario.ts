@@ -1,12 +1,11 @@
 import type { LabProcess } from '../../../producers/lab-process.ts';
+import { catchFailure, runTransaction, send } from '../../../runs/producer-actions.ts';
+import { consumeKeys, listBatchRefs } from '../../log-contents.ts';
+import { ORDER } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { catchFailure } from '../catch-failure.ts';
 import { loseNextAck } from '../faults.ts';
-import { listBatchRefs } from '../log-contents.ts';
 import { text } from './text.ts';
-
-const POLL_MS = 200;
 
 /**
  * Claim C29: an application crashes before it receives an ACK and resends the record after restarting. Idempotence
@@ -25,8 +24,8 @@ export const onceAndAgain: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topics = {
-    idempotent: context.createTopic('idempotent'),
-    transaction: context.createTopic('transaction'),
+    idempotent: await context.createTopic('idempotent'),
+    transaction: await context.createTopic('transaction'),
   };
   const idempotent = { name: 'idempotent', topic: topics.idempotent, transactionalId: null };
   const transactional = {
@@ -36,33 +35,27 @@ async function run(context: ScenarioContext): Promise<void> {
   };
   await context.step('idempotent', async () => {
     await crashBeforeAck(context, await context.startReadyProducer(idempotent));
-    context.check({
-      claim: 'C29',
-      id: 'stored',
+    context.check('stored', {
       expected: 'order-1',
-      observed: await readAll(context, topics.idempotent, 'read_uncommitted'),
+      observed: await consumeKeys(context, topics.idempotent, 'read_uncommitted'),
       refs: listBatchRefs(context, topics.idempotent),
     });
   });
   await context.askQuestion();
   await context.step('restart', async () => {
-    await sendOrder(await context.startReadyProducer(idempotent));
+    await send(await context.startReadyProducer(idempotent), [ORDER]);
     context.setCorrectAnswer('two');
     const ids = context.batches(topics.idempotent, 0).map(({ producerId }) => producerId);
     context.textParams['firstId'] = ids[0] ?? -1;
     context.textParams['secondId'] = ids[1] ?? -1;
-    context.check({
-      claim: 'C29',
-      id: 'twoIds',
-      expected: '2',
-      observed: String(new Set(ids).size),
+    context.check('twoIds', {
+      expected: 2,
+      observed: new Set(ids).size,
       refs: listBatchRefs(context, topics.idempotent),
     });
-    context.check({
-      claim: 'C29',
-      id: 'duplicate',
+    context.check('duplicate', {
       expected: 'order-1 order-1',
-      observed: await readAll(context, topics.idempotent, 'read_committed'),
+      observed: await consumeKeys(context, topics.idempotent, 'read_committed'),
     });
   });
   await context.step('transaction', async () => {
@@ -72,26 +65,20 @@ async function run(context: ScenarioContext): Promise<void> {
   });
   await context.step('restartInTransaction', async () => {
     const process = await context.startReadyProducer(transactional);
-    await process.command({ kind: 'begin' });
-    await sendOrder(process);
-    await process.command({ kind: 'commit' });
+    await runTransaction(process, [ORDER], 'commit');
     await context.eventually(
       () => context.batches(topics.transaction, 0).filter(({ isControl }) => isControl).length === 2,
       'The markers of the two transactions were not written.',
     );
-    context.check({
-      claim: 'C29',
-      id: 'bothOnDisk',
+    context.check('bothOnDisk', {
       expected: 'order-1 order-1',
-      observed: await readAll(context, topics.transaction, 'read_uncommitted'),
+      observed: await consumeKeys(context, topics.transaction, 'read_uncommitted'),
       refs: listBatchRefs(context, topics.transaction),
     });
-    context.check({
-      claim: 'C29',
-      id: 'once',
+    context.check('once', {
       expected: 'order-1',
-      observed: await readAll(context, topics.transaction, 'read_committed'),
-      refs: [{ kind: 'transaction', transactionalId: transactional.transactionalId }],
+      observed: await consumeKeys(context, topics.transaction, 'read_committed'),
+      transactionalId: transactional.transactionalId,
     });
   });
 }
@@ -99,27 +86,5 @@ async function run(context: ScenarioContext): Promise<void> {
 /** Sends a record and kills the process after the append, before the response reaches it. */
 async function crashBeforeAck(context: ScenarioContext, process: LabProcess): Promise<void> {
   loseNextAck(context, process.clientId, () => process.kill());
-  await catchFailure(sendOrder(process));
-}
-
-function sendOrder(process: LabProcess): Promise<unknown> {
-  const record = { partition: 0, key: 'order-1', value: '{"eur":40}' };
-  return process.command({ kind: 'send', count: 1, records: [record] });
-}
-
-/** Consumes partition 0 at an isolation level and returns the space-separated keys. */
-async function readAll(
-  context: ScenarioContext,
-  topic: string,
-  isolation: 'read_committed' | 'read_uncommitted',
-): Promise<string> {
-  const partition = { topic, partition: 0 };
-  const consumer = context.createConsumer({ 'isolation.level': isolation, 'auto.offset.reset': 'earliest' });
-  consumer.assign([partition]);
-  const keys: string[] = [];
-  while ((await consumer.position(partition)) < context.log(topic, 0).logEndOffset) {
-    for (const { key } of await consumer.poll(POLL_MS)) keys.push(String(key));
-  }
-  await consumer.close(0);
-  return keys.join(' ');
+  await catchFailure(send(process, [ORDER]));
 }

@@ -1,12 +1,7 @@
+import { listBatchRefs } from '../../log-contents.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { listBatchRefs } from '../log-contents.ts';
-import {
-  formatBaseOffsets,
-  formatBatchOrder,
-  sendThreeBatches,
-  startWarmProducer,
-} from '../three-batches.ts';
+import { formatBatchOrder, sendThreeBatches, startWarmProducer } from '../three-batches.ts';
 import { text } from './text.ts';
 
 /** Claim C22: an idempotent producer preserves ordering with several requests in flight. */
@@ -22,42 +17,34 @@ export const orderKept: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('orders', { partitions: 2 });
+  const topic = await context.createTopic('orders', { partitions: 2 });
   const process = await context.step('start', () =>
-    startWarmProducer(context, { name: 'idempotent', topic, config: {} }),
+    startWarmProducer(context, { name: 'idempotent', topic }),
   );
   await context.askQuestion();
   await context.step('send', async () => {
-    const { requests } = await sendThreeBatches(context, process);
+    const requests = await sendThreeBatches(context, process);
     context.setCorrectAnswer('refused');
-    context.check({
-      claim: 'C22',
-      id: 'sequences',
+    context.check('sequences', {
       expected: '0 11 21 11 21',
-      observed: requests.map(({ baseSequence }) => baseSequence).join(' '),
-      refs: requests.map(({ frame }) => ({ kind: 'frame', frame, side: 'request' })),
+      observed: requests.map(({ batch }) => batch.baseSequence),
+      requests,
     });
-    context.check({
-      claim: 'C22',
-      id: 'answers',
+    context.check('answers', {
       expected: 'NONE, NOT_ENOUGH_REPLICAS, OUT_OF_ORDER_SEQUENCE_NUMBER, NONE, NONE',
       observed: requests.map(({ error }) => error ?? 'null').join(', '),
-      refs: requests.map(({ frame }) => ({ kind: 'frame', frame, side: 'response' })),
+      responses: requests,
     });
   });
   await context.step('disk', () => {
-    context.check({
-      claim: 'C22',
-      id: 'order',
+    context.check('order', {
       expected: 'B0 B1 B2',
       observed: formatBatchOrder(context, topic),
       refs: listBatchRefs(context, topic),
     });
-    context.check({
-      claim: 'C22',
-      id: 'offsets',
+    context.check('offsets', {
       expected: '0 11 21',
-      observed: formatBaseOffsets(context, topic),
+      observed: context.batches(topic, 0).map(({ baseOffset }) => baseOffset),
     });
   });
 }

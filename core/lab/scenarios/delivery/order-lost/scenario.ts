@@ -1,6 +1,6 @@
+import { listBatchRefs } from '../../log-contents.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { listBatchRefs } from '../log-contents.ts';
 import { formatBatchOrder, sendThreeBatches, startWarmProducer } from '../three-batches.ts';
 import { text } from './text.ts';
 
@@ -23,8 +23,8 @@ const CONFIG = { 'enable.idempotence': 'false' };
 
 async function run(context: ScenarioContext): Promise<void> {
   const topics = {
-    five: context.createTopic('in-flight-5', { partitions: 2 }),
-    one: context.createTopic('in-flight-1', { partitions: 2 }),
+    five: await context.createTopic('in-flight-5', { partitions: 2 }),
+    one: await context.createTopic('in-flight-1', { partitions: 2 }),
   };
   const [fiveInFlight, oneInFlight] = await context.step('start', () =>
     Promise.all([
@@ -38,18 +38,14 @@ async function run(context: ScenarioContext): Promise<void> {
   );
   await context.askQuestion();
   await context.step('five', async () => {
-    const { requests } = await sendThreeBatches(context, fiveInFlight);
+    const requests = await sendThreeBatches(context, fiveInFlight);
     context.setCorrectAnswer('swapped');
-    context.check({
-      claim: 'C23',
-      id: 'answers',
+    context.check('answers', {
       expected: 'NONE, NOT_ENOUGH_REPLICAS, NONE, NONE',
       observed: requests.map(({ error }) => error ?? 'null').join(', '),
-      refs: requests.map(({ frame }) => ({ kind: 'frame', frame, side: 'response' })),
+      responses: requests,
     });
-    context.check({
-      claim: 'C23',
-      id: 'order',
+    context.check('order', {
       expected: 'B0 B2 B1',
       observed: formatBatchOrder(context, topics.five),
       refs: listBatchRefs(context, topics.five),
@@ -57,9 +53,7 @@ async function run(context: ScenarioContext): Promise<void> {
   });
   await context.step('one', async () => {
     await sendThreeBatches(context, oneInFlight);
-    context.check({
-      claim: 'C23',
-      id: 'orderOfOne',
+    context.check('orderOfOne', {
       expected: 'B0 B1 B2',
       observed: formatBatchOrder(context, topics.one),
       refs: listBatchRefs(context, topics.one),

@@ -1,5 +1,4 @@
 import { requireNonNull } from '#core/base/assert.ts';
-import type { CheckLink } from '#core/lab-api/views/scenario-views.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { JournalFrame, ScenarioContext } from '../../runner/scenario-context.ts';
 import { text } from './text.ts';
@@ -17,26 +16,19 @@ export const producerIdLife: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('orders');
+  const topic = await context.createTopic('orders');
   await context.step('plain', async () => {
     const [first, second] = await startTwice(context, { name: 'plain', topic, transactionalId: null });
     context.textParams['firstId'] = first.producerId;
     context.textParams['secondId'] = second.producerId;
-    context.check({
-      claim: 'C28',
-      id: 'newId',
+    context.check('newId', {
       expected: `≠ ${first.producerId}`,
-      observed: String(second.producerId),
+      observed: second.producerId,
       ok: first.producerId !== second.producerId,
-      refs: toResponseRefs([first, second]),
+      responses: [first, second],
     });
     const onDisk = context.batches(topic, 0).map(({ producerId }) => producerId);
-    context.check({
-      claim: 'C28',
-      id: 'onDisk',
-      expected: `${first.producerId} ${second.producerId}`,
-      observed: onDisk.join(' '),
-    });
+    context.check('onDisk', { expected: `${first.producerId} ${second.producerId}`, observed: onDisk });
   });
   await context.askQuestion();
   await context.step('transactional', async () => {
@@ -44,19 +36,15 @@ async function run(context: ScenarioContext): Promise<void> {
     const [first, second] = await startTwice(context, { name: 'transactional', topic, transactionalId });
     context.textParams['sameId'] = second.producerId;
     context.setCorrectAnswer('nextEpoch');
-    context.check({
-      claim: 'C28',
-      id: 'sameId',
-      expected: String(first.producerId),
-      observed: String(second.producerId),
-      refs: toResponseRefs([first, second]),
+    context.check('sameId', {
+      expected: first.producerId,
+      observed: second.producerId,
+      responses: [first, second],
     });
-    context.check({
-      claim: 'C28',
-      id: 'nextEpoch',
-      expected: String(first.producerEpoch + 1),
-      observed: String(second.producerEpoch),
-      refs: [{ kind: 'transaction', transactionalId }],
+    context.check('nextEpoch', {
+      expected: first.producerEpoch + 1,
+      observed: second.producerEpoch,
+      transactionalId,
     });
   });
 }
@@ -81,8 +69,4 @@ async function startAndClose(context: ScenarioContext, settings: Settings): Prom
     frames.find(({ errorCode }) => errorCode === 0),
     'a successful InitProducerId',
   );
-}
-
-function toResponseRefs(frames: readonly JournalFrame[]): readonly CheckLink[] {
-  return frames.map(({ frame }) => ({ kind: 'frame', frame, side: 'response' }));
 }

@@ -1,12 +1,8 @@
 import { RELEASE_BY_PROFILE } from '#core/config/client/client-profile.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
-import {
-  createFirstBatchRef,
-  createKeylessRecords,
-  formatValues,
-  listTopicEvents,
-  readStoredRecords,
-} from '../../producer-helpers.ts';
+import { send } from '../../../runs/producer-actions.ts';
+import { createFirstBatchRef, readStoredRecords } from '../../log-contents.ts';
+import { createKeylessRecords, listTopicEvents } from '../../producer-helpers.ts';
 import { createVariant, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { text } from './text.ts';
@@ -60,7 +56,7 @@ export const keylessInTurn: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   const { profile } = context.variant;
   const isRoundRobin = profile === '2.x';
-  const topic = context.createTopic('default', { partitions: PARTITIONS });
+  const topic = await context.createTopic('default', { partitions: PARTITIONS });
   const process = await context.startReadyProducer({
     name: 'default',
     topic,
@@ -84,7 +80,7 @@ async function run(context: ScenarioContext): Promise<void> {
 async function checkExplicitPartitioner(context: ScenarioContext): Promise<void> {
   // RoundRobinPartitioner does not exist in 2.3, so this step uses the generation's last release.
   context.textParams['namedRelease'] = RELEASE_BY_PROFILE[context.variant.profile];
-  const topic = context.createTopic('named', { partitions: PARTITIONS });
+  const topic = await context.createTopic('named', { partitions: PARTITIONS });
   const process = await context.startReadyProducer({
     name: 'named',
     topic,
@@ -95,21 +91,11 @@ async function checkExplicitPartitioner(context: ScenarioContext): Promise<void>
   });
   const observed = await sendFive(context, process, topic);
   if (context.variant.profile === '4.x') {
-    context.check({
-      claim: 'C04',
-      id: 'exact',
-      expected: '0 1 2 0 1',
-      observed: formatValues(observed.partitions),
-    });
+    context.check('exact', { expected: '0 1 2 0 1', observed: observed.partitions });
     checkDistribution(context, topic, 'named', ROUND_ROBIN, observed);
     return;
   }
-  context.check({
-    claim: 'C04',
-    id: 'skips',
-    expected: SKIPPING_SEQUENCE,
-    observed: formatValues(observed.partitions),
-  });
+  context.check('skips', { expected: SKIPPING_SEQUENCE, observed: observed.partitions });
 }
 
 interface ObservedDistribution {
@@ -127,11 +113,7 @@ async function sendFive(
   topic: string,
 ): Promise<ObservedDistribution> {
   const mark = context.mark();
-  const acknowledged = await process.command({
-    kind: 'send',
-    count: 0,
-    records: createKeylessRecords(RECORDS),
-  });
+  const acknowledged = await send(process, createKeylessRecords(RECORDS));
   const batches = listTopicEvents(context, mark, 'producer.batchClosed', topic).map(
     ({ recordCount }) => recordCount,
   );
@@ -161,20 +143,9 @@ function checkDistribution(
   observed: ObservedDistribution,
 ): void {
   const refs = [...new Set(observed.partitions)].map((partition) => createFirstBatchRef(topic, partition));
-  context.check({
-    claim: 'C04',
-    id: `${step}Batches`,
-    expected: expected.batches,
-    observed: formatValues(observed.batches),
-    refs,
-  });
-  context.check({
-    claim: 'C04',
-    id: `${step}Order`,
-    expected: expected.order,
-    observed: formatPartitionChanges(observed),
-  });
-  context.check({ claim: 'C04', id: `${step}Disk`, expected: expected.disk, observed: observed.disk, refs });
+  context.check(`${step}Batches`, { expected: expected.batches, observed: observed.batches, refs });
+  context.check(`${step}Order`, { expected: expected.order, observed: formatPartitionChanges(observed) });
+  context.check(`${step}Disk`, { expected: expected.disk, observed: observed.disk, refs });
   context.textParams[`${step}Partitions`] = observed.partitions.map((partition) => `P${partition}`).join(' ');
 }
 

@@ -1,7 +1,7 @@
 import { CreatePartitions } from '#core/protocol/messages/37-create-partitions.ts';
-import type { PlannedRecord } from '../../../producers/producer-messages.ts';
-import { readStoredRecords, type StoredTextRecord, send } from '../../producer-helpers.ts';
-import { sendRawRequest } from '../../raw-request.ts';
+import { send } from '../../../runs/producer-actions.ts';
+import { createFirstBatchRef, readStoredRecords, type StoredTextRecord } from '../../log-contents.ts';
+import { createKeyedRecords, createKeys } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { MOVED_FROM_3_TO_5 } from '../recorded-partitions.ts';
@@ -24,21 +24,17 @@ export const morePartitions: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('orders', { partitions: PARTITIONS_BEFORE });
+  const topic = await context.createTopic('orders', { partitions: PARTITIONS_BEFORE });
   const sendAll = async (value: string): Promise<void> => {
     const process = await context.startReadyProducer({ name: value, topic });
-    await send(process, createKeyedRecords(value));
+    await send(process, createKeyedRecords(createKeys(KEYS), value));
   };
   await context.step('before', () => sendAll('before'));
   await context.step('add', async () => {
-    await addPartitions(context, topic);
-    const { length } = context.lab.getLogs(topic);
-    context.check({
-      claim: 'C03',
-      id: 'count',
-      expected: String(PARTITIONS_AFTER),
-      observed: String(length),
-    });
+    const topics = [{ name: topic, count: PARTITIONS_AFTER, assignments: null }];
+    await context.sendRequest(CreatePartitions, 3, { topics, timeoutMs: 10_000, validateOnly: false });
+    const { length } = context.partitions(topic);
+    context.check('count', { expected: PARTITIONS_AFTER, observed: length });
   });
   await context.askQuestion();
   await context.step('after', async () => {
@@ -47,45 +43,15 @@ async function run(context: ScenarioContext): Promise<void> {
   });
 }
 
-async function addPartitions({ lab }: ScenarioContext, topic: string): Promise<void> {
-  const body = {
-    topics: [{ name: topic, count: PARTITIONS_AFTER, assignments: null }],
-    timeoutMs: 10_000,
-    validateOnly: false,
-  };
-  const { port } = lab.broker;
-  const clientId = 'scenario-admin';
-  await sendRawRequest(lab.platform, { api: CreatePartitions, version: 3, body, port, clientId });
-}
-
-function createKeys(): readonly string[] {
-  return Array.from({ length: KEYS }, (_, i) => `customer-${i}`);
-}
-
-function createKeyedRecords(value: string): readonly PlannedRecord[] {
-  return createKeys().map((key) => ({ partition: null, key, value }));
-}
-
 function compare(context: ScenarioContext, topic: string): void {
   const records = readStoredRecords(context, topic);
   const indexByKey = (value: string): ReadonlyMap<string | null, StoredTextRecord> =>
     new Map(records.filter((record) => record.value === value).map((record) => [record.key, record]));
   const [before, after] = [indexByKey('before'), indexByKey('after')];
-  context.check({
-    claim: 'C03',
-    id: 'records',
-    expected: String(2 * KEYS),
-    observed: String(records.length),
-  });
-  const moved = createKeys().filter((key) => before.get(key)?.partition !== after.get(key)?.partition);
+  context.check('records', { expected: 2 * KEYS, observed: records.length });
+  const moved = createKeys(KEYS).filter((key) => before.get(key)?.partition !== after.get(key)?.partition);
   context.setCorrectAnswer('most');
-  context.check({
-    claim: 'C03',
-    id: 'moved',
-    sources: ['recorded'],
-    expected: String(MOVED_FROM_3_TO_5),
-    observed: String(moved.length),
-  });
+  context.check('moved', { sources: ['recorded'], expected: MOVED_FROM_3_TO_5, observed: moved.length });
   // Find a key whose later record has the lower offset, to show that its records are no longer ordered.
   const reordered = moved
     .map((key) => ({
@@ -100,21 +66,14 @@ function compare(context: ScenarioContext, topic: string): void {
     oldPlace: reordered === undefined ? '' : formatPosition(reordered.old),
     newPlace: reordered === undefined ? '' : formatPosition(reordered.recent),
   });
-  context.check({
-    claim: 'C03',
-    id: 'order',
+  context.check('order', {
     expected: `< ${reordered?.old.offset ?? '?'}`,
-    observed: String(reordered?.recent.offset ?? '?'),
+    observed: reordered?.recent.offset ?? '?',
     ok: reordered !== undefined,
     refs:
       reordered === undefined
         ? []
-        : [reordered.old, reordered.recent].map(({ partition }) => ({
-            kind: 'batch',
-            topic,
-            partition,
-            baseOffset: 0,
-          })),
+        : [reordered.old, reordered.recent].map(({ partition }) => createFirstBatchRef(topic, partition)),
   });
 }
 

@@ -1,6 +1,7 @@
 import { segmentFileName } from '#core/format/file-names.ts';
 import type { PlannedRecord } from '../../../producers/producer-messages.ts';
-import { createFirstBatchRef, send } from '../../producer-helpers.ts';
+import { send } from '../../../runs/producer-actions.ts';
+import { createFirstBatchRef } from '../../log-contents.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { text } from './text.ts';
@@ -21,7 +22,7 @@ export const oneRecordOnePartition: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('orders', { partitions: PARTITIONS });
+  const topic = await context.createTopic('orders', { partitions: PARTITIONS });
   await context.step('send', async () => {
     const process = await context.startReadyProducer({ name: 'orders', topic });
     await send(process, createRecords());
@@ -56,15 +57,13 @@ function checkStoredOnce(context: ScenarioContext, topic: string): void {
   );
   const once = partitionsByRecord.filter((found) => found.length === 1).length;
   context.setCorrectAnswer('one');
-  context.check({
-    claim: 'C01',
-    id: 'once',
-    expected: String(RECORDS),
-    observed: String(once),
+  context.check('once', {
+    expected: RECORDS,
+    observed: once,
     refs: files.map((_, partition) => createFirstBatchRef(topic, partition)),
   });
   const used = new Set(partitionsByRecord.flat()).size;
-  context.check({ claim: 'C01', id: 'used', expected: String(PARTITIONS), observed: String(used) });
+  context.check('used', { expected: PARTITIONS, observed: used });
   const sizes = files.map(
     (_, partition) => partitionsByRecord.filter(([found]) => found === partition).length,
   );

@@ -1,7 +1,8 @@
 import type { KeyHashName } from '#core/client/keys/key-hashes.ts';
 import { partitionKeys } from '#core/client/keys/partition-keys.ts';
-import type { PlannedRecord } from '../../../producers/producer-messages.ts';
-import { createFirstBatchRef, readStoredRecords, send } from '../../producer-helpers.ts';
+import { send } from '../../../runs/producer-actions.ts';
+import { createFirstBatchRef, readStoredRecords } from '../../log-contents.ts';
+import { createKeyedRecords, createKeys } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { RECORDED_PARTITIONS } from '../recorded-partitions.ts';
@@ -44,10 +45,10 @@ export const sameKeySamePartition: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('orders', { partitions: PARTITIONS });
+  const topic = await context.createTopic('orders', { partitions: PARTITIONS });
   await context.step('twice', async () => {
     const process = await context.startReadyProducer({ name: 'keys', topic });
-    for (const round of ['first', 'second']) await send(process, createKeyedRecords(createKeys(), round));
+    for (const round of ['first', 'second']) await send(process, createKeyedRecords(createKeys(KEYS), round));
     await send(process, createKeyedRecords(listTestVectorKeys(), 'known'));
     checkRepeatedKeys(context, topic);
   });
@@ -56,16 +57,8 @@ async function run(context: ScenarioContext): Promise<void> {
   await context.step('others', () => compareClients(context, topic));
 }
 
-function createKeys(): readonly string[] {
-  return Array.from({ length: KEYS }, (_, i) => `customer-${i}`);
-}
-
 function listTestVectorKeys(): readonly string[] {
   return JAVA_TEST_VECTORS.map(([key]) => key);
-}
-
-function createKeyedRecords(names: readonly string[], value: string): readonly PlannedRecord[] {
-  return names.map((key) => ({ partition: null, key, value }));
 }
 
 function checkRepeatedKeys(context: ScenarioContext, topic: string): void {
@@ -76,26 +69,13 @@ function checkRepeatedKeys(context: ScenarioContext, topic: string): void {
   }
   const together = [...partitionsByKey.values()].filter((partitions) => partitions.size === 1).length;
   context.textParams['records'] = records.length;
-  context.check({
-    claim: 'C02',
-    id: 'records',
-    expected: String(2 * KEYS),
-    observed: String(records.length),
-  });
-  context.check({
-    claim: 'C02',
-    id: 'together',
-    expected: String(KEYS),
-    observed: String(together),
-    refs: [createFirstBatchRef(topic, 0)],
-  });
+  context.check('records', { expected: 2 * KEYS, observed: records.length });
+  context.check('together', { expected: KEYS, observed: together, refs: [createFirstBatchRef(topic, 0)] });
 }
 
 function checkTestVectors(context: ScenarioContext, topic: string): void {
   const found = readKeyPartitions(context, topic);
-  context.check({
-    claim: 'C02',
-    id: 'java',
+  context.check('java', {
     sources: ['recorded'],
     expected: JAVA_TEST_VECTORS.map(([, partition]) => partition).join(''),
     observed: listTestVectorKeys()
@@ -112,7 +92,7 @@ function readKeyPartitions(context: ScenarioContext, topic: string): ReadonlyMap
 /** Compares the stored partitions with those recorded from real clients. The broker plays no part in the choice. */
 function compareClients(context: ScenarioContext, topic: string): void {
   const found = readKeyPartitions(context, topic);
-  const written = createKeys().map((key) => found.get(key) ?? '?');
+  const written = createKeys(KEYS).map((key) => found.get(key) ?? '?');
   const countMatches = (partitions: string): number =>
     [...partitions].filter((partition, n) => partition === String(written[n])).length;
   const { java, kafkajs, librdkafkaMurmur2Random, librdkafkaConsistentRandom } = RECORDED_PARTITIONS;
@@ -121,31 +101,19 @@ function compareClients(context: ScenarioContext, topic: string): void {
     ['kafkajs', kafkajs],
     ['murmur2Random', librdkafkaMurmur2Random],
   ] as const) {
-    context.check({
-      claim: 'C02',
-      id,
-      sources: ['recorded'],
-      expected: String(KEYS),
-      observed: String(countMatches(partitions)),
-    });
+    context.check(id, { sources: ['recorded'], expected: KEYS, observed: countMatches(partitions) });
   }
   const crc = countMatches(librdkafkaConsistentRandom);
   context.setCorrectAnswer('third');
   context.textParams['crc32'] = crc;
-  context.check({
-    claim: 'C02',
-    id: 'librdkafka',
-    sources: ['recorded'],
-    expected: String(CRC32_MATCHES),
-    observed: String(crc),
-  });
+  context.check('librdkafka', { sources: ['recorded'], expected: CRC32_MATCHES, observed: crc });
   checkKeyTester(context);
 }
 
 /** Checks that the key tester's partitioners match the recorded clients. */
 function checkKeyTester(context: ScenarioContext): void {
   const { places } = partitionKeys(
-    createKeys().map((key) => Buffer.from(key)),
+    createKeys(KEYS).map((key) => Buffer.from(key)),
     PARTITIONS,
     null,
   );
@@ -161,9 +129,7 @@ function checkKeyTester(context: ScenarioContext): void {
   const agreeing = clients.filter(
     (client) => formatPartitions(names[client]) === RECORDED_PARTITIONS[client],
   );
-  context.check({
-    claim: 'C02',
-    id: 'rules',
+  context.check('rules', {
     sources: ['recorded'],
     expected: clients.map((client) => names[client]).join(', '),
     observed: agreeing.map((client) => names[client]).join(', '),

@@ -28,37 +28,31 @@ export const slowBroker: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   await context.askQuestion();
   const { contenders: variants, slowShare } = await context.step('race', () =>
-    measureSlowBroker(context.lab, LOAD, { signal: context.signal }),
+    context.measure(measureSlowBroker, LOAD),
   );
   await context.step('compare', () => {
-    checkRuns(context, 'C08', variants, LOAD.rounds);
+    checkRuns(context, variants, LOAD.rounds);
     const share = (id: string): number => slowShare[id]?.median ?? Number.NaN;
     const percent = (id: string): string => `${(share(id) * 100).toFixed(0)} %`;
     if (share('sticky') > EQUAL_SHARE) context.setCorrectAnswer('more');
     const counts = variants.find(({ id }) => id === 'roundRobin')?.runs[0]?.recordsByPartition ?? [];
-    context.check({
-      claim: 'C08',
-      id: 'inTurn',
+    context.check('inTurn', {
       expected: 'max − min ≤ 1',
       observed: counts.join(' / '),
       ok: counts.length === LOAD.brokers && Math.max(...counts) - Math.min(...counts) <= 1,
     });
-    context.observe({
-      claim: 'C08',
-      id: 'sticky',
+    context.observe('sticky', {
       expected: `> ${(OVERLOAD_SHARE * 100).toFixed(0)} %`,
       observed: percent('sticky'),
       isInRange: share('sticky') > OVERLOAD_SHARE,
     });
-    context.observe({
-      claim: 'C08',
-      id: 'builtIn',
+    context.observe('builtIn', {
       expected: `≤ ${((share('sticky') - SHARE_REDUCTION_MIN) * 100).toFixed(0)} %`,
       observed: percent('builtIn'),
       isInRange: share('builtIn') <= share('sticky') - SHARE_REDUCTION_MIN,
     });
     const p99 = formatMedians(variants, 'p99Ms', 1);
-    context.observe({ claim: 'C08', id: 'p99', observed: p99 });
+    context.observe('p99', { observed: p99 });
     Object.assign(context.textParams, { sticky: percent('sticky'), builtIn: percent('builtIn') });
     context.setConclusion('C08', {
       kind: 'measured',

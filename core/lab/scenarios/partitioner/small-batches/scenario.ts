@@ -32,10 +32,10 @@ async function run(context: ScenarioContext): Promise<void> {
   await context.askQuestion();
   const load = { partitions: PARTITIONS, brokers: PARTITIONS, rounds: 1, burst: BURST, bursts: BURSTS };
   const { contenders: variants } = await context.step('race', () =>
-    measurePartitioners(context.lab, { ...load, compression: 'zstd' }, { signal: context.signal }),
+    context.measure(measurePartitioners, { ...load, compression: 'zstd' }),
   );
   await context.step('compare', () => {
-    checkRuns(context, 'C05', variants, load.rounds);
+    checkRuns(context, variants, load.rounds);
     compare(context, variants);
   });
 }
@@ -45,30 +45,22 @@ async function run(context: ScenarioContext): Promise<void> {
  */
 function compare(context: ScenarioContext, variants: readonly BenchmarkVariantView[]): void {
   context.setCorrectAnswer('roundRobin');
-  context.check({
-    claim: 'C05',
-    id: 'recordsPerBatch',
+  context.check('recordsPerBatch', {
     expected: `RoundRobin ${BURST / PARTITIONS}, Sticky ${BURST}, BuiltIn ${BURST}`,
     observed: formatMedians(variants, 'recordsPerBatch'),
   });
-  context.check({
-    claim: 'C05',
-    id: 'requests',
+  context.check('requests', {
     expected: `RoundRobin ${BURSTS * PARTITIONS}, Sticky ${BURSTS}, BuiltIn ${BURSTS}`,
     observed: formatMedians(variants, 'requests'),
   });
   const median = (id: string, metric: MetricName): number => getMedian(variants, id, metric);
-  context.check({
-    claim: 'C05',
-    id: 'ratio',
+  context.check('ratio', {
     expected: 'RoundRobin < Sticky, BuiltIn',
     observed: formatMedians(variants, 'ratio', 2),
     ok: median('roundRobin', 'ratio') < Math.min(median('sticky', 'ratio'), median('builtIn', 'ratio')),
   });
   const sizeFactor = (id: string): number => median('roundRobin', 'bytesOnDisk') / median(id, 'bytesOnDisk');
-  context.check({
-    claim: 'C05',
-    id: 'bytes',
+  context.check('bytes', {
     expected: `RoundRobin > ${SIZE_FACTOR_MIN} × Sticky, BuiltIn`,
     observed: formatMedians(variants, 'bytesOnDisk'),
     ok: Math.min(sizeFactor('sticky'), sizeFactor('builtIn')) > SIZE_FACTOR_MIN,

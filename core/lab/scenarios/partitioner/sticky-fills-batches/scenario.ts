@@ -1,10 +1,9 @@
 import type { EventPayload } from '#core/events/events.ts';
-import type { LoadResult } from '../../../producers/load-plan.ts';
 import type { AcknowledgedRecord } from '../../../producers/producer-messages.ts';
+import { send, sendLoad } from '../../../runs/producer-actions.ts';
 import {
   BATCH_SIZE,
   createKeylessRecords,
-  formatValues,
   LONG_LINGER_MS,
   listTopicEvents,
   markHandled,
@@ -41,7 +40,7 @@ export const stickyFillsBatches: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('sticky', { partitions: PARTITIONS });
+  const topic = await context.createTopic('sticky', { partitions: PARTITIONS });
   const process = await context.startReadyProducer({
     name: 'sticky',
     topic,
@@ -53,9 +52,7 @@ async function run(context: ScenarioContext): Promise<void> {
   const mark = context.mark();
   let sent: Promise<readonly AcknowledgedRecord[]> = Promise.resolve([]);
   await context.step('fill', async () => {
-    sent = markHandled(
-      process.command({ kind: 'send', count: 0, records: createKeylessRecords(RECORDS, VALUE_SIZE) }),
-    );
+    sent = markHandled(send(process, createKeylessRecords(RECORDS, VALUE_SIZE)));
     await checkFullBatches(context, mark, topic);
   });
   await context.step('rest', async () => {
@@ -86,16 +83,12 @@ async function checkFullBatches(context: ScenarioContext, mark: number, topic: s
     sizes: smallest === largest ? String(smallest) : `${smallest}–${largest}`,
   });
   context.setCorrectAnswer('atOnce');
-  context.check({
-    claim: 'C06',
-    id: 'reasons',
-    expected: String(closed.length),
-    observed: String(closedBySize.length),
+  context.check('reasons', {
+    expected: closed.length,
+    observed: closedBySize.length,
     ok: closed.length > 0 && closedBySize.length === closed.length,
   });
-  context.check({
-    claim: 'C06',
-    id: 'sizes',
+  context.check('sizes', {
     expected: `${BATCH_SIZE - RECORD_BYTES_MAX}–${BATCH_SIZE}`,
     observed: `${smallest}–${largest}`,
     ok: smallest >= BATCH_SIZE - RECORD_BYTES_MAX && largest <= BATCH_SIZE,
@@ -124,20 +117,16 @@ function checkRunLengths(
   if (context.variant.profile === '2.x') {
     // The 2.4 partitioner always switches partition on a new batch, so each run is exactly one batch.
     const full = closed.filter(({ reason }) => reason !== 'flush');
-    context.check({
-      claim: 'C06',
-      id: 'rowsAreBatches',
-      expected: formatValues(full.map(({ recordCount }) => recordCount)),
-      observed: formatValues(completedRuns),
+    context.check('rowsAreBatches', {
+      expected: full.map(({ recordCount }) => recordCount),
+      observed: completedRuns,
     });
     return;
   }
   const needed = Math.floor((BATCH_SIZE - RECORD_BYTES_MAX) / RECORD_BYTES_MAX);
-  context.check({
-    claim: 'C06',
-    id: 'rows',
+  context.check('rows', {
     expected: `≥ ${needed}`,
-    observed: formatValues(completedRuns),
+    observed: completedRuns,
     ok: completedRuns.length > 0 && completedRuns.every((length) => length >= needed),
   });
 }
@@ -146,24 +135,13 @@ function checkRunLengths(
 function checkFlushedBatches(context: ScenarioContext, closed: readonly ClosedBatch[]): void {
   const flushed = closed.filter(({ reason }) => reason === 'flush');
   const full = closed.filter(({ reason }) => reason !== 'flush');
-  context.check({
-    claim: 'C06',
-    id: 'flushed',
-    expected: String(RECORDS - countRecords(full)),
-    observed: String(countRecords(flushed)),
-  });
+  context.check('flushed', { expected: RECORDS - countRecords(full), observed: countRecords(flushed) });
   const partitions = new Set(full.map(({ partition }) => partition));
-  context.check({
-    claim: 'C06',
-    id: 'moves',
-    expected: '≥ 2',
-    observed: String(partitions.size),
-    ok: partitions.size >= 2,
-  });
+  context.check('moves', { expected: '≥ 2', observed: partitions.size, ok: partitions.size >= 2 });
 }
 
 async function checkEvenDistribution(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('spread', { partitions: PARTITIONS });
+  const topic = await context.createTopic('spread', { partitions: PARTITIONS });
   const process = await context.startReadyProducer({
     name: 'spread',
     topic,
@@ -171,29 +149,13 @@ async function checkEvenDistribution(context: ScenarioContext): Promise<void> {
     config: { 'batch.size': String(SMALL_BATCH), 'partitioner.adaptive.partitioning.enable': 'false' },
     tellsOfBatches: false,
   });
-  const load = {
-    count: LOAD_RECORDS,
-    keys: 'none',
-    valueSize: 50,
-    valueKind: 'json',
-    ratePerSecond: 0,
-    inFlightMax: LOAD_RECORDS,
-  } as const;
-  const { acknowledged } = (await process.request({ kind: 'load', load })) as unknown as LoadResult;
-  const counts = context.lab.getLogs(topic).map(({ logEndOffset }) => logEndOffset);
+  const { acknowledged } = await sendLoad(process, { count: LOAD_RECORDS, valueSize: 50 });
+  const counts = context.partitions(topic).map(({ logEndOffset }) => logEndOffset);
   const share = LOAD_RECORDS / PARTITIONS;
   const deviation = Math.max(...counts.map((count) => Math.abs(count - share) / share));
   context.textParams['counts'] = counts.join(' + ');
-  context.check({
-    claim: 'C06',
-    id: 'acknowledged',
-    sources: [],
-    expected: String(LOAD_RECORDS),
-    observed: String(acknowledged),
-  });
-  context.check({
-    claim: 'C06',
-    id: 'spread',
+  context.check('acknowledged', { sources: [], expected: LOAD_RECORDS, observed: acknowledged });
+  context.check('spread', {
     sources: [],
     expected: `≤ ${DEVIATION_MAX * 100} %`,
     observed: `${(deviation * 100).toFixed(1)} %`,

@@ -27,22 +27,16 @@ export const stickyLatency: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   const load = { ...LOAD, partitions: PARTITIONS, brokers: PARTITIONS };
   const { contenders: variants } = await context.step('race', () =>
-    measurePartitioners(context.lab, load, { signal: context.signal }),
+    context.measure(measurePartitioners, load),
   );
   await context.step('compare', () => {
-    checkRuns(context, 'C07', variants, LOAD.rounds);
+    checkRuns(context, variants, LOAD.rounds);
     compare(context, variants);
   });
   // One event loop serves the emulated brokers in sequence, which exaggerates the gain. A single broker shows the other extreme.
   await context.step('oneBroker', async () => {
-    const single = await measurePartitioners(
-      context.lab,
-      { ...load, brokers: 1 },
-      { signal: context.signal },
-    );
-    context.observe({
-      claim: 'C07',
-      id: 'p50OneBroker',
+    const single = await context.measure(measurePartitioners, { ...load, brokers: 1 });
+    context.observe('p50OneBroker', {
       observed: formatMedians(single.contenders, 'p50Ms', 2),
       sources: ['emulated-client'],
     });
@@ -51,30 +45,24 @@ async function run(context: ScenarioContext): Promise<void> {
 
 /** Checks the request counts, which are the same on any machine, and reports the timings. */
 function compare(context: ScenarioContext, variants: readonly BenchmarkVariantView[]): void {
-  context.check({
-    claim: 'C07',
-    id: 'requests',
+  context.check('requests', {
     expected: `RoundRobin ${LOAD.bursts * PARTITIONS}, Sticky ${LOAD.bursts}, BuiltIn ${LOAD.bursts}`,
     observed: formatMedians(variants, 'requests'),
   });
   const reductionPercent = (id: string, metric: MetricName): number =>
     Math.round((1 - getMedian(variants, id, metric) / getMedian(variants, 'roundRobin', metric)) * 100);
-  context.observe({
-    claim: 'C07',
-    id: 'p50',
+  context.observe('p50', {
     expected: `Sticky, BuiltIn ≤ RoundRobin − ${LATENCY_REDUCTION_PERCENT} %`,
     observed: formatMedians(variants, 'p50Ms', 2),
     isInRange: STICKY.every((id) => reductionPercent(id, 'p50Ms') >= LATENCY_REDUCTION_PERCENT),
   });
-  context.observe({
-    claim: 'C07',
-    id: 'cpu',
+  context.observe('cpu', {
     expected: 'Sticky, BuiltIn < RoundRobin',
     observed: formatMedians(variants, 'cpuMs'),
     isInRange: STICKY.every((id) => reductionPercent(id, 'cpuMs') > 0),
   });
   const p99 = formatMedians(variants, 'p99Ms', 2);
-  context.observe({ claim: 'C07', id: 'p99', observed: p99 });
+  context.observe('p99', { observed: p99 });
   const [latency, cpu] = [reductionPercent('builtIn', 'p50Ms'), reductionPercent('builtIn', 'cpuMs')];
   Object.assign(context.textParams, { latency, cpu, p99 });
   context.setConclusion('C07', {

@@ -2,7 +2,7 @@ import { sleep } from '#core/base/clock.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario, usesKip890 } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { formatStates, listStateRecords } from '../transaction-helpers.ts';
+import { formatStates, getTransactionalId, listStateRecords } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
 const SETTLE_MS = 50;
@@ -20,7 +20,7 @@ export const beginIsLocal: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('orders');
+  const topic = await context.createTopic('orders');
   const process = await context.step('init', () =>
     context.startReadyProducer({
       name: 'begin',
@@ -37,26 +37,15 @@ async function begin(context: ScenarioContext, process: LabProcess): Promise<voi
   const mark = context.mark();
   await process.command({ kind: 'begin' });
   // Allow time for any request to arrive.
-  await sleep(context.lab.platform.clock, SETTLE_MS);
+  await sleep(context.lab.clock, SETTLE_MS);
   // The client connects and refreshes metadata in the background, whether or not a transaction begins.
   const frames = context
     .frames(mark, { clientId: process.clientId })
     .filter(({ api }) => api !== 'Metadata' && api !== 'ApiVersions');
   context.textParams['frames'] = frames.length;
   context.setCorrectAnswer('none');
-  context.check({
-    claim: 'C32',
-    id: 'frames',
-    expected: '0',
-    observed: String(frames.length),
-    refs: [{ kind: 'process', process: process.id }],
-  });
-  context.check({
-    claim: 'C32',
-    id: 'coordinator',
-    expected: 'Empty',
-    observed: formatCoordinatorStates(context, process),
-  });
+  context.check('frames', { expected: 0, observed: frames.length, process });
+  context.check('coordinator', { expected: 'Empty', observed: formatCoordinatorStates(context, process) });
 }
 
 /** Checks that the first record, in contrast, moves the coordinator's state to Ongoing. */
@@ -66,25 +55,21 @@ async function sendFirst(context: ScenarioContext, process: LabProcess): Promise
   const frames = context
     .frames(mark, { clientId: process.clientId })
     .filter(({ api }) => api === 'AddPartitionsToTxn' || api === 'Produce');
-  const refs = frames.slice(0, 1).map(({ frame }) => ({ kind: 'frame', frame, side: 'request' }) as const);
-  context.check({
-    claim: 'C32',
-    id: 'first',
+  const requests = frames.slice(0, 1);
+  context.check('first', {
     expected: usesKip890(context.variant) ? 'Produce' : 'AddPartitionsToTxn Produce',
-    observed: frames.map(({ api }) => api).join(' '),
-    refs,
+    observed: frames.map(({ api }) => api),
+    requests,
   });
-  context.check({
-    claim: 'C32',
-    id: 'ongoing',
+  context.check('ongoing', {
     expected: 'Empty Ongoing',
     observed: formatCoordinatorStates(context, process),
-    refs,
+    requests,
   });
   await process.command({ kind: 'commit' });
 }
 
 /** Formats the states stored in __transaction_state for the process's transactional ID. */
-function formatCoordinatorStates(context: ScenarioContext, { settings }: LabProcess): string {
-  return formatStates(listStateRecords(context, settings.transactionalId ?? ''));
+function formatCoordinatorStates(context: ScenarioContext, process: LabProcess): string {
+  return formatStates(listStateRecords(context, getTransactionalId(process)));
 }

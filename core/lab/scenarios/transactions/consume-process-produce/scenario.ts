@@ -1,23 +1,15 @@
 import { OffsetFetch } from '#core/protocol/messages/09-offset-fetch.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
 import type { PipelineResult } from '../../../producers/pipeline.ts';
-import { sendRawRequest } from '../../raw-request.ts';
+import { consumeKeys, formatMarkers, formatStoredKeys, listMarkers } from '../../log-contents.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { ScenarioFailure } from '../../runner/scenario-errors.ts';
-import { consumeToEnd, formatKeys } from '../consume-to-end.ts';
-import {
-  formatMarkers,
-  formatResponseCode,
-  listMarkers,
-  listStoredKeys,
-  waitForCompletion,
-} from '../transaction-helpers.ts';
+import { ScenarioFailure } from '../../runner/scenario-run.ts';
+import { formatResponseCode, waitForCompletion } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
 const RECORDS_PER_ROUND = 2;
 const INPUT_KEYS = ['o-1', 'o-2', 'o-3', 'o-4', 'o-5', 'o-6'];
-const ALL_KEYS = INPUT_KEYS.join(' ');
 /** The last single-group version of OffsetFetch. It supports requireStable. */
 const OFFSET_FETCH_VERSION = 7;
 
@@ -45,10 +37,10 @@ interface Application {
 }
 
 async function run(context: ScenarioContext): Promise<void> {
-  const input = context.createTopic('input');
-  const output = context.createTopic('output');
+  const input = await context.createTopic('input');
+  const output = await context.createTopic('output');
   const transactionalId = context.reserveTransactionalId('pipeline');
-  const application = { input, output, groupId: context.reserveGroupId('pipeline'), transactionalId };
+  const application = { input, output, groupId: await context.reserveGroupId('pipeline'), transactionalId };
   Object.assign(context.textParams, { id: transactionalId, input, output });
   const process = await context.step('firstRound', () => runFirstRound(context, application));
   await context.askQuestion();
@@ -65,19 +57,12 @@ async function runFirstRound(context: ScenarioContext, application: Application)
   );
   const process = await start(context, application);
   const { keys, nextOffsets } = await runRound(process, application, true);
-  await waitForTransaction(context, application, 'CompleteCommit');
-  context.check({
-    claim: 'C42',
-    id: 'firstOutput',
-    expected: 'o-1 o-2',
-    observed: listStoredKeys(context, output).join(' '),
-  });
-  context.check({ claim: 'C42', id: 'firstRead', expected: 'o-1 o-2', observed: keys.join(' ') });
-  context.check({
-    claim: 'C42',
-    id: 'firstOffset',
-    expected: String(nextOffsets[0]),
-    observed: String((await fetchCommittedOffset(context, groupId, input)).offset),
+  await waitForCompletion(context, process);
+  context.check('firstOutput', { expected: 'o-1 o-2', observed: formatStoredKeys(context, output) });
+  context.check('firstRead', { expected: 'o-1 o-2', observed: keys });
+  context.check('firstOffset', {
+    expected: nextOffsets[0],
+    observed: (await fetchCommittedOffset(context, groupId, input)).offset,
   });
   return process;
 }
@@ -88,33 +73,20 @@ async function crash(context: ScenarioContext, process: LabProcess, application:
   const mark = context.mark();
   await runRound(process, application, false);
   await process.kill();
-  context.check({
-    claim: 'C42',
-    id: 'written',
+  context.check('written', {
     expected: 'o-1 o-2 o-3 o-4',
-    observed: listStoredKeys(context, output).join(' '),
-    refs: [{ kind: 'process', process: process.id }],
+    observed: formatStoredKeys(context, output),
+    process,
   });
   const sent = context
     .events(mark)
     .flatMap((event) => (event.type === 'group.offsetCommitted' ? [event.data] : []))
     .filter((offset) => offset.groupId === groupId && offset.producerId >= 0);
-  context.check({ claim: 'C42', id: 'offsetSent', expected: '4', observed: String(sent.at(-1)?.offset) });
+  context.check('offsetSent', { expected: 4, observed: sent.at(-1)?.offset });
   const { offset } = await fetchCommittedOffset(context, groupId, input);
-  context.check({
-    claim: 'C42',
-    id: 'offsetKept',
-    expected: '2',
-    observed: String(offset),
-    refs: [{ kind: 'transaction', transactionalId: transactionalId ?? '' }],
-  });
+  context.check('offsetKept', { expected: 2, observed: offset, transactionalId });
   const { error } = await fetchCommittedOffset(context, groupId, input, true);
-  context.check({
-    claim: 'C42',
-    id: 'unstable',
-    expected: formatResponseCode(88),
-    observed: formatResponseCode(error),
-  });
+  context.check('unstable', { expected: formatResponseCode(88), observed: formatResponseCode(error) });
 }
 
 /** Starts a new instance, which aborts the open transaction and resumes from the committed offset. */
@@ -122,37 +94,19 @@ async function restart(context: ScenarioContext, application: Application): Prom
   const { input, output, groupId } = application;
   const process = await start(context, application);
   const [, aborted] = listMarkers(context, output, 0);
-  context.check({
-    claim: 'C42',
-    id: 'aborted',
-    expected: 'ABORT',
-    observed: aborted === undefined ? 'null' : aborted.type,
-    refs: [{ kind: 'process', process: process.id }],
-  });
+  context.check('aborted', { expected: 'ABORT', observed: aborted?.type, process });
   const replayed = await runRound(process, application, true);
-  context.check({ claim: 'C42', id: 'readAgain', expected: 'o-3 o-4', observed: replayed.keys.join(' ') });
+  context.check('readAgain', { expected: 'o-3 o-4', observed: replayed.keys });
   await runRound(process, application, true);
-  await waitForTransaction(context, application, 'CompleteCommit');
-  const committed = await consumeToEnd(context, output, 'read_committed');
-  const all = await consumeToEnd(context, output, 'read_uncommitted');
+  await waitForCompletion(context, process);
+  const committed = await consumeKeys(context, output, 'read_committed');
+  const all = await consumeKeys(context, output, 'read_uncommitted');
   context.setCorrectAnswer('once');
-  context.check({
-    claim: 'C42',
-    id: 'exactlyOnce',
-    expected: ALL_KEYS,
-    observed: formatKeys(committed.records),
-  });
-  context.check({
-    claim: 'C42',
-    id: 'attempts',
-    expected: 'o-1 o-2 o-3 o-4 o-3 o-4 o-5 o-6',
-    observed: formatKeys(all.records),
-  });
-  context.check({
-    claim: 'C42',
-    id: 'offsetMoved',
-    expected: String(INPUT_KEYS.length),
-    observed: String((await fetchCommittedOffset(context, groupId, input)).offset),
+  context.check('exactlyOnce', { expected: INPUT_KEYS, observed: committed });
+  context.check('attempts', { expected: 'o-1 o-2 o-3 o-4 o-3 o-4 o-5 o-6', observed: all });
+  context.check('offsetMoved', {
+    expected: INPUT_KEYS.length,
+    observed: (await fetchCommittedOffset(context, groupId, input)).offset,
   });
   context.textParams['markers'] = formatMarkers(listMarkers(context, output, 0));
   await process.command({ kind: 'close' });
@@ -160,11 +114,11 @@ async function restart(context: ScenarioContext, application: Application): Prom
 
 /** Repeats the crash in a non-transactional application that commits its offsets after its outputs. */
 async function crashWithoutTransaction(context: ScenarioContext, { input }: Application): Promise<void> {
-  const output = context.createTopic('output-non-transactional');
+  const output = await context.createTopic('output-non-transactional');
   const application = {
     input,
     output,
-    groupId: context.reserveGroupId('pipeline-non-transactional'),
+    groupId: await context.reserveGroupId('pipeline-non-transactional'),
     transactionalId: null,
   };
   const process = await start(context, application);
@@ -174,13 +128,11 @@ async function crashWithoutTransaction(context: ScenarioContext, { input }: Appl
   const successor = await start(context, application);
   await runRound(successor, application, true);
   await runRound(successor, application, true);
-  const { records } = await consumeToEnd(context, output, 'read_committed');
-  context.check({
-    claim: 'C42',
-    id: 'duplicates',
+  const keys = await consumeKeys(context, output, 'read_committed');
+  context.check('duplicates', {
     expected: 'o-1 o-2 o-3 o-4 o-3 o-4 o-5 o-6',
-    observed: formatKeys(records),
-    refs: [{ kind: 'process', process: successor.id }],
+    observed: keys,
+    process: successor,
   });
 }
 
@@ -197,14 +149,6 @@ async function runRound(
   return (await process.request({ kind: 'pipeline', plan })) as PipelineResult;
 }
 
-function waitForTransaction(
-  context: ScenarioContext,
-  { transactionalId }: Application,
-  state: 'CompleteCommit' | 'CompleteAbort',
-): Promise<void> {
-  return waitForCompletion(context, transactionalId ?? '', state);
-}
-
 /** Fetches a group's committed offset for partition 0. Set `requireStable` to fetch it as a consumer does. */
 async function fetchCommittedOffset(
   context: ScenarioContext,
@@ -212,12 +156,11 @@ async function fetchCommittedOffset(
   topic: string,
   requireStable = false,
 ): Promise<{ readonly offset: number; readonly error: number }> {
-  const { topics } = await sendRawRequest(context.lab.platform, {
-    api: OffsetFetch,
-    version: OFFSET_FETCH_VERSION,
-    body: { groupId, topics: [{ name: topic, partitionIndexes: [0] }], groups: [], requireStable },
-    port: context.lab.broker.port,
-    clientId: 'scenario-admin',
+  const { topics } = await context.sendRequest(OffsetFetch, OFFSET_FETCH_VERSION, {
+    groupId,
+    topics: [{ name: topic, partitionIndexes: [0] }],
+    groups: [],
+    requireStable,
   });
   const partition = topics?.[0]?.partitions[0];
   if (partition === undefined)

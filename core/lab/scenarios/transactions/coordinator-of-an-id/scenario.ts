@@ -3,11 +3,14 @@ import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { DescribeConfigs } from '#core/protocol/messages/32-describe-configs.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
-import { readRecentTransactionRecords } from '../../../views/transaction-records.ts';
-import { sendRawRequest } from '../../raw-request.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
-import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { findLastFrame, getStatePartition, toFrameRefs } from '../transaction-helpers.ts';
+import { formatValue, type ScenarioContext } from '../../runner/scenario-context.ts';
+import {
+  findLastFrame,
+  getStatePartition,
+  getTransactionalId,
+  readStateRecords,
+} from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
 /** IDs with their Java hash codes. The second is Integer.MIN_VALUE, which Kafka's `Utils.abs` maps to 0. */
@@ -35,7 +38,7 @@ export const coordinatorOfAnId: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('orders');
+  const topic = await context.createTopic('orders');
   const transactionalId = context.reserveTransactionalId('order-service');
   const process = await context.step('find', () => checkFindCoordinator(context, topic, transactionalId));
   await context.step('hash', () => hash(context));
@@ -51,49 +54,37 @@ async function checkFindCoordinator(
   const mark = context.mark();
   const process = await context.startReadyProducer({ name: 'orders', topic, transactionalId });
   const hashed = javaStringHash(transactionalId);
-  const count = context.lab.getLogs(TRANSACTION_STATE).length;
+  const count = context.partitions(TRANSACTION_STATE).length;
   const statePartition = getStatePartition(context, transactionalId);
   Object.assign(context.textParams, { id: transactionalId, hash: hashed, count, partition: statePartition });
   const frame = findLastFrame(context, mark, { process, api: 'FindCoordinator' });
-  context.check({
-    claim: 'C30',
-    id: 'asked',
-    expected: transactionalId,
-    observed: frame?.transactionalId ?? 'null',
-    refs: toFrameRefs(frame),
-  });
-  context.check({
-    claim: 'C30',
-    id: 'home',
-    expected: String(kafkaAbs(hashed) % count),
+  context.check('asked', { expected: transactionalId, observed: frame?.transactionalId, requests: [frame] });
+  context.check('home', {
+    expected: kafkaAbs(hashed) % count,
     observed: formatStatePartitions(context, transactionalId),
-    refs: [{ kind: 'transaction', transactionalId }],
+    transactionalId,
   });
-  context.check({
-    claim: 'C30',
-    id: 'leader',
-    expected: String(await fetchLeaderId(context, statePartition)),
-    observed: String(await fetchCoordinatorId(context, transactionalId)),
-    refs: toFrameRefs(frame, 'response'),
+  context.check('leader', {
+    expected: await fetchLeaderId(context, statePartition),
+    observed: await fetchCoordinatorId(context, transactionalId),
+    responses: [frame],
   });
   return process;
 }
 
 /** Checks the state partitions of two IDs whose hash codes were recorded from Java. */
 async function hash(context: ScenarioContext): Promise<void> {
-  const count = context.lab.getLogs(TRANSACTION_STATE).length;
+  const count = context.partitions(TRANSACTION_STATE).length;
   for (const { check, transactionalId, hash: knownHash } of KNOWN_HASHES) {
     context.reserveExactId(transactionalId);
     const producer = context.createProducer({ 'transactional.id': transactionalId });
     await producer.initTransactions();
     await producer.close();
-    context.check({
-      claim: 'C30',
-      id: check,
+    context.check(check, {
       sources: ['recorded'],
-      expected: String(kafkaAbs(knownHash) % count),
+      expected: kafkaAbs(knownHash) % count,
       observed: formatStatePartitions(context, transactionalId),
-      refs: [{ kind: 'transaction', transactionalId }],
+      transactionalId,
     });
   }
 }
@@ -108,16 +99,14 @@ function kafkaAbs(hash: number): number {
 
 /** Checks that a second instance with the same ID uses the same state partition. */
 async function checkSecondInstance(context: ScenarioContext, first: LabProcess): Promise<void> {
-  const { topic, transactionalId } = first.settings;
-  const before = formatStatePartitions(context, transactionalId ?? '');
+  const transactionalId = getTransactionalId(first);
+  const before = formatStatePartitions(context, transactionalId);
   const mark = context.mark();
-  const process = await context.startReadyProducer({ name: 'orders', topic, transactionalId });
-  context.check({
-    claim: 'C30',
-    id: 'sameHome',
+  const process = await context.startReadyProducer(first.settings);
+  context.check('sameHome', {
     expected: before,
-    observed: formatStatePartitions(context, transactionalId ?? ''),
-    refs: toFrameRefs(findLastFrame(context, mark, { process, api: 'FindCoordinator' })),
+    observed: formatStatePartitions(context, transactionalId),
+    requests: [findLastFrame(context, mark, { process, api: 'FindCoordinator' })],
   });
 }
 
@@ -142,17 +131,16 @@ async function checkTopicSettings(context: ScenarioContext): Promise<void> {
   };
   context.textParams['numPartitions'] = broker.get('num.partitions') ?? '?';
   for (const id of ['partitions', 'replication', 'minIsr', 'cleanup'] as const) {
-    context.check({ claim: 'C30', id, expected: expected[id] ?? '?', observed: observed[id] ?? 'null' });
+    context.check(id, { expected: expected[id] ?? '?', observed: observed[id] });
   }
 }
 
 /** Formats the numbers of the __transaction_state partitions that contain records for an ID. */
 function formatStatePartitions(context: ScenarioContext, transactionalId: string): string {
-  const stateLogs = context.lab
-    .getLogs(TRANSACTION_STATE)
-    .filter((log) => log.logEndOffset > log.logStartOffset)
-    .filter((log) => readRecentTransactionRecords(log, transactionalId).length > 0);
-  return stateLogs.map((log) => log.topicPartition.partition).join(' ') || '[]';
+  const partitions = [...context.partitions(TRANSACTION_STATE).keys()];
+  return formatValue(
+    partitions.filter((partition) => readStateRecords(context, partition, transactionalId).length > 0),
+  );
 }
 
 async function fetchLeaderId(context: ScenarioContext, partition: number): Promise<number> {
@@ -161,12 +149,10 @@ async function fetchLeaderId(context: ScenarioContext, partition: number): Promi
 }
 
 async function fetchCoordinatorId(context: ScenarioContext, transactionalId: string): Promise<number> {
-  const { coordinators } = await sendRawRequest(context.lab.platform, {
-    api: FindCoordinator,
-    version: 4,
-    body: { keyType: TRANSACTION_KEY_TYPE, coordinatorKeys: [transactionalId], key: '' },
-    port: context.lab.broker.port,
-    clientId: 'scenario-admin',
+  const { coordinators } = await context.sendRequest(FindCoordinator, 4, {
+    keyType: TRANSACTION_KEY_TYPE,
+    coordinatorKeys: [transactionalId],
+    key: '',
   });
   return coordinators[0]?.nodeId ?? -1;
 }
@@ -176,12 +162,8 @@ async function fetchConfig(
   resourceType: number,
   resourceName: string,
 ): Promise<ReadonlyMap<string, string>> {
-  const { results } = await sendRawRequest(context.lab.platform, {
-    api: DescribeConfigs,
-    version: 4,
-    body: { resources: [{ resourceType, resourceName, configurationKeys: null }] },
-    port: context.lab.broker.port,
-    clientId: 'scenario-admin',
+  const { results } = await context.sendRequest(DescribeConfigs, 4, {
+    resources: [{ resourceType, resourceName, configurationKeys: null }],
   });
   return new Map((results[0]?.configs ?? []).map(({ name, value }) => [name, value ?? '']));
 }

@@ -1,12 +1,12 @@
 import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
 import type { BrokerDirectory, LaunchedBroker } from '../../../brokers/broker-launcher.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
-import { sendRawRequest } from '../../raw-request.ts';
+import { awaitOutcome, runTransaction } from '../../../runs/producer-actions.ts';
+import { consumeKeys } from '../../log-contents.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { consumeToEnd, formatKeys } from '../consume-to-end.ts';
 import { DataDirectoryReader } from '../data-directory-reader.ts';
-import { awaitOutcome, createOrders, runTransaction } from '../transaction-helpers.ts';
+import { createOrders } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
 const TOPIC = 'orders';
@@ -29,7 +29,7 @@ export const coordinatorSurvives: Scenario = {
 };
 
 /** The scenario's dedicated broker and its two producers. */
-interface Cluster {
+interface Setup {
   readonly brokerDirectory: BrokerDirectory;
   readonly disk: DataDirectoryReader;
   broker: LaunchedBroker;
@@ -38,16 +38,16 @@ interface Cluster {
 }
 
 async function run(context: ScenarioContext): Promise<void> {
-  const cluster = await context.step('life', () => commitNormally(context));
+  const setup = await context.step('life', () => commitNormally(context));
   await context.askQuestion();
-  await context.step('halfWay', () => leaveTransactionsUnfinished(context, cluster));
-  await context.step('kill', () => kill(context, cluster));
-  await context.step('restart', () => restart(context, cluster));
-  await context.step('read', () => read(context, cluster));
+  await context.step('halfWay', () => leaveTransactionsUnfinished(context, setup));
+  await context.step('kill', () => kill(context, setup));
+  await context.step('restart', () => restart(context, setup));
+  await context.step('read', () => read(context, setup));
 }
 
 /** Starts the broker and producers and commits one transaction without faults. */
-async function commitNormally(context: ScenarioContext): Promise<Cluster> {
+async function commitNormally(context: ScenarioContext): Promise<Setup> {
   const brokerDirectory = context.createBrokerDirectory();
   const disk = new DataDirectoryReader(context.lab.platform.disk, brokerDirectory.directory);
   const broker = await brokerDirectory.start({ port: 0, ...context.variant });
@@ -60,12 +60,10 @@ async function commitNormally(context: ScenarioContext): Promise<Cluster> {
   await runTransaction(prepared, createOrders(0, 'o-1'), 'commit');
   await waitForStates(context, { disk }, 'prepared', COMMIT_STATES);
   context.textParams['osPid'] = broker.osPid;
-  context.check({
-    claim: 'C43',
-    id: 'life',
+  context.check('life', {
     expected: COMMIT_STATES,
     observed: await disk.readStates('prepared'),
-    refs: [{ kind: 'process', process: prepared.id }],
+    process: prepared,
   });
   return { brokerDirectory, disk, broker, prepared, open };
 }
@@ -76,104 +74,57 @@ async function commitNormally(context: ScenarioContext): Promise<Cluster> {
  */
 async function leaveTransactionsUnfinished(
   context: ScenarioContext,
-  { disk, broker, prepared, open }: Cluster,
+  { disk, broker, prepared, open }: Setup,
 ): Promise<void> {
   await runTransaction(open, createOrders(0, 'o-2'), 'open');
   await runTransaction(prepared, createOrders(0, 'o-3'), 'open');
   await setMaxMessageBytes(context, broker, 'set');
   const commitResult = await awaitOutcome(prepared.command({ kind: 'commit' }));
   await setMaxMessageBytes(context, broker, 'delete');
-  context.check({
-    claim: 'C43',
-    id: 'answered',
-    expected: 'NONE',
-    observed: commitResult,
-    refs: [{ kind: 'process', process: prepared.id }],
-  });
-  context.check({
-    claim: 'C43',
-    id: 'noMarker',
-    expected: 'o-1 COMMIT o-2 o-3',
-    observed: await disk.readContents(TOPIC),
-  });
+  context.check('answered', { expected: 'NONE', observed: commitResult, process: prepared });
+  context.check('noMarker', { expected: 'o-1 COMMIT o-2 o-3', observed: await disk.readContents(TOPIC) });
 }
 
-async function kill(context: ScenarioContext, { disk, broker }: Cluster): Promise<void> {
+async function kill(context: ScenarioContext, { disk, broker }: Setup): Promise<void> {
   await broker.kill();
-  context.check({
-    claim: 'C43',
-    id: 'decidedOnDisk',
+  context.check('decidedOnDisk', {
     expected: `${COMMIT_STATES} Ongoing PrepareCommit`,
     observed: await disk.readStates('prepared'),
   });
-  context.check({
-    claim: 'C43',
-    id: 'openOnDisk',
-    expected: 'Empty Ongoing',
-    observed: await disk.readStates('open'),
-  });
+  context.check('openOnDisk', { expected: 'Empty Ongoing', observed: await disk.readStates('open') });
 }
 
 /**
  * Restarts the broker. The coordinator completes the prepared commit on its own, and the open transaction can still be
  * committed.
  */
-async function restart(context: ScenarioContext, cluster: Cluster): Promise<void> {
-  const { brokerDirectory, disk, open } = cluster;
-  cluster.broker = await brokerDirectory.start({ ...context.variant, port: cluster.broker.port });
+async function restart(context: ScenarioContext, setup: Setup): Promise<void> {
+  const { brokerDirectory, disk, open } = setup;
+  setup.broker = await brokerDirectory.start({ ...context.variant, port: setup.broker.port });
   const expectedStates = `${COMMIT_STATES} Ongoing PrepareCommit CompleteCommit`;
-  await waitForStates(context, cluster, 'prepared', expectedStates);
+  await waitForStates(context, setup, 'prepared', expectedStates);
   context.setCorrectAnswer('committed');
-  context.check({
-    claim: 'C43',
-    id: 'decidedAfter',
-    expected: expectedStates,
-    observed: await disk.readStates('prepared'),
-  });
-  context.check({
-    claim: 'C43',
-    id: 'markerAfter',
+  context.check('decidedAfter', { expected: expectedStates, observed: await disk.readStates('prepared') });
+  context.check('markerAfter', {
     expected: 'o-1 COMMIT o-2 o-3 COMMIT',
     observed: await disk.readContents(TOPIC),
   });
   const commitResult = await awaitOutcome(open.command({ kind: 'commit' }));
-  await waitForStates(context, cluster, 'open', COMMIT_STATES);
-  context.check({
-    claim: 'C43',
-    id: 'openAnswered',
-    expected: 'NONE',
-    observed: commitResult,
-    refs: [{ kind: 'process', process: open.id }],
-  });
-  context.check({
-    claim: 'C43',
-    id: 'openAfter',
-    expected: COMMIT_STATES,
-    observed: await disk.readStates('open'),
-  });
+  await waitForStates(context, setup, 'open', COMMIT_STATES);
+  context.check('openAnswered', { expected: 'NONE', observed: commitResult, process: open });
+  context.check('openAfter', { expected: COMMIT_STATES, observed: await disk.readStates('open') });
 }
 
-async function read(context: ScenarioContext, { broker, prepared, disk }: Cluster): Promise<void> {
+async function read(context: ScenarioContext, { broker, prepared, disk }: Setup): Promise<void> {
   const next = await awaitOutcome(runTransaction(prepared, createOrders(0, 'o-4'), 'commit'));
-  context.check({
-    claim: 'C43',
-    id: 'next',
-    expected: 'NONE',
-    observed: next,
-    refs: [{ kind: 'process', process: prepared.id }],
-  });
+  context.check('next', { expected: 'NONE', observed: next, process: prepared });
   // commitTransaction returns before the marker is written.
   await context.eventually(
     async () => (await disk.readStates('prepared')).endsWith('CompleteCommit'),
     'The last commit did not complete.',
   );
-  const { records } = await consumeToEnd(context, TOPIC, 'read_committed', toBootstrap(broker));
-  context.check({
-    claim: 'C43',
-    id: 'committed',
-    expected: 'o-1 o-2 o-3 o-4',
-    observed: formatKeys(records),
-  });
+  const keys = await consumeKeys(context, TOPIC, 'read_committed', toBootstrap(broker));
+  context.check('committed', { expected: 'o-1 o-2 o-3 o-4', observed: keys });
 }
 
 function toBootstrap({ port }: LaunchedBroker): string {
@@ -183,7 +134,7 @@ function toBootstrap({ port }: LaunchedBroker): string {
 /** Waits until the state log on disk contains exactly this sequence of states for an ID. */
 async function waitForStates(
   context: ScenarioContext,
-  { disk }: Pick<Cluster, 'disk'>,
+  { disk }: Pick<Setup, 'disk'>,
   transactionalId: string,
   states: string,
 ): Promise<void> {
@@ -199,20 +150,7 @@ async function setMaxMessageBytes(
   operation: keyof typeof OPERATIONS,
 ): Promise<void> {
   const value = operation === 'set' ? TOO_SMALL_FOR_MARKERS : null;
-  await sendRawRequest(context.lab.platform, {
-    api: IncrementalAlterConfigs,
-    version: 1,
-    body: {
-      resources: [
-        {
-          resourceType: TOPIC_RESOURCE,
-          resourceName: TOPIC,
-          configs: [{ name: 'max.message.bytes', configOperation: OPERATIONS[operation], value }],
-        },
-      ],
-      validateOnly: false,
-    },
-    port,
-    clientId: 'scenario-admin',
-  });
+  const configs = [{ name: 'max.message.bytes', configOperation: OPERATIONS[operation], value }];
+  const resources = [{ resourceType: TOPIC_RESOURCE, resourceName: TOPIC, configs }];
+  await context.sendRequest(IncrementalAlterConfigs, 1, { resources, validateOnly: false }, { port });
 }

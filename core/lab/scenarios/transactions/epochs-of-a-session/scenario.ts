@@ -1,4 +1,5 @@
 import type { LabProcess } from '../../../producers/lab-process.ts';
+import { listDataBatches, toBatchRefs } from '../../log-contents.ts';
 import {
   KAFKA_3_CLIENT,
   KAFKA_4_TV1,
@@ -8,12 +9,10 @@ import {
 } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import {
-  createOrders,
-  listDataBatches,
+  completeOrders,
+  formatProducer,
+  getTransactionalId,
   listStateRecords,
-  runTransaction,
-  toBatchRef,
-  waitForCompletion,
 } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
@@ -35,7 +34,7 @@ export const epochsOfASession: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('orders');
+  const topic = await context.createTopic('orders');
   const transactionalId = context.reserveTransactionalId('epochs');
   context.textParams['id'] = transactionalId;
   await context.askQuestion();
@@ -51,34 +50,27 @@ async function runSession(
   const process = await context.startReadyProducer({ name: 'session', topic, transactionalId });
   const { producerId = -1, producerEpoch = -1 } = process.reportedState ?? {};
   for (const key of TRANSACTION_KEYS) {
-    await runTransaction(process, createOrders(0, key), 'commit');
-    await waitForCompletion(context, transactionalId, 'CompleteCommit');
+    await completeOrders(context, process, [key]);
   }
   const batches = listDataBatches(context, topic, 0);
-  const refs = batches.map((batch) => toBatchRef(topic, 0, batch));
+  const refs = toBatchRefs(topic, batches);
   const bumpsEpoch = usesKip890(context.variant);
   context.setCorrectAnswer(bumpsEpoch ? 'rises' : 'same');
-  context.check({
-    claim: 'C40',
-    id: 'producerIds',
-    expected: TRANSACTION_KEYS.map(() => producerId).join(' '),
-    observed: batches.map((batch) => batch.producerId).join(' '),
+  context.check('producerIds', {
+    expected: TRANSACTION_KEYS.map(() => producerId),
+    observed: batches.map((batch) => batch.producerId),
     refs,
   });
   const epochs = batches.map((batch) => batch.producerEpoch).join(' ');
-  context.check({
-    claim: 'C40',
-    id: 'epochs',
-    expected: TRANSACTION_KEYS.map((_, n) => producerEpoch + (bumpsEpoch ? n : 0)).join(' '),
+  context.check('epochs', {
+    expected: TRANSACTION_KEYS.map((_, n) => producerEpoch + (bumpsEpoch ? n : 0)),
     observed: epochs,
     refs,
   });
   // Sequence numbers restart at 0 with each epoch.
-  context.check({
-    claim: 'C40',
-    id: 'sequences',
-    expected: TRANSACTION_KEYS.map((_, n) => (bumpsEpoch ? 0 : n)).join(' '),
-    observed: batches.map((batch) => batch.baseSequence).join(' '),
+  context.check('sequences', {
+    expected: TRANSACTION_KEYS.map((_, n) => (bumpsEpoch ? 0 : n)),
+    observed: batches.map((batch) => batch.baseSequence),
     refs,
   });
   Object.assign(context.textParams, { producerId, epochs });
@@ -90,16 +82,12 @@ async function runSession(
  * Initialises the same transactional ID again, and checks that the producer ID is kept and the epoch increases by one.
  */
 async function reinitialize(context: ScenarioContext, previous: LabProcess): Promise<void> {
-  const { topic, transactionalId } = previous.settings;
   await previous.command({ kind: 'close' });
-  const storedState = listStateRecords(context, transactionalId ?? '').at(-1)?.value;
-  const process = await context.startReadyProducer({ name: 'session', topic, transactionalId });
-  const { producerId = -1, producerEpoch = -1 } = process.reportedState ?? {};
-  context.check({
-    claim: 'C40',
-    id: 'afterRestart',
+  const storedState = listStateRecords(context, getTransactionalId(previous)).at(-1)?.value;
+  const process = await context.startReadyProducer(previous.settings);
+  context.check('afterRestart', {
     expected: `PID=${context.textParams['producerId']}, epoch=${(storedState?.producerEpoch ?? -2) + 1}`,
-    observed: `PID=${producerId}, epoch=${producerEpoch}`,
-    refs: [{ kind: 'process', process: process.id }],
+    observed: formatProducer(process.reportedState),
+    process,
   });
 }

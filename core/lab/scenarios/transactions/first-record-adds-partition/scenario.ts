@@ -1,5 +1,6 @@
 import { sleep } from '#core/base/clock.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
+import { send } from '../../../runs/producer-actions.ts';
 import {
   KAFKA_3_CLIENT,
   KAFKA_4_TV1,
@@ -8,7 +9,7 @@ import {
   usesKip890,
 } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { createOrders, formatStates, listStateRecords, send, toFrameRefs } from '../transaction-helpers.ts';
+import { createOrders, formatStates, listStateRecords } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
 /** Long enough to distinguish the time of beginTransaction() from that of the first record. */
@@ -35,7 +36,7 @@ interface Session {
 }
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('orders', { partitions: 2 });
+  const topic = await context.createTopic('orders', { partitions: 2 });
   const transactionalId = context.reserveTransactionalId('adds-partition');
   const session = await context.step('begin', () => begin(context, topic, transactionalId));
   await context.step('firstRecord', () => sendFirstRecord(context, session));
@@ -47,14 +48,12 @@ async function begin(context: ScenarioContext, topic: string, transactionalId: s
   const process = await context.startReadyProducer({ name: 'orders', topic, transactionalId });
   await process.command({ kind: 'begin' });
   const value = listStateRecords(context, transactionalId).at(-1)?.value;
-  context.check({
-    claim: 'C33',
-    id: 'noTimer',
+  context.check('noTimer', {
     expected: 'Empty, −1',
     observed: `${value?.state}, ${String(value?.startedAtMs).replace('-', '−')}`,
-    refs: [{ kind: 'transaction', transactionalId }],
+    transactionalId,
   });
-  await sleep(context.lab.platform.clock, DELAY_MS);
+  await sleep(context.lab.clock, DELAY_MS);
   return { process, transactionalId };
 }
 
@@ -70,40 +69,31 @@ async function sendFirstRecord(
     .frames(mark, { clientId: process.clientId })
     .filter(({ api }) => api === 'AddPartitionsToTxn' || api === 'Produce');
   const isImplicit = usesKip890(context.variant);
-  context.check({
-    claim: 'C33',
-    id: 'requests',
+  context.check('requests', {
     expected: isImplicit ? 'Produce' : 'AddPartitionsToTxn Produce',
-    observed: frames.map(({ api }) => api).join(' '),
-    refs: toFrameRefs(frames[0]),
+    observed: frames.map(({ api }) => api),
+    requests: [frames[0]],
   });
   const version = frames.at(-1)?.version ?? 0;
-  context.check({
-    claim: 'C33',
-    id: 'produceVersion',
+  context.check('produceVersion', {
     expected: isImplicit ? `≥ ${IMPLICIT_SINCE}` : `< ${IMPLICIT_SINCE}`,
-    observed: String(version),
+    observed: version,
     ok: version >= IMPLICIT_SINCE === isImplicit,
-    refs: toFrameRefs(frames.at(-1)),
+    requests: [frames.at(-1)],
   });
   const value = listStateRecords(context, transactionalId).at(-1)?.value;
   const startedAtMs = value?.startedAtMs ?? -1;
   Object.assign(context.textParams, { id: transactionalId, startedAtMs, version });
-  const refs = [{ kind: 'transaction', transactionalId }] as const;
-  context.check({
-    claim: 'C33',
-    id: 'ongoing',
+  context.check('ongoing', {
     expected: `Ongoing ${topic}-0`,
     observed: `${value?.state} ${value?.partitions.join(' ')}`,
-    refs,
+    transactionalId,
   });
-  context.check({
-    claim: 'C33',
-    id: 'timer',
+  context.check('timer', {
     expected: `≥ ${sentAtMs}`,
-    observed: String(startedAtMs),
+    observed: startedAtMs,
     ok: startedAtMs >= sentAtMs,
-    refs,
+    transactionalId,
   });
 }
 
@@ -113,31 +103,24 @@ async function addSecondPartition(
   { process, transactionalId }: Session,
 ): Promise<void> {
   const { topic } = process.settings;
-  await sleep(context.lab.platform.clock, DELAY_MS);
+  await sleep(context.lab.clock, DELAY_MS);
   await send(process, createOrders(1, 'o-2'));
   const records = listStateRecords(context, transactionalId);
   const value = records.at(-1)?.value;
-  const refs = [{ kind: 'transaction', transactionalId }] as const;
-  context.check({
-    claim: 'C33',
-    id: 'union',
+  context.check('union', {
     expected: `Ongoing ${topic}-0 ${topic}-1`,
     observed: `${value?.state} ${value?.partitions.join(' ')}`,
-    refs,
+    transactionalId,
   });
-  context.check({
-    claim: 'C33',
-    id: 'records',
+  context.check('records', {
     expected: 'Empty Ongoing Ongoing',
     observed: formatStates(records),
-    refs,
+    transactionalId,
   });
-  context.check({
-    claim: 'C33',
-    id: 'notRefreshed',
-    expected: String(context.textParams['startedAtMs']),
-    observed: String(value?.startedAtMs),
-    refs,
+  context.check('notRefreshed', {
+    expected: context.textParams['startedAtMs'],
+    observed: value?.startedAtMs,
+    transactionalId,
   });
   await process.command({ kind: 'commit' });
 }
@@ -148,11 +131,9 @@ async function checkDefaultTimeout(context: ScenarioContext): Promise<void> {
   const producer = context.createProducer({ 'transactional.id': transactionalId });
   await producer.initTransactions();
   await producer.close();
-  context.check({
-    claim: 'C33',
-    id: 'timeout',
-    expected: '60000',
-    observed: String(listStateRecords(context, transactionalId).at(-1)?.value?.timeoutMs),
-    refs: [{ kind: 'transaction', transactionalId }],
+  context.check('timeout', {
+    expected: 60000,
+    observed: listStateRecords(context, transactionalId).at(-1)?.value?.timeoutMs,
+    transactionalId,
   });
 }

@@ -1,17 +1,16 @@
 import type { LabProcess } from '../../../producers/lab-process.ts';
-import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
-import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { consumeToEnd, formatOffsets } from '../consume-to-end.ts';
+import { runTransaction } from '../../../runs/producer-actions.ts';
 import {
-  createOrders,
+  consumeToEnd,
   formatMarkers,
   listDataBatches,
   listMarkers,
-  runTransaction,
   type StoredMarker,
-  toBatchRef,
-  waitForCompletion,
-} from '../transaction-helpers.ts';
+  toBatchRefs,
+} from '../../log-contents.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { completeOrders, createOrders, waitForCompletion } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
 const PARTITIONS = 3;
@@ -32,7 +31,7 @@ export const markersTakeOffsets: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('orders', { partitions: PARTITIONS });
+  const topic = await context.createTopic('orders', { partitions: PARTITIONS });
   const transactionalId = context.reserveTransactionalId('markers');
   await context.askQuestion();
   const process = await context.step('write', async () => {
@@ -40,41 +39,37 @@ async function run(context: ScenarioContext): Promise<void> {
     await runTransaction(started, [...createOrders(0, 'o-1', 'o-2'), ...createOrders(1, 'o-3')], 'open');
     return started;
   });
-  await context.step('markers', () => checkMarkers(context, process, transactionalId));
-  await context.step('gap', () => checkOffsetGap(context, process, transactionalId));
+  await context.step('markers', () => checkMarkers(context, process));
+  await context.step('gap', () => checkOffsetGap(context, process));
 }
 
-async function checkMarkers(
-  context: ScenarioContext,
-  process: LabProcess,
-  transactionalId: string,
-): Promise<void> {
+async function checkMarkers(context: ScenarioContext, process: LabProcess): Promise<void> {
   const { topic } = process.settings;
   const lastOffsets = [0, 1].map(
     (partition) => listDataBatches(context, topic, partition).at(-1)?.lastOffset ?? -1,
   );
   await process.command({ kind: 'commit' });
-  await waitForCompletion(context, transactionalId, 'CompleteCommit');
+  await waitForCompletion(context, process);
   for (const partition of [0, 1]) {
     const found = listMarkers(context, topic, partition);
-    context.check({
-      claim: 'C36',
-      id: `next${partition}`,
+    context.check(`next${partition}`, {
       expected: `COMMIT@${(lastOffsets[partition] ?? 0) + 1}`,
       observed: formatMarkers(found),
-      refs: found.map(({ batch }) => toBatchRef(topic, partition, batch)),
+      refs: toBatchRefs(
+        topic,
+        found.map(({ batch }) => batch),
+        partition,
+      ),
     });
   }
   const [marker] = listMarkers(context, topic, 0);
   const untouched = listMarkers(context, topic, 2);
-  context.check({ claim: 'C36', id: 'untouched', expected: '[]', observed: formatMarkers(untouched) });
+  context.check('untouched', { expected: '[]', observed: formatMarkers(untouched) });
   context.setCorrectAnswer('two');
-  context.check({
-    claim: 'C36',
-    id: 'bytes',
+  context.check('bytes', {
     expected: 'isControl=true, isTransactional=true, baseSequence=-1, count=1',
     observed: marker === undefined ? 'null' : describeMarkerBatch(marker),
-    refs: marker === undefined ? [] : [toBatchRef(topic, 0, marker.batch)],
+    refs: toBatchRefs(topic, [marker?.batch]),
   });
   context.textParams['markerOffset'] = marker?.offset ?? -1;
 }
@@ -87,14 +82,9 @@ function describeMarkerBatch({ batch }: StoredMarker): string {
  * Commits a second transaction. Consumers see an offset gap at the first marker and an end offset beyond the last
  * record.
  */
-async function checkOffsetGap(
-  context: ScenarioContext,
-  process: LabProcess,
-  transactionalId: string,
-): Promise<void> {
+async function checkOffsetGap(context: ScenarioContext, process: LabProcess): Promise<void> {
   const { topic } = process.settings;
-  await runTransaction(process, createOrders(0, 'o-4'), 'commit');
-  await waitForCompletion(context, transactionalId, 'CompleteCommit');
+  await completeOrders(context, process, ['o-4']);
   const [first, second] = listMarkers(context, topic, 0);
   const before = (first?.offset ?? 0) - 1;
   const expected = `${before - 1} ${before} ${before + 2}`;
@@ -102,17 +92,10 @@ async function checkOffsetGap(
     const { records, endOffsets, positions } = await consumeToEnd(context, topic, isolation);
     const partitionRecords = records.filter(({ partition }) => partition === 0);
     const id = isolation === 'read_committed' ? 'Committed' : 'Uncommitted';
-    context.check({
-      claim: 'C36',
-      id: `delivered${id}`,
-      expected,
-      observed: formatOffsets(partitionRecords),
-    });
-    context.check({
-      claim: 'C36',
-      id: `end${id}`,
-      expected: String((second?.offset ?? 0) + 1),
-      observed: String(endOffsets[0]),
+    context.check(`delivered${id}`, { expected, observed: partitionRecords.map(({ offset }) => offset) });
+    context.check(`end${id}`, {
+      expected: (second?.offset ?? 0) + 1,
+      observed: endOffsets[0],
       ok: endOffsets[0] === (second?.offset ?? 0) + 1 && positions[0] === endOffsets[0],
     });
   }

@@ -1,19 +1,16 @@
 import type { LabProcess } from '../../../producers/lab-process.ts';
+import { awaitOutcome, send } from '../../../runs/producer-actions.ts';
+import { formatStoredKeys } from '../../log-contents.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import {
-  awaitOutcome,
+  checkResponse,
+  completeOrders,
   createOrders,
-  findErrorCode,
   findLastFrame,
-  formatResponseCode,
+  formatProducer,
   formatStates,
   listStateRecords,
-  listStoredKeys,
-  runTransaction,
-  send,
-  toFrameRefs,
-  waitForCompletion,
 } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
@@ -32,7 +29,7 @@ export const olderEpochIsIgnored: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('orders');
+  const topic = await context.createTopic('orders');
   const transactionalId = context.reserveTransactionalId('older-epoch');
   const older = await context.step('first', () => startFirstInstance(context, topic, transactionalId));
   await context.step('second', () => startSecondInstance(context, older, transactionalId));
@@ -53,18 +50,14 @@ async function startFirstInstance(
     producerId,
     partition: records[0]?.partition ?? -1,
   });
-  const refs = [{ kind: 'transaction', transactionalId }] as const;
-  context.check({ claim: 'C31', id: 'written', expected: 'Empty', observed: formatStates(records), refs });
-  context.check({
-    claim: 'C31',
-    id: 'bound',
-    expected: `PID=${producerId}, epoch=${producerEpoch}`,
-    observed: `PID=${value?.producerId}, epoch=${value?.producerEpoch}`,
-    refs,
+  context.check('written', { expected: 'Empty', observed: formatStates(records), transactionalId });
+  context.check('bound', {
+    expected: formatProducer({ producerId, producerEpoch }),
+    observed: formatProducer(value),
+    transactionalId,
   });
-  context.check({ claim: 'C31', id: 'firstEpoch', expected: '0', observed: String(producerEpoch), refs });
-  await runTransaction(process, createOrders(0, 'o-1'), 'commit');
-  await waitForCompletion(context, transactionalId, 'CompleteCommit');
+  context.check('firstEpoch', { expected: 0, observed: producerEpoch, transactionalId });
+  await completeOrders(context, process, ['o-1']);
   return process;
 }
 
@@ -74,31 +67,22 @@ async function startSecondInstance(
   transactionalId: string,
 ): Promise<void> {
   const before = listStateRecords(context, transactionalId).at(-1)?.value;
-  const process = await context.startReadyProducer({
-    name: 'newer',
-    topic: older.settings.topic,
-    transactionalId,
-  });
+  const process = await context.startReadyProducer({ ...older.settings, name: 'newer' });
   const value = listStateRecords(context, transactionalId).at(-1)?.value;
   const { producerId = -1, producerEpoch = -1 } = process.reportedState ?? {};
   Object.assign(context.textParams, {
     oldEpoch: older.reportedState?.producerEpoch ?? -1,
     newEpoch: producerEpoch,
   });
-  const refs = [{ kind: 'transaction', transactionalId }] as const;
-  context.check({
-    claim: 'C31',
-    id: 'raised',
+  context.check('raised', {
     expected: `PID=${before?.producerId}, epoch=${Number(before?.producerEpoch) + 1}`,
-    observed: `PID=${value?.producerId}, epoch=${value?.producerEpoch}`,
-    refs,
+    observed: formatProducer(value),
+    transactionalId,
   });
-  context.check({
-    claim: 'C31',
-    id: 'told',
-    expected: `PID=${value?.producerId}, epoch=${value?.producerEpoch}`,
-    observed: `PID=${producerId}, epoch=${producerEpoch}`,
-    refs: [{ kind: 'process', process: process.id }],
+  context.check('told', {
+    expected: formatProducer(value),
+    observed: formatProducer({ producerId, producerEpoch }),
+    process,
   });
 }
 
@@ -109,7 +93,7 @@ async function startSecondInstance(
 async function sendWithStaleEpoch(context: ScenarioContext, older: LabProcess): Promise<void> {
   const mark = context.mark();
   const isImplicit = context.variant.transactionVersion === 2;
-  const keysBefore = listStoredKeys(context, older.settings.topic).join(' ');
+  const keysBefore = formatStoredKeys(context, older.settings.topic);
   await older.command({ kind: 'begin' });
   const outcome = await awaitOutcome(send(older, createOrders(0, 'o-2')));
   const frame = findLastFrame(context, mark, {
@@ -117,23 +101,10 @@ async function sendWithStaleEpoch(context: ScenarioContext, older: LabProcess): 
     api: isImplicit ? 'Produce' : 'AddPartitionsToTxn',
   });
   context.textParams['answered'] = frame?.api ?? 'null';
-  context.check({
-    claim: 'C31',
-    id: 'refused',
-    expected: formatResponseCode(isImplicit ? 47 : 90),
-    observed: formatResponseCode(findErrorCode(frame)),
-    refs: toFrameRefs(frame, 'response'),
-  });
-  context.check({
-    claim: 'C31',
-    id: 'thrown',
+  checkResponse(context, 'refused', frame, isImplicit ? 'INVALID_PRODUCER_EPOCH' : 'PRODUCER_FENCED');
+  context.check('thrown', {
     expected: isImplicit ? 'INVALID_PRODUCER_EPOCH' : 'PRODUCER_FENCED',
     observed: outcome,
   });
-  context.check({
-    claim: 'C31',
-    id: 'kept',
-    expected: keysBefore,
-    observed: listStoredKeys(context, older.settings.topic).join(' '),
-  });
+  context.check('kept', { expected: keysBefore, observed: formatStoredKeys(context, older.settings.topic) });
 }

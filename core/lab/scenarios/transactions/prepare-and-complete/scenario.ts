@@ -1,17 +1,16 @@
 import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
-import { formatValues } from '../../producer-helpers.ts';
+import { runTransaction } from '../../../runs/producer-actions.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
-import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { formatValue, type ScenarioContext } from '../../runner/scenario-context.ts';
 import {
   createOrders,
   findLastFrame,
   formatStates,
   getStatePartition,
+  getTransactionalId,
   listStateRecords,
-  runTransaction,
-  toFrameRefs,
   waitForCompletion,
 } from '../transaction-helpers.ts';
 import { text } from './text.ts';
@@ -35,7 +34,7 @@ export const prepareAndComplete: Scenario = {
 type EndAction = 'commit' | 'abort';
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('orders', { partitions: PARTITIONS });
+  const topic = await context.createTopic('orders', { partitions: PARTITIONS });
   const transactionalId = context.reserveTransactionalId('prepare');
   const process = await context.step('open', async () => {
     const started = await context.startReadyProducer({ name: 'orders', topic, transactionalId });
@@ -55,34 +54,32 @@ async function endTransaction(
   process: LabProcess,
   action: EndAction,
 ): Promise<void> {
-  const transactionalId = process.settings.transactionalId ?? '';
+  const transactionalId = getTransactionalId(process);
   const name = action === 'commit' ? 'Commit' : 'Abort';
   const recordsBefore = listStateRecords(context, transactionalId).length;
   const mark = context.mark();
   await process.command({ kind: action });
-  await waitForCompletion(context, transactionalId, `Complete${name}`);
+  await waitForCompletion(context, process, `Complete${name}`);
   const records = listStateRecords(context, transactionalId).slice(recordsBefore);
   const [prepare, complete] = records;
-  const refs = [{ kind: 'transaction', transactionalId }] as const;
   const endTxnFrame = findLastFrame(context, mark, { process, api: 'EndTxn' });
   const check = (claim: ClaimId, id: string, expected: string, observed: string): void => {
-    context.check({ claim, id: `${id}${name}`, expected, observed, refs });
+    context.check(`${id}${name}`, { claim, expected, observed, transactionalId });
   };
   check('C35', 'prepare', `Prepare${name}`, formatStates(records.slice(0, 1)));
   const { topic } = process.settings;
   const touched = Array.from({ length: PARTITIONS }, (_, partition) => `${topic}-${partition}`);
   check('C35', 'partitions', touched.join(' '), prepare?.value?.partitions.join(' ') ?? 'null');
-  context.check({
+  context.check(`answered${name}`, {
     claim: 'C35',
-    id: `answered${name}`,
     expected: `Prepare${name} → EndTxnResponse`,
     observed: isStoredBeforeResponse(context, mark, process, `Prepare${name}`)
       ? `Prepare${name} → EndTxnResponse`
       : `EndTxnResponse → Prepare${name}`,
-    refs: toFrameRefs(endTxnFrame),
+    requests: [endTxnFrame],
   });
   check('C37', 'complete', `Complete${name}`, formatStates(records.slice(1)));
-  check('C37', 'left', '[]', complete?.value ? formatValues(complete.value.partitions) : 'null');
+  check('C37', 'left', '[]', complete?.value ? formatValue(complete.value.partitions) : 'null');
   const markers = Array.from({ length: PARTITIONS }, () => action.toUpperCase()).join(' ');
   check(
     'C37',

@@ -1,17 +1,10 @@
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
-import { sendRawRequest } from '../../raw-request.ts';
+import { runTransaction } from '../../../runs/producer-actions.ts';
+import { consumeKeys, listDataBatches, listMarkers, toBatchRefs } from '../../log-contents.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { consumeToEnd, formatKeys } from '../consume-to-end.ts';
-import {
-  createOrders,
-  listDataBatches,
-  listMarkers,
-  runTransaction,
-  toBatchRef,
-  waitForCompletion,
-} from '../transaction-helpers.ts';
+import { completeOrders, createOrders, waitForCompletion } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
 /** The last Fetch version that identifies topics by name, which makes the response easier to read. */
@@ -41,7 +34,7 @@ interface Setup {
 }
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('orders');
+  const topic = await context.createTopic('orders');
   const setup = await context.step('decided', () => writeCompletedTransactions(context, topic));
   await context.askQuestion();
   await context.step('open', () => leaveTransactionOpen(context, setup));
@@ -50,18 +43,15 @@ async function run(context: ScenarioContext): Promise<void> {
 
 /** Writes a committed transaction, an aborted transaction and a non-transactional record. */
 async function writeCompletedTransactions(context: ScenarioContext, topic: string): Promise<Setup> {
-  const [first, second] = await Promise.all(
-    ['first', 'second'].map((name) =>
-      context.startReadyProducer({
-        name,
-        topic,
-        transactionalId: context.reserveTransactionalId(`isolation-${name}`),
-      }),
-    ),
-  );
-  if (first === undefined || second === undefined) throw new Error('Expected two producer processes.');
-  await runToCompletion(context, first, ['c-1', 'c-2'], 'commit');
-  await runToCompletion(context, second, ['a-1', 'a-2'], 'abort');
+  const start = (name: string): Promise<LabProcess> =>
+    context.startReadyProducer({
+      name,
+      topic,
+      transactionalId: context.reserveTransactionalId(`isolation-${name}`),
+    });
+  const [first, second] = await Promise.all([start('first'), start('second')]);
+  await completeOrders(context, first, ['c-1', 'c-2'], 'commit');
+  await completeOrders(context, second, ['a-1', 'a-2'], 'abort');
   await context.lab.writePlain(topic, [{ partition: 0, key: 'p-1', value: 'plain' }]);
   await compare(context, {
     topic,
@@ -74,14 +64,12 @@ async function writeCompletedTransactions(context: ScenarioContext, topic: strin
     ({ producerId }) => producerId === aborted?.batch.producerId,
   );
   const response = await fetchCommitted(context, topic);
-  context.check({
-    claim: 'C38',
-    id: 'aborted',
+  context.check('aborted', {
     expected: `PID=${aborted?.batch.producerId}, firstOffset=${firstAborted?.baseOffset}`,
-    observed: (response.abortedTransactions ?? [])
-      .map(({ producerId, firstOffset }) => `PID=${producerId}, firstOffset=${firstOffset}`)
-      .join(' '),
-    refs: firstAborted === undefined ? [] : [toBatchRef(topic, 0, firstAborted)],
+    observed: (response.abortedTransactions ?? []).map(
+      ({ producerId, firstOffset }) => `PID=${producerId}, firstOffset=${firstOffset}`,
+    ),
+    refs: toBatchRefs(topic, [firstAborted]),
   });
   return { topic, first, second };
 }
@@ -93,7 +81,7 @@ async function leaveTransactionOpen(
 ): Promise<void> {
   await runTransaction(first, createOrders(0, 'o-1'), 'open');
   const openBatch = listDataBatches(context, topic, 0).at(-1);
-  await runToCompletion(context, second, ['c-3'], 'commit');
+  await completeOrders(context, second, ['c-3'], 'commit');
   await context.lab.writePlain(topic, [{ partition: 0, key: 'p-2', value: 'plain' }]);
   context.setCorrectAnswer('waits');
   context.textParams['heldAt'] = openBatch?.baseOffset ?? -1;
@@ -104,25 +92,18 @@ async function leaveTransactionOpen(
     committed: 'c-1 c-2 p-1',
   });
   const { lastStableOffset, highWatermark } = await fetchCommitted(context, topic);
-  context.check({
-    claim: 'C38',
-    id: 'lso',
-    expected: String(openBatch?.baseOffset),
-    observed: String(lastStableOffset),
-    refs: openBatch === undefined ? [] : [toBatchRef(topic, 0, openBatch)],
+  context.check('lso', {
+    expected: openBatch?.baseOffset,
+    observed: lastStableOffset,
+    refs: toBatchRefs(topic, [openBatch]),
   });
-  context.check({
-    claim: 'C38',
-    id: 'highWatermark',
-    expected: String(context.log(topic, 0).logEndOffset),
-    observed: String(highWatermark),
-  });
+  context.check('highWatermark', { expected: context.endOffset(topic), observed: highWatermark });
 }
 
 /** Commits the open transaction and checks that the blocked records are delivered. */
 async function commitOpenTransaction(context: ScenarioContext, { topic, first }: Setup): Promise<void> {
   await first.command({ kind: 'commit' });
-  await waitForCompletion(context, first.settings.transactionalId ?? '', 'CompleteCommit');
+  await waitForCompletion(context, first);
   await compare(context, {
     topic,
     id: 'end',
@@ -130,27 +111,7 @@ async function commitOpenTransaction(context: ScenarioContext, { topic, first }:
     committed: 'c-1 c-2 p-1 o-1 c-3 p-2',
   });
   const { lastStableOffset } = await fetchCommitted(context, topic);
-  context.check({
-    claim: 'C38',
-    id: 'lsoEnd',
-    expected: String(context.log(topic, 0).logEndOffset),
-    observed: String(lastStableOffset),
-  });
-}
-
-async function runToCompletion(
-  context: ScenarioContext,
-  process: LabProcess,
-  keys: readonly string[],
-  action: 'commit' | 'abort',
-): Promise<void> {
-  await runTransaction(process, createOrders(0, ...keys), action);
-  const { transactionalId } = process.settings;
-  await waitForCompletion(
-    context,
-    transactionalId ?? '',
-    action === 'commit' ? 'CompleteCommit' : 'CompleteAbort',
-  );
+  context.check('lsoEnd', { expected: context.endOffset(topic), observed: lastStableOffset });
 }
 
 async function compare(
@@ -163,38 +124,23 @@ async function compare(
   },
 ): Promise<void> {
   const { topic, id } = expected;
-  const all = await consumeToEnd(context, topic, 'read_uncommitted');
-  const committed = await consumeToEnd(context, topic, 'read_committed');
-  context.check({
-    claim: 'C38',
-    id: `${id}Uncommitted`,
-    expected: expected.uncommitted,
-    observed: formatKeys(all.records),
-  });
-  context.check({
-    claim: 'C38',
-    id: `${id}Committed`,
-    expected: expected.committed,
-    observed: formatKeys(committed.records),
-  });
+  const all = await consumeKeys(context, topic, 'read_uncommitted');
+  const committed = await consumeKeys(context, topic, 'read_committed');
+  context.check(`${id}Uncommitted`, { expected: expected.uncommitted, observed: all });
+  context.check(`${id}Committed`, { expected: expected.committed, observed: committed });
 }
 
 /** Returns the response to a read_committed Fetch from the start of partition 0. */
 async function fetchCommitted(context: ScenarioContext, topic: string) {
-  const { responses } = await sendRawRequest(context.lab.platform, {
-    api: Fetch,
-    version: FETCH_VERSION,
-    body: {
-      maxWaitMs: 0,
-      minBytes: 0,
-      maxBytes: BYTES_MAX,
-      isolationLevel: READ_COMMITTED,
-      topics: [{ topic, partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: BYTES_MAX }] }],
-      forgottenTopicsData: [],
-    },
-    port: context.lab.broker.port,
-    clientId: 'scenario-fetch',
-  });
+  const body = {
+    maxWaitMs: 0,
+    minBytes: 0,
+    maxBytes: BYTES_MAX,
+    isolationLevel: READ_COMMITTED,
+    topics: [{ topic, partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: BYTES_MAX }] }],
+    forgottenTopicsData: [],
+  };
+  const { responses } = await context.sendRequest(Fetch, FETCH_VERSION, body, { clientId: 'scenario-fetch' });
   const partition = responses[0]?.partitions[0];
   if (partition === undefined) throw new Error('The Fetch response contains no partition.');
   return partition;

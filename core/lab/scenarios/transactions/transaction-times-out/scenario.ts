@@ -1,21 +1,15 @@
 import type { LabProcess } from '../../../producers/lab-process.ts';
+import { awaitOutcome, runTransaction } from '../../../runs/producer-actions.ts';
+import { consumeKeys, formatMarkers, listDataBatches, listMarkers, toBatchRefs } from '../../log-contents.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { consumeToEnd, formatKeys } from '../consume-to-end.ts';
 import {
-  awaitOutcome,
+  checkResponse,
   createOrders,
-  findErrorCode,
   findLastFrame,
-  formatMarkers,
-  formatResponseCode,
   formatStates,
-  listDataBatches,
-  listMarkers,
   listStateRecords,
-  runTransaction,
-  toBatchRef,
-  toFrameRefs,
+  waitForCompletion,
 } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
@@ -34,7 +28,7 @@ export const transactionTimesOut: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('orders');
+  const topic = await context.createTopic('orders');
   const transactionalId = context.reserveTransactionalId('times-out');
   await context.askQuestion();
   const process = await context.step('open', async () => {
@@ -69,33 +63,24 @@ async function waitForTimeout(
   );
   context.setCorrectAnswer('aborted');
   const last = data?.lastOffset ?? -1;
-  context.check({
-    claim: 'C34',
-    id: 'marker',
+  context.check('marker', {
     expected: `ABORT@${last + 1}`,
     observed: formatMarkers(listMarkers(context, topic, 0)),
-    refs: [toBatchRef(topic, 0, marker.batch)],
+    refs: toBatchRefs(topic, [marker.batch]),
   });
-  context.check({
-    claim: 'C34',
-    id: 'epoch',
-    expected: String((data?.producerEpoch ?? -2) + 1),
-    observed: String(marker.batch.producerEpoch),
-    refs: [toBatchRef(topic, 0, marker.batch)],
+  context.check('epoch', {
+    expected: (data?.producerEpoch ?? -2) + 1,
+    observed: marker.batch.producerEpoch,
+    refs: toBatchRefs(topic, [marker.batch]),
   });
-  await context.eventually(
-    () => formatStates(listStateRecords(context, transactionalId)).endsWith('CompleteAbort'),
-    'The abort did not complete.',
-  );
-  context.check({
-    claim: 'C34',
-    id: 'states',
+  await waitForCompletion(context, process, 'CompleteAbort');
+  context.check('states', {
     expected: 'Empty Ongoing PrepareAbort CompleteAbort',
     observed: formatStates(listStateRecords(context, transactionalId)),
-    refs: [{ kind: 'transaction', transactionalId }],
+    transactionalId,
   });
-  const { records } = await consumeToEnd(context, topic, 'read_committed');
-  context.check({ claim: 'C34', id: 'delivered', expected: '[]', observed: formatKeys(records) });
+  const keys = await consumeKeys(context, topic, 'read_committed');
+  context.check('delivered', { expected: '[]', observed: keys });
 }
 
 /**
@@ -107,23 +92,15 @@ async function continueAfterTimeout(context: ScenarioContext, process: LabProces
   const isTv2 = context.variant.transactionVersion === 2;
   const abortResult = await awaitOutcome(process.command({ kind: 'abort' }));
   const frame = findLastFrame(context, mark, { process, api: 'EndTxn' });
-  context.check({
-    claim: 'C34',
-    id: 'endTxn',
-    expected: formatResponseCode(isTv2 ? 0 : 90),
-    observed: formatResponseCode(findErrorCode(frame)),
-    refs: toFrameRefs(frame, 'response'),
-  });
+  checkResponse(context, 'endTxn', frame, isTv2 ? 'NONE' : 'PRODUCER_FENCED');
   const next =
     abortResult === 'NONE'
       ? await awaitOutcome(runTransaction(process, createOrders(0, 'o-3'), 'commit'))
       : abortResult;
-  context.check({
-    claim: 'C34',
-    id: 'next',
+  context.check('next', {
     expected: isTv2 ? 'NONE' : 'PRODUCER_FENCED',
     observed: next,
     ok: isTv2 ? next === 'NONE' : next === 'PRODUCER_FENCED' && process.state === 'fenced',
-    refs: [{ kind: 'process', process: process.id }],
+    process,
   });
 }

@@ -1,25 +1,19 @@
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
 import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
-import { sendRawRequest } from '../../raw-request.ts';
+import { awaitOutcome, runTransaction, sendOrAbort } from '../../../runs/producer-actions.ts';
+import { formatStoredKeys } from '../../log-contents.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { consumeToEnd, formatKeys } from '../consume-to-end.ts';
 import {
-  awaitOutcome,
+  checkResponse,
+  checkRewrittenOrders,
+  checkTakeover,
+  completeOrders,
   createOrders,
-  findErrorCode,
   findLastFrame,
-  formatMarkers,
   formatResponseCode,
-  listDataBatches,
-  listMarkers,
-  listStoredKeys,
-  runTransaction,
-  send,
-  toBatchRef,
-  toFrameRefs,
-  waitForCompletion,
+  getTransactionalId,
 } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
@@ -39,21 +33,20 @@ export const zombieIsFenced: Scenario = {
   run,
 };
 
-interface Instances {
-  readonly zombie: LabProcess;
-  readonly successor: LabProcess;
-}
-
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = context.createTopic('orders');
+  const topic = await context.createTopic('orders');
   const transactionalId = context.reserveTransactionalId('zombie');
   context.textParams['id'] = transactionalId;
   const zombie = await context.step('freeze', () => pauseMidTransaction(context, topic, transactionalId));
-  const successor = await context.step('twin', () => startSecondInstance(context, zombie));
+  const successor = await context.step('twin', async () => {
+    const started = await checkTakeover(context, zombie);
+    await completeOrders(context, started, ['o-1', 'o-2']);
+    return started;
+  });
   await context.askQuestion();
-  await context.step('thaw', () => resumeZombie(context, { zombie, successor }));
-  await context.step('read', () => read(context, topic));
-  await context.step('before27', () => checkOldRequestVersions(context, { zombie, successor }));
+  await context.step('thaw', () => resumeZombie(context, zombie));
+  await context.step('read', () => checkRewrittenOrders(context, topic));
+  await context.step('before27', () => checkOldRequestVersions(context, zombie, successor));
 }
 
 async function pauseMidTransaction(
@@ -67,104 +60,28 @@ async function pauseMidTransaction(
   context.textParams['osPid'] = zombie.osPid ?? -1;
   // Only Linux exposes the process state, so there is nothing to check elsewhere.
   if (state !== null) {
-    context.check({
-      claim: 'C39',
-      id: 'stopped',
-      expected: '1',
-      observed: state === 'T' ? '1' : '0',
-      refs: [{ kind: 'process', process: zombie.id }],
-    });
+    context.check('stopped', { expected: 1, observed: state === 'T' ? '1' : '0', process: zombie });
   }
   return zombie;
-}
-
-/**
- * Starts a second instance, whose initTransactions() aborts the open transaction with a bumped epoch. It then commits
- * the same orders.
- */
-async function startSecondInstance(context: ScenarioContext, zombie: LabProcess): Promise<LabProcess> {
-  const { topic, transactionalId } = zombie.settings;
-  const mark = context.mark();
-  const zombieEpoch = listDataBatches(context, topic, 0).at(-1)?.producerEpoch ?? -1;
-  const successor = await context.startReadyProducer({ name: 'service', topic, transactionalId });
-  const responses = context.frames(mark, { clientId: successor.clientId, api: 'InitProducerId' });
-  const rejected = responses.find((frame) => frame.errorCode !== 0);
-  const abort = await context.eventually(
-    () => listMarkers(context, topic, 0)[0],
-    'The coordinator did not abort the open transaction.',
-  );
-  context.check({
-    claim: 'C39',
-    id: 'waited',
-    expected: formatResponseCode(51),
-    observed: formatResponseCode(findErrorCode(rejected)),
-    refs: toFrameRefs(rejected, 'response'),
-  });
-  context.check({
-    claim: 'C39',
-    id: 'aborted',
-    expected: `ABORT@2, epoch=${zombieEpoch + 1}`,
-    observed: `${formatMarkers([abort])}, epoch=${abort.batch.producerEpoch}`,
-    refs: [toBatchRef(topic, 0, abort.batch)],
-  });
-  await runTransaction(successor, createOrders(0, 'o-1', 'o-2'), 'commit');
-  await waitForCompletion(context, transactionalId ?? '', 'CompleteCommit');
-  return successor;
 }
 
 /**
  * Resumes the zombie. The partition leader rejects its write with INVALID_PRODUCER_EPOCH, and the coordinator rejects
  * its EndTxn with PRODUCER_FENCED.
  */
-async function resumeZombie(context: ScenarioContext, { zombie }: Instances): Promise<void> {
+async function resumeZombie(context: ScenarioContext, zombie: LabProcess): Promise<void> {
   const { topic } = zombie.settings;
   await zombie.resume();
   const mark = context.mark();
-  const keysBefore = listStoredKeys(context, topic).join(' ');
-  await awaitOutcome(send(zombie, createOrders(0, 'o-3')));
+  const keysBefore = formatStoredKeys(context, topic);
+  const ended = await awaitOutcome(sendOrAbort(zombie, createOrders(0, 'o-3')));
   const produce = findLastFrame(context, mark, { process: zombie, api: 'Produce' });
-  context.check({
-    claim: 'C39',
-    id: 'produce',
-    expected: formatResponseCode(47),
-    observed: formatResponseCode(findErrorCode(produce)),
-    refs: toFrameRefs(produce, 'response'),
-  });
-  const ended = await awaitOutcome(zombie.command({ kind: 'abort' }));
+  checkResponse(context, 'produce', produce, 'INVALID_PRODUCER_EPOCH');
   const endTxn = findLastFrame(context, mark, { process: zombie, api: 'EndTxn' });
-  context.check({
-    claim: 'C39',
-    id: 'endTxn',
-    expected: formatResponseCode(90),
-    observed: formatResponseCode(findErrorCode(endTxn)),
-    refs: toFrameRefs(endTxn, 'response'),
-  });
-  context.check({
-    claim: 'C39',
-    id: 'fatal',
-    expected: 'PRODUCER_FENCED',
-    observed: ended,
-    refs: [{ kind: 'process', process: zombie.id }],
-  });
-  context.check({
-    claim: 'C39',
-    id: 'nothingWritten',
-    expected: keysBefore,
-    observed: listStoredKeys(context, topic).join(' '),
-  });
+  checkResponse(context, 'endTxn', endTxn, 'PRODUCER_FENCED');
+  context.check('fatal', { expected: 'PRODUCER_FENCED', observed: ended, process: zombie });
+  context.check('nothingWritten', { expected: keysBefore, observed: formatStoredKeys(context, topic) });
   context.setCorrectAnswer('twin');
-}
-
-async function read(context: ScenarioContext, topic: string): Promise<void> {
-  const committed = await consumeToEnd(context, topic, 'read_committed');
-  const all = await consumeToEnd(context, topic, 'read_uncommitted');
-  context.check({
-    claim: 'C39',
-    id: 'committed',
-    expected: 'o-1 o-2',
-    observed: formatKeys(committed.records),
-  });
-  context.check({ claim: 'C39', id: 'all', expected: 'o-1 o-2 o-1 o-2', observed: formatKeys(all.records) });
 }
 
 /**
@@ -173,43 +90,28 @@ async function read(context: ScenarioContext, topic: string): Promise<void> {
  */
 async function checkOldRequestVersions(
   context: ScenarioContext,
-  { zombie, successor }: Instances,
+  zombie: LabProcess,
+  successor: LabProcess,
 ): Promise<void> {
-  const { platform, broker } = context.lab;
   const { producerId = -1, producerEpoch = -1 } = zombie.reportedState ?? {};
-  const transactionalId = zombie.settings.transactionalId ?? '';
-  const client = { port: broker.port, clientId: context.lab.workspaces.registerClient('before-2.7') };
-  const ended = await sendRawRequest(platform, {
-    ...client,
-    api: EndTxn,
-    version: END_TXN_BEFORE_2_7,
-    body: { transactionalId, producerId, producerEpoch, committed: true },
-  });
-  context.check({
-    claim: 'C39',
-    id: 'endTxnBefore27',
+  const stale = { transactionalId: getTransactionalId(zombie), producerId, producerEpoch };
+  const client = { clientId: context.lab.workspaces.registerClient('before-2.7') };
+  const ended = await context.sendRequest(EndTxn, END_TXN_BEFORE_2_7, { ...stale, committed: true }, client);
+  context.check('endTxnBefore27', {
     expected: formatResponseCode(47),
     observed: formatResponseCode(ended.errorCode),
   });
-  const init = await sendRawRequest(platform, {
-    ...client,
-    api: InitProducerId,
-    version: INIT_BEFORE_2_7,
-    body: { transactionalId, transactionTimeoutMs: 60_000, producerId, producerEpoch },
-  });
-  context.check({
-    claim: 'C39',
-    id: 'initBefore27',
+  const init = await context.sendRequest(
+    InitProducerId,
+    INIT_BEFORE_2_7,
+    { ...stale, transactionTimeoutMs: 60_000 },
+    client,
+  );
+  context.check('initBefore27', {
     expected: formatResponseCode(47),
     observed: formatResponseCode(init.errorCode),
   });
   // The rejected requests must not affect the second instance.
   const next = await awaitOutcome(runTransaction(successor, createOrders(0, 'o-3'), 'commit'));
-  context.check({
-    claim: 'C39',
-    id: 'twinGoesOn',
-    expected: 'NONE',
-    observed: next,
-    refs: [{ kind: 'process', process: successor.id }],
-  });
+  context.check('twinGoesOn', { expected: 'NONE', observed: next, process: successor });
 }

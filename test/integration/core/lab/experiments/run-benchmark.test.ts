@@ -5,6 +5,7 @@ import { startLab } from '#core/host/start-lab.ts';
 import { measureIdempotenceCost } from '#core/lab/experiments/idempotence-cost.ts';
 import { runBenchmark } from '#core/lab/experiments/run-benchmark.ts';
 import type { LoadPlan } from '#core/lab/producers/load-plan.ts';
+import { Run } from '#core/lab/runs/runner.ts';
 
 const LOAD: LoadPlan = {
   count: 300,
@@ -36,8 +37,9 @@ describe('a producer benchmark', () => {
   test('runs each variant once per round, excludes the warm-up, and cleans up', async () => {
     const { lab } = running;
     const labels: string[] = [];
-    const progress = ({ label }: { readonly label: string }): void => void labels.push(label);
-    const [roundRobin, sticky] = await runBenchmark(lab, OPTIONS, { progress });
+    const [roundRobin, sticky] = await runBenchmark(new Run(lab, 'experiment'), OPTIONS, (label) =>
+      labels.push(label),
+    );
     for (const variant of [roundRobin, sticky]) {
       expect(variant?.runs).toHaveLength(2);
       expect(variant?.summary.acknowledged).toEqual({ median: 300, min: 300, max: 300 });
@@ -47,20 +49,16 @@ describe('a producer benchmark', () => {
       }
     }
     expect(roundRobin?.runs[0]?.recordsByPartition).toEqual([100, 100, 100]);
-    expect(labels).toEqual(['turns', 'sticky', 'sticky', 'turns', '']);
+    expect(labels).toEqual(['turns', 'sticky', 'sticky', 'turns']);
     expect(lab.processes.all()).toEqual([]);
     expect(lab.topicNames()).toEqual([]);
   });
 
   test('removes its processes and topics when it is aborted', async () => {
     const { lab } = running;
-    const abort = new AbortController();
+    const run = new Run(lab, 'experiment');
     const load = { ...LOAD, ratePerSecond: 1, count: 10_000, warmupCount: 0 };
-    const measured = runBenchmark(
-      lab,
-      { ...OPTIONS, load },
-      { signal: abort.signal, progress: () => setTimeout(() => abort.abort(), 100) },
-    );
+    const measured = runBenchmark(run, { ...OPTIONS, load }, () => setTimeout(() => run.stop(), 100));
     await expect(measured).rejects.toThrow(TaskCancelledError);
     expect(lab.processes.all()).toEqual([]);
     expect(lab.topicNames()).toEqual([]);
@@ -70,7 +68,10 @@ describe('a producer benchmark', () => {
 test('measures the cost of idempotence in paired runs that differ only in enable.idempotence', async () => {
   const { lab } = running;
   const load = { pairs: 3, runsPerPair: 2, warmupCount: 50, count: 300 };
-  const { idempotent, plain, pairs, costPercent, cpuPercent } = await measureIdempotenceCost(lab, load);
+  const { idempotent, plain, pairs, costPercent, cpuPercent } = await measureIdempotenceCost(
+    new Run(lab, 'experiment'),
+    load,
+  );
   expect([idempotent.config, plain.config]).toEqual([
     { acks: 'all', 'enable.idempotence': 'true' },
     { acks: 'all', 'enable.idempotence': 'false' },

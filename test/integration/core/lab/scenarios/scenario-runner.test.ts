@@ -6,7 +6,7 @@ import type { LabProcess } from '#core/lab/producers/lab-process.ts';
 import { text } from '#core/lab/scenarios/delivery/at-least-once/text.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/scenarios/runner/scenario.ts';
 import type { ScenarioContext } from '#core/lab/scenarios/runner/scenario-context.ts';
-import { ScenarioFailure } from '#core/lab/scenarios/runner/scenario-errors.ts';
+import { ScenarioFailure } from '#core/lab/scenarios/runner/scenario-run.ts';
 import { ScenarioRunner } from '#core/lab/scenarios/runner/scenario-runner.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
@@ -36,10 +36,7 @@ function createScenario(run: Scenario['run'], extra: Partial<Scenario> = {}): Sc
 }
 
 function runSingleStep(context: ScenarioContext, observed: string): Promise<void> {
-  return context.step(
-    'only',
-    () => void context.check({ claim: 'C17', id: 'x', expected: 'expected', observed }),
-  );
+  return context.step('only', () => void context.check('x', { expected: 'expected', observed }));
 }
 
 function catchErrorCode(action: () => unknown): string {
@@ -91,7 +88,7 @@ describe('the scenario runner', () => {
     const versions: number[] = [];
     const definition = createScenario(
       async (context) => {
-        versions.push(context.lab.transactionVersion);
+        versions.push(context.lab.cluster.metadata.transactionVersion());
         await runSingleStep(context, 'expected');
       },
       { variants: [KAFKA_4_TV2, KAFKA_4_TV1] },
@@ -113,7 +110,7 @@ describe('the scenario runner', () => {
     const definition = createScenario(
       async (context) => {
         await context.askQuestion();
-        expect(context.lab.transactionVersion).toBe(1);
+        expect(context.lab.cluster.metadata.transactionVersion()).toBe(1);
         context.setCorrectAnswer('one');
         await runSingleStep(context, 'expected');
       },
@@ -131,7 +128,7 @@ describe('the scenario runner', () => {
     let process: LabProcess | undefined;
     let isHeld = false;
     const definition = createScenario(async (context) => {
-      const topic = context.createTopic('t');
+      const topic = await context.createTopic('t');
       process = await context.startReadyProducer({ name: 'held', topic });
       context.onRequest(Produce as unknown as ApiDefinition, process.clientId, () => {
         isHeld = true;
@@ -154,7 +151,7 @@ describe('the scenario runner', () => {
 
   test("removes the previous run's processes when a new run replaces it", async () => {
     const definition = createScenario(async (context) => {
-      await context.startReadyProducer({ name: 'one', topic: context.createTopic('t') });
+      await context.startReadyProducer({ name: 'one', topic: await context.createTopic('t') });
       await runSingleStep(context, 'expected');
     });
     const runner = new ScenarioRunner(running.lab, [definition]);
@@ -193,23 +190,21 @@ describe('the scenario runner', () => {
     const contexts: ScenarioContext[] = [];
     const definition = createScenario(async (context) => {
       contexts.push(context);
-      const topic = context.createTopic('t');
+      const topic = await context.createTopic('t');
       if (contexts.length === 1) return NEVER;
       await running.lab.writePlain(topic, [{ partition: 0, key: 'k', value: 'second' }]);
       await context.step('only', async () => {
         const cancelledContext = contexts[0] as ScenarioContext;
-        expect(() => cancelledContext.createTopic('t')).toThrow(TaskCancelledError);
+        await expect(cancelledContext.createTopic('t')).rejects.toThrow(TaskCancelledError);
         expect(() =>
           cancelledContext.onRequest(Produce as unknown as ApiDefinition, 'late', () => NEVER),
         ).toThrow(TaskCancelledError);
         await expect(cancelledContext.startReadyProducer({ name: 'late', topic })).rejects.toThrow(
           TaskCancelledError,
         );
-        context.check({
-          claim: 'C17',
-          id: 'x',
+        context.check('x', {
           expected: '1',
-          observed: String(context.log(topic, 0).logEndOffset),
+          observed: String(context.endOffset(topic)),
         });
       });
     });
@@ -228,7 +223,7 @@ describe('the scenario runner', () => {
   test('removes a process that was still starting when the run was cancelled', async () => {
     let launching: Promise<unknown> | undefined;
     const definition = createScenario(async (context) => {
-      launching = context.startProducer({ name: 'late', topic: context.createTopic('t') });
+      launching = context.startProducer({ name: 'late', topic: await context.createTopic('t') });
       void runner.cancel();
       await launching;
     });
@@ -242,11 +237,11 @@ describe('the scenario runner', () => {
   test("deletes the previous run's data and links but keeps its result", async () => {
     const definition = createScenario(
       (context) =>
-        context.step('only', () => {
+        context.step('only', async () => {
           const refs = [
-            { kind: 'batch', topic: context.createTopic('t'), partition: 0, baseOffset: 0 },
+            { kind: 'batch', topic: await context.createTopic('t'), partition: 0, baseOffset: 0 },
           ] as const;
-          context.check({ claim: 'C17', id: 'x', expected: '1', observed: '1', refs });
+          context.check('x', { expected: '1', observed: '1', refs });
         }),
       { variants: [KAFKA_4_TV2, KAFKA_4_TV1] },
     );
@@ -300,7 +295,7 @@ describe('the scenario runner', () => {
 
   test("applies faults and emulated brokers only to the run's client", async () => {
     const definition = createScenario(async (context) => {
-      const topic = context.createTopic('t');
+      const topic = await context.createTopic('t');
       context.onRequest(Produce, 'scenario-client', () => NEVER);
       context.emulateBrokers('scenario-client', 3);
       await running.lab.writePlain(topic, [{ partition: 0, key: 'k', value: 'v' }]);
@@ -328,7 +323,7 @@ describe('exporting a scenario run', () => {
   test('includes its topics, time range and results', async () => {
     const runner = new ScenarioRunner(running.lab, [
       createScenario(async (context) => {
-        context.createTopic('kept');
+        await context.createTopic('kept');
         await runSingleStep(context, 'expected');
       }),
     ]);

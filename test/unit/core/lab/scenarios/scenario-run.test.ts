@@ -1,7 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { TaskCancelledError } from '#core/base/task.ts';
-import { ScenarioFailure } from '#core/lab/scenarios/runner/scenario-errors.ts';
-import { ScenarioRun } from '#core/lab/scenarios/runner/scenario-run.ts';
+import { Task, TaskCancelledError } from '#core/base/task.ts';
+import { ScenarioFailure, ScenarioRun } from '#core/lab/scenarios/runner/scenario-run.ts';
 import type { ScenarioCheckView } from '#core/lab-api/views/scenario-views.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 
@@ -30,10 +29,14 @@ function createCheck(extra: Partial<ScenarioCheckView> = {}): ScenarioCheckView 
 }
 
 let clock: SimClock;
+let abort: AbortController;
+let task: Task;
 let changes: number;
 
 beforeEach(() => {
   clock = new SimClock(1000);
+  abort = new AbortController();
+  task = new Task({ clock, signal: abort.signal });
   changes = 0;
 });
 
@@ -41,6 +44,7 @@ function createRun(isInteractive = true): ScenarioRun {
   const [variant] = SCENARIO.variants;
   return new ScenarioRun({
     clock,
+    task,
     scenario: SCENARIO,
     run: 1,
     variant,
@@ -129,7 +133,7 @@ describe('claim outcomes', () => {
     });
     run.setConclusion('C17', { kind: 'measured', value: '3 %' });
     expect(run.view().outcomes).toEqual([]);
-    run.end();
+    run.end({ state: 'done' });
     expect(run.view().outcomes).toMatchObject([outcome, { result: 'passed', verdict: { kind: 'holds' } }]);
   });
 
@@ -138,8 +142,7 @@ describe('claim outcomes', () => {
     async (error) => {
       const run = createRun();
       await run.step('first', () => run.check(createCheck()));
-      if (error instanceof TaskCancelledError) run.cancel();
-      run.end(error);
+      run.end(error instanceof TaskCancelledError ? { state: 'cancelled' } : { state: 'failed', error });
       expect(run.view().outcomes[0]).toMatchObject({
         ok: false,
         result: 'inconclusive',
@@ -150,7 +153,7 @@ describe('claim outcomes', () => {
 
   test('are accompanied by the unexpected error that ended the run', () => {
     const run = createRun();
-    run.end(new TypeError('x is not a function'));
+    run.end({ state: 'failed', error: new TypeError('x is not a function') });
     expect(run.view().failure).toBe('TypeError: x is not a function');
   });
 });
@@ -158,14 +161,11 @@ describe('claim outcomes', () => {
 describe('cancelling a scenario run', () => {
   test('does not wait for the current step and starts no further step', async () => {
     const run = createRun();
-    const cancelled = run.rejectOnCancel();
-    void run.step('first', () => NEVER);
-    expect(run.signal.aborted).toBe(false);
-    run.cancel();
-    expect(run.signal.aborted).toBe(true);
+    const cancelled = task.race(run.step('first', () => NEVER));
+    abort.abort();
     await expect(cancelled).rejects.toBeInstanceOf(TaskCancelledError);
     await expect(run.step('second', () => undefined)).rejects.toBeInstanceOf(TaskCancelledError);
-    run.end(new TaskCancelledError());
+    run.end({ state: 'cancelled' });
     const view = run.view();
     expect(view).toMatchObject({ state: 'cancelled', failure: null });
     expect(view.steps.map(({ state }) => state)).toEqual(['inconclusive', 'waiting']);
@@ -180,8 +180,8 @@ describe('cancelling a scenario run', () => {
       });
       run.check(createCheck());
     });
-    run.cancel();
-    run.end(new TaskCancelledError());
+    abort.abort();
+    run.end({ state: 'cancelled' });
     const before = JSON.stringify(run.view());
     await clock.advance(50);
     resume();
@@ -192,14 +192,14 @@ describe('cancelling a scenario run', () => {
   test('rejects the pending prediction question', async () => {
     const run = createRun();
     const pending = run.askQuestion();
-    run.cancel();
+    abort.abort();
     await expect(pending).rejects.toBeInstanceOf(TaskCancelledError);
   });
 
   test('has no effect on a finished run', () => {
     const run = createRun();
-    run.end();
-    run.cancel();
+    run.end({ state: 'done' });
+    abort.abort();
     expect(run.view().state).toBe('done');
   });
 });

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { encodeTransactionRecord } from '#core/coordinator/transaction/transaction-record.ts';
-import { readRecentTransactionRecords, readTransactionRecords } from '#core/lab/views/transaction-records.ts';
+import { readTransactionRecords } from '#core/lab/views/transaction-records.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
@@ -96,10 +96,5 @@ describe('reading the state records of a transactional ID', () => {
       append(log, buildBatch({ records }), { origin: 'coordinator' });
     });
     expect(await readTransactionRecords(log, 'a', task)).toHaveLength(50);
-  });
-
-  it('scans only the last 1,000 offsets when reading synchronously', () => {
-    const views = readRecentTransactionRecords(createStateLog(Array.from({ length: 1_500 }, () => 'a')), 'a');
-    expect(views.map(({ offset }) => offset)).toEqual(Array.from({ length: 1_000 }, (_, i) => 500 + i));
   });
 });

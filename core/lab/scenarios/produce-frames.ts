@@ -1,4 +1,5 @@
 /** Decodes a client's captured Produce requests and responses. */
+
 import { requireNonNull } from '#core/base/assert.ts';
 import { ByteReader } from '#core/protocol/byte-reader.ts';
 import { errorName } from '#core/protocol/errors.ts';
@@ -6,18 +7,18 @@ import { readHeaderTags, readRequestHeader, readResponseHeaderTags } from '#core
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { isFlexible, requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
-import type { ScenarioContext } from '../runner/scenario-context.ts';
+import type { ScenarioContext } from './runner/scenario-context.ts';
+import { ScenarioFailure } from './runner/scenario-run.ts';
 
 /** One batch of one Produce request. */
 export interface ProducedBatch {
   /** The frame number of the request. */
   readonly frame: number;
-  readonly acks: number;
-  readonly producerId: number;
-  readonly producerEpoch: number;
-  /** -1 if the batch has no producer ID. */
-  readonly baseSequence: number;
-  readonly recordCount: number;
+  readonly version: number;
+  /** The whole request. */
+  readonly bytes: Buffer;
+  readonly transactionalId: string | null;
+  readonly batch: RecordBatch;
   /** The name of the response's error code; undefined if there was no response. */
   readonly error: string | undefined;
   /** The base offset in the response: -1 on error, undefined if there was no response. */
@@ -36,22 +37,22 @@ export function listProducedBatches(
 }
 
 function decodeProducedBatch(context: ScenarioContext, frame: number): ProducedBatch {
-  const stored = requireNonNull(context.lab.frames.get(frame), `frame ${frame}`);
+  const stored = context.lab.frames.get(frame);
+  if (stored === undefined)
+    throw new ScenarioFailure('The Produce request is no longer in the capture buffer.');
   const reader = new ByteReader(stored.request);
   readRequestHeader(reader);
   if (isFlexible(Produce, stored.version)) readHeaderTags(reader);
-  const { acks, topicData } = requestCodec(Produce, stored.version).read(reader);
+  const { transactionalId, topicData } = requestCodec(Produce, stored.version).read(reader);
   const bytes = requireNonNull(topicData[0]?.partitionData[0]?.records, 'a batch');
-  const { producerId, producerEpoch, baseSequence, recordCount } = new RecordBatch(bytes);
   const partitionResponse =
     stored.response === null ? undefined : decodePartitionResponse(stored.response, stored.version);
   return {
     frame,
-    acks,
-    producerId,
-    producerEpoch,
-    baseSequence,
-    recordCount,
+    version: stored.version,
+    bytes: stored.request,
+    transactionalId,
+    batch: new RecordBatch(bytes),
     error: partitionResponse === undefined ? undefined : errorName(partitionResponse.errorCode),
     baseOffset: partitionResponse?.baseOffset,
   };

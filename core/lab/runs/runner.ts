@@ -1,0 +1,168 @@
+/** The run lifecycle that the demo, scenarios and experiments share. */
+
+import { type Cancel, sleep } from '#core/base/clock.ts';
+import { Scope } from '#core/base/scope.ts';
+import { Task } from '#core/base/task.ts';
+import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { Workspace } from '#core/lab-api/workspace.ts';
+import type { StartedProcess } from '../producers/process-manager.ts';
+import type { LabContext } from './lab-context.ts';
+
+const POLL_MS = 5;
+/** Only a stuck run waits this long. */
+const WAIT_MS = 60_000;
+
+/** A non-transactional producer that sends only on command. */
+const PRODUCER_DEFAULTS = {
+  transactionalId: null,
+  recordsPerTransaction: 1,
+  transactionsPerSecond: 0,
+  transactionTimeoutMs: 60_000,
+  config: {},
+};
+
+type RunWorkspace = Exclude<Workspace, 'sandbox'>;
+
+/** The settings of a run's producer that differ from the defaults. */
+export type RunProducerSettings = Pick<ProducerSettings, 'name' | 'topic'> & Partial<ProducerSettings>;
+
+/** Returns the awaited value, or undefined or false while there is none. */
+export type Probe<T> = () => T | undefined | false | Promise<T | undefined | false>;
+
+/** The way in which a run ended. */
+export type RunResult =
+  | { readonly state: 'done' | 'cancelled' }
+  | { readonly state: 'failed'; readonly error: unknown };
+
+/**
+ * One run in a temporary workspace. Stopping it kills its processes and removes its faults; its data remains until the
+ * workspace is cleared. A stopped run throws `TaskCancelledError` instead of creating anything.
+ */
+export class Run {
+  readonly lab: LabContext;
+  /** Cancelled when the run stops. */
+  readonly task: Task;
+  readonly #workspace: RunWorkspace;
+  readonly #abort = new AbortController();
+  readonly #scope = new Scope();
+
+  constructor(lab: LabContext, workspace: RunWorkspace) {
+    this.lab = lab;
+    this.task = new Task({ clock: lab.clock, signal: this.#abort.signal });
+    this.#workspace = workspace;
+  }
+
+  /** Clears the workspace, awaits `body` and stops the run. Errors are reported in the result. */
+  async execute(body: () => Promise<void>): Promise<RunResult> {
+    try {
+      await this.clearWorkspace();
+      this.task.throwIfCancelled();
+      await body();
+      return { state: 'done' };
+    } catch (error) {
+      return this.#abort.signal.aborted ? { state: 'cancelled' } : { state: 'failed', error };
+    } finally {
+      this.stop();
+    }
+  }
+
+  /** Cancels the task and runs the cleanup functions. Idempotent. */
+  stop(): void {
+    this.#abort.abort();
+    this.#scope.close();
+  }
+
+  /** Registers `cleanup` to be called when the run stops, and returns it. A stopped run calls it at once and throws. */
+  onStop(cleanup: Cancel): Cancel {
+    this.#scope.add(cleanup);
+    this.task.throwIfCancelled();
+    return cleanup;
+  }
+
+  /** Deletes the processes, topics and IDs of this and earlier runs in the workspace. */
+  clearWorkspace(): Promise<void> {
+    return this.lab.workspaces.clear(this.#workspace);
+  }
+
+  /** Creates an empty topic and returns its name, which has a suffix if `name` is taken. */
+  async createTopic(
+    name: string,
+    partitions: number,
+    overrides: ProducerSettings['config'] = {},
+  ): Promise<string> {
+    this.task.throwIfCancelled();
+    return this.lab.workspaces.createTopic(this.#workspace, { name, partitions, overrides });
+  }
+
+  /** Reserves and returns a transactional ID, which has a suffix if `name` is taken. */
+  reserveTransactionalId(name: string): string {
+    this.task.throwIfCancelled();
+    return this.lab.workspaces.reserveTransactionalId(this.#workspace, name);
+  }
+
+  /**
+   * Starts a producer process without waiting for its initialisation.
+   * @param externalBootstrap The `bootstrap.servers` of a broker other than the lab's.
+   */
+  async startProducer(settings: RunProducerSettings, externalBootstrap?: string): Promise<StartedProcess> {
+    this.task.throwIfCancelled();
+    const { processes } = this.lab;
+    const started = await processes.start(
+      { ...PRODUCER_DEFAULTS, ...settings },
+      { workspace: this.#workspace, externalBootstrap },
+    );
+    if (this.#abort.signal.aborted) {
+      started.ready.catch(() => undefined);
+      await processes.remove(started.process);
+    }
+    this.onStop(() => void started.process.kill());
+    return started;
+  }
+
+  /** Polls `probe` for a value. Returns undefined after `timeoutMs` or once the run has stopped. */
+  async waitFor<T>(probe: Probe<T>, timeoutMs = WAIT_MS): Promise<T | undefined> {
+    const { clock } = this.lab;
+    const untilMs = clock.monotonicMs() + timeoutMs;
+    while (!this.#abort.signal.aborted) {
+      const value = await probe();
+      if (value !== undefined && value !== false) return value;
+      if (clock.monotonicMs() >= untilMs) break;
+      await sleep(clock, POLL_MS);
+    }
+    return undefined;
+  }
+}
+
+/** Keeps at most one run active in a workspace, and serialises the operations on it. */
+export class Runner {
+  readonly #lab: LabContext;
+  readonly #workspace: RunWorkspace;
+  #run: Run | undefined;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(lab: LabContext, workspace: RunWorkspace) {
+    this.#lab = lab;
+    this.#workspace = workspace;
+  }
+
+  /** Stops the current run and returns a new one. */
+  begin(): Run {
+    this.#run?.stop();
+    this.#run = new Run(this.#lab, this.#workspace);
+    return this.#run;
+  }
+
+  /** Calls `operation` asynchronously, once all earlier operations have settled. */
+  enqueue<T>(operation: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(operation);
+    // The caller receives the error; later operations still run.
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+
+  /** Stops the current run and waits for the queued operations. */
+  async cancel(): Promise<void> {
+    this.#run?.stop();
+    await this.#queue;
+  }
+}
