@@ -64,8 +64,8 @@ export const LAYERS = {
 
 /** Folders from which a layer may additionally import with `import type`. */
 export const TYPE_ONLY_IMPORTS = {
-  'core/lab-api': ['core/inspect/views'],
-  renderer: ['core/inspect/views'],
+  'core/lab-api': ['core/config', 'core/inspect/views'],
+  renderer: ['core/config', 'core/inspect/views'],
 };
 
 /** Folders that may import Node's built-in modules. */

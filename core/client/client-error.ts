@@ -1,3 +1,7 @@
+import type { ErrorName } from '#core/protocol/errors.ts';
+import { ERRORS } from '#core/protocol/errors.ts';
+import { KafkaError } from '#core/protocol/kafka-error.ts';
+
 /**
  * Describes a Java client exception that has no protocol error code. Exceptions with a code are in `ERRORS`.
  *
@@ -5,10 +9,6 @@
  * an error state. Any other exception is left to the caller and changes no state.
  * @see Kafka's `org.apache.kafka.common.errors`
  */
-import type { ErrorName } from '#core/protocol/errors.ts';
-import { ERRORS } from '#core/protocol/errors.ts';
-import { KafkaError } from '#core/protocol/kafka-error.ts';
-
 interface ClientExceptionInfo {
   /** The closest error code. Java maps exceptions without a code to UNKNOWN_SERVER_ERROR. */
   readonly error: ErrorName;
@@ -45,12 +45,6 @@ export const CLIENT_EXCEPTIONS = {
     description:
       'The offsets were not committed because the group reassigned the partitions to another member.',
   },
-  InvalidOffsetException: {
-    error: 'UNKNOWN_SERVER_ERROR',
-    retriable: false,
-    isApiException: true,
-    description: 'A partition has no valid offset to read from.',
-  },
   LogTruncationException: {
     error: 'UNKNOWN_SERVER_ERROR',
     retriable: false,
@@ -63,24 +57,11 @@ export const CLIENT_EXCEPTIONS = {
     isApiException: true,
     description: 'The group has no committed offset for the partition, and auto.offset.reset is none.',
   },
-  RetriableCommitFailedException: {
-    error: 'UNKNOWN_SERVER_ERROR',
-    retriable: true,
-    isApiException: true,
-    description:
-      'Offset commit failed with a retriable exception. You should retry committing the latest consumed offsets.',
-  },
   TransactionAbortedException: {
     error: 'UNKNOWN_SERVER_ERROR',
     retriable: false,
     isApiException: true,
     description: 'The record was not sent because its transaction was aborted.',
-  },
-  WakeupException: {
-    error: 'UNKNOWN_SERVER_ERROR',
-    retriable: false,
-    isApiException: false,
-    description: 'wakeup() was called while the consumer was blocked.',
   },
 } as const satisfies { readonly [exception: string]: ClientExceptionInfo };
 

@@ -5,8 +5,8 @@
  * validation order, backoff and the maximum version of each API.
  * @see kafka-clients 2.3.1, 2.4.1, 2.8.2, 3.2.3, 3.3.2, 3.9.1, 4.3.1
  */
-import type { ClientProfile } from '#core/config/client/client-profile.ts';
-import { RELEASE_BY_PROFILE } from '#core/config/client/client-profile.ts';
+
+import { type ClientProfile, RELEASE_BY_PROFILE } from '#core/config/client/client-profile.ts';
 
 /** A release encoded as major * 100 + minor, so 2.8 is 208. */
 export type ReleaseNumber = number;
@@ -33,4 +33,34 @@ export function parseClientRelease(version: string | undefined): ReleaseNumber {
 export function toClientProfile(release: ReleaseNumber): ClientProfile {
   if (release < 300) return '2.x';
   return release < 400 ? '3.x' : '4.x';
+}
+
+/**
+ * The producer behaviour that differs between Java client releases.
+ * @see Kafka's `KafkaProducer` in each release
+ */
+export interface ProducerBehavior {
+  readonly release: ReleaseNumber;
+  /** From 3.3, the default is `BuiltInPartitioner` instead of `DefaultPartitioner` (KIP-794). */
+  readonly hasBuiltInPartitioner: boolean;
+  /** 2.4 to 3.9: a record that needs a new batch is partitioned twice, with `onNewBatch` between. */
+  readonly callsOnNewBatch: boolean;
+  /**
+   * Up to 3.2, `send()` checks the transaction state before appending. Later releases append first, so a rejected
+   * record stays in its batch.
+   */
+  readonly checksTransactionFirst: boolean;
+  /** From 4.0, the client uses transaction protocol V2 (KIP-890) if the cluster enables it. */
+  readonly supportsTransactionV2: boolean;
+}
+
+/** Returns the producer behaviour of a release. */
+export function getProducerBehavior(release: ReleaseNumber): ProducerBehavior {
+  return {
+    release,
+    hasBuiltInPartitioner: release >= 303,
+    callsOnNewBatch: release >= 204 && release < 400,
+    checksTransactionFirst: release <= 302,
+    supportsTransactionV2: release >= 400,
+  };
 }

@@ -27,6 +27,7 @@ import {
   variant,
 } from 'valibot';
 import type { TaskControl } from '#core/base/task.ts';
+import type { ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type {
   BatchPositionView,
@@ -39,11 +40,7 @@ import type { KnownGapsView, OffsetSummaryView } from '#core/inspect/views/summa
 import { type Call, command, query } from './call.ts';
 import { integerBetween, OFFSET_MAX, partitionNumber, topic, transactionalId } from './common-schemas.ts';
 import { snapshotContract } from './snapshot-contract.ts';
-import type {
-  ConfigExaminationView,
-  KeyPartitionsView,
-  ProducerValidationView,
-} from './views/config-views.ts';
+import type { KeyPartitionsView, ProducerValidationView } from './views/config-views.ts';
 import { DEMO_ACTION_KINDS, type DemoCheckpoint, type DemoView } from './views/demo-views.ts';
 import { EXPERIMENTS, type ExperimentsView } from './views/experiment-views.ts';
 import type {
@@ -304,7 +301,7 @@ export const labContract = {
       profile: picklist(['2.x', '3.x', '4.x']),
       client: optional(picklist(['producer', 'consumer'])),
     }),
-  ).returns<ConfigExaminationView>(),
+  ).returns<ConfigAnalysis>(),
   /** Returns the partitions that several client libraries choose for up to 1,000 keys. */
   'keys.partition': query(
     object({

@@ -4,8 +4,8 @@
  * @see tulios/kafkajs#1154, node-rdkafka#817, node-rdkafka#616
  */
 import { expect, test } from 'vitest';
-import { partitionKeys } from '#core/client/keys/partition-keys.ts';
 import { partitionForKey } from '#core/client/producer/partitioning/partitioner.ts';
+import { partitionKeys } from '#core/lab/keys/partition-keys.ts';
 import { ReplayHarness } from '../support/broker/replay-harness.ts';
 
 test("maps key TT0124 to partition 10 of 15 with Java's hash and to 9 with librdkafka's", async () => {

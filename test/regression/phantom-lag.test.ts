@@ -31,5 +31,7 @@ test("committing the consumer's position leaves no lag", async () => {
   await harness.settle(consumer.commitSync());
   const [committed] = await harness.settle(consumer.committed([T0]));
   expect(committed?.offset).toBe(2);
-  expect(consumer.currentLag(T0)).toBe(0);
+  expect(await harness.settle(consumer.endOffsets([T0]))).toEqual([
+    await harness.settle(consumer.position(T0)),
+  ]);
 });

@@ -1,9 +1,7 @@
-import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
-import type { AdminConfig } from '#core/config/client/admin-config.ts';
-import { ADMIN_CONFIG } from '#core/config/client/admin-config.ts';
-import type { GivenConfig } from '#core/config/client/read-client-config.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { ADMIN_CONFIG, type AdminConfig } from '#core/config/client/admin-config.ts';
 import { readClientConfig } from '#core/config/client/read-client-config.ts';
+import type { RawConfig } from '#core/config/definition/raw-config.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { Metadata as MetadataApi } from '#core/protocol/messages/03-metadata.ts';
@@ -19,18 +17,59 @@ import { createKafkaError } from '../client-error.ts';
 import type { ClientObserver } from '../client-observer.ts';
 import type { ClientPlatform } from '../client-platform.ts';
 import { Deadline } from '../deadline.ts';
-import type { ClientCore } from '../network/client-core.ts';
-import { createClientCore } from '../network/client-core.ts';
+import { type ClientCore, createClientCore } from '../network/client-core.ts';
 import type { Node, TopicInfo } from '../network/cluster.ts';
 import type { ClientRequest } from '../network/network-client.ts';
-import type {
-  Admin,
-  NewTopic,
-  ProducerState,
-  TransactionDescription,
-  TransactionFilter,
-  TransactionListing,
-} from './admin.ts';
+
+/** A topic to create. */
+export interface NewTopic {
+  readonly name: string;
+  /** -1 uses the broker default. */
+  readonly partitions?: number | undefined;
+  /** -1 uses the broker default. */
+  readonly replicationFactor?: number | undefined;
+  readonly configs?: { readonly [key: string]: string } | undefined;
+}
+
+/** One entry in the result of `listTransactions`. */
+export interface TransactionListing {
+  readonly transactionalId: string;
+  readonly producerId: number;
+  readonly state: string;
+}
+
+/** The coordinator's state for a transactional ID. */
+export interface TransactionDescription {
+  readonly coordinatorId: number;
+  readonly state: string;
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  readonly transactionTimeoutMs: number;
+  /** -1 if no transaction is open. */
+  readonly transactionStartTimeMs: number;
+  readonly partitions: readonly TopicPartition[];
+}
+
+/** The partition leader's state for a producer. */
+export interface ProducerState {
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  readonly lastSequence: number;
+  readonly lastTimestamp: number;
+  /** −1 when no coordinator has written a marker. */
+  readonly coordinatorEpoch: number;
+  /** -1 if no transaction is open. */
+  readonly currentTransactionStartOffset: number;
+}
+
+/** Filters for `listTransactions`. An omitted field matches every transaction. */
+export interface TransactionFilter {
+  readonly states?: readonly string[] | undefined;
+  readonly producerIds?: readonly number[] | undefined;
+  /** Matches transactions that have been open for longer than this. */
+  readonly durationMs?: number | undefined;
+  readonly transactionalIdPattern?: string | undefined;
+}
 
 /** Process-wide counter for generated client IDs. */
 let nextClientNumber = 1;
@@ -38,7 +77,7 @@ let nextClientNumber = 1;
 export interface KafkaAdminOptions {
   readonly platform: ClientPlatform;
   /** Admin client properties as strings. `bootstrap.servers` is required. */
-  readonly config: GivenConfig;
+  readonly config: RawConfig;
   readonly observer?: ClientObserver | undefined;
 }
 
@@ -47,7 +86,7 @@ export interface KafkaAdminOptions {
  * errors until `default.api.timeout.ms` expires.
  * @see Kafka's `KafkaAdminClient`
  */
-export class KafkaAdmin implements Admin {
+export class KafkaAdmin {
   readonly #platform: ClientPlatform;
   readonly #config: AdminConfig;
   readonly #core: ClientCore;
@@ -57,7 +96,7 @@ export class KafkaAdmin implements Admin {
   /** @throws {ConfigException} If the configuration is invalid. */
   constructor({ platform, config, observer = {} }: KafkaAdminOptions) {
     this.#platform = platform;
-    this.#config = readClientConfig(ADMIN_CONFIG, config).values;
+    this.#config = readClientConfig(ADMIN_CONFIG, config);
     this.#core = createClientCore(platform, this.#config, {
       clientId:
         this.#config['client.id'] === '' ? `adminclient-${nextClientNumber++}` : this.#config['client.id'],
@@ -68,6 +107,7 @@ export class KafkaAdmin implements Admin {
     });
   }
 
+  /** Creates the topics. Rejects with the first error in the response; other topics may still have been created. */
   async createTopics(topics: readonly NewTopic[]): Promise<void> {
     const body = {
       topics: topics.map(({ name, partitions, replicationFactor, configs }) => ({
@@ -99,6 +139,7 @@ export class KafkaAdmin implements Admin {
     });
   }
 
+  /** Returns the sorted topic names. Internal topics are included only with `listInternal`. */
   async listTopics({ listInternal = false } = {}): Promise<readonly string[]> {
     const response = await this.#withRetries(() =>
       this.#request(this.#leastLoadedNode(), {

@@ -1,33 +1,25 @@
 import type { ConsumerConfig } from '#core/config/client/consumer-config.ts';
-import type { GivenConfig } from '#core/config/client/read-client-config.ts';
 import { readConsumerConfig } from '#core/config/client/read-client-config.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
+import type { RawConfig } from '#core/config/definition/raw-config.ts';
 import type { ClientObserver } from '../client-observer.ts';
 import type { ClientPlatform } from '../client-platform.ts';
-import type { ReleaseNumber } from '../client-release.ts';
-import { parseClientRelease, toClientProfile } from '../client-release.ts';
-import type { ClientCore } from '../network/client-core.ts';
-import { createClientCore } from '../network/client-core.ts';
+import { type ClientCore, createClientCore } from '../network/client-core.ts';
 import type { ConsumerGroupMetadata, PartitionOffset } from '../offsets.ts';
+import { Signal } from '../signal.ts';
 import { FetchCollector } from './fetch/fetch-collector.ts';
 import { Fetcher } from './fetch/fetcher.ts';
 import { OffsetFetcher } from './fetch/offset-fetcher.ts';
-import { parseOffsetReset } from './fetch/offset-reset-strategy.ts';
-import { PositionInitializer } from './fetch/position-initializer.ts';
+import { PositionInitializer, parseOffsetReset } from './fetch/position-initializer.ts';
 import { PositionsValidator } from './fetch/positions-validator.ts';
-import { AsyncCommitter } from './group/async-committer.ts';
-import { AutoCommitter } from './group/auto-committer.ts';
 import { ClassicMembership } from './group/classic-membership.ts';
-import { CommitManager } from './group/commit-manager.ts';
+import { AutoCommitter, CommitManager } from './group/commit-manager.ts';
 import { GroupCoordinatorClient } from './group/group-coordinator-client.ts';
 import { OwnedPartitions } from './group/owned-partitions.ts';
-import { PollSignal } from './poll-signal.ts';
 import { SubscriptionState } from './subscription-state.ts';
 
 /** Maximum in-flight requests per connection. */
 const MAX_IN_FLIGHT_REQUESTS = 100;
-/** First release in which `poll()` returns early after skipping only markers or aborted records (KAFKA-12980). */
-const RETURNS_ON_ADVANCE_SINCE: ReleaseNumber = 301;
 
 /** Process-wide counter for generated client IDs. */
 let nextClientNumber = 1;
@@ -35,16 +27,13 @@ let nextClientNumber = 1;
 export interface KafkaConsumerOptions {
   readonly platform: ClientPlatform;
   /** Consumer properties as strings. `bootstrap.servers` is required. */
-  readonly config: GivenConfig;
+  readonly config: RawConfig;
   readonly observer?: ClientObserver | undefined;
-  /** The Java client version to emulate, such as `2.x`, `3.9` or `4.3.1`. Defaults to the latest. */
-  readonly clientVersion?: string | undefined;
 }
 
 /** The components that exist only when `group.id` is set. */
 export interface GroupComponents {
   readonly commits: CommitManager;
-  readonly asyncCommits: AsyncCommitter;
   readonly membership: ClassicMembership;
   readonly autoCommit: AutoCommitter | undefined;
 }
@@ -59,11 +48,10 @@ export interface ConsumerComponents {
   readonly validator: PositionsValidator;
   readonly fetcher: Fetcher;
   readonly collector: FetchCollector;
-  readonly progress: PollSignal;
+  /** Unblocks a waiting `poll()`. */
+  readonly progress: Signal;
   /** Topics whose metadata is needed for `partitionsFor` or an offset lookup. */
   readonly requestedTopics: Set<string>;
-  /** Whether `poll()` returns as soon as a position advances, even without records. */
-  readonly returnsOnAdvance: boolean;
 }
 
 /** Dependencies shared by all consumer components. */
@@ -72,18 +60,16 @@ interface ConsumerContext {
   readonly config: ConsumerConfig;
   readonly core: ClientCore;
   readonly subscription: SubscriptionState;
-  readonly progress: PollSignal;
+  readonly progress: Signal;
 }
 
 /**
  * Creates and connects the internal components of a consumer.
  * @throws {ConfigException} If the configuration is invalid.
- * @throws {RangeError} If `clientVersion` is not supported.
  */
 export function createConsumerComponents(options: KafkaConsumerOptions): ConsumerComponents {
-  const { platform, config: rawConfig, observer = {}, clientVersion } = options;
-  const release = parseClientRelease(clientVersion);
-  const { values: config } = readConsumerConfig(rawConfig, toClientProfile(release));
+  const { platform, config: rawConfig, observer = {} } = options;
+  const config = readConsumerConfig(rawConfig);
   if (config['group.protocol'].toUpperCase() !== 'CLASSIC') {
     throw ConfigException.invalidValue(
       'group.protocol',
@@ -98,14 +84,13 @@ export function createConsumerComponents(options: KafkaConsumerOptions): Consume
     maxInFlightRequests: MAX_IN_FLIGHT_REQUESTS,
     observer,
     allowAutoTopicCreation: config['allow.auto.create.topics'],
-    release,
     metadataTopics: () => {
       const subscribed = subscription.metadataTopics;
       const groupTopics = components.group?.membership.groupTopics ?? [];
-      return subscribed === null ? null : [...new Set([...subscribed, ...groupTopics, ...requestedTopics])];
+      return [...new Set([...subscribed, ...groupTopics, ...requestedTopics])];
     },
   });
-  const progress = new PollSignal(platform.clock);
+  const progress = new Signal();
   const context: ConsumerContext = { platform, config, core, subscription, progress };
   const group =
     config['group.id'] === null
@@ -119,10 +104,9 @@ export function createConsumerComponents(options: KafkaConsumerOptions): Consume
     ...createFetchComponents(context, group),
     progress,
     requestedTopics,
-    returnsOnAdvance: release >= RETURNS_ON_ADVANCE_SINCE,
   };
-  core.metadata.onUpdate(() => progress.notify());
-  core.client.onChange(() => progress.notify());
+  core.metadata.updated.subscribe(() => progress.notify());
+  core.client.changed.subscribe(() => progress.notify());
   return components;
 }
 
@@ -214,8 +198,7 @@ function createGroupComponents(
     },
     config,
   );
-  const asyncCommits = new AsyncCommitter(clock, commits, config['default.api.timeout.ms']);
-  return { commits, asyncCommits, membership, autoCommit };
+  return { commits, membership, autoCommit };
 }
 
 /**

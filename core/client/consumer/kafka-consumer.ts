@@ -6,14 +6,7 @@ import { ClientError, createKafkaError } from '../client-error.ts';
 import { Deadline } from '../deadline.ts';
 import type { PartitionInfo } from '../network/cluster.ts';
 import type { ConsumerGroupMetadata, OffsetAndMetadata, PartitionOffset } from '../offsets.ts';
-import type {
-  Consumer,
-  ConsumerRecord,
-  OffsetAndTimestamp,
-  OffsetCommitCallback,
-  RebalanceListener,
-  Subscription,
-} from './consumer.ts';
+import type { ConsumerRecord, RebalanceListener } from './consumer.ts';
 import type {
   ConsumerComponents,
   GroupComponents,
@@ -24,7 +17,7 @@ import {
   getConsumedOffsets,
   getGroupMetadata,
 } from './create-consumer-components.ts';
-import { PollLoop } from './poll-loop.ts';
+import type { ListOffsetData, TimestampQuery } from './fetch/offset-fetcher.ts';
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from './subscription-state.ts';
 
 const CLOSE_TIMEOUT_MS = 30000;
@@ -34,23 +27,19 @@ const CLOSE_TIMEOUT_MS = 30000;
  * fetches before returning.
  * @see Kafka's `ClassicKafkaConsumer`
  */
-export class KafkaConsumer implements Consumer {
+export class KafkaConsumer {
   readonly #clock: Clock;
   readonly #components: ConsumerComponents;
-  readonly #loop: PollLoop;
   #isPolling = false;
   #isClosed = false;
 
-  /**
-   * @throws {ConfigException} If the configuration is invalid.
-   * @throws {RangeError} If `clientVersion` is not supported.
-   */
+  /** @throws {ConfigException} If the configuration is invalid. */
   constructor(options: KafkaConsumerOptions) {
     this.#clock = options.platform.clock;
     this.#components = createConsumerComponents(options);
-    this.#loop = new PollLoop(this.#components);
   }
 
+  /** Assigns partitions manually, without group management. */
   assign(partitions: readonly TopicPartition[]): void {
     this.#ensureOpen();
     this.#components.subscription.assignFromUser(partitions);
@@ -58,40 +47,23 @@ export class KafkaConsumer implements Consumer {
     this.#components.core.metadata.requestUpdate(true);
   }
 
-  subscribe(topics: Subscription, listener: RebalanceListener = {}): void {
+  /** Subscribes to topics. Partitions are assigned through the consumer group. */
+  subscribe(topics: readonly string[], listener: RebalanceListener = {}): void {
     this.#ensureOpen();
     const { membership } = this.#requireGroup();
-    const { subscription } = this.#components;
-    if (topics instanceof RegExp) {
-      subscription.subscribeToPattern(topics);
-    } else {
-      subscription.subscribe(topics);
-    }
+    this.#components.subscription.subscribe(topics);
     membership.onSubscriptionUpdated(listener);
-    this.#loop.onSubscriptionUpdated(this.#components.core.metadata.requestUpdate(true));
-  }
-
-  async unsubscribe(): Promise<void> {
-    this.#ensureOpen();
-    const { subscription, group, fetcher } = this.#components;
-    const deadline = this.#apiDeadline();
-    try {
-      if (subscription.isGroupManaged)
-        await group?.membership.leave(deadline, 'the consumer unsubscribed from all topics');
-    } finally {
-      subscription.unsubscribe();
-      fetcher.dropUnassigned();
-    }
+    this.#components.core.metadata.requestUpdate(true);
   }
 
   assignment(): readonly TopicPartition[] {
     return this.#components.subscription.partitions.map(({ topic, partition }) => ({ topic, partition }));
   }
 
-  subscription(): readonly string[] {
-    return this.#components.subscription.topics;
-  }
-
+  /**
+   * Returns fetched records in offset order per partition, or an empty array on timeout. Also maintains group
+   * membership.
+   */
   async poll(timeoutMs: number): Promise<readonly ConsumerRecord[]> {
     this.#ensureOpen();
     if (this.#isPolling) throw new IllegalStateError('KafkaConsumer is not safe for multi-threaded access');
@@ -100,16 +72,34 @@ export class KafkaConsumer implements Consumer {
     }
     this.#isPolling = true;
     try {
-      return await this.#loop.run(new Deadline(this.#clock, timeoutMs), () => this.#isClosed);
+      return await this.#pollUntil(new Deadline(this.#clock, timeoutMs));
     } finally {
       this.#isPolling = false;
     }
   }
 
-  wakeup(): void {
-    this.#components.progress.wakeup();
+  async #pollUntil(deadline: Deadline): Promise<readonly ConsumerRecord[]> {
+    const { progress, group, subscription, positions, validator, collector, fetcher } = this.#components;
+    while (!this.#isClosed) {
+      const lastCount = progress.count;
+      if (subscription.isGroupManaged) await group?.membership.poll(deadline);
+      group?.autoCommit?.commitIfDue();
+      positions.updateIfNeeded();
+      validator.validateIfNeeded();
+      const { records, hasAdvanced } = await collector.collect();
+      const backoffMs = Math.min(fetcher.sendFetches(), validator.remainingBackoffMs);
+      // Also return if a position advanced only past markers or aborted records (KAFKA-12980).
+      if (records.length > 0 || hasAdvanced || deadline.isExpired) return records;
+      if (progress.count === lastCount)
+        await progress.wait(this.#clock, Math.min(deadline.remainingMs, backoffMs));
+    }
+    return [];
   }
 
+  /**
+   * Sets the position for the next poll. Pass the leader epoch of the preceding record to enable log truncation
+   * detection.
+   */
   seek(partition: TopicPartition, offset: number, leaderEpoch?: number): void {
     this.#ensureOpen();
     if (offset < 0) throw new RangeError('seek offset must not be a negative number');
@@ -117,19 +107,11 @@ export class KafkaConsumer implements Consumer {
   }
 
   seekToBeginning(partitions: readonly TopicPartition[]): void {
-    for (const partition of this.#defaultToAssigned(partitions))
+    for (const partition of partitions)
       this.#components.subscription.requestReset(partition, EARLIEST_TIMESTAMP);
   }
 
-  seekToEnd(partitions: readonly TopicPartition[]): void {
-    for (const partition of this.#defaultToAssigned(partitions))
-      this.#components.subscription.requestReset(partition, LATEST_TIMESTAMP);
-  }
-
-  #defaultToAssigned(partitions: readonly TopicPartition[]): readonly TopicPartition[] {
-    return partitions.length > 0 ? partitions : this.#components.subscription.partitions;
-  }
-
+  /** Returns the offset of the next record to fetch. */
   async position(partition: TopicPartition): Promise<number> {
     this.#ensureOpen();
     const state = this.#components.subscription.find(partition);
@@ -149,34 +131,22 @@ export class KafkaConsumer implements Consumer {
     for (const partition of partitions) this.#components.subscription.get(partition).isPaused = true;
   }
 
-  paused(): readonly TopicPartition[] {
-    return this.#components.subscription.partitions
-      .filter(({ isPaused }) => isPaused)
-      .map(({ topic, partition }) => ({ topic, partition }));
-  }
-
   resume(partitions: readonly TopicPartition[]): void {
     for (const partition of partitions) this.#components.subscription.get(partition).isPaused = false;
     this.#components.progress.notify();
   }
 
+  /** Commits `offsets`, which default to the current positions. */
   async commitSync(offsets?: readonly PartitionOffset[]): Promise<void> {
     this.#ensureOpen();
-    const { asyncCommits, commits } = this.#requireGroup();
-    const deadline = this.#apiDeadline();
-    const offsetsToCommit = offsets ?? getConsumedOffsets(this.#components.subscription);
-    await asyncCommits.awaitPending(deadline);
-    await commits.commit(offsetsToCommit, deadline);
+    const { commits } = this.#requireGroup();
+    await commits.commit(offsets ?? getConsumedOffsets(this.#components.subscription), this.#apiDeadline());
   }
 
-  commitAsync(offsets?: readonly PartitionOffset[], callback: OffsetCommitCallback = () => undefined): void {
-    this.#ensureOpen();
-    this.#requireGroup().asyncCommits.commit(
-      offsets ?? getConsumedOffsets(this.#components.subscription),
-      callback,
-    );
-  }
-
+  /**
+   * Returns each partition's committed offset, or `undefined` if it has none. Waits for pending transactional offset
+   * commits.
+   */
   async committed(
     partitions: readonly TopicPartition[],
   ): Promise<readonly (OffsetAndMetadata | undefined)[]> {
@@ -189,15 +159,12 @@ export class KafkaConsumer implements Consumer {
     return getGroupMetadata(this.#components.subscription, this.#requireGroup().membership);
   }
 
-  enforceRebalance(reason = 'rebalance enforced by user'): void {
-    this.#ensureOpen();
-    this.#requireGroup().membership.requestRejoin(reason);
-  }
-
+  /** Returns the log start offsets, in the order of `partitions`. */
   beginningOffsets(partitions: readonly TopicPartition[]): Promise<readonly number[]> {
     return this.#offsetsAt(partitions, EARLIEST_TIMESTAMP);
   }
 
+  /** Returns the high watermarks, or the last stable offsets under `read_committed`. */
   endOffsets(partitions: readonly TopicPartition[]): Promise<readonly number[]> {
     return this.#offsetsAt(partitions, LATEST_TIMESTAMP);
   }
@@ -207,26 +174,16 @@ export class KafkaConsumer implements Consumer {
     return (await this.#lookupOffsets(queries)).map(({ offset }) => offset);
   }
 
-  async offsetsForTimes(
-    times: readonly (TopicPartition & { readonly timestamp: number })[],
-  ): Promise<readonly (OffsetAndTimestamp | undefined)[]> {
+  /** Returns the first offset at or after each timestamp, or `undefined` if there is no such record. */
+  async offsetsForTimes(times: readonly TimestampQuery[]): Promise<readonly (ListOffsetData | undefined)[]> {
     return (await this.#lookupOffsets(times)).map((found) => (found.offset < 0 ? undefined : found));
   }
 
-  async #lookupOffsets(
-    queries: readonly (TopicPartition & { readonly timestamp: number })[],
-  ): Promise<readonly OffsetAndTimestamp[]> {
+  async #lookupOffsets(queries: readonly TimestampQuery[]): Promise<readonly ListOffsetData[]> {
     this.#ensureOpen();
     for (const { topic } of queries) this.#components.requestedTopics.add(topic);
     const found = await this.#components.offsetFetcher.fetchOffsets(queries, this.#apiDeadline());
-    return queries.map((query) => found.get(partitionName(query)) as OffsetAndTimestamp);
-  }
-
-  currentLag(partition: TopicPartition): number | undefined {
-    const { position, highWatermark, lastStableOffset } = this.#components.subscription.get(partition);
-    const end =
-      this.#components.config['isolation.level'] === 'read_committed' ? lastStableOffset : highWatermark;
-    return end === undefined || position === undefined ? undefined : Math.max(0, end - position);
+    return queries.map((query) => found.get(partitionName(query)) as ListOffsetData);
   }
 
   async partitionsFor(topic: string): Promise<readonly PartitionInfo[]> {
@@ -246,6 +203,7 @@ export class KafkaConsumer implements Consumer {
     }
   }
 
+  /** Commits offsets if auto-commit is enabled, leaves the group and closes all connections. */
   async close(timeoutMs = CLOSE_TIMEOUT_MS): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
@@ -254,7 +212,6 @@ export class KafkaConsumer implements Consumer {
     const deadline = new Deadline(this.#clock, timeoutMs);
     try {
       await group?.autoCommit?.commitNow(deadline);
-      await group?.asyncCommits.awaitPending(deadline);
       if (subscription.isGroupManaged)
         await group?.membership.leave(deadline, 'the consumer is being closed');
       await fetcher.close(deadline.remainingMs);

@@ -26,13 +26,10 @@ export interface TopicPartitionState extends TopicPartition {
   isPendingRevocation: boolean;
   /** Monotonic time at which the backoff after a fetch error ends. */
   fetchNotBeforeMs: number;
-  /** From the last fetch response. */
-  highWatermark: number | undefined;
-  lastStableOffset: number | undefined;
 }
 
-/** How partitions are selected: by topic name, pattern or manual assignment. */
-type SubscriptionType = 'none' | 'topics' | 'pattern' | 'assigned';
+/** How partitions are selected: by topic name or manual assignment. */
+type SubscriptionType = 'none' | 'topics' | 'assigned';
 
 /**
  * Tracks a consumer's subscription, assigned partitions and positions. A partition is not fetched until a committed
@@ -42,7 +39,6 @@ type SubscriptionType = 'none' | 'topics' | 'pattern' | 'assigned';
 export class SubscriptionState {
   #kind: SubscriptionType = 'none';
   #topics: readonly string[] = [];
-  #pattern: RegExp | undefined;
   #partitions = new Map<string, TopicPartitionState>();
   /** Incremented on every assignment change, to detect stale responses. */
   #assignmentId = 0;
@@ -61,12 +57,11 @@ export class SubscriptionState {
   }
   /** True if partitions are assigned through the consumer group. */
   get isGroupManaged(): boolean {
-    return this.#kind !== 'none' && this.#kind !== 'assigned';
+    return this.#kind === 'topics';
   }
-  /** Topics whose metadata is needed; null for all. */
-  get metadataTopics(): readonly string[] | null {
+  /** Topics whose metadata is needed. */
+  get metadataTopics(): readonly string[] {
     if (this.#kind === 'topics') return this.#topics;
-    if (this.#kind === 'pattern') return null;
     return [...new Set(this.partitions.map(({ topic }) => topic))];
   }
 
@@ -76,24 +71,9 @@ export class SubscriptionState {
     this.#topics = [...new Set(topics)].sort();
   }
 
-  /**
-   * Subscribes to topics whose whole name matches `pattern`. `updatePattern` resolves the topics.
-   * @throws {IllegalStateError} If another subscription type is active.
-   */
-  subscribeToPattern(pattern: RegExp): void {
-    this.#setKind('pattern');
-    this.#pattern = new RegExp(`^(?:${pattern.source})$`, pattern.flags.replace(/[gy]/g, ''));
-  }
-
-  /** Updates a pattern subscription from the cluster's topic names. */
-  updatePattern(topics: readonly string[]): void {
-    const pattern = this.#pattern;
-    if (pattern !== undefined) this.#topics = topics.filter((topic) => pattern.test(topic)).sort();
-  }
-
   /** Returns true if the subscription includes the partition's topic. */
   isSubscribedTo({ topic }: TopicPartition): boolean {
-    return this.#topics.includes(topic) || this.#pattern?.test(topic) === true;
+    return this.#topics.includes(topic);
   }
 
   /** Stops fetching the assigned partitions, which are about to be revoked. */
@@ -101,7 +81,7 @@ export class SubscriptionState {
     for (const state of this.#partitions.values()) state.isPendingRevocation = true;
   }
 
-  /** @throws {IllegalStateError} If a topic or pattern subscription is active. */
+  /** @throws {IllegalStateError} If a topic subscription is active. */
   assignFromUser(partitions: readonly TopicPartition[]): void {
     this.#setKind('assigned');
     this.#replace(partitions);
@@ -110,13 +90,6 @@ export class SubscriptionState {
   /** Applies a group assignment. */
   assignFromGroup(partitions: readonly TopicPartition[]): void {
     this.#replace(partitions);
-  }
-
-  unsubscribe(): void {
-    this.#kind = 'none';
-    this.#topics = [];
-    this.#pattern = undefined;
-    this.#replace([]);
   }
 
   /** Returns the partition's state, or `undefined` if it is not assigned. */
@@ -196,7 +169,5 @@ function createPartitionState(topic: string, partition: number, key: string): To
     isPaused: false,
     isPendingRevocation: false,
     fetchNotBeforeMs: 0,
-    highWatermark: undefined,
-    lastStableOffset: undefined,
   };
 }

@@ -3,14 +3,12 @@ import type { ConfigValues } from '#core/config/definition/config-def.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import type { ClientObserver } from '../client-observer.ts';
 import type { ClientPlatform } from '../client-platform.ts';
-import type { ReleaseNumber } from '../client-release.ts';
-import { LATEST_RELEASE } from '../client-release.ts';
-import type { Backoff } from './backoff.ts';
-import { ExponentialBackoff, FixedBackoff } from './backoff.ts';
+import { LATEST_RELEASE, type ReleaseNumber } from '../client-release.ts';
+import { getMaxApiVersions } from './api-versions.ts';
+import { type Backoff, ExponentialBackoff, FixedBackoff } from './backoff.ts';
 import type { Node } from './cluster.ts';
 import { Metadata } from './metadata.ts';
 import { NetworkClient } from './network-client.ts';
-import { getMaxApiVersions } from './release-versions.ts';
 
 /** First release with exponential retry backoff (KIP-580). */
 const EXPONENTIAL_BACKOFF_SINCE: ReleaseNumber = 307;
@@ -25,8 +23,8 @@ export interface ClientCoreOptions {
   readonly allowAutoTopicCreation: boolean;
   /** The Java client release to emulate. Defaults to the latest. */
   readonly release?: ReleaseNumber | undefined;
-  /** Returns the topics to fetch metadata for, or null for all topics. */
-  metadataTopics(): readonly string[] | null;
+  /** Returns the topics to fetch metadata for. */
+  metadataTopics(): readonly string[];
 }
 
 export interface ClientCore {

@@ -4,6 +4,7 @@ import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import { Metadata as MetadataApi } from '#core/protocol/messages/03-metadata.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
+import { Signal } from '../signal.ts';
 import type { Backoff } from './backoff.ts';
 import type { Node, PartitionInfo, TopicInfo } from './cluster.ts';
 import type { NetworkClient } from './network-client.ts';
@@ -13,8 +14,8 @@ export interface MetadataOptions {
   readonly backoff: Backoff;
   readonly maxAgeMs: number;
   readonly allowAutoTopicCreation: boolean;
-  /** Returns the topics to fetch metadata for, or null for all topics. */
-  metadataTopics(): readonly string[] | null;
+  /** Returns the topics to fetch metadata for. */
+  metadataTopics(): readonly string[];
 }
 
 type TopicMetadataResponse = ResponseData<typeof MetadataApi>['topics'][number];
@@ -28,10 +29,11 @@ type TopicMetadataResponse = ResponseData<typeof MetadataApi>['topics'][number];
  * @see Kafka's `Metadata`, `ProducerMetadata`
  */
 export class Metadata {
+  /** Notified after each refresh or leader change, and on close. */
+  readonly updated = new Signal();
   readonly #clock: Clock;
   readonly #client: NetworkClient;
   readonly #options: MetadataOptions;
-  readonly #listeners = new Set<() => void>();
   #nodes = new Map<number, Node>();
   #topics = new Map<string, TopicInfo>();
   #errors = new Map<string, ErrorName>();
@@ -41,27 +43,23 @@ export class Metadata {
   #needsUpdate = false;
   #isUrgent = false;
   #lastRefreshMs = Number.NEGATIVE_INFINITY;
-  #updatedMs = 0;
   #isRefreshing = false;
   #isClosed = false;
   #failedAttempts = 0;
   #cancelExpiry: Cancel = () => undefined;
-  #interruptSleep: () => void = () => undefined;
+  /** Ends a backoff early. */
+  readonly #interrupt = new Signal();
 
   constructor(clock: Clock, client: NetworkClient, options: MetadataOptions) {
     this.#clock = clock;
     this.#client = client;
     this.#options = options;
-    client.setTopicNameResolver((topicId) => this.#namesById.get(topicId));
+    client.setTopicNameResolver((topicId) => this.topicName(topicId));
   }
 
   /** Incremented on every Metadata response. */
   get version(): number {
     return this.#version;
-  }
-  /** Monotonic time of the last response, or 0 before the first. */
-  get updatedMs(): number {
-    return this.#updatedMs;
   }
   /** The known brokers, or the bootstrap addresses before the first refresh. */
   get nodes(): readonly Node[] {
@@ -69,9 +67,6 @@ export class Metadata {
   }
   get controller(): Node | undefined {
     return this.#nodes.get(this.#controllerId);
-  }
-  node(id: number): Node | undefined {
-    return this.#nodes.get(id);
   }
   /** The topics that the last response returned without an error. */
   get topics(): ReadonlyMap<string, TopicInfo> {
@@ -98,12 +93,6 @@ export class Metadata {
     return this.#topics.get(topic)?.partitions[partition]?.leaderEpoch ?? -1;
   }
 
-  /** Calls `listener` after each refresh. */
-  onUpdate(listener: () => void): Cancel {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  }
-
   /**
    * Requests a refresh and returns the current version, for use with `awaitUpdate`.
    * @param isUrgent Skips the refresh backoff. Used for new topics.
@@ -113,7 +102,7 @@ export class Metadata {
     if (isUrgent) {
       this.#isUrgent = true;
       this.#failedAttempts = 0;
-      this.#interruptSleep();
+      this.#interrupt.notify();
     }
     if (!this.#isRefreshing && !this.#isClosed) {
       this.#isRefreshing = true;
@@ -123,18 +112,9 @@ export class Metadata {
   }
 
   /** Resolves to true once the metadata is newer than `version`, or false on timeout or close. */
-  awaitUpdate(version: number, timeoutMs: number): Promise<boolean> {
-    if (this.#version > version) return Promise.resolve(true);
-    if (this.#isClosed) return Promise.resolve(false);
-    return new Promise((resolve) => {
-      const done = (): void => {
-        cancelTimer();
-        cancelListener();
-        resolve(this.#version > version);
-      };
-      const cancelTimer = this.#clock.schedule(timeoutMs, done);
-      const cancelListener = this.onUpdate(done);
-    });
+  async awaitUpdate(version: number, timeoutMs: number): Promise<boolean> {
+    if (this.#version <= version && !this.#isClosed) await this.updated.wait(this.#clock, timeoutMs);
+    return this.#version > version;
   }
 
   /** Applies a leader hint from a Produce or Fetch response if its epoch is newer. */
@@ -146,7 +126,7 @@ export class Metadata {
       partition === cached ? { ...cached, leader: info.leader, leaderEpoch: info.leaderEpoch } : partition,
     );
     this.#topics.set(info.topic, { ...topic, partitions, available: partitions.filter(hasLeader) });
-    this.#notifyListeners();
+    this.updated.notify();
   }
 
   /** Stores a broker endpoint from a Produce or Fetch response. */
@@ -157,8 +137,8 @@ export class Metadata {
   close(): void {
     this.#isClosed = true;
     this.#cancelExpiry();
-    this.#interruptSleep();
-    this.#notifyListeners();
+    this.#interrupt.notify();
+    this.updated.notify();
   }
 
   async #refresh(): Promise<void> {
@@ -183,7 +163,7 @@ export class Metadata {
   async #awaitRefreshBackoff(): Promise<void> {
     const delayMs = this.#options.backoff.delayMs(Math.max(0, this.#failedAttempts - 1));
     const sinceMs = this.#clock.monotonicMs() - this.#lastRefreshMs;
-    if (!this.#isUrgent && sinceMs < delayMs) await this.#sleep(delayMs - sinceMs);
+    if (!this.#isUrgent && sinceMs < delayMs) await this.#interrupt.wait(this.#clock, delayMs - sinceMs);
   }
 
   /** Sends one Metadata request. Returns false if it fails or another refresh is needed. */
@@ -195,7 +175,7 @@ export class Metadata {
       const { body } = await this.#client.request(node, {
         api: MetadataApi,
         body: {
-          topics: topics === null ? null : topics.map((name) => ({ name })),
+          topics: topics.map((name) => ({ name })),
           allowAutoTopicCreation: this.#options.allowAutoTopicCreation,
         },
       });
@@ -213,22 +193,12 @@ export class Metadata {
     const node = this.#client.leastLoadedNode(cached) ?? this.#client.leastLoadedNode(bootstrap);
     if (node !== undefined) return node;
     const delays = [...cached, ...bootstrap].map((candidate) => this.#client.connectionDelayMs(candidate));
-    await this.#sleep(Math.min(...delays));
+    await this.#interrupt.wait(this.#clock, Math.min(...delays));
     return this.#client.leastLoadedNode(cached) ?? this.#client.leastLoadedNode(bootstrap);
   }
 
-  #sleep(delayMs: number): Promise<void> {
-    return new Promise((resolve) => {
-      const cancel = this.#clock.schedule(delayMs, resolve);
-      this.#interruptSleep = () => {
-        cancel();
-        resolve();
-      };
-    });
-  }
-
   /** Applies a Metadata response. Returns false if another refresh is needed. */
-  #update(response: ResponseData<typeof MetadataApi>, requestedTopics: readonly string[] | null): boolean {
+  #update(response: ResponseData<typeof MetadataApi>, requestedTopics: readonly string[]): boolean {
     let isComplete = response.brokers.length > 0;
     if (isComplete) {
       this.#nodes = new Map(
@@ -249,17 +219,14 @@ export class Metadata {
         isComplete = false;
     }
     // Topics added while the request was in flight need another refresh.
-    if (requestedTopics !== null)
-      for (const name of this.#options.metadataTopics() ?? [])
-        if (!requestedTopics.includes(name)) isComplete = false;
+    if (this.#options.metadataTopics().some((name) => !requestedTopics.includes(name))) isComplete = false;
     this.#topics = topics;
     this.#errors = errors;
     this.#namesById = new Map([...topics.values()].map(({ topicId, name }) => [topicId, name]));
     this.#namesById.delete(ZERO_UUID);
     this.#version++;
-    this.#updatedMs = this.#clock.monotonicMs();
     if (!this.#isClosed) this.#armExpiry();
-    this.#notifyListeners();
+    this.updated.notify();
     return isComplete;
   }
 
@@ -288,10 +255,6 @@ export class Metadata {
       partitions,
       available: partitions.filter(hasLeader),
     };
-  }
-
-  #notifyListeners(): void {
-    for (const listener of this.#listeners) listener();
   }
 
   #armExpiry(): void {

@@ -3,6 +3,7 @@ import { KafkaError } from '#core/protocol/kafka-error.ts';
 import type { ApiDefinition, EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
 import type { ClientObserver } from '../client-observer.ts';
 import type { ClientPlatform } from '../client-platform.ts';
+import { Signal } from '../signal.ts';
 import type { MaxApiVersions, NodeApiVersions, VersionLimits } from './api-versions.ts';
 import { createUnsupportedVersionError, FinalizedFeatures } from './api-versions.ts';
 import { ExponentialBackoff } from './backoff.ts';
@@ -60,11 +61,12 @@ export interface ClientResponse<A> {
  */
 export class NetworkClient {
   readonly features = new FinalizedFeatures();
+  /** Notified whenever a node's readiness may have changed: on connect, response or disconnect. */
+  readonly changed = new Signal();
   readonly #platform: ClientPlatform;
   readonly #options: NetworkClientOptions;
   readonly #context: NodeConnectionContext;
   readonly #nodeConnections = new Map<number, NodeConnection>();
-  readonly #listeners = new Set<() => void>();
   #topicName: (topicId: string) => string | undefined = () => undefined;
   #correlationId = 0;
   #isClosed = false;
@@ -89,7 +91,7 @@ export class NetworkClient {
       connectionSetupTimeoutMs: options.connectionSetupTimeoutMs,
       requestTimeoutMs: options.requestTimeoutMs,
       versionLimits: options.versionLimits,
-      onChange: () => this.#notifyListeners(),
+      onChange: () => this.changed.notify(),
       onApiVersions: (response) => this.features.update(response),
     };
     if (options.connectionsMaxIdleMs >= 0) this.#armIdleCheck(options.connectionsMaxIdleMs);
@@ -98,12 +100,6 @@ export class NetworkClient {
   /** Sets the function that resolves topic IDs for observer notices. */
   setTopicNameResolver(topicName: (topicId: string) => string | undefined): void {
     this.#topicName = topicName;
-  }
-
-  /** Calls `listener` whenever a node's readiness may have changed: on connect, response or disconnect. */
-  onChange(listener: () => void): Cancel {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
   }
 
   /** True when a request can be sent to the node right now. */
@@ -134,9 +130,9 @@ export class NetworkClient {
       const remainingMs = deadlineMs - clock.monotonicMs();
       if (remainingMs <= 0) return false;
       const nodeConnection = this.#getNodeConnection(node);
-      if (nodeConnection.state === 'ready') await this.#awaitChange(remainingMs);
+      if (nodeConnection.state === 'ready') await this.changed.wait(clock, remainingMs);
       else if (nodeConnection.state === 'disconnected')
-        await this.#awaitChange(Math.min(nodeConnection.delayMs, remainingMs));
+        await this.changed.wait(clock, Math.min(nodeConnection.delayMs, remainingMs));
       else if (!(await nodeConnection.awaitConnected(remainingMs))) return false;
     }
   }
@@ -191,14 +187,6 @@ export class NetworkClient {
     ).length;
   }
 
-  /** The number of in-flight requests across all nodes. */
-  get inFlightCount(): number {
-    let count = 0;
-    for (const nodeConnection of this.#nodeConnections.values())
-      count += nodeConnection.connection?.inFlightCount ?? 0;
-    return count;
-  }
-
   /**
    * Returns the ready node with the fewest in-flight requests. Falls back to a connecting node, then to a disconnected
    * node that is not backing off, then to `undefined`.
@@ -232,7 +220,7 @@ export class NetworkClient {
     this.#isClosed = true;
     this.#cancelIdleCheck();
     for (const nodeConnection of this.#nodeConnections.values()) nodeConnection.close();
-    this.#notifyListeners();
+    this.changed.notify();
   }
 
   #getNodeConnection(node: Node): NodeConnection {
@@ -244,22 +232,6 @@ export class NetworkClient {
       nodeConnection.updateAddress(node);
     }
     return nodeConnection;
-  }
-
-  #notifyListeners(): void {
-    for (const listener of this.#listeners) listener();
-  }
-
-  #awaitChange(timeoutMs: number): Promise<void> {
-    return new Promise((resolve) => {
-      const done = (): void => {
-        cancelTimer();
-        cancelListener();
-        resolve();
-      };
-      const cancelTimer = this.#platform.clock.schedule(timeoutMs, done);
-      const cancelListener = this.onChange(done);
-    });
   }
 
   #armIdleCheck(maxIdleMs: number): void {

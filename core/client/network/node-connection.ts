@@ -1,9 +1,9 @@
-import type { Cancel } from '#core/base/clock.ts';
 import type { NetworkSocket } from '#core/base/network.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
 import type { ApiDefinition, ResponseData } from '#core/protocol/schema/api.ts';
 import type { ClientPlatform } from '../client-platform.ts';
+import { Signal } from '../signal.ts';
 import type { MaxApiVersions } from './api-versions.ts';
 import { createUnsupportedVersionError, NodeApiVersions } from './api-versions.ts';
 import type { ExponentialBackoff } from './backoff.ts';
@@ -41,7 +41,7 @@ export class NodeConnection {
   #failures = 0;
   #retryAtMs = 0;
   #isClosed = false;
-  #waiters: ((isReady: boolean) => void)[] = [];
+  readonly #attemptEnded = new Signal();
 
   constructor(context: NodeConnectionContext, node: Node) {
     this.#context = context;
@@ -86,23 +86,16 @@ export class NodeConnection {
   }
 
   /** Resolves to true once the node is ready, or false on connection failure or timeout. */
-  awaitConnected(timeoutMs: number): Promise<boolean> {
-    return new Promise((resolve) => {
-      const cancel: Cancel = this.#context.platform.clock.schedule(timeoutMs, () => done(false));
-      const done = (isReady: boolean): void => {
-        cancel();
-        this.#waiters = this.#waiters.filter((waiter) => waiter !== done);
-        resolve(isReady);
-      };
-      this.#waiters.push(done);
-    });
+  async awaitConnected(timeoutMs: number): Promise<boolean> {
+    await this.#attemptEnded.wait(this.#context.platform.clock, timeoutMs);
+    return this.#state === 'ready';
   }
 
   /** Closes the connection permanently. */
   close(): void {
     this.#isClosed = true;
     this.#connection?.close('NETWORK_EXCEPTION');
-    this.#notifyWaiters(false);
+    this.#attemptEnded.notify();
   }
 
   async #handshake(): Promise<void> {
@@ -121,7 +114,7 @@ export class NodeConnection {
     this.#state = 'ready';
     this.#failures = 0;
     this.#context.onApiVersions(response);
-    this.#notifyWaiters(true);
+    this.#attemptEnded.notify();
     this.#context.onChange();
   }
 
@@ -186,13 +179,7 @@ export class NodeConnection {
     this.#versions = undefined;
     const delayMs = this.#context.backoff.delayMs(this.#failures++);
     this.#retryAtMs = this.#context.platform.clock.monotonicMs() + delayMs;
-    this.#notifyWaiters(false);
+    this.#attemptEnded.notify();
     this.#context.onChange();
-  }
-
-  #notifyWaiters(isReady: boolean): void {
-    const waiters = this.#waiters;
-    this.#waiters = [];
-    for (const waiter of waiters) waiter(isReady);
   }
 }

@@ -1,27 +1,25 @@
 import type { ProducerConfig } from '#core/config/client/producer-config.ts';
-import type { CheckedConfig, GivenConfig } from '#core/config/client/read-client-config.ts';
 import { readProducerConfig } from '#core/config/client/read-client-config.ts';
-import type { CodecName } from '#core/protocol/compression/compression.ts';
-import { CODEC } from '#core/protocol/compression/compression.ts';
+import type { RawConfig } from '#core/config/definition/raw-config.ts';
+import { CODEC, type CodecName } from '#core/protocol/compression/compression.ts';
 import type { ClientObserver } from '../client-observer.ts';
 import type { ClientPlatform } from '../client-platform.ts';
-import { parseClientRelease, toClientProfile } from '../client-release.ts';
+import {
+  getProducerBehavior,
+  type ProducerBehavior,
+  parseClientRelease,
+  toClientProfile,
+} from '../client-release.ts';
 import { FinalizedFeatures } from '../network/api-versions.ts';
-import type { ClientCore } from '../network/client-core.ts';
-import { createClientCore } from '../network/client-core.ts';
+import { type ClientCore, createClientCore } from '../network/client-core.ts';
 import type { Metadata } from '../network/metadata.ts';
 import type { NetworkClient } from '../network/network-client.ts';
 import { BatchCompleter } from './batching/batch-completer.ts';
 import { BatchDrainer } from './batching/batch-drainer.ts';
 import { BufferPool } from './batching/buffer-pool.ts';
 import { RecordAccumulator } from './batching/record-accumulator.ts';
-import type { ProducerInterceptor } from './callback-invoker.ts';
 import { CallbackInvoker } from './callback-invoker.ts';
-import type { Partitioner } from './partitioning/partitioner.ts';
 import { createPartitioner } from './partitioning/partitioner-classes.ts';
-import type { ProducerBehavior } from './producer-behavior.ts';
-import { getProducerBehavior } from './producer-behavior.ts';
-import { ProducerMetrics } from './producer-metrics.ts';
 import { SendQueue } from './send-queue.ts';
 import { Sender } from './sender.ts';
 import { BatchResultHandler } from './transactions/batch-result-handler.ts';
@@ -31,14 +29,10 @@ import { TransactionalSender } from './transactions/transactional-sender.ts';
 export interface KafkaProducerOptions {
   readonly platform: ClientPlatform;
   /** Producer properties as strings. `bootstrap.servers` is required. */
-  readonly config: GivenConfig;
+  readonly config: RawConfig;
   readonly observer?: ClientObserver | undefined;
   /** The Java client version to emulate, such as `2.3`, `3.9` or `2.x`. Defaults to the latest. */
   readonly clientVersion?: string | undefined;
-  /** Overrides `partitioner.class`. */
-  readonly partitioner?: Partitioner | undefined;
-  /** Invoked in array order. */
-  readonly interceptors?: readonly ProducerInterceptor[] | undefined;
 }
 
 export interface ProducerComponents {
@@ -46,14 +40,12 @@ export interface ProducerComponents {
   readonly maxBlockMs: number;
   readonly client: NetworkClient;
   readonly metadata: Metadata;
-  readonly memory: BufferPool;
   readonly accumulator: RecordAccumulator;
   /** `manager` and `transactionalSender` are present only if idempotence is enabled. */
   readonly manager: TransactionManager | undefined;
   readonly transactionalSender: TransactionalSender | undefined;
   readonly sendQueue: SendQueue;
   readonly sender: Sender;
-  readonly metrics: ProducerMetrics;
   readonly callbacks: CallbackInvoker;
 }
 
@@ -71,7 +63,6 @@ interface ProducerContext {
   readonly core: ClientCore;
   readonly topics: ActiveTopics;
   readonly observer: ClientObserver;
-  readonly metrics: ProducerMetrics;
   readonly callbacks: CallbackInvoker;
   readonly manager: TransactionManager | undefined;
   /** Wakes up the sender. */
@@ -85,9 +76,9 @@ interface ProducerContext {
  * @see Kafka's `KafkaProducer` constructor
  */
 export function createProducerComponents(options: KafkaProducerOptions): ProducerComponents {
-  const { platform, config, observer = {}, clientVersion, interceptors = [] } = options;
+  const { platform, config, observer = {}, clientVersion } = options;
   const rules = getProducerBehavior(parseClientRelease(clientVersion));
-  const checked: CheckedConfig<ProducerConfig> = readProducerConfig(config, toClientProfile(rules.release));
+  const checked = readProducerConfig(config, toClientProfile(rules.release));
   const { values } = checked;
   const topics = trackActiveTopics(options, values);
   const core = createClientCore(platform, values, {
@@ -105,32 +96,26 @@ export function createProducerComponents(options: KafkaProducerOptions): Produce
     core,
     topics,
     observer,
-    metrics: new ProducerMetrics(platform.clock),
-    callbacks: new CallbackInvoker(interceptors, observer),
+    callbacks: new CallbackInvoker(observer),
     manager: createTransactionManager(values, rules, core, observer),
     wake: () => sender.wakeup(),
   };
-  const memory = new BufferPool(platform.clock, values['buffer.memory'], {
-    onNotice: observer.onBufferMemory?.bind(observer),
-    waited: (waitedMs, isExhausted) => context.metrics.recordBufferWait(waitedMs, isExhausted),
-  });
+  const memory = new BufferPool(platform.clock, values['buffer.memory'], observer);
   const accumulator = createAccumulator(context, memory);
   const transactionalSender = createTransactionalSender(context);
   const sender = createSender(context, accumulator, transactionalSender);
-  core.client.onChange(context.wake);
-  core.metadata.onUpdate(context.wake);
+  core.client.changed.subscribe(context.wake);
+  core.metadata.updated.subscribe(context.wake);
   return {
     configNotes: checked.notes,
     maxBlockMs: values['max.block.ms'],
     client: core.client,
     metadata: core.metadata,
-    memory,
     accumulator,
     manager: context.manager,
     transactionalSender,
     sendQueue: createSendQueue(context, memory, accumulator),
     sender,
-    metrics: context.metrics,
     callbacks: context.callbacks,
   };
 }
@@ -195,7 +180,7 @@ function createSender(
   accumulator: RecordAccumulator,
   sender: TransactionalSender | undefined,
 ): Sender {
-  const { options, core, values, manager, observer, metrics, callbacks, wake } = context;
+  const { options, core, values, manager, observer, callbacks, wake } = context;
   const { platform } = options;
   const { client, metadata } = core;
   const guaranteesOrder = values['max.in.flight.requests.per.connection'] === 1;
@@ -211,12 +196,12 @@ function createSender(
   });
   const completion = new BatchCompleter(
     platform.clock,
-    { metadata, accumulator, callbacks, metrics, observer, transactions },
+    { metadata, accumulator, callbacks, observer, transactions },
     { retries: values.retries, guaranteesOrder, onSplit: wake },
   );
   return new Sender(
     platform,
-    { client, metadata, accumulator, drainer, completion, metrics, observer, transactions },
+    { client, metadata, accumulator, drainer, completion, observer, transactions },
     { acks: Number(values.acks), requestTimeoutMs: values['request.timeout.ms'], guaranteesOrder },
   );
 }
@@ -226,17 +211,17 @@ function createSendQueue(
   memory: BufferPool,
   accumulator: RecordAccumulator,
 ): SendQueue {
-  const { options, rules, core, values, topics, metrics, callbacks, manager, wake } = context;
+  const { options, rules, core, values, topics, callbacks, manager, wake } = context;
   const { random, clock } = options.platform;
   return new SendQueue(
     clock,
-    { metadata: core.metadata, memory, accumulator, callbacks, metrics, manager },
+    { metadata: core.metadata, memory, accumulator, callbacks, manager },
     {
       maxBlockMs: values['max.block.ms'],
       maxRequestSize: values['max.request.size'],
       bufferMemory: values['buffer.memory'],
       ignoresKeys: values['partitioner.ignore.keys'],
-      partitioner: options.partitioner ?? createPartitioner(values['partitioner.class'], rules, random),
+      partitioner: createPartitioner(values['partitioner.class'], rules, random),
       rules,
       useTopic: topics.use,
       wakeSender: wake,

@@ -1,22 +1,21 @@
 import type { Clock } from '#core/base/clock.ts';
 import { IllegalStateError } from '#core/protocol/kafka-error.ts';
 import { ClientError } from '../client-error.ts';
-import type { MetricValues } from '../metrics/metric-values.ts';
 import type { PartitionInfo } from '../network/cluster.ts';
 import type { ConsumerGroupMetadata, PartitionOffset } from '../offsets.ts';
 import type { RecordAccumulator } from './batching/record-accumulator.ts';
 import type { CallbackInvoker } from './callback-invoker.ts';
-import { createFailureMetadata } from './callback-invoker.ts';
-import type { KafkaProducerOptions, ProducerComponents } from './create-producer-components.ts';
-import { createProducerComponents } from './create-producer-components.ts';
-import { PendingSend } from './pending-send.ts';
-import type { Callback, Producer, ProducerIdAndEpoch, ProducerRecord, RecordMetadata } from './producer.ts';
-import type { ProducerMetrics } from './producer-metrics.ts';
-import type { SendQueue } from './send-queue.ts';
+import {
+  createProducerComponents,
+  type KafkaProducerOptions,
+  type ProducerComponents,
+} from './create-producer-components.ts';
+import type { Callback, ProducerIdAndEpoch, ProducerRecord, RecordMetadata } from './producer.ts';
+import { PendingSend, type SendQueue } from './send-queue.ts';
 import type { Sender } from './sender.ts';
 import type { TransactionManager } from './transactions/transaction-manager.ts';
 import type { TransactionState } from './transactions/transaction-state.ts';
-import type { TransactionalRequestResult } from './transactions/transactional-request-result.ts';
+import type { TransactionalRequestResult } from './transactions/transactional-request.ts';
 import { NO_PRODUCER_ID } from './transactions/txn-partition-map.ts';
 
 const COMMIT_TIMEOUT_HINT =
@@ -28,7 +27,7 @@ const ABORT_TIMEOUT_HINT = 'Call abortTransaction() again.';
  * to `TransactionManager` and await its requests.
  * @see Kafka's `KafkaProducer`
  */
-export class KafkaProducer implements Producer {
+export class KafkaProducer {
   /** One message for each setting that was implicitly overridden. */
   readonly configNotes: readonly string[];
   readonly #clock: Clock;
@@ -37,7 +36,6 @@ export class KafkaProducer implements Producer {
   readonly #manager: TransactionManager | undefined;
   readonly #sendQueue: SendQueue;
   readonly #sender: Sender;
-  readonly #metrics: ProducerMetrics;
   readonly #callbacks: CallbackInvoker;
   #isClosed = false;
 
@@ -54,7 +52,6 @@ export class KafkaProducer implements Producer {
     this.#manager = components.manager;
     this.#sendQueue = components.sendQueue;
     this.#sender = components.sender;
-    this.#metrics = components.metrics;
     this.#callbacks = components.callbacks;
   }
 
@@ -64,25 +61,37 @@ export class KafkaProducer implements Producer {
   get transactionState(): TransactionState {
     return this.#manager?.machine.state ?? 'UNINITIALIZED';
   }
+  /** True if the producer uses transaction protocol V2 (KIP-890), which bumps the epoch after every transaction. */
   get isTransactionV2(): boolean {
     return this.#manager?.isV2 ?? false;
   }
 
-  initTransactions(): Promise<void> {
-    return this.#metrics.measure('txn-init', async () => {
-      const manager = this.#requireTransactionManager();
-      await this.#awaitResult(manager.initializeTransactions(), 'Call initTransactions() again.');
-      manager.updateTransactionVersion(true);
-    });
+  /**
+   * Obtains a producer ID and epoch. Fences earlier producers with the same `transactional.id` and waits for their
+   * transaction to complete.
+   */
+  async initTransactions(): Promise<void> {
+    const manager = this.#requireTransactionManager();
+    await this.#awaitResult(manager.initializeTransactions(), 'Call initTransactions() again.');
+    manager.updateTransactionVersion(true);
   }
 
+  /** Starts a transaction locally. It starts on the coordinator with the first record or offset commit. */
   beginTransaction(): void {
-    const startMs = this.#clock.monotonicMs();
     this.#requireTransactionManager().beginTransaction();
-    this.#metrics.recordDuration('txn-begin', this.#clock.monotonicMs() - startMs);
   }
 
+  /**
+   * Sends a record and resolves when it is acknowledged. Rejects with the error that Java's future would report.
+   * Ignoring the promise does not cause an unhandled rejection.
+   */
   send(record: ProducerRecord): Promise<RecordMetadata>;
+  /**
+   * Sends a record and reports the result to `callback`, avoiding a promise per record. Throws or rejects where Java's
+   * `send()` throws.
+   * @returns `undefined` if the record was appended or failed with an ApiException. Where Java would block for metadata
+   *   or buffer memory, returns a promise; await it to apply backpressure.
+   */
   send(record: ProducerRecord, callback: Callback): Promise<void> | undefined;
   send(record: ProducerRecord, callback?: Callback): Promise<RecordMetadata> | Promise<void> | undefined {
     if (callback === undefined) return this.#sendForPromise(record);
@@ -123,14 +132,11 @@ export class KafkaProducer implements Producer {
         `Invalid partition: ${partition}. Partition number should always be non-negative or null.`,
       );
     }
-    const intercepted = this.#callbacks.onSend(record);
-    if (!this.#isClosed) return this.#sendQueue.send(new PendingSend(intercepted, callback));
-    const error = createClosedError();
-    const { topic, headers } = intercepted;
-    this.#callbacks.onAcknowledgement(createFailureMetadata(topic, partition ?? -1), error, headers);
-    throw error;
+    if (this.#isClosed) throw createClosedError();
+    return this.#sendQueue.send(new PendingSend(record, callback));
   }
 
+  /** Adds a consumer group's offsets to the current transaction. */
   async sendOffsetsToTransaction(
     offsets: readonly PartitionOffset[],
     groupMetadata: ConsumerGroupMetadata,
@@ -140,61 +146,41 @@ export class KafkaProducer implements Producer {
       throw new RangeError('Passed in group metadata has generationId > 0 but member.id is unknown');
     }
     if (offsets.length === 0) return;
-    await this.#metrics.measure('txn-send-offsets', () =>
-      this.#awaitResult(
-        manager.sendOffsets(offsets, groupMetadata),
-        'Call sendOffsetsToTransaction() again.',
-      ),
+    await this.#awaitResult(
+      manager.sendOffsets(offsets, groupMetadata),
+      'Call sendOffsetsToTransaction() again.',
     );
   }
 
-  commitTransaction(): Promise<void> {
-    return this.#metrics.measure('txn-commit', async () => {
-      const manager = this.#requireTransactionManager();
-      if (!this.#sendQueue.isEmpty) await this.#sendQueue.awaitAppends();
-      await this.#awaitResult(manager.beginCommit(), COMMIT_TIMEOUT_HINT);
-    });
+  async commitTransaction(): Promise<void> {
+    const manager = this.#requireTransactionManager();
+    if (!this.#sendQueue.isEmpty) await this.#sendQueue.awaitAppends();
+    await this.#awaitResult(manager.beginCommit(), COMMIT_TIMEOUT_HINT);
   }
 
-  abortTransaction(): Promise<void> {
-    return this.#metrics.measure('txn-abort', async () => {
-      const manager = this.#requireTransactionManager();
-      this.#sendQueue.failAll(new ClientError('TransactionAbortedException'));
-      await this.#awaitResult(manager.beginAbort(), ABORT_TIMEOUT_HINT);
-    });
+  async abortTransaction(): Promise<void> {
+    const manager = this.#requireTransactionManager();
+    this.#sendQueue.failAll(new ClientError('TransactionAbortedException'));
+    await this.#awaitResult(manager.beginAbort(), ABORT_TIMEOUT_HINT);
   }
 
-  flush(): Promise<void> {
+  /** Resolves when everything sent before this call is acknowledged or has failed. Rejects when called from a callback. */
+  async flush(): Promise<void> {
     if (this.#callbacks.isRunning) {
-      return Promise.reject(
-        new ClientError(
-          'KafkaException',
-          'KafkaProducer.flush() invocation inside a callback is not permitted because it may lead to deadlock.',
-        ),
+      throw new ClientError(
+        'KafkaException',
+        'KafkaProducer.flush() invocation inside a callback is not permitted because it may lead to deadlock.',
       );
     }
-    return this.#metrics.measure('flush', async () => {
-      await this.#sendQueue.awaitAppends();
-      const flushed = this.#accumulator.flush();
-      this.#sender.wakeup();
-      await flushed;
-    });
+    await this.#sendQueue.awaitAppends();
+    const flushed = this.#accumulator.flush();
+    this.#sender.wakeup();
+    await flushed;
   }
 
-  metrics(): MetricValues {
-    const { memory, client, metadata } = this.#components;
-    return this.#metrics.values({
-      bufferTotalBytes: memory.totalBytes,
-      bufferAvailableBytes: memory.availableBytes,
-      waitingThreads: memory.waitingCount,
-      connectionCount: client.connectionCount,
-      requestsInFlight: client.inFlightCount,
-      metadataAgeS: (this.#clock.monotonicMs() - metadata.updatedMs) / 1000,
-    });
-  }
-
-  topicMetrics(topic: string): MetricValues {
-    return this.#metrics.topicValues(topic);
+  /** The number of established broker connections, as in the Java metric `connection-count`. */
+  get connectionCount(): number {
+    return this.#components.client.connectionCount;
   }
 
   async partitionsFor(topic: string): Promise<readonly PartitionInfo[]> {
@@ -202,6 +188,10 @@ export class KafkaProducer implements Producer {
     return (await this.#sendQueue.awaitTopicMetadata(topic)).partitions;
   }
 
+  /**
+   * Waits for pending sends, aborts any open transaction and closes the producer. Sends still pending after `timeoutMs`
+   * (unlimited by default) fail. Does not wait if called from a callback.
+   */
   async close(timeoutMs = Number.POSITIVE_INFINITY): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
@@ -215,7 +205,6 @@ export class KafkaProducer implements Producer {
     this.#sender.stop();
     this.#components.metadata.close();
     this.#components.client.close();
-    this.#callbacks.close();
   }
 
   /**

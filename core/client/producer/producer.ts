@@ -1,8 +1,3 @@
-import type { MetricValues } from '../metrics/metric-values.ts';
-import type { PartitionInfo } from '../network/cluster.ts';
-import type { ConsumerGroupMetadata, PartitionOffset } from '../offsets.ts';
-import type { TransactionState } from './transactions/transaction-state.ts';
-
 /** A key, value or header value. Strings are encoded as UTF-8. */
 export type RecordData = Uint8Array | string | null;
 
@@ -45,54 +40,4 @@ export type Callback = (metadata: RecordMetadata, exception: Error | null) => vo
 export interface ProducerIdAndEpoch {
   readonly producerId: number;
   readonly epoch: number;
-}
-
-/**
- * The producer API.
- * @see Kafka's `Producer`
- */
-export interface Producer {
-  readonly producerIdAndEpoch: ProducerIdAndEpoch;
-  readonly transactionState: TransactionState;
-  /** True if the producer uses transaction protocol V2 (KIP-890), which bumps the epoch after every transaction. */
-  readonly isTransactionV2: boolean;
-
-  /**
-   * Obtains a producer ID and epoch. Fences earlier producers with the same `transactional.id` and waits for their
-   * transaction to complete.
-   */
-  initTransactions(): Promise<void>;
-  /** Starts a transaction locally. It starts on the coordinator with the first record or offset commit. */
-  beginTransaction(): void;
-  /**
-   * Sends a record and resolves when it is acknowledged. Rejects with the error that Java's future would report.
-   * Ignoring the promise does not cause an unhandled rejection.
-   */
-  send(record: ProducerRecord): Promise<RecordMetadata>;
-  /**
-   * Sends a record and reports the result to `callback`, avoiding a promise per record. Throws or rejects where Java's
-   * `send()` throws.
-   * @returns `undefined` if the record was appended or failed with an ApiException. Where Java would block for metadata
-   *   or buffer memory, returns a promise; await it to apply backpressure.
-   */
-  send(record: ProducerRecord, callback: Callback): Promise<void> | undefined;
-  /** Adds a consumer group's offsets to the current transaction. */
-  sendOffsetsToTransaction(
-    offsets: readonly PartitionOffset[],
-    groupMetadata: ConsumerGroupMetadata,
-  ): Promise<void>;
-  commitTransaction(): Promise<void>;
-  abortTransaction(): Promise<void>;
-  /** Resolves when everything sent before this call is acknowledged or has failed. Rejects when called from a callback. */
-  flush(): Promise<void>;
-  /** Returns the producer metrics, keyed by the Java client's names. */
-  metrics(): MetricValues;
-  /** Returns the metrics for one topic. Empty until a batch is sent to it. */
-  topicMetrics(topic: string): MetricValues;
-  partitionsFor(topic: string): Promise<readonly PartitionInfo[]>;
-  /**
-   * Waits for pending sends, aborts any open transaction and closes the producer. Sends still pending after `timeoutMs`
-   * (unlimited by default) fail. Does not wait if called from a callback.
-   */
-  close(timeoutMs?: number): Promise<void>;
 }

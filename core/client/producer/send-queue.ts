@@ -1,23 +1,73 @@
 import type { Clock } from '#core/base/clock.ts';
-import { KafkaError } from '#core/protocol/kafka-error.ts';
-import type { AppendableRecord } from '#core/protocol/records/batch-builder.ts';
-import { batchSizeUpperBound } from '#core/protocol/records/batch-builder.ts';
+import { encodeJavaUtf8 } from '#core/base/utf8.ts';
+import { type AppendableRecord, batchSizeUpperBound } from '#core/protocol/records/batch-builder.ts';
 import { computeContentSize } from '#core/protocol/records/record.ts';
 import { createKafkaError, isApiException } from '../client-error.ts';
+import type { ProducerBehavior } from '../client-release.ts';
 import type { TopicInfo } from '../network/cluster.ts';
 import type { Metadata } from '../network/metadata.ts';
 import type { BufferPool } from './batching/buffer-pool.ts';
 import type { RecordAccumulator, RecordAppendResult } from './batching/record-accumulator.ts';
-import type { CallbackInvoker } from './callback-invoker.ts';
-import { createFailureMetadata } from './callback-invoker.ts';
-import type { Partitioner } from './partitioning/partitioner.ts';
-import { partitionForKey } from './partitioning/partitioner.ts';
-import type { PendingSend } from './pending-send.ts';
-import { toBytes } from './pending-send.ts';
-import type { ProducerRecord } from './producer.ts';
-import type { ProducerBehavior } from './producer-behavior.ts';
-import type { ProducerMetrics } from './producer-metrics.ts';
+import { type CallbackInvoker, createFailureMetadata } from './callback-invoker.ts';
+import { type Partitioner, partitionForKey } from './partitioning/partitioner.ts';
+import type { Callback, ProducerRecord, RecordData } from './producer.ts';
 import type { TransactionManager } from './transactions/transaction-manager.ts';
+
+/** Tracks a record from `send()` until it is appended to a batch or fails. */
+export class PendingSend {
+  readonly topic: string;
+  readonly callback: Callback;
+  /** Cleared once the record is appended or has failed. */
+  record: ProducerRecord | undefined;
+  /** The serialised record, cached while waiting for buffer memory. */
+  appendable: AppendableRecord | undefined;
+  /** `undefined` until partitioning has run. -1 selects the sticky partition. */
+  partition: number | undefined;
+  /** An error to throw from `send()` instead of passing it to the callback. */
+  errorToThrow: Error | undefined;
+  #hasFailed = false;
+  #onFinished: (() => void) | undefined;
+
+  constructor(record: ProducerRecord, callback: Callback) {
+    this.topic = record.topic;
+    this.record = record;
+    this.callback = callback;
+  }
+
+  /** True if the callback has already been invoked with an error. */
+  get hasFailed(): boolean {
+    return this.#hasFailed;
+  }
+  markFailed(): void {
+    this.#hasFailed = true;
+    this.finish();
+  }
+
+  /** Releases the record and notifies listeners once it is appended or has failed. */
+  finish(): void {
+    this.record = undefined;
+    this.appendable = undefined;
+    this.#onFinished?.();
+  }
+
+  /** Registers a listener for `finish`. */
+  onFinished(listener: () => void): void {
+    const previous = this.#onFinished;
+    this.#onFinished =
+      previous === undefined
+        ? listener
+        : () => {
+            previous();
+            listener();
+          };
+  }
+}
+
+/** Encodes a string as Kafka's `StringSerializer` does. Returns bytes unchanged. */
+function toBytes(data: RecordData | undefined): Uint8Array | null {
+  if (data === null || data === undefined) return null;
+  return typeof data === 'string' ? encodeJavaUtf8(data) : data;
+}
 
 export interface SendQueueOptions {
   readonly maxBlockMs: number;
@@ -37,7 +87,6 @@ export interface SendQueueDeps {
   readonly memory: BufferPool;
   readonly accumulator: RecordAccumulator;
   readonly callbacks: CallbackInvoker;
-  readonly metrics: ProducerMetrics;
   readonly manager: TransactionManager | undefined;
 }
 
@@ -171,7 +220,7 @@ export class SendQueue {
   /** Appends a record. Returns `undefined` on success, or the number of bytes that must be reserved first. */
   #append(send: PendingSend, topic: TopicInfo, reservedBytes: number): number | undefined {
     const record = send.record as ProducerRecord;
-    const { manager, accumulator, callbacks } = this.#deps;
+    const { manager, accumulator } = this.#deps;
     const { rules } = this.#options;
     const appendable = send.appendable ?? this.#serialize(record);
     let partition = send.partition ?? this.#choosePartition(record, topic, appendable);
@@ -181,8 +230,7 @@ export class SendQueue {
       partition = this.#repartitionOnNewBatch(record, topic, appendable, partition);
       send.partition = partition;
     }
-    const callback = callbacks.withInterceptors(send.callback, send.headers);
-    const result = accumulator.append(topic, partition, appendable, callback, reservedBytes);
+    const result = accumulator.append(topic, partition, appendable, send.callback, reservedBytes);
     if (result === undefined) {
       send.appendable = appendable;
       return accumulator.reservationFor(appendable);
@@ -223,10 +271,7 @@ export class SendQueue {
     };
   }
 
-  /**
-   * Returns the record's partition, or -1 for the sticky partition.
-   * @throws {RangeError} If the partitioner returns a negative number.
-   */
+  /** Returns the record's partition, or -1 for the sticky partition. */
   #choosePartition(
     { partition }: ProducerRecord,
     topic: TopicInfo,
@@ -237,11 +282,7 @@ export class SendQueue {
     if (partitioner === undefined) {
       return key === null || ignoresKeys ? -1 : partitionForKey(key, topic.partitions.length);
     }
-    const chosen = partitioner.partition(topic.name, key, value, this.#deps.metadata);
-    if (chosen >= 0) return chosen;
-    throw new RangeError(
-      `The partitioner generated an invalid partition number: ${chosen}. Partition number should always be non-negative.`,
-    );
+    return partitioner.partition(topic.name, key, value, this.#deps.metadata);
   }
 
   /** @throws {KafkaError} MESSAGE_TOO_LARGE if the size exceeds `max.request.size` or `buffer.memory`. */
@@ -279,14 +320,10 @@ export class SendQueue {
    * deadline.
    */
   async #awaitTopic(record: ProducerRecord, deadlineMs: number): Promise<TopicInfo> {
-    const { metadata, metrics } = this.#deps;
-    const startMs = this.#clock.monotonicMs();
+    const { metadata } = this.#deps;
     for (;;) {
       const info = this.#getCachedTopic(record);
-      if (info !== undefined) {
-        metrics.recordDuration('metadata-wait', this.#clock.monotonicMs() - startMs);
-        return info;
-      }
+      if (info !== undefined) return info;
       const isNew = metadata.topic(record.topic) === undefined && metadata.getError(record.topic) === 'NONE';
       const version = metadata.requestUpdate(isNew);
       const remainingMs = deadlineMs - this.#clock.monotonicMs();
@@ -306,16 +343,13 @@ export class SendQueue {
   /** Passes an ApiException to the callback and fails the transaction. Any other error is thrown to the caller. */
   #fail(send: PendingSend, thrown: unknown): void {
     const error = thrown instanceof Error ? thrown : new Error(String(thrown));
-    const { manager, metrics } = this.#deps;
-    if (error instanceof KafkaError) metrics.recordErrors(1);
+    const { manager, callbacks } = this.#deps;
     if (!isApiException(error)) {
       this.#rejectSend(send, error);
       return;
     }
-    const { callbacks } = this.#deps;
     const metadata = createFailureMetadata(send.topic, getPartition(send));
     callbacks.invoke(send.callback, metadata, error);
-    callbacks.onAcknowledgement(metadata, error, send.headers);
     try {
       manager?.maybeTransitionToErrorState(error, 'application');
       send.markFailed();
@@ -327,11 +361,6 @@ export class SendQueue {
   }
 
   #rejectSend(send: PendingSend, error: Error): void {
-    this.#deps.callbacks.onAcknowledgement(
-      createFailureMetadata(send.topic, getPartition(send)),
-      error,
-      send.headers,
-    );
     send.errorToThrow = error;
     send.finish();
   }

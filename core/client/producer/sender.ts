@@ -11,14 +11,17 @@ import { groupByTopic } from '../group-by-topic.ts';
 import type { Node } from '../network/cluster.ts';
 import type { Metadata } from '../network/metadata.ts';
 import type { NetworkClient } from '../network/network-client.ts';
-import type { BatchCompleter } from './batching/batch-completer.ts';
+import { Signal } from '../signal.ts';
+import {
+  type BatchCompleter,
+  type BatchResponse,
+  createLocalResponse,
+  toBatchResponse,
+} from './batching/batch-completer.ts';
 import type { BatchDrainer } from './batching/batch-drainer.ts';
 import { toBatchId } from './batching/batch-factory.ts';
 import type { ProducerBatch } from './batching/producer-batch.ts';
 import type { RecordAccumulator } from './batching/record-accumulator.ts';
-import type { BatchResponse } from './produce-response.ts';
-import { createLocalResponse, toBatchResponse } from './produce-response.ts';
-import type { ProducerMetrics } from './producer-metrics.ts';
 import type { BatchResultHandler } from './transactions/batch-result-handler.ts';
 import type { TransactionManager } from './transactions/transaction-manager.ts';
 import type { TransactionalSender } from './transactions/transactional-sender.ts';
@@ -38,7 +41,6 @@ export interface SenderDeps {
   readonly accumulator: RecordAccumulator;
   readonly drainer: BatchDrainer;
   readonly completion: BatchCompleter;
-  readonly metrics: ProducerMetrics;
   readonly observer: ClientObserver;
   /** Present only if idempotence is enabled. */
   readonly transactions:
@@ -63,7 +65,7 @@ export class Sender {
   readonly #options: SenderOptions;
   readonly #inFlight = new Set<ProducerBatch>();
   #cancelTimer: Cancel = () => undefined;
-  readonly #watchers = new Set<() => void>();
+  readonly #iterated = new Signal();
   #isScheduled = false;
   #isStopped = false;
 
@@ -86,27 +88,15 @@ export class Sender {
       this.#isScheduled = false;
       if (this.#isStopped) return;
       this.#runOnce();
-      for (const watch of this.#watchers) watch();
+      this.#iterated.notify();
     });
   }
 
   /** Resolves to true once `condition` holds after an iteration, or false at the monotonic time `deadlineMs`. */
   waitUntil(condition: () => boolean, deadlineMs: number): Promise<boolean> {
     if (condition()) return Promise.resolve(true);
-    return new Promise((resolve) => {
-      const done = (holds: boolean): void => {
-        cancelTimer();
-        this.#watchers.delete(watch);
-        resolve(holds);
-      };
-      const watch = (): void => {
-        if (condition()) done(true);
-      };
-      const cancelTimer = this.#platform.clock.schedule(deadlineMs - this.#platform.clock.monotonicMs(), () =>
-        done(false),
-      );
-      this.#watchers.add(watch);
-    });
+    const { clock } = this.#platform;
+    return this.#iterated.wait(clock, deadlineMs - clock.monotonicMs(), condition);
   }
 
   /** Stops the sender permanently. */
@@ -119,10 +109,6 @@ export class Sender {
     this.#cancelTimer();
     if (this.#processTransactions()) return;
     const nextMs = this.#sendBatches();
-    this.#deps.observer.onSenderIdle?.({
-      nextMs: nextMs === Number.POSITIVE_INFINITY ? null : Math.max(nextMs, 0),
-      inFlightCount: this.#inFlight.size,
-    });
     if (nextMs !== Number.POSITIVE_INFINITY) {
       this.#cancelTimer = this.#platform.clock.schedule(Math.max(nextMs, 0), () => this.wakeup());
     }
@@ -197,7 +183,7 @@ export class Sender {
         `Expiring ${batch.recordCount} record(s) for ${batch.key}:${ageMs} ms has passed since batch creation. ` +
         'The request has not been sent, or no server response has been received yet.';
       this.#deps.completion.fail(batch, createLocalResponse('REQUEST_TIMED_OUT', message), false);
-      if (batch.isInRetry && batch.hasSequence) transactions?.resultHandler.markSequenceUnresolved(batch);
+      if (batch.isInRetry && batch.hasSequence) transactions?.manager.sequences.markUnresolved(batch);
     }
   }
 
@@ -223,7 +209,7 @@ export class Sender {
   }
 
   async #sendProduceRequest(node: Node, batches: readonly ProducerBatch[]): Promise<void> {
-    const { client, metadata, metrics, transactions } = this.#deps;
+    const { client, metadata, transactions } = this.#deps;
     const { acks, requestTimeoutMs } = this.#options;
     const topicData = groupByTopic(batches).map(({ topic, items }) => ({
       name: topic,
@@ -233,9 +219,6 @@ export class Sender {
     const topicNames = new Map(topicData.map(({ name, topicId }) => [topicId ?? '', name]));
     const manager = transactions?.manager;
     const isTransactional = manager?.isTransactional === true;
-    const { clock } = this.#platform;
-    const sentMs = clock.monotonicMs();
-    metrics.recordRequest(batches);
     try {
       const { body } = await client.send(node, {
         api: Produce,
@@ -249,7 +232,6 @@ export class Sender {
         expectsResponse: acks !== 0,
         onSent: (correlationId) => this.#notifySent(batches, node, correlationId),
       });
-      if (acks !== 0) metrics.recordResponse(clock.monotonicMs() - sentMs, body.throttleTimeMs);
       if (acks === 0) for (const batch of batches) this.#complete(batch, createLocalResponse('NONE'));
       else this.#handleProduceResponse(batches, body, topicNames);
     } catch (error) {

@@ -1,75 +1,88 @@
-import type { ClientProfile } from '../client/client-profile.ts';
-import { CLIENT_PROFILES, RELEASE_BY_PROFILE } from '../client/client-profile.ts';
+import { CLIENT_PROFILES, type ClientProfile, RELEASE_BY_PROFILE } from '../client/client-profile.ts';
+import { IMPLEMENTED_CONSUMER_KEYS, IMPLEMENTED_PRODUCER_KEYS } from '../client/implemented-keys.ts';
+import { CONSUMER_TABLES, PRODUCER_TABLES } from '../client/profile-tables.ts';
 import type { ConfigTable } from '../definition/config-def.ts';
 import { ConfigException } from '../definition/config-exception.ts';
 import type { ConfigKey, ConfigType } from '../definition/config-key.ts';
-import type { PropertyEntry } from '../definition/parse-properties.ts';
-import { parseProperties } from '../definition/parse-properties.ts';
+import { type PropertyEntry, parseProperties } from '../definition/parse-properties.ts';
 import { formatConfigValue, parseType } from '../definition/parse-value.ts';
-import type { ConfigNote } from '../definition/raw-config.ts';
+import type { ConfigNote, NullableRawConfig } from '../definition/raw-config.ts';
 import type { IdempotenceStatus } from '../validation/idempotence.ts';
-import type { AnalyzedClientType, ClientAnalyzer, ResolvedClientConfig } from './client-analyzers.ts';
-import { CLIENT_ANALYZERS } from './client-analyzers.ts';
-import type { ConfigFinding } from './config-findings.ts';
-import { lintPropertiesText } from './config-findings.ts';
-import type { JavaExceptionChain } from './java-exception-chain.ts';
-import { toJavaExceptionChain } from './java-exception-chain.ts';
-import type { UnknownKey } from './unknown-key.ts';
-import { diagnoseUnknownKey, hasKey } from './unknown-key.ts';
+import { type ResolvedConsumerConfig, resolveConsumerConfig } from '../validation/resolve-consumer-config.ts';
+import { resolveProducerClientId, resolveProducerConfig } from '../validation/resolve-producer-config.ts';
+import {
+  type ConfigFinding,
+  lintConsumerConfig,
+  lintProducerConfig,
+  lintPropertiesText,
+  type PropertyEntryMap,
+} from './config-findings.ts';
+import { diagnoseUnknownKey, hasKey, type UnknownKey } from './unknown-key.ts';
 
 /** A setting's default in one client profile. */
-interface SettingDefault {
+type SettingDefault = {
   readonly exists: boolean;
   readonly value: string | null;
-}
+};
 
 /** One setting's effective value, origin and defaults. Values are strings, with passwords masked. */
-export interface AnalyzedSetting {
+export type AnalyzedSetting = {
   readonly key: string;
   readonly type: ConfigType;
+  /** The effective value, or null if there is none. Passwords are masked. */
   readonly value: string | null;
+  /** `changed`: the client overrides the configured value or the default. */
   readonly source: 'default' | 'given' | 'changed';
+  /** The configured value before any override, or null if not set. */
   readonly given: string | null;
+  /** The 1-based line that sets it. */
   readonly line: number | null;
   readonly defaults: { readonly [P in ClientProfile]: SettingDefault };
-  readonly isUsedHere: boolean;
-}
+};
 
-export interface UnknownSetting extends UnknownKey {
+export type UnknownSetting = UnknownKey & {
   readonly key: string;
   readonly value: string;
   readonly line: number;
-}
+};
 
 /** The exception that prevents the client from starting, with the offending key and line. */
-export interface ClientStartupError extends JavaExceptionChain {
+export type ClientStartupError = JavaExceptionChain & {
   readonly key: string | null;
   readonly line: number | null;
-}
+};
 
-/** The result of the same configuration under another client profile. */
-export interface ProfileComparison {
+/** The result for the same configuration in another client version. */
+export type ProfileComparison = {
   readonly profile: ClientProfile;
   readonly startupError: ClientStartupError | null;
   readonly idempotence: IdempotenceStatus | null;
+  /** Effective settings that differ between the selected version (`here`) and this one (`there`). */
   readonly differs: readonly {
     readonly key: string;
     readonly here: string | null;
     readonly there: string | null;
   }[];
-}
+};
 
-export interface ConfigAnalysis {
+/** The result of `analyzeConfig`. Java messages are verbatim; findings are codes that the UI translates. */
+export type ConfigAnalysis = {
   readonly profile: ClientProfile;
+  /** The emulated Java client release. */
   readonly release: string;
+  /** Null if the configuration is valid. */
   readonly startupError: ClientStartupError | null;
+  /** Null if the configuration is invalid. */
   readonly idempotence: IdempotenceStatus | null;
+  /** All settings of this version, sorted by name. If the configuration is invalid, no overrides are applied. */
   readonly settings: readonly AnalyzedSetting[];
+  /** Keys that the client ignores with a warning, in file order. */
   readonly unknown: readonly UnknownSetting[];
   readonly notes: readonly ConfigNote[];
   readonly findings: readonly ConfigFinding[];
+  /** Results for the other two major versions, oldest first. */
   readonly elsewhere: readonly ProfileComparison[];
-}
+};
 
 const HIDDEN = '[hidden]';
 
@@ -189,7 +202,6 @@ function describeSetting(
       '3.x': getDefault(client.tables['3.x'], key),
       '4.x': getDefault(client.tables['4.x'], key),
     },
-    isUsedHere: client.implementedKeys.has(key),
   };
 }
 
@@ -247,4 +259,117 @@ function compareProfiles(
     .map((key) => ({ key, here: currentValues.get(key) ?? null, there: otherValues.get(key) ?? null }))
     .filter((candidate) => candidate.here !== candidate.there);
   return { profile, startupError, idempotence, differs };
+}
+
+/** The client types whose configuration can be analysed. */
+export type AnalyzedClientType = 'producer' | 'consumer';
+
+/** A validated producer or consumer configuration. */
+export interface ResolvedClientConfig {
+  readonly values: { readonly [key: string]: unknown };
+  readonly notes: readonly ConfigNote[];
+  /** Null for a consumer. */
+  readonly idempotence: IdempotenceStatus | null;
+  /** Returns the effective `client.id` for the configured value, if any. */
+  readonly clientId: (configured: string | undefined) => string;
+  readonly findings: (profile: ClientProfile, entries: PropertyEntryMap) => readonly ConfigFinding[];
+}
+
+/** The producer-specific or consumer-specific part of configuration analysis. */
+interface ClientAnalyzer {
+  readonly name: AnalyzedClientType;
+  readonly tables: { readonly [P in ClientProfile]: ConfigTable };
+  /** The settings that Fencepost's client implements. */
+  readonly implementedKeys: ReadonlySet<string>;
+  /** Serializer or deserializer keys, which can be omitted if instances are passed to the constructor. */
+  readonly serializers: readonly string[];
+  /**
+   * Validates a configuration, assuming that third-party classes exist.
+   * @throws {ConfigException} If the configuration is invalid.
+   */
+  readonly resolve: (configured: NullableRawConfig, profile: ClientProfile) => ResolvedClientConfig;
+}
+
+const CLIENT_ANALYZERS: { readonly [N in AnalyzedClientType]: ClientAnalyzer } = {
+  producer: {
+    name: 'producer',
+    tables: PRODUCER_TABLES,
+    implementedKeys: IMPLEMENTED_PRODUCER_KEYS,
+    serializers: ['key.serializer', 'value.serializer'],
+    resolve(configured, profile) {
+      const resolved = resolveProducerConfig(configured, {
+        profile,
+        classPath: 'any',
+        callerProvides: ['serdes'],
+      });
+      const { values, notes, idempotence } = resolved;
+      return {
+        values,
+        notes,
+        idempotence,
+        clientId: (id) => resolveProducerClientId(id === undefined ? {} : { 'client.id': id }, values, 1),
+        findings: (release, entries) => lintProducerConfig(resolved, release, entries),
+      };
+    },
+  },
+  consumer: {
+    name: 'consumer',
+    tables: CONSUMER_TABLES,
+    implementedKeys: IMPLEMENTED_CONSUMER_KEYS,
+    serializers: ['key.deserializer', 'value.deserializer'],
+    resolve(configured, profile) {
+      const { values, notes } = resolveConsumerConfig(configured, {
+        profile,
+        classPath: 'any',
+        callerProvides: ['serdes'],
+      });
+      return {
+        values,
+        notes,
+        idempotence: null,
+        clientId: (id) => id || generateConsumerId(values),
+        findings: (release, entries) => lintConsumerConfig(values, release, entries),
+      };
+    },
+  },
+};
+
+/**
+ * Returns the client ID that Java generates for the first consumer in a process. A static member uses its instance ID.
+ */
+function generateConsumerId({
+  'group.id': group,
+  'group.instance.id': instance,
+}: ResolvedConsumerConfig['values']): string {
+  return `consumer-${group ?? 'null'}-${instance ?? 1}`;
+}
+
+/** The class and message of a Java exception. */
+type JavaExceptionInfo = {
+  /** Fully qualified class name. */
+  readonly exception: string;
+  readonly sentence: string;
+};
+
+export type JavaExceptionChain = JavaExceptionInfo & {
+  readonly cause: JavaExceptionInfo | null;
+  /** The cause of `cause`, if any. */
+  readonly root?: JavaExceptionInfo;
+};
+
+const KAFKA_EXCEPTION = 'org.apache.kafka.common.KafkaException';
+
+/** Returns the exception chain that a Java client's constructor throws for a configuration error. */
+export function toJavaExceptionChain(
+  error: ConfigException,
+  client: 'producer' | 'consumer',
+): JavaExceptionChain {
+  const thrown = { exception: error.javaClass, sentence: error.message };
+  if (!error.isWrapped) return { ...thrown, cause: null };
+  const outermost = {
+    exception: KAFKA_EXCEPTION,
+    sentence: `Failed to construct ${error.isWrapped === 'by-delegate' ? 'Kafka' : 'kafka'} ${client}`,
+  };
+  if (error.through === undefined) return { ...outermost, cause: thrown };
+  return { ...outermost, cause: { exception: KAFKA_EXCEPTION, sentence: error.through }, root: thrown };
 }

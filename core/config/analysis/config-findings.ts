@@ -1,48 +1,76 @@
-/** A notice or warning about a client configuration that is valid but may be unintended. */
-
+import { groupBy } from '#core/base/group-by.ts';
 import type { ClientProfile } from '../client/client-profile.ts';
+import type { ConsumerConfig } from '../client/consumer-config.ts';
 import type { ProducerConfig } from '../client/producer-config.ts';
-import { startsWithBom, stripBom } from '../definition/byte-order-mark.ts';
-import type { PropertyEntry } from '../definition/parse-properties.ts';
-import { parseHosts } from '../validation/bootstrap-servers.ts';
+import { type PropertyEntry, startsWithBom, stripBom } from '../definition/parse-properties.ts';
+import { getClassRole } from '../validation/class-checks.ts';
+import { parseHosts } from '../validation/common-client-checks.ts';
 import { parseLoginModuleName, usesSasl } from '../validation/jaas.ts';
-import { getClassRole } from '../validation/known-classes.ts';
 import type { ResolvedProducerConfig } from '../validation/resolve-producer-config.ts';
 
-export interface ConfigFinding {
-  readonly code:
-    | 'order-at-risk'
-    | 'duplicates-possible'
-    | 'acks-none'
-    | 'acks-leader-only'
-    | 'idempotence-lost-silently'
-    | 'retries-bounded-by-timeout'
-    | 'batch-over-request-size'
-    | 'buffer-under-batch-size'
-    | 'batching-off'
-    | 'transaction-timeout-over-broker-max'
-    | 'transaction-timeout-unused'
-    | 'no-group'
-    | 'auto-commit'
-    | 'begins-at-end'
-    | 'coordinator-decides'
-    | 'reads-uncommitted'
-    | 'class-not-of-kafka'
-    | 'serializer-not-given'
-    | 'security-unchecked'
-    | 'hosts-unchecked'
-    | 'jaas-elsewhere'
-    | 'jaas-untried'
-    | 'byte-order-mark'
-    | 'given-twice'
-    | 'spaces-at-end';
+/** A notable effect of a configuration that the Java client does not report. Names in braces are keys of `params`. */
+type ConfigFindingCode =
+  /** Without idempotence, retries with several in-flight requests can reorder records. {inFlight} */
+  | 'order-at-risk'
+  /** Without idempotence, a retry after a lost ACK duplicates the batch. {retries} */
+  | 'duplicates-possible'
+  /** With acks=0, writes are not acknowledged and offsets are reported as −1. */
+  | 'acks-none'
+  /** With acks=1, unreplicated records are lost if the leader fails. */
+  | 'acks-leader-only'
+  /** Idempotence is enabled by default, but other settings disable it. {because} */
+  | 'idempotence-lost-silently'
+  /** `retries` is set above 0, but delivery.timeout.ms usually expires first. {retries} {deliveryTimeoutMs} */
+  | 'retries-bounded-by-timeout'
+  /** {batchSize} {maxRequestSize} */
+  | 'batch-over-request-size'
+  /** {batchSize} {bufferMemory} */
+  | 'buffer-under-batch-size'
+  /** batch.size=0 sends each record in its own batch. */
+  | 'batching-off'
+  /** The timeout exceeds the broker's default transaction.max.timeout.ms of 900000. {timeoutMs} */
+  | 'transaction-timeout-over-broker-max'
+  /** transaction.timeout.ms has no effect without transactional.id. */
+  | 'transaction-timeout-unused'
+  /** Without group.id, a consumer needs manual assignment and cannot commit offsets. */
+  | 'no-group'
+  /** enable.auto.commit is in effect. {intervalMs} */
+  | 'auto-commit'
+  /** With auto.offset.reset=latest, a group without committed offsets skips existing records. */
+  | 'begins-at-end'
+  /** With group.protocol=consumer, the broker controls timeouts and assignors. */
+  | 'coordinator-decides'
+  /** isolation.level=read_uncommitted: aborted records are read. */
+  | 'reads-uncommitted'
+  /** A class that does not ship with Kafka must be on the class path. {class} {sentence} */
+  | 'class-not-of-kafka'
+  /** No key.serializer or value.serializer: they must be passed to the constructor. {key} {sentence} */
+  | 'serializer-not-given'
+  /** Only the syntax of TLS and SASL settings is checked, not keys, logins or brokers. {protocol} */
+  | 'security-unchecked'
+  /** Host names are not resolved. If none resolves, the Java client fails with {sentence}. {hosts} */
+  | 'hosts-unchecked'
+  /** Without sasl.jaas.config, the Java client needs a JAAS file from a system property, or fails with {sentence}. */
+  | 'jaas-elsewhere'
+  /** sasl.jaas.config is well-formed, but its login module and credentials are not tested. {module} */
+  | 'jaas-untried'
+  /** The file starts with a byte order mark, which Java reads as part of the first key. {key} */
+  | 'byte-order-mark'
+  /** The key is set on several lines; the last one wins. {lines} {line} */
+  | 'given-twice'
+  /** The value has trailing spaces, which the properties format keeps and the client trims. */
+  | 'spaces-at-end';
+
+/** A notice or warning about a client configuration that is valid but may be unintended. */
+export type ConfigFinding = {
+  readonly code: ConfigFindingCode;
   readonly severity: 'notice' | 'warning';
   /** The settings involved. */
   readonly keys: readonly string[];
   /** The 1-based line in the properties text, or null if none of the keys is set. */
   readonly line: number | null;
   readonly params: { readonly [name: string]: string };
-}
+};
 
 /** The broker's default `transaction.max.timeout.ms`. */
 const TRANSACTION_TIMEOUT_MAX_MS = 900_000;
@@ -54,8 +82,8 @@ export type PartialFinding = Omit<ConfigFinding, 'line' | 'severity'>;
 export type PropertyEntryMap = ReadonlyMap<string, PropertyEntry>;
 
 /** Creates a finding about the specified keys. */
-export const createFinding = (
-  code: ConfigFinding['code'],
+const createFinding = (
+  code: ConfigFindingCode,
   keys: readonly string[],
   params: ConfigFinding['params'] = {},
 ): PartialFinding => ({ code, keys, params });
@@ -73,12 +101,8 @@ export function lintPropertiesText(
   { profile, given: entriesByKey, serializers }: TextContext,
 ): readonly ConfigFinding[] {
   const findings: ConfigFinding[] = [];
-  const linesByKey = new Map<string, number[]>();
-  for (const { key, line } of entries) {
-    const lines = linesByKey.get(key);
-    if (lines === undefined) linesByKey.set(key, [line]);
-    else lines.push(line);
-  }
+  const add = (finding: PartialFinding): void => void findings.push(completeFinding(finding, entriesByKey));
+  const duplicates = groupBy(entries, ({ key }) => key);
   const [first] = entries;
   if (first !== undefined && startsWithBom(first.key)) {
     findings.push({
@@ -90,17 +114,11 @@ export function lintPropertiesText(
     });
   }
   for (const [key, { value, line }] of entriesByKey) {
-    const lines = linesByKey.get(key) ?? [];
+    const lines = duplicates.get(key)?.map((entry) => entry.line) ?? [];
     if (lines.length > 1) {
-      findings.push(
-        completeFinding(
-          createFinding('given-twice', [key], { lines: lines.join(', '), line: String(line) }),
-          entriesByKey,
-        ),
-      );
+      add(createFinding('given-twice', [key], { lines: lines.join(', '), line: String(line) }));
     }
-    if (/[ \t\f]$/.test(value))
-      findings.push(completeFinding(createFinding('spaces-at-end', [key]), entriesByKey));
+    if (/[ \t\f]$/.test(value)) add(createFinding('spaces-at-end', [key]));
   }
   for (const key of serializers) {
     if (entriesByKey.has(key)) continue;
@@ -108,9 +126,7 @@ export function lintPropertiesText(
       profile === '2.x'
         ? `Missing required configuration "${key}" which has no default value.`
         : `Invalid value null for configuration ${key}: must be non-null.`;
-    findings.push(
-      completeFinding(createFinding('serializer-not-given', [key], { key, sentence: message }), entriesByKey),
-    );
+    add(createFinding('serializer-not-given', [key], { key, sentence: message }));
   }
   return findings;
 }
@@ -132,7 +148,7 @@ export function lintProducerConfig(
   ].map((finding) => completeFinding(finding, entriesByKey));
 }
 
-const WARNINGS: ReadonlySet<ConfigFinding['code']> = new Set([
+const WARNINGS: ReadonlySet<ConfigFindingCode> = new Set([
   'order-at-risk',
   'duplicates-possible',
   'acks-none',
@@ -146,7 +162,7 @@ const WARNINGS: ReadonlySet<ConfigFinding['code']> = new Set([
 ]);
 
 /** Adds the severity and line number to a finding. */
-export function completeFinding(finding: PartialFinding, entriesByKey: PropertyEntryMap): ConfigFinding {
+function completeFinding(finding: PartialFinding, entriesByKey: PropertyEntryMap): ConfigFinding {
   const lines = finding.keys.map((key) => entriesByKey.get(key)?.line).filter((line) => line !== undefined);
   return {
     ...finding,
@@ -220,43 +236,40 @@ function lintTransactions(values: ProducerConfig, entriesByKey: PropertyEntryMap
 const CLASSES = [
   'key.serializer',
   'value.serializer',
+  'key.deserializer',
+  'value.deserializer',
   'partitioner.class',
   'ssl.engine.factory.class',
+  'interceptor.classes',
+  'metric.reporters',
+  'partition.assignment.strategy',
 ] as const;
-const CLASS_LISTS = ['interceptor.classes', 'metric.reporters'] as const;
 
-interface NamedClass {
-  readonly key: string;
-  readonly name: string;
-  /** The Java client's error message if the class is not on the classpath. */
-  readonly sentence: string;
-  readonly profile: ClientProfile;
-}
-
-/** Reports a class that does not ship with Kafka and must be added to the classpath. */
-export function lintClass({ key, name, sentence: message, profile }: NamedClass): readonly PartialFinding[] {
-  if (name === '' || getClassRole(name, profile) !== undefined) return [];
-  return [createFinding('class-not-of-kafka', [key], { class: name, sentence: message })];
-}
-
-function lintClasses(values: ProducerConfig, profile: ClientProfile): readonly PartialFinding[] {
-  const findings: PartialFinding[] = [];
-  const check = (key: string, name: string, message: string): void =>
-    void findings.push(...lintClass({ key, name, sentence: message, profile }));
-  for (const key of CLASSES) {
-    const name = values[key] ?? '';
-    check(key, name, `Invalid value ${name} for configuration ${key}: Class ${name} could not be found.`);
-  }
-  for (const key of CLASS_LISTS) {
-    for (const name of values[key]) check(key, name, `Class ${name} cannot be found`);
-  }
-  return findings;
+/** Reports classes that do not ship with Kafka, with the Java client's error if they are not on the classpath. */
+function lintClasses(
+  values: Partial<Pick<ProducerConfig & ConsumerConfig, (typeof CLASSES)[number]>>,
+  profile: ClientProfile,
+): readonly PartialFinding[] {
+  return CLASSES.flatMap((key) => {
+    const value = values[key] ?? [];
+    const formatError = (name: string): string => {
+      if (key === 'partition.assignment.strategy') return `${name} ClassNotFoundException exception occurred`;
+      if (typeof value !== 'string') return `Class ${name} cannot be found`;
+      return `Invalid value ${name} for configuration ${key}: Class ${name} could not be found.`;
+    };
+    return [value]
+      .flat()
+      .filter((name) => name !== '' && getClassRole(name, profile) === undefined)
+      .map((name) =>
+        createFinding('class-not-of-kafka', [key], { class: name, sentence: formatError(name) }),
+      );
+  });
 }
 
 const JAAS = 'sasl.jaas.config';
 
 /** Reports security settings that cannot be verified without connecting, such as credentials and certificates. */
-export function lintSecurity(
+function lintSecurity(
   values: Pick<ProducerConfig, 'security.protocol' | 'sasl.jaas.config'>,
 ): readonly PartialFinding[] {
   const protocol = values['security.protocol'];
@@ -276,9 +289,7 @@ export function lintSecurity(
 const LITERAL_HOST = /^(?:[0-9.]+|[0-9a-fA-F:]*:[0-9a-fA-F:.]*(?:%.*)?|localhost|)$/;
 
 /** Reports bootstrap host names whose DNS resolution is not verified. */
-export function lintBootstrapHosts(
-  values: Pick<ProducerConfig, 'bootstrap.servers'>,
-): readonly PartialFinding[] {
+function lintBootstrapHosts(values: Pick<ProducerConfig, 'bootstrap.servers'>): readonly PartialFinding[] {
   const key = 'bootstrap.servers';
   const names = parseHosts(values[key]).filter((host) => !LITERAL_HOST.test(host));
   if (names.length === 0) return [];
@@ -286,4 +297,41 @@ export function lintBootstrapHosts(
   return [
     createFinding('hosts-unchecked', [key], { hosts: [...new Set(names)].join(', '), sentence: message }),
   ];
+}
+
+/** Returns the findings for a valid consumer configuration. */
+export function lintConsumerConfig(
+  values: ConsumerConfig,
+  profile: ClientProfile,
+  entriesByKey: PropertyEntryMap,
+): readonly ConfigFinding[] {
+  return [
+    ...lintGroup(values),
+    ...lintIsolationLevel(values),
+    ...lintClasses(values, profile),
+    ...lintSecurity(values),
+    ...lintBootstrapHosts(values),
+  ].map((finding) => completeFinding(finding, entriesByKey));
+}
+
+function lintGroup(values: ConsumerConfig): readonly PartialFinding[] {
+  if (values['group.id'] === null) return [createFinding('no-group', ['group.id'])];
+  const findings: PartialFinding[] = [];
+  if (values['enable.auto.commit']) {
+    const keys = ['enable.auto.commit', 'auto.commit.interval.ms'];
+    findings.push(
+      createFinding('auto-commit', keys, { intervalMs: String(values['auto.commit.interval.ms']) }),
+    );
+  }
+  if (values['auto.offset.reset'] === 'latest')
+    findings.push(createFinding('begins-at-end', ['auto.offset.reset']));
+  if (values['group.protocol'].toUpperCase() === 'CONSUMER')
+    findings.push(createFinding('coordinator-decides', ['group.protocol']));
+  return findings;
+}
+
+function lintIsolationLevel(values: ConsumerConfig): readonly PartialFinding[] {
+  return values['isolation.level'] === 'read_uncommitted'
+    ? [createFinding('reads-uncommitted', ['isolation.level'])]
+    : [];
 }

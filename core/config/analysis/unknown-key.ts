@@ -1,11 +1,11 @@
-/** The diagnosis of a key that a client does not recognise. */
 import { BROKER_CONFIG } from '../broker/broker-config.ts';
 import type { ClientProfile } from '../client/client-profile.ts';
 import { CLIENT_PROFILES } from '../client/client-profile.ts';
 import { ADMIN_TABLES, CONSUMER_TABLES, PRODUCER_TABLES } from '../client/profile-tables.ts';
 import type { ConfigTable } from '../definition/config-def.ts';
 
-export interface UnknownKey {
+/** The diagnosis of a key that a client does not recognise. */
+export type UnknownKey = {
   /**
    * Where the key is valid: in a `later` or `earlier` client profile, or in another component. `custom` means that it
    * is not a known Kafka setting, although a plugin may read it.
@@ -13,7 +13,7 @@ export interface UnknownKey {
   readonly reason: 'later' | 'earlier' | 'producer' | 'consumer' | 'admin' | 'broker' | 'custom';
   /** The most similar valid key, or null if none is close. */
   readonly nearest: string | null;
-}
+};
 
 /** The maximum edit distance for a suggestion. */
 const MAX_EDIT_DISTANCE = 2;

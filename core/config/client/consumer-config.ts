@@ -3,13 +3,12 @@
  * @see Kafka's `ConsumerConfig`
  */
 
-import type { ConfigValues } from '../definition/config-def.ts';
-import { defineConfig } from '../definition/config-def.ts';
+import { type ConfigValues, defineConfig } from '../definition/config-def.ts';
 import {
   checkOffsetReset,
   checkShareAcknowledgement,
   checkShareAcquire,
-} from '../definition/custom-validators.ts';
+} from '../definition/validate-value.ts';
 import { CLIENT_CONFIG } from './client-config.ts';
 import { SASL_CONFIG } from './sasl-config.ts';
 import { SSL_CONFIG } from './ssl-config.ts';

@@ -44,7 +44,6 @@ export const IMPLEMENTED_CONSUMER_KEYS: ReadonlySet<string> = new Set([
   'connections.max.idle.ms',
   'default.api.timeout.ms',
   'enable.auto.commit',
-  'exclude.internal.topics',
   'fetch.max.bytes',
   'fetch.max.wait.ms',
   'fetch.min.bytes',

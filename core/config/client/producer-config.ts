@@ -4,9 +4,8 @@
  * @see Kafka's `ProducerConfig`
  */
 
-import type { ConfigValues } from '../definition/config-def.ts';
-import { defineConfig } from '../definition/config-def.ts';
-import { checkGzipLevel } from '../definition/custom-validators.ts';
+import { type ConfigValues, defineConfig } from '../definition/config-def.ts';
+import { checkGzipLevel } from '../definition/validate-value.ts';
 import { CLIENT_CONFIG } from './client-config.ts';
 import { SASL_CONFIG } from './sasl-config.ts';
 import { SSL_CONFIG } from './ssl-config.ts';

@@ -11,8 +11,6 @@ import { CONSUMER_CONFIG } from './consumer-config.ts';
 import { PRODUCER_CONFIG } from './producer-config.ts';
 import { SASL_CONFIG } from './sasl-config.ts';
 
-type Rows = { readonly [key: string]: ConfigKey };
-
 /** Copies a definition with a new default and no validators. */
 const withoutValidators = ({ type, about }: ConfigKey, value: string | null): ConfigKey => ({
   type,
@@ -24,7 +22,7 @@ const markAbsent = (row: ConfigKey, value = row.default): ConfigKey => ({
   ...withoutValidators(row, value),
   isAbsent: true,
 });
-const markAllAbsent = (rows: Rows, isAbsent: (key: string) => boolean): Rows =>
+const markAllAbsent = (rows: ConfigTable, isAbsent: (key: string) => boolean): ConfigTable =>
   Object.fromEntries(
     Object.entries(rows)
       .filter(([key]) => isAbsent(key))
@@ -34,7 +32,7 @@ const markAllAbsent = (rows: Rows, isAbsent: (key: string) => boolean): Rows =>
 const NON_NULL_LIST = { type: 'list', default: '', list: 'non-null' } as const;
 
 /** Shared by the producer, consumer and admin client. */
-const COMMON_3X: Rows = {
+const COMMON_3X: ConfigTable = {
   'ssl.cipher.suites': withoutValidators(PRODUCER_CONFIG['ssl.cipher.suites'], null),
   'ssl.enabled.protocols': withoutValidators(PRODUCER_CONFIG['ssl.enabled.protocols'], 'TLSv1.2,TLSv1.3'),
   ...markAllAbsent(SASL_CONFIG, (key) => /^sasl\.oauthbearer\.(jwt|assertion|client|scope$)/.test(key)),
@@ -48,18 +46,18 @@ const COMMON_3X: Rows = {
   ),
   'config.providers': markAbsent(PRODUCER_CONFIG['config.providers']),
 };
-const CLIENT_3X: Rows = {
+const CLIENT_3X: ConfigTable = {
   ...COMMON_3X,
   'bootstrap.servers': { ...NON_NULL_LIST, about: PRODUCER_CONFIG['bootstrap.servers'].about },
   'metric.reporters': { ...NON_NULL_LIST, about: PRODUCER_CONFIG['metric.reporters'].about },
   'interceptor.classes': { ...NON_NULL_LIST, about: PRODUCER_CONFIG['interceptor.classes'].about },
 };
-const PRODUCER_3X: Rows = {
+const PRODUCER_3X: ConfigTable = {
   ...CLIENT_3X,
   'linger.ms': { ...PRODUCER_CONFIG['linger.ms'], default: '0' },
   'transaction.two.phase.commit.enable': markAbsent(PRODUCER_CONFIG['transaction.two.phase.commit.enable']),
 };
-const CONSUMER_3X: Rows = {
+const CONSUMER_3X: ConfigTable = {
   ...CLIENT_3X,
   'partition.assignment.strategy': {
     ...NON_NULL_LIST,
@@ -73,7 +71,7 @@ const CONSUMER_3X: Rows = {
   'share.acknowledgement.mode': markAbsent(CONSUMER_CONFIG['share.acknowledgement.mode']),
   'share.acquire.mode': markAbsent(CONSUMER_CONFIG['share.acquire.mode']),
 };
-const ADMIN_3X: Rows = {
+const ADMIN_3X: ConfigTable = {
   ...COMMON_3X,
   'bootstrap.servers': withoutValidators(ADMIN_CONFIG['bootstrap.servers'], ''),
   'bootstrap.controllers': withoutValidators(ADMIN_CONFIG['bootstrap.controllers'], ''),
@@ -81,7 +79,7 @@ const ADMIN_3X: Rows = {
   'metric.reporters': withoutValidators(ADMIN_CONFIG['metric.reporters'], ''),
 };
 
-const COMMON_2X: Rows = {
+const COMMON_2X: ConfigTable = {
   'client.dns.lookup': {
     ...PRODUCER_CONFIG['client.dns.lookup'],
     oneOf: ['default', 'use_all_dns_ips', 'resolve_canonical_bootstrap_servers_only'],
@@ -92,7 +90,7 @@ const COMMON_2X: Rows = {
   ...markAllAbsent(SASL_CONFIG, (key) => /^sasl\.(oauthbearer|login\.(connect|read|retry))\./.test(key)),
   'metadata.recovery.strategy': markAbsent(PRODUCER_CONFIG['metadata.recovery.strategy'], 'none'),
 };
-const PRODUCER_2X: Rows = {
+const PRODUCER_2X: ConfigTable = {
   ...COMMON_2X,
   acks: { ...PRODUCER_CONFIG.acks, default: '1' },
   'compression.type': withoutValidators(PRODUCER_CONFIG['compression.type'], 'none'),
@@ -111,7 +109,7 @@ const PRODUCER_2X: Rows = {
   },
   'enable.idempotence': { ...PRODUCER_CONFIG['enable.idempotence'], default: 'false' },
 };
-const CONSUMER_2X: Rows = {
+const CONSUMER_2X: ConfigTable = {
   ...COMMON_2X,
   'group.instance.id': withoutValidators(CONSUMER_CONFIG['group.instance.id'], null),
   'session.timeout.ms': { ...CONSUMER_CONFIG['session.timeout.ms'], default: '10000' },
@@ -123,7 +121,7 @@ const CONSUMER_2X: Rows = {
   'group.protocol': markAbsent(CONSUMER_CONFIG['group.protocol']),
   'group.remote.assignor': markAbsent(CONSUMER_CONFIG['group.remote.assignor']),
 };
-const ADMIN_2X: Rows = {
+const ADMIN_2X: ConfigTable = {
   ...COMMON_2X,
   'bootstrap.servers': { ...withoutValidators(ADMIN_CONFIG['bootstrap.servers'], ''), isRequired: true },
   'bootstrap.controllers': markAbsent(ADMIN_CONFIG['bootstrap.controllers']),
@@ -160,7 +158,11 @@ const LEAVE: RemovedSetting = {
   },
 };
 
-function deriveTable<T extends ConfigTable>(table: T, changes: Rows, removed: readonly RemovedSetting[]): T {
+function deriveTable<T extends ConfigTable>(
+  table: T,
+  changes: ConfigTable,
+  removed: readonly RemovedSetting[],
+): T {
   const rows = Object.entries(table).flatMap(([key, row]): [string, ConfigKey][] => [
     [key, changes[key] ?? row],
     ...removed

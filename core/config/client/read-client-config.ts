@@ -6,16 +6,20 @@
  */
 
 import type { ConfigTable, ConfigValues } from '../definition/config-def.ts';
-import { parseConfig } from '../definition/config-def.ts';
-import type { CheckedConfig, ConfigNote, RawConfig } from '../definition/raw-config.ts';
-import { getReconnectBackoffOverride, warnIfBackoffExceedsMax } from '../validation/common-client-checks.ts';
+import type { RawConfig } from '../definition/raw-config.ts';
+import type { ResolveOptions } from '../validation/common-client-checks.ts';
+import { parseClientConfig } from '../validation/common-client-checks.ts';
 import { resolveConsumerConfig } from '../validation/resolve-consumer-config.ts';
 import { resolveProducerConfig } from '../validation/resolve-producer-config.ts';
 import type { ClientProfile } from './client-profile.ts';
 import type { ConsumerConfig } from './consumer-config.ts';
 import type { ProducerConfig } from './producer-config.ts';
 
-export type { CheckedConfig, RawConfig as GivenConfig } from '../definition/raw-config.ts';
+const OPTIONS: ResolveOptions = {
+  profile: '4.x',
+  classPath: 'kafka',
+  callerProvides: ['serdes', 'addresses'],
+};
 
 /** Partitioners that may be named without their package. */
 const PARTITIONERS: { readonly [name: string]: string } = {
@@ -32,49 +36,27 @@ const PARTITIONERS: { readonly [name: string]: string } = {
 export function readProducerConfig(
   rawConfig: RawConfig,
   profile: ClientProfile = '4.x',
-): CheckedConfig<ProducerConfig> {
+): { readonly values: ProducerConfig; readonly notes: readonly string[] } {
   const partitioner = PARTITIONERS[rawConfig['partitioner.class'] ?? ''];
   const { values, notes } = resolveProducerConfig(
     partitioner === undefined ? rawConfig : { ...rawConfig, 'partitioner.class': partitioner },
-    { profile, classPath: 'kafka', callerProvides: ['serializers', 'addresses'] },
+    { ...OPTIONS, profile },
   );
   return { values, notes: notes.map(({ sentence }) => sentence) };
 }
 
 /**
- * Parses a consumer configuration for a client profile. Sets `enable.auto.commit` to its effective value.
+ * Parses a consumer configuration. Sets `enable.auto.commit` to its effective value.
  * @throws {ConfigException} If the configuration is invalid.
  */
-export function readConsumerConfig(
-  rawConfig: RawConfig,
-  profile: ClientProfile = '4.x',
-): CheckedConfig<ConsumerConfig> {
-  const { values, notes } = resolveConsumerConfig(rawConfig, {
-    profile,
-    classPath: 'kafka',
-    callerProvides: ['deserializers', 'addresses'],
-  });
-  return { values, notes: notes.map(({ sentence }) => sentence) };
+export function readConsumerConfig(rawConfig: RawConfig): ConsumerConfig {
+  return resolveConsumerConfig(rawConfig, OPTIONS).values;
 }
 
 /**
  * Parses any client configuration and applies the common backoff rules.
  * @throws {ConfigException} If the configuration is invalid.
  */
-export function readClientConfig<T extends ConfigTable>(
-  table: T,
-  rawConfig: RawConfig,
-  profile: ClientProfile = '4.x',
-): CheckedConfig<ConfigValues<T>> {
-  const notes: ConfigNote[] = [];
-  const note = (entry: ConfigNote): void => {
-    notes.push(entry);
-  };
-  const values = parseConfig(table, rawConfig, {
-    warn: (sentence, key) => note({ level: 'warn', sentence, keys: [key] }),
-  });
-  const backoffConfig = values as unknown as Parameters<typeof getReconnectBackoffOverride>[0];
-  warnIfBackoffExceedsMax(backoffConfig, profile, note);
-  const overrides = getReconnectBackoffOverride(backoffConfig, rawConfig, profile, note);
-  return { values: { ...values, ...overrides }, notes: notes.map(({ sentence }) => sentence) };
+export function readClientConfig<T extends ConfigTable>(table: T, rawConfig: RawConfig): ConfigValues<T> {
+  return parseClientConfig(table, [], rawConfig, { ...OPTIONS, classPath: 'any' }, () => undefined);
 }

@@ -23,7 +23,6 @@ export const CONFIG_TYPES = {
 
 export type ConfigTable = { readonly [key: string]: ConfigKey };
 
-type Row = { readonly type: ConfigType; readonly default: string | null };
 type ValueOfRow<R> = R extends { readonly type: infer T extends ConfigType; readonly default: infer D }
   ? D extends null
     ? ConfigValueTypes[T] | null
@@ -34,9 +33,7 @@ type ValueOfRow<R> = R extends { readonly type: infer T extends ConfigType; read
 export type ConfigValues<T> = { readonly [K in keyof T]: ValueOfRow<T[K]> };
 
 /** Declares a table; keeps the literal types so that values are typed by key. */
-export function defineConfig<const T extends { readonly [key: string]: Row & Omit<ConfigKey, 'inferred'> }>(
-  table: T,
-): T {
+export function defineConfig<const T extends ConfigTable>(table: T): T {
   return table;
 }
 

@@ -21,8 +21,8 @@ export type ConfigType = keyof ConfigValueTypes;
  * The definition of one setting.
  * @see Kafka's `ConfigDef.ConfigKey`
  */
-export interface ConfigKey<T extends ConfigType = ConfigType, V = ConfigValueTypes[T] | null> {
-  readonly type: T;
+export interface ConfigKey {
+  readonly type: ConfigType;
   /** The default as a string, or null if there is none. */
   readonly default: string | null;
   /** A one-sentence description. */
@@ -51,6 +51,4 @@ export interface ConfigKey<T extends ConfigType = ConfigType, V = ConfigValueTyp
   readonly isAbsent?: boolean;
   /** Whether the setting can be updated without restarting the broker. */
   readonly dynamic?: boolean;
-  /** For type inference only; never present at run time. */
-  readonly inferred?: V;
 }

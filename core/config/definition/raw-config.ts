@@ -5,17 +5,9 @@ export type RawConfig = { readonly [key: string]: string };
 export type NullableRawConfig = { readonly [key: string]: string | null };
 
 /** A message that the Java client logs about an overridden or questionable setting. */
-export interface ConfigNote {
+export type ConfigNote = {
   readonly level: 'info' | 'warn';
   readonly sentence: string;
   /** The settings involved. */
   readonly keys: readonly string[];
-}
-
-/** A validated configuration. */
-export interface CheckedConfig<C> {
-  /** The effective values. */
-  readonly values: C;
-  /** The messages that the Java client would log about overridden settings. */
-  readonly notes: readonly string[];
-}
+};

@@ -2,11 +2,23 @@
  * Cross-setting validation shared by all Java clients.
  * @see Kafka's `CommonClientConfigs`
  */
+
+import type { Mutable } from '#core/base/mutable.ts';
 import type { ClientProfile } from '../client/client-profile.ts';
+import type { ConfigTable, ConfigValues } from '../definition/config-def.ts';
+import { parseConfig } from '../definition/config-def.ts';
 import { ConfigException } from '../definition/config-exception.ts';
 import type { ConfigNote, NullableRawConfig } from '../definition/raw-config.ts';
+import type { ClassPath } from './class-checks.ts';
+import { getClassRole } from './class-checks.ts';
 
-type NoteLogger = (note: ConfigNote) => void;
+/** Receives the messages that the Java client would log. */
+export type NoteLogger = (note: ConfigNote) => void;
+
+type CommonConfig = BackoffConfig & {
+  readonly 'security.protocol': string;
+  readonly 'sasl.mechanism': string | null;
+};
 
 interface BackoffConfig {
   readonly 'reconnect.backoff.ms': number;
@@ -68,10 +80,7 @@ export function warnIfBackoffExceedsMax(
  * Checks that `sasl.mechanism` is set when SASL is enabled.
  * @throws {ConfigException} If it is null or empty (3.x and later).
  */
-export function checkSaslMechanism(
-  values: { readonly 'security.protocol': string; readonly 'sasl.mechanism': string | null },
-  profile: ClientProfile,
-): void {
+export function checkSaslMechanism(values: CommonConfig, profile: ClientProfile): void {
   if (profile === '2.x' || !values['security.protocol'].toUpperCase().startsWith('SASL')) return;
   if (values['sasl.mechanism'] !== '' && values['sasl.mechanism'] !== null) return;
   throw ConfigException.invalidValue(
@@ -104,4 +113,70 @@ export function createMetricReporterError3x(isWrapped: false | 'by-delegate'): C
     'metric.reporters',
     { javaClass: 'java.lang.NullPointerException', isWrapped },
   );
+}
+
+/** Options for validating a producer or consumer configuration. */
+export interface ResolveOptions {
+  readonly profile: ClientProfile;
+  readonly classPath: ClassPath;
+  /** Checks to skip because the caller passes (de)serializer instances or validates the addresses itself. */
+  readonly callerProvides: readonly ('serdes' | 'addresses')[];
+}
+
+/**
+ * Parses a client configuration and applies the SASL and backoff rules.
+ * @param serdeKeys The serializer or deserializer settings, which are optional if the caller passes instances.
+ * @throws {ConfigException} If the configuration is invalid.
+ */
+export function parseClientConfig<T extends ConfigTable>(
+  table: T,
+  serdeKeys: readonly string[],
+  rawConfig: NullableRawConfig,
+  { profile, classPath, callerProvides }: ResolveOptions,
+  note: NoteLogger,
+): Mutable<ConfigValues<T>> {
+  let rows = table;
+  for (const key of serdeKeys) {
+    if (callerProvides.includes('serdes')) rows = { ...rows, [key]: { ...rows[key], isRequired: false } };
+    else if (profile !== '2.x' && (rawConfig[key] ?? null) === null)
+      throw ConfigException.invalidValue(key, null, 'must be non-null.');
+  }
+  const values = parseConfig(rows, rawConfig, {
+    isStrict: !callerProvides.includes('addresses'),
+    hasClass: (name) => classPath === 'any' || getClassRole(name, profile) !== undefined,
+    warn: (message, key) => note({ level: 'warn', sentence: message, keys: [key] }),
+  }) as ConfigValues<T> & CommonConfig;
+  checkSaslMechanism(values, profile);
+  warnIfBackoffExceedsMax(values, profile, note);
+  return { ...values, ...getReconnectBackoffOverride(values, rawConfig, profile, note) };
+}
+
+const KEY = 'bootstrap.servers';
+const ADDRESS_SINCE_4 = /^(?:[0-9a-zA-Z\-%._]*:\/\/)?\[?([0-9a-zA-Z\-%._:]*)\]?:([0-9]+)$/;
+const ADDRESS_BEFORE_4 = /^.*?\[?([0-9a-zA-Z\-%._:]*)\]?:([0-9]+)$/;
+const MAX_PORT = 65_535;
+
+/**
+ * Validates the syntax of `bootstrap.servers`, without resolving host names.
+ * @throws {ConfigException} If an address is invalid or the list is empty.
+ * @see Kafka's `ClientUtils.parseAndValidateAddresses`
+ */
+export function validateBootstrapServers(addresses: readonly string[], profile: ClientProfile): void {
+  const pattern = profile === '4.x' ? ADDRESS_SINCE_4 : ADDRESS_BEFORE_4;
+  const nonEmpty = addresses.filter((address) => address !== '');
+  for (const address of nonEmpty) {
+    const match = pattern.exec(address);
+    if (match === null) throw createBootstrapError(`Invalid url in ${KEY}: ${address}`);
+    if (Number(match[2]) > MAX_PORT) throw createBootstrapError(`Invalid port in ${KEY}: ${address}`);
+  }
+  if (nonEmpty.length === 0) throw createBootstrapError(`No resolvable bootstrap urls given in ${KEY}`);
+}
+
+/** Returns the host of each validated address. */
+export function parseHosts(addresses: readonly string[]): readonly string[] {
+  return addresses.map((address) => ADDRESS_BEFORE_4.exec(address)?.[1] ?? '');
+}
+
+function createBootstrapError(message: string): ConfigException {
+  return new ConfigException(message, KEY, { isWrapped: true });
 }

@@ -9,7 +9,7 @@ import { ConfigException } from '../definition/config-exception.ts';
 import type { ConfigNote, NullableRawConfig } from '../definition/raw-config.ts';
 
 /** Whether idempotence is enabled, and why. */
-export interface IdempotenceStatus {
+export type IdempotenceStatus = {
   readonly isOn: boolean;
   /**
    * `transactional-id`: implied by `transactional.id` (2.x only). `disabled`: implicitly turned off by the keys in
@@ -17,7 +17,7 @@ export interface IdempotenceStatus {
    */
   readonly reason: 'given' | 'default' | 'default-off' | 'given-off' | 'transactional-id' | 'disabled';
   readonly because: readonly string[];
-}
+};
 
 /** With more in-flight requests, the broker could not detect every duplicate batch. */
 const MAX_IN_FLIGHT = 5;

@@ -1,31 +1,17 @@
-import type { Mutable } from '#core/base/mutable.ts';
 import type { ClientProfile } from '../client/client-profile.ts';
 import type { ConsumerConfig } from '../client/consumer-config.ts';
 import { CONSUMER_TABLES } from '../client/profile-tables.ts';
-import { parseConfig } from '../definition/config-def.ts';
 import { ConfigException } from '../definition/config-exception.ts';
 import type { ConfigNote, NullableRawConfig } from '../definition/raw-config.ts';
-import { validateBootstrapServers } from './bootstrap-servers.ts';
-import type { ClassPath } from './class-checks.ts';
-import { checkAssignors, checkInstances, createClassPredicate } from './class-checks.ts';
+import { type ClassRole, checkAssignors, checkInstances, checkSerdeBefore3 } from './class-checks.ts';
+import type { ResolveOptions } from './common-client-checks.ts';
 import {
-  checkSaslMechanism,
   checkSecurityProtocolBefore3,
   createMetricReporterError3x,
-  getReconnectBackoffOverride,
-  warnIfBackoffExceedsMax,
+  parseClientConfig,
+  validateBootstrapServers,
 } from './common-client-checks.ts';
-import { checkGroupInstanceId } from './group-instance-id.ts';
 import { checkJaas, usesSasl } from './jaas.ts';
-import type { ClassRole } from './known-classes.ts';
-import { checkSerdeBefore3 } from './serde-before-3.ts';
-
-export interface ResolveConsumerOptions {
-  readonly profile: ClientProfile;
-  readonly classPath: ClassPath;
-  /** Checks to skip because the caller passes deserializer instances or validates the addresses itself. */
-  readonly callerProvides: readonly ('deserializers' | 'addresses')[];
-}
 
 /** A validated consumer configuration. `enable.auto.commit` holds its effective value. */
 export interface ResolvedConsumerConfig {
@@ -55,51 +41,21 @@ const UNSUPPORTED_KEYS_BY_PROTOCOL = {
  */
 export function resolveConsumerConfig(
   rawConfig: NullableRawConfig,
-  options: ResolveConsumerOptions,
+  options: ResolveOptions,
 ): ResolvedConsumerConfig {
   const { profile } = options;
   const notes: ConfigNote[] = [];
   const note = (entry: ConfigNote): void => {
     notes.push(entry);
   };
-  if (profile !== '2.x') requireDeserializers(rawConfig, options);
-  const parsed = parseConsumer(rawConfig, options, note);
-  checkSaslMechanism(parsed, profile);
-  warnIfBackoffExceedsMax(parsed, profile, note);
-  const values = { ...parsed, ...getReconnectBackoffOverride(parsed, rawConfig, profile, note) };
-  if (parsed['client.id'] === '' || parsed['client.id'] === null)
-    checkGroupInstanceId(parsed['group.instance.id'], profile);
+  const values = parseClientConfig(CONSUMER_TABLES[profile], DESERIALIZERS, rawConfig, options, note);
+  if (values['client.id'] === '' || values['client.id'] === null)
+    checkGroupInstanceId(values['group.instance.id'], profile);
   const isAutoCommit = resolveAutoCommit(values, rawConfig, profile);
   if (profile !== '2.x') checkProtocol(values, rawConfig, profile);
   values['enable.auto.commit'] = isAutoCommit;
   runConstructorChecks(values, options);
   return { values, notes };
-}
-
-function requireDeserializers(
-  rawConfig: NullableRawConfig,
-  { callerProvides }: ResolveConsumerOptions,
-): void {
-  if (callerProvides.includes('deserializers')) return;
-  for (const key of DESERIALIZERS) {
-    if ((rawConfig[key] ?? null) === null) throw ConfigException.invalidValue(key, null, 'must be non-null.');
-  }
-}
-
-function parseConsumer(
-  rawConfig: NullableRawConfig,
-  { profile, callerProvides, classPath }: ResolveConsumerOptions,
-  note: (note: ConfigNote) => void,
-): Mutable<ConsumerConfig> {
-  const table = { ...CONSUMER_TABLES[profile] };
-  for (const key of DESERIALIZERS) {
-    if (callerProvides.includes('deserializers')) table[key] = { ...table[key], isRequired: false } as never;
-  }
-  return parseConfig(table, rawConfig, {
-    isStrict: !callerProvides.includes('addresses'),
-    hasClass: createClassPredicate(profile, classPath),
-    warn: (message, key) => note({ level: 'warn', sentence: message, keys: [key] }),
-  });
 }
 
 /** Returns the effective `enable.auto.commit`, which requires a `group.id`. 2.x checks this in the constructor. */
@@ -137,13 +93,13 @@ const PLUGIN_CLASSES: readonly (readonly [key: keyof ConsumerConfig, role: Class
 
 function runConstructorChecks(
   values: ConsumerConfig,
-  { profile, classPath, callerProvides }: ResolveConsumerOptions,
+  { profile, classPath, callerProvides }: ResolveOptions,
 ): void {
   const isClassic = profile === '2.x' || values['group.protocol'].toUpperCase() === 'CLASSIC';
   if (isClassic && profile === '4.x') rejectEmptyGroupId(values);
   checkGroupInstanceId(values['group.instance.id'], profile, { isWrapped: true });
   for (const [key, role] of PLUGIN_CLASSES) {
-    if (!callerProvides.includes('deserializers')) checkSerdeBefore3(key, values, 'Deserializer');
+    if (!callerProvides.includes('serdes')) checkSerdeBefore3(key, values, 'Deserializer');
     const names = values[key] as string | readonly string[] | null;
     try {
       checkInstances({ key, names, role, profile, classPath });
@@ -179,4 +135,48 @@ function rejectEmptyGroupId(values: ConsumerConfig): void {
     'group.id',
     { javaClass: 'org.apache.kafka.common.errors.InvalidGroupIdException', isWrapped: true },
   );
+}
+
+const KEY = 'group.instance.id';
+const MAX_LENGTH = 249;
+
+/**
+ * Validates `group.instance.id`.
+ * @throws {ConfigException} With the client profile's message, if the ID is invalid.
+ * @see Kafka's `JoinGroupRequest.validateGroupInstanceId`
+ */
+function checkGroupInstanceId(
+  id: string | null,
+  profile: ClientProfile,
+  { isWrapped }: { readonly isWrapped: boolean } = { isWrapped: false },
+): void {
+  if (id === null) return;
+  const message = profile === '2.x' ? findErrorBefore3(id) : findErrorSince3(id);
+  if (message === undefined) return;
+  throw new ConfigException(message, KEY, {
+    javaClass: 'org.apache.kafka.common.errors.InvalidConfigurationException',
+    isWrapped,
+  });
+}
+
+function findErrorSince3(id: string): string | undefined {
+  const reason = findInvalidReason(id);
+  return reason === undefined ? undefined : `Group instance id is invalid: ${reason}`;
+}
+
+function findInvalidReason(id: string): string | undefined {
+  if (id === '') return 'the empty string is not allowed';
+  if (id === '.' || id === '..') return `'${id}' is not allowed`;
+  if (id.length > MAX_LENGTH)
+    return `the length of '${id}' is longer than the max allowed length ${MAX_LENGTH}`;
+  if (/^[a-zA-Z0-9._-]+$/.test(id)) return undefined;
+  return `'${id}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'`;
+}
+
+function findErrorBefore3(id: string): string | undefined {
+  if (id === '') return 'Group instance id must be non-empty string';
+  if (id === '.' || id === '..') return 'Group instance id cannot be "." or ".."';
+  if (id.length > MAX_LENGTH) return `Group instance id can't be longer than ${MAX_LENGTH} characters: ${id}`;
+  if (/^[a-zA-Z0-9._-]+$/.test(id)) return undefined;
+  return `Group instance id "${id}" is illegal, it contains a character other than ASCII alphanumerics, '.', '_' and '-'`;
 }

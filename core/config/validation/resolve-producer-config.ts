@@ -1,32 +1,23 @@
 import type { Mutable } from '#core/base/mutable.ts';
-import type { ClientProfile } from '../client/client-profile.ts';
 import type { ProducerConfig } from '../client/producer-config.ts';
 import { PRODUCER_TABLES } from '../client/profile-tables.ts';
-import { parseConfig } from '../definition/config-def.ts';
 import { ConfigException } from '../definition/config-exception.ts';
 import type { ConfigNote, NullableRawConfig } from '../definition/raw-config.ts';
-import { validateBootstrapServers } from './bootstrap-servers.ts';
-import type { ClassPath } from './class-checks.ts';
-import { checkInstances, createClassPredicate } from './class-checks.ts';
+import { type ClassRole, checkInstances, checkSerdeBefore3 } from './class-checks.ts';
+import type { NoteLogger, ResolveOptions } from './common-client-checks.ts';
 import {
-  checkSaslMechanism,
   checkSecurityProtocolBefore3,
   createMetricReporterError3x,
-  getReconnectBackoffOverride,
-  warnIfBackoffExceedsMax,
+  parseClientConfig,
+  validateBootstrapServers,
 } from './common-client-checks.ts';
-import type { IdempotenceStatus } from './idempotence.ts';
-import { checkInFlightBefore3, resolveIdempotenceBefore3, resolveIdempotenceSince3 } from './idempotence.ts';
+import {
+  checkInFlightBefore3,
+  type IdempotenceStatus,
+  resolveIdempotenceBefore3,
+  resolveIdempotenceSince3,
+} from './idempotence.ts';
 import { checkJaas, usesSasl } from './jaas.ts';
-import type { ClassRole } from './known-classes.ts';
-import { checkSerdeBefore3 } from './serde-before-3.ts';
-
-export interface ResolveProducerOptions {
-  readonly profile: ClientProfile;
-  readonly classPath: ClassPath;
-  /** Checks to skip because the caller passes serializer instances or validates the addresses itself. */
-  readonly callerProvides: readonly ('serializers' | 'addresses')[];
-}
 
 /**
  * A validated producer configuration. `acks` is '-1', '0' or '1', and `enable.idempotence` holds its effective value.
@@ -49,18 +40,14 @@ const ILLEGAL_ARGUMENT = 'java.lang.IllegalArgumentException';
  */
 export function resolveProducerConfig(
   rawConfig: NullableRawConfig,
-  options: ResolveProducerOptions,
+  options: ResolveOptions,
 ): ResolvedProducerConfig {
   const { profile } = options;
   const notes: ConfigNote[] = [];
   const note = (entry: ConfigNote): void => {
     notes.push(entry);
   };
-  if (profile !== '2.x' && !options.callerProvides.includes('serializers')) requireSerializers(rawConfig);
-  const parsed = parseProducer(rawConfig, options, note);
-  checkSaslMechanism(parsed, profile);
-  warnIfBackoffExceedsMax(parsed, profile, note);
-  const values = { ...parsed, ...getReconnectBackoffOverride(parsed, rawConfig, profile, note) };
+  const values = parseClientConfig(PRODUCER_TABLES[profile], SERIALIZERS, rawConfig, options, note);
   values.acks = values.acks === 'all' ? '-1' : values.acks;
   const resolveIdempotence = profile === '2.x' ? resolveIdempotenceBefore3 : resolveIdempotenceSince3;
   const idempotence = resolveIdempotence({ profile, given: rawConfig, values, note });
@@ -80,32 +67,6 @@ export function resolveProducerClientId(
   number: number,
 ): string {
   return 'client.id' in rawConfig ? values['client.id'] : `producer-${values['transactional.id'] ?? number}`;
-}
-
-type NoteLogger = (note: ConfigNote) => void;
-
-function requireSerializers(rawConfig: NullableRawConfig): void {
-  for (const key of SERIALIZERS) {
-    if ((rawConfig[key] ?? null) === null) throw ConfigException.invalidValue(key, null, 'must be non-null.');
-  }
-}
-
-function parseProducer(
-  rawConfig: NullableRawConfig,
-  options: ResolveProducerOptions,
-  note: NoteLogger,
-): Mutable<ProducerConfig> {
-  const { profile, callerProvides } = options;
-  // The serializer settings are optional if the caller passes instances.
-  const table = { ...PRODUCER_TABLES[profile] };
-  for (const key of SERIALIZERS) {
-    if (callerProvides.includes('serializers')) table[key] = { ...table[key], isRequired: false } as never;
-  }
-  return parseConfig(table, rawConfig, {
-    isStrict: !callerProvides.includes('addresses'),
-    hasClass: createClassPredicate(profile, options.classPath),
-    warn: (message, key) => note({ level: 'warn', sentence: message, keys: [key] }),
-  });
 }
 
 function overrideBefore3(
@@ -153,12 +114,12 @@ const PLUGIN_CLASSES: readonly (readonly [key: keyof ProducerConfig, role: Class
 function runConstructorChecks(
   values: Mutable<ProducerConfig>,
   rawConfig: NullableRawConfig,
-  options: ResolveProducerOptions,
+  options: ResolveOptions,
   note: NoteLogger,
 ): void {
   const { profile, classPath } = options;
   for (const [key, role] of PLUGIN_CLASSES) {
-    if (!options.callerProvides.includes('serializers')) checkSerdeBefore3(key, values, 'Serializer');
+    if (!options.callerProvides.includes('serdes')) checkSerdeBefore3(key, values, 'Serializer');
     const names = values[key] as string | readonly string[] | null;
     try {
       checkInstances({ key, names, role, profile, classPath });

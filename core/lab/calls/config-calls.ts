@@ -1,9 +1,9 @@
 import { encodeJavaUtf8 } from '#core/base/utf8.ts';
-import { estimateMovedFraction, partitionKeys } from '#core/client/keys/partition-keys.ts';
 import { analyzeConfig } from '#core/config/analysis/analyze-config.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { KeyInput, KeyPartitionsView, PartitionKeysInput } from '#core/lab-api/views/config-views.ts';
+import { estimateMovedFraction, partitionKeys } from '../keys/partition-keys.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handlers of the config doctor and the key tester. Neither depends on the running lab. */

@@ -7,7 +7,6 @@
 import type { Cancel } from '#core/base/clock.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
-import type { Consumer } from '#core/client/consumer/consumer.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { Cluster, ClusterPartition } from '../cluster/cluster.ts';
@@ -56,7 +55,7 @@ export class LabConsumer {
   /** Partitions with unread records, in round-robin order. */
   readonly #pending = new Set<Progress>();
   readonly #unsubscribe: Cancel;
-  #client: { readonly consumer: Consumer; assigned: ReadonlySet<Progress> } | undefined;
+  #client: { readonly consumer: KafkaConsumer; assigned: ReadonlySet<Progress> } | undefined;
   #cancelRetry: Cancel | undefined;
   #isReading = false;
   #isClosed = false;
@@ -194,7 +193,7 @@ export class LabConsumer {
   }
 
   /** Returns a consumer whose assignment includes the partition. All its partitions are paused. */
-  #connect(progress: Progress): Consumer {
+  #connect(progress: Progress): KafkaConsumer {
     this.#client ??= { consumer: this.#createConsumer(), assigned: new Set() };
     const { consumer, assigned } = this.#client;
     if (assigned.has(progress)) return consumer;
@@ -206,7 +205,7 @@ export class LabConsumer {
     return consumer;
   }
 
-  #createConsumer(): Consumer {
+  #createConsumer(): KafkaConsumer {
     return new KafkaConsumer({
       platform: this.#options.platform,
       config: {

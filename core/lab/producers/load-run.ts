@@ -5,9 +5,10 @@
  * fixed rate, each timer sends all records that are due, so a late timer catches up. In burst mode, it sends a burst in
  * one tick and waits for all acknowledgements.
  */
+
 import { type Clock, sleep } from '#core/base/clock.ts';
 import type { CpuMeter } from '#core/base/cpu-meter.ts';
-import type { Producer } from '#core/client/producer/producer.ts';
+import type { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { LatencyHistogram } from './latency-histogram.ts';
 import type { LoadPlan, LoadResult } from './load-plan.ts';
 import { createLoadKey, type LoadRandom, LoadValues } from './load-values.ts';
@@ -19,7 +20,7 @@ export interface LoadContext {
   readonly clock: Clock;
   readonly random: LoadRandom;
   readonly cpu: CpuMeter;
-  readonly producer: Producer;
+  readonly producer: KafkaProducer;
   /** Returns the number of Produce requests sent so far. */
   readonly requests: () => number;
 }

@@ -1,7 +1,8 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { Consumer, ConsumerRecord } from '#core/client/consumer/consumer.ts';
+import type { ConsumerRecord } from '#core/client/consumer/consumer.ts';
+import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import type { PartitionOffset } from '#core/client/offsets.ts';
-import type { Producer } from '#core/client/producer/producer.ts';
+import type { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 
 const POLL_MS = 5_000;
 
@@ -24,8 +25,8 @@ export type PipelineResult = {
 };
 
 export interface PipelineOptions {
-  readonly producer: Producer;
-  readonly consumer: Consumer;
+  readonly producer: KafkaProducer;
+  readonly consumer: KafkaConsumer;
   /** The output topic. */
   readonly output: string;
   readonly isTransactional: boolean;

@@ -24,8 +24,8 @@ export type ProducerCommand =
   | { readonly kind: 'begin' | 'commit' | 'abort' | 'close'; readonly id: number }
   /** Bypasses the command queue, so that it can flush the records of a pending `send`. */
   | { readonly kind: 'flush'; readonly id: number }
-  /** Returns the producer's metrics under the Java client's names. */
-  | { readonly kind: 'metrics'; readonly id: number }
+  /** Returns the number of established broker connections. */
+  | { readonly kind: 'connectionCount'; readonly id: number }
   /** Sends `records`, or `count` generated records if `records` is null. */
   | {
       readonly kind: 'send';

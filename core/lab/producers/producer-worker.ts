@@ -4,8 +4,9 @@ import { describeError } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import type { Random } from '#core/base/random.ts';
 import type { ClientObserver, ProducerStateNotice, ResponseNotice } from '#core/client/client-observer.ts';
-import type { Consumer } from '#core/client/consumer/consumer.ts';
-import type { Producer, RecordMetadata } from '#core/client/producer/producer.ts';
+import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
+import type { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import type { RecordMetadata } from '#core/client/producer/producer.ts';
 import type { Json } from '#core/events/events.ts';
 import type { LabFailure, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
@@ -33,9 +34,9 @@ export interface ProducerWorkerContext {
     config: { readonly [key: string]: string },
     observer: ClientObserver,
     clientVersion: string | undefined,
-  ) => Producer;
+  ) => KafkaProducer;
   /** Creates a consumer. */
-  readonly createConsumer: (config: { readonly [key: string]: string }) => Consumer;
+  readonly createConsumer: (config: { readonly [key: string]: string }) => KafkaConsumer;
   readonly report: (report: ProducerReport) => void;
   /** Exits the process. */
   readonly exit: (code: number) => void;
@@ -53,7 +54,7 @@ const CLOSE_TIMEOUT_MS = 5_000;
  */
 export class ProducerWorker {
   readonly #context: ProducerWorkerContext;
-  #producer: Producer | undefined;
+  #producer: KafkaProducer | undefined;
   #startCommand: StartCommand | undefined;
   #pipeline: Pipeline | undefined;
   /** The tail of the command queue: commands run one after the other. */
@@ -129,13 +130,13 @@ export class ProducerWorker {
   async #execute(command: ProducerCommand, acknowledged: AcknowledgedRecord[]): Promise<Json> {
     if (command.kind === 'load') return this.#load(command.load);
     if (command.kind === 'pipeline') return this.#runPipeline(command.plan);
-    if (command.kind === 'metrics') return this.#requireProducer().metrics();
+    if (command.kind === 'connectionCount') return this.#requireProducer().connectionCount;
     await this.#run(command, acknowledged);
     return null;
   }
 
   async #run(
-    command: Exclude<ProducerCommand, { kind: 'load' | 'pipeline' | 'metrics' }>,
+    command: Exclude<ProducerCommand, { kind: 'load' | 'pipeline' | 'connectionCount' }>,
     acknowledged: AcknowledgedRecord[],
   ): Promise<void> {
     switch (command.kind) {
@@ -268,7 +269,7 @@ export class ProducerWorker {
    * Returns the producer.
    * @throws {IllegalStateError} If it is closed.
    */
-  #requireProducer(): Producer {
+  #requireProducer(): KafkaProducer {
     if (this.#producer === undefined) {
       throw new IllegalStateError('This producer is closed. Start a new instance to continue.');
     }

@@ -1,12 +1,12 @@
 <script lang="ts">
   /** Lists configuration findings, unknown keys, and the messages that the client would log. */
-  import type { ConfigExaminationView } from '#core/lab-api/views/config-views.ts';
+  import type { ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Panel from '../../ui/Panel.svelte';
 
   interface Props {
-    readonly result: ConfigExaminationView;
+    readonly result: ConfigAnalysis;
   }
 
   const { result }: Props = $props();

@@ -1,22 +1,23 @@
 <script lang="ts">
   /** The config doctor: a properties editor and its analysis for the selected client version. */
   import { untrack } from 'svelte';
-  import type { ClientProfile, ExaminedClientName } from '#core/lab-api/views/config-views.ts';
+  import type { AnalyzedClientType } from '#core/config/analysis/analyze-config.ts';
+  import type { ClientProfile } from '#core/config/client/client-profile.ts';
   import { formatFailure } from '../../i18n/format-failure.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Panel from '../../ui/Panel.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
+  import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
   import ConfigFindings from './ConfigFindings.svelte';
-  import { useDoctor } from './doctor-store.svelte.ts';
   import EffectiveSettings from './EffectiveSettings.svelte';
   import StartupResult from './StartupResult.svelte';
+  import { useDoctor } from './doctor-store.svelte.ts';
 
   const doctor = useDoctor();
   const text = useText();
   const PROFILES: readonly ClientProfile[] = ['2.x', '3.x', '4.x'];
-  const CLIENTS: readonly ExaminedClientName[] = ['producer', 'consumer'];
+  const CLIENTS: readonly AnalyzedClientType[] = ['producer', 'consumer'];
   const { result } = $derived(doctor);
   const file = $derived(`${doctor.client}.properties`);
 

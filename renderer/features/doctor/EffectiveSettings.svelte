@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The effective configuration, with each value's source and its default in each client version. */
-  import type { ConfigExaminationView, SettingView } from '#core/lab-api/views/config-views.ts';
+  import type { AnalyzedSetting, ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Panel from '../../ui/Panel.svelte';
   import Button from '../../ui/controls/Button.svelte';
@@ -9,7 +9,7 @@
   import { useDoctor } from './doctor-store.svelte.ts';
 
   interface Props {
-    readonly result: ConfigExaminationView;
+    readonly result: ConfigAnalysis;
   }
 
   const { result }: Props = $props();
@@ -19,14 +19,14 @@
   const rows = $derived(
     doctor.showsAll ? result.settings : result.settings.filter(({ source }) => source !== 'default'),
   );
-  const columns: readonly TableColumn<SettingView>[] = $derived([
+  const columns: readonly TableColumn<AnalyzedSetting>[] = $derived([
     createMonoColumn(text.t('doctor.key'), ({ key }) => key, { width: '30%' }),
     createMonoColumn(text.t('doctor.value'), ({ value }) => formatValue(value)),
     { title: text.t('doctor.source'), text: formatSource, width: '16%' },
     ...(['2.x', '3.x', '4.x'] as const).map((profile) =>
       createMonoColumn(
         text.t('doctor.default', { profile }),
-        ({ defaults }: SettingView) =>
+        ({ defaults }: AnalyzedSetting) =>
           defaults[profile].exists ? formatValue(defaults[profile].value) : '–',
         { isDim: true },
       ),
@@ -36,7 +36,7 @@
   function formatValue(value: string | null): string {
     return value === null ? 'null' : value === '' ? '""' : value;
   }
-  function formatSource({ source, given }: SettingView): string {
+  function formatSource({ source, given }: AnalyzedSetting): string {
     if (source !== 'changed' || given === null) return text.t(`doctor.source.${source}`);
     return text.t('doctor.source.changedFrom', { given });
   }

@@ -2,20 +2,21 @@
   /**
    * Shows whether the client starts and whether idempotence is enabled, for the selected and the other client versions.
    */
-  import type { ConfigExaminationView, IdempotenceView } from '#core/lab-api/views/config-views.ts';
+  import type { ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
+  import type { IdempotenceStatus } from '#core/config/validation/idempotence.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { useDoctor } from './doctor-store.svelte.ts';
 
   interface Props {
-    readonly result: ConfigExaminationView;
+    readonly result: ConfigAnalysis;
   }
 
   const { result }: Props = $props();
   const doctor = useDoctor();
   const text = useText();
 
-  function formatIdempotence({ isOn, reason, because }: IdempotenceView): string {
+  function formatIdempotence({ isOn, reason, because }: IdempotenceStatus): string {
     return `${text.t(isOn ? 'doctor.idempotent' : 'doctor.notIdempotent')} ${text.t(`doctor.idempotence.${reason}`, { because: because.join(', ') })}`;
   }
 </script>

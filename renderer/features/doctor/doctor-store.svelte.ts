@@ -1,16 +1,13 @@
 import { createContext } from 'svelte';
-import type {
-  ClientProfile,
-  ConfigExaminationView,
-  ExaminedClientName,
-} from '#core/lab-api/views/config-views.ts';
+import type { AnalyzedClientType, ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
+import type { ClientProfile } from '#core/config/client/client-profile.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
 
 const DEBOUNCE_MS = 150;
 const STORAGE_KEYS = { producer: 'fencepost.properties', consumer: 'fencepost.properties.consumer' } as const;
 
-const EXAMPLES: { readonly [C in ExaminedClientName]: string } = {
+const EXAMPLES: { readonly [C in AnalyzedClientType]: string } = {
   producer: `# producer.properties
 bootstrap.servers=localhost:9092
 acks=1
@@ -27,7 +24,7 @@ isolation.level=read_committed
 `,
 };
 
-function loadSavedText(client: ExaminedClientName): string {
+function loadSavedText(client: AnalyzedClientType): string {
   try {
     return sessionStorage.getItem(STORAGE_KEYS[client]) ?? EXAMPLES[client];
   } catch {
@@ -38,15 +35,15 @@ function loadSavedText(client: ExaminedClientName): string {
 /** Holds the producer or consumer properties being edited and their analysis for the selected client version. */
 export class DoctorStore {
   /** The client type that the properties configure. */
-  client: ExaminedClientName = $state('producer');
+  client: AnalyzedClientType = $state('producer');
   text = $state(loadSavedText('producer'));
   profile: ClientProfile = $state('4.x');
-  result: ConfigExaminationView | null = $state.raw(null);
+  result: ConfigAnalysis | null = $state.raw(null);
   failure: LabFailure | null = $state.raw(null);
   /** Whether to also list settings that are not set explicitly. */
   showsAll = $state(false);
   readonly #session: LabSession;
-  readonly #texts: { [C in ExaminedClientName]?: string } = {};
+  readonly #texts: { [C in AnalyzedClientType]?: string } = {};
   #timer: ReturnType<typeof setTimeout> | undefined;
   #latestRequestId = 0;
 
@@ -71,7 +68,7 @@ export class DoctorStore {
   }
 
   /** Switches between producer and consumer. Each keeps its own text. */
-  selectClient(client: ExaminedClientName): void {
+  selectClient(client: AnalyzedClientType): void {
     clearTimeout(this.#timer);
     this.#texts[this.client] = this.text;
     this.client = client;

@@ -110,7 +110,7 @@ export class ClusterClients {
   }
 
   async setTopicConfig(topics: readonly string[], name: string, value: string): Promise<void> {
-    const { values } = readClientConfig(ADMIN_CONFIG, { 'bootstrap.servers': this.#bootstrap });
+    const values = readClientConfig(ADMIN_CONFIG, { 'bootstrap.servers': this.#bootstrap });
     const { client, metadata } = createClientCore(this.#platform, values, {
       clientId: 'compaction',
       maxInFlightRequests: 1,

@@ -188,38 +188,4 @@ export const GROUP_CHECKS: Checks = {
       createRebalanceCheck(strategy),
     ]),
   ),
-
-  async 'a pattern subscription is assigned every matching topic'(harness) {
-    const prefix = harness.uniqueName('p');
-    const a = harness.admin();
-    for (const name of ['x', 'y'])
-      await a.createTopics([{ name: `${prefix}-${name}`, partitions: 2, replicationFactor: 1 }]);
-    const consumer = harness.consumer({ 'group.id': harness.uniqueName('g') });
-    consumer.subscribe(new RegExp(`${prefix}-.`));
-    await harness.waitUntil(async () => {
-      await consumer.poll(100);
-      return consumer.assignment().length === 4;
-    }, 30000);
-    await consumer.close();
-    return undefined;
-  },
-
-  async 'asynchronous commit callbacks run in order'(harness) {
-    const topic = await harness.newTopic();
-    await write(harness, topic, 0, 1);
-    const consumer = harness.consumer({ 'group.id': harness.uniqueName('g') });
-    consumer.subscribe([topic]);
-    await harness.waitUntil(async () => (await consumer.poll(100)).length > 0, 20000);
-    const calls: string[] = [];
-    consumer.commitAsync(undefined, (offsets, error) =>
-      calls.push(`${offsets[0]?.offset} ${error?.message ?? 'done'}`),
-    );
-    consumer.commitAsync([{ topic, partition: 0, offset: 0 }], (offsets) =>
-      calls.push(`${offsets[0]?.offset}`),
-    );
-    await consumer.commitSync([{ topic, partition: 0, offset: 1 }]);
-    assertEqual(calls, ['1 done', '0'], 'callbacks');
-    assertEqual((await consumer.committed([{ topic, partition: 0 }]))[0]?.offset, 1, 'last offset');
-    return undefined;
-  },
 };

@@ -80,7 +80,7 @@ export const TRANSACTION_CHECKS: Checks = {
       ['before'],
       'visible records',
     );
-    assertEqual(committed.currentLag(partition), 0, 'lag');
+    assertEqual(await committed.endOffsets([partition]), [await committed.position(partition)], 'no lag');
     await p.commitTransaction();
     const rest = await harness.read(committed, 2);
     assertEqual(

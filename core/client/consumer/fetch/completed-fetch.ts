@@ -3,13 +3,13 @@ import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CompressionError } from '#core/protocol/compression/compression-error.ts';
 import type { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import { iterateBatches, openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
+import { readMarker } from '#core/protocol/records/control-record.ts';
 import { NONE, type RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
 import { ClientError } from '../../client-error.ts';
 import type { ConsumerRecord } from '../consumer.ts';
 import type { FetchPartition } from './fetch-session-handler.ts';
-import { ReadCommittedFilter } from './read-committed-filter.ts';
 
 type FetchPartitionResponse = ResponseData<typeof Fetch>['responses'][number]['partitions'][number];
 
@@ -167,5 +167,50 @@ export class CompletedFetch {
         'If needed, please seek past the record to continue consumption.',
       { cause },
     );
+  }
+}
+
+/** An aborted transaction in a Fetch response, identified by its producer ID and first offset. */
+export interface AbortedTransaction {
+  readonly producerId: number;
+  readonly firstOffset: number;
+}
+
+/**
+ * Identifies the aborted batches in one partition's fetch response, for a `read_committed` consumer.
+ *
+ * The broker returns batches below the last stable offset, including aborted ones, with a list of aborted transactions.
+ * A producer's records are dropped from the first offset of such a transaction up to its abort marker.
+ * @see Kafka's `CompletedFetch`
+ */
+export class ReadCommittedFilter {
+  /** Aborted transactions not yet reached, sorted by first offset. */
+  readonly #abortedTransactions: AbortedTransaction[];
+  readonly #abortedProducerIds = new Set<number>();
+
+  constructor(aborted: readonly AbortedTransaction[]) {
+    this.#abortedTransactions = aborted.toSorted((a, b) => a.firstOffset - b.firstOffset);
+  }
+
+  /**
+   * Returns true if the batch's records were aborted. Must be called once per batch, including control batches, in
+   * offset order.
+   */
+  isAborted(batch: RecordBatch): boolean {
+    if (!batch.hasProducerId) return false;
+    const { producerId, lastOffset } = batch;
+    for (
+      let next = this.#abortedTransactions[0];
+      next !== undefined && next.firstOffset <= lastOffset;
+      next = this.#abortedTransactions[0]
+    ) {
+      this.#abortedProducerIds.add(next.producerId);
+      this.#abortedTransactions.shift();
+    }
+    if (readMarker(batch)?.type === 'ABORT') {
+      this.#abortedProducerIds.delete(producerId);
+      return false;
+    }
+    return batch.isTransactional && this.#abortedProducerIds.has(producerId);
   }
 }

@@ -90,18 +90,12 @@ export class FetchCollector {
     this.#initializedFetches.add(fetch);
     const error = errorName(fetch.response.errorCode);
     if (error === 'NONE') {
-      this.#updatePartitionState(state, fetch);
+      subscription.moveToEnd(state);
       return state;
     }
     fetcher.discard(fetch);
     this.#handleError(state, fetch, error);
     return undefined;
-  }
-
-  #updatePartitionState(state: TopicPartitionState, { response }: CompletedFetch): void {
-    if (response.highWatermark >= 0) state.highWatermark = response.highWatermark;
-    if (response.lastStableOffset >= 0) state.lastStableOffset = response.lastStableOffset;
-    this.#deps.subscription.moveToEnd(state);
   }
 
   #handleError(state: TopicPartitionState, fetch: CompletedFetch, error: ErrorName): void {

@@ -1,13 +1,13 @@
-import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
-import type { ErrorName } from '#core/protocol/errors.ts';
-import { ERRORS, errorName } from '#core/protocol/errors.ts';
+import type { Clock } from '#core/base/clock.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { ConsumerConfig } from '#core/config/client/consumer-config.ts';
+import { ERRORS, type ErrorName, errorName } from '#core/protocol/errors.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { OffsetCommit } from '#core/protocol/messages/08-offset-commit.ts';
 import { OffsetFetch } from '#core/protocol/messages/09-offset-fetch.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
 import { ClientError, createKafkaError } from '../../client-error.ts';
-import type { Deadline } from '../../deadline.ts';
+import { Deadline } from '../../deadline.ts';
 import { groupByTopic } from '../../group-by-topic.ts';
 import type { Backoff } from '../../network/backoff.ts';
 import type { ConsumerGroupMetadata, OffsetAndMetadata, PartitionOffset } from '../../offsets.ts';
@@ -69,20 +69,9 @@ export class CommitManager {
    * at the deadline.
    */
   async commit(offsets: readonly PartitionOffset[], deadline: Deadline): Promise<void> {
-    validateOffsets(offsets);
+    for (const { offset } of offsets) if (offset < 0) throw new RangeError(`Invalid offset: ${offset}`);
     if (offsets.length === 0) return;
     await this.#withRetries(deadline, 'committing offsets', () => this.#commitOnce(offsets));
-  }
-
-  /** Commits offsets in a single attempt. Rejects on any error, including retriable ones. */
-  async commitWithoutRetry(offsets: readonly PartitionOffset[], deadline: Deadline): Promise<void> {
-    validateOffsets(offsets);
-    if (offsets.length === 0) return;
-    const { coordinator } = this.#deps;
-    if (!(await coordinator.ensureReady(deadline))) throw createKafkaError('COORDINATOR_NOT_AVAILABLE');
-    const error = await this.#commitOnce(offsets);
-    coordinator.markUnknownIfMoved(error);
-    if (error !== 'NONE') throw createKafkaError(error);
   }
 
   async #commitOnce(offsets: readonly PartitionOffset[]): Promise<ErrorName> {
@@ -254,6 +243,52 @@ export class CommitManager {
   }
 }
 
-function validateOffsets(offsets: readonly PartitionOffset[]): void {
-  for (const { offset } of offsets) if (offset < 0) throw new RangeError(`Invalid offset: ${offset}`);
+/**
+ * Commits the current positions every `auto.commit.interval.ms` and before partitions are revoked.
+ * @see Kafka's `ConsumerCoordinator`
+ */
+export class AutoCommitter {
+  readonly #clock: Clock;
+  readonly #commits: CommitManager;
+  readonly #positions: () => readonly PartitionOffset[];
+  readonly #config: ConsumerConfig;
+  #dueMs: number;
+  #isRunning = false;
+
+  constructor(
+    clock: Clock,
+    commits: CommitManager,
+    positions: () => readonly PartitionOffset[],
+    config: ConsumerConfig,
+  ) {
+    this.#clock = clock;
+    this.#commits = commits;
+    this.#positions = positions;
+    this.#config = config;
+    this.#dueMs = clock.monotonicMs() + config['auto.commit.interval.ms'];
+  }
+
+  /** Starts a background commit if the interval has elapsed. Called on every poll. */
+  commitIfDue(): void {
+    if (this.#isRunning || this.#clock.monotonicMs() < this.#dueMs) return;
+    this.#isRunning = true;
+    this.resetTimer();
+    void this.commitNow(new Deadline(this.#clock, this.#config['request.timeout.ms'])).finally(() => {
+      this.#isRunning = false;
+    });
+  }
+
+  /** Restarts the commit interval. */
+  resetTimer(): void {
+    this.#dueMs = this.#clock.monotonicMs() + this.#config['auto.commit.interval.ms'];
+  }
+
+  /** Commits and ignores Kafka errors: either the next interval commits again, or the partitions were reassigned. */
+  async commitNow(deadline: Deadline): Promise<void> {
+    try {
+      await this.#commits.commit(this.#positions(), deadline);
+    } catch (error) {
+      if (!(error instanceof KafkaError)) throw error;
+    }
+  }
 }

@@ -12,9 +12,8 @@ import {
 import { createKafkaError } from '../../client-error.ts';
 import { groupByTopic } from '../../group-by-topic.ts';
 import type { Metadata } from '../../network/metadata.ts';
-import type { Assignor, GroupMember } from '../assignors/assignor.ts';
-import { resolveAssignors } from '../assignors/assignors.ts';
 import type { SubscriptionState } from '../subscription-state.ts';
+import { type Assignor, type GroupMember, resolveAssignors } from './assignors.ts';
 import type { GroupCoordinatorClient } from './group-coordinator-client.ts';
 
 const PROTOCOL_TYPE = 'consumer';

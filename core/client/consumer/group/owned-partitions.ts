@@ -75,12 +75,11 @@ export class OwnedPartitions {
     await this.#invokeListener('onPartitionsAssigned', partitions.toSorted(comparePartitions));
   }
 
-  /** Throws and clears the stored callback error, wrapped in KafkaException unless it is a WakeupException. */
+  /** Throws and clears the stored callback error, wrapped in KafkaException. */
   throwIfFailed(): void {
     const cause = this.#listenerError;
     this.#listenerError = undefined;
     if (cause === undefined) return;
-    if (cause instanceof ClientError && cause.exception === 'WakeupException') throw cause;
     throw new ClientError('KafkaException', 'User rebalance callback throws an error', { cause });
   }
 

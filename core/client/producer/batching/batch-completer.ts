@@ -1,16 +1,95 @@
 import type { Clock } from '#core/base/clock.ts';
-import { ERRORS } from '#core/protocol/errors.ts';
+import { ERRORS, type ErrorName, errorName } from '#core/protocol/errors.ts';
+import type { KafkaError } from '#core/protocol/kafka-error.ts';
+import type { Produce } from '#core/protocol/messages/00-produce.ts';
+import type { ResponseData } from '#core/protocol/schema/api.ts';
+import { ClientError, createKafkaError } from '../../client-error.ts';
 import type { ClientObserver } from '../../client-observer.ts';
 import type { Metadata } from '../../network/metadata.ts';
 import type { CallbackInvoker } from '../callback-invoker.ts';
-import type { BatchResponse } from '../produce-response.ts';
-import { createBatchError, createRecordErrorLookup } from '../produce-response.ts';
-import type { ProducerMetrics } from '../producer-metrics.ts';
 import type { BatchResultHandler } from '../transactions/batch-result-handler.ts';
 import type { TransactionManager } from '../transactions/transaction-manager.ts';
 import { toBatchId } from './batch-factory.ts';
 import type { ProducerBatch } from './producer-batch.ts';
 import type { RecordAccumulator } from './record-accumulator.ts';
+
+/** The Produce result for one batch. */
+export interface BatchResponse {
+  readonly error: ErrorName;
+  /** -1 if the broker returned no offset. */
+  readonly baseOffset: number;
+  readonly logAppendTimeMs: number;
+  readonly logStartOffset: number;
+  readonly message: string | null;
+  readonly recordErrors: readonly { readonly batchIndex: number; readonly message: string | null }[];
+  /** The broker's hint about the current leader. Both fields are -1 if absent. */
+  readonly currentLeader: { readonly leaderId: number; readonly leaderEpoch: number };
+}
+
+/** Converts one partition entry of a Produce response. */
+export function toBatchResponse(
+  partition: ResponseData<typeof Produce>['responses'][number]['partitionResponses'][number],
+): BatchResponse {
+  return {
+    error: errorName(partition.errorCode),
+    baseOffset: partition.baseOffset,
+    logAppendTimeMs: partition.logAppendTimeMs,
+    logStartOffset: partition.logStartOffset,
+    message: partition.errorMessage,
+    recordErrors: partition.recordErrors.map(({ batchIndex, batchIndexErrorMessage }) => ({
+      batchIndex,
+      message: batchIndexErrorMessage,
+    })),
+    currentLeader: partition.currentLeader,
+  };
+}
+
+/** Creates a result for a batch without a broker response: the request failed, the batch expired, or `acks=0`. */
+export function createLocalResponse(error: ErrorName, message: string | null = null): BatchResponse {
+  return {
+    error,
+    baseOffset: -1,
+    logAppendTimeMs: -1,
+    logStartOffset: -1,
+    message,
+    recordErrors: [],
+    currentLeader: { leaderId: -1, leaderEpoch: -1 },
+  };
+}
+
+/** Creates the batch-level error for a failed batch. */
+function createBatchError(batch: ProducerBatch, { error, message }: BatchResponse): KafkaError {
+  if (error === 'TOPIC_AUTHORIZATION_FAILED') {
+    return createKafkaError(error, `Not authorized to access topics: [${batch.topic}]`);
+  }
+  if (error === 'CLUSTER_AUTHORIZATION_FAILED') {
+    return createKafkaError(error, 'The producer is not authorized to do idempotent sends');
+  }
+  return createKafkaError(error, message);
+}
+
+/**
+ * Returns a function that gives each record's error by index. If the response identifies invalid records, the others
+ * get a generic KafkaException. Otherwise all records share the batch error.
+ * @see Kafka's `Sender.failBatch`
+ */
+function createRecordErrorLookup(batch: ProducerBatch, response: BatchResponse): (index: number) => Error {
+  const topLevelError = createBatchError(batch, response);
+  if (response.recordErrors.length === 0) return () => topLevelError;
+  const errorsByIndex = new Map(
+    response.recordErrors.map(({ batchIndex, message }): [number, Error] => {
+      const text = message ?? response.message ?? ERRORS[response.error].description;
+      // With several invalid records, the batch's error code may not apply to each of them.
+      const error = response.recordErrors.length === 1 ? response.error : 'INVALID_RECORD';
+      return [batchIndex, createKafkaError(error, text)];
+    }),
+  );
+  const defaultError = new ClientError(
+    'KafkaException',
+    'Failed to append record because it was part of a batch which had one more more invalid records',
+  );
+  return (index) => errorsByIndex.get(index) ?? defaultError;
+}
 
 export interface BatchCompleterOptions {
   readonly retries: number;
@@ -23,7 +102,6 @@ export interface BatchCompleterDeps {
   readonly metadata: Metadata;
   readonly accumulator: RecordAccumulator;
   readonly callbacks: CallbackInvoker;
-  readonly metrics: ProducerMetrics;
   readonly observer: ClientObserver;
   /** Present only if idempotence is enabled. */
   readonly transactions:
@@ -48,11 +126,10 @@ export class BatchCompleter {
 
   /** Handles a batch's partition response, or the failure of the whole request. */
   complete(batch: ProducerBatch, response: BatchResponse): void {
-    const { accumulator, metrics } = this.#deps;
+    const { accumulator } = this.#deps;
     const { error } = response;
     if (this.#options.guaranteesOrder) accumulator.unmute(batch.key);
     if (error === 'MESSAGE_TOO_LARGE' && batch.recordCount > 1 && !batch.isDone) {
-      metrics.recordBatchSplit();
       void accumulator.splitAndReenqueue(batch).then(this.#options.onSplit);
       return;
     }
@@ -65,16 +142,15 @@ export class BatchCompleter {
 
   #succeed(batch: ProducerBatch, { baseOffset, logAppendTimeMs }: BatchResponse): void {
     const { accumulator, callbacks, transactions } = this.#deps;
-    transactions?.resultHandler.handleCompletedBatch(batch, baseOffset);
+    transactions?.manager.sequences.acknowledge(batch, baseOffset);
     if (batch.complete(baseOffset, logAppendTimeMs, callbacks))
-      this.#notifyCompleted(batch, 'NONE', baseOffset);
+      accumulator.factory.notifyCompleted(batch, 'NONE', baseOffset);
     accumulator.complete(batch);
   }
 
   #retry(batch: ProducerBatch, { error }: BatchResponse): void {
-    const { accumulator, metrics, observer } = this.#deps;
+    const { accumulator, observer } = this.#deps;
     const delayMs = accumulator.reenqueue(batch, this.#clock.monotonicMs());
-    metrics.recordRetries(batch.topic, batch.recordCount);
     observer.onBatchRetried?.({ ...toBatchId(batch), error, attempt: batch.sendCount, delayMs });
   }
 
@@ -91,11 +167,10 @@ export class BatchCompleter {
    * @param wasNotWritten True if the batch was definitely not appended, so its sequence numbers can be reused.
    */
   fail(batch: ProducerBatch, response: BatchResponse, wasNotWritten: boolean): void {
-    const { accumulator, callbacks, metrics, transactions } = this.#deps;
+    const { accumulator, callbacks, transactions } = this.#deps;
     if (batch.fail(createRecordErrorLookup(batch, response), callbacks)) {
       const exception = createBatchError(batch, response);
-      metrics.recordErrors(batch.recordCount, batch.topic);
-      this.#notifyCompleted(batch, response.error, -1, exception);
+      accumulator.factory.notifyCompleted(batch, response.error, -1, exception);
       try {
         transactions?.resultHandler.handleFailedBatch(batch, exception, wasNotWritten);
       } catch (error) {
@@ -104,22 +179,6 @@ export class BatchCompleter {
       }
     }
     accumulator.complete(batch);
-  }
-
-  #notifyCompleted(
-    batch: ProducerBatch,
-    error: BatchResponse['error'],
-    baseOffset: number,
-    exception?: Error,
-  ): void {
-    this.#deps.observer.onBatchCompleted?.({
-      ...toBatchId(batch),
-      error,
-      exception,
-      baseOffset,
-      recordCount: batch.recordCount,
-      attempts: batch.sendCount,
-    });
   }
 
   #refreshMetadata(batch: ProducerBatch, { error, currentLeader }: BatchResponse): void {

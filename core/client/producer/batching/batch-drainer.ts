@@ -1,6 +1,6 @@
+import type { BatchCloseReason } from '../../client-observer.ts';
 import type { Node } from '../../network/cluster.ts';
 import type { Metadata } from '../../network/metadata.ts';
-import type { BatchCloseReason } from '../../producer-notices.ts';
 import type { TransactionManager } from '../transactions/transaction-manager.ts';
 import type { PartitionQueue } from './partition-queue.ts';
 import type { ProducerBatch } from './producer-batch.ts';
@@ -62,7 +62,7 @@ export class BatchDrainer {
     let nextCheckDelayMs = Number.POSITIVE_INFINITY;
     let hasUnknownLeader = false;
     const shouldSkipLinger =
-      this.#accumulator.shouldSkipLinger || this.#manager?.machine.isCompleting === true;
+      this.#accumulator.skipLingerReason !== undefined || this.#manager?.machine.isCompleting === true;
     for (const [topic, queues] of this.#accumulator.topics) {
       for (const queue of queues.partitions.values()) {
         const { first } = queue;
@@ -143,15 +143,15 @@ export class BatchDrainer {
       const queue = queues[(start + i) % queues.length] as PartitionQueue;
       const { first } = queue;
       if (first === undefined || this.#mustWait(queue, first, nowMs)) continue;
-      this.#accumulator.closeBatch(first, this.#getCloseReason(first, nowMs));
-      if (!this.#accumulator.seal(first, this.#options.onSealed)) continue;
+      this.#accumulator.factory.close(first, this.#getCloseReason(first, nowMs));
+      if (!this.#accumulator.factory.seal(first, this.#options.onSealed)) continue;
       if (size + first.size > this.#options.maxRequestSize && drained.length > 0) break;
       queue.shift();
       const manager = this.#manager;
       if (manager !== undefined && !first.hasSequence) {
         manager.sequences.assign(first, manager.producer, manager.isTransactional);
       }
-      first.markDrained(nowMs);
+      first.markDrained();
       size += first.size;
       drained.push(first);
     }

@@ -1,7 +1,6 @@
 import type { Clock } from '#core/base/clock.ts';
-import type { ClientObserver } from '../../client-observer.ts';
-import type { BatchCloseReason, ProducerBatchId } from '../../producer-notices.ts';
-import { CompressionRatioEstimator } from './compression-ratio-estimator.ts';
+import type { ErrorName } from '#core/protocol/errors.ts';
+import type { BatchCloseReason, ClientObserver, ProducerBatchId } from '../../client-observer.ts';
 import type { PartitionQueue } from './partition-queue.ts';
 import { ProducerBatch } from './producer-batch.ts';
 
@@ -67,6 +66,18 @@ export class BatchFactory {
     });
   }
 
+  /** Notifies the observer that a batch succeeded or failed permanently. */
+  notifyCompleted(batch: ProducerBatch, error: ErrorName, baseOffset: number, exception?: Error): void {
+    this.#options.observer.onBatchCompleted?.({
+      ...toBatchId(batch),
+      error,
+      exception,
+      baseOffset,
+      recordCount: batch.recordCount,
+      attempts: batch.sendCount,
+    });
+  }
+
   /** Closes a batch for appends. Reports `full` instead of `reason` if it reached its size limit. */
   close(batch: ProducerBatch, reason: BatchCloseReason): void {
     const { observer } = this.#options;
@@ -97,5 +108,35 @@ export class BatchFactory {
   /** Resets the topic's compression ratio estimate after a batch was too large. */
   resetCompressionEstimate(batch: ProducerBatch): void {
     this.#ratioEstimator.reset(batch.topic, batch.compressionRatio);
+  }
+}
+
+/** 32-bit floats, as in Java. A rounding difference can change how many records fit in a batch. */
+const IMPROVING_STEP = Math.fround(0.005);
+const DETERIORATING_STEP = Math.fround(0.05);
+
+/**
+ * Estimates each topic's compression ratio. The estimate rises quickly when compression worsens and falls slowly when
+ * it improves.
+ * @see Kafka's `CompressionRatioEstimator`
+ */
+export class CompressionRatioEstimator {
+  readonly #ratios = new Map<string, number>();
+
+  /** Returns the estimated ratio of compressed to uncompressed size, initially 1. */
+  estimate(topic: string): number {
+    return this.#ratios.get(topic) ?? 1;
+  }
+
+  update(topic: string, ratio: number): void {
+    const expected = this.estimate(topic);
+    const observed = Math.fround(ratio);
+    const stepped = observed > expected ? expected + DETERIORATING_STEP : expected - IMPROVING_STEP;
+    this.#ratios.set(topic, Math.max(Math.fround(stepped), observed));
+  }
+
+  /** Resets the estimate to at least 1 after a batch was too large. */
+  reset(topic: string, ratio: number): void {
+    this.#ratios.set(topic, Math.max(1, Math.fround(ratio)));
   }
 }

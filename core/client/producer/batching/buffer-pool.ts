@@ -1,14 +1,10 @@
 import { assert } from '#core/base/assert.ts';
 import type { Cancel, Clock } from '#core/base/clock.ts';
 import { ClientError } from '../../client-error.ts';
-import type { BufferMemoryNotice } from '../../producer-notices.ts';
+import type { BufferMemoryNotice, ClientObserver } from '../../client-observer.ts';
 
-/** Callbacks for buffer memory events. */
-export interface BufferPoolListener {
-  readonly onNotice?: ((notice: BufferMemoryNotice) => void) | undefined;
-  /** Called when a wait ends. `isExhausted` is true if it timed out. */
-  readonly waited?: ((waitedMs: number, isExhausted: boolean) => void) | undefined;
-}
+/** The observer hook for buffer memory events. */
+type BufferPoolListener = Pick<ClientObserver, 'onBufferMemory'>;
 
 interface Waiter {
   readonly bytes: number;
@@ -37,9 +33,6 @@ export class BufferPool {
     this.#availableBytes = totalBytes;
   }
 
-  get totalBytes(): number {
-    return this.#totalBytes;
-  }
   get availableBytes(): number {
     return this.#availableBytes;
   }
@@ -63,7 +56,6 @@ export class BufferPool {
       const cancelTimer = this.#clock.schedule(timeoutMs, () => {
         this.#waiters = this.#waiters.filter((other) => other !== waiter);
         const waitedMs = this.#clock.monotonicMs() - waiter.sinceMs;
-        this.#listener.waited?.(waitedMs, true);
         this.#notify('exhausted', bytes, waitedMs);
         reject(this.#createExhaustedError(bytes, timeoutMs));
         this.#serveWaiters();
@@ -99,14 +91,13 @@ export class BufferPool {
       this.#availableBytes -= first.bytes;
       first.cancelTimer();
       const waitedMs = this.#clock.monotonicMs() - first.sinceMs;
-      this.#listener.waited?.(waitedMs, false);
       this.#notify('granted', first.bytes, waitedMs);
       first.resolve();
     }
   }
 
   #notify(kind: BufferMemoryNotice['what'], bytes: number, waitedMs = 0): void {
-    this.#listener.onNotice?.({
+    this.#listener.onBufferMemory?.({
       what: kind,
       bytes,
       waitedMs,

@@ -40,7 +40,6 @@ export class ProducerBatch {
   readonly number: number;
   readonly createdMs: number;
   readonly isSplit: boolean;
-  readonly codec: number;
   readonly #builder: BatchBuilder;
   /** Per-record data is kept in parallel arrays to save memory. */
   readonly #callbacks: Callback[] = [];
@@ -62,7 +61,6 @@ export class ProducerBatch {
   #sendCount = 0;
   #lastAttemptMs: number;
   #retryAtMs = 0;
-  #drainedMs: number;
   #leaderEpoch = NONE;
   #attemptsAtLeaderChange = 0;
 
@@ -73,9 +71,7 @@ export class ProducerBatch {
     this.number = options.number;
     this.createdMs = options.createdMs;
     this.isSplit = options.isSplit;
-    this.codec = options.codec;
     this.#lastAttemptMs = options.createdMs;
-    this.#drainedMs = options.createdMs;
     this.#reservedBytes = options.reservedBytes;
     this.#builder = new BatchBuilder({
       codec: options.codec,
@@ -231,14 +227,9 @@ export class ProducerBatch {
   }
 
   /** Records a send attempt with the current sequence. */
-  markDrained(nowMs: number): void {
+  markDrained(): void {
     this.#sequenceHasBeenReset = false;
-    this.#drainedMs = Math.max(this.#drainedMs, nowMs);
     this.#sendCount++;
-  }
-  /** The time from creation to the most recent drain. */
-  get queueTimeMs(): number {
-    return this.#drainedMs - this.createdMs;
   }
   /** The number of times the batch was drained. */
   get sendCount(): number {

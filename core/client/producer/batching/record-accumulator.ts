@@ -1,34 +1,30 @@
 import { partitionName } from '#core/base/topic-partition.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
-import type { AppendableRecord } from '#core/protocol/records/batch-builder.ts';
-import { batchSizeUpperBound } from '#core/protocol/records/batch-builder.ts';
+import { type AppendableRecord, batchSizeUpperBound } from '#core/protocol/records/batch-builder.ts';
+import { readRecordsAsync, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
+import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { ClientError } from '../../client-error.ts';
-import type { ClientObserver } from '../../client-observer.ts';
+import type { BatchCloseReason } from '../../client-observer.ts';
 import type { ClientPlatform } from '../../client-platform.ts';
 import type { Backoff } from '../../network/backoff.ts';
 import type { Node, TopicInfo } from '../../network/cluster.ts';
 import type { Metadata } from '../../network/metadata.ts';
-import type { BatchCloseReason } from '../../producer-notices.ts';
 import type { CallbackInvoker } from '../callback-invoker.ts';
 import { BuiltInPartitioner } from '../partitioning/partitioner.ts';
 import type { Callback } from '../producer.ts';
 import type { TransactionManager } from '../transactions/transaction-manager.ts';
-import { BatchFactory, toBatchId } from './batch-factory.ts';
-import { enqueueSplitBatches, readAppendedRecords, splitRecords } from './batch-splitter.ts';
+import type { TxnPartitionMap } from '../transactions/txn-partition-map.ts';
+import { BatchFactory, type BatchFactoryOptions, toBatchId } from './batch-factory.ts';
 import type { BufferPool } from './buffer-pool.ts';
-import { FlushTracker } from './flush-tracker.ts';
 import { PartitionQueue } from './partition-queue.ts';
 import type { ProducerBatch } from './producer-batch.ts';
 
-export interface RecordAccumulatorOptions {
+export interface RecordAccumulatorOptions extends BatchFactoryOptions {
   readonly batchSize: number;
   readonly lingerMs: number;
   readonly deliveryTimeoutMs: number;
-  readonly codec: number;
-  readonly level: number | undefined;
   readonly backoff: Backoff;
   readonly callbacks: CallbackInvoker;
-  readonly observer: ClientObserver;
 }
 
 /** The queue and batch that a record was appended to. */
@@ -58,12 +54,12 @@ export class RecordAccumulator {
   readonly #metadata: Metadata;
   readonly #memory: BufferPool;
   readonly #manager: TransactionManager | undefined;
-  readonly #options: RecordAccumulatorOptions;
+  readonly options: RecordAccumulatorOptions;
   readonly #topics = new Map<string, TopicQueues>();
   readonly #incomplete = new Set<ProducerBatch>();
   readonly #muted = new Set<string>();
   readonly #flushes = new FlushTracker();
-  readonly #factory: BatchFactory;
+  readonly factory: BatchFactory;
   #isClosed = false;
 
   constructor(
@@ -77,13 +73,10 @@ export class RecordAccumulator {
     this.#metadata = metadata;
     this.#memory = memory;
     this.#manager = manager;
-    this.#options = options;
-    this.#factory = new BatchFactory(platform.clock, options);
+    this.options = options;
+    this.factory = new BatchFactory(platform.clock, options);
   }
 
-  get options(): RecordAccumulatorOptions {
-    return this.#options;
-  }
   get topics(): ReadonlyMap<string, TopicQueues> {
     return this.#topics;
   }
@@ -96,21 +89,17 @@ export class RecordAccumulator {
     }
     return false;
   }
-  /** True during a flush or close, or while buffer memory is exhausted. */
-  get shouldSkipLinger(): boolean {
-    return this.skipLingerReason !== undefined;
-  }
 
   /** Returns the bytes to reserve for a new batch that starts with this record. */
   reservationFor(record: AppendableRecord): number {
-    return Math.max(this.#options.batchSize, batchSizeUpperBound(record));
+    return Math.max(this.options.batchSize, batchSizeUpperBound(record));
   }
 
   /** Returns true if the record fits in the partition's last batch. Otherwise closes that batch for appends. */
   hasRoomFor(topic: string, partition: number, record: AppendableRecord): boolean {
     const last = this.#topics.get(topic)?.partitions.get(partition)?.last;
     if (last?.hasRoomFor(record) === true) return true;
-    if (last !== undefined) this.closeBatch(last, 'noRoom');
+    if (last !== undefined) this.factory.close(last, 'noRoom');
     return false;
   }
 
@@ -142,17 +131,17 @@ export class RecordAccumulator {
       if (reservedBytes > 0) this.#memory.release(reservedBytes);
       const { isFull } = last;
       if (isSticky) queues.sticky.addBytes(topic, last.size - sizeBefore, isFull);
-      this.#factory.notifyRecordAppended(last);
+      this.factory.notifyRecordAppended(last);
       return { queue, batch: last, isNewBatch: false, wakesSender: isFull || queue.length > 1 };
     }
-    if (last !== undefined) this.closeBatch(last, 'noRoom');
+    if (last !== undefined) this.factory.close(last, 'noRoom');
     const bytes = reservedBytes > 0 ? reservedBytes : this.reservationFor(record);
     if (reservedBytes === 0 && !this.#memory.tryReserve(bytes)) return undefined;
-    const batch = this.#factory.create(queue, { writeLimit: bytes, reservedBytes: bytes });
+    const batch = this.factory.create(queue, { writeLimit: bytes, reservedBytes: bytes });
     this.#incomplete.add(batch);
     batch.tryAppend(record, callback);
     queue.push(batch);
-    this.#factory.notifyRecordAppended(batch);
+    this.factory.notifyRecordAppended(batch);
     if (isSticky) queues.sticky.addBytes(topic, batch.size, queue.isEveryBatchFull);
     return { queue, batch, isNewBatch: true, wakesSender: true };
   }
@@ -160,7 +149,7 @@ export class RecordAccumulator {
   #getOrCreateTopicQueues(topic: string): TopicQueues {
     let queues = this.#topics.get(topic);
     if (queues === undefined) {
-      const sticky = new BuiltInPartitioner(this.#platform.random, this.#options.batchSize);
+      const sticky = new BuiltInPartitioner(this.#platform.random, this.options.batchSize);
       queues = { sticky, partitions: new Map() };
       this.#topics.set(topic, queues);
     }
@@ -182,11 +171,6 @@ export class RecordAccumulator {
     if (!current.isEveryBatchFull) return current;
     queues.sticky.addBytes(topic, 0, true);
     return this.#getOrCreateQueue(queues, topic.name, queues.sticky.current(topic));
-  }
-
-  /** Closes a batch for appends. Reports `full` instead of `reason` if it reached its size limit. */
-  closeBatch(batch: ProducerBatch, reason: BatchCloseReason): void {
-    this.#factory.close(batch, reason);
   }
 
   /** The reason why batches must be sent without waiting for `linger.ms`, if any. */
@@ -216,14 +200,9 @@ export class RecordAccumulator {
     return this.#metadata.leaderFor(queue.topic, queue.partition);
   }
 
-  /** Finalises the batch's bytes. Returns false while compression runs in the thread pool, then calls `onSealed`. */
-  seal(batch: ProducerBatch, onSealed: () => void): boolean {
-    return this.#factory.seal(batch, onSealed);
-  }
-
   /** Re-enqueues a batch for a retry and returns its backoff in ms. */
   reenqueue(batch: ProducerBatch, nowMs: number): number {
-    const delayMs = this.#options.backoff.delayMs(batch.attempts);
+    const delayMs = this.options.backoff.delayMs(batch.attempts);
     batch.markReenqueued(nowMs, delayMs);
     const queue = this.queueFor(batch);
     if (this.#manager === undefined) queue.unshift(batch);
@@ -235,19 +214,19 @@ export class RecordAccumulator {
   async splitAndReenqueue(batch: ProducerBatch): Promise<void> {
     const records = await readAppendedRecords(batch);
     if (batch.isDone) return;
-    this.#factory.resetCompressionEstimate(batch);
+    this.factory.resetCompressionEstimate(batch);
     const targetSize = batch.isSplit
       ? Math.max(batch.maxRecordSize, Math.trunc(batch.size / 2))
-      : this.#options.batchSize;
+      : this.options.batchSize;
     const queue = this.queueFor(batch);
     const parts = splitRecords(records, batch.takeCallbacks(), targetSize, (writeLimit) => {
-      const part = this.#factory.create(queue, { writeLimit, reservedBytes: 0 }, batch);
+      const part = this.factory.create(queue, { writeLimit, reservedBytes: 0 }, batch);
       this.#incomplete.add(part);
       return part;
     });
     this.#flushes.replace(batch, parts);
-    for (const part of parts) this.#factory.close(part, 'split');
-    this.#options.observer.onBatchSplit?.({ ...toBatchId(batch), parts: parts.map(({ number }) => number) });
+    for (const part of parts) this.factory.close(part, 'split');
+    this.options.observer.onBatchSplit?.({ ...toBatchId(batch), parts: parts.map(({ number }) => number) });
     await Promise.all(parts.map((part) => this.#sealAsync(part)));
     enqueueSplitBatches(batch, parts, queue, this.#manager?.sequences);
     this.complete(batch);
@@ -255,7 +234,7 @@ export class RecordAccumulator {
 
   #sealAsync(batch: ProducerBatch): Promise<void> {
     return new Promise((resolve) => {
-      if (this.seal(batch, resolve)) resolve();
+      if (this.factory.seal(batch, resolve)) resolve();
     });
   }
 
@@ -265,7 +244,7 @@ export class RecordAccumulator {
     for (const { partitions } of this.#topics.values()) {
       for (const queue of partitions.values()) {
         for (let first = queue.first; first !== undefined; first = queue.first) {
-          if (!first.hasReachedDeliveryTimeout(this.#options.deliveryTimeoutMs, nowMs)) break;
+          if (!first.hasReachedDeliveryTimeout(this.options.deliveryTimeoutMs, nowMs)) break;
           queue.shift();
           expired.push(first);
         }
@@ -288,15 +267,9 @@ export class RecordAccumulator {
       const isUndrained = this.#manager === undefined ? !batch.isSealed : !batch.hasSequence;
       if (scope === 'undrained' && !isUndrained) continue;
       this.queueFor(batch).remove(batch);
-      if (batch.fail(() => reason, this.#options.callbacks)) {
-        this.#options.observer.onBatchCompleted?.({
-          ...toBatchId(batch),
-          error: reason instanceof KafkaError ? reason.error : 'UNKNOWN_SERVER_ERROR',
-          exception: reason,
-          baseOffset: -1,
-          recordCount: batch.recordCount,
-          attempts: batch.sendCount,
-        });
+      if (batch.fail(() => reason, this.options.callbacks)) {
+        const error = reason instanceof KafkaError ? reason.error : 'UNKNOWN_SERVER_ERROR';
+        this.factory.notifyCompleted(batch, error, -1, reason);
       }
       this.complete(batch);
     }
@@ -311,5 +284,105 @@ export class RecordAccumulator {
   close(): void {
     this.#isClosed = true;
     this.#memory.close();
+  }
+}
+
+interface Flush {
+  readonly remaining: Set<ProducerBatch>;
+  readonly resolve: () => void;
+}
+
+/**
+ * Tracks the batches that each `flush()` is waiting for. A split batch is replaced by its parts.
+ * @see Kafka's `IncompleteBatches`
+ */
+class FlushTracker {
+  #flushes: Flush[] = [];
+
+  get isActive(): boolean {
+    return this.#flushes.length > 0;
+  }
+
+  /** Resolves when each of `batches` is complete. */
+  begin(batches: Iterable<ProducerBatch>): Promise<void> {
+    const remaining = new Set(batches);
+    if (remaining.size === 0) return Promise.resolve();
+    return new Promise((resolve) => {
+      this.#flushes.push({ remaining, resolve });
+    });
+  }
+
+  replace(original: ProducerBatch, parts: readonly ProducerBatch[]): void {
+    for (const { remaining } of this.#flushes) {
+      if (!remaining.delete(original)) continue;
+      for (const part of parts) remaining.add(part);
+    }
+  }
+
+  markCompleted(batch: ProducerBatch): void {
+    if (this.#flushes.length === 0) return;
+    for (const { remaining, resolve } of this.#flushes) {
+      if (remaining.delete(batch) && remaining.size === 0) resolve();
+    }
+    this.#flushes = this.#flushes.filter(({ remaining }) => remaining.size > 0);
+  }
+}
+
+/** Decodes the records of a sealed batch so that they can be appended again. */
+async function readAppendedRecords(batch: ProducerBatch): Promise<readonly AppendableRecord[]> {
+  const original = new RecordBatch(batch.bytes);
+  const records = await readRecordsAsync(original);
+  return records.map((record) => {
+    const { key, value, headers } = record;
+    return { timestamp: recordTimestamp(original, record), key, value, headers };
+  });
+}
+
+/**
+ * Distributes records and their callbacks over new batches of at most `targetSize` bytes. A larger record gets a batch
+ * sized to fit.
+ * @see Kafka's `ProducerBatch.split`
+ */
+function splitRecords(
+  records: readonly AppendableRecord[],
+  callbacks: readonly Callback[],
+  targetSize: number,
+  create: (writeLimit: number) => ProducerBatch,
+): readonly ProducerBatch[] {
+  const parts: ProducerBatch[] = [];
+  for (const [index, record] of records.entries()) {
+    const callback = callbacks[index] as Callback;
+    if (parts.at(-1)?.tryAppend(record, callback) === true) continue;
+    const part = create(Math.max(targetSize, batchSizeUpperBound(record)));
+    part.tryAppend(record, callback);
+    parts.push(part);
+  }
+  return parts;
+}
+
+/**
+ * Enqueues the split batches in place of the original, reusing its sequence numbers. `sequences` is `undefined` without
+ * idempotence.
+ */
+function enqueueSplitBatches(
+  original: ProducerBatch,
+  parts: readonly ProducerBatch[],
+  queue: PartitionQueue,
+  sequences: TxnPartitionMap | undefined,
+): void {
+  // Replace the batch synchronously, so that the sender cannot drain a later batch in between.
+  sequences?.removeInFlight(original);
+  let sequence = original.baseSequence;
+  const producer = { producerId: original.producerId, epoch: original.producerEpoch };
+  for (const part of parts) {
+    if (!original.hasSequence || part.isDone) continue;
+    part.setProducerState(producer, sequence, original.isTransactional);
+    sequence += part.recordCount;
+    sequences?.addInFlight(part);
+  }
+  for (const part of parts.toReversed()) {
+    if (part.isDone) continue;
+    if (sequences === undefined) queue.unshift(part);
+    else queue.insertInSequence(part);
   }
 }

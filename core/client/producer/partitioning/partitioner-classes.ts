@@ -11,10 +11,9 @@
  */
 import type { Random } from '#core/base/random.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
+import type { ProducerBehavior } from '../../client-release.ts';
 import type { PartitionInfo, TopicInfo } from '../../network/cluster.ts';
-import type { ProducerBehavior } from '../producer-behavior.ts';
-import type { Cluster, Partitioner } from './partitioner.ts';
-import { partitionForKey } from './partitioner.ts';
+import { type Cluster, type Partitioner, partitionForKey } from './partitioner.ts';
 
 const INT_MAX = 0x7fffffff;
 
@@ -110,7 +109,7 @@ export function createPartitioner(
         ? new UniformStickyPartitioner(random)
         : new RoundRobinPartitioner(() => random.nextInt(INT_MAX)),
     );
-  if (className === null) return rules.defaultPartitioning === 'built-in' ? undefined : defaultPartitioner();
+  if (className === null) return rules.hasBuiltInPartitioner ? undefined : defaultPartitioner();
   const name = className.startsWith(PACKAGE) ? className.slice(PACKAGE.length) : className;
   if (name === 'RoundRobinPartitioner' && isSticky) return new RoundRobinPartitioner();
   if (name === 'UniformStickyPartitioner' && isSticky && rules.release < 400) {

@@ -12,7 +12,7 @@ const UNACKNOWLEDGED_RECORDS_MESSAGE =
   "The client hasn't received acknowledgment for some previously sent messages and can no longer retry them. ";
 
 /**
- * Updates sequence numbers and the producer epoch when a batch succeeds or fails.
+ * Updates sequence numbers and the producer epoch when a batch fails.
  *
  * A failed batch leaves a sequence gap. Later batches can be renumbered only if it was definitely not written.
  * Otherwise an idempotent producer bumps its epoch locally and restarts at sequence 0, and a transactional producer
@@ -26,11 +26,6 @@ export class BatchResultHandler {
 
   constructor(manager: TransactionManager) {
     this.#manager = manager;
-  }
-
-  /** @param baseOffset -1 if the broker returned no offset. */
-  handleCompletedBatch(batch: ProducerBatch, baseOffset: number): void {
-    this.#manager.sequences.acknowledge(batch, baseOffset);
   }
 
   /** @param wasNotWritten True if the batch was definitely not appended, so its sequence numbers can be reused. */
@@ -52,11 +47,6 @@ export class BatchResultHandler {
       if (isTransactional) sequences.closeGap(batch);
       else this.#requestEpochBump(batch.key);
     }
-  }
-
-  /** Handles a batch that expired after being sent, and so may or may not have been written. */
-  markSequenceUnresolved(batch: ProducerBatch): void {
-    this.#manager.sequences.markUnresolved(batch);
   }
 
   /**
@@ -145,11 +135,11 @@ export class BatchResultHandler {
       sequences.resolve(partition);
     }
     this.#partitionsToRewrite.clear();
-    this.#manager.setEpochBumpRequired(false);
+    this.#manager.isEpochBumpRequired = false;
   }
 
   #requestEpochBump(partition: string): void {
-    this.#manager.setEpochBumpRequired(true);
+    this.#manager.isEpochBumpRequired = true;
     this.#partitionsToRewrite.add(partition);
   }
 }

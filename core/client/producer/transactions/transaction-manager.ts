@@ -1,4 +1,4 @@
-import type { TopicPartition } from '#core/base/topic-partition.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { IllegalStateError, KafkaError } from '#core/protocol/kafka-error.ts';
 import { ClientError } from '../../client-error.ts';
 import type { ProducerStateNotice } from '../../client-observer.ts';
@@ -6,21 +6,22 @@ import type { FinalizedFeatures } from '../../network/api-versions.ts';
 import type { Node } from '../../network/cluster.ts';
 import type { ConsumerGroupMetadata, PartitionOffset } from '../../offsets.ts';
 import type { ProducerIdAndEpoch } from '../producer.ts';
-import { PendingStateTransition } from './pending-state-transition.ts';
-import { createAddOffsetsRequest, createTxnOffsetCommitRequest } from './transaction-offset-requests.ts';
-import { TransactionPartitions } from './transaction-partitions.ts';
 import {
+  createAddOffsetsRequest,
   createAddPartitionsRequest,
   createEndTxnRequest,
   createFindCoordinatorRequest,
   createInitProducerIdRequest,
+  createTxnOffsetCommitRequest,
 } from './transaction-requests.ts';
-import type { TransitionInitiator } from './transaction-state-machine.ts';
-import { TransactionStateMachine } from './transaction-state-machine.ts';
-import type { CoordinatorType, TransactionalRequest, TransactionControl } from './transactional-request.ts';
-import { TransactionalRequestQueue } from './transactional-request-queue.ts';
-import type { TransactionalRequestResult } from './transactional-request-result.ts';
-import { FATAL_PRODUCE_ERRORS } from './txn-error-actions.ts';
+import { TransactionStateMachine, type TransitionInitiator } from './transaction-state.ts';
+import {
+  type CoordinatorType,
+  FATAL_PRODUCE_ERRORS,
+  type TransactionalRequest,
+  type TransactionalRequestResult,
+  type TransactionControl,
+} from './transactional-request.ts';
 import { TxnPartitionMap } from './txn-partition-map.ts';
 
 /** First InitProducerId version that supports epoch bumps (KIP-360). */
@@ -43,18 +44,25 @@ export interface TransactionManagerOptions {
  * changes only between transactions.
  * @see Kafka's `TransactionManager`, KIP-890
  */
-export class TransactionManager {
+export class TransactionManager implements TransactionControl {
   readonly transactionalId: string | null;
   readonly machine: TransactionStateMachine;
   readonly sequences = new TxnPartitionMap();
+  isEpochBumpRequired = false;
   readonly #options: TransactionManagerOptions;
-  readonly #control: TransactionControl;
-  readonly #requests = new TransactionalRequestQueue();
-  readonly #pendingTransition = new PendingStateTransition();
-  readonly #partitions = new TransactionPartitions();
+  /** Sorted by priority, and FIFO within each priority. */
+  readonly #requests: TransactionalRequest[] = [];
+  /** An init, commit or abort whose result the application has not yet received, such as after a timeout. */
+  #pendingTransition: { readonly operation: string; readonly result: TransactionalRequestResult } | undefined;
+  /**
+   * The partitions of the transaction, keyed by `topic-partition`. Under TV1 a partition moves from new to pending
+   * (awaiting AddPartitionsToTxn) to added, and only then can its batches be sent. Under TV2 it is added immediately.
+   */
+  readonly #newPartitions = new Map<string, TopicPartition>();
+  readonly #pendingPartitions = new Map<string, TopicPartition>();
+  readonly #addedPartitions = new Set<string>();
   readonly #coordinators = new Map<CoordinatorType, Node>();
   #canBumpEpoch = false;
-  #isEpochBumpRequired = false;
   #transactionStarted = false;
   #featuresEpoch = -1;
   #isV2 = false;
@@ -63,7 +71,6 @@ export class TransactionManager {
     this.#options = options;
     this.transactionalId = options.transactionalId;
     this.machine = new TransactionStateMachine(options.transactionalId, options.onStateChange);
-    this.#control = this.#createControl();
   }
 
   get isTransactional(): boolean {
@@ -75,68 +82,51 @@ export class TransactionManager {
   get isV2(): boolean {
     return this.#isV2;
   }
-  get isEpochBumpRequired(): boolean {
-    return this.#isEpochBumpRequired;
-  }
   get isAborting(): boolean {
     return this.machine.state === 'ABORTING_TRANSACTION';
   }
   get hasPendingRequests(): boolean {
-    return !this.#requests.isEmpty;
+    return this.#requests.length > 0;
   }
   coordinator(type: CoordinatorType): Node | undefined {
     return this.#coordinators.get(type);
   }
 
-  // Called on behalf of the application.
+  // Called on behalf of the application, and only if the producer is transactional.
 
   initializeTransactions(): TransactionalRequestResult {
-    this.#ensureTransactional();
-    return this.#pendingTransition.joinOrBegin(
-      { target: 'INITIALIZING', operation: 'initTransactions' },
-      () => {
-        this.machine.failIfInError();
-        this.machine.transitionTo('INITIALIZING', 'application');
-        return this.#enqueueInit(undefined);
-      },
-    );
+    return this.#joinOrBegin('initTransactions', () => {
+      this.machine.failIfInError();
+      this.machine.transitionTo('INITIALIZING', 'application');
+      return this.#enqueueInit(undefined);
+    });
   }
 
   beginTransaction(): void {
-    this.#ensureTransactional();
-    this.#pendingTransition.throwIfPending('beginTransaction');
+    this.#throwIfPending('beginTransaction');
     this.machine.failIfInError();
     this.machine.transitionTo('IN_TRANSACTION', 'application');
   }
 
   beginCommit(): TransactionalRequestResult {
-    this.#ensureTransactional();
-    return this.#pendingTransition.joinOrBegin(
-      { target: 'COMMITTING_TRANSACTION', operation: 'commitTransaction' },
-      () => {
-        this.machine.failIfInError();
-        this.machine.transitionTo('COMMITTING_TRANSACTION', 'application');
-        return this.#enqueueEnd(true);
-      },
-    );
+    return this.#joinOrBegin('commitTransaction', () => {
+      this.machine.failIfInError();
+      this.machine.transitionTo('COMMITTING_TRANSACTION', 'application');
+      return this.#enqueueEnd(true);
+    });
   }
 
   beginAbort(): TransactionalRequestResult {
-    this.#ensureTransactional();
-    return this.#pendingTransition.joinOrBegin(
-      { target: 'ABORTING_TRANSACTION', operation: 'abortTransaction' },
-      () => {
-        if (!this.machine.hasAbortableError) this.machine.failIfInError();
-        this.machine.transitionTo('ABORTING_TRANSACTION', 'application');
-        this.#partitions.clearNew();
-        return this.#enqueueEnd(false);
-      },
-    );
+    return this.#joinOrBegin('abortTransaction', () => {
+      if (!this.machine.hasAbortableError) this.machine.failIfInError();
+      this.machine.transitionTo('ABORTING_TRANSACTION', 'application');
+      this.#newPartitions.clear();
+      return this.#enqueueEnd(false);
+    });
   }
 
   sendOffsets(offsets: readonly PartitionOffset[], group: ConsumerGroupMetadata): TransactionalRequestResult {
-    this.#ensureTransactional();
-    this.#pendingTransition.throwIfPending('sendOffsetsToTransaction');
+    this.#throwIfPending('sendOffsetsToTransaction');
     this.machine.failIfInError();
     const { state } = this.machine;
     if (state !== 'IN_TRANSACTION') {
@@ -146,16 +136,16 @@ export class TransactionManager {
     }
     if (this.#isV2) this.#transactionStarted = true;
     const request = this.#isV2
-      ? createTxnOffsetCommitRequest(this.#control, this.producer, { offsets, group, isV2: true })
-      : createAddOffsetsRequest(this.#control, this.producer, { offsets, group });
-    this.#requests.enqueue(request);
+      ? createTxnOffsetCommitRequest(this, this.producer, { offsets, group, isV2: true })
+      : createAddOffsetsRequest(this, this.producer, { offsets, group });
+    this.#enqueue(request);
     return request.result;
   }
 
   /** Throws if the current state does not allow sends. `partition` is -1 if not yet chosen. */
   ensureSendAllowed(topic: string, partition: number): void {
     this.machine.failIfInError();
-    this.#pendingTransition.throwIfPending('send');
+    this.#throwIfPending('send');
     const { state, hasProducerId } = this.machine;
     if (!this.isTransactional || (hasProducerId && state === 'IN_TRANSACTION')) return;
     const reason = hasProducerId
@@ -169,9 +159,12 @@ export class TransactionManager {
    */
   addPartition(partition: TopicPartition, key: string): boolean {
     if (!this.isTransactional) return false;
-    if (!this.#isV2) return this.#partitions.enqueue(key, partition);
-    this.#transactionStarted = true;
-    return this.#partitions.add(key);
+    if (this.#isV2) this.#transactionStarted = true;
+    if (this.#addedPartitions.has(key)) return false;
+    if (this.#isV2) this.#addedPartitions.add(key);
+    else if (this.#pendingPartitions.has(key) || this.#newPartitions.has(key)) return false;
+    else this.#newPartitions.set(key, partition);
+    return true;
   }
 
   /** Selects TV1 or TV2 from the cluster's finalized `transaction.version`. */
@@ -182,7 +175,7 @@ export class TransactionManager {
     const wasV2 = this.#isV2;
     this.#isV2 = features.level('transaction.version') >= 2;
     // Bump the epoch when upgrading to TV2, to fence requests from the last TV1 transaction.
-    if (!isInitializing && !wasV2 && this.#isV2) this.#isEpochBumpRequired = true;
+    if (!isInitializing && !wasV2 && this.#isV2) this.isEpochBumpRequired = true;
   }
 
   // Called by the sender and the accumulator.
@@ -190,37 +183,27 @@ export class TransactionManager {
   /** True when batches of the partition may be drained. */
   isSendAllowed(key: string): boolean {
     if (this.machine.hasFatalError) return false;
-    return !this.isTransactional || this.#partitions.isAdded(key);
+    return !this.isTransactional || this.#addedPartitions.has(key);
   }
 
   /** Dequeues the next request to send. EndTxn is held until all batches have completed. */
   nextRequest(hasIncompleteBatches: boolean): TransactionalRequest | undefined {
-    if (this.#partitions.hasNew) this.#enqueueAddPartitions();
-    const next = this.#requests.first;
+    if (this.#newPartitions.size > 0) this.#enqueueAddPartitions();
+    const next = this.#requests[0];
     if (next === undefined || (next.api === 'EndTxn' && hasIncompleteBatches)) return undefined;
-    this.#requests.dequeue();
+    this.#requests.shift();
     if (this.#maybeTerminateRequest(next)) return undefined;
     if (next.api !== 'EndTxn' || this.#transactionStarted) return next;
     // Nothing was added to the transaction, so complete it locally without sending EndTxn.
     next.result.done();
     if (!this.machine.hasFatalError) this.#resetTransaction();
-    return this.#requests.dequeue();
+    return this.#requests.shift();
   }
 
   /** Re-enqueues a request that could not be sent. If `hasFailed`, the retry backoff applies. */
-  reenqueue(request: TransactionalRequest, hasFailed: boolean): void {
+  reenqueue(request: TransactionalRequest, hasFailed = true): void {
     if (hasFailed) request.isRetry = true;
-    this.#requests.enqueue(request);
-  }
-
-  /** Clears the request's cached coordinator and enqueues FindCoordinator. */
-  lookupCoordinator(request: TransactionalRequest): void {
-    this.#control.lookupCoordinator(request);
-  }
-
-  /** Fails a request that produced no usable response and enters FATAL_ERROR. */
-  failRequest(request: TransactionalRequest, error: Error): void {
-    this.#control.fatalError(request, error);
+    this.#enqueue(request);
   }
 
   /** Records whether the coordinator supports epoch bumps, given its maximum InitProducerId version. */
@@ -233,10 +216,6 @@ export class TransactionManager {
     if (this.isTransactional || this.machine.hasProducerId || this.machine.state === 'INITIALIZING') return;
     this.machine.transitionTo('INITIALIZING', 'sender');
     this.#enqueueInit(undefined);
-  }
-
-  setEpochBumpRequired(isRequired: boolean): void {
-    this.#isEpochBumpRequired = isRequired;
   }
 
   /**
@@ -256,7 +235,7 @@ export class TransactionManager {
           cause: error,
         })
       : error;
-    if (this.#needsClientEpochBump && !this.machine.isCompleting) this.#isEpochBumpRequired = true;
+    if (this.#needsClientEpochBump && !this.machine.isCompleting) this.isEpochBumpRequired = true;
     this.transitionToAbortableError(cause, initiator);
   }
 
@@ -269,7 +248,7 @@ export class TransactionManager {
       this.transitionToFatalError(fatalError);
       return;
     }
-    if (this.#needsClientEpochBump) this.#isEpochBumpRequired = true;
+    if (this.#needsClientEpochBump) this.isEpochBumpRequired = true;
     this.transitionToAbortableError(error);
   }
 
@@ -280,22 +259,22 @@ export class TransactionManager {
 
   transitionToFatalError(error: Error): void {
     this.machine.transitionTo('FATAL_ERROR', 'sender', error);
-    this.#requests.failAll(error);
-    this.#pendingTransition.fail(error);
+    this.#failRequests(error);
+    this.#pendingTransition?.result.fail(error);
   }
 
   /** Returns to UNINITIALIZED after an authorization error, so that `initTransactions()` can be retried. */
   transitionToUninitialized(error: Error): void {
-    this.#requests.failAll(new ClientError('AuthenticationException', error.message, { cause: error }));
+    this.#failRequests(new ClientError('AuthenticationException', error.message, { cause: error }));
     this.machine.transitionTo('UNINITIALIZED', 'sender');
-    this.#pendingTransition.fail(error);
+    this.#pendingTransition?.result.fail(error);
   }
 
   /** Fails all queued requests and the pending operation on a forced close. */
   close(): void {
     const error = new ClientError('KafkaException', 'The producer closed forcefully');
-    this.#requests.failAll(error);
-    this.#pendingTransition.fail(error);
+    this.#failRequests(error);
+    this.#pendingTransition?.result.fail(error);
   }
 
   /** True if epoch bumps are supported and must be requested by the client. Under TV2, every EndTxn bumps the epoch. */
@@ -303,87 +282,116 @@ export class TransactionManager {
     return this.#canBumpEpoch && !this.#isV2;
   }
 
-  #createControl(): TransactionControl {
-    return {
-      transactionalId: this.transactionalId,
-      reenqueue: (request) => {
-        request.isRetry = true;
-        this.#requests.enqueue(request);
-      },
-      lookupCoordinator: ({ coordinator }) => {
-        if (coordinator !== null) this.#lookup(coordinator.type, coordinator.key);
-      },
-      fatalError: (request, error) => {
-        request.result.fail(error);
-        this.transitionToFatalError(error);
-      },
-      abortableError: (request, error) => {
-        request.result.fail(error);
-        this.transitionToAbortableError(error);
-      },
-      abortableErrorWithBump: (request, error) => {
-        request.result.fail(error);
-        this.transitionToAbortableOrFatalError(error, error);
-      },
-      onCoordinatorFound: (type, node) => {
-        this.#coordinators.set(type, node);
-      },
-      onInitialized: (producer, isEpochBump) => {
-        this.machine.setProducer(producer);
-        this.machine.transitionTo('READY', 'sender');
-        if (isEpochBump) this.sequences.reset();
-      },
-      hasPartitionsInTransaction: () => this.#partitions.hasAdded,
-      onAddPartitionsResponse: (partitions, isAdded) => {
-        this.#partitions.completePending(partitions, isAdded);
-        if (isAdded) this.#transactionStarted = true;
-      },
-      onOffsetsAdded: (next) => {
-        this.#requests.enqueue(next);
-        this.#transactionStarted = true;
-      },
-      onTransactionEnded: (producer) => {
-        if (producer !== undefined) {
-          this.machine.setProducer(producer);
-          this.sequences.reset();
-        }
-        this.#resetTransaction();
-      },
-    };
+  // Called by the response handlers.
+
+  /** Clears the request's cached coordinator and enqueues FindCoordinator. */
+  lookupCoordinator({ coordinator }: TransactionalRequest): void {
+    if (coordinator === null) return;
+    this.#coordinators.delete(coordinator.type);
+    this.#enqueue(createFindCoordinatorRequest(this, coordinator.type, coordinator.key));
   }
 
-  #ensureTransactional(): void {
-    if (this.isTransactional) return;
-    throw new IllegalStateError('Transactional method invoked on a non-transactional producer.');
+  fatalError(request: TransactionalRequest, error: Error): void {
+    request.result.fail(error);
+    this.transitionToFatalError(error);
+  }
+
+  abortableError(request: TransactionalRequest, error: Error): void {
+    request.result.fail(error);
+    this.transitionToAbortableError(error);
+  }
+
+  abortableErrorWithBump(request: TransactionalRequest, error: Error): void {
+    request.result.fail(error);
+    this.transitionToAbortableOrFatalError(error, error);
+  }
+
+  onCoordinatorFound(type: CoordinatorType, node: Node): void {
+    this.#coordinators.set(type, node);
+  }
+
+  onInitialized(producer: ProducerIdAndEpoch, isEpochBump: boolean): void {
+    this.machine.setProducer(producer);
+    this.machine.transitionTo('READY', 'sender');
+    if (isEpochBump) this.sequences.reset();
+  }
+
+  hasPartitionsInTransaction(): boolean {
+    return this.#addedPartitions.size > 0;
+  }
+
+  onAddPartitionsResponse(partitions: readonly TopicPartition[], isAdded: boolean): void {
+    for (const key of partitions.map(partitionName)) {
+      this.#pendingPartitions.delete(key);
+      if (isAdded) this.#addedPartitions.add(key);
+    }
+    if (isAdded) this.#transactionStarted = true;
+  }
+
+  onOffsetsAdded(next: TransactionalRequest): void {
+    this.#enqueue(next);
+    this.#transactionStarted = true;
+  }
+
+  onTransactionEnded(producer: ProducerIdAndEpoch | undefined): void {
+    if (producer !== undefined) {
+      this.machine.setProducer(producer);
+      this.sequences.reset();
+    }
+    this.#resetTransaction();
+  }
+
+  #enqueue(request: TransactionalRequest): void {
+    const index = this.#requests.findIndex(({ priority }) => priority > request.priority);
+    this.#requests.splice(index < 0 ? this.#requests.length : index, 0, request);
+  }
+
+  #failRequests(error: Error): void {
+    for (const request of this.#requests.splice(0)) request.result.fail(error);
+  }
+
+  /**
+   * Returns the pending result if the application is retrying `operation`, otherwise starts the operation.
+   * @throws {IllegalStateError} If a different operation is pending.
+   * @see Kafka's `TransactionManager.handleCachedTransactionRequestResult`
+   */
+  #joinOrBegin(operation: string, begin: () => TransactionalRequestResult): TransactionalRequestResult {
+    const pending = this.#pendingTransition;
+    if (pending?.operation === operation && !pending.result.isAcknowledged) return pending.result;
+    this.#throwIfPending(operation);
+    const result = begin();
+    this.#pendingTransition = { operation, result };
+    return result;
+  }
+
+  #throwIfPending(operation: string): void {
+    if (this.#pendingTransition?.result.isAcknowledged === true) this.#pendingTransition = undefined;
+    if (this.#pendingTransition === undefined) return;
+    throw new IllegalStateError(
+      `Cannot attempt operation \`${operation}\` because the previous call to \`${this.#pendingTransition.operation}\` timed out and must be retried`,
+    );
   }
 
   #enqueueInit(producerToBump: ProducerIdAndEpoch | undefined): TransactionalRequestResult {
-    const request = createInitProducerIdRequest(
-      this.#control,
-      this.#options.transactionTimeoutMs,
-      producerToBump,
-    );
-    this.#requests.enqueue(request);
+    const request = createInitProducerIdRequest(this, this.#options.transactionTimeoutMs, producerToBump);
+    this.#enqueue(request);
     return request.result;
   }
 
   #enqueueEnd(isCommit: boolean): TransactionalRequestResult {
-    if (this.#partitions.hasNew) this.#enqueueAddPartitions();
-    const endRequest = createEndTxnRequest(this.#control, this.producer, { isCommit, isV2: this.#isV2 });
+    if (this.#newPartitions.size > 0) this.#enqueueAddPartitions();
+    const endRequest = createEndTxnRequest(this, this.producer, { isCommit, isV2: this.#isV2 });
     // Update the protocol only after building EndTxn: a transaction must end under the protocol it started with.
     this.updateTransactionVersion(false);
-    this.#requests.enqueue(endRequest);
-    return this.#isEpochBumpRequired ? this.#enqueueInit(this.producer) : endRequest.result;
+    this.#enqueue(endRequest);
+    return this.isEpochBumpRequired ? this.#enqueueInit(this.producer) : endRequest.result;
   }
 
   #enqueueAddPartitions(): void {
-    const partitions = this.#partitions.markPending();
-    this.#requests.enqueue(createAddPartitionsRequest(this.#control, this.producer, partitions));
-  }
-
-  #lookup(type: CoordinatorType, key: string): void {
-    this.#coordinators.delete(type);
-    this.#requests.enqueue(createFindCoordinatorRequest(this.#control, type, key));
+    for (const [key, partition] of this.#newPartitions) this.#pendingPartitions.set(key, partition);
+    this.#newPartitions.clear();
+    const partitions = [...this.#pendingPartitions.values()];
+    this.#enqueue(createAddPartitionsRequest(this, this.producer, partitions));
   }
 
   /**
@@ -399,9 +407,11 @@ export class TransactionManager {
   }
 
   #resetTransaction(): void {
-    this.machine.transitionTo(this.#isEpochBumpRequired ? 'INITIALIZING' : 'READY', 'sender');
-    this.#isEpochBumpRequired = false;
+    this.machine.transitionTo(this.isEpochBumpRequired ? 'INITIALIZING' : 'READY', 'sender');
+    this.isEpochBumpRequired = false;
     this.#transactionStarted = false;
-    this.#partitions.clear();
+    this.#newPartitions.clear();
+    this.#pendingPartitions.clear();
+    this.#addedPartitions.clear();
   }
 }

@@ -1,15 +1,14 @@
 import { unreachable } from '#core/base/assert.ts';
+import type { Clock } from '#core/base/clock.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { ErrorName } from '#core/protocol/errors.ts';
+import { ERRORS, type ErrorName } from '#core/protocol/errors.ts';
 import type { KafkaError } from '#core/protocol/kafka-error.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
 import { ClientError, createKafkaError } from '../../client-error.ts';
 import type { Node } from '../../network/cluster.ts';
 import type { ClientRequest } from '../../network/network-client.ts';
+import { Signal } from '../../signal.ts';
 import type { ProducerIdAndEpoch } from '../producer.ts';
-import { TransactionalRequestResult } from './transactional-request-result.ts';
-import type { TransactionalApi } from './txn-error-actions.ts';
-import { getTxnErrorAction } from './txn-error-actions.ts';
 
 /** The kind of coordinator that a request is sent to. */
 export type CoordinatorType = 'transaction' | 'group';
@@ -127,3 +126,155 @@ export function applyError(
 export function toCoordinatorKey(transactionalId: string | null): TransactionalRequest['coordinator'] {
   return transactionalId === null ? null : { type: 'transaction', key: transactionalId };
 }
+
+/**
+ * The result of a transactional operation. It can be awaited several times, so a call that is retried after a timeout
+ * waits for the original operation.
+ * @see Kafka's `TransactionalRequestResult`
+ */
+export class TransactionalRequestResult {
+  readonly #operation: string;
+  #status: 'pending' | 'done' | 'failed' = 'pending';
+  #error: Error | undefined;
+  #isAcknowledged = false;
+  readonly #completed = new Signal();
+
+  /** @param operation The name used in timeout messages. */
+  constructor(operation: string) {
+    this.#operation = operation;
+  }
+
+  get isCompleted(): boolean {
+    return this.#status !== 'pending';
+  }
+  /** True once `await` has delivered the result to a caller. */
+  get isAcknowledged(): boolean {
+    return this.#isAcknowledged;
+  }
+
+  done(): void {
+    if (this.#status === 'pending') this.#status = 'done';
+    this.#completed.notify();
+  }
+
+  fail(error: Error): void {
+    this.#status = 'failed';
+    this.#error = error;
+    this.#completed.notify();
+  }
+
+  /** Waits for the result. Rejects with the operation's error, or with TimeoutException after `timeoutMs`. */
+  async await(clock: Clock, timeoutMs: number, timeoutHint: string): Promise<void> {
+    if (!this.isCompleted) await this.#completed.wait(clock, timeoutMs);
+    if (!this.isCompleted) {
+      const message = `Timeout expired after ${timeoutMs}ms while awaiting ${this.#operation}. ${timeoutHint}`;
+      throw createKafkaError('REQUEST_TIMED_OUT', message);
+    }
+    this.#isAcknowledged = true;
+    if (this.#error !== undefined) throw this.#error;
+  }
+}
+
+/**
+ * The producer's reaction to an error in a transactional response.
+ * @see The request handlers in Kafka's `TransactionManager`
+ */
+export type TxnErrorAction =
+  /** Retry after the backoff. */
+  | 'retry'
+  /** Rediscover the coordinator, then retry. */
+  | 'lookup'
+  /** The transaction must be aborted. */
+  | 'abortable'
+  /** The transaction must be aborted and the epoch bumped. Fatal if the coordinator cannot bump epochs. */
+  | 'abortableWithBump'
+  /** Abortable, reported as CommitFailedException: the consumer's group metadata is stale. */
+  | 'commitFailed'
+  /** A partition-level error. The transaction becomes abortable once the whole response is processed. */
+  | 'partition'
+  /** Fatal, reported as ProducerFencedException. */
+  | 'fenced'
+  /** The producer must be closed. */
+  | 'fatal'
+  /** Fatal: the error is not expected for this API. */
+  | 'unexpected';
+
+const FENCED = { INVALID_PRODUCER_EPOCH: 'fenced', PRODUCER_FENCED: 'fenced' } as const;
+const LOOKUP = { NOT_COORDINATOR: 'lookup', COORDINATOR_NOT_AVAILABLE: 'lookup' } as const;
+const FATAL = {
+  TRANSACTIONAL_ID_AUTHORIZATION_FAILED: 'fatal',
+  INVALID_TXN_STATE: 'fatal',
+  INVALID_PRODUCER_ID_MAPPING: 'fatal',
+} as const;
+const RECOVERABLE = { UNKNOWN_PRODUCER_ID: 'abortableWithBump', TRANSACTION_ABORTABLE: 'abortable' } as const;
+
+const TXN_ERROR_ACTIONS = {
+  FindCoordinator: {
+    TRANSACTIONAL_ID_AUTHORIZATION_FAILED: 'fatal',
+    GROUP_AUTHORIZATION_FAILED: 'abortable',
+    TRANSACTION_ABORTABLE: 'abortable',
+  },
+  InitProducerId: {
+    ...LOOKUP,
+    ...FENCED,
+    TRANSACTIONAL_ID_AUTHORIZATION_FAILED: 'abortable',
+    CLUSTER_AUTHORIZATION_FAILED: 'abortable',
+    TRANSACTION_ABORTABLE: 'abortable',
+  },
+  AddPartitionsToTxn: {
+    ...LOOKUP,
+    ...FENCED,
+    ...FATAL,
+    ...RECOVERABLE,
+    TOPIC_AUTHORIZATION_FAILED: 'partition',
+    OPERATION_NOT_ATTEMPTED: 'partition',
+  },
+  AddOffsetsToTxn: {
+    ...LOOKUP,
+    ...FENCED,
+    ...FATAL,
+    ...RECOVERABLE,
+    GROUP_AUTHORIZATION_FAILED: 'abortable',
+  },
+  TxnOffsetCommit: {
+    ...LOOKUP,
+    ...FENCED,
+    REQUEST_TIMED_OUT: 'lookup',
+    GROUP_AUTHORIZATION_FAILED: 'abortable',
+    FENCED_INSTANCE_ID: 'abortable',
+    TRANSACTION_ABORTABLE: 'abortable',
+    UNKNOWN_MEMBER_ID: 'commitFailed',
+    ILLEGAL_GENERATION: 'commitFailed',
+    TRANSACTIONAL_ID_AUTHORIZATION_FAILED: 'fatal',
+    UNSUPPORTED_FOR_MESSAGE_FORMAT: 'fatal',
+  },
+  EndTxn: {
+    ...LOOKUP,
+    ...FENCED,
+    ...FATAL,
+    ...RECOVERABLE,
+  },
+} as const satisfies { readonly [api: string]: { readonly [E in ErrorName]?: TxnErrorAction } };
+
+export type TransactionalApi = keyof typeof TXN_ERROR_ACTIONS;
+
+/**
+ * Returns the action for an error other than NONE. Unlisted errors are retried if retriable; otherwise they are
+ * partition-level for AddPartitionsToTxn and fatal for other APIs.
+ */
+export function getTxnErrorAction(api: TransactionalApi, error: ErrorName): TxnErrorAction {
+  const actions: { readonly [E in ErrorName]?: TxnErrorAction } = TXN_ERROR_ACTIONS[api];
+  const action = actions[error];
+  if (action !== undefined) return action;
+  if (ERRORS[error].retriable) return 'retry';
+  return api === 'AddPartitionsToTxn' ? 'partition' : 'unexpected';
+}
+
+/** Errors from Produce or `send()` that are fatal to the producer. */
+export const FATAL_PRODUCE_ERRORS: ReadonlySet<ErrorName> = new Set([
+  'CLUSTER_AUTHORIZATION_FAILED',
+  'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
+  'PRODUCER_FENCED',
+  'UNSUPPORTED_VERSION',
+  'INVALID_PRODUCER_ID_MAPPING',
+]);

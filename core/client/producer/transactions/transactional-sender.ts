@@ -61,7 +61,7 @@ export class TransactionalSender {
     void this.#sendRequest(request)
       .catch((error: unknown) => {
         const message = `Could not execute transactional request ${request.api}`;
-        this.#manager.failRequest(request, new ClientError('KafkaException', message, { cause: error }));
+        this.#manager.fatalError(request, new ClientError('KafkaException', message, { cause: error }));
       })
       .finally(() => {
         this.#isBusy = false;
@@ -92,7 +92,7 @@ export class TransactionalSender {
       ({ body } = await this.#client.send(node, request.request));
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error;
-      if (error.error === 'UNSUPPORTED_VERSION') this.#manager.failRequest(request, error);
+      if (error.error === 'UNSUPPORTED_VERSION') this.#manager.fatalError(request, error);
       else await this.#findCoordinatorAndRetry(request);
       return;
     }
@@ -115,7 +115,7 @@ export class TransactionalSender {
     } else {
       this.#manager.lookupCoordinator(request);
     }
-    this.#manager.reenqueue(request, true);
+    this.#manager.reenqueue(request);
   }
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { LATEST_RELEASE, parseClientRelease, toClientProfile } from '#core/client/client-release.ts';
+import { getMaxApiVersions } from '#core/client/network/api-versions.ts';
 import { FixedBackoff } from '#core/client/network/backoff.ts';
-import { getMaxApiVersions } from '#core/client/network/release-versions.ts';
 import { startTransactionalProducer } from '../../../support/client/client-harness.ts';
 
 describe('emulated client version', () => {

@@ -79,8 +79,7 @@ function sendKey(process: LabProcess, key: string): Promise<unknown> {
 }
 
 async function countConnections(process: LabProcess): Promise<number> {
-  const metrics = (await process.request({ kind: 'metrics' })) as { readonly 'connection-count': number };
-  return metrics['connection-count'];
+  return (await process.request({ kind: 'connectionCount' })) as number;
 }
 
 function checkLoss(context: ScenarioContext, mark: number, process: LabProcess, suffix: string): void {

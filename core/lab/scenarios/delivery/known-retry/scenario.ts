@@ -1,4 +1,4 @@
-import type { ProducerState } from '#core/client/admin/admin.ts';
+import type { ProducerState } from '#core/client/admin/kafka-admin.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
 import { send } from '../../../runs/producer-actions.ts';
 import { formatStoredKeys, listBatchRefs } from '../../log-contents.ts';

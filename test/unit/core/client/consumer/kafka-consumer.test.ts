@@ -307,7 +307,6 @@ describe('a consumer with manually assigned partitions', () => {
     for (let i = 0; i < 3; i++) polls.push((await harness.settle(consumer.poll(1000))).length);
     expect(polls).toEqual([4, 4, 2]);
     expect(await harness.settle(consumer.position(T0))).toBe(10);
-    expect(consumer.currentLag(T0)).toBe(0);
   });
 
   test('discards buffered records after a seek', async () => {
@@ -356,18 +355,6 @@ describe('a consumer with manually assigned partitions', () => {
     consumer.assign([T0]);
     consumer.seek(T0, 99);
     expect(await scripted.poll(consumer, 1000)).toHaveLength(10);
-  });
-
-  test('interrupts a blocked poll on wakeup()', async () => {
-    const consumer = scripted.consumer();
-    consumer.assign([T0]);
-    await scripted.poll(consumer, 200);
-    const waiting = trackPromise(consumer.poll(60_000));
-    await harness.advance(1000);
-    consumer.wakeup();
-    await harness.advance(0);
-    expect(waiting.error).toMatchObject({ exception: 'WakeupException' });
-    expect(await harness.settle(consumer.poll(0))).toEqual([]);
   });
 
   test('sends its isolation level in Fetch and ListOffsets', async () => {

@@ -12,7 +12,7 @@ function createCore(
 ): ClientCore {
   return createClientCore(
     harness.platform,
-    readClientConfig(CLIENT_CONFIG, { 'bootstrap.servers': bootstrap }).values,
+    readClientConfig(CLIENT_CONFIG, { 'bootstrap.servers': bootstrap }),
     {
       clientId: 'c',
       maxInFlightRequests: 5,

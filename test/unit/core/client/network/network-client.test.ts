@@ -113,7 +113,7 @@ describe('NetworkClient', () => {
     void trackPromise(client.send(NODE, END));
     expect(client.isReady(NODE)).toBe(true);
     void trackPromise(client.send(NODE, END));
-    expect([client.isReady(NODE), client.inFlightCount]).toEqual([false, 2]);
+    expect(client.isReady(NODE)).toBe(false);
   });
 
   test('closes the connection on a malformed response', async () => {

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import type { ProducerInterceptor } from '#core/client/producer/callback-invoker.ts';
 import type { Callback } from '#core/client/producer/producer.ts';
 import {
   ClientHarness,
@@ -57,7 +56,7 @@ describe('a send callback', () => {
   test('that throws is reported to the observer and does not affect other callbacks', async () => {
     const harness = new ClientHarness({ topics: { t: 1 } });
     const failures: string[] = [];
-    const observer = { onCallbackFailed: ({ where }: { where: string }) => void failures.push(where) };
+    const observer = { onCallbackFailed: (error: unknown) => void failures.push(String(error)) };
     const producer = harness.producer({ 'linger.ms': '10' }, { observer });
     const seen: string[] = [];
     void producer.send({ topic: 't', value: 'a' }, () => {
@@ -65,7 +64,7 @@ describe('a send callback', () => {
     });
     void producer.send({ topic: 't', value: 'b' }, createRecordingCallback(seen, 'b'));
     await harness.advance(100);
-    expect([seen, failures]).toEqual([['b 0@1'], ['callback']]);
+    expect([seen, failures]).toEqual([['b 0@1'], ['Error: mine']]);
   });
 
   test('can call send() and a non-blocking close(), but not flush()', async () => {
@@ -124,62 +123,4 @@ test('every send blocked on buffer memory completes, even if the sticky partitio
   const outcome = trackPromise(all.then(() => 'done'));
   await harness.advance(2000);
   expect([outcome.value, callbackCount, waits > 10]).toEqual(['done', 200, true]);
-});
-
-describe('producer interceptors', () => {
-  test('run in order, before the callback on success and after it on a send() failure', async () => {
-    const seen: string[] = [];
-    const createAppendingInterceptor = (letter: string): ProducerInterceptor => ({
-      onSend: (record) => ({ ...record, value: `${record.value}${letter}` }),
-      onAcknowledgement({ partition, offset }, exception, headers) {
-        seen.push(`${letter} ${partition}@${offset} ${exception === null} ${headers.length}`);
-      },
-      close: () => void seen.push(`${letter} closed`),
-    });
-    const harness = new ClientHarness({ topics: { t: 1 } });
-    const interceptors = [createAppendingInterceptor('x'), createAppendingInterceptor('y')];
-    const producer = harness.producer({ 'max.request.size': '1000' }, { interceptors });
-    void producer.send(
-      { topic: 't', value: 'v', headers: [{ key: 'h', value: null }] },
-      createRecordingCallback(seen, 'v'),
-    );
-    await harness.advance(100);
-    void producer.send(
-      { topic: 't', partition: 0, value: 'v'.repeat(2000) },
-      createRecordingCallback(seen, 'long'),
-    );
-    await harness.settle(producer.close());
-    const rejected = trackPromise(producer.send({ topic: 't', value: 'late' }));
-    await harness.advance(0);
-    expect(rejected.error?.exception).toBe('IllegalStateException');
-    expect(seen).toEqual([
-      'x 0@0 true 1',
-      'y 0@0 true 1',
-      'v 0@0',
-      'long 0@-1 RecordTooLargeException',
-      'x 0@-1 false 0',
-      'y 0@-1 false 0',
-      'x closed',
-      'y closed',
-      'x -1@-1 false 0',
-      'y -1@-1 false 0',
-    ]);
-  });
-
-  test('that throw are reported and skipped', async () => {
-    const failures: string[] = [];
-    const harness = new ClientHarness({ topics: { t: 1 } });
-    const throwing = (): never => {
-      throw new Error('mine');
-    };
-    const interceptors: ProducerInterceptor[] = [
-      { onSend: (record) => ({ ...record, key: 'k' }) },
-      { onSend: throwing, onAcknowledgement: throwing, close: throwing },
-    ];
-    const observer = { onCallbackFailed: ({ where }: { where: string }) => void failures.push(where) };
-    const producer = harness.producer({}, { interceptors, observer });
-    expect((await harness.send(producer, { topic: 't', value: 'v' })).serializedKeySize).toBe(1);
-    await harness.settle(producer.close());
-    expect(failures).toEqual(['onSend', 'onAcknowledgement', 'close']);
-  });
 });

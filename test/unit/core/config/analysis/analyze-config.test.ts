@@ -94,7 +94,6 @@ describe('effective configs', () => {
         '3.x': { exists: true, value: '0' },
         '4.x': { exists: true, value: '5' },
       },
-      isUsedHere: true,
     });
   });
 

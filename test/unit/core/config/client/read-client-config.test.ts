@@ -79,8 +79,8 @@ describe('producer config', () => {
 
 describe('consumer config', () => {
   test('disables auto-commit by default without a group.id', () => {
-    expect(readConsumerConfig({}).values['enable.auto.commit']).toBe(false);
-    expect(readConsumerConfig({ 'group.id': 'g' }).values['enable.auto.commit']).toBe(true);
+    expect(readConsumerConfig({})['enable.auto.commit']).toBe(false);
+    expect(readConsumerConfig({ 'group.id': 'g' })['enable.auto.commit']).toBe(true);
   });
 
   test('rejects explicit auto-commit without a group.id', () => {

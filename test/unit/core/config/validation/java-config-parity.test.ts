@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { toJavaExceptionChain } from '#core/config/analysis/java-exception-chain.ts';
+import { toJavaExceptionChain } from '#core/config/analysis/analyze-config.ts';
 import { CLIENT_PROFILES, RELEASE_BY_PROFILE } from '#core/config/client/client-profile.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import type { NullableRawConfig } from '#core/config/definition/raw-config.ts';

@@ -1,7 +1,6 @@
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
-import { type Assignment, compareStrings } from '#core/client/consumer/assignors/assignor.ts';
-import { resolveAssignors } from '#core/client/consumer/assignors/assignors.ts';
+import { type Assignment, compareStrings, resolveAssignors } from '#core/client/consumer/group/assignors.ts';
 
 /** Inputs and Java's results for successive rebalances of a group. See test/compat/java/GroupAssignments.java. */
 interface RecordedGroup {

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { GroupMember } from '#core/client/consumer/assignors/assignor.ts';
-import { rangeAssignor } from '#core/client/consumer/assignors/range-assignor.ts';
+import { type GroupMember, rangeAssignor } from '#core/client/consumer/group/assignors.ts';
 
 function createMember(
   memberId: string,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseOffsetReset } from '#core/client/consumer/fetch/offset-reset-strategy.ts';
+import { parseOffsetReset } from '#core/client/consumer/fetch/position-initializer.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 
 const clock = new SimClock(1_700_000_000_000);

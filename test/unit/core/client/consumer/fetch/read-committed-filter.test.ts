@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ReadCommittedFilter } from '#core/client/consumer/fetch/read-committed-filter.ts';
+import { ReadCommittedFilter } from '#core/client/consumer/fetch/completed-fetch.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { buildMarkerBatch } from '#core/protocol/records/control-record.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';

@@ -138,7 +138,8 @@ describe('a classic group member', () => {
     const consumer = createMember({ ...RANGE, 'enable.auto.commit': 'true', 'max.poll.records': '5' });
     expect(await pollFor(consumer, 100)).toBeLessThan(20);
     harness.broker.next('OffsetCommit', () => 'silence');
-    consumer.enforceRebalance();
+    failNextHeartbeat('REBALANCE_IN_PROGRESS');
+    await harness.advance(3000);
     expect(await pollFor(consumer, 1000)).toBe(0);
     expect(calls).toEqual(['assigned 0,1']);
   });
@@ -161,14 +162,6 @@ describe('a classic group member', () => {
     consumer.subscribe(['t', 'u']);
     await pollFor(consumer, 1000);
     expect(getSubscriptions().at(-1).topics).toEqual(['t', 'u']);
-  });
-
-  test('subscribes only to topics that match its pattern', async () => {
-    const consumer = harness.consumer({ 'group.id': 'g', ...RANGE });
-    consumer.subscribe(/t|x/);
-    await pollFor(consumer, 1000);
-    expect(getSubscriptions()[0].topics).toEqual(['t']);
-    expect(consumer.subscription()).toEqual(['t']);
   });
 
   test('fails to commit after exceeding max.poll.interval.ms', async () => {
@@ -199,7 +192,7 @@ describe('a classic group member', () => {
     expect(generation).toBe(1);
   });
 
-  test('waits for a running listener before rejoining, even after wakeup()', async () => {
+  test('waits for a running listener before rejoining', async () => {
     const consumer = harness.consumer({ 'group.id': 'g', ...RANGE });
     let finish: () => void = () => undefined;
     consumer.subscribe(['t'], {
@@ -211,12 +204,8 @@ describe('a classic group member', () => {
       },
     });
     await pollFor(consumer, 1000);
-    consumer.enforceRebalance();
-    const woken = trackPromise(consumer.poll(60_000));
-    await harness.advance(1000);
-    consumer.wakeup();
-    await harness.advance(0);
-    expect(woken.error).toMatchObject({ exception: 'WakeupException' });
+    failNextHeartbeat('REBALANCE_IN_PROGRESS');
+    await harness.advance(3000);
     const next = trackPromise(consumer.poll(1000));
     await harness.advance(500);
     expect([calls, generation]).toEqual([['revoked'], 1]);
@@ -225,51 +214,4 @@ describe('a classic group member', () => {
     expect(next.error).toBeUndefined();
     expect([calls, generation]).toEqual([['revoked'], 2]);
   });
-
-  test('unsubscribes without a commit', async () => {
-    const consumer = createMember({ ...RANGE, 'enable.auto.commit': 'true' });
-    await pollFor(consumer, 1000);
-    await harness.settle(consumer.unsubscribe());
-    expect(calls).toEqual(['assigned 0,1', 'revoked 0,1']);
-    expect(harness.broker.listRequests('OffsetCommit')).toHaveLength(0);
-    expect(harness.broker.listRequests('LeaveGroup')).toHaveLength(1);
-  });
 });
-
-describe('commitAsync()', () => {
-  test('does not retry, and invokes its callback during a later consumer call', async () => {
-    const consumer = createMember(RANGE);
-    await pollFor(consumer, 1000);
-    const outcomes: string[] = [];
-    const callback = (_offsets: unknown, error: Error | undefined): void =>
-      void outcomes.push((error as { exception?: string } | undefined)?.exception ?? 'done');
-    consumer.commitAsync(undefined, callback);
-    harness.broker.next(
-      'OffsetCommit',
-      (request, version) =>
-        harness.broker.runDefaultHandler('OffsetCommit', request, version) ?? acceptCommit(request),
-      () => rejectCommit('COORDINATOR_LOAD_IN_PROGRESS'),
-    );
-    consumer.commitAsync(undefined, callback);
-    await harness.advance(100);
-    expect(outcomes).toEqual([]);
-    await pollFor(consumer, 100);
-    expect(outcomes).toEqual(['done', 'RetriableCommitFailedException']);
-    expect(harness.broker.listRequests('OffsetCommit')).toHaveLength(2);
-  });
-});
-
-function createCommitResponse(request: AnyMessage, error: number): AnyMessage {
-  return {
-    topics: request.topics.map(({ name, partitions }: AnyMessage) => ({
-      name,
-      partitions: partitions.map(({ partitionIndex }: AnyMessage) => ({ partitionIndex, errorCode: error })),
-    })),
-  };
-}
-
-const acceptCommit = (request: AnyMessage): AnyMessage => createCommitResponse(request, 0);
-
-function rejectCommit(error: 'COORDINATOR_LOAD_IN_PROGRESS'): AnyMessage {
-  return { topics: [{ name: 't', partitions: [{ partitionIndex: 0, errorCode: errorCode(error) }] }] };
-}

@@ -7,11 +7,13 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { CompressionRatioEstimator } from '#core/client/producer/batching/compression-ratio-estimator.ts';
-import type { CodecName } from '#core/protocol/compression/compression.ts';
-import { CODEC, CODECS } from '#core/protocol/compression/compression.ts';
-import type { AppendableRecord } from '#core/protocol/records/batch-builder.ts';
-import { BatchBuilder, batchSizeUpperBound } from '#core/protocol/records/batch-builder.ts';
+import { CompressionRatioEstimator } from '#core/client/producer/batching/batch-factory.ts';
+import { CODEC, CODECS, type CodecName } from '#core/protocol/compression/compression.ts';
+import {
+  type AppendableRecord,
+  BatchBuilder,
+  batchSizeUpperBound,
+} from '#core/protocol/records/batch-builder.ts';
 import { readRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import { ClientHarness } from '../../../../../support/client/client-harness.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import type { BufferMemoryNotice } from '#core/client/client-observer.ts';
 import { BufferPool } from '#core/client/producer/batching/buffer-pool.ts';
-import type { BufferMemoryNotice } from '#core/client/producer-notices.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { trackPromise } from '../../../../../support/client/client-harness.ts';
 
@@ -41,7 +41,7 @@ describe('the buffer pool', () => {
     const clock = new SimClock();
     const notices: (readonly [what: string, waitedMs: number])[] = [];
     const notice = ({ what, waitedMs }: BufferMemoryNotice) => void notices.push([what, waitedMs]);
-    const memory = new BufferPool(clock, 10, { onNotice: notice });
+    const memory = new BufferPool(clock, 10, { onBufferMemory: notice });
     memory.tryReserve(10);
     const timedOut = trackPromise(memory.reserve(10, 500));
     const granted = trackPromise(memory.reserve(10, 2000));

@@ -1,16 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { parseClientRelease } from '#core/client/client-release.ts';
+import { getProducerBehavior, parseClientRelease } from '#core/client/client-release.ts';
 import type { TopicInfo } from '#core/client/network/cluster.ts';
-import type { Cluster, Partitioner } from '#core/client/producer/partitioning/partitioner.ts';
-import { partitionForKey } from '#core/client/producer/partitioning/partitioner.ts';
+import {
+  type Cluster,
+  type Partitioner,
+  partitionForKey,
+} from '#core/client/producer/partitioning/partitioner.ts';
 import {
   createPartitioner,
   RoundRobinPartitioner,
   UniformStickyPartitioner,
 } from '#core/client/producer/partitioning/partitioner-classes.ts';
-import { getProducerBehavior } from '#core/client/producer/producer-behavior.ts';
-import type { HarnessProducerOptions } from '../../../../../support/client/client-harness.ts';
-import { ClientHarness } from '../../../../../support/client/client-harness.ts';
+import { ClientHarness, type HarnessProducerOptions } from '../../../../../support/client/client-harness.ts';
 import { createTopicInfo } from '../../../../../support/client/topic-info.ts';
 import { SeededRandom } from '../../../../../support/fakes/seeded-random.ts';
 
@@ -142,27 +143,9 @@ describe('records without a key', () => {
   });
 });
 
-describe('a custom partitioner', () => {
-  test('receives topic, key and value, and is bypassed by an explicit partition', async () => {
-    const harness = new ClientHarness({ topics: { t: 3 } });
-    const seen: unknown[] = [];
-    const partitioner: Partitioner = {
-      partition(topic, key, value, cluster) {
-        seen.push([topic, key?.toString(), value?.toString(), cluster.topic(topic)?.partitions.length]);
-        return 2;
-      },
-    };
-    const producer = harness.producer({}, { partitioner });
-    expect((await harness.send(producer, { topic: 't', key: 'k', value: 'v' })).partition).toBe(2);
-    expect((await harness.send(producer, { topic: 't', partition: 0, value: 'v' })).partition).toBe(0);
-    expect(seen).toEqual([['t', 'k', 'v', 3]]);
-  });
-
-  test('fails the record by returning a negative partition', async () => {
-    const harness = new ClientHarness({ topics: { t: 3 } });
-    const producer = harness.producer({}, { partitioner: { partition: () => -1 } });
-    await expect(harness.send(producer, { topic: 't', value: 'v' })).rejects.toThrow(
-      'The partitioner generated an invalid partition number: -1. Partition number should always be non-negative.',
-    );
-  });
+test('an explicit partition bypasses partitioner.class', async () => {
+  const harness = new ClientHarness({ topics: { t: 3 } });
+  const producer = harness.producer({ 'partitioner.class': 'RoundRobinPartitioner' });
+  expect((await harness.send(producer, { topic: 't', partition: 2, value: 'v' })).partition).toBe(2);
+  expect((await harness.send(producer, { topic: 't', value: 'v' })).partition).toBe(0);
 });

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { ClientError, createKafkaError } from '#core/client/client-error.ts';
 import type { ProducerStateNotice } from '#core/client/client-observer.ts';
-import type { TransactionState } from '#core/client/producer/transactions/transaction-state.ts';
 import {
   isTransitionValid,
+  type TransactionState,
+  TransactionStateMachine,
   VALID_SOURCE_STATES,
 } from '#core/client/producer/transactions/transaction-state.ts';
-import { TransactionStateMachine } from '#core/client/producer/transactions/transaction-state-machine.ts';
-import { getTxnErrorAction } from '#core/client/producer/transactions/txn-error-actions.ts';
+import { getTxnErrorAction } from '#core/client/producer/transactions/transactional-request.ts';
 
 const STATES = Object.keys(VALID_SOURCE_STATES) as TransactionState[];
 

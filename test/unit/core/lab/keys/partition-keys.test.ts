@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { estimateMovedFraction, partitionKeys } from '#core/client/keys/partition-keys.ts';
+import { estimateMovedFraction, partitionKeys } from '#core/lab/keys/partition-keys.ts';
 
 const bytes = (text: string): Uint8Array => Buffer.from(text, 'utf8');
 const keys = Array.from({ length: 1000 }, (_, index) => bytes(`order-${index}`));

@@ -1,30 +1,10 @@
-import { hashKey, hashToPartition, KEY_HASH_NAMES, type KeyHashName } from './key-hashes.ts';
-
-/**
- * The hash and partition of one key under one algorithm. The numbers are null if the algorithm does not hash the key.
- */
-export interface KeyPartition {
-  readonly hash: KeyHashName;
-  readonly value: number | null;
-  readonly partition: number | null;
-  readonly partitionAfter: number | null;
-}
-
-/** Totals for one algorithm across all keys. */
-export interface KeyHashSummary {
-  readonly hash: KeyHashName;
-  /** Number of keys partitioned by hash. */
-  readonly decided: number;
-  /** Number of hashed keys that move when the partition count changes. */
-  readonly moved: number;
-  /** Number of keys with the same partition as in the Java client. */
-  readonly likeJava: number;
-}
+import type { KeyHashName, KeyHashView, KeyPartitionView } from '#core/lab-api/views/config-views.ts';
+import { hashKey, hashToPartition, KEY_HASH_NAMES } from './key-hashes.ts';
 
 export interface KeyPartitions {
   /** Indexed by key, then by algorithm in the order of `KEY_HASH_NAMES`. */
-  readonly places: readonly (readonly KeyPartition[])[];
-  readonly sums: readonly KeyHashSummary[];
+  readonly places: readonly (readonly KeyPartitionView[])[];
+  readonly sums: readonly KeyHashView[];
 }
 
 /**
@@ -38,7 +18,7 @@ export function partitionKeys(
   partitionsAfter: number | null,
 ): KeyPartitions {
   const rows = keys.map((key) =>
-    KEY_HASH_NAMES.map((hash): KeyPartition => {
+    KEY_HASH_NAMES.map((hash): KeyPartitionView => {
       const value = hashKey(hash, key);
       const toPartition = (count: number | null): number | null =>
         value === null || count === null ? null : hashToPartition(hash, value, count);
@@ -56,13 +36,13 @@ export function partitionKeys(
 function summarize(
   hash: KeyHashName,
   index: number,
-  rows: readonly (readonly KeyPartition[])[],
-): KeyHashSummary {
+  rows: readonly (readonly KeyPartitionView[])[],
+): KeyHashView {
   let decided = 0;
   let moved = 0;
   let likeJava = 0;
   for (const row of rows) {
-    const entry = row[index] as KeyPartition;
+    const entry = row[index] as KeyPartitionView;
     if (entry.partition === row[0]?.partition) likeJava++;
     if (entry.partition === null) continue;
     decided++;

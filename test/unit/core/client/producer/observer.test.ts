@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ClientObserver } from '#core/client/client-observer.ts';
-import type { BatchCloseReason } from '#core/client/producer-notices.ts';
+import type { BatchCloseReason, ClientObserver } from '#core/client/client-observer.ts';
 import { ClientHarness, startTransactionalProducer } from '../../../../support/client/client-harness.ts';
 
 /** Returns an observer that records one line per notification of the given kinds. */
@@ -162,81 +161,5 @@ describe('producer observer', () => {
     for (let i = 0; i < 4; i++) void producer.send({ topic: 't', value: VALUE });
     await harness.advance(900);
     expect(seen).toEqual(['memory waiting 400 0 1', 'memory exhausted 400 0 0', 'memory waiting 400 0 1']);
-    expect(producer.metrics()['buffer-exhausted-total']).toBe(1);
-  });
-
-  test('reports an idle sender and its next wake-up delay', async () => {
-    const seen: (number | null)[] = [];
-    const harness = new ClientHarness({ topics: { t: 1 } });
-    const observer: ClientObserver = {
-      onSenderIdle({ nextMs, inFlightCount }) {
-        if (inFlightCount === 0) seen.push(nextMs);
-      },
-    };
-    const producer = harness.producer({ 'linger.ms': '30' }, { observer });
-    await harness.settle(producer.partitionsFor('t'));
-    seen.length = 0;
-    void producer.send({ topic: 't', value: 'x' });
-    await harness.advance(20);
-    expect(seen.at(-1)).toBe(30);
-    await harness.advance(20);
-    expect(seen.at(-1)).toBe(null);
-  });
-});
-
-describe('producer metrics', () => {
-  test('count records, requests, batches, bytes and time under Java’s names', async () => {
-    const harness = new ClientHarness({ topics: { t: 2 } });
-    const producer = harness.producer({ 'linger.ms': '10' });
-    await harness.settle(producer.partitionsFor('t'));
-    for (let i = 0; i < 6; i++) void producer.send({ topic: 't', partition: i % 2, value: VALUE });
-    await harness.advance(100);
-    const metrics = producer.metrics();
-    expect(metrics).toMatchObject({
-      'record-send-total': 6,
-      'records-per-request-avg': 6,
-      'record-queue-time-avg': 10,
-      'compression-rate-avg': 1,
-      'record-retry-total': 0,
-      'record-error-total': 0,
-      'buffer-total-bytes': 33554432,
-      'buffer-available-bytes': 33554432,
-      'requests-in-flight': 0,
-      'waiting-threads': 0,
-      'batch-split-total': 0,
-    });
-    const sizes = (harness.broker.logs.get('t-0') ?? []).map((batch) => batch.size);
-    expect(metrics['batch-size-avg']).toBe(sizes[0]);
-    expect(metrics['batch-size-max']).toBe(sizes[0]);
-    expect(producer.topicMetrics('t')).toMatchObject({
-      'record-send-total': 6,
-      'byte-total': 2 * (sizes[0] ?? 0),
-    });
-    expect(producer.topicMetrics('u')).toEqual({});
-  });
-
-  test('count retries and errors per record', async () => {
-    const harness = new ClientHarness({ topics: { t: 1 } });
-    const producer = harness.producer({ 'linger.ms': '10' });
-    await harness.settle(producer.partitionsFor('t'));
-    harness.broker.rejectProduce('NOT_LEADER_OR_FOLLOWER', 'INVALID_RECORD');
-    for (let i = 0; i < 3; i++) void producer.send({ topic: 't', value: 'x' });
-    await harness.advance(1000);
-    void producer.send({ topic: 't', value: Buffer.alloc(2_000_000) });
-    expect(producer.metrics()).toMatchObject({ 'record-retry-total': 3, 'record-error-total': 4 });
-    expect(producer.topicMetrics('t')).toMatchObject({ 'record-retry-total': 3, 'record-error-total': 3 });
-  });
-
-  test('accumulate the time spent in transactional calls', async () => {
-    const { world: harness, producer } = await startTransactionalProducer(2);
-    harness.broker.on('EndTxn', async (request, version) => {
-      await new Promise<void>((resolve) => harness.clock.schedule(40, resolve));
-      return harness.broker.runDefaultHandler('EndTxn', request, version);
-    });
-    producer.beginTransaction();
-    await harness.send(producer, { topic: 't', value: 'x' });
-    await harness.settle(producer.commitTransaction());
-    expect(producer.metrics()['txn-commit-time-ns-total']).toBe(40e6);
-    expect(producer.metrics()['txn-abort-time-ns-total']).toBe(0);
   });
 });

@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import type { KeyHashName } from '#core/client/keys/key-hashes.ts';
-import { hashKey, hashToPartition } from '#core/client/keys/key-hashes.ts';
 import { partitionForKey } from '#core/client/producer/partitioning/partitioner.ts';
+import { hashKey, hashToPartition } from '#core/lab/keys/key-hashes.ts';
+import type { KeyHashName } from '#core/lab-api/views/config-views.ts';
 import { generateParityKeys } from '../../../../support/client/parity-keys.ts';
 
 const FIXTURES = 'test/fixtures/producer-parity';

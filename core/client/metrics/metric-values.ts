@@ -1,2 +1,0 @@
-/** Metric values keyed by the Java client's metric name, such as `record-send-total`. */
-export type MetricValues = { readonly [name: string]: number };
