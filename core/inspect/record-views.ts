@@ -40,18 +40,6 @@ export type ShownRecords = Pick<BatchView, 'records' | 'slice'>;
 
 type BatchOffsets = Pick<BatchView, 'baseOffset' | 'lastOffset' | 'recordCount'>;
 
-/**
- * Returns the maximum number of table rows that a batch occupies within an offset range. An empty batch occupies one.
- */
-export function countBatchRows(
-  { baseOffset, lastOffset, recordCount }: BatchOffsets,
-  { fromOffset, untilOffset }: Pick<RecordSliceRequest, 'fromOffset' | 'untilOffset'>,
-): number {
-  if (recordCount <= UNSLICED_RECORDS_MAX) return Math.max(1, recordCount);
-  const offsets = Math.min(lastOffset, untilOffset) - Math.max(baseOffset, fromOffset) + 1;
-  return Math.max(1, Math.min(recordCount, offsets));
-}
-
 /** The key and value previews of a table row, with a decoded summary for internal topics. */
 type RecordPreview = Pick<RecordView, 'key' | 'value' | 'stored'>;
 

@@ -29,12 +29,7 @@ import {
 import type { TaskControl } from '#core/base/task.ts';
 import type { ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
-import type {
-  BatchPositionView,
-  BatchView,
-  PartitionView,
-  SourcePartitionView,
-} from '#core/inspect/views/log-views.ts';
+import type { BatchPositionView, BatchView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { RecordContentsView } from '#core/inspect/views/record-views.ts';
 import type { KnownGapsView, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { type Call, command, query } from './call.ts';
@@ -65,7 +60,6 @@ const PARTITIONS_MAX = 100_000;
 
 const noInput = null_();
 const processRef = object({ process: pipe(string(), minLength(1), maxLength(16)) });
-const partition = { topic, partition: partitionNumber };
 const transactionVersion = object({ transactionVersion: union([literal(0), literal(1), literal(2)]) });
 
 const producerSettings = object({
@@ -85,16 +79,6 @@ const scenarioVariant = object({
   transactionVersion: union([literal(0), literal(1), literal(2)]),
 });
 
-const fileKind = picklist([
-  'log',
-  'index',
-  'timeindex',
-  'txnindex',
-  'snapshot',
-  'leader-epoch-checkpoint',
-  'partition-metadata',
-]);
-
 const keyText = pipe(string(), maxLength(8192));
 const keyInput = variant('kind', [
   object({ kind: literal('text'), value: keyText }),
@@ -102,14 +86,14 @@ const keyInput = variant('kind', [
   object({ kind: literal('null') }),
 ]);
 
-/** A log source ID. Its directory names need not be legal topic names. */
-const sourceRef = { id: pipe(string(), regex(/^o[1-9][0-9]{0,9}$/, 'is not the id of anything opened')) };
-const sourcePartition = {
-  ...sourceRef,
-  topic: pipe(string(), minLength(1), maxLength(255)),
-  partition: partition.partition,
-};
-const maybePartition = { topic: nullable(sourcePartition.topic), partition: partition.partition };
+const sourceId = pipe(string(), regex(/^o[1-9][0-9]{0,9}$/, 'is not the id of anything opened'));
+/** The log source to read: the ID of an opened one, or the lab's cluster if omitted. */
+const sourceRef = { source: optional(sourceId) };
+/** The directory names of an opened source need not be legal topic names. */
+const partition = { topic: pipe(string(), minLength(1), maxLength(255)), partition: partitionNumber };
+const sourcePartition = { ...sourceRef, ...partition };
+const maybePartition = { ...sourcePartition, topic: nullable(partition.topic) };
+const batchOffset = object({ ...sourcePartition, baseOffset: integerBetween(0, OFFSET_MAX) });
 /** A segment's base offset, and a byte position in its `.log`. */
 const batchPosition = object({
   ...sourcePartition,
@@ -193,99 +177,70 @@ export const labContract = {
 
   'topics.create': command(object({ topic, partitions: integerBetween(1, 1000) })).returns<null>(),
 
-  'log.partitions': query(noInput).returns<Sequenced<readonly PartitionView[]>>(),
   /**
    * Returns the latest `recordsMax` records and the consumers of each partition. Empty `topics` selects all
    * non-internal topics.
    */
-  'log.lanes': query(
+  'lanes.list': query(
     object({ topics: pipe(array(topic), readonly()), recordsMax: integerBetween(1, 5000) }),
   ).returns<Sequenced<readonly LaneView[]>>(),
+  /** A rejected write with its recorded checks; null if it is no longer retained. */
+  'rejectedWrites.find': query(
+    object({ id: integerBetween(0, OFFSET_MAX) }),
+  ).returns<RejectedWriteDetails | null>(),
+  /** The latest rejected write of each partition that has no lane because it is internal or does not exist. */
+  'rejectedWrites.withoutLane': query(noInput).returns<readonly RejectedWriteView[]>(),
+
+  /** Lists a source's partitions. `opened.changed` announces end offsets that load later. */
+  'logs.partitions': query(object(sourceRef)).returns<Sequenced<readonly SourcePartitionView[]>>(),
   /**
    * Returns a page of batches from `fromOffset`, in ascending (`up`) or descending (`down`) offset order.
    *
    * Whole batches are added until the page has `recordsMax` records. A batch of more than 500 records is sliced at
    * `fromOffset` to fit. With the unit `batches`, the page has `recordsMax` batches without their records. A descending
-   * page is empty only if no earlier batch exists.
+   * page is empty only if no earlier batch exists. Corrupt regions of opened files are skipped.
    */
-  'log.batches': query(object({ ...partition, ...pageQuery })).returns<Sequenced<readonly BatchView[]>>(),
-  /** A rejected write with its recorded checks; null if it is no longer retained. */
-  'log.rejectedWrite': query(
-    object({ id: integerBetween(0, OFFSET_MAX) }),
-  ).returns<RejectedWriteDetails | null>(),
-  /** The latest rejected write of each partition that has no lane because it is internal or does not exist. */
-  'log.rejectedWithoutLane': query(noInput).returns<readonly RejectedWriteView[]>(),
-  /** Returns the annotated bytes of the batch at `baseOffset`. */
-  'log.batchBytes': query(
-    object({ ...partition, baseOffset: integerBetween(0, OFFSET_MAX) }),
-  ).returns<ByteView>(),
-  /** Returns a record's key, value and headers, each truncated to `bytesMax` bytes. */
-  'log.record': query(object({ ...partition, ...recordQuery })).returns<RecordContentsView>(),
-  /** Returns up to 64 KiB of annotated bytes from a segment or partition file, starting at `position`. */
-  'log.fileBytes': query(
-    object({
-      ...partition,
-      segment: integerBetween(0, OFFSET_MAX),
-      kind: fileKind,
-      position: integerBetween(0, OFFSET_MAX),
-    }),
-  ).returns<ByteView>(),
-
-  /** Returns the offset of the first record with a timestamp at or after `timestampMs`, or null. */
-  'log.offsetForTime': query(object({ ...partition, timestampMs: integerBetween(0, OFFSET_MAX) })).returns<{
-    readonly offset: number | null;
-    readonly timestampMs: number;
-  }>(),
-
-  /** Lists the log sources: external log directories, partition directories and files that are open read-only. */
-  'opened.list': query(noInput).returns<Sequenced<readonly LogSourceView[]>>(),
-  /** Opens an absolute path as a log source. Returns the existing source if the path is already open. */
-  'opened.open': command(
-    object({ path: pipe(string(), minLength(1), maxLength(4096)) }),
-  ).returns<LogSourceView>(),
-  'opened.close': command(object(sourceRef)).returns<null>(),
-  /**
-   * Lists a source's partitions, waiting briefly for their end offsets. `opened.changed` announces those that load
-   * later.
-   */
-  'opened.partitions': query(object(sourceRef)).returns<Sequenced<readonly SourcePartitionView[]>>(),
-  /** Computes the offset summary of a partition, or of all partitions if `topic` is null. Cancellable. */
-  'opened.summary': query(object({ ...sourceRef, ...maybePartition })).returns<
-    Sequenced<OffsetSummaryView>
-  >(),
-  /** Like `log.batches`, for a log source. Skips corrupt regions. */
-  'opened.records': query(object({ ...sourcePartition, ...pageQuery })).returns<
+  'logs.batches': query(object({ ...sourcePartition, ...pageQuery })).returns<
     Sequenced<readonly BatchView[]>
   >(),
-  /** Like `log.offsetForTime`, for a log source. */
-  'opened.offsetForTime': query(
+  /** Returns the key, value and headers of a record in a batch, each truncated to `bytesMax` bytes. */
+  'logs.record': query(object({ ...batchPosition.entries, ...recordQuery })).returns<RecordContentsView>(),
+  /** Returns the offset of the first record with a timestamp at or after `timestampMs`, or null. */
+  'logs.offsetForTime': query(
     object({ ...sourcePartition, timestampMs: integerBetween(0, OFFSET_MAX) }),
   ).returns<{ readonly offset: number | null; readonly timestampMs: number }>(),
-  /**
-   * Returns up to 64 KiB of annotated bytes from a file. If `topic` is null, the file is in the opened directory
-   * itself.
-   */
-  'opened.fileBytes': query(
+  /** Returns the annotated bytes of a batch, given its base offset, its position or both. A corrupt batch needs the position. */
+  'logs.batchBytes': query(
+    union([object({ ...batchOffset.entries, ...batchPosition.entries }), batchOffset, batchPosition]),
+  ).returns<ByteView>(),
+  /** Returns up to 64 KiB of annotated bytes from a file. If `topic` is null, the file belongs to no partition. */
+  'logs.fileBytes': query(
     object({
-      ...sourceRef,
       ...maybePartition,
       file: pipe(string(), regex(/^[A-Za-z0-9._-]{1,255}$/, 'is not the name of a file')),
       position: integerBetween(0, OFFSET_MAX),
     }),
   ).returns<ByteView>(),
-  /** Returns the annotated bytes of the batch at a segment position, even if it is corrupt. */
-  'opened.batchBytes': query(batchPosition).returns<ByteView>(),
-  /** Like `log.record`, for the batch at a segment position. */
-  'opened.record': query(object({ ...batchPosition.entries, ...recordQuery })).returns<RecordContentsView>(),
+  /** Returns the next valid batch after a position, possibly in a later segment, or null. */
+  'logs.nextBatch': query(batchPosition).returns<BatchPositionView | null>(),
+  /** Computes the offset summary of a partition, or of all partitions if `topic` is null. Cancellable. */
+  'logs.summary': query(object(maybePartition)).returns<Sequenced<OffsetSummaryView>>(),
+
+  /** Lists the external log directories, partition directories and files that are open read-only. */
+  'opened.list': query(noInput).returns<Sequenced<readonly LogSourceView[]>>(),
+  /** Opens an absolute path as a log source. Returns the existing source if the path is already open. */
+  'opened.open': command(
+    object({ path: pipe(string(), minLength(1), maxLength(4096)) }),
+  ).returns<LogSourceView>(),
+  'opened.close': command(object({ id: sourceId })).returns<null>(),
   /**
    * Returns the offset gaps found by the background check. Null if the check is incomplete or its result is too large
    * to keep; use the offset summary instead.
    */
-  'opened.offsetGaps': query(object(sourcePartition)).returns<Sequenced<KnownGapsView | null>>(),
-  /** Returns the next valid batch after a position, possibly in a later segment, or null. */
-  'opened.nextBatch': query(batchPosition).returns<BatchPositionView | null>(),
-  /** Computes the offset summary for the lab's broker. Cancellable. */
-  'summary.read': query(object(maybePartition)).returns<Sequenced<OffsetSummaryView>>(),
+  'opened.offsetGaps': query(object({ id: sourceId, ...partition })).returns<
+    Sequenced<KnownGapsView | null>
+  >(),
+
   'transactions.list': query(noInput).returns<Sequenced<readonly TransactionView[]>>(),
   /** Times out one open transaction now. The clock and other transactions are unaffected. */
   'transactions.skipToTimeout': command(object({ transactionalId })).returns<null>(),

@@ -23,8 +23,8 @@ import { ExperimentRunner } from './experiments/experiment-runner.ts';
 import { FrameStore } from './frames/frame-store.ts';
 import { EpochHistory } from './history/epoch-history.ts';
 import { ProducerHistory } from './history/producer-history.ts';
-import type { PartitionedRecord } from './lab-clients.ts';
-import { createTopic, writePlain } from './lab-clients.ts';
+import { createTopic, type PartitionedRecord, writePlain } from './lab-clients.ts';
+import { type ClusterLogs, withHistory } from './logs/log-source.ts';
 import { RejectedWrites } from './logs/rejected-writes.ts';
 import { LogSourceRegistry } from './opened/log-source-registry.ts';
 import type { ProcessLauncher } from './producers/launcher.ts';
@@ -80,9 +80,12 @@ export class Lab implements LabContext {
   readonly processes: ProcessManager;
   readonly workspaces: Workspaces;
   readonly consumers: ConsumerPool;
+  /** The cluster's logs, annotated with the lab's history. */
+  readonly logs: ClusterLogs;
   readonly lanes: LaneViews;
   /** The opened external log directories. */
   readonly opened: LogSourceRegistry;
+  readonly scans: ScanWorker;
   readonly demo: Demo;
   readonly scenarios: ScenarioRunner;
   readonly experiments: ExperimentRunner;
@@ -172,16 +175,17 @@ export class Lab implements LabContext {
     });
     this.workspaces = new Workspaces({ clock, broker, processes: this.processes, state: this.state });
     this.consumers = new ConsumerPool({ platform, bus, cluster });
+    this.logs = withHistory(cluster.logs, this.history);
     this.lanes = new LaneViews({
       clock: platform.clock,
       history: this.history,
       rejectedWrites: this.rejectedWrites,
       consumers: this.consumers,
-      getFileSize: (path) => disk.stat(path)?.size,
+      logs: this.logs,
     });
     cluster.brokerEvents?.observe((exchange) => this.frames.add(exchange));
-    const scans = options.scans ?? new InlineScanWorker(platform);
-    this.opened = new LogSourceRegistry({ disk, clock, bus, scans });
+    this.scans = options.scans ?? new InlineScanWorker(platform);
+    this.opened = new LogSourceRegistry({ disk, clock, bus, scans: this.scans });
     this.demo = new Demo(this);
     this.scenarios = new ScenarioRunner(this);
     this.experiments = new ExperimentRunner(this, options.machine);

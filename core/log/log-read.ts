@@ -153,10 +153,11 @@ export function* batchesFrom(state: LogState, offset: number): Generator<RecordB
 export function locate(
   state: LogState,
   offset: number,
-): { readonly segment: number; readonly position: number } | undefined {
+): { readonly segment: number; readonly position: number; readonly segmentSize: number } | undefined {
   for (const segment of state.segments.from(offset)) {
     const first = segment.translateOffset(offset);
-    if (first !== undefined) return { segment: segment.baseOffset, position: first.position };
+    if (first !== undefined)
+      return { segment: segment.baseOffset, position: first.position, segmentSize: segment.size };
   }
   return undefined;
 }

@@ -215,7 +215,9 @@ export class PartitionLog {
   }
 
   /** Returns the segment and position of the first batch of `batchesFrom(offset)`, or undefined if there is none. */
-  locate(offset: number): { readonly segment: number; readonly position: number } | undefined {
+  locate(
+    offset: number,
+  ): { readonly segment: number; readonly position: number; readonly segmentSize: number } | undefined {
     return locate(this.#state, offset);
   }
 

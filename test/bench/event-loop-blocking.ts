@@ -100,13 +100,13 @@ try {
     trace((blocks >> 1) * (63 * 130 + 1)),
   );
   const { id } = await client.call('opened.open', { path: resolveFolder('large') });
-  await report('end offsets', () => client.call('opened.partitions', { id }));
-  await report('offset summary', () => client.call('opened.summary', { id, ...topicPartition }));
+  await report('end offsets', () => client.call('logs.partitions', { source: id }));
+  await report('offset summary', () => client.call('logs.summary', { source: id, ...topicPartition }));
   await report(`${PAGES} pages of records`, async () => {
     for (let i = 0; i < PAGES; i++) {
       const fromOffset = random.nextInt(large.nextOffset - 1);
-      await client.call('opened.records', {
-        id,
+      await client.call('logs.batches', {
+        source: id,
         ...topicPartition,
         fromOffset,
         direction: 'up',
@@ -116,23 +116,23 @@ try {
     }
   });
   const opened = await client.call('opened.open', { path: resolveFolder('wide') });
-  const batch = { id: opened.id, topic: 'wide', partition: 0 };
+  const batch = { source: opened.id, topic: 'wide', partition: 0 };
   const request = { ...batch, fromOffset: 0, direction: 'up', recordsMax: 200 } as const;
   await report(`listing of a batch of ${args['batch-mb']} MiB`, () =>
-    client.call('opened.records', { ...request, unit: 'batches' }),
+    client.call('logs.batches', { ...request, unit: 'batches' }),
   );
   await report('hex view of the batch', () =>
-    client.call('opened.batchBytes', { ...batch, segment: 0, position: 0 }),
+    client.call('logs.batchBytes', { ...batch, segment: 0, position: 0 }),
   );
-  await report('first records of the batch', () => client.call('opened.records', request));
+  await report('first records of the batch', () => client.call('logs.batches', request));
   const middle = count >> 1;
   for (const direction of ['up', 'down'] as const) {
     await report(`records from the middle of the batch, ${direction}`, () =>
-      client.call('opened.records', { ...request, fromOffset: middle, direction }),
+      client.call('logs.batches', { ...request, fromOffset: middle, direction }),
     );
   }
   await report('one record of the batch', () =>
-    client.call('opened.record', { ...batch, segment: 0, position: 0, offset: middle, bytesMax: 2048 }),
+    client.call('logs.record', { ...batch, segment: 0, position: 0, offset: middle, bytesMax: 2048 }),
   );
   const part = { kind: 'records', fromOffset: 0, toOffset: Math.min(1_000_000, large.nextOffset) } as const;
   for (const format of ['csv', 'json'] as const) {
@@ -171,7 +171,7 @@ try {
         for (let i = 0; i < PAGES; i++) {
           const fromOffset = random.nextInt(large.nextOffset - 1);
           const direction = i % 2 === 0 ? 'up' : 'down';
-          await own.call('log.batches', { ...topicPartition, fromOffset, direction, recordsMax: 300, unit });
+          await own.call('logs.batches', { ...topicPartition, fromOffset, direction, recordsMax: 300, unit });
           await yieldToEventLoop();
         }
       });

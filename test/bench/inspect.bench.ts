@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import { afterAll, bench, describe } from 'vitest';
 import { Task } from '#core/base/task.ts';
+import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { findOffsetByTimestamp } from '#core/inspect/pages/index-lookup.ts';
 import { listPath } from '#core/inspect/pages/listing.ts';
 import { readLogEnd, readPartitionState } from '#core/inspect/pages/partition-state.ts';
@@ -33,14 +34,18 @@ async function loadFirstPage() {
     (await readPartitionState(disk, { files, end }, createControl())).openTransactions;
   const partition = { disk, files, logStartOffset: end.logStartOffset, openTransactions };
   const newest = { fromOffset: end.logEndOffset - 1, direction: 'down', recordsMax: 200 } as const;
-  await readBatchPage(partition, newest, createControl());
+  await readBatchPage(createFileReader(partition), newest, createControl());
   return { partition, files };
 }
 
 const { partition, files } = await loadFirstPage();
 
 function seek(fromOffset: number) {
-  return readBatchPage(partition, { fromOffset, direction: 'up', recordsMax: 200 }, createControl());
+  return readBatchPage(
+    createFileReader(partition),
+    { fromOffset, direction: 'up', recordsMax: 200 },
+    createControl(),
+  );
 }
 
 describe(`a segment of ${SIZE_MB} MiB, ${segment.records} records`, () => {

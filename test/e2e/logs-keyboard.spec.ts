@@ -215,7 +215,7 @@ test('Enter on a row that is still loading focuses its fields once they load', {
   await page.routeWebSocket(/\/socket/, (socket) => {
     const server = socket.connectToServer();
     socket.onMessage((message) => {
-      const isBytesRequest = String(message).includes('"opened.batchBytes"');
+      const isBytesRequest = String(message).includes('"logs.batchBytes"');
       if (isBytesRequest && isHeld) waiting.push(() => server.send(message));
       else server.send(message);
     });

@@ -56,7 +56,7 @@ test('shows a failed refresh with a retry button, and a lost connection', async 
   await page.routeWebSocket(/./, (socket) => {
     const server = socket.connectToServer();
     socket.onMessage((message) =>
-      server.send(isFailing ? String(message).replace('"log.lanes"', '"log.unknown"') : message),
+      server.send(isFailing ? String(message).replace('"lanes.list"', '"log.unknown"') : message),
     );
   });
   const ui = new LabPage(page);

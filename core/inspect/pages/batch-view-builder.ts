@@ -1,4 +1,4 @@
-/** Derives the transaction status of a range of batches. The live log and opened directories share it, so that they agree. */
+/** Derives the transaction status of a range of batches. */
 
 import { type ScannedTransaction, TransactionTracker } from '#core/format/transaction-tracker.ts';
 import { CODECS } from '#core/protocol/compression/compression.ts';
@@ -9,13 +9,14 @@ import type { BatchView } from '../views/log-views.ts';
 /** A batch view that the builder updates in place when the transaction's outcome becomes known. */
 export type TrackedBatch = { -readonly [K in keyof BatchView]: BatchView[K] };
 
-interface TransactionStart {
+/** The producer and first offset of a transaction in one partition. */
+export interface TransactionStart {
   readonly producerId: number;
   readonly firstOffset: number;
 }
 
 /** An entry of the transaction index; `lastOffset` is the offset of the ABORT marker. */
-type AbortedTransaction = TransactionStart & { readonly lastOffset: number };
+export type AbortedTransaction = TransactionStart & { readonly lastOffset: number };
 
 /** Returns the transaction index entry that covers a batch, if any. */
 export function findAbortEntry(

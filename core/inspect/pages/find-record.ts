@@ -1,20 +1,16 @@
 /** Extracts a single record from a batch without materialising the others, yielding to the event loop periodically. */
 
-import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
-import { readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
+import { LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import type { PartitionFiles } from '../read/partition-files.ts';
 import { type FoundRecord, type RecordContentsRequest, toRecordContentsView } from '../record-contents.ts';
-import { LOADABLE_BATCH_SIZE_MAX } from '../scan/batch-verifier.ts';
 import type { RecordContentsView } from '../views/record-views.ts';
-import { loadBatch } from './load-batch.ts';
-import { type LogPosition, walkBatches } from './walk-batches.ts';
+import type { PartitionReader } from './partition-reader.ts';
+import type { LogPosition } from './walk-batches.ts';
 
 /** Number of records skipped between checks for yielding. */
 const RECORDS_PER_YIELD = 4096;
-const MAGIC_CURRENT = 2;
 
 /**
  * Returns the record at an offset, or null if it is absent or preceded by corruption. The batch's buffer must not
@@ -45,42 +41,20 @@ export async function findRecord(
  * @throws {TaskCancelledError}
  */
 export async function readRecordAt(
-  disk: Disk,
-  files: PartitionFiles,
-  {
-    location,
-    request,
-    task,
-  }: {
-    readonly location: LogPosition;
-    readonly request: RecordContentsRequest;
-    readonly task: Task;
-  },
+  reader: PartitionReader,
+  request: RecordContentsRequest & LogPosition,
+  task: Task,
 ): Promise<RecordContentsView | null> {
-  for await (const walked of walkBatches(disk, files, {
-    from: location,
-    depth: 'contents',
-    task,
-  })) {
-    const { segment, scanner } = walked;
-    const { head } = scanner;
-    // A different position means that the scan skipped corruption and found another batch.
-    if (
-      segment !== location.segment ||
-      head.position !== location.position ||
-      head.size > LOADABLE_BATCH_SIZE_MAX
-    )
-      return null;
-    if (head.magic < MAGIC_CURRENT) {
-      const records = readLegacyRecords(scanner.message());
-      const found = records.find(({ offset }) => offset === request.offset);
-      return found === undefined
-        ? null
-        : toRecordContentsView({ ...found, headers: [] }, { ...request, isControl: false });
-    }
-    const { yieldIfDue } = task;
-    const found = await findRecord(await loadBatch(walked, yieldIfDue), request.offset, yieldIfDue);
-    return found === null ? null : toRecordContentsView(found, { ...request, isControl: head.isControl });
+  for await (const { head, segment, load } of reader.scan(request.offset, task, request).batches) {
+    // In a file, a different position means that the scan skipped corruption and found another batch.
+    if (!reader.isLive && (segment !== request.segment || head.position !== request.position)) return null;
+    const batch = await load();
+    const found =
+      batch instanceof LegacyMessage
+        ? readLegacyRecords(batch).find(({ offset }) => offset === request.offset)
+        : batch && (await findRecord(batch, request.offset, task.yieldIfDue));
+    if (!found) return null;
+    return toRecordContentsView({ headers: [], ...found }, { ...request, isControl: head.isControl });
   }
   return null;
 }

@@ -62,7 +62,7 @@ export async function readFileHexView(disk: Disk, target: HexViewTarget, task: T
 }
 
 /** Returns the hex view of the batch at a position in a `.log`. Any corruption is reported in `stop`. */
-export async function readBatchHexView(disk: Disk, target: HexViewTarget, task: Task): Promise<ByteView> {
+async function readBatchHexView(disk: Disk, target: HexViewTarget, task: Task): Promise<ByteView> {
   const { yieldIfDue } = task;
   const file = disk.open(target.path, 'read');
   try {

@@ -1,32 +1,26 @@
-/**
- * Reads a range of batches from an opened partition, with their records and transaction status. Reading starts before the range
- * and continues after it to find the first offsets and markers of its transactions.
- */
-
-import type { Disk } from '#core/base/disk.ts';
-import type { Task, YieldingTask } from '#core/base/task.ts';
-import type { PartitionFiles } from '../read/partition-files.ts';
+import type { YieldingTask } from '#core/base/task.ts';
+import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import {
   type RecordSliceRequest,
   readLegacyRecordViews,
   readRecordViews,
   type ShownRecords,
 } from '../record-views.ts';
-import { LOADABLE_BATCH_SIZE_MAX } from '../scan/batch-verifier.ts';
-import { readAbortedRanges } from '../summary/auxiliary-state.ts';
-import type { BatchView, PartitionView } from '../views/log-views.ts';
-import { BatchViewBuilder } from './batch-view-builder.ts';
-import { findLogPosition } from './index-lookup.ts';
-import { loadBatch } from './load-batch.ts';
-import { countPageRows, PageBuffer } from './page-buffer.ts';
-import { flagUnindexedAborts } from './unindexed-aborts.ts';
-import { type WalkedBatch, walkBatches } from './walk-batches.ts';
+import type { BatchView } from '../views/log-views.ts';
+import { BatchViewBuilder, type TrackedBatch } from './batch-view-builder.ts';
+import type { PartitionReader, ScannedBatch } from './partition-reader.ts';
 
 /** How far to read before (in offsets) and after (in bytes) a page to find its transaction boundaries. */
 const LOOK_AROUND_OFFSETS = 2_000;
 const LOOK_AROUND_BYTES = 8 * 1024 * 1024;
 /** Paging backwards returns a partial page once the scanned offset range reaches this multiple of the page size. */
 const SPAN_FACTOR_MAX = { records: 64, batches: 4096 } as const;
+/** A live log is read many times per second, and its producer state is cheaper than a long search for a marker. */
+const LIVE_LOOK_AHEAD_BATCHES = 4_000;
+/** Limits the total batch size of a page, to bound the work of one call. */
+const PAGE_BYTES_MAX = 64 * 1024 * 1024;
+
+/** The position, direction and size of a page. */
 export interface BatchPageRequest {
   readonly fromOffset: number;
   /** `down`: newest first, ending at `fromOffset`. */
@@ -41,18 +35,9 @@ interface ScanRange {
   readonly fromOffset: number;
   readonly untilOffset: number;
   readonly sizeMax: number;
+  readonly bytesMax: number;
   readonly isDown: boolean;
   readonly unit: 'records' | 'batches';
-}
-
-type OpenTransactions = PartitionView['openTransactions'];
-
-export interface PagedPartition {
-  readonly disk: Disk;
-  readonly files: PartitionFiles;
-  readonly logStartOffset: number;
-  /** Loads the open transactions. Called only if a marker is not found near the page. */
-  readonly openTransactions: () => Promise<OpenTransactions>;
 }
 
 /**
@@ -60,93 +45,148 @@ export interface PagedPartition {
  * @throws {TaskCancelledError}
  */
 export async function readBatchPage(
-  partition: PagedPartition,
+  reader: PartitionReader,
   { fromOffset, direction, recordsMax: sizeMax, unit = 'records' }: BatchPageRequest,
-  task: Task,
+  task: YieldingTask,
 ): Promise<readonly BatchView[]> {
-  const isDown = direction === 'down';
-  if (!isDown)
-    return readRange(partition, { fromOffset, untilOffset: Infinity, sizeMax, isDown, unit }, task);
-  const { logStartOffset } = partition;
+  const limits = { sizeMax, bytesMax: PAGE_BYTES_MAX, isDown: direction === 'down', unit };
+  if (!limits.isDown) return readRange(reader, { ...limits, fromOffset, untilOffset: Infinity }, task);
+  const { logStartOffset } = reader;
   // Widen the range until the page is full: compacted logs and pages counted in batches span more offsets.
   for (let span = sizeMax; ; span *= 4) {
     const start = Math.max(logStartOffset, fromOffset - span + 1);
-    const request = { fromOffset: start, untilOffset: fromOffset, sizeMax, isDown, unit };
-    const views = await readRange(partition, request, task);
+    const views = await readRange(reader, { ...limits, fromOffset: start, untilOffset: fromOffset }, task);
     const size = views.reduce((sum, view) => sum + countPageRows(view, unit), 0);
     if (size >= sizeMax || start === logStartOffset || (size > 0 && span >= sizeMax * SPAN_FACTOR_MAX[unit]))
       return views.toReversed();
   }
 }
 
-async function readRange(
-  partition: PagedPartition,
-  { fromOffset, untilOffset, sizeMax, isDown, unit }: ScanRange,
-  task: Task,
+/** Returns all batches of an inclusive offset range in ascending order, with their transaction status. */
+export function readBatchRange(
+  reader: PartitionReader,
+  offsets: Pick<ScanRange, 'fromOffset' | 'untilOffset'>,
+  task: YieldingTask,
 ): Promise<readonly BatchView[]> {
-  const { disk, files, logStartOffset } = partition;
-  const from = findLogPosition(disk, files, Math.max(logStartOffset, fromOffset - LOOK_AROUND_OFFSETS));
-  if (from === undefined) return [];
-  const isFromStart = from.position === 0 && from.segment === files.segments[0]?.baseOffset;
-  const builder = new BatchViewBuilder(isFromStart);
-  /** Segment base offset by ABORT marker offset. */
-  const markers = new Map<number, number>();
-  const page = new PageBuffer({ sizeMax, isDown, unit });
-  let lookAheadBytes = 0;
-  let isAtEnd = true;
-  for await (const current of walkBatches(disk, files, { from, depth: 'contents', task })) {
-    const { head } = current.scanner;
-    const isFull = page.isFull || head.baseOffset > untilOffset;
-    if (isFull) {
-      lookAheadBytes += head.size;
-      if (lookAheadBytes > LOOK_AROUND_BYTES || !builder.hasUndecided) {
-        isAtEnd = false;
-        break;
-      }
-    }
-    const isShown = !isFull && head.lastOffset >= fromOffset;
-    const marker = current.scanner.tryReadMarker();
-    const batch = builder.add(head, { marker, segment: current.segment, isShown });
-    if (batch.verdict === 'marker-abort') markers.set(head.baseOffset, current.segment);
-    if (!isShown) continue;
-    if (unit === 'records') {
-      // When paging backwards, the first batch may contribute records below the scanned range.
-      const range = {
-        fromOffset: isDown ? 0 : fromOffset,
-        untilOffset,
-        recordsMax: isDown ? sizeMax : page.remaining,
-        isDown,
-      };
-      Object.assign(batch, await readPageRecords(current, { range, topic: files.topic, task }));
-    }
-    page.add(batch);
-  }
-  // If the scan reached the log end, transactions without a marker are open. Otherwise look them up.
-  if (!isAtEnd && builder.hasUndecided) {
-    builder.decideRemaining(await partition.openTransactions(), () => readAbortedRanges(disk, files));
-  }
-  await flagUnindexedAborts({ disk, files }, { batches: page.batches, markers }, task);
-  return page.batches;
+  const limits = { sizeMax: Infinity, bytesMax: Infinity, isDown: false, unit: 'records' } as const;
+  return readRange(reader, { ...limits, ...offsets }, task);
 }
 
-async function readPageRecords(
-  current: WalkedBatch,
-  {
-    range,
-    topic,
-    task,
-  }: {
-    readonly range: RecordSliceRequest;
-    readonly topic: string;
-    readonly task: YieldingTask;
-  },
+async function readRange(
+  reader: PartitionReader,
+  range: ScanRange,
+  task: YieldingTask,
+): Promise<readonly BatchView[]> {
+  const { batches, builder, markerSegments, isAtEnd } = await scanRange(reader, range, task);
+  // At the end of the files, a transaction without a marker is open, so the slow lookup is unnecessary.
+  if (builder.hasUndecided && (reader.isLive || !isAtEnd)) {
+    builder.decideRemaining(await reader.listOpenTransactions(), () =>
+      reader.listAbortedTransactions(batches[0]?.baseOffset ?? 0, (batches.at(-1)?.baseOffset ?? 0) + 1),
+    );
+  }
+  const aborted = batches.filter(({ verdict }) => verdict === 'aborted');
+  for (const batch of await reader.findUnindexedAborts(aborted, markerSegments, task))
+    batch.isAbortUnindexed = true;
+  for (const batch of batches) reader.annotate?.(batch);
+  return batches;
+}
+
+/** Collects the batches of a range, then reads on until their markers are found or the look-ahead limit is reached. */
+async function scanRange(reader: PartitionReader, range: ScanRange, task: YieldingTask) {
+  const fromOffset = Math.max(range.fromOffset, reader.logStartOffset);
+  const scan = reader.scan(fromOffset - LOOK_AROUND_OFFSETS, task);
+  const builder = new BatchViewBuilder(scan.isFromStart);
+  const markerSegments = new Map<number, number>();
+  const page = new PageBuffer(range);
+  let bytesLeft = LOOK_AROUND_BYTES;
+  let batchesLeft = reader.isLive ? LIVE_LOOK_AHEAD_BATCHES : Infinity;
+  for await (const current of scan.batches) {
+    const { head, marker, segment } = current;
+    const isFull = page.isFull || head.baseOffset > range.untilOffset;
+    if (isFull) {
+      bytesLeft -= head.size;
+      if (bytesLeft < 0 || --batchesLeft < 0 || !builder.hasUndecided)
+        return { batches: page.batches, builder, markerSegments, isAtEnd: false };
+    }
+    const isShown = !isFull && head.lastOffset >= fromOffset;
+    const batch = builder.add(head, { marker, segment, isShown });
+    if (batch.verdict === 'marker-abort') markerSegments.set(head.baseOffset, segment);
+    if (!isShown) continue;
+    if (range.unit === 'records')
+      Object.assign(batch, await readRecords(current, page.nextSlice, reader.topic, task));
+    page.add(batch);
+  }
+  return { batches: page.batches, builder, markerSegments, isAtEnd: true };
+}
+
+async function readRecords(
+  current: ScannedBatch,
+  slice: RecordSliceRequest,
+  topic: string,
+  { yieldIfDue }: YieldingTask,
 ): Promise<ShownRecords> {
-  const { scanner } = current;
-  const { head } = scanner;
-  // The batch is too large to load, so show only its header.
-  if (head.size > LOADABLE_BATCH_SIZE_MAX) return { records: [] };
-  if (head.magic < 2) return readLegacyRecordViews(scanner.message(), range, topic);
-  if (head.isControl) return { records: [] };
-  const { yieldIfDue } = task;
-  return readRecordViews(await loadBatch(current, yieldIfDue), range, { topic, yieldIfDue });
+  const batch = current.head.isControl ? undefined : await current.load();
+  if (batch === undefined) return { records: [] };
+  if (batch instanceof LegacyMessage) return readLegacyRecordViews(batch, slice, topic);
+  return readRecordViews(batch, slice, { topic, yieldIfDue });
+}
+
+/** Returns how much a batch counts towards the page size. A batch without records counts as one row. */
+function countPageRows({ recordCount, records, slice }: TrackedBatch, unit: 'records' | 'batches'): number {
+  return unit === 'batches' ? 1 : Math.max(1, slice === undefined ? recordCount : records.length);
+}
+
+/**
+ * Collects one page of batches during a scan: the first that fit when paging forwards, the last when paging backwards.
+ */
+class PageBuffer {
+  readonly #options: ScanRange;
+  #batches: TrackedBatch[] = [];
+  #first = 0;
+  #size = 0;
+  #bytes = 0;
+
+  constructor(options: ScanRange) {
+    this.#options = options;
+  }
+
+  get batches(): readonly TrackedBatch[] {
+    return this.#batches.slice(this.#first);
+  }
+
+  /** True if no more batches fit. Always false when paging backwards. */
+  get isFull(): boolean {
+    return (
+      !this.#options.isDown && (this.#size >= this.#options.sizeMax || this.#bytes > this.#options.bytesMax)
+    );
+  }
+
+  /** The records to take from the next batch if it is large. */
+  get nextSlice(): RecordSliceRequest {
+    const { fromOffset, untilOffset, sizeMax, isDown } = this.#options;
+    // When paging backwards, the first batch may contribute records below the scanned range.
+    if (isDown) return { fromOffset: 0, untilOffset, recordsMax: sizeMax, isDown };
+    return { fromOffset, untilOffset, recordsMax: Math.max(1, sizeMax - this.#size), isDown };
+  }
+
+  add(batch: TrackedBatch): void {
+    const { isDown, unit, sizeMax, bytesMax } = this.#options;
+    this.#batches.push(batch);
+    this.#size += countPageRows(batch, unit);
+    this.#bytes += batch.size;
+    if (!isDown) return;
+    // Evict the oldest batch while the page is full without it or exceeds the byte limit.
+    for (;;) {
+      const oldest = this.#batches[this.#first];
+      if (oldest === undefined || oldest === batch) break;
+      const size = this.#size - countPageRows(oldest, unit);
+      if (size < sizeMax && this.#bytes <= bytesMax) break;
+      this.#size = size;
+      this.#bytes -= oldest.size;
+      this.#first++;
+    }
+    if (this.#first <= 1024) return;
+    this.#batches = this.#batches.slice(this.#first);
+    this.#first = 0;
+  }
 }

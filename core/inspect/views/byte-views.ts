@@ -37,7 +37,7 @@ export type ByteView = {
 };
 
 /**
- * The position and cause of a decoding failure. `at` is the first invalid byte; `opened.findNextBatch` finds the next valid
+ * The position and cause of a decoding failure. `at` is the first invalid byte; `logs.nextBatch` finds the next valid
  * batch.
  */
 export type DecodeFailureView = {

@@ -4,8 +4,8 @@ import { createConfigCalls } from './config-calls.ts';
 import { createDemoCalls } from './demo-calls.ts';
 import { createExperimentCalls } from './experiment-calls.ts';
 import { createLabCalls } from './lab-calls.ts';
+import { createLaneCalls } from './lane-calls.ts';
 import { createLogCalls } from './log-calls.ts';
-import { createOpenedCalls } from './opened-calls.ts';
 import { createProducerCalls } from './producer-calls.ts';
 import { createRequestCalls } from './request-calls.ts';
 import { createScenarioCalls } from './scenario-calls.ts';
@@ -22,7 +22,7 @@ export function createLabHandlers(lab: Lab): LabHandlers {
     ...createDemoCalls(lab),
     ...createProducerCalls(lab),
     ...createLogCalls(lab),
-    ...createOpenedCalls(lab),
+    ...createLaneCalls(lab),
     ...createTransactionCalls(lab),
     ...createRequestCalls(lab),
     ...createSnapshotCalls(lab),

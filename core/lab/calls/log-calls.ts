@@ -1,174 +1,130 @@
-import { Task } from '#core/base/task.ts';
+import { onAbort, Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { annotateFile } from '#core/inspect/annotate/annotate-file.ts';
-import { explainBatch } from '#core/inspect/annotate/explain-batch.ts';
-import { findRecord } from '#core/inspect/pages/find-record.ts';
-import { type RecordContentsRequest, toRecordContentsView } from '#core/inspect/record-contents.ts';
-import type { ByteView } from '#core/inspect/views/byte-views.ts';
-import type { FileKind, PartitionView } from '#core/inspect/views/log-views.ts';
-import type { RecordContentsView } from '#core/inspect/views/record-views.ts';
+import { parseSegmentFileName } from '#core/format/file-names.ts';
+import { findNextBatch } from '#core/inspect/pages/find-next-batch.ts';
+import { readRecordAt } from '#core/inspect/pages/find-record.ts';
+import { readFileHexView } from '#core/inspect/pages/hex-view.ts';
+import { detectFileKind } from '#core/inspect/pages/listing.ts';
+import { readBatchPage } from '#core/inspect/pages/read-page.ts';
+import type { LogPosition } from '#core/inspect/pages/walk-batches.ts';
+import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { PartitionLog } from '#core/log/partition-log.ts';
-import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { Lab } from '../lab.ts';
-import { readBatchWindow, readBatchWindowBefore } from '../logs/batch-window.ts';
-import { PARTITION_FILES, toPartitionView } from '../views/partition-view.ts';
-import { type NamespaceHandlers, readWithSequence } from './handler-support.ts';
+import type { LogFiles, LogSource } from '../logs/log-source.ts';
+import { withUserErrors } from '../opened/log-source-registry.ts';
+import { type NamespaceHandlers, readWithSequence, withSequence } from './handler-support.ts';
 
-const HEX_VIEW_BYTES_MAX = 64 * 1024;
-/**
- * Maximum bytes read for annotation. Decoding a batch or verifying a checksum can need more bytes than the hex view
- * shows.
- */
-const READ_BYTES_MAX = 16 * 1024 * 1024;
-
-/** Returns the handlers of the `log.*` and `topics.*` calls, which operate on the running broker's logs. */
-export function createLogCalls(lab: Lab): NamespaceHandlers<'log' | 'topics'> {
-  const { bus, history } = lab;
+/** Returns the handlers that read any log source, and those that open and close external ones. */
+export function createLogCalls(lab: Lab): NamespaceHandlers<'logs' | 'opened'> {
+  const { bus, opened } = lab;
+  const { disk, clock } = lab.platform;
+  /** Runs `use` on the requested source until that is closed, converting failures to user-facing errors. */
+  const read = <T>(
+    input: InputOf<'logs.partitions'>,
+    use: (source: LogSource, task: Task) => Promise<T>,
+  ): Promise<T> => {
+    const source = input.source === undefined ? lab.logs : opened.get(input.source);
+    return withUserErrors(source.path, () => use(source, new Task({ clock, signal: source.signal })));
+  };
   return {
-    'topics.create': async ({ topic, partitions }) => {
-      if (isInternalTopic(topic)) {
-        throw labError('BAD_INPUT', labMessage('lab.internalTopic', { topic }), 'hint.differentName');
-      }
-      lab.workspaces.checkAccess('sandbox', { topic, transactionalId: null });
-      await lab.createTopic(topic, partitions);
+    'opened.list': () => withSequence(bus, opened.list()),
+    'opened.open': async ({ path }) => (await opened.open(path)).view(),
+    'opened.close': ({ id }) => {
+      opened.close(id);
       return null;
     },
-    'log.partitions': () => readWithSequence(bus, () => listPartitionViews(lab)),
-    'log.lanes': ({ topics, recordsMax }) =>
-      readWithSequence(bus, () => {
-        const topicNames = topics.length === 0 ? lab.topicNames() : topics;
-        for (const topic of topicNames) lab.watch(topic);
-        return Promise.all(
-          topicNames.flatMap((topic) => lab.getLogs(topic)).map((log) => lab.lanes.read(log, recordsMax)),
+    'opened.offsetGaps': ({ id, ...location }) => withSequence(bus, opened.get(id).findKnownGaps(location)),
+
+    'logs.partitions': (input) =>
+      readWithSequence(bus, () => read(input, (source, task) => source.listPartitions(task))),
+    'logs.batches': (input) =>
+      readWithSequence(bus, () =>
+        read(input, async (source, task) => readBatchPage(await source.openPartition(input), input, task)),
+      ),
+    'logs.record': (input) =>
+      read(input, async (source, task) => {
+        const record = await readRecordAt(await source.openPartition(input), input, task);
+        if (record !== null) return record;
+        const message = labMessage('lab.noRecord', { partition: partitionName(input), offset: input.offset });
+        throw labError('NO_SUCH_RECORD', message, 'hint.offsetGap');
+      }),
+    'logs.offsetForTime': (input) =>
+      read(input, async (source, task) => {
+        const reader = await source.openPartition(input);
+        return (
+          (await reader.findOffsetByTimestamp(input.timestampMs, task)) ?? { offset: null, timestampMs: -1 }
         );
       }),
-    'log.batches': ({ topic, partition, direction, ...request }) =>
-      readWithSequence(bus, () => {
-        const read = direction === 'up' ? readBatchWindow : readBatchWindowBefore;
-        const task = new Task({ clock: lab.platform.clock });
-        return read({ log: lab.log(topic, partition), history, yieldIfDue: task.yieldIfDue }, request);
+    'logs.batchBytes': (input) =>
+      read(input, async (source, task) => {
+        const { segment: baseOffset, position } = await locateBatch(source, input, task);
+        const path = getSegmentPath(await requireFiles(source).findPartition(input), baseOffset);
+        return readFileHexView(disk, { path, kind: 'log', baseOffset, position, topic: input.topic }, task);
       }),
-    'log.rejectedWrite': ({ id }) => lab.rejectedWrites.find(id),
-    'log.rejectedWithoutLane': () =>
-      lab.rejectedWrites
-        .listLatest()
-        .filter(({ clientId }) => !lab.workspaces.isTemporaryClient(clientId))
-        .filter((write) => isInternalTopic(write.topic) || lab.broker.topics.log(write) === undefined),
-    'log.record': ({ topic, partition, offset, bytesMax }) =>
-      readRecordContents(lab, lab.log(topic, partition), { topic, offset, bytesMax }),
-    'log.batchBytes': ({ topic, partition, baseOffset }) =>
-      readBatchBytes(lab, lab.log(topic, partition), { topic, baseOffset }),
-    'log.fileBytes': ({ topic, partition, segment, kind, position }) =>
-      readFileBytes(lab, lab.log(topic, partition), { segment, kind, position }),
-    'log.offsetForTime': async ({ topic, partition, timestampMs }) => {
-      const found = await lab.log(topic, partition).offsetForTimestamp(timestampMs, 'log-end');
-      return { offset: found?.offset ?? null, timestampMs: found?.timestamp ?? -1 };
-    },
+    'logs.fileBytes': ({ topic, partition, file, position, ...input }) =>
+      read(input, async (source, task) => {
+        const files = requireFiles(source);
+        const { directory } = topic === null ? files : await files.findPartition({ topic, partition });
+        const path = `${directory}/${file}`;
+        const kind = detectFileKind(file);
+        if (kind === undefined || disk.stat(path)?.isDirectory !== false)
+          throw labError('NO_SUCH_FILE', labMessage('lab.noFile', { file }), 'hint.deleted');
+        const baseOffset = parseSegmentFileName(file)?.baseOffset ?? 0;
+        return withUserErrors(path, () =>
+          readFileHexView(disk, { path, kind, baseOffset, position, topic }, task),
+        );
+      }),
+    'logs.nextBatch': (input) =>
+      read(input, async (source, task) => {
+        const files = await requireFiles(source).findPartition(input);
+        // Rejects a position in a segment that no longer exists.
+        getSegmentPath(files, input.segment);
+        return findNextBatch(disk, files, { ...input, task });
+      }),
+    'logs.summary': ({ topic, partition, ...input }, { signal, onProgress = () => undefined } = {}) =>
+      readWithSequence(bus, () =>
+        read(input, (source) =>
+          requireFiles(source).summarize((options) => {
+            const { result, cancel } = lab.scans.startSummary({ ...options, topic, partition }, onProgress);
+            return { result: result.finally(onAbort(signal, cancel)), cancel };
+          }),
+        ),
+      ),
   };
 }
 
-/**
- * Lists all partitions, sorted by topic and partition. Yields periodically, because the internal topics alone have 100
- * partitions and every file needs a stat call.
- */
-async function listPartitionViews(lab: Lab): Promise<readonly PartitionView[]> {
-  const { disk, clock } = lab.platform;
-  const task = new Task({ clock });
-  const views: PartitionView[] = [];
-  for (const log of [...lab.broker.topics.all()].flatMap((topic) => lab.getLogs(topic.name))) {
-    // The topic may have been deleted meanwhile.
-    if (lab.broker.topics.log(log.topicPartition) !== log) continue;
-    views.push(toPartitionView(log, lab.history, (path) => disk.stat(path)?.size));
-    const pause = task.yieldIfDue();
-    if (pause !== undefined) await pause;
+function requireFiles({ files, path }: LogSource): LogFiles {
+  if (files !== undefined) return files;
+  const message = labMessage('lab.missingCapability', { bootstrap: path, capability: 'files' });
+  throw labError('MISSING_CAPABILITY', message, 'hint.useEmbeddedBroker');
+}
+
+/** Prefers the position in a file, where offsets can be corrupt, and the offset in a live log, where batches can move. */
+async function locateBatch(
+  source: LogSource,
+  input: InputOf<'logs.batchBytes'>,
+  task: Task,
+): Promise<LogPosition> {
+  const reader = await source.openPartition(input);
+  if (!('baseOffset' in input) || ('position' in input && !reader.isLive)) return input;
+  const { baseOffset } = input;
+  for await (const { head, segment } of reader.scan(baseOffset, task).batches) {
+    if (head.baseOffset === baseOffset) return { segment, position: head.position };
+    if (head.lastOffset >= baseOffset) break;
   }
-  return views.sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
+  throw labError('NO_SUCH_BATCH', labMessage('lab.noBatch', { offset: baseOffset }), 'hint.deleted');
 }
 
-async function readRecordContents(
-  lab: Lab,
-  log: PartitionLog,
-  request: RecordContentsRequest,
-): Promise<RecordContentsView> {
-  const { offset } = request;
-  const task = new Task({ clock: lab.platform.clock });
-  const [batch] = log.batchesFrom(offset);
-  const name = partitionName(log.topicPartition);
-  const record = batch === undefined ? null : await findRecord(batch, offset, task.yieldIfDue);
-  if (batch === undefined || record === null) throw createNoRecordError(name, offset);
-  return toRecordContentsView(record, { ...request, isControl: batch.isControl });
-}
-
-/** Creates the error for an offset that has no record. */
-export function createNoRecordError(partition: string, offset: number): Error {
-  return labError('NO_SUCH_RECORD', labMessage('lab.noRecord', { partition, offset }), 'hint.offsetGap');
-}
-
-async function readBatchBytes(
-  lab: Lab,
-  log: PartitionLog,
-  { topic, baseOffset }: { readonly topic: string; readonly baseOffset: number },
-): Promise<ByteView> {
-  const task = new Task({ clock: lab.platform.clock });
-
-  const location = log.locate(baseOffset);
-  const [batch] = log.batchesFrom(baseOffset);
-  if (location === undefined || batch?.baseOffset !== baseOffset) {
-    throw labError('NO_SUCH_BATCH', labMessage('lab.noBatch', { offset: baseOffset }), 'hint.deleted');
-  }
-  const segment = log.segments().find((candidate) => candidate.baseOffset === location.segment);
-  const bytes = batch.batchBytes.subarray(0, HEX_VIEW_BYTES_MAX);
-  return {
-    file: segment?.files.find((file) => file.kind === 'log')?.name ?? '',
-    position: location.position,
-    fileSize: segment?.sizeBytes ?? 0,
-    wholeSize: batch.batchBytes.length,
-    hex: bytes.toString('hex'),
-    ...(await explainBatch(batch.batchBytes, {
-      shownMax: HEX_VIEW_BYTES_MAX,
-      topic,
-      yieldIfDue: task.yieldIfDue,
-    })),
-  };
-}
-
-function readFileBytes(
-  lab: Lab,
-  log: PartitionLog,
-  request: { readonly segment: number; readonly kind: FileKind; readonly position: number },
-): ByteView {
-  const { segment, kind, position } = request;
-  const segmentFiles = log.segments().find((candidate) => candidate.baseOffset === segment)?.files ?? [];
-  const name = [...segmentFiles, ...PARTITION_FILES].find((file) => file.kind === kind)?.name;
-  const { disk } = lab.platform;
-  const path = `${log.directory}/${name ?? ''}`;
-  if (name === undefined || !disk.exists(path)) {
+function getSegmentPath(files: PartitionFiles, segment: number): string {
+  const found = files.segments.find(({ baseOffset }) => baseOffset === segment);
+  if (found === undefined) {
     throw labError(
-      'NO_SUCH_FILE',
-      labMessage('lab.noSegmentFile', { segment, kind }),
-      'hint.createdOnDemand',
+      'NO_SUCH_SEGMENT',
+      labMessage('lab.noSegment', { partition: partitionName(files), segment }),
+      'hint.deleted',
     );
   }
-  const file = disk.open(path, 'read');
-  try {
-    const fileSize = file.size();
-    const wholeSize = Math.max(0, fileSize - position);
-    const bytes = Buffer.alloc(Math.min(READ_BYTES_MAX, wholeSize));
-    file.read(position, bytes, 0, bytes.length);
-    const context = { baseOffset: segment, position, shownMax: HEX_VIEW_BYTES_MAX };
-    const hex = bytes.toString('hex', 0, Math.min(bytes.length, HEX_VIEW_BYTES_MAX));
-    const explained = kind === 'log' ? sliceFirstBatch(bytes) : bytes;
-    return { file: name, position, fileSize, wholeSize, hex, ...annotateFile(kind, explained, context) };
-  } finally {
-    file.close();
-  }
-}
-
-/** Returns the first batch in a buffer of `.log` data. The batch may be truncated. */
-function sliceFirstBatch(bytes: Buffer): Buffer {
-  if (bytes.length < BATCH_HEADER_SIZE) return bytes;
-  return bytes.subarray(0, Math.max(BATCH_HEADER_SIZE, new RecordBatch(bytes).size));
+  return found.path;
 }

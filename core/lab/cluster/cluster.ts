@@ -4,6 +4,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { TransactionVersion, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { Interceptor } from '#core/protocol/interceptor.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import type { ClusterLogs } from '../logs/log-source.ts';
 
 /** The Kafka cluster that the lab runs against. No member is tied to one broker instance, so callers may keep any of them. */
 export interface Cluster extends Partial<ClusterCapabilities> {
@@ -13,6 +14,7 @@ export interface Cluster extends Partial<ClusterCapabilities> {
   readonly port: number;
   readonly metadata: ClusterMetadata;
   readonly admin: ClusterAdmin;
+  readonly logs: ClusterLogs;
   /** Releases the cluster. An embedded broker shuts down cleanly. */
   close(): Promise<void>;
 }

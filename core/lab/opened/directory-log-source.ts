@@ -4,10 +4,12 @@ import type { Message } from '#core/base/message.ts';
 import { Task, type TaskProgress } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { findCorruptAuxiliaryFiles } from '#core/inspect/auxiliary/auxiliary-file.ts';
+import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { type ListedPartition, listPath, type PathListing } from '#core/inspect/pages/listing.ts';
+import type { PartitionReader } from '#core/inspect/pages/partition-reader.ts';
 import { readLogEnd, readPartitionState, toPreliminaryView } from '#core/inspect/pages/partition-state.ts';
 import { runQuickCheck } from '#core/inspect/pages/quick-check.ts';
-import { baseName, NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import { baseName, dirName, NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { validateAuxiliaryFile } from '#core/inspect/summary/validate-auxiliary-files.ts';
 import { isTransactionStateLog, readTransactionalIds } from '#core/inspect/transactions/transaction-log.ts';
@@ -16,10 +18,11 @@ import type { KnownGapsView, OffsetSummaryView } from '#core/inspect/views/summa
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
+import type { LogFiles, LogSource, StartSummary } from '../logs/log-source.ts';
 import { BackgroundCheck } from './background-check.ts';
 import { sortBySeverity } from './sort-by-severity.ts';
 
-/** Maximum time that `partitions` waits for the background load. */
+/** Maximum time that `listPartitions` waits for the background load. */
 const LOAD_WAIT_MS = 100;
 
 /** The cached state of a partition, valid while its file signature is unchanged. */
@@ -47,11 +50,12 @@ export interface DirectoryLogSourceOptions {
  * A Kafka log directory or file opened read-only. Partition end offsets load in the background; a partition that is
  * requested explicitly loads immediately.
  */
-export class DirectoryLogSource {
+export class DirectoryLogSource implements LogSource {
   readonly id: string;
   readonly openedAtMs: number;
   readonly #options: DirectoryLogSourceOptions;
   readonly #abort = new AbortController();
+  readonly signal = this.#abort.signal;
   readonly #cache = new Map<string, CachedPartition>();
   readonly #check: BackgroundCheck;
   #listing: PathListing;
@@ -122,7 +126,7 @@ export class DirectoryLogSource {
 
   /** Validates a single auxiliary file. Yields periodically, because an index can be large. */
   async #validateFile(path: string): Promise<void> {
-    const corruption = await this.run((task) => validateAuxiliaryFile(this.#options.disk, path, task));
+    const corruption = await this.#run((task) => validateAuxiliaryFile(this.#options.disk, path, task));
     this.#fileCorruptions = new Map(corruption === null ? [] : [[baseName(path), corruption]]);
     this.#options.onChange('survey');
   }
@@ -131,14 +135,14 @@ export class DirectoryLogSource {
    * Runs a scan that is cancelled when this source is closed.
    * @throws {TaskCancelledError}
    */
-  async run<T>(scan: (task: Task) => Promise<T>): Promise<T> {
-    const task = new Task({ clock: this.#options.clock, signal: this.#abort.signal });
+  async #run<T>(scan: (task: Task) => Promise<T>): Promise<T> {
+    const task = new Task({ clock: this.#options.clock, signal: this.signal });
     task.throwIfCancelled();
     return scan(task);
   }
 
   /** Returns all partitions. Those that have not loaded in time contain only data derived from the file listing. */
-  async partitions(): Promise<readonly SourcePartitionView[]> {
+  async listPartitions(): Promise<readonly SourcePartitionView[]> {
     const { clock } = this.#options;
     let stopWaiting: () => void = () => undefined;
     const waited = new Promise<void>((resolve) => {
@@ -154,38 +158,55 @@ export class DirectoryLogSource {
     });
   }
 
-  /**
-   * Returns a partition once its end offset has loaded.
-   * @throws {LabError} If the partition does not exist.
-   */
-  async partition(topicPartition: TopicPartition): Promise<{
-    readonly listed: ListedPartition;
-    readonly view: SourcePartitionView;
-    /** Loads the full state, including open transactions. */
-    readonly loadFullState: () => Promise<SourcePartitionView>;
-  }> {
-    const name = partitionName(topicPartition);
-    this.#check.prioritize(topicPartition);
-    const listed = this.#listing.partitions.find(({ files }) => partitionName(files) === name);
-    if (listed === undefined) {
-      throw labError(
-        'NO_SUCH_PARTITION',
-        labMessage('lab.noPartitionIn', { partition: name, path: this.path }),
-        'hint.selectAnother',
-      );
-    }
+  /** Returns a reader once the partition's end offset has loaded. */
+  async openPartition(partition: TopicPartition): Promise<PartitionReader> {
+    const listed = this.#select(partition);
+    const { logStartOffset } = await this.#getOrLoad(listed).end;
+    const openTransactions = async () => (await this.#loadFullState(listed)).openTransactions;
     return {
-      listed,
-      view: await this.#getOrLoad(listed).end,
-      loadFullState: () => this.#loadFullState(listed),
+      ...createFileReader({
+        disk: this.#options.disk,
+        files: listed.files,
+        logStartOffset,
+        openTransactions,
+      }),
+      annotate: (batch) => {
+        batch.transactionalId = this.#transactionalIds.get(batch.producerId) ?? null;
+      },
     };
+  }
+
+  get files(): LogFiles {
+    return {
+      directory: this.#listing.kind === 'file' ? dirName(this.path) : this.path,
+      findPartition: async (partition) => this.#select(partition).files,
+      summarize: (start) => this.#summarize(start),
+    };
+  }
+
+  #find({ topic, partition }: TopicPartition): ListedPartition | undefined {
+    return this.#listing.partitions.find(
+      ({ files }) => files.topic === topic && files.partition === partition,
+    );
+  }
+
+  /** Returns a partition that the user requested, and moves it to the front of the background check. */
+  #select(partition: TopicPartition): ListedPartition {
+    this.#check.prioritize(partition);
+    const listed = this.#find(partition);
+    if (listed !== undefined) return listed;
+    throw labError(
+      'NO_SUCH_PARTITION',
+      labMessage('lab.noPartitionIn', { partition: partitionName(partition), path: this.path }),
+      'hint.selectAnother',
+    );
   }
 
   #getOrLoad(listed: ListedPartition): CachedPartition {
     const name = partitionName(listed.files);
     const cached = this.#cache.get(name);
     if (cached?.signature === listed.signature) return cached;
-    const end = this.run((task) => readLogEnd(this.#options.disk, listed, task));
+    const end = this.#run((task) => readLogEnd(this.#options.disk, listed, task));
     const fresh: CachedPartition = {
       signature: listed.signature,
       end,
@@ -213,7 +234,7 @@ export class DirectoryLogSource {
     const isDirectory = this.#listing.kind !== 'file';
     cached.fullState ??= cached.end
       .then((end) =>
-        this.run(async (task) => {
+        this.#run(async (task) => {
           const { disk } = this.#options;
           const view = await readPartitionState(disk, { files, end }, task);
           const quick = isDirectory ? await runQuickCheck(disk, files, task) : [];
@@ -237,11 +258,11 @@ export class DirectoryLogSource {
         this.#loadFullState.bind(this),
       ]) {
         for (const listed of partitions) {
-          if (this.#abort.signal.aborted || partitions !== this.#listing.partitions) return;
+          if (this.signal.aborted || partitions !== this.#listing.partitions) return;
           await step(listed);
         }
       }
-      if (this.#abort.signal.aborted) return;
+      if (this.signal.aborted) return;
       this.#options.onChange('survey');
     };
     // A partition that fails to load is retried when it is requested.
@@ -253,20 +274,15 @@ export class DirectoryLogSource {
 
   /** Returns the offset gaps that the background check found, or null if there is no up-to-date result. */
   findKnownGaps(topicPartition: TopicPartition): KnownGapsView | null {
-    const name = partitionName(topicPartition);
-    const listed = this.#listing.partitions.find(({ files }) => partitionName(files) === name);
+    const listed = this.#find(topicPartition);
     return listed === undefined ? null : this.#check.findGaps(listed);
   }
 
-  /**
-   * Runs the offset summary that `start` begins. Cancels the previous summary and suspends the background check.
-   * @throws {TaskCancelledError}
-   * @throws {NotALogError}
-   */
-  async runSummary(start: () => RunningScan<OffsetSummaryView>): Promise<OffsetSummaryView> {
+  /** Suspends the background check while the summary runs, and gives it the result. */
+  async #summarize(start: StartSummary): Promise<OffsetSummaryView> {
     this.#summaryScan?.cancel();
     const check = this.#check.suspend();
-    const running = start();
+    const running = start({ path: this.path, depth: 'records' });
     this.#summaryScan = running;
     try {
       const summary = await running.result;
@@ -282,16 +298,8 @@ export class DirectoryLogSource {
     const { disk } = this.#options;
     const stateLogs = partitions.filter(isTransactionStateLog);
     if (stateLogs.length === 0) return;
-    this.#transactionalIds = await this.run((task) => readTransactionalIds(disk, stateLogs, task));
+    this.#transactionalIds = await this.#run((task) => readTransactionalIds(disk, stateLogs, task));
     this.#options.onChange('survey');
-  }
-
-  /**
-   * Returns the transactional ID of a producer ID from this directory's `__transaction_state`, or null if it is unknown
-   * or not loaded yet.
-   */
-  findTransactionalId(producerId: number): string | null {
-    return this.#transactionalIds.get(producerId) ?? null;
   }
 
   /**
@@ -300,7 +308,7 @@ export class DirectoryLogSource {
    */
   async refresh(): Promise<boolean> {
     const listing = await this.#listAgain();
-    if (this.#abort.signal.aborted) return false;
+    if (this.signal.aborted) return false;
     if (listing === undefined) {
       if (!this.#exists) return false;
       this.#exists = false;
@@ -325,7 +333,7 @@ export class DirectoryLogSource {
 
   async #listAgain(): Promise<PathListing | undefined> {
     try {
-      return await this.run((task) => listPath(this.#options.disk, this.path, task));
+      return await this.#run((task) => listPath(this.#options.disk, this.path, task));
     } catch (error) {
       if (error instanceof NotALogError) return undefined;
       throw error;

@@ -2,13 +2,11 @@ import type { Cancel, Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
-import { onAbort, TaskCancelledError, type TaskControl, type TaskProgress } from '#core/base/task.ts';
+import { TaskCancelledError, type TaskProgress } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import { NotALogError, UnreadableError } from '#core/inspect/read/partition-files.ts';
 import { pathMessage } from '#core/inspect/read/path-messages.ts';
-import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
-import type { OffsetSummaryOptions } from '#core/inspect/summary/offset-summary.ts';
-import type { OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
+import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
@@ -33,7 +31,6 @@ export class LogSourceRegistry {
   readonly #opening = new Map<string, Promise<DirectoryLogSource>>();
   readonly #pollTimers = new Map<string, Cancel>();
   #nextId = 1;
-  #labSummaryScan: RunningScan<OffsetSummaryView> | undefined;
 
   constructor(options: LogSourceRegistryOptions) {
     this.#options = options;
@@ -87,51 +84,6 @@ export class LogSourceRegistry {
     source.close();
     this.#sources.delete(id);
     this.#options.bus.publish('opened.changed', { opened: id, what: 'closed', revision: source.revision });
-  }
-
-  /**
-   * Checks a source for changes now.
-   * @throws {LabError} If it is not open or cannot be read.
-   */
-  refresh(id: string): Promise<LogSourceView> {
-    const source = this.get(id);
-    return withUserErrors(source.path, async () => {
-      await source.refresh();
-      return source.view();
-    });
-  }
-
-  /** Computes the offset summary of a source, cancelling its previous one. */
-  summarize(
-    id: string,
-    filter: Pick<OffsetSummaryOptions, 'topic' | 'partition'>,
-    control?: TaskControl,
-  ): Promise<OffsetSummaryView> {
-    const source = this.get(id);
-    return withUserErrors(source.path, () =>
-      source.runSummary(() => this.#scan({ path: source.path, ...filter, depth: 'records' }, control)),
-    );
-  }
-
-  /** Like `summarize`, for the lab's own data directory. */
-  summarizeLab(
-    options: Omit<OffsetSummaryOptions, 'depth'>,
-    control?: TaskControl,
-  ): Promise<OffsetSummaryView> {
-    this.#labSummaryScan?.cancel();
-    const running = this.#scan({ ...options, depth: 'contents' }, control);
-    this.#labSummaryScan = running;
-    return withUserErrors(options.path, () => running.result);
-  }
-
-  #scan(
-    options: OffsetSummaryOptions,
-    { signal, onProgress }: TaskControl = {},
-  ): RunningScan<OffsetSummaryView> {
-    const { result, cancel } = this.#options.scans.startSummary(options, (progress) =>
-      onProgress?.(progress),
-    );
-    return { result: result.finally(onAbort(signal, cancel)), cancel };
   }
 
   async closeAll(): Promise<void> {

@@ -68,7 +68,7 @@ async function exportFromOpenedSource(
 ): Promise<readonly SnapshotCheck[]> {
   const { topic, partition, opened, part, path, task } = request;
   const { disk } = lab.platform;
-  const { files } = (await lab.opened.get(opened).partition({ topic, partition })).listed;
+  const files = await lab.opened.get(opened).files.findPartition({ topic, partition });
   if (part.kind !== 'partition') return exportFromFiles(lab, { ...request, part }, { files });
   const found = disk
     .list(files.directory)

@@ -1,20 +1,20 @@
 import type { Clock } from '#core/base/clock.ts';
 import { Task } from '#core/base/task.ts';
+import { readBatchRange } from '#core/inspect/pages/read-page.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { ConsumerPool } from '../consumers/consumer-pool.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';
-import { readBatchWindow } from '../logs/batch-window.ts';
+import type { ClusterLogs } from '../logs/log-source.ts';
 import type { RejectedWrites } from '../logs/rejected-writes.ts';
-import { toPartitionView } from './partition-view.ts';
 
 export interface LaneSources {
   readonly clock: Clock;
   readonly history: ProducerHistory;
   readonly rejectedWrites: RejectedWrites;
   readonly consumers: ConsumerPool;
-  readonly getFileSize: (path: string) => number | undefined;
+  readonly logs: ClusterLogs;
 }
 
 /** A lane's batches, valid while the partition state encoded in `key` is unchanged. */
@@ -37,11 +37,11 @@ export class LaneViews {
 
   /** Returns a lane that covers the last `recordsMax` offsets of a partition. */
   async read(log: PartitionLog, recordsMax: number): Promise<LaneView> {
-    const { history, rejectedWrites, consumers, getFileSize } = this.#sources;
+    const { logs, rejectedWrites, consumers } = this.#sources;
     const { topic, partition } = log.topicPartition;
     const fromOffset = Math.max(log.logStartOffset, log.logEndOffset - recordsMax);
     // Taken before reading yields, so that the offsets and the batches describe the same records.
-    const view = toPartitionView(log, history, getFileSize);
+    const view = logs.describePartition(log.topicPartition);
     const batches = await this.#readBatches(log, fromOffset);
     const first = batches[0]?.slice?.from ?? batches[0]?.baseOffset ?? fromOffset;
     return {
@@ -55,7 +55,7 @@ export class LaneViews {
 
   #readBatches(log: PartitionLog, fromOffset: number): Promise<readonly BatchView[]> {
     const { logStartOffset, lastStableOffset, highWatermark, logEndOffset, sizeBytes } = log;
-    const { history, clock } = this.#sources;
+    const { logs, history, clock } = this.#sources;
     const { revision } = history;
     // Compaction changes only the size.
     const key = [
@@ -70,10 +70,10 @@ export class LaneViews {
     const cached = this.#cache.get(log);
     if (cached?.key === key) return cached.batches;
     const task = new Task({ clock });
-    const batches = readBatchWindow(
-      { log, history, yieldIfDue: task.yieldIfDue },
-      { fromOffset, untilOffset: logEndOffset - 1 },
-    ).then((views) => views.map((batch) => clipToLogStart(batch, logStartOffset)));
+    const batches = logs
+      .openPartition(log.topicPartition)
+      .then((reader) => readBatchRange(reader, { fromOffset, untilOffset: logEndOffset - 1 }, task))
+      .then((views) => views.map((batch) => clipToLogStart(batch, logStartOffset)));
     this.#cache.set(log, { key, batches });
     // The caller receives the error; a retry must read again.
     batches.catch(() => this.#cache.delete(log));

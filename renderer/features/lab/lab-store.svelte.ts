@@ -28,14 +28,14 @@ export class LabStore {
       async () => (await session.call('producers.list', null)).value,
     );
     this.rejectedWithoutLane = new LiveView<readonly RejectedWriteView[]>([], () =>
-      session.call('log.rejectedWithoutLane', null),
+      session.call('rejectedWrites.withoutLane', null),
     );
     this.ownership = new LiveView<OwnershipView>({ topics: [], transactionalIds: [] }, () =>
       session.call('lab.ownership', null),
     );
     this.lanes = new LiveView<readonly LaneView[]>(
       [],
-      async () => (await session.call('log.lanes', { topics: [], recordsMax: LANE_RECORDS })).value,
+      async () => (await session.call('lanes.list', { topics: [], recordsMax: LANE_RECORDS })).value,
     );
   }
 

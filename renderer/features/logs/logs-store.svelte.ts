@@ -10,12 +10,10 @@ import type { LogBounds, PageUnit } from './paging/log-pages.ts';
 import { createBatchRow, getRecordRows, getRowRecord } from './paging/log-rows.ts';
 import { LogScroll } from './paging/log-scroll.svelte.ts';
 import {
-  type BatchLocator,
   type BatchRangeQuery,
-  createPartitionReader,
   isSamePartition,
   type PartitionRef,
-  type RemotePartitionReader,
+  toSourcePartition,
 } from './partition-reader.ts';
 import { getSearchableKeys, parseRecordFilter } from './table/record-filter.ts';
 
@@ -181,13 +179,13 @@ export class LogsStore {
     void this.#show(null);
     this.standaloneFile = standaloneFile;
     const target = {
-      id: standaloneFile.opened,
+      source: standaloneFile.opened,
       topic: null,
       partition: 0,
       file: standaloneFile.file,
       position: 0,
     };
-    const reading = this.#session.call('opened.fileBytes', target);
+    const reading = this.#session.call('logs.fileBytes', target);
     await this.#storeBytes(reading, { source: null, isWanted: () => this.standaloneFile === standaloneFile });
   }
 
@@ -240,7 +238,9 @@ export class LogsStore {
 
   /** Like `jumpTo`, for the first record at or after a timestamp. */
   async jumpToTime(timestampMs: number): Promise<BatchView | null> {
-    const offset = (await this.#createReader()?.findOffsetForTime(timestampMs)) ?? null;
+    if (this.partition === null) return null;
+    const partition = toSourcePartition(this.partition);
+    const { offset } = await this.#session.call('logs.offsetForTime', { ...partition, timestampMs });
     return offset === null ? null : this.jumpTo(offset);
   }
 
@@ -261,16 +261,19 @@ export class LogsStore {
 
   /** Loads a batch, byte position or file into the hex view. */
   async showBytes(source: HexViewTarget): Promise<void> {
-    const log = this.#createReader();
-    if (log === null) return;
+    const { partition } = this;
+    if (partition === null) return;
     this.source = source;
     if (source.kind === 'batch') this.lastBatchOffset = source.baseOffset;
-    await this.#storeBytes(this.#read(log, source), { source, isWanted: () => this.source === source });
+    await this.#storeBytes(this.#readBytes(partition, source), {
+      source,
+      isWanted: () => this.source === source,
+    });
   }
 
   /** Stores the result of a read unless it was superseded. The previous bytes and title stay visible until then. */
   async #storeBytes(
-    reading: Promise<ByteView | null>,
+    reading: Promise<ByteView>,
     { source, isWanted }: { readonly source: HexViewTarget | null; readonly isWanted: () => boolean },
   ): Promise<void> {
     let bytes: ByteView | null = null;
@@ -289,34 +292,25 @@ export class LogsStore {
     }
   }
 
-  async #read(log: RemotePartitionReader, source: HexViewTarget): Promise<ByteView | null> {
-    if (source.kind === 'file') {
-      return log.readFileBytes({ segment: source.segment, kind: source.file, name: source.name });
-    }
-    if (source.kind === 'position') return log.readBatchBytes({ ...source, baseOffset: -1 });
-    const target = await this.#locateBatch(log, source.baseOffset);
-    return target === null ? null : log.readBatchBytes(target);
-  }
-
-  async #locateBatch(log: RemotePartitionReader, baseOffset: number): Promise<BatchLocator | null> {
-    if (this.open?.opened === undefined) return { baseOffset, segment: -1, position: -1 };
-    const known = this.batches.find((batch) => batch.baseOffset === baseOffset);
-    if (known !== undefined) return known;
-    const read = await log.readBatches({ fromOffset: baseOffset, direction: 'up', recordsMax: 1 });
-    return read.find((batch) => batch.baseOffset === baseOffset) ?? null;
-  }
-
-  #createReader(): RemotePartitionReader | null {
-    return this.partition === null ? null : createPartitionReader(this.#session, this.partition);
+  #readBytes(ref: PartitionRef, target: HexViewTarget): Promise<ByteView> {
+    const partition = toSourcePartition(ref);
+    if (target.kind === 'file')
+      return this.#session.call('logs.fileBytes', { ...partition, file: target.name, position: 0 });
+    const known =
+      target.kind === 'batch' && this.batches.find((batch) => batch.baseOffset === target.baseOffset);
+    const position = known ? { segment: known.segment, position: known.position } : {};
+    return this.#session.call('logs.batchBytes', { ...partition, ...position, ...target });
   }
 
   /** Loads the partitions, with internal topics last. */
   async #readPartitions(): Promise<readonly PartitionView[]> {
-    const { value } = await this.#session.call('log.partitions', null);
+    const { value } = await this.#session.call('logs.partitions', {});
     return [...value.filter((view) => !view.isInternal), ...value.filter((view) => view.isInternal)];
   }
 
   async #readBatches(query: BatchRangeQuery): Promise<readonly BatchView[]> {
-    return (await this.#createReader()?.readBatches(query)) ?? [];
+    if (this.partition === null) return [];
+    return (await this.#session.call('logs.batches', { ...toSourcePartition(this.partition), ...query }))
+      .value;
   }
 }

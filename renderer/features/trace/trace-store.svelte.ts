@@ -107,15 +107,11 @@ export class TraceStore {
     }
     const { topic, partition, segment, file, position, baseOffset } = bytes;
     const { opened } = await this.resolvePartition(bytes);
-    if (opened === undefined) {
-      return file === 'log' && baseOffset !== null
-        ? this.#session.call('log.batchBytes', { topic, partition, baseOffset })
-        : this.#session.call('log.fileBytes', { topic, partition, segment, kind: file, position });
-    }
-    const target = { id: opened, topic, partition };
-    if (file === 'log') return this.#session.call('opened.batchBytes', { ...target, segment, position });
+    const target = { source: opened, topic, partition };
+    if (baseOffset !== null)
+      return this.#session.call('logs.batchBytes', { ...target, baseOffset, segment, position });
     const name = `${String(segment).padStart(20, '0')}.${file}`;
-    return this.#session.call('opened.fileBytes', { ...target, file: name, position });
+    return this.#session.call('logs.fileBytes', { ...target, file: name, position });
   }
 
   /** Returns the source's log directory, or null for the running lab or a closed archive. */

@@ -13,6 +13,7 @@ import type {
   ClusterFiles,
   ClusterMetadata,
 } from '../cluster.ts';
+import { createEmbeddedLogs } from './embedded-logs.ts';
 
 const MARKER_POLL_MS = 5;
 const MARKER_POLLS_MAX = 1_000;
@@ -23,6 +24,7 @@ export class EmbeddedCluster implements Cluster {
   readonly broker: Broker;
   readonly bootstrap: string;
   readonly port: number;
+  readonly logs: Cluster['logs'];
   readonly faults: ClusterCapabilities['faults'];
   readonly brokerEvents: ClusterCapabilities['brokerEvents'];
   readonly #clock: Clock;
@@ -39,6 +41,7 @@ export class EmbeddedCluster implements Cluster {
     this.broker = broker;
     this.bootstrap = `${HOST}:${broker.port}`;
     this.port = broker.port;
+    this.logs = createEmbeddedLogs(() => this.broker, options.platform.disk, options.directory);
     this.faults = broker.interceptor;
     this.brokerEvents = broker.interceptor;
     this.#clock = options.platform.clock;

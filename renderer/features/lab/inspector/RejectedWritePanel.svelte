@@ -37,7 +37,7 @@
   const text = useText();
 
   const partition = $derived(`${selected.topic}-${selected.partition}`);
-  const details = $derived(session.call('log.rejectedWrite', { id: selected.id }));
+  const details = $derived(session.call('rejectedWrites.find', { id: selected.id }));
   const partitionWrites = $derived(
     labStore.lanes.value.find(
       (lane) => lane.topic === selected.topic && lane.partition === selected.partition,

@@ -9,7 +9,7 @@
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
-  import { createPartitionReader, type PartitionRef } from '../partition-reader.ts';
+  import { type PartitionRef, toSourcePartition } from '../partition-reader.ts';
   import { formatContent } from './format-content.ts';
 
   interface Props {
@@ -32,11 +32,13 @@
     const requestedOffset = offset;
     isReading = true;
     await labWindow.attempt(async () => {
-      const found = await createPartitionReader(labWindow.session, partition).readRecord(
-        batch,
-        requestedOffset,
+      const found = await labWindow.session.call('logs.record', {
+        ...toSourcePartition(partition),
+        segment: batch.segment,
+        position: batch.position,
+        offset: requestedOffset,
         bytesMax,
-      );
+      });
       if (requestedOffset === offset) contents = found;
     });
     isReading = false;

@@ -74,7 +74,7 @@ export class OpenedLogsStore {
   ): Promise<BatchPositionView | null> {
     const { topic, partition, opened } = ref;
     const { segment, position } = start;
-    return this.#session.call('opened.nextBatch', { id: opened, topic, partition, segment, position });
+    return this.#session.call('logs.nextBatch', { source: opened, topic, partition, segment, position });
   }
 
   async #read(): Promise<readonly OpenedGroup[]> {
@@ -83,7 +83,7 @@ export class OpenedLogsStore {
   }
 
   async #readGroup(view: LogSourceView): Promise<OpenedGroup> {
-    const { value } = await this.#session.call('opened.partitions', { id: view.id });
+    const { value } = await this.#session.call('logs.partitions', { source: view.id });
     return { view, partitions: value.map((item) => ({ ...item, opened: view.id })) };
   }
 }

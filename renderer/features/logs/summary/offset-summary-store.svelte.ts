@@ -96,9 +96,11 @@ export class OffsetSummaryStore {
       },
     };
     try {
-      const { value } = await (opened === undefined
-        ? this.#session.call('summary.read', { topic, partition }, control)
-        : this.#session.call('opened.summary', { id: opened, topic, partition }, control));
+      const { value } = await this.#session.call(
+        'logs.summary',
+        { source: opened, topic, partition },
+        control,
+      );
       if (this.running === target) this.#result = { of: target, view: value };
     } catch (error) {
       if (this.running !== target) return;

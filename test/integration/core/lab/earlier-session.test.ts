@@ -39,7 +39,7 @@ describe('a lab restarted on an existing data directory', () => {
       direction: 'up',
       recordsMax: 10,
     } as const;
-    batches = (await client.call('log.batches', request)).value;
+    batches = (await client.call('logs.batches', request)).value;
   });
   afterAll(async () => {
     await running.stop();

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { startLab } from '#core/host/start-lab.ts';
-import { createLogCalls } from '#core/lab/calls/log-calls.ts';
+import { createLaneCalls } from '#core/lab/calls/lane-calls.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -29,7 +29,7 @@ function createTopic(lab: Lab, name: string, count: number): void {
 }
 
 async function readCounts(lab: Lab) {
-  const { value } = await createLogCalls(lab)['log.lanes']({ topics: [], recordsMax: 1 });
+  const { value } = await createLaneCalls(lab)['lanes.list']({ topics: [], recordsMax: 1 });
   return value.map(({ consumers }) => consumers.map(({ deliveredCount }) => deliveredCount));
 }
 

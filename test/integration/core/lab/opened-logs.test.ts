@@ -43,12 +43,12 @@ afterEach(async () => {
 });
 
 async function listPartitions(id = opened.id): Promise<readonly SourcePartitionView[]> {
-  return (await client.call('opened.partitions', { id })).value;
+  return (await client.call('logs.partitions', { source: id })).value;
 }
 
 function readOrders(offsets: { readonly fromOffset: number; readonly direction: 'up' | 'down' }) {
-  const partitionRef = { id: opened.id, topic: 'orders', partition: 0 };
-  return client.call('opened.records', { ...partitionRef, ...offsets, recordsMax: 100 });
+  const partitionRef = { source: opened.id, topic: 'orders', partition: 0 };
+  return client.call('logs.batches', { ...partitionRef, ...offsets, recordsMax: 100 });
 }
 
 const recordedReports = (
@@ -65,6 +65,13 @@ function fingerprint(folder: string): readonly string[] {
     const contents = stat.isDirectory() ? '' : fs.readFileSync(`${folder}/${name}`);
     return `${name} ${stat.mtimeMs} ${crypto.hash('sha1', contents)}`;
   });
+}
+
+/** Checks a source for changes without waiting for the next poll. */
+async function refresh(id: string): Promise<LogSourceView> {
+  const source = running.lab.opened.get(id);
+  await source.refresh();
+  return source.view();
 }
 
 describe('an opened log directory', () => {
@@ -91,7 +98,7 @@ describe('an opened log directory', () => {
       `${data}/orders-0/${LOG.replace('log', 'index')}`,
       `${data}/${LOG.replace('log', 'index')}`,
     );
-    const view = await running.lab.opened.refresh(opened.id);
+    const view = await refresh(opened.id);
     expect(view).toMatchObject({ kind: 'log-directory', isCleanlyStopped: null });
   });
 
@@ -135,11 +142,11 @@ describe('an opened log directory', () => {
     execFileSync('mkfifo', [`${data}/orders-0/00000000000000000042.index`]);
     fs.mkdirSync(`${data}/pipes-0`);
     execFileSync('mkfifo', [`${data}/pipes-0/${LOG}`]);
-    await running.lab.opened.refresh(opened.id);
+    await refresh(opened.id);
     expect((await listPartitions()).find(({ topic }) => topic === 'pipes')).toMatchObject({
       logEndOffset: 0,
     });
-    const { value } = await client.call('opened.summary', { id: opened.id, topic: null, partition: 0 });
+    const { value } = await client.call('logs.summary', { source: opened.id, topic: null, partition: 0 });
     expect(value.partitions).toHaveLength(recordedReports.length + 1);
   });
 
@@ -149,8 +156,8 @@ describe('an opened log directory', () => {
     try {
       await listPartitions();
       await readOrders({ fromOffset: 0, direction: 'up' });
-      await client.call('opened.summary', { id: opened.id, topic: null, partition: 0 });
-      await running.lab.opened.refresh(opened.id);
+      await client.call('logs.summary', { source: opened.id, topic: null, partition: 0 });
+      await refresh(opened.id);
       expect(fingerprint(data)).toEqual(before);
     } finally {
       fs.chmodSync(data, 0o755);
@@ -160,7 +167,7 @@ describe('an opened log directory', () => {
   test('has an offset summary that adds up to the log end offset (INV-17)', async () => {
     const events: AnyEvent[] = [];
     const unsubscribe = running.lab.bus.subscribe((event) => events.push(event));
-    const { value } = await client.call('opened.summary', { id: opened.id, topic: 'orders', partition: 0 });
+    const { value } = await client.call('logs.summary', { source: opened.id, topic: 'orders', partition: 0 });
     unsubscribe();
     const [summary] = value.partitions;
     expect(summary).toMatchObject({ topic: 'orders', partition: 0, logEndOffset: 24, damages: [] });
@@ -176,7 +183,7 @@ describe('an opened log directory', () => {
     const batch = new RecordBatch(buildTestBatch({ count: 3 }));
     batch.baseOffset = 24;
     fs.appendFileSync(`${data}/orders-0/${LOG}`, batch.bytes);
-    const view = await running.lab.opened.refresh(opened.id);
+    const view = await refresh(opened.id);
     expect(view.revision).toBe(opened.revision + 1);
     const changed = (await listPartitions()).find(
       ({ topic, partition }) => topic === 'orders' && partition === 0,
@@ -184,8 +191,8 @@ describe('an opened log directory', () => {
     expect(changed).toMatchObject({ logEndOffset: 27, corruptions: [] });
     fs.rmSync(data, { recursive: true });
     await expect(
-      client.call('opened.batchBytes', {
-        id: opened.id,
+      client.call('logs.batchBytes', {
+        source: opened.id,
         topic: 'orders',
         partition: 0,
         segment: 0,
@@ -194,7 +201,7 @@ describe('an opened log directory', () => {
     ).rejects.toMatchObject({
       message: `${data} cannot be read: no such file or directory; check the path`,
     });
-    expect((await running.lab.opened.refresh(opened.id)).exists).toBe(false);
+    expect((await refresh(opened.id)).exists).toBe(false);
     unsubscribe();
     const changes = events.filter(({ type }) => type === 'opened.changed').map(({ data }) => data);
     expect(changes).toContainEqual({ opened: opened.id, what: 'files', revision: 2 });
@@ -203,8 +210,8 @@ describe('an opened log directory', () => {
 
   test('finds the first record at or after a timestamp', async () => {
     const [first, second] = recordedOrders?.records.slice(10, 12) ?? [];
-    const partitionRef = { id: opened.id, topic: 'orders', partition: 0 };
-    const at = await client.call('opened.offsetForTime', {
+    const partitionRef = { source: opened.id, topic: 'orders', partition: 0 };
+    const at = await client.call('logs.offsetForTime', {
       ...partitionRef,
       timestampMs: second?.timestamp ?? 0,
     });
@@ -213,7 +220,7 @@ describe('an opened log directory', () => {
     );
     expect(at).toEqual({ offset: expected?.offset, timestampMs: expected?.timestamp });
     expect(first?.timestamp).toBeLessThanOrEqual(second?.timestamp ?? 0);
-    const never = await client.call('opened.offsetForTime', {
+    const never = await client.call('logs.offsetForTime', {
       ...partitionRef,
       timestampMs: 9_000_000_000_000,
     });
@@ -241,22 +248,22 @@ describe('corruption in an opened log', () => {
     const { id } = opened;
     const { segment, position, baseOffset } = corruptBatch(5, 70);
     const next = batches[6] as BatchView;
-    await running.lab.opened.refresh(id);
+    await refresh(id);
     const shown = (await readOrders({ fromOffset: 0, direction: 'up' })).value;
     expect(shown.map((batch) => batch.baseOffset)).toEqual(
       batches.map((batch) => batch.baseOffset).filter((offset) => offset !== baseOffset),
     );
-    const bytes = await client.call('opened.batchBytes', { id, ...partitionRef, segment, position });
+    const bytes = await client.call('logs.batchBytes', { source: id, ...partitionRef, segment, position });
     expect(bytes.stop).toMatchObject({
       expected: { key: 'lab.damage.checksum' },
       found: { key: 'lab.damage.checksums', params: { stored: expect.stringContaining('0x') } },
     });
-    expect(await client.call('opened.nextBatch', { id, ...partitionRef, segment, position })).toEqual({
+    expect(await client.call('logs.nextBatch', { source: id, ...partitionRef, segment, position })).toEqual({
       segment,
       position: next.position,
       baseOffset: next.baseOffset,
     });
-    const { value } = await client.call('opened.summary', { id, ...partitionRef });
+    const { value } = await client.call('logs.summary', { source: id, ...partitionRef });
     expect(value.partitions[0]?.damages).toMatchObject([
       { kind: 'crc', position, nextPosition: next.position, uncleanStart: 'truncates' },
     ]);
@@ -277,9 +284,9 @@ describe('corruption in an opened log', () => {
       const { id } = opened;
       const { segment, position } = batches.at(-1) as BatchView;
       fs.truncateSync(`${data}/orders-0/${LOG}`, position + size);
-      await running.lab.opened.refresh(id);
-      const { fields, stop } = await client.call('opened.batchBytes', {
-        id,
+      await refresh(id);
+      const { fields, stop } = await client.call('logs.batchBytes', {
+        source: id,
         ...partitionRef,
         segment,
         position,
@@ -301,16 +308,16 @@ describe('corruption in an opened log', () => {
     const source = `${LOG_DIRS}/rolled/data`;
     fs.cpSync(source, data, { recursive: true, force: true });
     const { id } = await client.call('opened.open', { path: data });
-    await running.lab.opened.refresh(id);
+    await refresh(id);
     const partition = (await listPartitions(id)).find(({ segments }) => segments.length > 1);
     const { topic = '', partition: number = 0, segments = [] } = partition ?? {};
     const [first, second] = segments;
     const file = `${data}/${topic}-${number}/${String(first?.baseOffset).padStart(20, '0')}.log`;
     fs.truncateSync(file, fs.statSync(file).size - 3);
-    await running.lab.opened.refresh(id);
+    await refresh(id);
     const segment = first?.baseOffset ?? -1;
-    const from = { id, topic, partition: number, segment, position: fs.statSync(file).size - 1 };
-    expect(await client.call('opened.nextBatch', from)).toEqual({
+    const from = { source: id, topic, partition: number, segment, position: fs.statSync(file).size - 1 };
+    expect(await client.call('logs.nextBatch', from)).toEqual({
       segment: second?.baseOffset,
       position: 0,
       baseOffset: second?.baseOffset,
@@ -325,7 +332,7 @@ describe('corruption in an opened log', () => {
 
   test('detects a corrupt last batch on refresh', async () => {
     const { position } = corruptBatch(batches.length - 1, 70);
-    const again = await running.lab.opened.refresh(opened.id);
+    const again = await refresh(opened.id);
     expect(again.revision).toBeGreaterThan(opened.revision);
     const view = (await listPartitions()).find(
       ({ topic, partition }) => topic === 'orders' && partition === 0,
@@ -352,7 +359,13 @@ describe('opening a single file', () => {
   ])('annotates %s for the hex view', async (name, messageKey) => {
     const { id } = await client.call('opened.open', { path: `${data}/${name}` });
     const file = path.basename(name);
-    const bytes = await client.call('opened.fileBytes', { id, topic: null, partition: 0, file, position: 0 });
+    const bytes = await client.call('logs.fileBytes', {
+      source: id,
+      topic: null,
+      partition: 0,
+      file,
+      position: 0,
+    });
     expect(bytes.fields.map((field) => field.description.key)).toContain(messageKey);
     expect(bytes.stop).toBeNull();
   });
@@ -373,8 +386,8 @@ describe('opening a single file', () => {
   test.each(['../meta.properties', '..', 'orders-0/x', 'passwd'])(
     'rejects the name %s, which is not a file of the partition',
     async (file) => {
-      const request = { id: opened.id, topic: 'orders', partition: 0, file, position: 0 };
-      await expect(client.call('opened.fileBytes', request)).rejects.toThrow();
+      const request = { source: opened.id, topic: 'orders', partition: 0, file, position: 0 };
+      await expect(client.call('logs.fileBytes', request)).rejects.toThrow();
     },
   );
 });
@@ -386,7 +399,7 @@ describe("the lab's live logs", () => {
       { partition: 0, key: 'a', value: '1' },
       { partition: 0, key: 'b', value: '2' },
     ]);
-    const { value } = await client.call('summary.read', { topic: 'counted', partition: 0 });
+    const { value } = await client.call('logs.summary', { topic: 'counted', partition: 0 });
     expect(value.partitions).toMatchObject([
       { topic: 'counted', logEndOffset: 2, highWatermark: 2, lastStableOffset: 2, counts: { plain: 2 } },
     ]);
@@ -394,7 +407,7 @@ describe("the lab's live logs", () => {
 
   test('cancels an offset summary through the signal of its call', async () => {
     const summary = client.call(
-      'summary.read',
+      'logs.summary',
       { topic: null, partition: 0 },
       { signal: AbortSignal.abort() },
     );

@@ -127,20 +127,20 @@ describe('a sandbox producer', () => {
 
 describe('the lab API in the sandbox', () => {
   it('lists partitions with their files, and annotates batches and files', async () => {
-    const { value: partitions } = await client.call('log.partitions', null);
+    const { value: partitions } = await client.call('logs.partitions', {});
     const orders = partitions.find((view) => view.topic === 'orders' && view.logEndOffset > 0);
     expect(orders?.segments[0]?.files.map((file) => file.kind)).toEqual(
       expect.arrayContaining(['log', 'index', 'timeindex', 'leader-epoch-checkpoint', 'partition-metadata']),
     );
     const { topic, partition } = orders ?? { topic: '', partition: 0 };
-    const { value: batches } = await client.call('log.batches', {
+    const { value: batches } = await client.call('logs.batches', {
       topic,
       partition,
       fromOffset: 0,
       direction: 'up',
       recordsMax: 10,
     });
-    const { value: newest } = await client.call('log.batches', {
+    const { value: newest } = await client.call('logs.batches', {
       topic,
       partition,
       fromOffset: (orders?.logEndOffset ?? 1) - 1,
@@ -149,19 +149,18 @@ describe('the lab API in the sandbox', () => {
     });
     expect(newest[0]?.lastOffset).toBe((orders?.logEndOffset ?? 0) - 1);
     const baseOffset = batches[0]?.baseOffset ?? -1;
-    const bytes = await client.call('log.batchBytes', { topic, partition, baseOffset });
+    const bytes = await client.call('logs.batchBytes', { topic, partition, baseOffset });
     expect(bytes).toMatchObject({ file: '00000000000000000000.log', position: 0, stop: null });
     expect(bytes.fields[0]).toMatchObject({ name: 'baseOffset', at: 0, size: 8 });
-    const file = await client.call('log.fileBytes', {
+    const file = await client.call('logs.fileBytes', {
       topic,
       partition,
-      segment: 0,
-      kind: 'leader-epoch-checkpoint',
+      file: 'leader-epoch-checkpoint',
       position: 0,
     });
     expect(Buffer.from(file.hex, 'hex').toString()).toMatch(/^0\n1\n/);
     await expect(
-      client.call('log.batchBytes', { topic, partition, baseOffset: 999_999 }),
+      client.call('logs.batchBytes', { topic, partition, baseOffset: 999_999 }),
     ).rejects.toMatchObject({ failure: { code: 'NO_SUCH_BATCH' } });
   });
 

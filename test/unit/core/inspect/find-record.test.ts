@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
+import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { findRecord, readRecordAt } from '#core/inspect/pages/find-record.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
@@ -36,7 +37,8 @@ function read(position: number, offset: number) {
   if (files === undefined) throw new Error('nothing was written');
   const task = new Task({ clock: new SimClock(0) });
   const request = { topic: 'wide', offset, bytesMax: 100 };
-  return readRecordAt(disk, files, { location: { segment: 0, position }, request, task });
+  const reader = createFileReader({ disk, files, logStartOffset: 0, openTransactions: async () => [] });
+  return readRecordAt(reader, { ...request, segment: 0, position }, task);
 }
 
 describe.each([

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Task } from '#core/base/task.ts';
+import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import { type ScanStep, SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
@@ -50,7 +51,7 @@ async function readFirstPage(task: Task, recordsMax = 10): Promise<readonly Batc
   if (files === undefined) throw new Error('nothing was written');
   const openTransactions = () => Promise.resolve([]);
   return readBatchPage(
-    { disk, files, logStartOffset: 0, openTransactions },
+    createFileReader({ disk, files, logStartOffset: 0, openTransactions }),
     { fromOffset: 0, direction: 'up', recordsMax },
     task,
   );

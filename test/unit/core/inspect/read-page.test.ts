@@ -3,6 +3,7 @@ import os from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
+import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { findOffsetByTimestamp, findSegmentPosition } from '#core/inspect/pages/index-lookup.ts';
 import { type ListedPartition, listPath } from '#core/inspect/pages/listing.ts';
 import { readLogEnd, readPartitionState } from '#core/inspect/pages/partition-state.ts';
@@ -43,7 +44,7 @@ async function read(
   const openTransactions = async () =>
     (await readPartitionState(disk, { files, end }, createControl())).openTransactions;
   const partition = { disk, files, logStartOffset: end.logStartOffset, openTransactions };
-  return readBatchPage(partition, { fromOffset, direction, ...size }, createControl());
+  return readBatchPage(createFileReader(partition), { fromOffset, direction, ...size }, createControl());
 }
 
 /** Removes `transactionFirstOffset`, which depends on how much of the log was read. */
@@ -228,7 +229,7 @@ describe.each(SETS)('reading an Apache Kafka log directory: %s', (set) => {
       });
       const browsed = { disk, files, logStartOffset: 0, openTransactions: async () => openTransactions };
       const views = await readBatchPage(
-        browsed,
+        createFileReader(browsed),
         { fromOffset: 0, direction: 'up', recordsMax: 5000 },
         createControl(),
       );

@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
+import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
-import { ProducerHistory } from '#core/lab/history/producer-history.ts';
-import { readBatchWindow, readBatchWindowBefore } from '#core/lab/logs/batch-window.ts';
+import { createLiveReader } from '#core/lab/cluster/embedded/live-partition-reader.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
@@ -42,13 +42,8 @@ async function createLabLog(codec: number): Promise<PagedLog> {
     leaderEpoch: log.leaderEpoch,
   });
   append(log, buildTestBatch({}));
-  const history = new ProducerHistory(harness.bus, () => null);
   return {
-    read: ({ direction, ...request }) =>
-      (direction === 'up' ? readBatchWindow : readBatchWindowBefore)(
-        { log, history, yieldIfDue: () => undefined },
-        request,
-      ),
+    read: (request) => readBatchPage(createLiveReader(log), request, new Task({ clock: new SimClock(0) })),
     close: () => harness.remove(),
   };
 }
@@ -67,7 +62,8 @@ async function createExternalLog(codec: number): Promise<PagedLog> {
   if (files === undefined) throw new Error('nothing was written');
   const partition = { disk, files, logStartOffset: 0, openTransactions: () => Promise.resolve([]) };
   return {
-    read: (request) => readBatchPage(partition, request, new Task({ clock: new SimClock(0) })),
+    read: (request) =>
+      readBatchPage(createFileReader(partition), request, new Task({ clock: new SimClock(0) })),
     close: () => rmSync(folder, { recursive: true, force: true }),
   };
 }

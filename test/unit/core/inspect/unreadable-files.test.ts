@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
 import { inspect } from '#core/inspect/inspect.ts';
+import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { type ListedPartition, listPath } from '#core/inspect/pages/listing.ts';
 import { readLogEnd, readPartitionState, toPreliminaryView } from '#core/inspect/pages/partition-state.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
@@ -123,7 +124,7 @@ describe('a segment without read permission', () => {
     expect((await readRolledState()).corruptions).toHaveLength(1);
     const partition = { disk, files: entry.files, logStartOffset: 0, openTransactions: async () => [] };
     const request = { fromOffset: 0, direction: 'up', recordsMax: 1000 } as const;
-    const batches = await readBatchPage(partition, request, new Task({ clock }));
+    const batches = await readBatchPage(createFileReader(partition), request, new Task({ clock }));
     expect(batches[0]?.baseOffset).toBe(0);
     expect(batches.map(({ segment }) => segment)).toContain(Number(logs.at(-1)?.slice(0, 20)));
   });

@@ -75,7 +75,7 @@ describe('lab API calls (INV-15)', () => {
     ['topics.create', { topic: '../etc', partitions: 1 }],
     ['lab.setTransactionVersion', { transactionVersion: 3 }],
     ['lab.describe', {}],
-    ['log.batches', { topic: 'a', partition: 0, fromOffset: 1.5, direction: 'up', recordsMax: 10 }],
+    ['logs.batches', { topic: 'a', partition: 0, fromOffset: 1.5, direction: 'up', recordsMax: 10 }],
   ])('rejects %s with the invalid input %j before calling the handler', async (name, input) => {
     const handler = vi.fn();
     const { client } = setUp({ [name]: handler });

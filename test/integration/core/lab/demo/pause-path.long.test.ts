@@ -49,7 +49,7 @@ describe.each<TransactionVersion>([1, 2])(
     });
 
     it('shows transaction statuses, the rejected write and both consumers', async () => {
-      const { value: lanes } = await client.call('log.lanes', { topics: ['demo-orders'], recordsMax: 100 });
+      const { value: lanes } = await client.call('lanes.list', { topics: ['demo-orders'], recordsMax: 100 });
       const [first] = lanes as readonly [LaneView, LaneView];
       const row = ({ baseOffset, verdict, process }: BatchView): string =>
         `${baseOffset} ${verdict} ${toProcessLabel(process) ?? '-'}`;
@@ -79,8 +79,8 @@ describe.each<TransactionVersion>([1, 2])(
     });
 
     it('explains the rejected write with the checks that the broker recorded', async () => {
-      const { value: lanes } = await client.call('log.lanes', { topics: ['demo-orders'], recordsMax: 1 });
-      const write = await client.call('log.rejectedWrite', { id: lanes[0]?.rejectedWrites[0]?.id ?? 0 });
+      const { value: lanes } = await client.call('lanes.list', { topics: ['demo-orders'], recordsMax: 1 });
+      const write = await client.call('rejectedWrites.find', { id: lanes[0]?.rejectedWrites[0]?.id ?? 0 });
       expect(write).toMatchObject({ recordCount: 2, process: view.processes.A, returnedErrorCode: 47 });
       expect(write?.checks.at(-1)).toMatchObject({ check: 'epochBeforeVerification', outcome: 'failed' });
       const bytes = await client.call('requests.frameBytes', { frame: write?.frame ?? 0, side: 'request' });
@@ -148,7 +148,7 @@ describe.each<TransactionVersion>([1, 2])(
     });
 
     it('shows no data from the first run during the second', async () => {
-      const { value: lanes } = await client.call('log.lanes', { topics: [], recordsMax: 100 });
+      const { value: lanes } = await client.call('lanes.list', { topics: [], recordsMax: 100 });
       expect(lanes.map(({ topic, partition, logEndOffset }) => [topic, partition, logEndOffset])).toEqual([
         ['demo-orders', 0, 11],
         ['demo-orders', 1, 7],

@@ -42,7 +42,7 @@ describe('tracing in a running lab', () => {
         direction: 'up',
         recordsMax: 1000,
       } as const;
-      const { value: batches } = await client.call('log.batches', position);
+      const { value: batches } = await client.call('logs.batches', position);
       const found = batches.find((batch) => batch.verdict === status);
       if (found !== undefined) return { partition, offset: found.baseOffset };
     }

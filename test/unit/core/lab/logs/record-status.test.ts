@@ -3,15 +3,15 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { Task } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { listPath } from '#core/inspect/pages/listing.ts';
 import { findLastStableOffset, readLogEnd, readPartitionState } from '#core/inspect/pages/partition-state.ts';
-import { readBatchPage } from '#core/inspect/pages/read-page.ts';
+import { readBatchPage, readBatchRange } from '#core/inspect/pages/read-page.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import { createOffsetSummarizer } from '#core/inspect/summary/offset-summary.ts';
 import { reportPartition } from '#core/inspect/transactions/partition-report.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
-import { ProducerHistory } from '#core/lab/history/producer-history.ts';
-import { readBatchWindow } from '#core/lab/logs/batch-window.ts';
+import { createLiveReader } from '#core/lab/cluster/embedded/live-partition-reader.ts';
 import { readTrace } from '#core/lab/trace/read-trace.ts';
 import { determineVisibility } from '#core/lab-api/record-visibility.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
@@ -71,7 +71,7 @@ async function openPartition(directory: string, partition: TopicPartition) {
     openTransactions: async () => view.openTransactions,
   };
   const batches = await readBatchPage(
-    source,
+    createFileReader(source),
     { fromOffset: view.logStartOffset, direction: 'up', recordsMax: 100_000 },
     task,
   );
@@ -81,14 +81,14 @@ async function openPartition(directory: string, partition: TopicPartition) {
 async function startLive(harness: LogHarness) {
   const logs = await harness.open();
   onTestFinished(() => logs.close());
-  const history = new ProducerHistory(harness.bus, () => null);
   return async (partition: TopicPartition) => {
     const log = requireNonNull(logs.get(partition), 'the partition');
     log.becomeLeader(log.leaderEpoch);
     return describeOffsets(
-      await readBatchWindow(
-        { log, history, yieldIfDue: () => undefined },
-        { fromOffset: log.logStartOffset },
+      await readBatchRange(
+        createLiveReader(log),
+        { fromOffset: log.logStartOffset, untilOffset: Infinity },
+        { yieldIfDue: () => undefined },
       ),
       log,
     );
@@ -267,14 +267,10 @@ describe('the status of a record', () => {
     appendVerified(log, { producerId: 2, epoch: 0 });
     for (let count = 0; count < 9; count++) append(log, buildTestBatch({ valueSize: 1_000_000 }));
     appendMarker(log, 'ABORT', { producerId: 2 });
-    const source = {
-      log,
-      history: new ProducerHistory(harness.bus, () => null),
-      yieldIfDue: () => undefined,
-    };
-    expect(await readBatchWindow(source, { fromOffset: 1, recordsMax: 1 })).toMatchObject([
-      { verdict: 'aborted', markerOffset: 11 },
-    ]);
+    const request = { fromOffset: 1, direction: 'up', recordsMax: 1 } as const;
+    expect(
+      await readBatchPage(createLiveReader(log), request, { yieldIfDue: () => undefined }),
+    ).toMatchObject([{ verdict: 'aborted', markerOffset: 11 }]);
   });
 
   it('accounts for a checkpointed high watermark below the record', async () => {

@@ -77,7 +77,7 @@ function swapEntries(
 
 async function waitForCheck(source: DirectoryLogSource): Promise<SourcePartitionView> {
   await expect.poll(() => source.view().check.state).toBe('done');
-  const [view] = await source.partitions();
+  const [view] = await source.listPartitions();
   expect(view?.isChecked).toBe(true);
   return view as SourcePartitionView;
 }
@@ -302,7 +302,7 @@ describe('a broken symbolic link in place of a partition directory', () => {
   ])('reports a link %s as skipped by Kafka', async (_, target, key) => {
     fs.symlinkSync(target, path.join(folder, 'links-0'));
     const source = await open();
-    const [links, orders] = await source.partitions();
+    const [links, orders] = await source.listPartitions();
     const corruptions = [{ file: 'links-0', kind: 'unreadable', cleanStart: 'passed-over' }];
     expect(links).toMatchObject({ topic: 'links', corruptions });
     expect(links?.corruptions[0]?.says.found.params['reason']).toMatchObject({ key });
@@ -332,8 +332,8 @@ describe('a directory too large for the background check', () => {
     // Exceeds the size limit of the background check.
     fs.truncateSync(path.join(directory, '00000000000000000012.log'), 5 * 1024 ** 3);
     const source = await open();
-    await expect.poll(async () => (await source.partitions())[0]?.isSurveyed).toBe(true);
-    const [view] = await source.partitions();
+    await expect.poll(async () => (await source.listPartitions())[0]?.isSurveyed).toBe(true);
+    const [view] = await source.listPartitions();
     expect(view?.isChecked).toBe(false);
     expect(view?.corruptions.map(({ file }) => shortName(file))).toEqual([
       '9.log',
@@ -379,7 +379,7 @@ describe('an offset summary requested by the user', () => {
     const source = await open();
     // The check has started and may still be running.
     await expect.poll(() => scans.asked).toHaveLength(1);
-    const summary = await source.runSummary(() =>
+    const summary = await source.files.summarize(() =>
       scans.startSummary({ path: folder, topic: null, partition: 0, depth: 'records' }, () => undefined),
     );
     expect(summary.partitions[0]?.damages).toHaveLength(1);
@@ -392,7 +392,7 @@ describe('an offset summary requested by the user', () => {
 
   test('makes a pending background check unnecessary', async () => {
     const source = await open();
-    await source.runSummary(() =>
+    await source.files.summarize(() =>
       scans.startSummary({ path: folder, topic: null, partition: 0, depth: 'records' }, () => undefined),
     );
     expect(source.view().check.state).toBe('done');
@@ -406,7 +406,7 @@ describe('an offset summary requested by the user', () => {
       { path: folder, topic: null, partition: 0, depth: 'records' },
       () => undefined,
     );
-    const counting = source.runSummary(() => scan);
+    const counting = source.files.summarize(() => scan);
     scan.cancel();
     await expect(counting).rejects.toThrow('cancelled');
     expect(formatCorruptions(await waitForCheck(source))).toHaveLength(1);

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Task } from '#core/base/task.ts';
+import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { listPath } from '#core/inspect/pages/listing.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
@@ -40,7 +41,11 @@ async function readAllBatches(): Promise<readonly BatchView[]> {
     logStartOffset: 0,
     openTransactions: () => Promise.resolve([]),
   };
-  return readBatchPage(partition, { fromOffset: 0, direction: 'up', recordsMax: 1_000 }, control());
+  return readBatchPage(
+    createFileReader(partition),
+    { fromOffset: 0, direction: 'up', recordsMax: 1_000 },
+    control(),
+  );
 }
 
 async function findAbortedBatch(): Promise<BatchView> {

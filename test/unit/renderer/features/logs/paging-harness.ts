@@ -1,4 +1,4 @@
-/** An in-memory log that emulates the lab's `log.batches` call for paging tests. */
+/** An in-memory log that emulates the lab's `logs.batches` call for paging tests. */
 
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import {
@@ -70,7 +70,7 @@ function limitPage(batches: readonly BatchView[], range: BatchRangeQuery): reado
   return batchPage;
 }
 
-/** Returns the batches that `log.batches` would return for a request. */
+/** Returns the batches that `logs.batches` would return for a request. */
 export function batchPage(log: readonly BatchView[], range: BatchRangeQuery): readonly BatchView[] {
   const { fromOffset, direction } = range;
   return direction === 'up'

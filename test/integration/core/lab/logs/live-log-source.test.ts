@@ -1,11 +1,12 @@
+import { dirname } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { YieldingTask } from '#core/base/task.ts';
 import type { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import { type BatchPageRequest, readBatchPage, readBatchRange } from '#core/inspect/pages/read-page.ts';
+import { createEmbeddedLogs } from '#core/lab/cluster/embedded/embedded-logs.ts';
+import { createLiveReader } from '#core/lab/cluster/embedded/live-partition-reader.ts';
 import { ProducerHistory } from '#core/lab/history/producer-history.ts';
-import {
-  type BatchRangeSource,
-  readBatchWindow,
-  readBatchWindowBefore,
-} from '#core/lab/logs/batch-window.ts';
+import { withHistory } from '#core/lab/logs/log-source.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { startTemporaryBroker } from '../../../../support/broker/temporary-broker.ts';
 import {
@@ -77,10 +78,21 @@ afterAll(async () => {
   await testBroker.stop();
 });
 
-const createSource = (): BatchRangeSource => ({ log, history, yieldIfDue: () => undefined });
+const NEVER_YIELDS: YieldingTask = { yieldIfDue: () => undefined };
+const WHOLE_LOG = { fromOffset: 0, untilOffset: Infinity };
+
+async function readPage(
+  direction: 'up' | 'down',
+  request: Omit<BatchPageRequest, 'direction'>,
+  task = NEVER_YIELDS,
+) {
+  const logs = createEmbeddedLogs(() => testBroker.broker, testBroker.platform.disk, dirname(log.directory));
+  const reader = await withHistory(logs, history).openPartition(log.topicPartition);
+  return readBatchPage(reader, { ...request, direction }, task);
+}
 
 async function readStatuses(fromOffset: number, recordsMax: number): Promise<readonly string[]> {
-  const batches = await readBatchWindow(createSource(), { fromOffset, recordsMax });
+  const batches = await readPage('up', { fromOffset, recordsMax });
   return batches.map(
     ({ baseOffset, verdict, markerOffset, transactionFirstOffset }) =>
       `${baseOffset} ${verdict} ${markerOffset ?? '-'} ${transactionFirstOffset ?? '-'}`,
@@ -112,7 +124,7 @@ describe('reading a range of batches from a live log', () => {
     for (let partition = 0; partition < 50; partition++) {
       const state = testBroker.broker.logs.get({ topic: '__transaction_state', partition });
       if (state === undefined) continue;
-      for (const { records } of await readBatchWindow({ ...createSource(), log: state }, { fromOffset: 0 }))
+      for (const { records } of await readBatchRange(createLiveReader(state), WHOLE_LOG, NEVER_YIELDS))
         for (const { stored } of records)
           if (stored?.key.params['id'] === 'first')
             states.push(`${stored.value?.params['state']} ${stored.value?.params['partitions']}`);
@@ -129,20 +141,20 @@ describe('reading a range of batches from a live log', () => {
   });
 
   it('reads backwards from an offset, newest first', async () => {
-    const down = await readBatchWindowBefore(createSource(), { fromOffset: 6, recordsMax: 2 });
+    const down = await readPage('down', { fromOffset: 6, recordsMax: 2 });
     expect(down.map(({ baseOffset, verdict }) => `${baseOffset} ${verdict}`)).toEqual([
       '6 committed',
       '5 open',
     ]);
-    const all = await readBatchWindowBefore(createSource(), { fromOffset: 100, recordsMax: 100 });
+    const all = await readPage('down', { fromOffset: 100, recordsMax: 100 });
     expect(all.map(({ baseOffset }) => baseOffset)).toEqual([8, 7, 6, 5, 4, 3, 1, 0]);
   });
 
   it('limits by batch count and omits records when the unit is batches', async () => {
     const request = { fromOffset: 3, recordsMax: 3, unit: 'batches' } as const;
-    const up = await readBatchWindow(createSource(), request);
+    const up = await readPage('up', request);
     expect(up.map(({ baseOffset }) => baseOffset)).toEqual([3, 4, 5]);
-    const down = await readBatchWindowBefore(createSource(), request);
+    const down = await readPage('down', request);
     expect(down.map(({ baseOffset, recordCount }) => [baseOffset, recordCount])).toEqual([
       [3, 1],
       [1, 2],
@@ -153,8 +165,7 @@ describe('reading a range of batches from a live log', () => {
 
   it('returns the same result when it yields after every batch', async () => {
     let yieldCount = 0;
-    const yieldingSource = {
-      ...createSource(),
+    const yieldingTask = {
       yieldIfDue: async () => {
         yieldCount++;
         await new Promise((resolve) => setImmediate(resolve));
@@ -165,12 +176,8 @@ describe('reading a range of batches from a live log', () => {
       { fromOffset: 6, recordsMax: 1 },
       { fromOffset: 5, recordsMax: 3, unit: 'batches' } as const,
     ]) {
-      expect(await readBatchWindow(yieldingSource, request)).toEqual(
-        await readBatchWindow(createSource(), request),
-      );
-      expect(await readBatchWindowBefore(yieldingSource, request)).toEqual(
-        await readBatchWindowBefore(createSource(), request),
-      );
+      expect(await readPage('up', request, yieldingTask)).toEqual(await readPage('up', request));
+      expect(await readPage('down', request, yieldingTask)).toEqual(await readPage('down', request));
     }
     expect(yieldCount).toBeGreaterThan(20);
   });
@@ -180,7 +187,7 @@ describe('reading a range of batches from a live log', () => {
   });
 
   it("includes each batch's records, producer and file position", async () => {
-    const [plain, aborted] = await readBatchWindow(createSource(), { fromOffset: 0, recordsMax: 3 });
+    const [plain, aborted] = await readPage('up', { fromOffset: 0, recordsMax: 3 });
     expect(plain).toMatchObject({
       segment: 0,
       position: 0,
@@ -217,12 +224,7 @@ describe('reading a log during concurrent appends', () => {
       if (++yieldCount === 4) change(changing);
       await Promise.resolve();
     };
-    const yieldingSource = {
-      log: changing,
-      history: new ProducerHistory(harness.bus, () => null),
-      yieldIfDue,
-    };
-    const views = await readBatchWindow(yieldingSource, { fromOffset: 0 });
+    const views = await readBatchRange(createLiveReader(changing), WHOLE_LOG, { yieldIfDue });
     harness.remove();
     return views.map(({ baseOffset, verdict }) => `${baseOffset} ${verdict}`);
   }
@@ -245,7 +247,7 @@ describe('reading a log during concurrent appends', () => {
 
 describe('ProducerHistory', () => {
   it('records the last marker and request of a process', async () => {
-    const [, aborted] = await readBatchWindow(createSource(), { fromOffset: 0, recordsMax: 3 });
+    const [, aborted] = await readPage('up', { fromOffset: 0, recordsMax: 3 });
     expect(history.findLastMarker(aborted?.producerId ?? -1, 'A')).toEqual({
       type: 'COMMIT',
       cause: 'commit',

@@ -1,0 +1,52 @@
+import type { YieldingTask } from '#core/base/task.ts';
+import type { Marker } from '#core/protocol/records/control-record.ts';
+import type { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
+import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
+import type { AbortedTransaction, TrackedBatch, TransactionStart } from './batch-view-builder.ts';
+import type { TimestampLookupResult } from './index-lookup.ts';
+import type { LogPosition } from './walk-batches.ts';
+
+/** Reads the batches and transaction state of one partition, from its files or from a running broker. */
+export interface PartitionReader {
+  readonly topic: string;
+  readonly logStartOffset: number;
+  /** True if a broker owns the log: its open transactions are cheap to list, and compaction can move its batches. */
+  readonly isLive: boolean;
+  /** Scans from the batch that contains `offset`, or an earlier one. Unless `isLive`, `position` overrides the lookup. */
+  scan(offset: number, task: YieldingTask, position?: LogPosition): BatchScan;
+  /** Returns the open transactions. Unless `isLive`, this may scan the whole log. */
+  listOpenTransactions(): Promise<readonly TransactionStart[]>;
+  /** Returns at least the aborted transactions that overlap `fromOffset` (inclusive) to `toOffset` (exclusive). */
+  listAbortedTransactions(fromOffset: number, toOffset: number): readonly AbortedTransaction[];
+  /**
+   * Returns those of the aborted batches that the transaction index lacks, which read_committed consumers therefore receive.
+   * @param markerSegments Segment base offsets by ABORT marker offset.
+   */
+  findUnindexedAborts(
+    aborted: readonly TrackedBatch[],
+    markerSegments: ReadonlyMap<number, number>,
+    task: YieldingTask,
+  ): Promise<readonly TrackedBatch[]>;
+  /** Returns the first record whose timestamp is at least `timestampMs`. */
+  findOffsetByTimestamp(timestampMs: number, task: YieldingTask): Promise<TimestampLookupResult | undefined>;
+  /** Fills in what the partition does not store about a batch, such as its transactional ID. */
+  annotate?(batch: TrackedBatch): void;
+}
+
+/** A pass over a partition's valid batches, in log order. */
+interface BatchScan {
+  /** True if no stored batch precedes the first one. */
+  readonly isFromStart: boolean;
+  readonly batches: AsyncIterable<ScannedBatch>;
+}
+
+/** The current batch of a scan. It is valid until the next is read. */
+export interface ScannedBatch {
+  readonly head: MutableBatchHeader;
+  /** Base offset of the segment. */
+  readonly segment: number;
+  readonly marker: Marker | undefined;
+  /** Returns the whole batch, or undefined if it is too large to load. */
+  load(): Promise<RecordBatch | LegacyMessage | undefined>;
+}

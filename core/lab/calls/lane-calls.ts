@@ -1,0 +1,34 @@
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+import type { Lab } from '../lab.ts';
+import { type NamespaceHandlers, readWithSequence } from './handler-support.ts';
+
+/** Returns the handlers that create topics and show their partitions as lanes. */
+export function createLaneCalls(lab: Lab): NamespaceHandlers<'lanes' | 'rejectedWrites' | 'topics'> {
+  const { bus } = lab;
+  return {
+    'topics.create': async ({ topic, partitions }) => {
+      if (isInternalTopic(topic)) {
+        throw labError('BAD_INPUT', labMessage('lab.internalTopic', { topic }), 'hint.differentName');
+      }
+      lab.workspaces.checkAccess('sandbox', { topic, transactionalId: null });
+      await lab.createTopic(topic, partitions);
+      return null;
+    },
+    'lanes.list': ({ topics, recordsMax }) =>
+      readWithSequence(bus, () => {
+        const topicNames = topics.length === 0 ? lab.topicNames() : topics;
+        for (const topic of topicNames) lab.watch(topic);
+        return Promise.all(
+          topicNames.flatMap((topic) => lab.getLogs(topic)).map((log) => lab.lanes.read(log, recordsMax)),
+        );
+      }),
+    'rejectedWrites.find': ({ id }) => lab.rejectedWrites.find(id),
+    'rejectedWrites.withoutLane': () =>
+      lab.rejectedWrites
+        .listLatest()
+        .filter(({ clientId }) => !lab.workspaces.isTemporaryClient(clientId))
+        .filter((write) => isInternalTopic(write.topic) || lab.broker.topics.log(write) === undefined),
+  };
+}

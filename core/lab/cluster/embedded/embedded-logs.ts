@@ -1,0 +1,110 @@
+import type { Disk } from '#core/base/disk.ts';
+import { comparePartitions, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { Broker } from '#core/broker/broker.ts';
+import { segmentFileName } from '#core/format/file-names.ts';
+import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import type { RunningScan } from '#core/inspect/scan/scan-worker.ts';
+import type { LivePartitionOffsets } from '#core/inspect/summary/offset-summary.ts';
+import type { FileKind, PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
+import type { OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { PartitionLog } from '#core/log/partition-log.ts';
+import type { ClusterLogs } from '../../logs/log-source.ts';
+import { createLiveReader, listOpenTransactions } from './live-partition-reader.ts';
+
+/** The files that belong to a partition rather than to one segment. */
+const PARTITION_FILES: readonly { readonly name: string; readonly kind: FileKind }[] = [
+  { name: 'leader-epoch-checkpoint', kind: 'leader-epoch-checkpoint' },
+  { name: 'partition.metadata', kind: 'partition-metadata' },
+];
+
+/** A broker holds its partition state in memory, and its logs get no background integrity check. */
+const LOADED = { isEndKnown: true, isSurveyed: true, isChecked: false, corruptions: [] };
+
+/** Creates the log source of the embedded broker, whose data is in `directory`. */
+export function createEmbeddedLogs(getBroker: () => Broker, disk: Disk, directory: string): ClusterLogs {
+  let summary: RunningScan<OffsetSummaryView> | undefined;
+  /** False while a log's topic is being created, and once it is deleted. */
+  const isServed = (log: PartitionLog): boolean => getBroker().topics.log(log.topicPartition) === log;
+  const listLogs = (): readonly PartitionLog[] => [...getBroker().logs.partitions()].filter(isServed);
+  const getLog = (partition: TopicPartition): PartitionLog => {
+    const log = getBroker().topics.log(partition);
+    if (log !== undefined) return log;
+    throw labError(
+      'NO_SUCH_PARTITION',
+      labMessage('lab.noPartition', { partition: partitionName(partition) }),
+      'hint.selectAnother',
+    );
+  };
+  return {
+    path: directory,
+    describePartition: (partition) => toPartitionView(getLog(partition), disk),
+    openPartition: async (partition) => createLiveReader(getLog(partition)),
+    async listPartitions(task) {
+      const views: SourcePartitionView[] = [];
+      for (const log of listLogs()) {
+        if (isServed(log)) views.push({ ...toPartitionView(log, disk), ...LOADED });
+        // The internal topics alone have 100 partitions, and every file needs a stat call.
+        await task.yieldIfDue();
+      }
+      return views.sort(comparePartitions);
+    },
+    files: {
+      directory,
+      findPartition: async (partition) => toPartitionFiles(getLog(partition)),
+      summarize(start) {
+        const known = Object.fromEntries(
+          listLogs().map((log) => [partitionName(log.topicPartition), toOffsets(log)]),
+        );
+        summary?.cancel();
+        summary = start({ path: directory, depth: 'contents', known });
+        return summary.result;
+      },
+    },
+  };
+}
+
+function toPartitionView(log: PartitionLog, disk: Disk): PartitionView {
+  const { topic, partition } = log.topicPartition;
+  const shared = PARTITION_FILES.flatMap(({ name, kind }) => {
+    const sizeBytes = disk.stat(`${log.directory}/${name}`)?.size;
+    return sizeBytes === undefined ? [] : [{ name, kind, sizeBytes }];
+  });
+  return {
+    topic,
+    partition,
+    isInternal: topic.startsWith('__'),
+    leaderEpoch: log.leaderEpoch,
+    sizeBytes: log.sizeBytes,
+    logStartOffset: log.logStartOffset,
+    lastStableOffset: log.lastStableOffset,
+    highWatermark: log.highWatermark,
+    logEndOffset: log.logEndOffset,
+    segments: log.segments().map(({ baseOffset, nextOffset, sizeBytes, isActive, files }) => ({
+      baseOffset,
+      nextOffset,
+      sizeBytes,
+      isActive,
+      files: [...files, ...shared],
+    })),
+    openTransactions: listOpenTransactions(log),
+  };
+}
+
+function toPartitionFiles(log: PartitionLog): PartitionFiles {
+  const { topicPartition, directory, logStartOffset } = log;
+  const segments = log.segments().map(({ baseOffset, sizeBytes }) => ({
+    baseOffset,
+    size: sizeBytes,
+    path: `${directory}/${segmentFileName(baseOffset, 'log')}`,
+  }));
+  return { ...topicPartition, directory, segments, checkpointedLogStart: logStartOffset };
+}
+
+function toOffsets(log: PartitionLog): LivePartitionOffsets {
+  const sizes = Object.fromEntries(
+    log.segments().map(({ baseOffset, sizeBytes }) => [baseOffset, sizeBytes]),
+  );
+  return { logStartOffset: log.logStartOffset, highWatermark: log.highWatermark, sizes };
+}

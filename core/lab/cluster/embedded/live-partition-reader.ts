@@ -1,0 +1,105 @@
+import type { YieldingTask } from '#core/base/task.ts';
+import { findAbortEntry } from '#core/inspect/pages/batch-view-builder.ts';
+import type { PartitionReader, ScannedBatch } from '#core/inspect/pages/partition-reader.ts';
+import type { LogPosition } from '#core/inspect/pages/walk-batches.ts';
+import { MutableBatchHeader } from '#core/inspect/scan/mutable-batch-header.ts';
+import type { PartitionView } from '#core/inspect/views/log-views.ts';
+import type { PartitionLog } from '#core/log/partition-log.ts';
+import { getLastOffset, isLegacyFormat } from '#core/log/segment/stored-batch.ts';
+import { readMarker } from '#core/protocol/records/control-record.ts';
+import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
+import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+
+/** The amount read in one event loop tick. A chunk has at least one batch. */
+const CHUNK_BYTES = 128 * 1024;
+
+/** Creates a reader over a log of the embedded broker. A scan includes batches that are appended while it runs. */
+export function createLiveReader(log: PartitionLog): PartitionReader {
+  return {
+    topic: log.topicPartition.topic,
+    logStartOffset: log.logStartOffset,
+    isLive: true,
+    scan: (offset, task) => ({
+      isFromStart: offset <= log.firstSegmentOffset,
+      batches: scanBatches(log, offset, task),
+    }),
+    listOpenTransactions: async () => listOpenTransactions(log),
+    listAbortedTransactions: (fromOffset, toOffset) => log.collectAbortedTransactions(fromOffset, toOffset),
+    async findUnindexedAborts(aborted) {
+      const [first] = aborted;
+      const last = aborted.at(-1);
+      if (first === undefined || last === undefined) return [];
+      const entries = log.collectAbortedTransactions(first.baseOffset, last.baseOffset + 1);
+      return aborted.filter((batch) => findAbortEntry(entries, batch) === undefined);
+    },
+    async findOffsetByTimestamp(timestampMs) {
+      const found = await log.offsetForTimestamp(timestampMs, 'log-end');
+      return found && { offset: found.offset, timestampMs: found.timestamp };
+    },
+  };
+}
+
+/** Returns the open transactions in a log's producer state, oldest first. */
+export function listOpenTransactions(log: PartitionLog): PartitionView['openTransactions'] {
+  return log
+    .activeProducers()
+    .filter((producer) => producer.currentTxnStartOffset >= 0)
+    .map(({ producerId, producerEpoch: epoch, currentTxnStartOffset: firstOffset }) => ({
+      producerId,
+      epoch,
+      firstOffset,
+      process: null,
+    }))
+    .sort((a, b) => a.firstOffset - b.firstOffset);
+}
+
+/** Seeks again for each chunk, because segments may be deleted or replaced whenever the scan or its consumer yields. */
+async function* scanBatches(
+  log: PartitionLog,
+  fromOffset: number,
+  task: YieldingTask,
+): AsyncGenerator<ScannedBatch> {
+  const head = new MutableBatchHeader();
+  for (let offset = fromOffset; ; ) {
+    const chunk = readChunk(log, Math.max(offset, log.firstSegmentOffset));
+    if (chunk === undefined) return;
+    let { position } = chunk;
+    for (const batch of chunk.batches) {
+      const isLegacy = isLegacyFormat(batch);
+      if (isLegacy) head.readLegacy(batch.bytes, batch.start, position);
+      else head.readCurrent(batch.bytes, batch.start, position);
+      yield {
+        head,
+        segment: chunk.segment,
+        marker: head.isControl ? readMarker(batch) : undefined,
+        load: async () => (isLegacy ? new LegacyMessage(batch.bytes, batch.start) : batch),
+      };
+      position += batch.size;
+      offset = Math.max(offset, getLastOffset(batch) + 1);
+      const pause = task.yieldIfDue();
+      if (pause !== undefined) await pause;
+    }
+  }
+}
+
+/** Returns consecutive batches of one segment and the position of the first, or undefined at the log end. */
+function readChunk(
+  log: PartitionLog,
+  offset: number,
+): (LogPosition & { readonly batches: readonly RecordBatch[] }) | undefined {
+  const start = log.locate(offset);
+  if (start === undefined) return undefined;
+  const batches: RecordBatch[] = [];
+  let bytesLeft = Math.min(CHUNK_BYTES, start.segmentSize - start.position);
+  try {
+    for (const batch of log.batchesFrom(offset)) {
+      batches.push(batch);
+      bytesLeft -= batch.size;
+      if (bytesLeft <= 0) break;
+    }
+  } catch (error) {
+    // The scan may end before the unreadable batch. If it does not, the next chunk throws.
+    if (batches.length === 0) throw error;
+  }
+  return batches.length === 0 ? undefined : { ...start, batches };
+}

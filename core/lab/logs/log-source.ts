@@ -1,0 +1,69 @@
+import type { YieldingTask } from '#core/base/task.ts';
+import type { TopicPartition } from '#core/base/topic-partition.ts';
+import type { PartitionReader } from '#core/inspect/pages/partition-reader.ts';
+import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import type { RunningScan } from '#core/inspect/scan/scan-worker.ts';
+import type { OffsetSummaryOptions } from '#core/inspect/summary/offset-summary.ts';
+import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
+import type { OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
+import type { ProducerHistory } from '../history/producer-history.ts';
+
+/**
+ * A set of partition logs: those of a cluster, or of an opened directory or log snapshot. Methods that take a partition throw
+ * the `LabError` NO_SUCH_PARTITION if it does not exist.
+ */
+export interface LogSource {
+  /** The path or address that identifies the source in errors. */
+  readonly path: string;
+  /** Aborted when the source is closed. */
+  readonly signal?: AbortSignal;
+  /** Absent if the logs are reachable only through the Kafka protocol. */
+  readonly files?: LogFiles;
+  /** Returns all partitions, sorted by topic and partition number. */
+  readonly listPartitions: (task: YieldingTask) => Promise<readonly SourcePartitionView[]>;
+  readonly openPartition: (partition: TopicPartition) => Promise<PartitionReader>;
+}
+
+/** Access to the files of a log source, which hex views and offset summaries require. */
+export interface LogFiles {
+  /** The directory of the files that belong to no partition. */
+  readonly directory: string;
+  findPartition(partition: TopicPartition): Promise<PartitionFiles>;
+  /** Runs the offset summary that `start` begins, cancelling the source's previous one. */
+  summarize(start: StartSummary): Promise<OffsetSummaryView>;
+}
+
+/** Starts an offset summary with the options that depend on the source. */
+export type StartSummary = (
+  options: Pick<OffsetSummaryOptions, 'path' | 'depth' | 'known'>,
+) => RunningScan<OffsetSummaryView>;
+
+/** The logs of a running cluster. */
+export interface ClusterLogs extends LogSource {
+  /** Returns the last known state of one partition without reading its batches. */
+  readonly describePartition: (partition: TopicPartition) => PartitionView;
+}
+
+/** Adds what the lab observed but logs do not store: the process, the transactional ID and the cause of a marker. */
+export function withHistory(logs: ClusterLogs, history: ProducerHistory): ClusterLogs {
+  const addProcesses = <View extends PartitionView>(view: View): View => ({
+    ...view,
+    openTransactions: view.openTransactions.map((open) => ({
+      ...open,
+      process: history.findProcessId(open.producerId, open.epoch),
+    })),
+  });
+  return {
+    ...logs,
+    describePartition: (partition) => addProcesses(logs.describePartition(partition)),
+    listPartitions: async (task) => (await logs.listPartitions(task)).map(addProcesses),
+    openPartition: async (partition) => ({
+      ...(await logs.openPartition(partition)),
+      annotate(batch) {
+        batch.marker &&= { ...batch.marker, cause: history.markerCauses.find(partition, batch.baseOffset) };
+        batch.process = history.findProcessId(batch.producerId, batch.producerEpoch);
+        batch.transactionalId = history.findTransactionalId(batch.producerId);
+      },
+    }),
+  };
+}
