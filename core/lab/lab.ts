@@ -177,6 +177,7 @@ export class Lab implements LabContext {
     this.consumers = new ConsumerPool({ platform, bus, cluster });
     this.logs = withHistory(cluster.logs, this.history);
     this.lanes = new LaneViews({
+      bus,
       clock: platform.clock,
       history: this.history,
       rejectedWrites: this.rejectedWrites,
@@ -189,7 +190,7 @@ export class Lab implements LabContext {
     this.demo = new Demo(this);
     this.scenarios = new ScenarioRunner(this);
     this.experiments = new ExperimentRunner(this, options.machine);
-    for (const listener of [this.journal, this.history, this.rejectedWrites, this.epochHistory])
+    for (const listener of [this.journal, this.history, this.rejectedWrites, this.epochHistory, this.lanes])
       this.scope.add(() => listener.close());
   }
 

@@ -8,11 +8,7 @@ import type { ProcessAction } from '../features/lab/process/process-action.ts';
 import { LogsStore } from '../features/logs/logs-store.svelte.ts';
 import { OpenedLogsStore } from '../features/logs/opened/opened-logs-store.svelte.ts';
 import { type OpenedKind, SourceOpener } from '../features/logs/opened/source-opener.svelte.ts';
-import {
-  createPartitionReader,
-  isSamePartition,
-  type PartitionRef,
-} from '../features/logs/partition-reader.ts';
+import { isSamePartition, type PartitionRef, readBatches } from '../features/logs/partition-reader.ts';
 import { OffsetSummaryStore } from '../features/logs/summary/offset-summary-store.svelte.ts';
 import { ScenariosStore } from '../features/scenarios/scenarios-store.svelte.ts';
 import { SnapshotsStore } from '../features/snapshots/snapshots-store.svelte.ts';
@@ -232,8 +228,11 @@ export class LabWindow {
   /** Opens the batch that contains an offset, or just the partition if there is none. */
   async openOffset(ref: PartitionRef, offset: number): Promise<void> {
     await this.attempt(async () => {
-      const log = createPartitionReader(this.session, ref);
-      const read = await log.readBatches({ fromOffset: offset, direction: 'up', recordsMax: 1 });
+      const read = await readBatches(this.session, ref, {
+        fromOffset: offset,
+        direction: 'up',
+        recordsMax: 1,
+      });
       const batch = read.find(
         (candidate) => candidate.baseOffset <= offset && candidate.lastOffset >= offset,
       );

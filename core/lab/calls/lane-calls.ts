@@ -7,6 +7,7 @@ import { type NamespaceHandlers, readWithSequence } from './handler-support.ts';
 /** Returns the handlers that create topics and show their partitions as lanes. */
 export function createLaneCalls(lab: Lab): NamespaceHandlers<'lanes' | 'rejectedWrites' | 'topics'> {
   const { bus } = lab;
+  const { metadata } = lab.cluster;
   return {
     'topics.create': async ({ topic, partitions }) => {
       if (isInternalTopic(topic)) {
@@ -21,7 +22,9 @@ export function createLaneCalls(lab: Lab): NamespaceHandlers<'lanes' | 'rejected
         const topicNames = topics.length === 0 ? lab.topicNames() : topics;
         for (const topic of topicNames) lab.watch(topic);
         return Promise.all(
-          topicNames.flatMap((topic) => lab.getLogs(topic)).map((log) => lab.lanes.read(log, recordsMax)),
+          topicNames
+            .flatMap((topic) => metadata.partitions(topic))
+            .map((log) => lab.lanes.read(log, recordsMax)),
         );
       }),
     'rejectedWrites.find': ({ id }) => lab.rejectedWrites.find(id),
@@ -29,6 +32,6 @@ export function createLaneCalls(lab: Lab): NamespaceHandlers<'lanes' | 'rejected
       lab.rejectedWrites
         .listLatest()
         .filter(({ clientId }) => !lab.workspaces.isTemporaryClient(clientId))
-        .filter((write) => isInternalTopic(write.topic) || lab.broker.topics.log(write) === undefined),
+        .filter((write) => isInternalTopic(write.topic) || metadata.partition(write) === undefined),
   };
 }

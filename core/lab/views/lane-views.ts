@@ -1,15 +1,17 @@
 import type { Clock } from '#core/base/clock.ts';
 import { Task } from '#core/base/task.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
 import { readBatchRange } from '#core/inspect/pages/read-page.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
-import type { PartitionLog } from '#core/log/partition-log.ts';
+import type { ClusterPartition } from '../cluster/cluster.ts';
 import type { ConsumerPool } from '../consumers/consumer-pool.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';
 import type { ClusterLogs } from '../logs/log-source.ts';
 import type { RejectedWrites } from '../logs/rejected-writes.ts';
 
-export interface LaneSources {
+interface LaneSources {
+  readonly bus: EventBus;
   readonly clock: Clock;
   readonly history: ProducerHistory;
   readonly rejectedWrites: RejectedWrites;
@@ -29,14 +31,20 @@ interface CachedBatches {
  */
 export class LaneViews {
   readonly #sources: LaneSources;
-  readonly #cache = new WeakMap<PartitionLog, CachedBatches>();
+  /** By topic and partition number. */
+  readonly #cache = new Map<string, Map<number, CachedBatches>>();
+  /** Stops watching for deleted topics. */
+  readonly close: () => void;
 
   constructor(sources: LaneSources) {
     this.#sources = sources;
+    this.close = sources.bus.subscribe(({ type, data }) => {
+      if (type === 'topic.deleted') this.#cache.delete(data.topic);
+    });
   }
 
   /** Returns a lane that covers the last `recordsMax` offsets of a partition. */
-  async read(log: PartitionLog, recordsMax: number): Promise<LaneView> {
+  async read(log: ClusterPartition, recordsMax: number): Promise<LaneView> {
     const { logs, rejectedWrites, consumers } = this.#sources;
     const { topic, partition } = log.topicPartition;
     const fromOffset = Math.max(log.logStartOffset, log.logEndOffset - recordsMax);
@@ -53,12 +61,13 @@ export class LaneViews {
     };
   }
 
-  #readBatches(log: PartitionLog, fromOffset: number): Promise<readonly BatchView[]> {
-    const { logStartOffset, lastStableOffset, highWatermark, logEndOffset, sizeBytes } = log;
+  #readBatches(log: ClusterPartition, fromOffset: number): Promise<readonly BatchView[]> {
+    const { topicId, logStartOffset, lastStableOffset, highWatermark, logEndOffset, sizeBytes } = log;
     const { logs, history, clock } = this.#sources;
     const { revision } = history;
     // Compaction changes only the size.
     const key = [
+      topicId,
       logStartOffset,
       lastStableOffset,
       highWatermark,
@@ -67,16 +76,19 @@ export class LaneViews {
       fromOffset,
       revision,
     ].join(' ');
-    const cached = this.#cache.get(log);
+    const { topic, partition } = log.topicPartition;
+    const cache = this.#cache.get(topic) ?? new Map<number, CachedBatches>();
+    this.#cache.set(topic, cache);
+    const cached = cache.get(partition);
     if (cached?.key === key) return cached.batches;
     const task = new Task({ clock });
     const batches = logs
       .openPartition(log.topicPartition)
       .then((reader) => readBatchRange(reader, { fromOffset, untilOffset: logEndOffset - 1 }, task))
       .then((views) => views.map((batch) => clipToLogStart(batch, logStartOffset)));
-    this.#cache.set(log, { key, batches });
+    cache.set(partition, { key, batches });
     // The caller receives the error; a retry must read again.
-    batches.catch(() => this.#cache.delete(log));
+    batches.catch(() => cache.delete(partition));
     return batches;
   }
 }

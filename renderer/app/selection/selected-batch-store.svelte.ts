@@ -3,11 +3,7 @@ import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { LabStore } from '../../features/lab/lab-store.svelte.ts';
 import type { LogsStore } from '../../features/logs/logs-store.svelte.ts';
 import { isLoadedAround } from '../../features/logs/paging/batch-slices.ts';
-import {
-  createPartitionReader,
-  isSamePartition,
-  type PartitionRef,
-} from '../../features/logs/partition-reader.ts';
+import { isSamePartition, type PartitionRef, readBatches } from '../../features/logs/partition-reader.ts';
 import type { LabSession } from '../connection/lab-session.svelte.ts';
 import { type BatchWithPartition, isSameTransaction } from './same-transaction.ts';
 import type { SelectedItem, SelectionStore } from './selection-store.svelte.ts';
@@ -92,8 +88,7 @@ export class SelectedBatchStore {
     const isKnown = (candidate: BatchView) =>
       candidate.verdict !== 'open' && hasSelectedRecords(candidate, ref);
     if (batch === null ? this.#missing === toBatchKey(ref) : isKnown(batch.batch)) return;
-    const log = createPartitionReader(this.#session, ref);
-    const read = await log.readBatches({
+    const read = await readBatches(this.#session, ref, {
       fromOffset: Math.max(ref.baseOffset, ref.offset - CONTEXT_RECORDS),
       direction: 'up',
       recordsMax: 2 * CONTEXT_RECORDS + 1,

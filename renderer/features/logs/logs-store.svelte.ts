@@ -13,6 +13,7 @@ import {
   type BatchRangeQuery,
   isSamePartition,
   type PartitionRef,
+  readBatches,
   toSourcePartition,
 } from './partition-reader.ts';
 import { getSearchableKeys, parseRecordFilter } from './table/record-filter.ts';
@@ -309,8 +310,6 @@ export class LogsStore {
   }
 
   async #readBatches(query: BatchRangeQuery): Promise<readonly BatchView[]> {
-    if (this.partition === null) return [];
-    return (await this.#session.call('logs.batches', { ...toSourcePartition(this.partition), ...query }))
-      .value;
+    return this.partition === null ? [] : readBatches(this.#session, this.partition, query);
   }
 }

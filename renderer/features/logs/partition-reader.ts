@@ -1,3 +1,6 @@
+import type { BatchView } from '#core/inspect/views/log-views.ts';
+import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
+
 /** Identifies a partition. `opened` is the ID of an opened log source and is omitted for the lab's broker. */
 export interface PartitionRef {
   readonly topic: string;
@@ -40,4 +43,13 @@ export function isSamePartition(a: PartitionRef, b: PartitionRef): boolean {
 /** Returns the arguments that identify a partition in a `logs.*` call. */
 export function toSourcePartition({ opened, topic, partition }: PartitionRef) {
   return { source: opened, topic, partition };
+}
+
+/** Reads a page of a partition's batches. */
+export async function readBatches(
+  session: LabSession,
+  ref: PartitionRef,
+  query: BatchRangeQuery,
+): Promise<readonly BatchView[]> {
+  return (await session.call('logs.batches', { ...toSourcePartition(ref), ...query })).value;
 }
