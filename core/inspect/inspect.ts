@@ -3,15 +3,8 @@
  */
 
 import type { Disk } from '#core/base/disk.ts';
-import type { Message } from '#core/base/message.ts';
 import type { Task } from '#core/base/task.ts';
-import { corruptionMessage } from '#core/format/corruption-messages.ts';
-import {
-  type AuxiliaryFileCorruption,
-  findCorruptAuxiliaryFiles,
-  toReportedCorruption,
-} from './auxiliary/auxiliary-file.ts';
-import { baseName, findPartitions, type PartitionFiles } from './read/partition-files.ts';
+import { findPartitions } from './read/partition-files.ts';
 import type { PartitionReport } from './transactions/partition-report.ts';
 import { reportPartition } from './transactions/partition-report.ts';
 
@@ -33,27 +26,5 @@ export async function* inspect(
     partitions.flatMap(({ segments }) => segments).reduce((bytes, { size }) => bytes + size, 0),
   );
   const checksAuxiliaryFiles = disk.stat(path)?.isDirectory === true;
-  for (const files of partitions) {
-    const report = await reportPartition(disk, files, task);
-    const sideFiles = checksAuxiliaryFiles
-      ? [
-          ...findUnreadableSegments(files, report.damage),
-          ...findCorruptAuxiliaryFiles(disk, files.directory),
-        ].map(toReportedCorruption)
-      : [];
-    yield sideFiles.length === 0 ? report : { ...report, sideFiles };
-  }
-}
-
-/** Returns the segments that cannot be opened, except the one already reported as the first corruption. */
-function findUnreadableSegments(
-  { segments }: PartitionFiles,
-  corruption: string | null,
-): readonly AuxiliaryFileCorruption<Message>[] {
-  return segments.flatMap(({ path, openError }) => {
-    if (openError === undefined || corruption?.startsWith(`${path}: `) === true) return [];
-    return [
-      { file: baseName(path), damage: corruptionMessage('lab.side.cannotRead', { reason: openError }) },
-    ];
-  });
+  for (const files of partitions) yield await reportPartition(disk, files, task, { checksAuxiliaryFiles });
 }

@@ -12,7 +12,6 @@ export const decodeMessage = defineMessages({
   'lab.decode.batchTooLarge': 'a batch of {size} bytes is too large to decode',
   'lab.decode.batchCut': 'a batch of {size} bytes is truncated',
   'lab.decode.bytesLeft': '{remain} bytes are left, too few for a batch',
-  'lab.decode.bytesRead': 'only {read} of {size} bytes could be read',
   'lab.decode.behindRecords': '{size} bytes remain after {count} records',
   'lab.decode.recordClaims': 'record declares {size} bytes, but {remain} remain',
   'lab.decode.recordLeaves': 'record of {size} bytes has {remain} trailing bytes',

@@ -14,7 +14,7 @@ import { formatKafkaError, readProducerSnapshotBytes } from '../dump/auxiliary-d
 import { OffsetIndexFile, TimeIndexFile } from '../dump/index-file.ts';
 import type { AuxiliaryEntries } from './auxiliary-entry.ts';
 import { toLosslessValue } from './auxiliary-entry.ts';
-import { IndexEntryValidator } from './index-entry-validator.ts';
+import { createIndexEntryValidator } from './index-entry-validator.ts';
 
 /** Returns an error message if `size` is not a multiple of the entry size, otherwise null. */
 function checkFileSize(size: number, entrySize: number): Message | null {
@@ -33,7 +33,7 @@ export function* readOffsetIndexEntries(
   log: DiskFile | undefined,
 ): AuxiliaryEntries {
   const index = new OffsetIndexFile(file, baseOffset);
-  const validator = log === undefined ? undefined : new IndexEntryValidator(log, Number(baseOffset));
+  const validate = log && createIndexEntryValidator(log, Number(baseOffset));
   let corruption: Message | null = null;
   let previous = { offset: baseOffset, position: 0 };
   for (let i = 0; i < index.entries; i++) {
@@ -50,7 +50,7 @@ export function* readOffsetIndexEntries(
         previousPosition: previous.position,
       });
     } else {
-      corruption ??= validator?.validate(i, entry) ?? null;
+      corruption ??= validate?.(i, entry) ?? null;
     }
     previous = entry;
     yield { offset: toLosslessValue(offset), position };

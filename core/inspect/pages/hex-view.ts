@@ -11,7 +11,6 @@ import { explainBatch } from '../annotate/explain-batch.ts';
 import { baseName } from '../read/partition-files.ts';
 import { BatchVerifier } from '../scan/batch-verifier.ts';
 import type { SegmentCorruption } from '../scan/corruption.ts';
-import { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
 import type { ByteView, DecodeFailureView } from '../views/byte-views.ts';
 import type { SourceFileKind } from '../views/log-views.ts';
 
@@ -66,23 +65,21 @@ async function readBatchHexView(disk: Disk, target: HexViewTarget, task: Task): 
   const { yieldIfDue } = task;
   const file = disk.open(target.path, 'read');
   try {
-    const head = new MutableBatchHeader();
     const check = new BatchVerifier(
       new SegmentCursor(file, { end: file.size(), chunkSize: CHUNK_SIZE, reusesBuffer: true }),
-      head,
       file.size(),
     );
     const isBatch = target.position < check.end && check.checkStructure(target.position);
     const corruption = isBatch && (await check.checkContentsAsync(yieldIfDue)) ? null : check.corruption;
     // Without a valid header the batch size is unknown, so show as many bytes as fit.
-    const size = isBatch ? head.size : HEX_VIEW_BYTES_MAX;
+    const size = isBatch ? check.head.size : HEX_VIEW_BYTES_MAX;
     const readMax = Math.min(size, READ_BYTES_MAX);
     const { bytes, ...view } = await readByteRange(file, target, {
       readMax,
       shownMax: HEX_VIEW_BYTES_MAX,
       yieldIfDue,
     });
-    const wholeSize = isBatch ? head.size : view.wholeSize;
+    const wholeSize = isBatch ? check.head.size : view.wholeSize;
     const annotations = await explainBatch(bytes, {
       shownMax: HEX_VIEW_BYTES_MAX,
       topic: target.topic,

@@ -3,12 +3,12 @@ import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import type { SegmentCursor } from '#core/format/segment-cursor.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
-import { LENGTH, MAGIC } from '#core/protocol/records/batch-layout.ts';
+import { LAST_OFFSET_DELTA, LENGTH, MAGIC, RECORD_COUNT } from '#core/protocol/records/batch-layout.ts';
 import { SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-reader.ts';
 import { crc32, crc32c, formatChecksum } from '#core/protocol/records/checksum.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
 import type { SegmentCorruption } from './corruption.ts';
-import type { MutableBatchHeader } from './mutable-batch-header.ts';
+import { MutableBatchHeader } from './mutable-batch-header.ts';
 
 const MAGIC_MAX = 2;
 /** Minimum value of the length field, by magic. */
@@ -22,15 +22,17 @@ const SINGLE_STEP_SIZE_MAX = 1 << 22;
 /** Larger batches are never loaded into memory in full. */
 export const LOADABLE_BATCH_SIZE_MAX = 1 << 25;
 
-function isZero(bytes: Buffer, start: number, length: number): boolean {
-  for (let i = start; i < start + length; i++) if (bytes[i] !== 0) return false;
-  return true;
-}
+const END_OF_FILE = corruptionMessage('lab.damage.endOfFile');
+const ZEROS = corruptionMessage('lab.damage.zeros');
 
 /** Verifies the structure and CRC of batches in one `.log`, without decoding v2 records. */
 export class BatchVerifier {
   readonly #cursor: SegmentCursor;
-  readonly #head: MutableBatchHeader;
+  /** The header of the batch being verified. */
+  readonly head = new MutableBatchHeader();
+  /** If false, a batch's record count need not fit its offset range. */
+  checksCounts = true;
+  #position = 0;
   /** State of an incremental CRC: the batch position, the next byte to read and the value so far. */
   #partialCrc = { position: -1, next: 0, crc: 0 };
   /** Exclusive end position of the range to verify. */
@@ -38,9 +40,8 @@ export class BatchVerifier {
   /** Set when `checkStructure` or `checkContents` returns false. */
   corruption: SegmentCorruption | null = null;
 
-  constructor(cursor: SegmentCursor, head: MutableBatchHeader, end: number) {
+  constructor(cursor: SegmentCursor, end: number) {
     this.#cursor = cursor;
-    this.#head = head;
     this.end = end;
   }
 
@@ -50,61 +51,27 @@ export class BatchVerifier {
    * @param ahead Read-ahead in bytes.
    */
   checkStructure(position: number, ahead?: number): boolean {
+    this.#position = position;
     const remaining = this.end - position;
-    const headerSize = Math.min(remaining, BATCH_HEADER_SIZE);
     const result = this.#cursor.seek(position, this.end, ahead);
-    if (result === 'short-read')
-      return this.#fail(
-        'cut',
-        position,
-        position,
-        corruptionMessage('lab.damage.bytes', { count: headerSize }),
-        corruptionMessage('lab.damage.endOfFile'),
-      );
-    if (result === 'end')
-      return this.#fail(
-        'cut',
-        position,
-        position + remaining,
-        corruptionMessage('lab.damage.header', { size: BATCH_HEADER_SIZE }),
-        corruptionMessage('lab.damage.bytes', { count: remaining }),
-      );
+    if (result === 'short-read') {
+      const count = Math.min(remaining, BATCH_HEADER_SIZE);
+      return this.#fail('cut', 0, corruptionMessage('lab.damage.bytes', { count }), END_OF_FILE);
+    }
+    if (result === 'end') return this.#failTruncated('lab.damage.header', BATCH_HEADER_SIZE);
     const { bytes, start, length, magic, size } = this.#cursor;
-    if (isZero(bytes, start, SIZE_UP_TO_MAGIC))
-      return this.#fail(
-        'zeros',
-        position,
-        position,
-        corruptionMessage('lab.damage.batch'),
-        corruptionMessage('lab.damage.zeros'),
-      );
-    if (result === 'invalid-length') return this.#failLength(position, length, LENGTH_MIN[0]);
-    if (magic < 0 || magic > MAGIC_MAX) {
+    if (length === 0 && bytes.subarray(start, start + SIZE_UP_TO_MAGIC).every((byte) => byte === 0))
+      return this.#fail('zeros', 0, corruptionMessage('lab.damage.batch'), ZEROS);
+    if (result === 'invalid-length') return this.#failLength(length, LENGTH_MIN[0]);
+    const minLength = LENGTH_MIN[magic];
+    if (minLength === undefined) {
       const kind = result === 'truncated' || length < LENGTH_MIN[MAGIC_MAX] ? 'garbage' : 'magic';
-      return this.#fail(
-        kind,
-        position,
-        position + MAGIC,
-        corruptionMessage('lab.damage.magic'),
-        verbatim(String(magic)),
-      );
+      return this.#fail(kind, MAGIC, corruptionMessage('lab.damage.magic'), magic);
     }
-    const minLength = LENGTH_MIN[magic as 0 | 1 | 2];
-    if (length < minLength) return this.#failLength(position, length, minLength);
-    if (result === 'truncated')
-      return this.#fail(
-        'cut',
-        position,
-        position + remaining,
-        corruptionMessage('lab.damage.batchOf', { size }),
-        corruptionMessage('lab.damage.bytes', { count: remaining }),
-      );
-    if (magic === MAGIC_MAX) this.#head.readCurrent(bytes, start, position);
-    else {
-      this.#head.position = position;
-      this.#head.size = size;
-      this.#head.magic = magic;
-    }
+    if (length < minLength) return this.#failLength(length, minLength);
+    if (result === 'truncated') return this.#failTruncated('lab.damage.batchOf', size);
+    if (magic === MAGIC_MAX) this.head.readCurrent(bytes, start, position);
+    else Object.assign(this.head, { position, size, magic });
     return true;
   }
 
@@ -118,11 +85,26 @@ export class BatchVerifier {
    * undefined if a large batch needs further calls.
    */
   checkContents(): boolean | undefined {
-    const { size, magic } = this.#head;
+    const { position, size, magic } = this.head;
+    const { at, from, compute } = magic === MAGIC_MAX ? CRC : LEGACY_CRC;
     // A legacy message has to be loaded anyway, to read its offsets.
-    return size > (magic === MAGIC_MAX ? SINGLE_STEP_SIZE_MAX : LOADABLE_BATCH_SIZE_MAX)
-      ? this.#checkNextChunk()
-      : this.#checkInOneStep();
+    const isChunked = size > (magic === MAGIC_MAX ? SINGLE_STEP_SIZE_MAX : LOADABLE_BATCH_SIZE_MAX);
+    if (isChunked && !this.#checksumNextChunk()) return undefined;
+    const start = this.#cursor.ensureBuffered(position, isChunked ? BATCH_HEADER_SIZE : size);
+    if (start < 0)
+      return this.#fail('cut', 0, corruptionMessage('lab.damage.batchOf', { size }), END_OF_FILE);
+    const { bytes } = this.#cursor;
+    const stored = bytes.readUInt32BE(start + at);
+    const computed = isChunked ? this.#partialCrc.crc : compute(bytes.subarray(start + from, start + size));
+    if (stored !== computed) {
+      const checksums = { stored: formatChecksum(stored), computed: formatChecksum(computed) };
+      const found = corruptionMessage('lab.damage.checksums', checksums);
+      return this.#fail('crc', at, corruptionMessage('lab.damage.checksum'), found);
+    }
+    if (magic === MAGIC_MAX) return !this.checksCounts || this.#checkCounts();
+    if (!isChunked) return this.#readLegacyHeader(start);
+    const found = decodeMessage('lab.decode.batchTooLarge', { size });
+    return this.#fail('too-large', 0, corruptionMessage('lab.damage.messages'), found);
   }
 
   /** Runs `checkContents` to completion, yielding between chunks, since a corrupt length can span the whole file. */
@@ -134,130 +116,63 @@ export class BatchVerifier {
     }
   }
 
-  #checkNextChunk(): boolean | undefined {
-    const { position, size, magic } = this.#head;
-    const { at, from, compute } = magic === MAGIC_MAX ? CRC : LEGACY_CRC;
+  /** Formats the current batch's base offset without losing precision above 2^53. */
+  formatBaseOffset(): string {
+    const { position, size, baseOffset } = this.head;
+    const start = this.#cursor.ensureBuffered(position, Math.min(size, BATCH_HEADER_SIZE));
+    return String(start < 0 ? baseOffset : this.#cursor.bytes.readBigInt64BE(start));
+  }
+
+  /** Adds one chunk to the incremental CRC. Returns true if it was the last. */
+  #checksumNextChunk(): boolean {
+    const { position, size, magic } = this.head;
+    const { from, compute } = magic === MAGIC_MAX ? CRC : LEGACY_CRC;
     if (!this.isChecking(position)) this.#partialCrc = { position, next: position + from, crc: 0 };
     const partial = this.#partialCrc;
-    const end = Math.min(position + size, partial.next + CHUNK_SIZE);
-    for (const chunk of this.#readChunks(partial.next, end)) partial.crc = compute(chunk, partial.crc);
-    partial.next = end;
-    if (end < position + size) return undefined;
-    this.#partialCrc = { position: -1, next: 0, crc: 0 };
-    const start = this.#cursor.ensureBuffered(position, BATCH_HEADER_SIZE);
-    if (start < 0)
-      return this.#fail(
-        'cut',
-        position,
-        position,
-        corruptionMessage('lab.damage.batchOf', { size }),
-        corruptionMessage('lab.damage.endOfFile'),
-      );
-    const stored = this.#cursor.bytes.readUInt32BE(start + at);
-    if (!this.#compareChecksum(stored, partial.crc)) return false;
-    if (magic === MAGIC_MAX) return this.#checkCounts();
-    return this.#fail(
-      'too-large',
-      position,
-      position,
-      corruptionMessage('lab.damage.messages'),
-      decodeMessage('lab.decode.batchTooLarge', { size }),
-    );
-  }
-
-  #checkInOneStep(): boolean {
-    const { position, size, magic } = this.#head;
-    const { at, from, compute } = magic === MAGIC_MAX ? CRC : LEGACY_CRC;
-    const start = this.#cursor.ensureBuffered(position, size);
-    if (start < 0)
-      return this.#fail(
-        'cut',
-        position,
-        position,
-        corruptionMessage('lab.damage.batchOf', { size }),
-        corruptionMessage('lab.damage.endOfFile'),
-      );
-    const { bytes } = this.#cursor;
-    const stored = bytes.readUInt32BE(start + at);
-    const computed = compute(bytes.subarray(start + from, start + size));
-    if (!this.#compareChecksum(stored, computed)) return false;
-    return magic === MAGIC_MAX ? this.#checkCounts() : this.#readLegacyHeader(start);
-  }
-
-  #compareChecksum(stored: number, computed: number): boolean {
-    if (stored === computed) return true;
-    const { position, magic } = this.#head;
-    const { at } = magic === MAGIC_MAX ? CRC : LEGACY_CRC;
-    const found = corruptionMessage('lab.damage.checksums', {
-      stored: formatChecksum(stored),
-      computed: formatChecksum(computed),
-    });
-    return this.#fail('crc', position, position + at, corruptionMessage('lab.damage.checksum'), found);
+    const length = Math.min(position + size - partial.next, CHUNK_SIZE);
+    const start = this.#cursor.ensureBuffered(partial.next, length);
+    if (start >= 0) partial.crc = compute(this.#cursor.bytes.subarray(start, start + length), partial.crc);
+    partial.next += length;
+    if (partial.next < position + size) return false;
+    partial.position = -1;
+    return true;
   }
 
   /** Checks that the record count and last offset delta are consistent, which a valid CRC does not guarantee. */
   #checkCounts(): boolean {
-    const { position, count, lastOffset, baseOffset } = this.#head;
-    const records = lastOffset - baseOffset + 1;
-    if (records < 1)
-      return this.#fail(
-        'records',
-        position,
-        position + 23,
-        corruptionMessage('lab.damage.lastOffsetDelta'),
-        verbatim(String(records - 1)),
-      );
-    if (count < 0 || count > records)
-      return this.#fail(
-        'records',
-        position,
-        position + 57,
-        corruptionMessage('lab.damage.recordCount', { most: records }),
-        verbatim(String(count)),
-      );
-    return true;
+    const { count, lastOffset, baseOffset } = this.head;
+    const delta = lastOffset - baseOffset;
+    if (delta < 0)
+      return this.#fail('records', LAST_OFFSET_DELTA, corruptionMessage('lab.damage.lastOffsetDelta'), delta);
+    const most = delta + 1;
+    if (count >= 0 && count <= most) return true;
+    return this.#fail('records', RECORD_COUNT, corruptionMessage('lab.damage.recordCount', { most }), count);
   }
 
   #readLegacyHeader(start: number): boolean {
-    const { position } = this.#head;
     try {
-      this.#head.readLegacy(this.#cursor.bytes, start, position);
+      this.head.readLegacy(this.#cursor.bytes, start, this.#position);
       return true;
     } catch (error) {
       if (!(error instanceof DecodeError)) throw error;
-      return this.#fail(
-        'records',
-        position,
-        position,
-        corruptionMessage('lab.damage.messages'),
-        error.description,
-      );
+      return this.#fail('records', 0, corruptionMessage('lab.damage.messages'), error.description);
     }
   }
 
-  /** Yields a byte range in chunks, stopping at the end of the file. Each is valid until the next is read. */
-  *#readChunks(from: number, end: number): Generator<Buffer> {
-    for (let position = from; position < end; position += CHUNK_SIZE) {
-      const length = Math.min(CHUNK_SIZE, end - position);
-      const start = this.#cursor.ensureBuffered(position, length);
-      if (start < 0) return;
-      yield this.#cursor.bytes.subarray(start, start + length);
-    }
+  #failLength(length: number, least: number): false {
+    return this.#fail('length', LENGTH, corruptionMessage('lab.damage.lengthFrom', { least }), length);
   }
 
-  #failLength(position: number, length: number, least: number): false {
-    const expected = corruptionMessage('lab.damage.lengthFrom', { least });
-    return this.#fail('length', position, position + LENGTH, expected, verbatim(String(length)));
+  #failTruncated(expected: 'lab.damage.header' | 'lab.damage.batchOf', size: number): false {
+    const count = this.end - this.#position;
+    const found = corruptionMessage('lab.damage.bytes', { count });
+    return this.#fail('cut', count, corruptionMessage(expected, { size }), found);
   }
 
-  #fail(
-    kind: SegmentCorruption['kind'],
-    position: number,
-    at: number,
-    expected: Message,
-    found: Message,
-  ): false {
-    this.corruption = { kind, position, at, expected, found };
+  /** Sets `corruption`. `at` is the position of the invalid byte within the batch. */
+  #fail(kind: SegmentCorruption['kind'], at: number, expected: Message, actual: Message | number): false {
+    const found = typeof actual === 'number' ? verbatim(String(actual)) : actual;
+    this.corruption = { kind, position: this.#position, at: this.#position + at, expected, found };
     return false;
   }
 }

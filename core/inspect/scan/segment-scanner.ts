@@ -36,7 +36,7 @@ import { checkUnusedTail, type LogFile } from '../read/preallocation.ts';
 import { BatchTooLargeError, isTooLarge } from './batch-too-large-error.ts';
 import { BatchVerifier, LOADABLE_BATCH_SIZE_MAX } from './batch-verifier.ts';
 import type { ResumePosition, SegmentCorruption } from './corruption.ts';
-import { MutableBatchHeader } from './mutable-batch-header.ts';
+import type { MutableBatchHeader } from './mutable-batch-header.ts';
 
 const CHUNK_SIZE = 1 << 20;
 /** Read size for header-only scans of large batches. */
@@ -61,6 +61,8 @@ export interface SegmentScannerOptions {
   readonly from?: number;
   /** Lowest valid offset. Defaults to the segment's base offset. */
   readonly fromOffset?: number;
+  /** If false, batches are accepted whatever their offsets, as a consumer accepts them. Defaults to true. */
+  readonly checksOffsets?: boolean;
   /** Exclusive end position. Defaults to the file size. */
   readonly size?: number;
   /** Bytes per read; defaults to 1 MiB. Smaller chunks let the caller yield sooner. */
@@ -72,14 +74,14 @@ export const SMALL_CHUNK_SIZE = 1 << 18;
 
 /** A corruption-tolerant cursor over the batches of one segment. Call `next` until it returns 'end'. */
 export class SegmentScanner {
-  readonly head = new MutableBatchHeader();
+  readonly head: MutableBatchHeader;
   readonly #segment: number;
   readonly #depth: 'headers' | 'contents';
   readonly #file: LogFile;
   readonly #cursor: SegmentCursor;
   readonly #verifier: BatchVerifier;
   readonly #searchVerifier: BatchVerifier;
-  readonly #candidate = new MutableBatchHeader();
+  readonly #checksOffsets: boolean;
   readonly #end: number;
   #position: number;
   #nextOffset: number;
@@ -93,6 +95,8 @@ export class SegmentScanner {
   #budget = SEARCH_BUDGET;
   /** The most recent corruption. */
   corruption: SegmentCorruption | null = null;
+  /** The I/O error that ended the scan, if any. */
+  ioError: Error | undefined;
   /** The first valid batch after that corruption, if found. */
   resumed: ResumePosition | null = null;
 
@@ -106,8 +110,11 @@ export class SegmentScanner {
       chunkSize: options.chunkSize ?? CHUNK_SIZE,
       reusesBuffer: true,
     });
-    this.#verifier = new BatchVerifier(this.#cursor, this.head, this.#end);
-    this.#searchVerifier = new BatchVerifier(this.#cursor, this.#candidate, this.#end);
+    this.#verifier = new BatchVerifier(this.#cursor, this.#end);
+    this.head = this.#verifier.head;
+    this.#checksOffsets = options.checksOffsets ?? true;
+    this.#verifier.checksCounts = this.#checksOffsets;
+    this.#searchVerifier = new BatchVerifier(this.#cursor, this.#end);
     this.#position = options.from ?? 0;
     this.#nextOffset = options.fromOffset ?? options.segment;
   }
@@ -143,13 +150,9 @@ export class SegmentScanner {
   /** Ends the scan after an I/O error, because each further read of a failing device can take seconds. */
   #handleIoError(error: Error & { readonly code: string }): ScanStep {
     const found = corruptionMessage('lab.side.cannotRead', { reason: describeDiskError(error) });
-    this.corruption = {
-      kind: 'unreadable',
-      position: this.#position,
-      at: this.#position,
-      expected: null,
-      found,
-    };
+    const position = this.#position;
+    this.corruption = { kind: 'unreadable', position, at: position, expected: null, found };
+    this.ioError = error;
     this.resumed = null;
     this.#searchAt = -1;
     this.#position = this.#end;
@@ -168,7 +171,7 @@ export class SegmentScanner {
     const isValid = hasValidStructure && (skipsCrc || this.#verifier.checkContents());
     if (isValid === undefined) return 'checking';
     if (!isValid) return this.#handleInvalidBatch(this.#verifier.corruption as SegmentCorruption);
-    const offsetError = this.#checkOffsets();
+    const offsetError = this.#checksOffsets ? this.#checkOffsets() : null;
     this.#position = position + this.head.size;
     if (offsetError !== null) {
       this.corruption = offsetError;
@@ -269,7 +272,7 @@ export class SegmentScanner {
     const next = corruption.position + (isSizeKnown ? this.#readDeclaredSize(corruption.position) : 0);
     const isNextValid = next > corruption.position && (next === this.#end || this.#isValidBatchAt(next));
     if (isNextValid === true) {
-      this.resumed = next === this.#end ? null : toResumePosition(this.#candidate);
+      this.resumed = next === this.#end ? null : toResumePosition(this.#searchVerifier.head);
       this.#position = next;
       return 'corrupt';
     }
@@ -309,15 +312,8 @@ export class SegmentScanner {
 
   #createOffsetError(kind: SegmentCorruption['kind'], expected: Message): SegmentCorruption {
     const { position } = this.head;
-    const found = corruptionMessage('lab.damage.offset', { offset: this.#formatBaseOffset() });
+    const found = corruptionMessage('lab.damage.offset', { offset: this.#verifier.formatBaseOffset() });
     return { kind, position, at: position, expected, found };
-  }
-
-  /** Formats the current batch's base offset without losing precision above 2^53. */
-  #formatBaseOffset(): string {
-    const { position, size, baseOffset } = this.head;
-    const start = this.#cursor.ensureBuffered(position, Math.min(size, BATCH_HEADER_SIZE));
-    return start < 0 ? String(baseOffset) : String(this.#cursor.bytes.readBigInt64BE(start));
   }
 
   /** Returns the base offset in the header at `position`, or undefined if no header fits there. */
@@ -372,7 +368,7 @@ export class SegmentScanner {
     this.#position = position;
     this.#searchAt = -1;
     this.#declaredEnd = -1;
-    this.resumed = toResumePosition(this.#candidate);
+    this.resumed = toResumePosition(this.#searchVerifier.head);
     return 'found';
   }
 
@@ -415,13 +411,13 @@ export class SegmentScanner {
 
   /**
    * Returns true if a batch with a valid CRC and plausible offsets starts at `position`, leaving its header in
-   * `#candidate`. Returns undefined if a large batch needs further calls.
+   * `#searchVerifier.head`. Returns undefined if a large batch needs further calls.
    */
   #isValidBatchAt(position: number): boolean | undefined {
     const verifier = this.#searchVerifier;
     const isInProgress = verifier.isChecking(position);
     if (!isInProgress && !verifier.checkStructure(position)) return false;
-    const head = this.#candidate;
+    const head = this.#searchVerifier.head;
     if (head.magic === MAGIC_CURRENT) {
       const isPlausible =
         head.attributes >= 0 &&

@@ -1,4 +1,4 @@
-import { codecName } from '#core/protocol/compression/compression.ts';
+import { formatCodec } from '#core/protocol/compression/compression.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
 import type { SegmentSummaryView } from '../views/summary-views.ts';
 
@@ -29,10 +29,7 @@ export class SegmentSummaryBuilder {
   }
 
   build(sizeBytes: number): SegmentSummaryView {
-    const codecs = [...this.#totalsByCodec].map(([codec, sum]) => ({
-      codec: codecName(codec) ?? `codec ${codec}`,
-      ...sum,
-    }));
+    const codecs = [...this.#totalsByCodec].map(([codec, sum]) => ({ codec: formatCodec(codec), ...sum }));
     return {
       baseOffset: this.#baseOffset,
       nextOffset: this.#nextOffset,

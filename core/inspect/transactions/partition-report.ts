@@ -3,17 +3,25 @@
 import type { Disk } from '#core/base/disk.ts';
 import { preview } from '#core/base/preview.ts';
 import type { YieldingTask } from '#core/base/task.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
-import type { AuxiliaryFileCorruption } from '../auxiliary/auxiliary-file.ts';
+import {
+  type AuxiliaryFileCorruption,
+  findCorruptAuxiliaryFiles,
+  toReportedCorruption,
+} from '../auxiliary/auxiliary-file.ts';
 import { type LogPosition, walkBatches } from '../pages/walk-batches.ts';
 import { openSegmentFile } from '../read/file-access.ts';
-import type { InspectedBatch, InspectedRecord, SegmentReadFailure } from '../read/inspected-batch.ts';
-import type { SegmentFile } from '../read/partition-directory.ts';
-import type { PartitionFiles } from '../read/partition-files.ts';
-import { readBatch } from '../read/read-batch.ts';
-import { SegmentReader } from '../read/segment-reader.ts';
-import type { SegmentScanner } from '../scan/segment-scanner.ts';
+import {
+  decodeBatch,
+  decodeSegment,
+  type InspectedBatch,
+  type InspectedRecord,
+  loadRecords,
+  SegmentReadFailure,
+} from '../read/inspected-batch.ts';
+import { baseName, type PartitionFiles } from '../read/partition-files.ts';
 import type { RecordStatus } from '../views/log-views.ts';
 import {
   collectTransactions,
@@ -80,59 +88,25 @@ export interface RecordsAfterCorruption {
   readonly records: readonly RecordReport[];
 }
 
-/** A partition's batches in file order, and where reading stopped. */
-interface PartitionContents {
-  readonly batches: readonly InspectedBatch[];
-  readonly damage: SegmentReadFailure | null;
-  readonly corruptSegment: number;
-  /** Lower bound of the log end offset, taken from a segment file name. */
-  readonly reachedBase: number;
-}
-
-/** Reads the segments up to the first corruption. */
-async function readContents(
-  disk: Disk,
-  files: PartitionFiles,
-  task: YieldingTask,
-): Promise<PartitionContents> {
+/** Reads the segments up to the first corruption. `reachedBase` is a lower bound of the log end offset. */
+async function readContents(disk: Disk, { segments }: PartitionFiles, task: YieldingTask) {
   const batches: InspectedBatch[] = [];
-  for (const [i, segment] of files.segments.entries()) {
-    const corruption = await readInto(batches, disk, { segment, task });
-    // The offsets lost from a corrupt segment are below the next segment's base offset.
-    if (corruption !== null) {
-      const reachedBase = files.segments[i + 1]?.baseOffset ?? 0;
-      return { batches, damage: corruption, corruptSegment: segment.baseOffset, reachedBase };
+  for (const [i, segment] of segments.entries()) {
+    const file = openSegmentFile(disk, segment);
+    if (file === undefined) continue;
+    try {
+      for await (const batch of decodeSegment(file, segment.baseOffset, task)) {
+        batches.push(await loadRecords(batch, task));
+        await task.yieldIfDue(batch.size);
+      }
+    } catch (error) {
+      if (!(error instanceof SegmentReadFailure)) throw error;
+      const failure = { segment: segment.baseOffset, position: error.position, message: error.message };
+      // The offsets lost from a corrupt segment are below the next segment's base offset.
+      return { batches, failure, reachedBase: segments[i + 1]?.baseOffset ?? 0 };
     }
   }
-  return {
-    batches,
-    damage: null,
-    corruptSegment: -1,
-    reachedBase: files.segments.at(-1)?.baseOffset ?? 0,
-  };
-}
-
-/**
- * Appends a segment's batches to `batches`. Returns the corruption that stopped reading, or null if the segment was
- * fully read or has been deleted.
- */
-async function readInto(
-  batches: InspectedBatch[],
-  disk: Disk,
-  { segment, task }: { readonly segment: SegmentFile; readonly task: YieldingTask },
-): Promise<SegmentReadFailure | null> {
-  const file = openSegmentFile(disk, segment);
-  if (file === undefined) return null;
-  try {
-    const reader = new SegmentReader(file, segment.baseOffset);
-    for await (const batch of reader.batches({ yieldIfDue: task.yieldIfDue })) {
-      batches.push(batch);
-      await task.yieldIfDue(batch.size);
-    }
-    return reader.failure;
-  } finally {
-    file.close();
-  }
+  return { batches, reachedBase: segments.at(-1)?.baseOffset ?? 0 };
 }
 
 async function readAfterCorruption(
@@ -142,8 +116,12 @@ async function readAfterCorruption(
 ): Promise<RecordsAfterCorruption | undefined> {
   const batches: InspectedBatch[] = [];
   for await (const { segment, scanner } of walkBatches(disk, files, { from, depth: 'contents', task })) {
-    const batch = await tryReadBatch(scanner, segment);
-    if (batch !== undefined) batches.push(batch);
+    try {
+      batches.push(await loadRecords(await decodeBatch(scanner, segment, task), task));
+    } catch (error) {
+      // Records can be malformed even if the CRC is valid.
+      if (!(error instanceof DecodeError)) throw error;
+    }
   }
   const [first] = batches;
   if (first === undefined) return undefined;
@@ -155,16 +133,6 @@ async function readAfterCorruption(
   return { segment, position, offset, records };
 }
 
-/** Resolves to undefined if the records are malformed, which is possible even with a valid CRC. */
-async function tryReadBatch(scanner: SegmentScanner, segment: number): Promise<InspectedBatch | undefined> {
-  try {
-    return await readBatch(Buffer.from(scanner.loadBytes()), 0, { segment, position: scanner.head.position });
-  } catch (error) {
-    if (error instanceof DecodeError) return undefined;
-    throw error;
-  }
-}
-
 /**
  * Reads a partition and determines the transaction status of every record.
  * @throws {TaskCancelledError}
@@ -173,18 +141,20 @@ export async function reportPartition(
   disk: Disk,
   files: PartitionFiles,
   task: YieldingTask,
+  { checksAuxiliaryFiles = false } = {},
 ): Promise<PartitionReport> {
-  const { batches, damage: corruption, corruptSegment, reachedBase } = await readContents(disk, files, task);
-  const from = { segment: corruptSegment, position: corruption?.position ?? 0 };
-  const behindDamage =
-    corruption === null ? undefined : await readAfterCorruption(disk, files, { from, task });
+  const { directory, fault } = files;
+  const { batches, failure, reachedBase } = await readContents(disk, files, task);
+  const resumed = failure && (await readAfterCorruption(disk, files, { from: failure, task }));
+  const sideFiles = checksAuxiliaryFiles ? findOtherCorruptFiles(disk, files, failure?.segment) : [];
   const { transactions, byBatch, firstUnstableOffset: unstable } = collectTransactions(batches);
   const baseOffsets = files.segments.map(({ baseOffset }) => baseOffset);
   const logStartOffset = Math.max(files.checkpointedLogStart, baseOffsets[0] ?? 0);
   const logEndOffset = Math.max(
     (batches.at(-1)?.lastOffset ?? -1) + 1,
     reachedBase,
-    getMinimumEndOffset(files),
+    // A partition with no readable segments ends at its log start offset.
+    fault === undefined ? 0 : files.checkpointedLogStart,
   );
   const lastStableOffset = unstable === undefined ? logEndOffset : Math.max(unstable, logStartOffset);
   const range = { logStartOffset, logEndOffset, lastStableOffset };
@@ -193,11 +163,11 @@ export async function reportPartition(
     partition: files.partition,
     ...range,
     segments: baseOffsets,
-    damage: formatCorruption(files, corruption),
+    damage: failure?.message ?? (fault === undefined ? null : `${directory}: ${fault.reason.text}`),
     records: batches.flatMap((batch) =>
       batch.records.map((record) => reportRecord(batch, record, byBatch.get(batch))),
     ),
-    ...(behindDamage === undefined ? {} : { behindDamage }),
+    ...(resumed && { behindDamage: resumed }),
     transactions,
     batches: batches.map(({ records, ...header }) => header),
     read_uncommitted: simulateConsumer(batches, range, () => true, logEndOffset),
@@ -207,21 +177,18 @@ export async function reportPartition(
       (batch) => byBatch.get(batch)?.outcome !== 'aborted',
       lastStableOffset,
     ),
+    ...(sideFiles.length > 0 && { sideFiles }),
   };
 }
 
-/** Returns a lower bound of the log end offset. A partition with no readable segments ends at its log start offset. */
-function getMinimumEndOffset({ fault, checkpointedLogStart }: PartitionFiles): number {
-  return fault === undefined ? 0 : checkpointedLogStart;
-}
-
-function formatCorruption(
-  { directory, fault }: PartitionFiles,
-  corruption: SegmentReadFailure | null,
-): string | null {
-  if (corruption !== null)
-    return `${corruption.file}: byte ${corruption.position}: ${corruption.reason.text}`;
-  return fault === undefined ? null : `${directory}: ${fault.reason.text}`;
+/** Returns the corrupt auxiliary files and the unreadable segments, except the segment at which reading stopped. */
+function findOtherCorruptFiles(disk: Disk, files: PartitionFiles, failedSegment: number | undefined) {
+  const unreadable = files.segments.flatMap(({ baseOffset, path, openError: reason }) =>
+    reason === undefined || baseOffset === failedSegment
+      ? []
+      : { file: baseName(path), damage: corruptionMessage('lab.side.cannotRead', { reason }) },
+  );
+  return [...unreadable, ...findCorruptAuxiliaryFiles(disk, files.directory)].map(toReportedCorruption);
 }
 
 function reportRecord(

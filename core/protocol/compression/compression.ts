@@ -28,6 +28,11 @@ export function codecName(codec: number): CodecName | undefined {
   return CODECS[codec];
 }
 
+/** Returns a codec's name for display, or `codec 5` for an undefined ID. */
+export function formatCodec(codec: number): string {
+  return CODECS[codec] ?? `codec ${codec}`;
+}
+
 /** Inputs of this many bytes or more are processed in the thread pool. */
 export const SYNC_SIZE_MAX = 65536;
 

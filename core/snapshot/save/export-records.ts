@@ -8,8 +8,12 @@ import { stringify } from 'csv-stringify/sync';
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { isUtf8 } from '#core/base/utf8.ts';
-import type { InspectedRecord, LazyBatch, SegmentReadFailure } from '#core/inspect/read/inspected-batch.ts';
-import { SegmentReader } from '#core/inspect/read/segment-reader.ts';
+import {
+  decodeSegment,
+  type InspectedRecord,
+  type LazyBatch,
+  SegmentReadFailure,
+} from '#core/inspect/read/inspected-batch.ts';
 import { readControlStatus } from '#core/inspect/transactions/inspected-transactions.ts';
 import { type PartitionSegments, summarizePartition } from '../summary/summarize-partition.ts';
 import { TransactionOutcomes } from '../summary/transaction-outcomes.ts';
@@ -140,21 +144,16 @@ async function* readBatches(
   for (const { path, baseOffset, isPreallocated = false } of segments) {
     const file = Object.assign(disk.open(path, 'read'), { isPreallocated });
     try {
-      const reader = new SegmentReader(file, baseOffset);
-      for await (const batch of reader.lazyBatches({ yieldIfDue: task.yieldIfDue })) {
-        const pause = task.yieldIfDue();
-        if (pause !== undefined) await pause;
+      for await (const batch of decodeSegment(file, baseOffset, task)) {
         // Stop at the end offset: a running broker may be appending beyond it.
         if (batch.baseOffset >= (toOffset ?? Infinity)) return;
         yield batch;
       }
-      if (reader.ioError !== null) throw reader.ioError;
-      if (reader.failure !== null) {
-        onCorruption?.(reader.failure);
-        return;
-      }
-    } finally {
-      file.close();
+    } catch (error) {
+      if (!(error instanceof SegmentReadFailure)) throw error;
+      if (error.cause !== undefined) throw error.cause;
+      onCorruption?.(error);
+      return;
     }
   }
 }

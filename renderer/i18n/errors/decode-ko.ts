@@ -13,7 +13,6 @@ export const decodeMessagesKo: Translation<typeof decodeMessage> = {
   'lab.decode.batchTooLarge': '배치({size}바이트)가 너무 커서 디코딩할 수 없습니다',
   'lab.decode.batchCut': '{size}바이트 배치가 잘렸습니다',
   'lab.decode.bytesLeft': '남은 {remain}바이트는 배치의 최소 크기보다 작습니다',
-  'lab.decode.bytesRead': '{size}바이트 중 {read}바이트만 읽었습니다',
   'lab.decode.behindRecords': '레코드 {count}개 뒤에 {size}바이트가 남았습니다',
   'lab.decode.recordClaims': '레코드 크기는 {size}바이트인데 {remain}바이트가 남았습니다',
   'lab.decode.recordLeaves': '{size}바이트 레코드 끝에 불필요한 {remain}바이트가 있습니다',

@@ -1,7 +1,6 @@
 import type { Disk } from '#core/base/disk.ts';
-import type { InspectedBatch } from '#core/inspect/read/inspected-batch.ts';
+import { decodeSegment, type InspectedBatch, loadRecords } from '#core/inspect/read/inspected-batch.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
-import { SegmentReader } from '#core/inspect/read/segment-reader.ts';
 import { readTransactionLog } from '#core/inspect/transactions/transaction-log.ts';
 import { readControlKey } from '#core/protocol/records/control-record.ts';
 
@@ -40,9 +39,8 @@ export class DataDirectoryReader {
     const batches: InspectedBatch[] = [];
     for (const { segments } of findPartitions(this.#disk, `${this.#directory}/${partitionDirectory}`)) {
       for (const { path, baseOffset } of segments) {
-        await SegmentReader.withFile(this.#disk, path, baseOffset, async (reader) => {
-          for await (const batch of reader.batches()) batches.push(batch);
-        });
+        for await (const batch of decodeSegment(this.#disk.open(path, 'read'), baseOffset))
+          batches.push(await loadRecords(batch));
       }
     }
     return batches;

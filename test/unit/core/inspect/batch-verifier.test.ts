@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { SegmentCursor } from '#core/format/segment-cursor.ts';
 import { annotateBatch, annotateBatchAsync } from '#core/inspect/annotate/annotate-batch.ts';
 import { BatchVerifier } from '#core/inspect/scan/batch-verifier.ts';
-import { MutableBatchHeader } from '#core/inspect/scan/mutable-batch-header.ts';
 import { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import { crc32, crc32c } from '#core/protocol/records/checksum.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
@@ -15,7 +14,6 @@ function createVerifier(bytes: Buffer): BatchVerifier {
   const file = new BufferFile(bytes);
   const check = new BatchVerifier(
     new SegmentCursor(file, { end: bytes.length, chunkSize: 1 << 16, reusesBuffer: true }),
-    new MutableBatchHeader(),
     bytes.length,
   );
   expect(check.checkStructure(0)).toBe(true);

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { readBatch } from '#core/inspect/read/read-batch.ts';
+import { decodeSegment } from '#core/inspect/read/inspected-batch.ts';
 import { toRecordContentsView } from '#core/inspect/record-contents.ts';
 import { readRecordViews } from '#core/inspect/record-views.ts';
 import { GROUP_RECORDS, TRANSACTION_RECORDS } from '#core/inspect/stored/decode-coordinator-record.ts';
@@ -14,6 +14,7 @@ import type {
 import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { en } from '../../../../renderer/i18n/en.ts';
+import { BufferFile } from '../../../support/fakes/buffer-file.ts';
 
 const FIXTURES = fileURLToPath(new URL('../../../fixtures', import.meta.url));
 async function readAllViews(batch: RecordBatch, topic: string | null): Promise<readonly RecordView[]> {
@@ -40,27 +41,17 @@ function parseTopic(name: string): string {
 }
 
 /** Decodes every non-control record of a segment, keyed by offset. */
-async function decodeSegment(root: string, name: string): Promise<ReadonlyMap<number, RecordContentsView>> {
+async function readContents(root: string, name: string): Promise<ReadonlyMap<number, RecordContentsView>> {
   const found = new Map<number, RecordContentsView>();
   const bytes = fs.readFileSync(`${FIXTURES}/${root}/data/${name}`);
-  for (const { position, whole } of locateBatches(bytes)) {
-    const batch = await readBatch(whole, 0, { segment: 0, position });
+  for await (const batch of decodeSegment(new BufferFile(bytes), 0)) {
     if (batch.control) continue;
-    for (const record of batch.records) {
+    for (const record of batch.records()) {
       const options = { topic: parseTopic(name), bytesMax: BYTES_MAX, isControl: false };
       found.set(record.offset, toRecordContentsView(record, options));
     }
   }
   return found;
-}
-
-function locateBatches(bytes: Buffer): { readonly position: number; readonly whole: Buffer }[] {
-  let position = 0;
-  return [...iterateBatches(bytes)].map(({ batchBytes: whole }) => {
-    const at = position;
-    position += whole.length;
-    return { position: at, whole };
-  });
 }
 
 /** Removes whitespace outside strings from JSON. */
@@ -78,7 +69,7 @@ describe('decoding of internal topic records', () => {
   });
 
   test.each(RECORDED)('matches kafka-dump-log for $root $name', async ({ root, name }) => {
-    const decoded = await decodeSegment(root, name);
+    const decoded = await readContents(root, name);
     const lines = fs.readFileSync(`${FIXTURES}/${root}/dump/${name}.txt`, 'utf8').split('\n');
     let compared = 0;
     for (const line of lines) {
