@@ -42,6 +42,11 @@ export class UnreadableError extends NotALogError {
   }
 }
 
+/** Returns the total size of the partitions' `.log` files, in bytes. */
+export function sumSegmentBytes(partitions: readonly Pick<PartitionFiles, 'segments'>[]): number {
+  return partitions.flatMap(({ segments }) => segments).reduce((sum, { size }) => sum + size, 0);
+}
+
 /** Returns the last component of a path. */
 export function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);

@@ -3,7 +3,7 @@ import type { Disk } from '#core/base/disk.ts';
 import type { Task, YieldingTask } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { readOffsetCheckpoint } from '../read/offset-checkpoint.ts';
-import { dirName, findPartitions, type PartitionFiles } from '../read/partition-files.ts';
+import { dirName, findPartitions, type PartitionFiles, sumSegmentBytes } from '../read/partition-files.ts';
 import { isTransactionStateLog, readTransactionalIds } from '../transactions/transaction-log.ts';
 import type { OffsetSummaryView, PartitionSummaryView } from '../views/summary-views.ts';
 import { addCounts, ZERO_COUNTS } from './offset-counter.ts';
@@ -40,13 +40,6 @@ function selectPartitions(
       ...files,
       segments: files.segments.filter((segment) => segment.baseOffset >= fromSegment),
     }));
-}
-
-function sumSegmentBytes(partitions: readonly PartitionFiles[]): number {
-  return partitions.reduce(
-    (sum, { segments }) => sum + segments.reduce((bytes, { size }) => bytes + size, 0),
-    0,
-  );
 }
 
 function applyLiveSizes(files: PartitionFiles, known: LivePartitionOffsets | undefined): PartitionFiles {

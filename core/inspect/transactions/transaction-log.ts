@@ -19,6 +19,7 @@ import { TransactionLogKey, TransactionLogValue } from '#core/protocol/stored/tr
 import type { LogPosition } from '../pages/walk-batches.ts';
 import { walkBatches } from '../pages/walk-batches.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
+import { sumSegmentBytes } from '../read/partition-files.ts';
 import { formatTransactionState } from '../stored/state-names.ts';
 
 const IDS_MAX = 200_000;
@@ -96,8 +97,7 @@ export async function readTransactionalIds(
   task: YieldingTask,
 ): Promise<ReadonlyMap<number, string>> {
   const ids = new Map<number, string>();
-  if (stateLogs.flatMap(({ segments }) => segments).reduce((sum, { size }) => sum + size, 0) > BYTES_MAX)
-    return ids;
+  if (sumSegmentBytes(stateLogs) > BYTES_MAX) return ids;
   for await (const { transactionalId, value } of readTransactionLog(disk, stateLogs, task))
     if (value !== null && ids.size < IDS_MAX) ids.set(value.producerId, transactionalId);
   return ids;

@@ -7,8 +7,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ExportScope, SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
-import { writeFile } from '#core/snapshot/save/write-file.ts';
-import { writeZip } from '#core/snapshot/save/write-zip.ts';
+import { trackProgress, writeFile, writeZip } from '#core/snapshot/save/write-file.ts';
 import { readPrefix, referenceFileIfExists } from '#core/snapshot/source/log-snapshot.ts';
 import { snapshotLiveLogs } from '#core/snapshot/source/snapshot-live-logs.ts';
 import type { PartitionSegments } from '#core/snapshot/summary/summarize-partition.ts';
@@ -145,11 +144,4 @@ async function exportFromFiles(
   });
   await writeFile(disk, path, { pieces: chunks, kind: part.format, task });
   return checks;
-}
-
-function* trackProgress(chunks: Iterable<Buffer>, task: Task): Generator<Buffer, void> {
-  for (const chunk of chunks) {
-    yield chunk;
-    task.advance(chunk.length);
-  }
 }

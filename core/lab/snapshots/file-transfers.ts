@@ -70,13 +70,9 @@ export class FileTransfers {
 
   /** Deletes an upload or a download. */
   drop(transfer: string): void {
-    this.dropUpload(transfer);
-    this.#dropDownload(transfer);
-  }
-
-  #dropDownload(download: string): void {
-    const entry = this.#downloads.get(download);
-    this.#downloads.delete(download);
+    const entry = this.#uploads.get(transfer) ?? this.#downloads.get(transfer);
+    this.#uploads.delete(transfer);
+    this.#downloads.delete(transfer);
     if (entry !== undefined) this.#disk.removeDirectory(entry.folder);
   }
 
@@ -138,15 +134,8 @@ export class FileTransfers {
     return { path: entry.path, name: entry.name };
   }
 
-  dropUpload(upload: string): void {
-    const entry = this.#uploads.get(upload);
-    this.#uploads.delete(upload);
-    if (entry !== undefined) this.#disk.removeDirectory(entry.folder);
-  }
-
   close(): void {
-    for (const download of [...this.#downloads.keys()]) this.drop(download);
-    for (const upload of [...this.#uploads.keys()]) this.dropUpload(upload);
+    for (const transfer of [...this.#downloads.keys(), ...this.#uploads.keys()]) this.drop(transfer);
   }
 
   #getUpload(upload: string): Upload {

@@ -6,7 +6,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
 import { ARCHIVE_FILES, type SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
-import { readScenario } from '#core/snapshot/archive/read-scenario.ts';
+import { readScenario } from '#core/snapshot/archive/read-archive.ts';
 import { readTimeline, type TimelineLine } from '#core/snapshot/archive/timeline.ts';
 import type { VerifiedLogs } from '#core/snapshot/archive/verify-logs.ts';
 import { extractFrame } from '#core/snapshot/capture/packet-capture.ts';

@@ -1,8 +1,10 @@
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
-import { verbatim } from '#core/base/message.ts';
+import { type Message, verbatim } from '#core/base/message.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
 import { Task, type TaskControl } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
+import { segmentFileName } from '#core/format/file-names.ts';
+import { baseName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type {
@@ -15,12 +17,11 @@ import type {
 } from '#core/lab-api/views/snapshot-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
-import { isEventSelected } from '#core/snapshot/archive/timeline.ts';
 import { verifyHistory } from '#core/snapshot/archive/verify-history.ts';
 import { verifyExtractedLogs } from '#core/snapshot/archive/verify-logs.ts';
-import { type SnapshotHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
-import type { CapturedFrame } from '#core/snapshot/capture/packet-capture.ts';
+import { type SnapshotHistory, selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
 import type { LogSnapshot } from '#core/snapshot/source/log-snapshot.ts';
+import { sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
 import { findPreparedTransactions } from '#core/snapshot/source/prepared-transactions.ts';
 import {
   hasPart,
@@ -30,7 +31,6 @@ import {
 import { snapshotLiveLogs } from '#core/snapshot/source/snapshot-live-logs.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import { exportLogPart, type LogPartSelection } from './export-log-part.ts';
-import { createEmptySelectionError, describeUnknownSelection, getExportFileName } from './export-messages.ts';
 import { FileTransfers } from './file-transfers.ts';
 import { JobRegistry } from './job-registry.ts';
 import { OpenedArchive } from './opened-archive.ts';
@@ -78,13 +78,8 @@ export class SnapshotService {
     const selected = await this.#select(selection);
     const snapshot = await this.#captureLogs(selected);
     try {
-      const history = this.#getHistory();
-      const events = history.events.filter((event) => isEventSelected(event, selected.selection));
-      const frames = events.flatMap((event) => {
-        const frame = event.type === 'frame.exchanged' ? history.frameOf(event.data.frame) : undefined;
-        return frame === undefined ? [] : [frame];
-      });
-      const logBytes = snapshot.files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+      const { events, frames } = selectHistory(this.#getHistory(), selected.selection);
+      const logBytes = sumSizeBytes(snapshot.files);
       const frameBytes = frames.reduce(
         (sum, frame) => sum + frame.request.length + (frame.response?.length ?? 0),
         0,
@@ -121,7 +116,8 @@ export class SnapshotService {
     },
   ): Promise<ExportedFileView> {
     return this.#runExport(options, 'snapshot.fence', async (path, task) => {
-      if (selection.parts?.length === 0) throw createEmptySelectionError();
+      if (selection.parts?.length === 0)
+        throw labError('EMPTY_SELECTION', labMessage('lab.emptySelection'), 'hint.selectPart');
       const selected = await this.#select(selection);
       const unknown = selected.checks.find(({ outcome }) => outcome === 'bad');
       if (unknown !== undefined) throw labError('UNKNOWN_SELECTION', describeUnknownSelection(unknown));
@@ -176,7 +172,7 @@ export class SnapshotService {
         'hint.closeSnapshot',
       );
     }
-    const name = received?.name ?? path.slice(path.lastIndexOf('/') + 1);
+    const name = received?.name ?? baseName(path);
     return this.jobs.run(control, async (task) => {
       const { disk } = this.#lab.platform;
       const folder = this.#host.makeFolder();
@@ -193,7 +189,7 @@ export class SnapshotService {
         disk.removeDirectory(folder);
         throw toSnapshotError(error, (reason) => labMessage('lab.openFailed', { name, reason }));
       } finally {
-        if (upload !== null) this.transfers.dropUpload(upload);
+        if (upload !== null) this.transfers.drop(upload);
       }
     });
   }
@@ -219,17 +215,14 @@ export class SnapshotService {
   async #runExport(
     { path, control }: { readonly path: string | null; readonly control?: TaskControl | undefined },
     name: string,
-    write: (
-      path: string,
-      task: Parameters<Parameters<JobRegistry['run']>[1]>[0],
-    ) => Promise<readonly SnapshotCheck[]>,
+    write: (path: string, task: Task) => Promise<readonly SnapshotCheck[]>,
   ): Promise<ExportedFileView> {
     const { disk } = this.#lab.platform;
     const destination =
       path === null
         ? this.transfers.createDownload(name)
         : { download: null, path: normalizeSeparators(path) };
-    const fileName = destination.path.slice(destination.path.lastIndexOf('/') + 1);
+    const fileName = baseName(destination.path);
     try {
       const checks = await this.jobs.run(control, (task) => write(destination.path, task));
       return {
@@ -272,7 +265,7 @@ export class SnapshotService {
     const { journal, frames, processes, broker } = this.#lab;
     return {
       events: journal.since(0),
-      frameOf: (frame): CapturedFrame | undefined => frames.get(frame),
+      frameOf: (frame) => frames.get(frame),
       processOf: (clientId) => processes.findProcessId(clientId),
       brokerPort: broker.port,
     };
@@ -294,5 +287,24 @@ export class SnapshotService {
       outcome: isEnough ? 'good' : 'bad',
       params: { freeBytes, neededBytes },
     };
+  }
+}
+
+/** Returns the error message for a selected topic or transactional ID that does not exist. */
+function describeUnknownSelection({ check, params }: SnapshotCheck): Message {
+  return check === 'unknownTopic'
+    ? labMessage('lab.noTopic', { topic: String(params['topic']) })
+    : labMessage('lab.noTransactionalId', { transactionalId: String(params['transactionalId']) });
+}
+
+/** Returns the default file name for an exported partition, segment or record range. */
+function getExportFileName({ topic, partition, part }: LogPartSelection): string {
+  switch (part.kind) {
+    case 'partition':
+      return `${topic}-${partition}.zip`;
+    case 'segment':
+      return segmentFileName(part.baseOffset, 'log');
+    case 'records':
+      return `${topic}-${partition}.${part.format}`;
   }
 }

@@ -2,11 +2,12 @@
 import { partitionName } from '#core/base/topic-partition.ts';
 import { findLastStableOffset } from '#core/inspect/pages/partition-state.ts';
 import { readOffsetCheckpoint } from '#core/inspect/read/offset-checkpoint.ts';
+import { dirName } from '#core/inspect/read/partition-files.ts';
 import type { TraceMessageId } from '#core/lab-api/views/trace-messages.ts';
 import type { TraceNode } from '#core/lab-api/views/trace-views.ts';
 import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
-import { beginPartitionSearch, type TraceScanSource } from './scan-batches.ts';
 import { createTraceMessage, type TraceGraph, toRangeParams } from './trace-graph.ts';
+import { beginPartitionSearch, type TraceScanSource } from './trace-source.ts';
 
 /** The records of one transaction in one partition, or a single non-transactional record. */
 interface TracedRecords {
@@ -42,12 +43,12 @@ export async function addConsumers(
       description: createTraceMessage(key, { topicPartition: partitionLabel, ...params }),
       tone,
       causes: causes[chapter],
-      topicPartition: { topic: files.topic, partition: files.partition },
+      topicPartition: files,
     });
   };
   const addBelow = (endOffset: number, key: TraceMessageId, tone: TraceNode['tone']): void => {
     if (firstOffset < endOffset)
-      add(key, tone, toRangeParams({ firstOffset, lastOffset: Math.min(lastOffset, endOffset - 1) }));
+      add(key, tone, toRangeParams(firstOffset, Math.min(lastOffset, endOffset - 1)));
   };
   if (firstOffset > lastOffset)
     return add('consumer.belowLogStart', 'signal', { logStartOffset: firstOffset });
@@ -74,8 +75,6 @@ function findCheckpointedHighWatermark(
   files: PartitionSource,
 ): number | undefined {
   if (files.lastStableOffset !== undefined) return undefined;
-  const logDirectory = files.directory.slice(0, files.directory.lastIndexOf('/'));
-  return readOffsetCheckpoint(disk, `${logDirectory}/replication-offset-checkpoint`).get(
-    partitionName(files),
-  );
+  const path = `${dirName(files.directory)}/replication-offset-checkpoint`;
+  return readOffsetCheckpoint(disk, path).get(partitionName(files));
 }

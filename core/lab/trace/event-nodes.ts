@@ -1,11 +1,14 @@
 /** Trace nodes derived from recorded events: process activity, requests and rejections. */
+
+import { findFirstIndex } from '#core/base/find-first-index.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
-import type { TracePhase } from '#core/lab-api/views/trace-views.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { TraceMessageId } from '#core/lab-api/views/trace-messages.ts';
+import type { TraceMessage, TraceNode, TracePhase } from '#core/lab-api/views/trace-views.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { toBatchNodeId, toMarkerNodeId, toStateNodeId } from './log-nodes.ts';
-import { addProcesses, type ProcessNodes } from './process-nodes.ts';
 import {
   type FrameEvent,
   getFrameErrorCode,
@@ -36,12 +39,10 @@ const IGNORED_APIS = new Set([
 export function addEvents(graph: TraceGraph, lab: TraceEvents, bounds: TraceBounds): void {
   const events = lab.events.filter((event) => isWithin(event, bounds) || isLateRejection(event, bounds));
   const frames = events.filter((event): event is FrameEvent => isRelevantFrame(event, bounds));
-  const processes = new Set(frames.flatMap(({ data }) => lab.findProcessId(data.clientId) ?? []));
-  const processNodes = addProcesses(graph, lab.events, { processes, bounds });
-  addFrames(graph, lab, { frames, bounds, processNodes });
+  addFrames(graph, lab, frames, bounds);
   for (const frame of frames) addRejectedWrites(graph, frame, bounds);
   for (const event of events) addRejectionOrDuplicate(graph, event, bounds);
-  linkCauses(graph, events, { frames, bounds });
+  linkCauses(graph, events, frames);
 }
 
 function isRelevantFrame(event: AnyEvent, bounds: TraceBounds): boolean {
@@ -52,21 +53,17 @@ function isRelevantFrame(event: AnyEvent, bounds: TraceBounds): boolean {
 }
 
 /** Returns the ID of the node for a request. */
-export const toFrameNodeId = (frame: number): string => `frame ${frame}`;
+const toFrameNodeId = (frame: number): string => `frame ${frame}`;
 
+/** Adds the nodes for requests and for the processes that sent them. */
 function addFrames(
   graph: TraceGraph,
   lab: TraceEvents,
-  {
-    frames,
-    bounds,
-    processNodes,
-  }: {
-    readonly frames: readonly FrameEvent[];
-    readonly bounds: TraceBounds;
-    readonly processNodes: ProcessNodes;
-  },
+  frames: readonly FrameEvent[],
+  bounds: TraceBounds,
 ): void {
+  const processes = new Set(frames.flatMap(({ data }) => lab.findProcessId(data.clientId) ?? []));
+  const processNodes = addProcesses(graph, lab.events, { processes, bounds });
   for (const group of groupFrames(frames, lab)) {
     const [first] = group;
     const last = group.at(-1);
@@ -75,7 +72,7 @@ function addFrames(
     const process = lab.findProcessId(data.clientId);
     const code = getFrameErrorCode(first);
     const isRejected = code !== 0 && !ERRORS[errorName(code)].retriable;
-    const cause = processNodes.byProcess.get(process ?? '')?.findLast((mark) => mark.seq < seq)?.id;
+    const cause = processNodes.get(process ?? '')?.findLast((mark) => mark.seq < seq)?.id;
     const params = {
       api: data.api,
       version: data.version,
@@ -102,7 +99,7 @@ function addFrames(
         params,
       ),
       tone: isRejected ? 'rejected' : 'normal',
-      causes: cause === undefined ? [] : [cause],
+      causes: [cause],
       bytes: group
         .filter(({ data: { frame } }) => lab.hasFrame(frame))
         .slice(0, COLLAPSE_THRESHOLD)
@@ -202,14 +199,10 @@ function addRejectedWrites(graph: TraceGraph, { seq, atMs, data }: FrameEvent, b
  * Links each effect to the first matching request after it, because a request's event is published just after its
  * effects.
  */
-function linkCauses(
-  graph: TraceGraph,
-  events: readonly AnyEvent[],
-  { frames }: { readonly frames: readonly FrameEvent[]; readonly bounds: TraceBounds },
-): void {
+function linkCauses(graph: TraceGraph, events: readonly AnyEvent[], frames: readonly FrameEvent[]): void {
   const nodes = mapFramesToNodes(graph, frames);
   const findNodeAfter = (seq: number, matches: (frame: FrameEvent) => boolean): string | undefined => {
-    for (let i = findFirstFrameAfter(frames, seq); i < frames.length; i++)
+    for (let i = findFirstIndex(frames, (frame) => frame.seq > seq); i < frames.length; i++)
       if (matches(frames[i] as FrameEvent)) return nodes[i];
     return undefined;
   };
@@ -231,18 +224,6 @@ function mapFramesToNodes(graph: TraceGraph, frames: readonly FrameEvent[]): rea
     if (last === undefined || graph.has(nodeId)) last = nodeId;
     return last;
   });
-}
-
-/** Returns the index of the first frame after `seq`. Uses binary search, because it is called for every event. */
-function findFirstFrameAfter(frames: readonly FrameEvent[], seq: number): number {
-  let low = 0;
-  let high = frames.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((frames[middle]?.seq ?? 0) > seq) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }
 
 function findEffect(
@@ -284,4 +265,66 @@ function findEffect(
     default:
       return undefined;
   }
+}
+
+/** Maximum output lines in a trace. Later lines are omitted. */
+const LINES_MAX = 40;
+
+/** The nodes of each process in event order, by process ID. */
+type ProcessNodes = ReadonlyMap<string, readonly { readonly seq: number; readonly id: string }[]>;
+
+/** Adds the process nodes, linking each to the previous node of the same process. */
+function addProcesses(
+  graph: TraceGraph,
+  events: readonly AnyEvent[],
+  { processes, bounds }: { readonly processes: ReadonlySet<string>; readonly bounds: TraceBounds },
+): ProcessNodes {
+  const byProcess = new Map<string, { seq: number; id: string }[]>();
+  let lines = 0;
+  for (const event of events) {
+    const node = toProcessNode(event, processes);
+    if (node === undefined) continue;
+    // Also include the process's start, however early, and its state changes after the transaction.
+    const isLaterStateChange = event.type === 'process.stateChanged' && event.seq > bounds.toSeq;
+    const isRelevant = isWithin(event, bounds) || isLaterStateChange || event.type === 'process.started';
+    if (!isRelevant || event.seq > Math.max(bounds.toSeq, bounds.lastStaleEpochSeq)) continue;
+    if (event.type === 'process.output' && ++lines > LINES_MAX) continue;
+    const before = byProcess.get(node.process) ?? [];
+    const cause = before.at(-1)?.id;
+    const id = graph.add({
+      ...node,
+      id: `event ${event.seq}`,
+      column: 'process',
+      chapter: getPhaseAt(event.seq, bounds),
+      atMs: event.atMs,
+      causes: [cause],
+    });
+    byProcess.set(node.process, [...before, { seq: event.seq, id }]);
+  }
+  return byProcess;
+}
+
+function toProcessNode(
+  event: AnyEvent,
+  processes: ReadonlySet<string>,
+): (Pick<TraceNode, 'description' | 'tone'> & { readonly process: string }) | undefined {
+  const data = event.data as { readonly process?: unknown };
+  if (typeof data.process !== 'string' || !processes.has(data.process)) return undefined;
+  const { process } = data;
+  const create = (key: TraceMessageId, tone: TraceNode['tone'], params: TraceMessage['params'] = {}) => ({
+    process,
+    tone,
+    description: createTraceMessage(key, { process: toProcessLabel(process), ...params }),
+  });
+  if (event.type === 'process.started') return create(event.type, 'normal', { osPid: event.data.osPid });
+  if (event.type === 'process.output') return create(event.type, 'normal', { text: event.data.text });
+  if (event.type !== 'process.stateChanged') return undefined;
+  const { state, signal } = event.data;
+  if (state === 'frozen') return create('process.frozen', 'signal');
+  if (state === 'running') return create('process.thawed', 'normal');
+  if (state === 'fenced') return create('process.fenced', 'rejected');
+  if (state !== 'dead') return undefined;
+  return signal === null
+    ? create('process.ended', 'normal')
+    : create('process.killed', 'rejected', { signal });
 }

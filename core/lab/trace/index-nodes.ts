@@ -1,15 +1,16 @@
 /** Trace nodes for a transaction's entries in the transaction index and the producer snapshot. */
+
+import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { findProducerSnapshotOffsets, segmentFileName } from '#core/format/file-names.ts';
 import { iterateTransactionIndex, TXN_INDEX_ENTRY } from '#core/format/indexes.ts';
 import { getProducerEntryPosition, PRODUCER_SNAPSHOT_ENTRY } from '#core/format/producer-snapshot.ts';
 import { tryReadProducerSnapshot } from '#core/inspect/summary/auxiliary-state.ts';
+import type { TraceBytesRef } from '#core/lab-api/views/trace-views.ts';
 import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
-import { toAuxiliaryBytesRef } from './file-bytes.ts';
-import type { PartitionTransaction } from './partition-transaction.ts';
-import type { TraceScanSource } from './scan-batches.ts';
+import type { PartitionTransaction } from './find-transaction.ts';
 import { createTraceMessage, type TraceGraph } from './trace-graph.ts';
-import type { TraceSource } from './trace-source.ts';
+import type { TraceScanSource, TraceSource } from './trace-source.ts';
 
 /** Returns the ID of the node for a transaction index entry. */
 export const toAbortIndexNodeId = (files: PartitionSource, markerOffset: number): string =>
@@ -38,7 +39,7 @@ export async function addAbortedIndex(
     chapter: 'end',
     atMs: null,
     causes: [markerNodeId],
-    topicPartition: { topic: files.topic, partition: files.partition },
+    topicPartition: files,
   } as const;
   const path = `${files.directory}/${segmentFileName(marker.segment, 'txnindex')}`;
   const target = { producerId: transaction.producerId, markerOffset: marker.baseOffset };
@@ -46,7 +47,8 @@ export async function addAbortedIndex(
   if (entry === undefined) {
     // A transaction without records needs no index entry.
     if (transaction.records === 0) return 'has';
-    const why = explainMissingEntry(disk, path);
+    const size = disk.stat(path)?.size;
+    const why = size === undefined ? 'gone' : size % TXN_INDEX_ENTRY.size === 0 ? 'other' : 'cut';
     graph.add({
       ...node,
       description: createTraceMessage('partition.noAbortedIndex', { topicPartition: partitionLabel, why }),
@@ -63,26 +65,9 @@ export async function addAbortedIndex(
       lastOffset: marker.baseOffset,
       lastStableOffset,
     }),
-    bytes: [
-      toAuxiliaryBytesRef(files, {
-        segment: marker.segment,
-        file: 'txnindex',
-        position,
-        size: TXN_INDEX_ENTRY.size,
-      }),
-    ],
+    bytes: [toEntryBytesRef(files, 'txnindex', marker.segment, position)],
   });
   return 'has';
-}
-
-function explainMissingEntry(disk: TraceScanSource['disk'], path: string): MissingEntryReason {
-  if (!disk.exists(path)) return 'gone';
-  const file = disk.open(path, 'read');
-  try {
-    return file.size() % TXN_INDEX_ENTRY.size === 0 ? 'other' : 'cut';
-  } finally {
-    file.close();
-  }
 }
 
 async function findIndexEntry(
@@ -142,16 +127,19 @@ export function addProducerState(
       lastSequence: entry.lastSequence,
       openSince: Number(entry.currentTxnFirstOffset),
     }),
-    causes: cause === undefined ? [] : [cause],
-    bytes: [
-      toAuxiliaryBytesRef(files, {
-        segment: snapshotOffset,
-        file: 'snapshot',
-        position: getProducerEntryPosition(index),
-        size: PRODUCER_SNAPSHOT_ENTRY.size,
-      }),
-    ],
-    topicPartition: { topic: files.topic, partition: files.partition },
+    causes: [cause],
+    bytes: [toEntryBytesRef(files, 'snapshot', snapshotOffset, getProducerEntryPosition(index))],
+    topicPartition: files,
   });
   return true;
+}
+
+function toEntryBytesRef(
+  { topic, partition }: TopicPartition,
+  file: 'txnindex' | 'snapshot',
+  segment: number,
+  position: number,
+): TraceBytesRef {
+  const { size } = file === 'txnindex' ? TXN_INDEX_ENTRY : PRODUCER_SNAPSHOT_ENTRY;
+  return { kind: 'file', topic, partition, segment, file, position, size, baseOffset: null };
 }

@@ -1,19 +1,21 @@
 /** Trace nodes derived from log files: coordinator states, data batches, markers and committed offsets. */
 
+import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
+import type { BatchLocation } from '#core/inspect/transactions/transaction-log.ts';
 import type { TraceBytesRef } from '#core/lab-api/views/trace-views.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { decodeStored } from '#core/protocol/schema/codec.ts';
 import { OffsetCommitKey, OffsetCommitValue } from '#core/protocol/stored/offset-commit.ts';
 import { addConsumers } from './consumer-nodes.ts';
-import { toLogBytesRef } from './file-bytes.ts';
+import type { TracedRecord } from './find-record.ts';
+import type { PartitionTransaction } from './find-transaction.ts';
+import { toTracedBatch } from './find-transaction.ts';
 import { addAbortedIndex, addProducerState, toAbortIndexNodeId } from './index-nodes.ts';
-import type { PartitionTransaction, TracedBatch } from './partition-transaction.ts';
-import { findScanStart, scanBatchesFrom } from './scan-batches.ts';
 import { createTraceMessage, type TraceGraph, toRangeParams } from './trace-graph.ts';
-import type { TraceSource } from './trace-source.ts';
-import type { TracedStateRecord, TransactionHistory } from './transaction-history.ts';
+import { scanBatchesFrom, type TraceSource } from './trace-source.ts';
+import type { TransactionHistory } from './transaction-history.ts';
 
 /** If a transaction has more batches than this in a partition, they are collapsed into one node. */
 const COLLAPSE_THRESHOLD = 3;
@@ -37,42 +39,60 @@ export function addCoordinatorStates(
   graph: TraceGraph,
   { before, records }: TransactionHistory,
 ): readonly string[] {
-  const ids: string[] = [];
-  for (const stateRecord of before === null ? records : [before, ...records]) {
-    const cause = ids.at(-1);
-    const isBefore = stateRecord === before;
-    const chapter = isBefore ? 'start' : stateRecord.state === 'Ongoing' ? 'write' : 'end';
-    ids.push(
-      graph.add({
-        id: toStateNodeId(stateRecord.partition, stateRecord.offset),
-        column: 'coordinator',
-        chapter,
-        atMs: stateRecord.timestampMs,
-        description: createTraceMessage('coordinator.recorded', {
-          state: stateRecord.state,
-          producerId: stateRecord.producerId,
-          epoch: stateRecord.producerEpoch,
-          partitions: stateRecord.partitions.length,
-          topicPartition: `${TRANSACTION_STATE}-${stateRecord.partition}`,
-          offset: stateRecord.offset,
-        }),
-        tone:
-          stateRecord.state === 'CompleteCommit'
-            ? 'good'
-            : stateRecord.state.endsWith('Abort')
-              ? 'signal'
-              : 'normal',
-        causes: cause === undefined ? [] : [cause],
-        bytes: [toStateBytesRef(stateRecord)],
-        topicPartition: { topic: TRANSACTION_STATE, partition: stateRecord.partition },
+  let previous: string | undefined;
+  return (before === null ? records : [before, ...records]).map((record) => {
+    const { state, partition, offset } = record;
+    const topicPartition = { topic: TRANSACTION_STATE, partition };
+    previous = graph.add({
+      id: toStateNodeId(partition, offset),
+      column: 'coordinator',
+      chapter: record === before ? 'start' : state === 'Ongoing' ? 'write' : 'end',
+      atMs: record.timestampMs,
+      description: createTraceMessage('coordinator.recorded', {
+        state,
+        producerId: record.producerId,
+        epoch: record.producerEpoch,
+        partitions: record.partitions.length,
+        topicPartition: partitionName(topicPartition),
+        offset,
       }),
-    );
-  }
-  return ids;
+      tone: state === 'CompleteCommit' ? 'good' : state.endsWith('Abort') ? 'signal' : 'normal',
+      causes: [previous],
+      bytes: [toLogBytesRef(topicPartition, record.batch)],
+      topicPartition,
+    });
+    return previous;
+  });
 }
 
-function toStateBytesRef(stateRecord: TracedStateRecord): TraceBytesRef {
-  return toLogBytesRef({ topic: TRANSACTION_STATE, partition: stateRecord.partition }, stateRecord.batch);
+function toLogBytesRef({ topic, partition }: TopicPartition, batch: BatchLocation): TraceBytesRef {
+  const { segment, position, size, baseOffset } = batch;
+  return { kind: 'file', topic, partition, segment, file: 'log', position, size, baseOffset };
+}
+
+/** Adds the batch and consumer nodes of a non-transactional record, and returns the ID of the batch node. */
+export async function addPlainRecord(
+  graph: TraceGraph,
+  source: TraceSource,
+  { files, batch, isControl, view }: TracedRecord,
+): Promise<string> {
+  const id = graph.add({
+    id: toBatchNodeId(partitionName(files), batch.baseOffset),
+    column: 'partition',
+    chapter: 'write',
+    atMs: batch.timestampMs < 0 ? null : batch.timestampMs,
+    description: createTraceMessage('partition.wrotePlain', {
+      topicPartition: partitionName(files),
+      ...toRangeParams(batch.baseOffset, batch.lastOffset),
+      records: batch.records,
+    }),
+    bytes: [toLogBytesRef(files, batch)],
+    topicPartition: files,
+  });
+  const range = { firstOffset: view.offset, lastOffset: view.offset, markerOffset: null };
+  const causes = { write: [id], end: [id] };
+  if (!isControl) await addConsumers(graph, source, { ...range, files, outcome: 'plain', causes });
+  return id;
 }
 
 /**
@@ -83,15 +103,15 @@ export async function addPartition(
   graph: TraceGraph,
   source: TraceSource,
   partitionTxn: PartitionTransaction,
-  states: {
-    readonly ongoing: string | undefined;
-    readonly decided: string | undefined;
-    readonly done: string | undefined;
-  },
+  history: TransactionHistory | undefined,
 ): Promise<readonly string[]> {
+  const [ongoing, prepare, complete] = ['Ongoing', 'Prepare', 'Complete'].map((prefix) => {
+    const record = history?.records.find(({ state }) => state.startsWith(prefix));
+    return record && toStateNodeId(record.partition, record.offset);
+  });
   const { files, marker } = partitionTxn;
   const partitionLabel = partitionName(files);
-  const batchNodeIds = addBatches(graph, partitionTxn, states.ongoing);
+  const batchNodeIds = addBatches(graph, partitionTxn, ongoing);
   if (files.topic === CONSUMER_OFFSETS) await addOffsets(graph, source, partitionTxn, batchNodeIds);
   let markerNodeId: string | undefined;
   if (marker !== null) {
@@ -110,11 +130,11 @@ export async function addPartition(
         },
       ),
       tone: marker.type === 'COMMIT' ? 'good' : 'rejected',
-      causes: [...(states.decided === undefined ? [] : [states.decided]), ...batchNodeIds],
+      causes: [prepare, ...batchNodeIds],
       bytes: [toLogBytesRef(files, marker)],
-      topicPartition: { topic: files.topic, partition: files.partition },
+      topicPartition: files,
     });
-    if (states.done !== undefined) graph.link(markerNodeId, states.done);
+    if (complete !== undefined) graph.link(markerNodeId, complete);
   }
   const index = await addAbortedIndex(graph, source, partitionTxn, markerNodeId);
   const hasSnapshot = addProducerState(graph, source, partitionTxn, markerNodeId ?? batchNodeIds.at(-1));
@@ -141,53 +161,27 @@ function addBatches(
 ): readonly string[] {
   const { files, batches, batchCount, transaction } = partitionTxn;
   const partitionLabel = partitionName(files);
-  const causes = ongoing === undefined ? [] : [ongoing];
-  const common = {
-    column: 'partition',
-    chapter: 'write',
-    causes,
-    topicPartition: { topic: files.topic, partition: files.partition },
-  } as const;
-  if (batchCount <= COLLAPSE_THRESHOLD) {
-    return batches.map((batch) =>
-      graph.add({
-        ...common,
-        id: toBatchNodeId(partitionLabel, batch.baseOffset),
-        atMs: batch.timestampMs,
-        description: createWriteMessage(partitionLabel, batch),
-        bytes: [toLogBytesRef(files, batch)],
+  const isCollapsed = batchCount > COLLAPSE_THRESHOLD;
+  return (isCollapsed ? batches.slice(0, 1) : batches).map((batch) => {
+    const { firstOffset, lastOffset, records } = isCollapsed
+      ? transaction
+      : { ...batch, firstOffset: batch.baseOffset };
+    return graph.add({
+      id: toBatchNodeId(partitionLabel, batch.baseOffset),
+      column: 'partition',
+      chapter: 'write',
+      atMs: batch.timestampMs,
+      ...(isCollapsed && { lastAtMs: partitionTxn.lastTimestampMs, count: batchCount }),
+      description: createTraceMessage('partition.wrote', {
+        topicPartition: partitionLabel,
+        ...toRangeParams(firstOffset, lastOffset),
+        records,
+        epoch: batch.epoch,
       }),
-    );
-  }
-  const [first] = batches;
-  if (first === undefined) return [];
-  return [
-    graph.add({
-      ...common,
-      id: toBatchNodeId(partitionLabel, first.baseOffset),
-      atMs: first.timestampMs,
-      lastAtMs: partitionTxn.lastTimestampMs,
-      count: batchCount,
-      description: createWriteMessage(partitionLabel, {
-        baseOffset: transaction.firstOffset,
-        lastOffset: transaction.lastOffset,
-        records: transaction.records,
-        epoch: first.epoch,
-      }),
-      bytes: batches.map((batch) => toLogBytesRef(files, batch)),
-    }),
-  ];
-}
-
-function createWriteMessage(
-  partitionLabel: string,
-  batch: Pick<TracedBatch, 'baseOffset' | 'lastOffset' | 'records' | 'epoch'>,
-) {
-  return createTraceMessage('partition.wrote', {
-    topicPartition: partitionLabel,
-    ...toRangeParams({ firstOffset: batch.baseOffset, lastOffset: batch.lastOffset }),
-    records: batch.records,
-    epoch: batch.epoch,
+      causes: [ongoing],
+      bytes: (isCollapsed ? batches : [batch]).map((shown) => toLogBytesRef(files, shown)),
+      topicPartition: files,
+    });
   });
 }
 
@@ -195,79 +189,46 @@ function createWriteMessage(
 async function addOffsets(
   graph: TraceGraph,
   source: TraceSource,
-  partitionTxn: PartitionTransaction,
+  { files, transaction }: PartitionTransaction,
   batchNodeIds: readonly string[],
 ): Promise<void> {
-  const { files } = partitionTxn;
-  const partitionLabel = partitionName(files);
+  const { producerId, firstOffset, lastOffset, outcome } = transaction;
   let count = 0;
-  for await (const offset of readCommittedOffsets(source, partitionTxn)) {
-    count++;
-    // Offsets beyond the limit are collapsed into the last node.
-    const id = toOffsetNodeId(partitionLabel, count < OFFSETS_MAX ? offset.at : 'others');
-    graph.add({
-      id,
-      column: 'coordinator',
-      chapter: 'write',
-      atMs: offset.timestampMs,
-      count: Math.max(1, count - OFFSETS_MAX + 1),
-      description: createTraceMessage('coordinator.offsets', {
-        ...offset.params,
-        outcome: partitionTxn.transaction.outcome,
-      }),
-      causes: batchNodeIds.slice(-1),
-      bytes: [toLogBytesRef(files, offset.batch)],
-      topicPartition: { topic: files.topic, partition: files.partition },
-    });
-  }
-}
-
-interface CommittedOffset {
-  readonly at: number;
-  readonly timestampMs: number;
-  readonly batch: Parameters<typeof toLogBytesRef>[1];
-  readonly params: {
-    readonly group: string;
-    readonly topicPartition: string;
-    readonly offset: number;
-  };
-}
-
-async function* readCommittedOffsets(
-  source: TraceSource,
-  { files, transaction }: PartitionTransaction,
-): AsyncGenerator<CommittedOffset, void> {
-  const { producerId, firstOffset, lastOffset } = transaction;
-  for await (const { segment, scanner } of scanBatchesFrom(
-    source,
-    files,
-    findScanStart(source, files, firstOffset),
-  )) {
+  for await (const { segment, scanner } of scanBatchesFrom(source, files, firstOffset)) {
     const { head } = scanner;
     if (head.baseOffset > lastOffset) return;
     if (head.producerId !== producerId || head.isControl || head.baseOffset < firstOffset) continue;
-    const { position, size, baseOffset, maxTimestamp: timestampMs } = head;
-    const batch = { segment, position, size, baseOffset };
-    for (const { at, params } of await decodeOffsetCommits(scanner)) yield { at, timestampMs, batch, params };
+    for await (const { at, ...params } of decodeOffsetCommits(scanner)) {
+      count++;
+      graph.add({
+        // Offsets beyond the limit are collapsed into the last node.
+        id: toOffsetNodeId(partitionName(files), count < OFFSETS_MAX ? at : 'others'),
+        column: 'coordinator',
+        chapter: 'write',
+        atMs: head.maxTimestamp,
+        count: Math.max(1, count - OFFSETS_MAX + 1),
+        description: createTraceMessage('coordinator.offsets', { ...params, outcome }),
+        causes: batchNodeIds.slice(-1),
+        bytes: [toLogBytesRef(files, toTracedBatch(head, segment))],
+        topicPartition: files,
+      });
+    }
   }
 }
 
-async function decodeOffsetCommits(
-  scanner: SegmentScanner,
-): Promise<readonly Pick<CommittedOffset, 'at' | 'params'>[]> {
-  const found: Pick<CommittedOffset, 'at' | 'params'>[] = [];
+/** Yields the offset commits in the scanner's current batch. `at` is the offset of the record itself. */
+async function* decodeOffsetCommits(scanner: SegmentScanner) {
   try {
     const cursor = await scanner.records();
     while (cursor.next()) {
       if (cursor.key === null || cursor.key.readInt16BE(0) > OffsetCommitKey.versions[1]) continue;
       const key = decodeStored(OffsetCommitKey, cursor.key).value;
       const offset = cursor.value === null ? -1 : decodeStored(OffsetCommitValue, cursor.value).value.offset;
-      const params = { group: key.group, topicPartition: partitionName(key), offset };
-      found.push({ at: scanner.head.baseOffset + cursor.offsetDelta, params });
+      const at = scanner.head.baseOffset + cursor.offsetDelta;
+      yield { at, group: key.group, topicPartition: partitionName(key), offset };
     }
   } catch (error) {
     // Skip undecodable records; the offset summary reports them.
     if (!(error instanceof RangeError)) throw error;
   }
-  return found;
 }

@@ -2,15 +2,19 @@
  * Finds the same transaction in other partitions. Each is searched from around the transaction's start time first, and
  * from the beginning only if that fails, for example because of unreliable timestamps.
  */
-import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
 import { findOffsetByTimestamp } from '#core/inspect/pages/index-lookup.ts';
-import type { LogPosition } from '#core/inspect/pages/walk-batches.ts';
-import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import { isTransactionStateLog } from '#core/inspect/transactions/transaction-log.ts';
 import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
-import { findOpenTransactionStart, scanTransactions, type TransactionCandidate } from './find-transaction.ts';
-import { type PartitionTransaction, readPartitionTransaction } from './partition-transaction.ts';
-import { beginPartitionSearch, findScanStart } from './scan-batches.ts';
-import type { TraceSource } from './trace-source.ts';
+import {
+  findOpenTransactionStart,
+  type PartitionTransaction,
+  readPartitionTransaction,
+  scanTransactions,
+  type TransactionCandidate,
+} from './find-transaction.ts';
+import { beginPartitionSearch, type TraceSource } from './trace-source.ts';
 import { matchesMarkerTime, type TransactionHistory } from './transaction-history.ts';
 
 /**
@@ -39,61 +43,58 @@ export async function findInOtherPartitions(
   primary: PartitionTransaction,
   history: TransactionHistory | undefined,
 ): Promise<readonly PartitionTransaction[]> {
-  const partitionNames = new Set(history?.records.flatMap(({ partitions }) => partitions) ?? []);
   const query = createQuery(primary, history);
   const partitionTxns: PartitionTransaction[] = [];
-  for (const files of source.logs.partitions) {
-    const name = partitionName(files);
-    if (name === partitionName(primary.files) || files.topic === TRANSACTION_STATE) continue;
-    if (parsePartitionName(name) === undefined || (partitionNames.size > 0 && !partitionNames.has(name)))
-      continue;
+  for (const files of listCandidatePartitions(source, history)) {
+    if (files === primary.files) continue;
     const partitionTxn = await findInPartition(source, files, query);
     if (partitionTxn !== undefined) partitionTxns.push(partitionTxn);
   }
   return partitionTxns;
 }
 
+/** Returns the data partitions that the coordinator lists, or all of them if it lists none. */
+function listCandidatePartitions({ logs }: TraceSource, history: TransactionHistory | undefined) {
+  const names = new Set(history?.records.flatMap(({ partitions }) => partitions));
+  return logs.partitions.filter(
+    (files) => !isTransactionStateLog(files) && (names.size === 0 || names.has(partitionName(files))),
+  );
+}
+
 /**
- * Finds the transaction in a partition that matches a coordinator history. Falls back to the epoch's last transaction
- * if there is no history, or if nothing matches and `isExact` is false.
+ * Finds the transaction that matches a coordinator history, in the first partition that contains part of it. Unless
+ * `isExact` is set, falls back to the epoch's last transaction.
  */
 export async function findTransactionByHistory(
   source: TraceSource,
-  files: PartitionSource,
-  {
-    producerId,
-    epoch,
-    episode: history,
-    isExact = false,
-  }: {
-    readonly producerId: number;
-    readonly epoch: number;
-    readonly episode: TransactionHistory | undefined;
-    readonly isExact?: boolean;
-  },
+  history: TransactionHistory | undefined,
+  { producerId, epoch }: Pick<ScannedTransaction, 'producerId' | 'epoch'>,
+  { isExact }: { readonly isExact: boolean },
 ): Promise<PartitionTransaction | undefined> {
+  const queries: TransactionQuery[] = [];
   const last = history?.records.at(-1);
-  const isDone = last?.state.startsWith('Complete') === true;
   if (history !== undefined && last !== undefined) {
-    const doneMs = last.timestampMs;
-    const partitionTxn = await findInPartition(source, files, {
+    const isDone = last.state.startsWith('Complete');
+    queries.push({
       producerId,
       isLast: false,
       beganMs: findStartTime(history),
       matches: ({ epoch: candidateEpoch, marker }) =>
         candidateEpoch === epoch &&
         (marker === null ? !isDone : matchesMarkerTime(history, marker.timestampMs)),
-      isPastRange: ({ marker }) => isDone && (marker?.timestampMs ?? 0) > doneMs + MARKERS_APART_MS_MAX,
+      isPastRange: ({ marker }) =>
+        isDone && (marker?.timestampMs ?? 0) > last.timestampMs + MARKERS_APART_MS_MAX,
     });
-    if (partitionTxn !== undefined || isExact) return partitionTxn;
   }
-  return findInPartition(source, files, {
-    producerId,
-    isLast: true,
-    beganMs: null,
-    matches: (candidate) => candidate.epoch === epoch,
-    isPastRange: () => false,
-  });
+  const matches = (candidate: TransactionCandidate): boolean => candidate.epoch === epoch;
+  if (!isExact) queries.push({ producerId, isLast: true, beganMs: null, matches, isPastRange: () => false });
+  for (const files of listCandidatePartitions(source, history)) {
+    for (const query of queries) {
+      const found = await findInPartition(source, files, query);
+      if (found !== undefined) return found;
+    }
+  }
+  return undefined;
 }
 
 function findStartTime({ records }: TransactionHistory): number | null {
@@ -137,50 +138,29 @@ async function findInPartition(
   files: PartitionSource,
   query: TransactionQuery,
 ): Promise<PartitionTransaction | undefined> {
-  const { producerId } = query;
-  const near = await findPositionByTime(source, files, query.beganMs);
-  const candidate =
-    (near === undefined ? undefined : await scanForMatch(source, files, { wanted: query, from: near })) ??
-    (await scanForMatch(source, files, { wanted: query, from: findScanStart(source, files, 0) }));
+  const { producerId, beganMs } = query;
+  const scanFrom = async (offset: number): Promise<TransactionCandidate | undefined> => {
+    let last: TransactionCandidate | undefined;
+    for await (const candidate of scanTransactions(source, files, producerId, offset)) {
+      if (query.isPastRange(candidate)) break;
+      if (!query.matches(candidate)) continue;
+      if (!query.isLast) return candidate;
+      last = candidate;
+    }
+    return last;
+  };
+  const near =
+    beganMs === null
+      ? undefined
+      : await findOffsetByTimestamp(
+          { disk: source.disk, files },
+          { timestamp: beganMs - TIMESTAMP_SKEW_MS, fromOffset: 0 },
+          beginPartitionSearch(source, files),
+        );
+  const candidate = (near && (await scanFrom(near.offset))) ?? (await scanFrom(0));
   if (candidate === undefined) return undefined;
   const earlierStart = candidate.isStartCertain
     ? undefined
     : await findOpenTransactionStart(source, files, { producerId, offset: candidate.firstOffset });
-  return readPartitionTransaction(source, files, {
-    producerId,
-    firstOffset: earlierStart ?? candidate.firstOffset,
-  });
-}
-
-async function scanForMatch(
-  source: TraceSource,
-  files: PartitionSource,
-  { wanted: query, from }: { readonly wanted: TransactionQuery; readonly from: LogPosition | undefined },
-): Promise<TransactionCandidate | undefined> {
-  let last: TransactionCandidate | undefined;
-  for await (const candidate of scanTransactions(source, files, { producerId: query.producerId, from })) {
-    if (query.isPastRange(candidate)) break;
-    if (!query.matches(candidate)) continue;
-    if (!query.isLast) return candidate;
-    last = candidate;
-  }
-  return last;
-}
-
-/**
- * Returns the log position shortly before a start time, or undefined if the time is unknown or all records are older.
- */
-async function findPositionByTime(
-  source: TraceSource,
-  files: PartitionSource,
-  beganMs: number | null,
-): Promise<LogPosition | undefined> {
-  if (beganMs === null) return undefined;
-  const { disk } = source;
-  const found = await findOffsetByTimestamp(
-    { disk, files },
-    { timestamp: beganMs - TIMESTAMP_SKEW_MS, fromOffset: 0 },
-    beginPartitionSearch(source, files),
-  );
-  return found === undefined ? undefined : findScanStart(source, files, found.offset);
+  return readPartitionTransaction(source, files, producerId, earlierStart ?? candidate.firstOffset);
 }

@@ -5,30 +5,32 @@
  * Logs may be large, so reading starts near the target and most batches are counted rather than retained.
  */
 import { partitionName } from '#core/base/topic-partition.ts';
-import type { RecordStatus } from '#core/inspect/views/log-views.ts';
+import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { TraceTarget, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { addEvents } from './event-nodes.ts';
-import { findTracedRecord, type RecordTarget, type TracedRecord } from './find-record.ts';
-import { findTraceBounds } from './find-trace-bounds.ts';
-import { findOpenTransactionStart } from './find-transaction.ts';
+import { findTracedRecord, type TracedRecord } from './find-record.ts';
+import {
+  findOpenTransactionStart,
+  type PartitionTransaction,
+  readPartitionTransaction,
+} from './find-transaction.ts';
 import {
   addCoordinatorStates,
   addPartition,
+  addPlainRecord,
   toBatchNodeId,
   toMarkerNodeId,
   toOffsetNodeId,
   toStateNodeId,
 } from './log-nodes.ts';
 import { findInOtherPartitions, findTransactionByHistory } from './other-partitions.ts';
-import { type PartitionTransaction, readPartitionTransaction } from './partition-transaction.ts';
-import { resolveStateRecord } from './resolve-state-record.ts';
+import { findTraceBounds } from './trace-bounds.ts';
 import { describeColumns } from './trace-columns.ts';
 import { TraceGraph } from './trace-graph.ts';
-import { tracePlainRecord } from './trace-plain-record.ts';
-import { isDataPartition, type TraceSource } from './trace-source.ts';
+import type { TraceSource } from './trace-source.ts';
 import {
   findHistory,
   groupByTransaction,
@@ -42,41 +44,32 @@ import {
  * @throws {LabError} If the target does not exist or its batch is corrupt.
  */
 export async function readTrace(source: TraceSource, target: TraceTarget): Promise<TransactionTraceView> {
-  if (target.kind === 'transaction') return traceTransaction(source, target);
+  if (target.kind === 'transaction')
+    return buildTrace(source, target, await resolveTransaction(source, target));
   const found = await findTracedRecord(source, target);
-  const state = await resolveStateRecord(source, target, found);
-  if (state !== undefined)
-    return buildTrace(source, { ...state, target, record: toRecordView(target, found, found.verdict) });
-  if (!found.isTransactional || (found.isControl && found.marker === undefined)) {
-    return tracePlainRecord(source, target, found);
-  }
-  const { producerId, files, batch } = found;
-  const { baseOffset } = batch;
-  // If none of a marker's data remains, the trace starts at the marker.
-  const start = await findOpenTransactionStart(source, files, { producerId, offset: baseOffset });
-  const primary = await readPartitionTransaction(source, files, {
-    producerId,
-    firstOffset: start ?? baseOffset,
-  });
-  const { history, transactionalId } = await readHistory(source, primary);
-  const { outcome } = primary.transaction;
-  const record = toRecordView(target, found, found.marker === undefined ? outcome : found.verdict);
-  return buildTrace(source, { ...toSubjectFields(primary), target, history, transactionalId, record });
+  return buildTrace(
+    source,
+    target,
+    (await resolveStateRecord(source, found)) ?? (await resolveRecord(source, found)),
+  );
 }
 
-function toSubjectFields(
-  primary: PartitionTransaction,
-): Pick<TraceSubject, 'primary' | 'producerId' | 'epoch' | 'outcome'> {
-  const { producerId, epoch, outcome } = primary.transaction;
-  return { primary, producerId, epoch, outcome };
+/** The transaction or non-transactional record that a target resolves to. */
+interface TraceSubject
+  extends Pick<TransactionTraceView, 'transactionalId' | 'producerId' | 'epoch' | 'outcome' | 'record'> {
+  /** The transaction in the partition where it was first found; undefined if only coordinator records remain. */
+  readonly primary?: PartitionTransaction | undefined;
+  readonly history?: TransactionHistory | undefined;
+  /** Set for a record that belongs to no transaction. */
+  readonly plain?: TracedRecord;
 }
 
-async function traceTransaction(
+async function resolveTransaction(
   source: TraceSource,
   target: Extract<TraceTarget, { kind: 'transaction' }>,
-): Promise<TransactionTraceView> {
+): Promise<TraceSubject> {
   const { transactionalId, producerId, epoch } = target;
-  const states = await readStates(source, source.logs, {
+  const states = await readStates(source, source.logs.partitions, {
     matches: (record) => record.transactionalId === transactionalId,
     endedMs: null,
   });
@@ -93,19 +86,9 @@ async function traceTransaction(
     findLastHistory(
       (stateRecord) => stateRecord.producerEpoch === epoch || stateRecord.producerEpoch === epoch + 1,
     );
-  const names = new Set(history?.records.flatMap(({ partitions }) => partitions) ?? []);
-  for (const files of source.logs.partitions) {
-    if (names.size > 0 ? !names.has(partitionName(files)) : !isDataPartition(files)) continue;
-    const primary = await findTransactionByHistory(source, files, { producerId, epoch, episode: history });
-    if (primary !== undefined)
-      return buildTrace(source, {
-        ...toSubjectFields(primary),
-        target,
-        history,
-        transactionalId,
-        record: null,
-      });
-  }
+  const primary = await findTransactionByHistory(source, history, target, { isExact: false });
+  if (primary !== undefined)
+    return { ...primary.transaction, primary, history, transactionalId, record: null };
   throw labError(
     'NO_SUCH_TRANSACTION',
     labMessage('lab.noTransaction', { producerId, epoch }),
@@ -113,22 +96,16 @@ async function traceTransaction(
   );
 }
 
-function toRecordView(
-  target: RecordTarget,
-  found: TracedRecord,
-  verdict: RecordStatus,
-): TransactionTraceView['record'] {
-  const { topic, partition, offset } = target;
-  return { topic, partition, offset, verdict, key: found.key, value: found.value };
-}
-
-async function readHistory(
-  source: TraceSource,
-  primary: PartitionTransaction,
-): Promise<{ readonly history: TransactionHistory | undefined; readonly transactionalId: string | null }> {
-  const { producerId } = primary.transaction;
+async function resolveRecord(source: TraceSource, found: TracedRecord): Promise<TraceSubject> {
+  const { producerId, files, view } = found;
+  const { epoch, baseOffset } = found.batch;
+  if (!found.isTransactional)
+    return { transactionalId: null, producerId, epoch, outcome: 'plain', record: view, plain: found };
+  // If none of a marker's data remains, the trace starts at the marker.
+  const start = await findOpenTransactionStart(source, files, { producerId, offset: baseOffset });
+  const primary = await readPartitionTransaction(source, files, producerId, start ?? baseOffset);
   const markerMs = primary.marker?.timestampMs ?? null;
-  const stateRecords = await readStates(source, source.logs, {
+  const stateRecords = await readStates(source, source.logs.partitions, {
     matches: (record) => record.producerId === producerId || record.previousProducerId === producerId,
     endedMs: markerMs,
   });
@@ -137,59 +114,77 @@ async function readHistory(
     markerMs,
   });
   const transactionalId = (history?.records ?? stateRecords).at(-1)?.transactionalId ?? null;
-  return { history, transactionalId };
+  const record = found.isControl ? view : { ...view, verdict: primary.transaction.outcome };
+  return { ...primary.transaction, primary, history, transactionalId, record };
 }
 
-interface TraceSubject {
-  readonly target: TraceTarget;
-  /** The transaction in the partition where it was first found; undefined if only coordinator records remain. */
-  readonly primary: PartitionTransaction | undefined;
+/**
+ * Finds the transaction that a `__transaction_state` record belongs to. Returns undefined for a tombstone, an
+ * undecodable record, or a record that assigned an epoch that no transaction used.
+ */
+async function resolveStateRecord(
+  source: TraceSource,
+  { files, transactionalId, batch, view }: TracedRecord,
+): Promise<TraceSubject | undefined> {
+  if (transactionalId === undefined) return undefined;
+  const states = await readStates(source, [files], {
+    matches: (record) => record.transactionalId === transactionalId,
+    endedMs: batch.timestampMs < 0 ? null : batch.timestampMs,
+  });
+  const histories = groupByTransaction(states);
+  const history =
+    histories.find(({ records }) => records.some(({ offset }) => offset === view.offset)) ??
+    histories.find(({ before }) => before?.offset === view.offset);
+  if (history === undefined) return undefined;
+  const producer = inferDataProducer(history);
+  const primary = await findTransactionByHistory(source, history, producer, { isExact: true });
+  const outcome = primary?.transaction.outcome ?? inferOutcome(history);
+  return { ...producer, outcome, primary, history, transactionalId, record: view };
+}
+
+/**
+ * Returns the producer ID and epoch of the data batches. Under transaction.version 2, ending a transaction bumps the
+ * epoch.
+ */
+function inferDataProducer({ records }: TransactionHistory): {
   readonly producerId: number;
   readonly epoch: number;
-  readonly outcome: TransactionTraceView['outcome'];
-  readonly history: TransactionHistory | undefined;
-  readonly transactionalId: string | null;
-  readonly record: TransactionTraceView['record'];
+} {
+  const ongoing = records.find(({ state }) => state === 'Ongoing');
+  if (ongoing !== undefined) return { producerId: ongoing.producerId, epoch: ongoing.producerEpoch };
+  const [first] = records;
+  const { producerId = -1, producerEpoch: epoch = -1, clientTransactionVersion = 0 } = first ?? {};
+  return { producerId, epoch: clientTransactionVersion >= 2 ? Math.max(0, epoch - 1) : epoch };
 }
 
-async function buildTrace(source: TraceSource, subject: TraceSubject): Promise<TransactionTraceView> {
-  const { primary, history, transactionalId, target, record, producerId, epoch, outcome } = subject;
+function inferOutcome({ records }: TransactionHistory): ScannedTransaction['outcome'] {
+  const state = records.at(-1)?.state ?? '';
+  if (state.endsWith('Commit')) return 'committed';
+  return state.endsWith('Abort') ? 'aborted' : 'open';
+}
+
+async function buildTrace(
+  source: TraceSource,
+  target: TraceTarget,
+  { primary, history, plain, transactionalId, record, producerId, epoch, outcome }: TraceSubject,
+): Promise<TransactionTraceView> {
   const graph = new TraceGraph();
-  if (history !== undefined) addCoordinatorStates(graph, history);
-  const findStateNodeId = (matches: (state: string) => boolean): string | undefined => {
-    const stateRecord = history?.records.find(({ state }) => matches(state));
-    return stateRecord === undefined ? undefined : toStateNodeId(stateRecord.partition, stateRecord.offset);
-  };
-  const states = {
-    ongoing: findStateNodeId((state) => state === 'Ongoing'),
-    decided: findStateNodeId((state) => state.startsWith('Prepare')),
-    done: findStateNodeId((state) => state.startsWith('Complete')),
-  };
+  const states = new Set(history && addCoordinatorStates(graph, history));
+  const batches = new Map<string, { from: number; to: number }>();
+  const plainNodeId = plain && (await addPlainRecord(graph, source, plain));
+  if (plain !== undefined)
+    batches.set(partitionName(plain.files), { from: plain.batch.baseOffset, to: plain.batch.lastOffset });
   const partitionTxns =
     primary === undefined ? [] : [primary, ...(await findInOtherPartitions(source, primary, history))];
   const missingFiles: { readonly topicPartition: string; readonly files: readonly string[] }[] = [];
   for (const partitionTxn of partitionTxns) {
-    missingFiles.push({
-      topicPartition: partitionName(partitionTxn.files),
-      files: await addPartition(graph, source, partitionTxn, states),
-    });
+    const { files, transaction, marker } = partitionTxn;
+    const topicPartition = partitionName(files);
+    missingFiles.push({ topicPartition, files: await addPartition(graph, source, partitionTxn, history) });
+    batches.set(topicPartition, { from: transaction.firstOffset, to: marker?.baseOffset ?? Infinity });
   }
   const markers = partitionTxns.flatMap(({ marker }) => marker ?? []);
-  const bounds = findTraceBounds(source.lab, {
-    transactionalId,
-    producerId,
-    epoch,
-    partitions: new Set(partitionTxns.map(({ files }) => partitionName(files))),
-    batches: new Map(
-      partitionTxns.map((partitionTxn) => [partitionName(partitionTxn.files), toOffsetRange(partitionTxn)]),
-    ),
-    states: new Set(
-      (history === undefined
-        ? []
-        : [...(history.before === null ? [] : [history.before]), ...history.records]
-      ).map(({ partition, offset }) => toStateNodeId(partition, offset)),
-    ),
-  });
+  const bounds = findTraceBounds(source.lab, { transactionalId, producerId, epoch, batches, states });
   if (source.lab !== null && bounds !== undefined) addEvents(graph, source.lab, bounds);
   return {
     target,
@@ -199,24 +194,17 @@ async function buildTrace(source: TraceSource, subject: TraceSubject): Promise<T
     markerEpoch: markers[0]?.epoch ?? null,
     outcome,
     record,
-    origin: findOriginNodeId(graph, target, primary),
+    origin: plainNodeId ?? findOriginNodeId(graph, target, primary),
     columns: describeColumns(source, {
       nodes: graph.all(),
       history,
-      plainTopic: null,
+      plainTopic: plain?.files.topic ?? null,
       isWriteRecorded: bounds?.isWriteRecorded ?? false,
       partitionTxns,
       missingFiles,
     }),
     nodes: graph.toSortedNodes(),
   };
-}
-
-function toOffsetRange({ transaction, marker }: PartitionTransaction): {
-  readonly from: number;
-  readonly to: number;
-} {
-  return { from: transaction.firstOffset, to: marker?.baseOffset ?? Number.POSITIVE_INFINITY };
 }
 
 /** Returns the ID of the target record's node. Collapsed batches map to the first batch's node. */

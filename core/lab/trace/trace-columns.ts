@@ -6,7 +6,7 @@ import type {
   TransactionTraceView,
 } from '#core/lab-api/views/trace-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import type { PartitionTransaction } from './partition-transaction.ts';
+import type { PartitionTransaction } from './find-transaction.ts';
 import { createTraceMessage } from './trace-graph.ts';
 import type { TraceSource } from './trace-source.ts';
 import type { TransactionHistory } from './transaction-history.ts';
@@ -30,27 +30,18 @@ export function describeColumns(
   source: TraceSource,
   findings: TraceFindings,
 ): TransactionTraceView['columns'] {
-  const describeColumn = (
-    column: TraceColumn,
-    reason: TraceMessage | null,
-    isEmpty: boolean,
-  ): TransactionTraceView['columns'][number] => ({
-    column,
-    known: reason === null ? 'all' : isEmpty ? 'nothing' : 'part',
-    reason,
-  });
   const count = (column: TraceColumn): number =>
     findings.nodes.filter((node) => node.column === column).length;
+  const toColumn = (column: TraceColumn, reason: TraceMessage | null) => {
+    const isEmpty = column !== 'partition' && count(column) === 0;
+    return { column, known: reason === null ? 'all' : isEmpty ? 'nothing' : 'part', reason } as const;
+  };
   return [
-    describeColumn(
-      'process',
-      explainMissingProcesses(source, findings, count('process')),
-      count('process') === 0,
-    ),
-    describeColumn('requests', explainMissingRequests(source, findings), count('requests') === 0),
-    describeColumn('coordinator', explainMissingStates(source, findings), count('coordinator') === 0),
-    describeColumn('partition', explainMissingPartitionData(findings), false),
-    describeColumn('consumer', null, false),
+    toColumn('process', explainMissingProcesses(source, findings, count('process'))),
+    toColumn('requests', explainMissingRequests(source, findings)),
+    toColumn('coordinator', explainMissingStates(source, findings)),
+    toColumn('partition', explainMissingPartitionData(findings)),
+    toColumn('consumer', null),
   ];
 }
 

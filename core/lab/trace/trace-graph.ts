@@ -3,24 +3,24 @@ import type { TraceColumn, TraceMessage, TraceNode } from '#core/lab-api/views/t
 
 const COLUMNS: readonly TraceColumn[] = ['process', 'requests', 'coordinator', 'partition', 'consumer'];
 
-export type TraceNodeInit = Pick<TraceNode, 'id' | 'column' | 'chapter' | 'atMs' | 'description'> &
-  Partial<Omit<TraceNode, 'id' | 'column' | 'chapter' | 'atMs' | 'description'>>;
+type TraceNodeInit = Pick<TraceNode, 'id' | 'column' | 'chapter' | 'atMs' | 'description'> &
+  Partial<Omit<TraceNode, 'causes'>> & { readonly causes?: readonly (string | undefined)[] };
 
 /** The acyclic cause-and-effect graph of a transaction trace. */
 export class TraceGraph {
   readonly #nodes = new Map<string, TraceNode>();
 
   /** Adds a node and returns its ID. Causes that are not in the graph are dropped. */
-  add(node: TraceNodeInit): string {
+  add({ causes = [], topicPartition: at, ...node }: TraceNodeInit): string {
     const fullNode: TraceNode = {
       lastAtMs: node.atMs,
       count: 1,
       tone: 'normal',
       bytes: [],
       process: null,
-      topicPartition: null,
+      topicPartition: at ? { topic: at.topic, partition: at.partition } : null,
       ...node,
-      causes: (node.causes ?? []).filter((cause) => this.#nodes.has(cause)),
+      causes: causes.filter((cause) => cause !== undefined).filter((cause) => this.#nodes.has(cause)),
     };
     this.#nodes.set(fullNode.id, fullNode);
     return fullNode.id;
@@ -99,12 +99,6 @@ export function createTraceMessage(key: TraceMessageId, params: TraceMessage['pa
 }
 
 /** Returns the message parameters for an inclusive offset range. `span` is 0 for a single offset. */
-export function toRangeParams({
-  firstOffset,
-  lastOffset,
-}: {
-  readonly firstOffset: number;
-  readonly lastOffset: number;
-}): TraceMessage['params'] {
+export function toRangeParams(firstOffset: number, lastOffset: number): TraceMessage['params'] {
   return { firstOffset, lastOffset, span: lastOffset - firstOffset };
 }

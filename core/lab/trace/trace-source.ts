@@ -1,10 +1,11 @@
 /** The inputs of a transaction trace: logs and, where available, recorded events and frames. */
 
 import type { Disk } from '#core/base/disk.ts';
-import type { Task } from '#core/base/task.ts';
-import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
+import type { Task, YieldingTask } from '#core/base/task.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
-import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import { findLogPosition } from '#core/inspect/pages/index-lookup.ts';
+import { type LogPosition, type WalkedBatch, walkBatches } from '#core/inspect/pages/walk-batches.ts';
+import { sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
 import type { LogSource, PartitionSource } from '#core/snapshot/compare/log-source.ts';
 
 export interface TraceEvents {
@@ -25,7 +26,40 @@ export interface TraceSource {
   readonly task: Pick<Task, 'setRemaining' | 'yieldIfDue'>;
 }
 
-/** Returns true if a partition can contain transactional records, which excludes `__transaction_state`. */
-export function isDataPartition(files: PartitionSource): boolean {
-  return files.topic !== TRANSACTION_STATE && parsePartitionName(partitionName(files)) !== undefined;
+export type TraceScanSource = Pick<TraceSource, 'disk' | 'task'>;
+
+/**
+ * Yields batch headers from the indexed position at or before `offset` to the captured end of the log, skipping corrupt
+ * regions. Each value is valid only until the next iteration.
+ */
+export async function* scanBatchesFrom(
+  { disk, task }: TraceScanSource,
+  files: PartitionSource,
+  offset: number,
+  onCorruption: () => void = () => undefined,
+): AsyncGenerator<WalkedBatch, void> {
+  const from = findLogPosition(disk, files, offset);
+  if (from === undefined) return;
+  task.setRemaining(countBytesFrom(files, from));
+  // Bytes are counted per batch below, so the walk must not count them again.
+  const uncounted = { yieldIfDue: () => task.yieldIfDue() };
+  const options = { from, depth: 'headers', task: uncounted, usesListedSize: true, onCorruption } as const;
+  for await (const batch of walkBatches(disk, files, options)) {
+    const { size } = batch.scanner.head;
+    yield batch;
+    const pause = task.yieldIfDue(size);
+    if (pause !== undefined) await pause;
+  }
+}
+
+/** Adds the size of a partition to the expected bytes and returns the task. */
+export function beginPartitionSearch({ task }: TraceScanSource, files: PartitionSource): YieldingTask {
+  task.setRemaining(sumSegmentBytes([files]));
+  return task;
+}
+
+function countBytesFrom({ segments }: PartitionSource, { segment, position }: LogPosition): number {
+  let bytes = -position;
+  for (const { baseOffset, size } of segments) if (baseOffset >= segment) bytes += size;
+  return Math.max(0, bytes);
 }

@@ -1,9 +1,13 @@
 import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
-import type { BatchLocation, StoredTransaction } from '#core/inspect/transactions/transaction-log.ts';
-import { isTransactionStateLog, readTransactionLog } from '#core/inspect/transactions/transaction-log.ts';
+import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import {
+  type BatchLocation,
+  isTransactionStateLog,
+  readTransactionLog,
+  type StoredTransaction,
+} from '#core/inspect/transactions/transaction-log.ts';
 import type { TransactionRecordView } from '#core/lab-api/views/lab-views.ts';
-import type { LogSource } from '#core/snapshot/compare/log-source.ts';
-import { beginPartitionSearch, type TraceScanSource } from './scan-batches.ts';
+import { beginPartitionSearch, type TraceScanSource } from './trace-source.ts';
 
 /** Number of recent matching records that are always retained. Up to twice as many are buffered. */
 const RECORDS_MAX = 1_000;
@@ -38,10 +42,10 @@ export interface StateSearch {
  */
 export async function readStates(
   source: TraceScanSource,
-  logs: Pick<LogSource, 'partitions'>,
+  partitions: readonly PartitionFiles[],
   search: StateSearch,
 ): Promise<readonly TracedStateRecord[]> {
-  for (const files of logs.partitions.filter(isTransactionStateLog)) {
+  for (const files of partitions.filter(isTransactionStateLog)) {
     const records: TracedStateRecord[] = [];
     const task = beginPartitionSearch(source, files);
     for await (const { value, ...header } of readTransactionLog(source.disk, [files], task)) {

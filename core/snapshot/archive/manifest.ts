@@ -2,6 +2,7 @@
 import {
   array,
   boolean,
+  type InferOutput,
   literal,
   maxValue,
   minValue,
@@ -20,15 +21,10 @@ import {
   unknown,
   ValiError,
 } from 'valibot';
-import {
-  type PreparedTransactionView,
-  SNAPSHOT_ARCHIVE_PARTS,
-  type SnapshotCheck,
-  type SnapshotPartitionView,
-  type SnapshotSelection,
-} from '#core/lab-api/views/snapshot-views.ts';
+import { SNAPSHOT_ARCHIVE_PARTS, type SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
+import type { LogSnapshot } from '../source/log-snapshot.ts';
 
 /** Entry names in a snapshot archive. */
 export const ARCHIVE_FILES = {
@@ -45,34 +41,14 @@ export const ARCHIVE_FILES = {
 const FORMAT = 'fencepost-evidence';
 const VERSION = 1;
 
-export interface SnapshotManifest {
-  readonly format: typeof FORMAT;
-  readonly version: typeof VERSION;
-  readonly writtenBy: string;
-  readonly createdAtMs: number;
-  readonly point: 'turn' | 'closed' | 'crashed';
-  readonly clusterId: string;
+/** The contents of `pack.json`. */
+export interface SnapshotManifest
+  extends Readonly<Omit<InferOutput<typeof manifestSchema>, 'selection' | CapturedField>>,
+    Pick<LogSnapshot, CapturedField> {
   readonly selection: SnapshotSelection;
-  readonly partitions: readonly SnapshotPartitionView[];
-  readonly checks: readonly SnapshotCheck[];
-  /** Transactions in PrepareCommit or PrepareAbort. A broker that starts on these logs completes them. */
-  readonly decided: readonly PreparedTransactionView[];
-  readonly timeline: {
-    readonly events: number;
-    readonly firstMs: number | null;
-    readonly lastMs: number | null;
-    readonly byType: { readonly [type: string]: number };
-  };
-  readonly frames: {
-    readonly count: number;
-    readonly packets: number;
-    /** The port to pass to tshark's `-d tcp.port==`. */
-    readonly brokerPort: number;
-    readonly byApi: { readonly [api: string]: number };
-  };
-  /** Scenario ID, or null if the snapshot has no scenario. */
-  readonly scenario: string | null;
 }
+
+type CapturedField = 'partitions' | 'checks' | 'decided';
 
 const DATE_MS_MAX = 8_640_000_000_000_000;
 
@@ -135,9 +111,11 @@ const manifestSchema = object({
   frames: object({
     count: number(),
     packets: number(),
+    /** The port to pass to tshark's `-d tcp.port==`. */
     brokerPort: number(),
     byApi: record(string(), number()),
   }),
+  /** Scenario ID, or null if the snapshot has no scenario. */
   scenario: nullable(string()),
 });
 

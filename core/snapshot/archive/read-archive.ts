@@ -1,14 +1,11 @@
-/**
- * Reads an untrusted snapshot archive. Validates the ZIP central directory first, then verifies each entry's checksum
- * while extracting it. Nothing is written outside the target directory, which is removed on any error.
- */
-
-import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
-import type { Disk, DiskFile } from '#core/base/disk.ts';
+import type { Disk } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
-import type { Task } from '#core/base/task.ts';
+import type { Json } from '#core/events/events.ts';
+import type { SnapshotScenario } from '#core/lab-api/views/snapshot-views.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
+import type { ArchiveFile } from '../save/write-file.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
+import { sumSizeBytes } from '../source/log-snapshot.ts';
 import { type ZipEntry, ZipReader } from '../zip/zip-reader.ts';
 import { ARCHIVE_FILES, parseManifest, type SnapshotManifest } from './manifest.ts';
 
@@ -23,11 +20,7 @@ const SMALL_FILE_MAX = 64 * 1024 * 1024;
 const BLOCK_SIZE = 4096;
 const CHECKSUM_LINE = /^([0-9a-f]{64}) [ *](.+)$/;
 
-export interface ArchiveSource {
-  readonly disk: Disk;
-  readonly packing: ArchiveCodecs;
-  readonly path: string;
-  readonly task: Task;
+interface ArchiveSource extends ArchiveFile {
   /** Maximum extracted size in bytes. The default depends on the archive size. */
   readonly unpackedMax?: number | undefined;
 }
@@ -98,10 +91,7 @@ async function withArchive<T>(
         throw new InvalidSnapshotError(snapshotMessage('snapshot.notASnapshot', { name: needed }));
     }
     const sums = parseChecksums(await readTextEntry(reader, ARCHIVE_FILES.checksums), names);
-    task.beginPhase(
-      'verify',
-      reader.entries.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
-    );
+    task.beginPhase('verify', sumSizeBytes(reader.entries));
     return await use(reader, sums);
   } catch (error) {
     if (isDiskError(error) && error.code === 'EISDIR')
@@ -152,8 +142,7 @@ async function checkEntry(
     digest.update(chunk);
     keep(chunk, position);
     position += chunk.length;
-    const pause = task.yieldIfDue();
-    if (pause !== undefined) await pause;
+    await task.yieldIfDue();
   }
   const expected = sums.get(entry.name);
   if (expected !== undefined && digest.hex() !== expected) {
@@ -173,16 +162,11 @@ async function extractEntry(
   if (disk.exists(path)) {
     throw new InvalidSnapshotError(snapshotMessage('snapshot.nameCollision', { name: entry.name }));
   }
-  let file: DiskFile | undefined;
+  const file = disk.open(path, 'write');
   try {
-    const opened = disk.open(path, 'write');
-    file = opened;
-    await checkEntry(archive, reader, {
-      ...options,
-      keep: (chunk, position) => opened.write(position, chunk),
-    });
+    await checkEntry(archive, reader, { ...options, keep: (chunk, position) => file.write(position, chunk) });
   } finally {
-    file?.close();
+    file.close();
   }
   disk.setModified(path, entry.modifiedMs);
 }
@@ -197,4 +181,24 @@ async function readTextEntry(reader: ZipReader, name: string): Promise<string> {
   const chunks: Buffer[] = [];
   for await (const chunk of reader.read(entry)) chunks.push(chunk);
   return Buffer.concat(chunks).toString('utf8');
+}
+
+/**
+ * Reads the scenario and its results from an extracted snapshot. Returns null if there is none or its files are not
+ * valid JSON.
+ */
+export function readScenario(disk: Disk, folder: string): SnapshotScenario | null {
+  const path = `${folder}/${ARCHIVE_FILES.scenario}`;
+  if (!disk.exists(path)) return null;
+  try {
+    const { id, definition } = JSON.parse(disk.readFile(path).toString('utf8')) as {
+      readonly id: string;
+      readonly definition: Json;
+    };
+    const lines = disk.readFile(`${folder}/${ARCHIVE_FILES.verdicts}`).toString('utf8').split('\n');
+    const verdicts = lines.filter((line) => line !== '').map((line) => JSON.parse(line) as Json);
+    return { id: String(id), definition: definition ?? null, verdicts };
+  } catch {
+    return null;
+  }
 }

@@ -8,19 +8,17 @@ import type { Task } from '#core/base/task.ts';
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import { findLastStableOffset } from '#core/inspect/pages/partition-state.ts';
 import { readOffsetCheckpoint } from '#core/inspect/read/offset-checkpoint.ts';
-import { findPartitions, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
-import { createOffsetSummarizer } from '#core/inspect/summary/offset-summary.ts';
+import { findPartitions, type PartitionFiles, sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
 import type {
   RecordStatusCounts,
   SnapshotCheck,
   SnapshotPartitionView,
 } from '#core/lab-api/views/snapshot-views.ts';
-import { HIGH_WATERMARK_CHECKPOINT, RECOVERY_POINT_CHECKPOINT } from '#core/log/directory/checkpoint-file.ts';
+import { HIGH_WATERMARK_CHECKPOINT } from '#core/log/directory/checkpoint-file.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
+import { createPartitionScanner } from '../source/export-planner.ts';
 import { createCorruptionChecks, createCorruptionChecksAfterCrash } from '../summary/corruption-checks.ts';
-import { summarizePartition } from '../summary/summarize-partition.ts';
-import { countTrustedSegments } from '../summary/trusted-segments.ts';
 import { ARCHIVE_FILES, type SnapshotManifest } from './manifest.ts';
 
 /** Result of verifying a snapshot's logs. */
@@ -52,19 +50,30 @@ export async function verifyExtractedLogs(
   const partitions = findPartitionsOrEmpty(disk, directory);
   const declared = new Map(facts.partitions.map((entry) => [partitionName(entry), entry]));
   assertSamePartitions(declared, partitions);
-  const sizeBytes = partitions.flatMap(({ segments }) => segments).reduce((sum, { size }) => sum + size, 0);
   // Each log is read twice: for transaction statuses and for the offset summary.
-  task.beginPhase('read', 2 * sizeBytes);
-  const read = createPartitionScanner(disk, { directory, point: facts.point, task });
+  task.beginPhase('read', 2 * sumSegmentBytes(partitions));
+  const scan = createPartitionScanner({ disk, directory, task }, facts.point !== 'crashed');
+  const highWatermarks = readOffsetCheckpoint(disk, `${directory}/${HIGH_WATERMARK_CHECKPOINT}`);
   const verdicts = new Map<string, RecordStatusCounts>();
   const corruptions: SnapshotCheck[] = [];
   for (const [name, entry] of declared) {
     const files = partitions.find((found) => partitionName(found) === name);
     if (files === undefined) continue;
-    const found = await read(files);
-    assertSameOffsets(entry, found);
-    verdicts.set(name, found.verdicts);
-    corruptions.push(...found.corruptions);
+    const { summary, offsetSummary, trusted } = await scan(files, ({ batch }) => task.advance(batch.size));
+    const lastStableOffset = await findLastStableOffset(disk, files, { yieldIfDue: () => task.yieldIfDue() });
+    const sizeBytes = summary.validBytes.reduce((sum, bytes) => sum + bytes, 0);
+    assertSameOffsets(entry, highWatermarks.get(name) ?? entry.logEndOffset, [
+      { ...summary, sizeBytes },
+      offsetSummary,
+      { ...offsetSummary, lastStableOffset },
+    ]);
+    verdicts.set(name, summary.verdicts);
+    const keptBytes = files.segments.map(({ size }) => size);
+    corruptions.push(
+      ...(facts.point === 'crashed'
+        ? createCorruptionChecksAfterCrash(files, offsetSummary, { keptBytes, trusted })
+        : createCorruptionChecks(offsetSummary)),
+    );
   }
   const byParams = new Map(corruptions.map(({ params, messages }) => [JSON.stringify(params), messages]));
   const checks = facts.checks.map((check) => {
@@ -98,105 +107,28 @@ function assertSamePartitions(
   }
 }
 
-interface PartitionScan {
-  /**
-   * Acceptable values. For a corrupt log they differ depending on whether reading stops at the corruption, skips it, or
-   * uses the producer snapshot.
-   */
-  readonly offsets: readonly [Offsets, ...Offsets[]];
-  readonly highWatermark: number | undefined;
-  readonly verdicts: RecordStatusCounts;
-  readonly corruptions: readonly SnapshotCheck[];
-}
-
-/** Returns a function that scans a partition the way `snapshotDirectory` did on export. */
-function createPartitionScanner(
-  disk: Disk,
-  {
-    directory,
-    point,
-    task,
-  }: {
-    readonly directory: string;
-    readonly point: SnapshotManifest['point'];
-    readonly task: Task;
-  },
-): (files: PartitionFiles) => Promise<PartitionScan> {
-  const summarizeOffsets = createOffsetSummarizer(disk);
-  const highWatermarks = readOffsetCheckpoint(disk, `${directory}/${HIGH_WATERMARK_CHECKPOINT}`);
-  const recoveryPoints = readOffsetCheckpoint(disk, `${directory}/${RECOVERY_POINT_CHECKPOINT}`);
-  const isCrashed = point === 'crashed';
-  const { yieldIfDue } = task;
-  return async (files) => {
-    const summary = await summarizePartition(disk, files, {
-      checksCrc: isCrashed,
-      yieldIfDue: task.yieldIfDue,
-      onBatch: ({ batch }) => task.advance(batch.size),
-    });
-    const offsetSummary = await summarizeOffsets(files, { yieldIfDue });
-    const lastStableOffset = await findLastStableOffset(disk, files, { yieldIfDue: () => yieldIfDue() });
-    const { segments } = files;
-    const trusted = countTrustedSegments(segments, recoveryPoints.get(partitionName(files)) ?? 0);
-    const validBytes = summary.validBytes.reduce((sum, bytes) => sum + bytes, 0);
-    return {
-      offsets: [{ ...summary, sizeBytes: validBytes }, offsetSummary, { ...offsetSummary, lastStableOffset }],
-      highWatermark: highWatermarks.get(partitionName(files)),
-      verdicts: summary.verdicts,
-      corruptions: isCrashed
-        ? createCorruptionChecksAfterCrash(files, offsetSummary, {
-            keptBytes: segments.map(({ size }) => size),
-            trusted,
-          })
-        : createCorruptionChecks(offsetSummary),
-    };
-  };
-}
-
-/** @throws {InvalidSnapshotError} If a partition's offsets or size differ from the manifest. */
-function assertSameOffsets(declared: SnapshotPartitionView, { offsets, highWatermark }: PartitionScan): void {
-  const name = partitionName(declared);
-  const [found] = offsets;
-  const matches = (key: keyof Offsets): boolean => offsets.some((entry) => entry[key] === declared[key]);
-  if (!matches('logStartOffset')) {
-    throw new InvalidSnapshotError(
-      snapshotMessage('snapshot.logStartOffset', {
-        name,
-        declared: declared.logStartOffset,
-        found: found.logStartOffset,
-      }),
-    );
-  }
-  if (!matches('logEndOffset')) {
-    throw new InvalidSnapshotError(
-      snapshotMessage('snapshot.logEndOffset', {
-        name,
-        declared: declared.logEndOffset,
-        found: found.logEndOffset,
-      }),
-    );
-  }
-  if (!matches('lastStableOffset')) {
-    throw new InvalidSnapshotError(
-      snapshotMessage('snapshot.lastStableOffset', {
-        name,
-        declared: declared.lastStableOffset,
-        found: found.lastStableOffset,
-      }),
-    );
-  }
-  if (declared.highWatermark !== (highWatermark ?? declared.logEndOffset)) {
-    throw new InvalidSnapshotError(
-      snapshotMessage('snapshot.highWatermark', {
-        name,
-        declared: declared.highWatermark,
-        found: highWatermark ?? declared.logEndOffset,
-      }),
-    );
-  }
-  if (!matches('sizeBytes')) {
-    throw new InvalidSnapshotError(
-      snapshotMessage('snapshot.logSize', { name, declared: declared.sizeBytes, found: found.sizeBytes }),
-    );
+/**
+ * @param accepted The acceptable values. For a corrupt log they differ depending on whether reading stops at the
+ *   corruption, skips it, or uses the producer snapshot.
+ * @throws {InvalidSnapshotError} If a partition's offsets or size differ from the manifest.
+ */
+function assertSameOffsets(
+  entry: SnapshotPartitionView,
+  highWatermark: number,
+  accepted: readonly [Offsets, ...Offsets[]],
+): void {
+  const name = partitionName(entry);
+  for (const [field, key] of [
+    ['logStartOffset', 'snapshot.logStartOffset'],
+    ['logEndOffset', 'snapshot.logEndOffset'],
+    ['lastStableOffset', 'snapshot.lastStableOffset'],
+    ['highWatermark', 'snapshot.highWatermark'],
+    ['sizeBytes', 'snapshot.logSize'],
+  ] as const) {
+    const declared = entry[field];
+    const read = (offsets: Offsets): number => (field === 'highWatermark' ? highWatermark : offsets[field]);
+    if (!accepted.map(read).includes(declared))
+      throw new InvalidSnapshotError(snapshotMessage(key, { name, declared, found: read(accepted[0]) }));
   }
 }
 

@@ -1,7 +1,4 @@
-import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Clock } from '#core/base/clock.ts';
-import type { Disk } from '#core/base/disk.ts';
-import type { Task } from '#core/base/task.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type {
   SnapshotCheck,
@@ -9,11 +6,12 @@ import type {
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
 import { type CapturedFrame, PacketCapture } from '../capture/packet-capture.ts';
-import { assertSafeOutputPath, openPartial } from '../save/output-path.ts';
+import type { ArchiveFile } from '../save/write-file.ts';
+import { trackProgress, writeAtomically } from '../save/write-file.ts';
 import type { LogSnapshot } from '../source/log-snapshot.ts';
+import { sumSizeBytes } from '../source/log-snapshot.ts';
 import { hasPart } from '../source/resolve-selection.ts';
 import { ZipWriter } from '../zip/zip-writer.ts';
-import { coalesceChunks } from './coalesce-chunks.ts';
 import { ARCHIVE_FILES, MANIFEST_HEADER, type SnapshotManifest } from './manifest.ts';
 import { verifyArchive } from './read-archive.ts';
 import { renderReadme } from './render-readme.ts';
@@ -40,12 +38,8 @@ export interface ArchiveContents {
   readonly writtenBy: string;
 }
 
-export interface ArchiveTarget {
-  readonly disk: Disk;
+interface ArchiveTarget extends ArchiveFile {
   readonly clock: Clock;
-  readonly packing: ArchiveCodecs;
-  readonly path: string;
-  readonly task: Task;
 }
 
 export interface WrittenArchive {
@@ -64,35 +58,14 @@ export async function writeArchive(
   target: ArchiveTarget,
   contents: ArchiveContents,
 ): Promise<WrittenArchive> {
-  const { disk, path } = target;
-  assertSafeOutputPath(disk, path, 'fence');
-  const partialPath = `${path}.partial`;
-  try {
-    const { facts, files } = await writeInto(target, partialPath, contents);
-    await verifyArchive({ ...target, path: partialPath });
-    disk.rename(partialPath, path);
-    return { sizeBytes: disk.stat(path)?.size ?? 0, files, facts };
-  } catch (error) {
-    disk.remove(partialPath);
-    throw error;
-  }
-}
-
-async function writeInto(
-  target: ArchiveTarget,
-  partialPath: string,
-  contents: ArchiveContents,
-): Promise<{ readonly facts: SnapshotManifest; readonly files: number }> {
-  const { disk, packing } = target;
-  const file = openPartial(disk, partialPath);
-  try {
-    const writer = new ArchiveWriter(target, await ZipWriter.create(file, packing));
-    const facts = await writer.write(contents);
+  return writeAtomically(target.disk, target.path, 'fence', async (file) => {
+    const facts = await new ArchiveWriter(target, await ZipWriter.create(file, target.packing)).write(
+      contents,
+    );
     await file.sync();
-    return { facts, files: writer.fileCount };
-  } finally {
-    file.close();
-  }
+    const files = await verifyArchive({ ...target, path: file.path });
+    return { sizeBytes: file.size(), files, facts };
+  });
 }
 
 class ArchiveWriter {
@@ -105,10 +78,6 @@ class ArchiveWriter {
     this.#target = target;
     this.#zip = zip;
     this.#nowMs = target.clock.nowMs();
-  }
-
-  get fileCount(): number {
-    return this.#checksumLines.length;
   }
 
   async write(contents: ArchiveContents): Promise<SnapshotManifest> {
@@ -145,21 +114,17 @@ class ArchiveWriter {
     await this.#addText(ARCHIVE_FILES.readme, [
       renderReadme(facts, { createdAt: formatIsoTime(this.#nowMs), hasHistory: contents.history !== null }),
     ]);
-    await this.#addText(ARCHIVE_FILES.checksums, [...this.#checksumLines], false);
+    await this.#addText(ARCHIVE_FILES.checksums, [...this.#checksumLines]);
     await this.#zip.finish();
     return facts;
   }
 
   async #writeLogs(snapshot: LogSnapshot): Promise<void> {
     const { task } = this.#target;
-    task.beginPhase(
-      'logs',
-      snapshot.files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
-    );
+    task.beginPhase('logs', sumSizeBytes(snapshot.files));
     for (const { path, modifiedMs, contents } of snapshot.files) {
       await this.#addChunks(`${ARCHIVE_FILES.logs}/${path}`, modifiedMs, trackProgress(contents(), task));
-      const pause = task.yieldIfDue();
-      if (pause !== undefined) await pause;
+      await task.yieldIfDue();
     }
     snapshot.assertUnchanged();
   }
@@ -168,15 +133,10 @@ class ArchiveWriter {
     history,
     selection,
   }: ArchiveContents): Promise<Pick<SnapshotManifest, 'timeline' | 'frames'>> {
-    const { task } = this.#target;
     const hasTimeline = hasPart(selection, 'timeline');
     const hasFrames = hasPart(selection, 'frames');
-    const events = history?.events.filter((event) => isEventSelected(event, selection)) ?? [];
-    const frames = events.flatMap((event) => {
-      const frame =
-        hasFrames && event.type === 'frame.exchanged' ? history?.frameOf(event.data.frame) : undefined;
-      return frame === undefined ? [] : [frame];
-    });
+    const { events, frames: recorded } = selectHistory(history, selection);
+    const frames = hasFrames ? recorded : [];
     const capture = new PacketCapture(frames, {
       brokerPort: history?.brokerPort ?? 0,
       getClientPort: createPortLookup(history?.events ?? []),
@@ -187,22 +147,8 @@ class ArchiveWriter {
       const lines = function* (): Generator<Buffer, void> {
         for (const event of events) yield Buffer.from(formatTimelineLine(event, { processOf, packetsOf }));
       };
-      if (hasTimeline) {
-        task.beginPhase('timeline');
-        await this.#addChunks(
-          ARCHIVE_FILES.timeline,
-          this.#nowMs,
-          trackProgress(coalesceChunks(lines()), task),
-        );
-      }
-      if (hasFrames) {
-        task.beginPhase('frames');
-        await this.#addChunks(
-          ARCHIVE_FILES.frames,
-          this.#nowMs,
-          trackProgress(coalesceChunks(capture.contents()), task),
-        );
-      }
+      if (hasTimeline) await this.#addPart('timeline', lines());
+      if (hasFrames) await this.#addPart('frames', capture.contents());
     }
     const timelineEvents = hasTimeline ? events : [];
     return {
@@ -223,24 +169,29 @@ class ArchiveWriter {
     };
   }
 
-  #addText(name: string, chunks: readonly string[], hasChecksum = true): Promise<void> {
-    return this.#addChunks(
-      name,
-      this.#nowMs,
-      coalesceChunks(chunks.map((chunk) => Buffer.from(chunk))),
-      hasChecksum,
-    );
+  #addPart(part: 'timeline' | 'frames', chunks: Iterable<Buffer>): Promise<void> {
+    const { task } = this.#target;
+    task.beginPhase(part);
+    return this.#addChunks(ARCHIVE_FILES[part], this.#nowMs, trackProgress(coalesceChunks(chunks), task));
   }
 
-  async #addChunks(
-    name: string,
-    modifiedMs: number,
-    contents: Iterable<Buffer>,
-    hasChecksum = true,
-  ): Promise<void> {
-    const { sha256 } = await this.#zip.add({ name, modifiedMs, contents });
-    if (hasChecksum) this.#checksumLines.push(`${sha256}  ${name}\n`);
+  #addText(name: string, chunks: readonly string[]): Promise<void> {
+    return this.#addChunks(name, this.#nowMs, coalesceChunks(chunks.map((chunk) => Buffer.from(chunk))));
   }
+
+  async #addChunks(name: string, modifiedMs: number, contents: Iterable<Buffer>): Promise<void> {
+    const { sha256 } = await this.#zip.add({ name, modifiedMs, contents });
+    this.#checksumLines.push(`${sha256}  ${name}\n`);
+  }
+}
+
+/** Returns the events that match a selection, and those of their frames that are still in memory. */
+export function selectHistory(history: SnapshotHistory | null, selection: SnapshotSelection) {
+  const events = history?.events.filter((event) => isEventSelected(event, selection)) ?? [];
+  const frames = events.flatMap((event) =>
+    event.type === 'frame.exchanged' ? (history?.frameOf(event.data.frame) ?? []) : [],
+  );
+  return { events, frames };
 }
 
 /** Reports requests in the timeline whose frames have been evicted from memory. */
@@ -250,13 +201,6 @@ function checkEvictedFrames({
 }: Pick<SnapshotManifest, 'timeline' | 'frames'>): readonly SnapshotCheck[] {
   const count = (timeline.byType['frame.exchanged'] ?? 0) - frames.count;
   return count <= 0 ? [] : [{ check: 'framesForgotten', outcome: 'note', params: { count } }];
-}
-
-function* trackProgress(chunks: Iterable<Buffer>, task: Task): Generator<Buffer, void> {
-  for (const chunk of chunks) {
-    task.advance(chunk.length);
-    yield chunk;
-  }
 }
 
 /** Returns a lookup of client ports, built from the retained `connection.opened` events. */
@@ -279,4 +223,24 @@ function countBy(names: readonly string[]): { readonly [name: string]: number } 
 function formatIsoTime(ms: number): string {
   // biome-ignore lint/style/noRestrictedGlobals: formats a timestamp without reading the clock.
   return new Date(ms).toISOString();
+}
+
+const CHUNK_SIZE_MIN = 64 * 1024;
+
+/**
+ * Merges small chunks into chunks of at least 64 KiB (except the last), because each chunk costs one call to the
+ * compressor.
+ */
+function* coalesceChunks(chunks: Iterable<Buffer>): Generator<Buffer, void> {
+  let pending: Buffer[] = [];
+  let size = 0;
+  for (const chunk of chunks) {
+    pending.push(chunk);
+    size += chunk.length;
+    if (size < CHUNK_SIZE_MIN) continue;
+    yield Buffer.concat(pending);
+    pending = [];
+    size = 0;
+  }
+  if (size > 0) yield Buffer.concat(pending);
 }

@@ -1,3 +1,5 @@
+import type { Disk } from '#core/base/disk.ts';
+import type { Task } from '#core/base/task.ts';
 import { encodeTcpPacket, TCP_PAYLOAD_MAX } from './tcp-packet.ts';
 
 /** A request and its response, both without the size prefix. */
@@ -36,8 +38,8 @@ const MAGIC = 0xa1b2c3d4;
 const ETHERNET = 1;
 const SNAP_LENGTH = 262_144;
 /** Sizes in bytes of the pcap file header and of the header before each packet. */
-export const PCAP_FILE_HEADER_SIZE = 24;
-export const PCAP_RECORD_HEADER_SIZE = 16;
+const PCAP_FILE_HEADER_SIZE = 24;
+const PCAP_RECORD_HEADER_SIZE = 16;
 /** Start of the port range for connections whose real client port is unknown. */
 const EPHEMERAL_PORT_MIN = 49_152;
 const EPHEMERAL_PORT_COUNT = 16_384;
@@ -241,4 +243,23 @@ export function extractFrame(capture: Buffer, lastPacket: number): Buffer | unde
     if (packet.data.length < TCP_PAYLOAD_MAX && wanted.length > 1) return undefined;
   }
   return undefined;
+}
+
+/** Counts the complete packets in a pcap file, stopping at a truncated one. I/O errors propagate. */
+export async function countPackets(disk: Disk, path: string, task: Task): Promise<number> {
+  const file = disk.open(path, 'read');
+  try {
+    const size = file.size();
+    const header = Buffer.alloc(PCAP_RECORD_HEADER_SIZE);
+    let count = 0;
+    for (let at = PCAP_FILE_HEADER_SIZE; at + PCAP_RECORD_HEADER_SIZE <= size; count++) {
+      file.read(at, header, 0, PCAP_RECORD_HEADER_SIZE);
+      at += PCAP_RECORD_HEADER_SIZE + header.readUInt32LE(8);
+      if (at > size) break;
+      await task.yieldIfDue();
+    }
+    return count;
+  } finally {
+    file.close();
+  }
 }

@@ -4,7 +4,9 @@
  */
 
 import type { Disk } from '#core/base/disk.ts';
+import type { Mutable } from '#core/base/mutable.ts';
 import type { Task } from '#core/base/task.ts';
+import { sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
 import type {
   ComparedPartition,
   EpochChange,
@@ -14,8 +16,7 @@ import type {
 import { isLegacyFormat } from '#core/log/segment/stored-batch.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { isInternalTopic } from '../source/log-snapshot.ts';
-import { iterateBatches } from '../summary/iterate-batches.ts';
-import { type ScannedBatch, summarizePartition } from '../summary/summarize-partition.ts';
+import { iterateBatches, type ScannedBatch, summarizePartition } from '../summary/summarize-partition.ts';
 import { TransactionOutcomes } from '../summary/transaction-outcomes.ts';
 import type { PartitionSource } from './log-source.ts';
 
@@ -107,17 +108,10 @@ async function scanPartition(disk: Disk, files: PartitionSource, task: Task): Pr
     logEndOffset: summary.logEndOffset,
     records: summary.records - commits - aborts - control,
     markers: commits + aborts,
-    sizeBytes: files.segments.reduce((sum, { size }) => sum + size, 0),
+    sizeBytes: sumSegmentBytes([files]),
     segments: files.segments.map(({ baseOffset }) => baseOffset),
   };
   return { files, point, outcomes, epochs };
-}
-
-interface RecordChanges {
-  readonly added: number;
-  readonly removed: number;
-  readonly altered: number;
-  readonly verdicts: readonly TransactionStatusChange[];
 }
 
 type ChangeCounts = { added: number; removed: number; altered: number };
@@ -126,14 +120,14 @@ async function compareRecords(
   disk: Disk,
   { a, b }: { readonly a: ScannedPartition | undefined; readonly b: ScannedPartition | undefined },
   task: Task,
-): Promise<RecordChanges> {
+): Promise<ChangeCounts & { readonly verdicts: readonly TransactionStatusChange[] }> {
   const before = a === undefined ? [].values() : iterateBatches(disk, a.files);
   const after = b === undefined ? [].values() : iterateBatches(disk, b.files);
   const counts: ChangeCounts = { added: 0, removed: 0, altered: 0 };
   const statusChanges = new StatusChangeCollector(a?.outcomes, b?.outcomes);
   try {
-    let left = nextBatch(before);
-    let right = nextBatch(after);
+    let left = before.next().value;
+    let right = after.next().value;
     while (left !== undefined || right !== undefined) {
       const order = (left?.batch.baseOffset ?? Infinity) - (right?.batch.baseOffset ?? Infinity);
       if (order === 0 && left !== undefined && right !== undefined) {
@@ -141,21 +135,16 @@ async function compareRecords(
         statusChanges.compare(right);
       } else if (order < 0) counts.removed += left?.count ?? 0;
       else counts.added += right?.count ?? 0;
-      if (order <= 0) left = nextBatch(before);
-      if (order >= 0) right = nextBatch(after);
+      if (order <= 0) left = before.next().value;
+      if (order >= 0) right = after.next().value;
       const pause = task.yieldIfDue();
       if (pause !== undefined) await pause;
     }
   } finally {
-    before.return?.();
-    after.return?.();
+    before.return?.(undefined);
+    after.return?.(undefined);
   }
   return { ...counts, verdicts: statusChanges.all() };
-}
-
-function nextBatch(batches: Iterator<ScannedBatch, unknown>): ScannedBatch | undefined {
-  const { done, value } = batches.next();
-  return done === true ? undefined : (value as ScannedBatch);
 }
 
 /**
@@ -181,10 +170,7 @@ function readCrc(batch: RecordBatch): number {
 class StatusChangeCollector {
   readonly #before: TransactionOutcomes | undefined;
   readonly #after: TransactionOutcomes | undefined;
-  readonly #changes = new Map<
-    string,
-    { -readonly [K in keyof TransactionStatusChange]: TransactionStatusChange[K] }
-  >();
+  readonly #changes = new Map<string, Mutable<TransactionStatusChange>>();
 
   constructor(before: TransactionOutcomes | undefined, after: TransactionOutcomes | undefined) {
     this.#before = before;

@@ -1,6 +1,7 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
+import { sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
 import type { StoredTransaction } from '#core/inspect/transactions/transaction-log.ts';
 import { readLatestTransactions } from '#core/inspect/transactions/transaction-log.ts';
 import type {
@@ -21,13 +22,7 @@ export async function compareSnapshots(
   task: Task,
 ): Promise<ComparisonView> {
   const { a, b } = sources;
-  const sizes = [...a.partitions, ...b.partitions].flatMap(({ segments }) =>
-    segments.map(({ size }) => size),
-  );
-  task.beginPhase(
-    'compare',
-    sizes.reduce((sum, size) => sum + size, 0),
-  );
+  task.beginPhase('compare', sumSegmentBytes([...a.partitions, ...b.partitions]));
   const before = new Map(a.partitions.map((entry) => [partitionName(entry), entry]));
   const after = new Map(b.partitions.map((entry) => [partitionName(entry), entry]));
   const partitions: PartitionDifference[] = [];

@@ -1,4 +1,4 @@
-import type { Disk, DiskFile } from '#core/base/disk.ts';
+import type { Disk } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
 import { MessageError } from '#core/base/message.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
@@ -64,17 +64,6 @@ export function isWithin(disk: Disk, path: string, folder: string): boolean {
   const resolved = resolveParentLinks(disk, path);
   const root = disk.realPath(folder);
   return resolved === root || listAncestors(resolved).includes(root);
-}
-
-/**
- * Creates an empty temporary output file. Any existing file is unlinked first, so that a link's target is not
- * overwritten.
- */
-export function openPartial(disk: Disk, partial: string): DiskFile {
-  if (disk.stat(partial)?.isFile === true) disk.remove(partial);
-  const file = disk.open(partial, 'write');
-  file.truncate(0);
-  return file;
 }
 
 /** Resolves symlinks except in the last path component, which a rename replaces instead of following. */

@@ -1,12 +1,53 @@
-import type { Disk } from '#core/base/disk.ts';
+import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
+import type { Disk, DiskFile } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
-import { assertSafeOutputPath, type OutputKind, openPartial } from './output-path.ts';
+import type { SnapshotFile } from '../source/log-snapshot.ts';
+import { sumSizeBytes } from '../source/log-snapshot.ts';
+import { ZipWriter } from '../zip/zip-writer.ts';
+import type { OutputKind } from './output-path.ts';
+import { assertSafeOutputPath } from './output-path.ts';
+
+/** A ZIP file to read or write, and the task that does so. */
+export interface ArchiveFile {
+  readonly disk: Disk;
+  readonly packing: ArchiveCodecs;
+  readonly path: string;
+  readonly task: Task;
+}
 
 /**
- * Writes chunks to a temporary file, renames it to `path` and returns its size in bytes. On error, removes the
- * temporary file and rethrows.
+ * Writes a temporary file, renames it to `path` and returns the result of `write`. On error, removes the temporary file.
+ * @throws {UnsafeOutputPathError} If `path` may not be written.
  */
-export async function writeFile(
+export async function writeAtomically<T>(
+  disk: Disk,
+  path: string,
+  kind: OutputKind,
+  write: (file: DiskFile) => Promise<T>,
+): Promise<T> {
+  assertSafeOutputPath(disk, path, kind);
+  const partial = `${path}.partial`;
+  try {
+    // Unlink an existing file, so that a link's target is not overwritten.
+    if (disk.stat(partial)?.isFile === true) disk.remove(partial);
+    const file = disk.open(partial, 'write');
+    let result: T;
+    try {
+      file.truncate(0);
+      result = await write(file);
+    } finally {
+      file.close();
+    }
+    disk.rename(partial, path);
+    return result;
+  } catch (error) {
+    disk.remove(partial);
+    throw error;
+  }
+}
+
+/** Writes chunks to a file atomically and returns its size in bytes. */
+export function writeFile(
   disk: Disk,
   path: string,
   contents: {
@@ -15,26 +56,37 @@ export async function writeFile(
     readonly task: Task;
   },
 ): Promise<number> {
-  assertSafeOutputPath(disk, path, contents.kind);
-  const partial = `${path}.partial`;
-  let size = 0;
-  try {
-    const file = openPartial(disk, partial);
-    try {
-      for await (const chunk of contents.pieces) {
-        contents.task.throwIfCancelled();
-        file.write(size, chunk);
-        size += chunk.length;
-        const pause = contents.task.yieldIfDue();
-        if (pause !== undefined) await pause;
-      }
-    } finally {
-      file.close();
+  return writeAtomically(disk, path, contents.kind, async (file) => {
+    let size = 0;
+    for await (const chunk of contents.pieces) {
+      file.write(size, chunk);
+      size += chunk.length;
+      await contents.task.yieldIfDue();
     }
-    disk.rename(partial, path);
-  } catch (error) {
-    disk.remove(partial);
-    throw error;
+    return size;
+  });
+}
+
+/** Writes files to a ZIP file atomically. */
+export function writeZip(
+  { disk, packing, path, task }: ArchiveFile,
+  files: readonly SnapshotFile[],
+): Promise<void> {
+  return writeAtomically(disk, path, 'zip', async (file) => {
+    const zip = await ZipWriter.create(file, packing);
+    task.beginPhase('logs', sumSizeBytes(files));
+    for (const { path: name, modifiedMs, contents } of files) {
+      await zip.add({ name, modifiedMs, contents: trackProgress(contents(), task) });
+      await task.yieldIfDue();
+    }
+    await zip.finish();
+  });
+}
+
+/** Passes chunks through and counts their bytes as the task's progress. */
+export function* trackProgress(chunks: Iterable<Buffer>, task: Task): Generator<Buffer, void> {
+  for (const chunk of chunks) {
+    task.advance(chunk.length);
+    yield chunk;
   }
-  return size;
 }

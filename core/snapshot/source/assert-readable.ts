@@ -61,6 +61,7 @@ export function checkExcludedFiles(disk: Disk, files: PartitionFiles): readonly 
     : [createExclusionCheck(baseName(files.directory), files.fault.reason), ...fileChecks];
 }
 
-function createExclusionCheck(file: string, reason: Message): SnapshotCheck {
+/** Reports a file that a snapshot omits. */
+export function createExclusionCheck(file: string, reason: Message): SnapshotCheck {
   return { check: 'leftOut', outcome: 'bad', params: { file, reason: reason.text }, messages: { reason } };
 }

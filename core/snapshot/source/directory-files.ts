@@ -2,7 +2,8 @@
 
 import type { Disk } from '#core/base/disk.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
 import {
   CLEANER_CHECKPOINT,
   formatOffsetCheckpoint,
@@ -20,77 +21,64 @@ import {
 import { LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { createMemoryFile, type PartitionFilter, type SnapshotFile } from './log-snapshot.ts';
 
-/** The offsets to checkpoint for one partition. */
-export interface CheckpointedPartition {
-  readonly partition: TopicPartition;
+/** A partition with the offsets to checkpoint. */
+interface CheckpointedPartition extends SnapshotPartitionView {
   readonly firstSegmentOffset: number;
-  readonly logStartOffset: number;
-  readonly highWatermark: number;
-  readonly logEndOffset: number;
 }
 
-/** Creates the recovery point, high watermark and log start offset checkpoints of a clean shutdown. */
+/** Creates an offset checkpoint, omitting the partitions for which `getOffset` returns undefined. */
+export function createCheckpoint<P extends TopicPartition>(
+  name: string,
+  partitions: readonly P[],
+  nowMs: number,
+  getOffset: (partition: P) => number | undefined,
+): SnapshotFile {
+  const entries = partitions.flatMap((partition) => {
+    const offset = getOffset(partition);
+    return offset === undefined ? [] : [{ partition, offset }];
+  });
+  return createMemoryFile(name, formatOffsetCheckpoint(entries), nowMs);
+}
+
+/** Creates the checkpoints that a clean shutdown of `directory` would leave. */
 export function createCheckpointFiles(
+  disk: Disk,
+  directory: string,
   partitions: readonly CheckpointedPartition[],
   nowMs: number,
 ): readonly SnapshotFile[] {
-  const sorted = [...partitions].sort((a, b) => comparePartitions(a.partition, b.partition));
-  const file = (
-    name: string,
-    getOffset: (entry: CheckpointedPartition) => number | undefined,
-  ): SnapshotFile =>
-    createMemoryFile(
-      name,
-      formatOffsetCheckpoint(
-        sorted.flatMap((entry) => {
-          const offset = getOffset(entry);
-          return offset === undefined ? [] : [{ partition: entry.partition, offset }];
-        }),
-      ),
-      nowMs,
-    );
+  const cleaned = tryReadCleanerCheckpoint(disk, directory);
   return [
-    file(RECOVERY_POINT_CHECKPOINT, (entry) => entry.logEndOffset),
-    file(HIGH_WATERMARK_CHECKPOINT, (entry) => entry.highWatermark),
-    createLogStartCheckpoint(sorted, nowMs),
+    createCheckpoint(RECOVERY_POINT_CHECKPOINT, partitions, nowMs, (entry) => entry.logEndOffset),
+    createCheckpoint(HIGH_WATERMARK_CHECKPOINT, partitions, nowMs, (entry) => entry.highWatermark),
+    createLogStartCheckpoint(partitions, nowMs),
+    ...(cleaned === undefined
+      ? []
+      : [
+          createCheckpoint(CLEANER_CHECKPOINT, partitions, nowMs, (entry) =>
+            cleaned.get(partitionName(entry)),
+          ),
+        ]),
   ];
 }
 
-/**
- * Creates the log start offset checkpoint. It lists only partitions that start above their first segment's base offset.
- */
+/** Creates the log start offset checkpoint, which lists the partitions that start inside their first segment or later. */
 export function createLogStartCheckpoint(
   partitions: readonly CheckpointedPartition[],
   nowMs: number,
 ): SnapshotFile {
-  const offsets = partitions
-    .filter(({ logStartOffset, firstSegmentOffset }) => logStartOffset > firstSegmentOffset)
-    .map(({ partition, logStartOffset: offset }) => ({ partition, offset }));
-  return createMemoryFile(LOG_START_CHECKPOINT, formatOffsetCheckpoint(offsets), nowMs);
+  const trimmed = partitions.filter((entry) => entry.logStartOffset > entry.firstSegmentOffset);
+  return createCheckpoint(LOG_START_CHECKPOINT, trimmed, nowMs, (entry) => entry.logStartOffset);
 }
 
-/**
- * Creates the cleaner checkpoint for the selected partitions. Returns no file if the original is missing or unusable;
- * the cleaner then starts over.
- */
-export function createCleanerCheckpoint(
-  disk: Disk,
-  directory: string,
-  options: { readonly partitions: readonly TopicPartition[]; readonly nowMs: number },
-): readonly SnapshotFile[] {
+/** Returns undefined if the checkpoint is missing or unusable; the cleaner then starts over. */
+function tryReadCleanerCheckpoint(disk: Disk, directory: string): ReadonlyMap<string, number> | undefined {
   const path = `${directory}/${CLEANER_CHECKPOINT}`;
-  if (!disk.exists(path)) return [];
-  let offsets: ReadonlyMap<string, number>;
   try {
-    offsets = readOffsetCheckpoint(disk, path);
+    return disk.exists(path) ? readOffsetCheckpoint(disk, path) : undefined;
   } catch {
-    return [];
+    return undefined;
   }
-  const lines = options.partitions.flatMap((partition) => {
-    const offset = offsets.get(partitionName(partition));
-    return offset === undefined ? [] : [{ partition, offset }];
-  });
-  return [createMemoryFile(CLEANER_CHECKPOINT, formatOffsetCheckpoint(lines), options.nowMs)];
 }
 
 /** Returns the stored cluster state, or undefined if it is missing or malformed: the logs are still worth exporting. */

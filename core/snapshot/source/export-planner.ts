@@ -9,8 +9,8 @@ import type { PartitionSummaryView } from '#core/inspect/views/summary-views.ts'
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { RECOVERY_POINT_CHECKPOINT } from '#core/log/directory/checkpoint-file.ts';
 import { createCorruptionChecks, createCorruptionChecksAfterCrash } from '../summary/corruption-checks.ts';
+import type { SummarizeOptions } from '../summary/summarize-partition.ts';
 import { type PartitionScanSummary, summarizePartition } from '../summary/summarize-partition.ts';
-import { countTrustedSegments } from '../summary/trusted-segments.ts';
 
 /**
  * The part of a partition to export: everything that a broker would keep on startup. After a clean shutdown it trusts
@@ -18,18 +18,11 @@ import { countTrustedSegments } from '../summary/trusted-segments.ts';
  * earlier segments were flushed and are trusted.
  * @see Kafka's `LogLoader.recoverLog`
  */
-export interface ExportRange {
-  readonly files: PartitionFiles;
-  /** Summary of the log up to the first corruption. */
-  readonly summary: PartitionScanSummary;
+export interface ExportRange extends Omit<PartitionScan, 'offsetSummary'> {
   readonly logEndOffset: number;
   readonly lastStableOffset: number;
   /** Bytes to export from each segment, in order. Excluded segments have no entry. */
   readonly keptBytes: readonly number[];
-  /** Number of leading segments that a broker does not validate on startup. */
-  readonly trusted: number;
-  /** The checkpointed recovery point after an unclean shutdown, otherwise 0. */
-  readonly recoveryPoint: number;
   /** Corruption that is exported unchanged. */
   readonly corruptions: readonly SnapshotCheck[];
   /** Truncated tails and excluded segments. */
@@ -37,113 +30,98 @@ export interface ExportRange {
 }
 
 interface PartitionScan {
-  readonly disk: Disk;
   readonly files: PartitionFiles;
+  /** Summary of the log up to the first corruption. */
   readonly summary: PartitionScanSummary;
   readonly offsetSummary: PartitionSummaryView;
-  readonly yieldIfDue: (bytes: number) => Promise<void> | undefined;
+  /** Number of leading segments that a broker does not validate on startup. */
+  readonly trusted: number;
+  /** The checkpointed recovery point after an unclean shutdown, otherwise 0. */
+  readonly recoveryPoint: number;
+}
+
+interface ScannedDirectory {
+  readonly disk: Disk;
+  readonly directory: string;
+  readonly task: Task;
 }
 
 /**
- * Returns a function that computes a partition's export range. It reads the partition twice: for offsets and
- * transactions, and for corruption in segments and auxiliary files.
+ * Returns a function that reads a partition twice: for offsets and transactions, and for corruption in segments and
+ * auxiliary files. Export and verification both use it, so that they agree.
  */
-export function createExportPlanner(
-  { disk, directory, task }: { readonly disk: Disk; readonly directory: string; readonly task: Task },
-  isClean: boolean,
-): (files: PartitionFiles) => Promise<ExportRange> {
+export function createPartitionScanner({ disk, directory, task }: ScannedDirectory, isClean: boolean) {
   const summarizeOffsets = createOffsetSummarizer(disk);
   const recoveryPoints = readOffsetCheckpoint(disk, `${directory}/${RECOVERY_POINT_CHECKPOINT}`);
-  const onBytesRead = task.yieldIfDue;
-  return async (files) => {
-    const summary = await summarizePartition(disk, files, {
-      checksCrc: !isClean,
-      yieldIfDue: task.yieldIfDue,
-    });
-    const offsetSummary = await summarizeOffsets(files, { yieldIfDue: onBytesRead });
-    const scan = { disk, files, summary, offsetSummary, yieldIfDue: onBytesRead };
-    return isClean
-      ? planAfterCleanShutdown(scan)
-      : planAfterCrash(scan, recoveryPoints.get(partitionName(files)) ?? 0, task);
+  const { yieldIfDue } = task;
+  return async (files: PartitionFiles, onBatch?: SummarizeOptions['onBatch']): Promise<PartitionScan> => {
+    const recoveryPoint = isClean ? 0 : (recoveryPoints.get(partitionName(files)) ?? 0);
+    const firstRecovered = files.segments.findLastIndex(({ baseOffset }) => baseOffset <= recoveryPoint);
+    return {
+      files,
+      summary: await summarizePartition(disk, files, { checksCrc: !isClean, yieldIfDue, onBatch }),
+      offsetSummary: await summarizeOffsets(files, task),
+      trusted: isClean ? files.segments.length : Math.max(0, firstRecovered),
+      recoveryPoint,
+    };
   };
 }
 
-async function planAfterCleanShutdown({
-  disk,
-  files,
-  summary,
-  offsetSummary,
-  yieldIfDue: onBytesRead,
-}: PartitionScan): Promise<ExportRange> {
-  const { segments } = files;
+/** Returns the export range of a cleanly shut down partition, which includes all its files. */
+export async function planAfterCleanShutdown(
+  source: ScannedDirectory,
+  { offsetSummary, ...scan }: PartitionScan,
+): Promise<ExportRange> {
+  const { files, summary } = scan;
   const { logEndOffset } = summary.corruption === null ? summary : offsetSummary;
   // A batch with a CRC mismatch may carry the wrong producer ID.
   const isLogValid =
     summary.corruption === null && offsetSummary.damages.every(({ kind }) => kind === 'side-file');
-  const ends = isLogValid
-    ? summary
-    : await findCorruptLogEnds(disk, files, { logEndOffset, yieldIfDue: onBytesRead });
   return {
-    files,
-    summary,
-    logEndOffset: ends.logEndOffset,
-    lastStableOffset: ends.lastStableOffset,
-    keptBytes: segments.map(({ size }) => size),
-    trusted: segments.length,
-    recoveryPoint: 0,
+    ...scan,
+    logEndOffset,
+    lastStableOffset: isLogValid ? summary.lastStableOffset : await recoverLso(source, files, logEndOffset),
+    keptBytes: files.segments.map(({ size }) => size),
     corruptions: createCorruptionChecks(offsetSummary),
     truncations: [],
   };
 }
 
-async function planAfterCrash(
-  { disk, files, summary, offsetSummary, yieldIfDue: onBytesRead }: PartitionScan,
-  recoveryPoint: number,
-  { yieldIfDue }: Task,
+/** Returns the export range of a partition that a broker would recover. */
+export async function planAfterCrash(
+  source: ScannedDirectory,
+  { offsetSummary, ...scan }: PartitionScan,
 ): Promise<ExportRange> {
+  const { files, summary, trusted } = scan;
   const { segments } = files;
-  const trusted = countTrustedSegments(segments, recoveryPoint);
   const isTrustedSegmentCorrupt = summary.corruption !== null && summary.validBytes.length <= trusted;
-  const recovered = isTrustedSegmentCorrupt
-    ? await summarizePartition(
-        disk,
-        { ...files, segments: segments.slice(trusted) },
-        { checksCrc: true, yieldIfDue },
-      )
-    : summary;
-  const ends = isTrustedSegmentCorrupt
-    ? await findCorruptLogEnds(disk, files, { logEndOffset: recovered.logEndOffset, yieldIfDue: onBytesRead })
+  const options = { checksCrc: true, yieldIfDue: source.task.yieldIfDue };
+  const { logEndOffset, validBytes, corruption } = isTrustedSegmentCorrupt
+    ? await summarizePartition(source.disk, { ...files, segments: segments.slice(trusted) }, options)
     : summary;
   const hasOnlyUnusedSpace =
     segments.at(-1)?.isPreallocated && offsetSummary.damages.every(({ kind }) => kind === 'side-file');
   const keptBytes = [
     ...segments.slice(0, trusted).map(({ size }) => size),
-    ...recovered.validBytes.slice(isTrustedSegmentCorrupt ? 0 : trusted),
+    ...validBytes.slice(isTrustedSegmentCorrupt ? 0 : trusted),
   ];
   return {
-    files,
-    summary,
-    logEndOffset: ends.logEndOffset,
-    lastStableOffset: ends.lastStableOffset,
+    ...scan,
+    logEndOffset,
+    lastStableOffset: isTrustedSegmentCorrupt
+      ? await recoverLso(source, files, logEndOffset)
+      : summary.lastStableOffset,
     keptBytes,
-    trusted,
-    recoveryPoint: Math.min(recoveryPoint, ends.logEndOffset),
+    recoveryPoint: Math.min(scan.recoveryPoint, logEndOffset),
     corruptions: createCorruptionChecksAfterCrash(files, offsetSummary, { keptBytes, trusted }),
-    truncations: hasOnlyUnusedSpace ? [] : createTruncationChecks(files, recovered.corruption, keptBytes),
+    truncations: hasOnlyUnusedSpace ? [] : createTruncationChecks(files, corruption, keptBytes),
   };
 }
 
 /** Computes the LSO of a corrupt log as a broker does: from the latest producer snapshot and the batches after it. */
-async function findCorruptLogEnds(
-  disk: Disk,
-  files: PartitionFiles,
-  {
-    logEndOffset,
-    yieldIfDue: onBytesRead,
-  }: { readonly logEndOffset: number; readonly yieldIfDue: PartitionScan['yieldIfDue'] },
-): Promise<Pick<ExportRange, 'logEndOffset' | 'lastStableOffset'>> {
-  const stable = await findLastStableOffset(disk, files, { yieldIfDue: () => onBytesRead(0) });
-  return { logEndOffset, lastStableOffset: Math.min(stable, logEndOffset) };
+async function recoverLso({ disk, task }: ScannedDirectory, files: PartitionFiles, logEndOffset: number) {
+  const stable = await findLastStableOffset(disk, files, { yieldIfDue: () => task.yieldIfDue() });
+  return Math.min(stable, logEndOffset);
 }
 
 function createTruncationChecks(

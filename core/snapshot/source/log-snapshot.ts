@@ -125,3 +125,8 @@ export function* readPrefix(disk: Disk, path: string, sizeBytes: number): Genera
     file.close();
   }
 }
+
+/** Returns the total size of files, partitions or segments. */
+export function sumSizeBytes(items: readonly { readonly sizeBytes: number }[]): number {
+  return items.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+}

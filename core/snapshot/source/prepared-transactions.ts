@@ -65,18 +65,10 @@ export function checkIncompleteTransactions(
   for (const { producerId } of prepared) open.delete(producerId);
   const names = prepared.slice(0, NAMED_MAX).map(({ transactionalId }) => transactionalId);
   const ids = `${names.join(', ')}${prepared.length > NAMED_MAX ? ', …' : ''}`;
-  return [
-    ...(open.size === 0
-      ? []
-      : [{ check: 'openTransactions' as const, outcome: 'note' as const, params: { count: open.size } }]),
-    ...(prepared.length === 0
-      ? []
-      : [
-          {
-            check: 'decidedTransactions' as const,
-            outcome: 'note' as const,
-            params: { count: prepared.length, ids },
-          },
-        ]),
-  ];
+  const checks: SnapshotCheck[] = [];
+  if (open.size > 0)
+    checks.push({ check: 'openTransactions', outcome: 'note', params: { count: open.size } });
+  if (prepared.length > 0)
+    checks.push({ check: 'decidedTransactions', outcome: 'note', params: { count: prepared.length, ids } });
+  return checks;
 }

@@ -15,13 +15,14 @@ import {
   parseSegmentFileName,
   SWAP_SUFFIX,
 } from '#core/format/file-names.ts';
-import { baseName, findPartitions, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
-import type { SnapshotCheck, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
 import {
-  formatOffsetCheckpoint,
-  HIGH_WATERMARK_CHECKPOINT,
-  RECOVERY_POINT_CHECKPOINT,
-} from '#core/log/directory/checkpoint-file.ts';
+  baseName,
+  findPartitions,
+  type PartitionFiles,
+  sumSegmentBytes,
+} from '#core/inspect/read/partition-files.ts';
+import type { SnapshotCheck, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
+import { HIGH_WATERMARK_CHECKPOINT, RECOVERY_POINT_CHECKPOINT } from '#core/log/directory/checkpoint-file.ts';
 import { CLEAN_SHUTDOWN_FILE, LOCK_FILE } from '#core/log/directory/log-directory.ts';
 import {
   DEFAULT_META_PROPERTIES,
@@ -30,20 +31,31 @@ import {
   readClusterId,
   readMetaProperties,
 } from '#core/log/directory/meta-properties.ts';
+import { formatPartitionMetadata, readTopicId } from '#core/log/directory/partition-metadata.ts';
 import { importClusterState } from '#core/log/kraft/import-state.ts';
 import { decodeProducerSnapshot } from '#core/log/producer-state/producer-snapshot.ts';
 import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';
+import { uuidFromBytes } from '#core/protocol/uuid.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
-import { assertDirectoryReadable, assertPartitionReadable, checkExcludedFiles } from './assert-readable.ts';
 import {
-  type CheckpointedPartition,
+  assertDirectoryReadable,
+  assertPartitionReadable,
+  checkExcludedFiles,
+  createExclusionCheck,
+} from './assert-readable.ts';
+import {
+  createCheckpoint,
   createCheckpointFiles,
-  createCleanerCheckpoint,
   createClusterFile,
   createLogStartCheckpoint,
   tryReadClusterState,
 } from './directory-files.ts';
-import { createExportPlanner, type ExportRange } from './export-planner.ts';
+import {
+  createPartitionScanner,
+  type ExportRange,
+  planAfterCleanShutdown,
+  planAfterCrash,
+} from './export-planner.ts';
 import {
   createMemoryFile,
   isInternalTopic,
@@ -60,7 +72,6 @@ import {
   readPreparedTransactions,
   type ScannedLog,
 } from './prepared-transactions.ts';
-import { checkTopicIds, createTopicIdFiles } from './topic-ids.ts';
 
 export interface DirectorySnapshotOptions {
   readonly disk: Disk;
@@ -95,14 +106,14 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
   const exclusions: SnapshotCheck[] = [];
   const found = findPartitions(disk, directory);
   assertDirectoryReadable(disk, directory);
-  const planExport = createExportPlanner(source, isClean);
+  const scan = createPartitionScanner(source, isClean);
   task.beginPhase('read', sumSegmentBytes(found.filter(selects)));
   for (const files of found) {
     if (!selects(files) || isMetadataTopic(files.topic)) continue;
     assertPartitionReadable(disk, files);
     exclusions.push(...checkExcludedFiles(disk, files));
     if (files.segments.length === 0) continue;
-    const range = await planExport(files);
+    const range = await (isClean ? planAfterCleanShutdown : planAfterCrash)(source, await scan(files));
     if (!isInternalTopic(files.topic) || range.logEndOffset > 0) ranges.push(range);
   }
   const decided = await readPreparedTransactions(disk, ranges.map(toValidPrefix), task);
@@ -112,10 +123,7 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
       outcome: isClean ? 'good' : 'note',
       params: { partitions: ranges.length },
     },
-    ...checkTopicIds(
-      disk,
-      ranges.map(({ files }) => files),
-    ),
+    ...checkTopicIds(disk, ranges),
     ...checkIncompleteTransactions(
       ranges.flatMap(({ summary }) => summary.openProducers),
       decided,
@@ -127,7 +135,7 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
   ];
   const files = [
     ...(await collectClusterFiles(source)),
-    ...(isClean ? createCleanCheckpoints(source, ranges) : createRecoveryCheckpoints(source, ranges)),
+    ...createCheckpoints(source, ranges, isClean),
     ...ranges.flatMap((range) => [
       ...(isClean ? collectFilesAfterCleanShutdown(disk, range) : collectFilesAfterCrash(disk, range)),
       ...createTopicIdFiles(source, range.files),
@@ -152,10 +160,6 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
     },
     release: () => undefined,
   };
-}
-
-function sumSegmentBytes(partitions: readonly PartitionFiles[]): number {
-  return partitions.flatMap(({ segments }) => segments).reduce((sum, { size }) => sum + size, 0);
 }
 
 function assertNotLocked(disk: Disk, directory: string): void {
@@ -190,16 +194,6 @@ function toManifestPartition({ files, summary, ...planned }: ExportRange): Snaps
   };
 }
 
-function toCheckpointedPartition({ files, summary, logEndOffset }: ExportRange): CheckpointedPartition {
-  return {
-    partition: files,
-    firstSegmentOffset: files.segments[0]?.baseOffset ?? 0,
-    logStartOffset: summary.logStartOffset,
-    highWatermark: logEndOffset,
-    logEndOffset,
-  };
-}
-
 /** Returns the files that describe the directory as a whole: its IDs, its settings and the clean shutdown marker. */
 async function collectClusterFiles(source: DirectorySnapshotOptions): Promise<readonly SnapshotFile[]> {
   const { disk, directory, nowMs, task } = source;
@@ -226,35 +220,30 @@ async function collectClusterFiles(source: DirectorySnapshotOptions): Promise<re
   ];
 }
 
-function createCleanCheckpoints(
-  source: DirectorySnapshotOptions,
+/** Creates the checkpoints. After a crash, only recovery points and log start offsets are kept; see `ExportRange`. */
+function createCheckpoints(
+  { disk, directory, nowMs }: DirectorySnapshotOptions,
   ranges: readonly ExportRange[],
+  isClean: boolean,
 ): readonly SnapshotFile[] {
-  const { disk, directory, nowMs } = source;
-  const partitions = ranges.map(({ files }) => files);
-  return [
-    ...createCheckpointFiles(ranges.map(toCheckpointedPartition), nowMs).filter(
+  const partitions = ranges.map((range) => ({
+    ...toManifestPartition(range),
+    firstSegmentOffset: range.files.segments[0]?.baseOffset ?? 0,
+    recoveryPoint: range.recoveryPoint,
+  }));
+  if (isClean)
+    return createCheckpointFiles(disk, directory, partitions, nowMs).filter(
       // Write a high watermark checkpoint only if the source has one, because Kafka trusts it on startup.
       ({ path }) => path !== HIGH_WATERMARK_CHECKPOINT || disk.exists(`${directory}/${path}`),
-    ),
-    ...createCleanerCheckpoint(disk, directory, { partitions, nowMs }),
-  ];
-}
-
-/** Creates the recovery point and log start offset checkpoints after an unclean shutdown. See `ExportRange`. */
-function createRecoveryCheckpoints(
-  { nowMs }: DirectorySnapshotOptions,
-  planned: readonly ExportRange[],
-): readonly SnapshotFile[] {
-  const recoveryPoints = planned.flatMap(({ files, recoveryPoint }) =>
-    recoveryPoint > 0 ? [{ partition: files, offset: recoveryPoint }] : [],
+    );
+  const flushed = partitions.filter(({ recoveryPoint }) => recoveryPoint > 0);
+  const recovery = createCheckpoint(
+    RECOVERY_POINT_CHECKPOINT,
+    flushed,
+    nowMs,
+    (entry) => entry.recoveryPoint,
   );
-  return [
-    ...(recoveryPoints.length === 0
-      ? []
-      : [createMemoryFile(RECOVERY_POINT_CHECKPOINT, formatOffsetCheckpoint(recoveryPoints), nowMs)]),
-    createLogStartCheckpoint(planned.map(toCheckpointedPartition), nowMs),
-  ];
+  return [...(flushed.length === 0 ? [] : [recovery]), createLogStartCheckpoint(partitions, nowMs)];
 }
 
 /** Returns the partition files that Kafka reads, unchanged. Files pending deletion are excluded. */
@@ -316,6 +305,34 @@ function checkEpochCheckpoint(disk: Disk, { files }: ExportRange): readonly Snap
   const path = `${files.directory}/${LEADER_EPOCH_FILE}`;
   if (!disk.exists(path) || isValidEpochCheckpoint(disk, path)) return [];
   const file = `${partitionName(files)}/${LEADER_EPOCH_FILE}`;
-  const reason = corruptionMessage('lab.side.endsStart');
-  return [{ check: 'leftOut', outcome: 'bad', params: { file, reason: reason.text }, messages: { reason } }];
+  return [createExclusionCheck(file, corruptionMessage('lab.side.endsStart'))];
+}
+
+/**
+ * Returns a partition's `partition.metadata` for export. Current brokers require a topic ID, so if there is none
+ * (before Kafka 2.8), one is derived from the topic name.
+ */
+function createTopicIdFiles(
+  { disk, packing, nowMs }: DirectorySnapshotOptions,
+  files: PartitionFiles,
+): readonly SnapshotFile[] {
+  const path = `${partitionName(files)}/${PARTITION_METADATA_FILE}`;
+  const topicId = readTopicId(disk, files.directory);
+  if (topicId !== undefined)
+    return referenceFileIfExists(disk, `${files.directory}/${PARTITION_METADATA_FILE}`, path);
+  const digest = packing.sha256();
+  digest.update(Buffer.from(`fencepost topic id of ${files.topic}`));
+  const bytes = Buffer.from(digest.hex().slice(0, 32), 'hex');
+  bytes.writeUInt8((bytes.readUInt8(6) & 0x0f) | 0x40, 6);
+  bytes.writeUInt8((bytes.readUInt8(8) & 0x3f) | 0x80, 8);
+  // Kafka's topic IDs never start with a dash in base64.
+  bytes.writeUInt8(bytes.readUInt8(0) & 0x7f, 0);
+  return [createMemoryFile(path, formatPartitionMetadata(uuidFromBytes(bytes)), nowMs)];
+}
+
+/** Reports the topics for which an ID was generated. */
+function checkTopicIds(disk: Disk, ranges: readonly ExportRange[]): readonly SnapshotCheck[] {
+  const withoutId = ranges.filter(({ files }) => readTopicId(disk, files.directory) === undefined);
+  const topics = new Set(withoutId.map(({ files }) => files.topic));
+  return [...topics].map((topic) => ({ check: 'topicIdMade', outcome: 'note', params: { topic } }));
 }

@@ -19,19 +19,16 @@ import { formatMetaProperties, META_PROPERTIES_FILE } from '#core/log/directory/
 import { formatPartitionMetadata } from '#core/log/directory/partition-metadata.ts';
 import type { LogCapture, SegmentCapture } from '#core/log/log-capture.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
-import {
-  createCheckpointFiles,
-  createCleanerCheckpoint,
-  createClusterFile,
-  tryReadClusterState,
-} from './directory-files.ts';
+import { createCheckpointFiles, createClusterFile, tryReadClusterState } from './directory-files.ts';
 import {
   createMemoryFile,
   isInternalTopic,
   type LogSnapshot,
   type PartitionFilter,
+  referenceFileIfExists,
   referenceFilePrefix,
   type SnapshotFile,
+  sumSizeBytes,
 } from './log-snapshot.ts';
 import { checkIncompleteTransactions } from './prepared-transactions.ts';
 
@@ -70,32 +67,22 @@ export async function snapshotLiveLogs(source: LiveSnapshotOptions): Promise<Log
       .filter(({ topicPartition }) => selects(topicPartition))
       .map((log) => log.capture())
       .filter((logState) => !isInternalTopic(logState.topicPartition.topic) || logState.logEndOffset > 0);
-    const auxiliaryFiles = [
-      ...createClusterFile(tryReadClusterState(disk, logs.directory), { selects, nowMs }),
-      ...createCleanerCheckpoint(disk, logs.directory, {
-        partitions: logStates.map(({ topicPartition }) => topicPartition),
-        nowMs,
-      }),
-    ];
     // The capture is complete. Write buffered index entries, so that the files contain at least the captured sizes.
     for (const { topicPartition } of logStates) logs.get(topicPartition)?.storeQuietly();
     logStates.sort((a, b) => comparePartitions(a.topicPartition, b.topicPartition));
     const partitions = logStates.map(toManifestPartition);
+    const checkpointed = logStates.map((logState) => ({
+      ...toManifestPartition(logState),
+      firstSegmentOffset: logState.segments[0]?.baseOffset ?? logState.logStartOffset,
+    }));
     return {
       point: 'turn',
       clusterId: logs.clusterId,
       partitions,
       files: [
         ...createIdentityFiles(logs, nowMs),
-        ...auxiliaryFiles,
-        ...createCheckpointFiles(
-          logStates.map((logState) => ({
-            ...logState,
-            partition: logState.topicPartition,
-            firstSegmentOffset: logState.segments[0]?.baseOffset ?? logState.logStartOffset,
-          })),
-          nowMs,
-        ),
+        ...createClusterFile(tryReadClusterState(disk, logs.directory), { selects, nowMs }),
+        ...createCheckpointFiles(disk, logs.directory, checkpointed, nowMs),
         ...logStates.flatMap((logState) => collectPartitionFiles(disk, logState, nowMs)),
       ],
       checks: [
@@ -104,7 +91,7 @@ export async function snapshotLiveLogs(source: LiveSnapshotOptions): Promise<Log
           outcome: 'good',
           params: {
             partitions: partitions.length,
-            sizeBytes: partitions.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+            sizeBytes: sumSizeBytes(partitions),
           },
         },
         ...checkIncompleteTransactions(
@@ -141,7 +128,7 @@ function toManifestPartition(logState: LogCapture): SnapshotPartitionView {
     lastStableOffset: logState.lastStableOffset,
     highWatermark: logState.highWatermark,
     logEndOffset: logState.logEndOffset,
-    sizeBytes: logState.segments.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+    sizeBytes: sumSizeBytes(logState.segments),
   };
 }
 
@@ -218,12 +205,6 @@ function collectProducerSnapshots(disk: Disk, logState: LogCapture): readonly Sn
     if (parsed?.kind !== 'snapshot' || parsed.temporary !== '') return [];
     if (parsed.baseOffset >= logState.logEndOffset || !baseOffsets.has(parsed.baseOffset)) return [];
     const from = `${logState.directory}/${name}`;
-    const sizeBytes = disk.stat(from)?.size ?? 0;
-    return [
-      referenceFilePrefix(disk, from, {
-        path: `${partitionName(logState.topicPartition)}/${name}`,
-        sizeBytes,
-      }),
-    ];
+    return referenceFileIfExists(disk, from, `${partitionName(logState.topicPartition)}/${name}`);
   });
 }

@@ -3,6 +3,7 @@ import { type Message, verbatim } from '#core/base/message.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { type ScannedTransaction, TransactionTracker } from '#core/format/transaction-tracker.ts';
 import type { SegmentFile } from '#core/inspect/read/partition-directory.ts';
+import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import type { RecordStatusCounts } from '#core/lab-api/views/snapshot-views.ts';
 import { isIntactChunked } from '#core/log/recovery/batch-checksum.ts';
 import { BatchWalker, CorruptBatchError } from '#core/log/segment/batch-walker.ts';
@@ -14,10 +15,7 @@ import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { openSourceFile } from '../source/log-snapshot.ts';
 
 /** The segments and checkpointed log start offset of a partition. */
-export interface PartitionSegments {
-  readonly checkpointedLogStart: number;
-  readonly segments: readonly SegmentFile[];
-}
+export type PartitionSegments = Pick<PartitionFiles, 'segments' | 'checkpointedLogStart'>;
 
 export interface PartitionScanSummary {
   readonly logStartOffset: number;
@@ -32,11 +30,9 @@ export interface PartitionScanSummary {
   readonly corruption: { readonly path: string; readonly position: number; readonly reason: Message } | null;
 }
 
-/** A batch with its segment and byte position. */
+/** A batch with its record count. */
 export interface ScannedBatch {
   readonly batch: RecordBatch;
-  readonly segment: number;
-  readonly position: number;
   /** Number of records; 0 if compaction emptied the batch. */
   readonly count: number;
 }
@@ -46,7 +42,7 @@ export interface SummarizeOptions {
   readonly checksCrc: boolean;
   /** Called after each batch to yield to the event loop. */
   readonly yieldIfDue: () => Promise<void> | undefined;
-  readonly onBatch?: (batch: ScannedBatch) => void;
+  readonly onBatch?: ((batch: ScannedBatch) => void) | undefined;
   readonly onTransaction?: (transaction: ScannedTransaction) => void;
 }
 
@@ -75,41 +71,28 @@ export async function summarizePartition(
 
 async function walkSegment(
   disk: Disk,
-  segment: PartitionSegments['segments'][number],
+  segment: SegmentFile,
   builder: SummaryBuilder,
   { checksCrc, yieldIfDue }: SummarizeOptions,
 ): Promise<{ readonly validLength: number; readonly reason: Message | undefined }> {
-  const file = openSourceFile(disk, segment.path);
   let validLength = 0;
   try {
-    const readAt = (position: number, target: Buffer, length: number): number =>
-      file.read(position, target, 0, length);
-    const walker = new BatchWalker(readAt, {
-      position: 0,
-      end: segment.size,
-      mode: 'contents',
-      reusesBuffer: true,
-    });
-    for (let batch = walker.next(); batch !== undefined; batch = walker.next()) {
+    for (const { batch, readAt } of readSegment(disk, segment)) {
       if (checksCrc && !(await isIntactChunked(batch, { readAt, position: validLength, yieldIfDue })))
         return { validLength, reason: corruptionMessage('lab.damage.crcMismatch') };
-      builder.add(batch, { segment: segment.baseOffset, position: validLength });
-      validLength = walker.nextPosition;
+      builder.add(batch);
+      validLength += batch.size;
       const pause = yieldIfDue();
       if (pause !== undefined) await pause;
     }
   } catch (error) {
-    if (
-      !(error instanceof CorruptBatchError || error instanceof DecodeError || error instanceof RangeError)
-    ) {
+    if (!(error instanceof CorruptBatchError || error instanceof RangeError)) {
       throw error;
     }
     return {
       validLength,
       reason: error instanceof DecodeError ? error.description : verbatim(error.message),
     };
-  } finally {
-    file.close();
   }
   return {
     validLength,
@@ -118,6 +101,32 @@ async function walkSegment(
         ? corruptionMessage('lab.damage.trailingBytes', { size: segment.size - validLength })
         : undefined,
   };
+}
+
+/**
+ * Yields a partition's batches from the log start offset up to the first unparsable batch. Each is valid until the next
+ * is read. I/O errors propagate.
+ */
+export function* iterateBatches(disk: Disk, files: PartitionSegments): Generator<ScannedBatch, undefined> {
+  try {
+    for (const segment of files.segments)
+      for (const { batch } of readSegment(disk, segment))
+        if (getLastOffset(batch) >= files.checkpointedLogStart) yield { batch, count: countRecords(batch) };
+  } catch (error) {
+    if (!(error instanceof CorruptBatchError || error instanceof RangeError)) throw error;
+  }
+}
+
+/** Frames batches as a broker's recovery does. The inspector's scanner would also reject offsets that a broker accepts. */
+function* readSegment(disk: Disk, { path, size }: SegmentFile) {
+  const file = openSourceFile(disk, path);
+  try {
+    const readAt = (at: number, target: Buffer, length: number): number => file.read(at, target, 0, length);
+    const walker = new BatchWalker(readAt, { position: 0, end: size, mode: 'contents', reusesBuffer: true });
+    for (let batch = walker.next(); batch !== undefined; batch = walker.next()) yield { batch, readAt };
+  } finally {
+    file.close();
+  }
 }
 
 class SummaryBuilder {
@@ -135,9 +144,9 @@ class SummaryBuilder {
     this.#options = options;
   }
 
-  add(batch: RecordBatch, location: { readonly segment: number; readonly position: number }): void {
+  add(batch: RecordBatch): void {
     const count = countRecords(batch);
-    this.#options.onBatch?.({ batch, count, ...location });
+    this.#options.onBatch?.({ batch, count });
     this.#records += count;
     this.end = getLastOffset(batch) + 1;
     if (isLegacyFormat(batch) || !batch.isTransactional || batch.producerId < 0) {
@@ -188,7 +197,7 @@ class SummaryBuilder {
 /**
  * Returns the number of records in a batch. Legacy compressed messages have no count field and must be decompressed.
  */
-export function countRecords(batch: RecordBatch): number {
+function countRecords(batch: RecordBatch): number {
   if (!isLegacyFormat(batch)) return batch.recordCount;
   return readLegacyRecords(new LegacyMessage(batch.bytes, batch.start)).length;
 }

@@ -1,5 +1,6 @@
 /** An in-memory index of a partition's transactions, used to look up the status of a record. */
 
+import { findFirstIndex } from '#core/base/find-first-index.ts';
 import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
 
 export class TransactionOutcomes {
@@ -31,14 +32,6 @@ export class TransactionOutcomes {
     predicate: (transaction: ScannedTransaction) => boolean,
   ): ScannedTransaction | undefined {
     const list = this.#byProducer.get(producerId) ?? [];
-    let low = 0;
-    let high = list.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      const candidate = list[middle];
-      if (candidate !== undefined && predicate(candidate)) high = middle;
-      else low = middle + 1;
-    }
-    return list[low];
+    return list[findFirstIndex(list, predicate)];
   }
 }

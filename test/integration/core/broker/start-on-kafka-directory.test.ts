@@ -9,8 +9,8 @@ import { inspect } from '#core/inspect/inspect.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import { readStates } from '#core/lab/trace/transaction-history.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { iterateBatches } from '#core/snapshot/summary/summarize-partition.ts';
 import { openDirectorySource } from '#core/snapshot/compare/log-source.ts';
-import { iterateBatches } from '#core/snapshot/summary/iterate-batches.ts';
 import { TestClient } from '../../../support/broker/broker-harness.ts';
 import { fixturePath } from '../../../support/log-harness.ts';
 import type { BrokerUnderTest } from '../../../support/protocol/broker-under-test.ts';
@@ -81,9 +81,7 @@ describe.each([
       }
       const task = { setRemaining: () => undefined, yieldIfDue: () => undefined };
       const search = { matches: () => true, endedMs: null };
-      const read = source.partitions.map((files) =>
-        readStates({ disk, task }, { ...source, partitions: [files] }, search),
-      );
+      const read = source.partitions.map((files) => readStates({ disk, task }, [files], search));
       const states = (await Promise.all(read)).flat();
       for (const { producerId, producerEpoch } of states) note(producerId, producerEpoch);
       return { byProducer, ids: [...new Set(states.map(({ transactionalId }) => transactionalId))] };

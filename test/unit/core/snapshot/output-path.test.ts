@@ -11,12 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import {
-  assertSafeOutputPath,
-  isWithin,
-  type OutputKind,
-  openPartial,
-} from '#core/snapshot/save/output-path.ts';
+import { assertSafeOutputPath, isWithin, type OutputKind } from '#core/snapshot/save/output-path.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 const FOLDER = realpathSync(mkdtempSync(join(tmpdir(), 'fencepost-target-'))).replaceAll('\\', '/');
