@@ -1,17 +1,10 @@
-import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { Lab } from '../lab.ts';
-import { compareSnapshotRefs } from '../snapshots/snapshot-refs.ts';
-import type { SnapshotService } from '../snapshots/snapshot-service.ts';
+import { compareSnapshotRefs, requireSnapshots } from '../snapshots/snapshot-refs.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handlers of the calls that export, transfer, open and compare log snapshots. */
 export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
-  const getService = (): SnapshotService => {
-    if (lab.snapshots === undefined)
-      throw labError('SNAPSHOTS_UNAVAILABLE', labMessage('lab.snapshotsUnavailable'));
-    return lab.snapshots;
-  };
+  const getService = () => requireSnapshots(lab);
   return {
     'snapshots.plan': ({ path, ...selection }) => getService().plan(selection, path),
     'snapshots.export': ({ path, scenario, ...selection }, control) =>
@@ -34,6 +27,6 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
     },
     'snapshots.frameBytes': ({ archiveId, frame, side }) =>
       getService().getArchive(archiveId).readFrameBytes(frame, side),
-    'snapshots.compare': (input, control) => compareSnapshotRefs(lab, getService(), { ...input, control }),
+    'snapshots.compare': (input, control) => compareSnapshotRefs(lab, { ...input, control }),
   };
 }

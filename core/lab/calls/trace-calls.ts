@@ -1,11 +1,10 @@
 import { Task } from '#core/base/task.ts';
-import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { SnapshotRef } from '#core/lab-api/views/snapshot-views.ts';
 import type { TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import type { Lab } from '../lab.ts';
 import { toSnapshotError } from '../snapshots/snapshot-errors.ts';
-import { resolveLogSource } from '../snapshots/snapshot-refs.ts';
+import { captureRef, requireSnapshots } from '../snapshots/snapshot-refs.ts';
 import { readTrace } from '../trace/read-trace.ts';
 import type { TraceEvents } from '../trace/trace-source.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
@@ -16,7 +15,7 @@ export function createTraceCalls(lab: Lab): NamespaceHandlers<'trace'> {
   return {
     'trace.read': async ({ source, target }, control) => {
       const read = async (task: Task): Promise<TransactionTraceView> => {
-        const logs = await resolveLogSource(lab, source, task.yieldIfDue);
+        const logs = await captureRef(lab, source, task.yieldIfDue);
         try {
           return await readTrace({ disk, logs, lab: findTraceEvents(lab, source), task }, target);
         } finally {
@@ -48,26 +47,7 @@ function findTraceEvents(lab: Lab, source: SnapshotRef): TraceEvents | null {
       };
     case 'path':
       return null;
-    case 'archive': {
-      const archive = lab.snapshots?.getArchive(source.archiveId);
-      if (archive === undefined)
-        throw labError(
-          'NO_SUCH_SNAPSHOT',
-          labMessage('lab.snapshotNotOpen', { id: source.archiveId }),
-          'hint.reopen',
-        );
-      if (archive.lines.length === 0) return null;
-      const frames = new Set(
-        archive.lines.flatMap((line) =>
-          line.type === 'frame.exchanged' && line.packets != null ? [line.data.frame] : [],
-        ),
-      );
-      return {
-        events: archive.lines,
-        isComplete: archive.view.checks.every(({ check }) => check !== 'timelineForgotten'),
-        findProcessId: (clientId) => archive.findProcessId(clientId),
-        hasFrame: (frame) => frames.has(frame),
-      };
-    }
+    case 'archive':
+      return requireSnapshots(lab).getArchive(source.archiveId).getTraceEvents();
   }
 }

@@ -4,6 +4,8 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { TransactionVersion, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { Interceptor } from '#core/protocol/interceptor.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import type { CapturedLogs } from '#core/snapshot/source/captured-logs.ts';
+import type { LogSnapshot, PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import type { ClusterLogs } from '../logs/log-source.ts';
 
 /** The Kafka cluster that the lab runs against. No member is tied to one broker instance, so callers may keep any of them. */
@@ -70,6 +72,10 @@ export interface ClusterAdmin {
 
 /** Access to the broker's data directory. */
 export interface ClusterFiles {
+  /** Records the current end of every log, and keeps the segments until the result is released. */
+  capture(): Promise<CapturedLogs>;
+  /** Like `capture`, but returns every file that a broker needs to start on the selected partitions. */
+  snapshot(selects: PartitionFilter): Promise<LogSnapshot>;
   /** Returns warnings about settings that could not be determined from the directory. */
   warnings(): readonly string[];
   /** Returns true if records were written to a topic after the broker run that created it. */

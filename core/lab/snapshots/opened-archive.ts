@@ -10,6 +10,7 @@ import { readScenario } from '#core/snapshot/archive/read-archive.ts';
 import { readTimeline, type TimelineLine } from '#core/snapshot/archive/timeline.ts';
 import type { VerifiedLogs } from '#core/snapshot/archive/verify-logs.ts';
 import { extractFrame } from '#core/snapshot/capture/packet-capture.ts';
+import type { TraceEvents } from '../trace/trace-source.ts';
 
 const HEX_VIEW_BYTES_MAX = 64 * 1024;
 
@@ -20,7 +21,6 @@ export class OpenedArchive {
   readonly #disk: Disk;
   /** Loaded on first access. */
   #lines: readonly TimelineLine[] | undefined;
-  #processes: ReadonlyMap<string, string | null> | undefined;
 
   constructor(
     disk: Disk,
@@ -69,16 +69,18 @@ export class OpenedArchive {
     return this.#lines;
   }
 
-  /** Returns the ID of the lab process that used a client ID, or null if the archive records none. */
-  findProcessId(clientId: string | null): string | null {
-    this.#processes ??= new Map(
-      this.lines.flatMap((line) =>
-        line.type === 'frame.exchanged' && line.data.clientId !== null
-          ? [[line.data.clientId, line.process ?? null] as const]
-          : [],
-      ),
-    );
-    return clientId === null ? null : (this.#processes.get(clientId) ?? null);
+  /** Returns the recorded events for a transaction trace, or null if the archive contains only logs. */
+  getTraceEvents(): TraceEvents | null {
+    if (this.lines.length === 0) return null;
+    const exchanges = this.lines.filter((line) => line.type === 'frame.exchanged');
+    const processes = new Map(exchanges.map(({ data, process }) => [data.clientId, process]));
+    const frames = new Set(exchanges.flatMap(({ data, packets }) => (packets == null ? [] : [data.frame])));
+    return {
+      events: this.lines,
+      isComplete: this.view.checks.every(({ check }) => check !== 'timelineForgotten'),
+      findProcessId: (clientId) => processes.get(clientId) ?? null,
+      hasFrame: (frame) => frames.has(frame),
+    };
   }
 
   readFrameBytes(frame: number, side: 'request' | 'response'): ByteView {

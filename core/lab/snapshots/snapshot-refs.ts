@@ -3,37 +3,42 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ComparisonView, SnapshotRef } from '#core/lab-api/views/snapshot-views.ts';
 import { compareSnapshots } from '#core/snapshot/compare/compare-snapshots.ts';
-import { type LogSource, openDirectorySource, openLiveSource } from '#core/snapshot/compare/log-source.ts';
+import type { CapturedLogs } from '#core/snapshot/source/captured-logs.ts';
+import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
+import { requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { toSnapshotError } from './snapshot-errors.ts';
 import type { SnapshotService } from './snapshot-service.ts';
+
+/**
+ * Returns the lab's snapshot service.
+ * @throws {LabError} If the host does not provide one.
+ */
+export function requireSnapshots({ snapshots }: Lab): SnapshotService {
+  if (snapshots === undefined)
+    throw labError('SNAPSHOTS_UNAVAILABLE', labMessage('lab.snapshotsUnavailable'));
+  return snapshots;
+}
 
 /**
  * Resolves a reference to the running lab, a directory or an open archive. Yields while listing a directory.
  * @throws {NotALogError} If the path contains no Kafka logs.
  * @throws {LabError} If the archive is not open.
  */
-export async function resolveLogSource(
+export async function captureRef(
   lab: Lab,
   ref: SnapshotRef,
   yieldIfDue: () => Promise<void> | undefined,
-): Promise<LogSource> {
+): Promise<CapturedLogs> {
   const { disk } = lab.platform;
   switch (ref.kind) {
     case 'lab':
-      return openLiveSource(lab.broker.logs, lab.directory);
+      return requireCapability(lab.cluster, 'files').capture();
     case 'path':
-      return openDirectorySource(disk, { directory: ref.path, label: ref.path, yieldIfDue });
+      return captureDirectory(disk, { directory: ref.path, label: ref.path, yieldIfDue });
     case 'archive': {
-      const archive = lab.snapshots?.getArchive(ref.archiveId);
-      if (archive === undefined)
-        throw labError(
-          'NO_SUCH_SNAPSHOT',
-          labMessage('lab.snapshotNotOpen', { id: ref.archiveId }),
-          'hint.reopen',
-        );
-      const { view } = archive;
-      return openDirectorySource(disk, { directory: view.directory, label: view.name, yieldIfDue });
+      const { view } = requireSnapshots(lab).getArchive(ref.archiveId);
+      return captureDirectory(disk, { directory: view.directory, label: view.name, yieldIfDue });
     }
   }
 }
@@ -44,15 +49,14 @@ export async function resolveLogSource(
  */
 export function compareSnapshotRefs(
   lab: Lab,
-  service: SnapshotService,
   request: { readonly control?: TaskControl | undefined; readonly a: SnapshotRef; readonly b: SnapshotRef },
 ): Promise<ComparisonView> {
-  return service.jobs.run(request.control, async (task) => {
-    const sources: LogSource[] = [];
+  return requireSnapshots(lab).jobs.run(request.control, async (task) => {
+    const sources: CapturedLogs[] = [];
     try {
-      const a = await resolveLogSource(lab, request.a, task.yieldIfDue);
+      const a = await captureRef(lab, request.a, task.yieldIfDue);
       sources.push(a);
-      const b = await resolveLogSource(lab, request.b, task.yieldIfDue);
+      const b = await captureRef(lab, request.b, task.yieldIfDue);
       sources.push(b);
       return await compareSnapshots(lab.platform.disk, { a, b }, task);
     } catch (error) {

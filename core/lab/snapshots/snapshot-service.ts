@@ -20,15 +20,13 @@ import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { verifyHistory } from '#core/snapshot/archive/verify-history.ts';
 import { verifyExtractedLogs } from '#core/snapshot/archive/verify-logs.ts';
 import { type SnapshotHistory, selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
-import type { LogSnapshot } from '#core/snapshot/source/log-snapshot.ts';
 import { sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
-import { findPreparedTransactions } from '#core/snapshot/source/prepared-transactions.ts';
 import {
   hasPart,
   type ResolvedSelection,
   resolveSelection,
 } from '#core/snapshot/source/resolve-selection.ts';
-import { snapshotLiveLogs } from '#core/snapshot/source/snapshot-live-logs.ts';
+import { requireCapability } from '../cluster/cluster.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import { exportLogPart, type LogPartSelection } from './export-log-part.ts';
 import { FileTransfers } from './file-transfers.ts';
@@ -76,7 +74,7 @@ export class SnapshotService {
   /** Returns the contents and size of an export without writing it. A null `path` means a temporary directory. */
   async plan(selection: SnapshotSelection, path: string | null): Promise<SnapshotPlanView> {
     const selected = await this.#select(selection);
-    const snapshot = await this.#captureLogs(selected);
+    const snapshot = await requireCapability(this.#lab.cluster, 'files').snapshot(selected.selects);
     try {
       const { events, frames } = selectHistory(this.#getHistory(), selected.selection);
       const logBytes = sumSizeBytes(snapshot.files);
@@ -121,7 +119,7 @@ export class SnapshotService {
       const selected = await this.#select(selection);
       const unknown = selected.checks.find(({ outcome }) => outcome === 'bad');
       if (unknown !== undefined) throw labError('UNKNOWN_SELECTION', describeUnknownSelection(unknown));
-      const snapshot = await this.#captureLogs(selected);
+      const snapshot = await requireCapability(this.#lab.cluster, 'files').snapshot(selected.selects);
       try {
         const { disk, clock } = this.#lab.platform;
         const { packing, writtenBy } = this.#host;
@@ -238,13 +236,6 @@ export class SnapshotService {
     }
   }
 
-  #captureLogs({ selects }: ResolvedSelection): Promise<LogSnapshot> {
-    const { platform, broker } = this.#lab;
-    const { disk, clock } = platform;
-    const decided = () => findPreparedTransactions(broker.transactions.transactions());
-    return snapshotLiveLogs({ disk, clock, logs: broker.logs, selects, decided });
-  }
-
   #select(selection: SnapshotSelection): Promise<ResolvedSelection> {
     const { broker, platform } = this.#lab;
     return resolveSelection(selection, {
@@ -262,12 +253,12 @@ export class SnapshotService {
   }
 
   #getHistory(): SnapshotHistory {
-    const { journal, frames, processes, broker } = this.#lab;
+    const { journal, frames, processes, cluster } = this.#lab;
     return {
       events: journal.since(0),
       frameOf: (frame) => frames.get(frame),
       processOf: (clientId) => processes.findProcessId(clientId),
-      brokerPort: broker.port,
+      brokerPort: cluster.port,
     };
   }
 

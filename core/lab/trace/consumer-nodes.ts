@@ -5,13 +5,13 @@ import { readOffsetCheckpoint } from '#core/inspect/read/offset-checkpoint.ts';
 import { dirName } from '#core/inspect/read/partition-files.ts';
 import type { TraceMessageId } from '#core/lab-api/views/trace-messages.ts';
 import type { TraceNode } from '#core/lab-api/views/trace-views.ts';
-import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
+import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 import { createTraceMessage, type TraceGraph, toRangeParams } from './trace-graph.ts';
 import { beginPartitionSearch, type TraceScanSource } from './trace-source.ts';
 
 /** The records of one transaction in one partition, or a single non-transactional record. */
 interface TracedRecords {
-  readonly files: PartitionSource;
+  readonly files: CapturedPartition;
   readonly firstOffset: number;
   readonly lastOffset: number;
   readonly markerOffset: number | null;
@@ -72,7 +72,7 @@ export async function addConsumers(
 /** Returns undefined for the running broker, whose high watermark is always its log end offset. */
 function findCheckpointedHighWatermark(
   { disk }: TraceScanSource,
-  files: PartitionSource,
+  files: CapturedPartition,
 ): number | undefined {
   if (files.lastStableOffset !== undefined) return undefined;
   const path = `${dirName(files.directory)}/replication-offset-checkpoint`;

@@ -9,7 +9,7 @@ import type { TraceTarget, TransactionTraceView } from '#core/lab-api/views/trac
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
-import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
+import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 import type { TracedBatch } from './find-transaction.ts';
 import { toTracedBatch } from './find-transaction.ts';
 import { scanBatchesFrom, type TraceSource } from './trace-source.ts';
@@ -22,7 +22,7 @@ type RecordTarget = Extract<TraceTarget, { kind: 'record' }>;
 
 /** A record with its batch metadata. */
 export interface TracedRecord {
-  readonly files: PartitionSource;
+  readonly files: CapturedPartition;
   readonly producerId: number;
   /** True for the data and markers of a transaction. */
   readonly isTransactional: boolean;

@@ -15,7 +15,7 @@ import type { MutableBatchHeader } from '#core/inspect/scan/mutable-batch-header
 import { tryReadProducerSnapshot } from '#core/inspect/summary/auxiliary-state.ts';
 import type { BatchLocation } from '#core/inspect/transactions/transaction-log.ts';
 import type { Marker } from '#core/protocol/records/control-record.ts';
-import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
+import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 import { scanBatchesFrom, type TraceScanSource } from './trace-source.ts';
 
 /** The initial number of offsets to search backwards. Each further attempt multiplies it by `LOOK_BACK_FACTOR`. */
@@ -38,7 +38,7 @@ export interface TransactionCandidate {
 /** Yields a producer's transactions that have data from about `fromOffset` on, in order. */
 export async function* scanTransactions(
   source: TraceScanSource,
-  files: PartitionSource,
+  files: CapturedPartition,
   producerId: number,
   fromOffset: number,
 ): AsyncGenerator<TransactionCandidate, void> {
@@ -68,7 +68,7 @@ export async function* scanTransactions(
   if (open !== undefined) yield { ...open, marker: null };
 }
 
-function isLogStart({ segments }: PartitionSource, { segment, position }: LogPosition): boolean {
+function isLogStart({ segments }: CapturedPartition, { segment, position }: LogPosition): boolean {
   return position === 0 && segment === segments[0]?.baseOffset;
 }
 
@@ -78,7 +78,7 @@ function isLogStart({ segments }: PartitionSource, { segment, position }: LogPos
  */
 export async function findOpenTransactionStart(
   source: TraceScanSource,
-  files: PartitionSource,
+  files: CapturedPartition,
   { producerId, offset }: { readonly producerId: number; readonly offset: number },
 ): Promise<number | undefined> {
   // The result of a scan is certain if it passed an earlier marker.
@@ -121,7 +121,7 @@ export async function findOpenTransactionStart(
  */
 function readSnapshotState(
   { disk }: TraceScanSource,
-  { directory }: PartitionSource,
+  { directory }: CapturedPartition,
   { producerId, offset }: { readonly producerId: number; readonly offset: number },
 ): { readonly at: number; readonly openSince: number | undefined } | undefined {
   for (const snapshotOffset of findProducerSnapshotOffsets(disk.list(directory)).reverse()) {
@@ -154,7 +154,7 @@ type TracedMarker = TracedBatch & Marker;
 
 /** The part of a transaction that is stored in one partition. */
 export interface PartitionTransaction {
-  readonly files: PartitionSource;
+  readonly files: CapturedPartition;
   /** Has a record count of 0 if only the marker remains. */
   readonly transaction: ScannedTransaction;
   /** The first `BATCHES_MAX` batches. */
@@ -170,7 +170,7 @@ export interface PartitionTransaction {
 /** Reads a transaction from its first batch to its marker, or to the end of the log if it is open. */
 export async function readPartitionTransaction(
   source: TraceScanSource,
-  files: PartitionSource,
+  files: CapturedPartition,
   producerId: number,
   firstOffset: number,
 ): Promise<PartitionTransaction> {

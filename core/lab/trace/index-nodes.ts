@@ -7,13 +7,13 @@ import { iterateTransactionIndex, TXN_INDEX_ENTRY } from '#core/format/indexes.t
 import { getProducerEntryPosition, PRODUCER_SNAPSHOT_ENTRY } from '#core/format/producer-snapshot.ts';
 import { tryReadProducerSnapshot } from '#core/inspect/summary/auxiliary-state.ts';
 import type { TraceBytesRef } from '#core/lab-api/views/trace-views.ts';
-import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
+import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 import type { PartitionTransaction } from './find-transaction.ts';
 import { createTraceMessage, type TraceGraph } from './trace-graph.ts';
 import type { TraceScanSource, TraceSource } from './trace-source.ts';
 
 /** Returns the ID of the node for a transaction index entry. */
-export const toAbortIndexNodeId = (files: PartitionSource, markerOffset: number): string =>
+export const toAbortIndexNodeId = (files: CapturedPartition, markerOffset: number): string =>
   `aborted ${partitionName(files)} ${markerOffset}`;
 
 /** The reason for a missing index entry: the file is missing (`gone`), truncated (`cut`), or neither (`other`). */

@@ -6,7 +6,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
 import { findOffsetByTimestamp } from '#core/inspect/pages/index-lookup.ts';
 import { isTransactionStateLog } from '#core/inspect/transactions/transaction-log.ts';
-import type { PartitionSource } from '#core/snapshot/compare/log-source.ts';
+import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 import {
   findOpenTransactionStart,
   type PartitionTransaction,
@@ -135,7 +135,7 @@ function createQuery(
 
 async function findInPartition(
   source: TraceSource,
-  files: PartitionSource,
+  files: CapturedPartition,
   query: TransactionQuery,
 ): Promise<PartitionTransaction | undefined> {
   const { producerId, beganMs } = query;

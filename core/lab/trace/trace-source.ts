@@ -6,7 +6,7 @@ import type { AnyEvent } from '#core/events/event-bus.ts';
 import { findLogPosition } from '#core/inspect/pages/index-lookup.ts';
 import { type LogPosition, type WalkedBatch, walkBatches } from '#core/inspect/pages/walk-batches.ts';
 import { sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
-import type { LogSource, PartitionSource } from '#core/snapshot/compare/log-source.ts';
+import type { CapturedLogs, CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 
 export interface TraceEvents {
   /** Oldest first. */
@@ -20,7 +20,7 @@ export interface TraceEvents {
 
 export interface TraceSource {
   readonly disk: Disk;
-  readonly logs: LogSource;
+  readonly logs: CapturedLogs;
   /** The recorded events; null if the source has only log files. */
   readonly lab: TraceEvents | null;
   readonly task: Pick<Task, 'setRemaining' | 'yieldIfDue'>;
@@ -34,7 +34,7 @@ export type TraceScanSource = Pick<TraceSource, 'disk' | 'task'>;
  */
 export async function* scanBatchesFrom(
   { disk, task }: TraceScanSource,
-  files: PartitionSource,
+  files: CapturedPartition,
   offset: number,
   onCorruption: () => void = () => undefined,
 ): AsyncGenerator<WalkedBatch, void> {
@@ -53,12 +53,12 @@ export async function* scanBatchesFrom(
 }
 
 /** Adds the size of a partition to the expected bytes and returns the task. */
-export function beginPartitionSearch({ task }: TraceScanSource, files: PartitionSource): YieldingTask {
+export function beginPartitionSearch({ task }: TraceScanSource, files: CapturedPartition): YieldingTask {
   task.setRemaining(sumSegmentBytes([files]));
   return task;
 }
 
-function countBytesFrom({ segments }: PartitionSource, { segment, position }: LogPosition): number {
+function countBytesFrom({ segments }: CapturedPartition, { segment, position }: LogPosition): number {
   let bytes = -position;
   for (const { baseOffset, size } of segments) if (baseOffset >= segment) bytes += size;
   return Math.max(0, bytes);

@@ -15,16 +15,16 @@ import type {
 } from '#core/lab-api/views/snapshot-views.ts';
 import { isLegacyFormat } from '#core/log/segment/stored-batch.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import type { CapturedPartition } from '../source/captured-logs.ts';
 import { isInternalTopic } from '../source/log-snapshot.ts';
 import { iterateBatches, type ScannedBatch, summarizePartition } from '../summary/summarize-partition.ts';
 import { TransactionOutcomes } from '../summary/transaction-outcomes.ts';
-import type { PartitionSource } from './log-source.ts';
 
 /** Maximum entries per list of changes. Totals are not capped. */
 const LIST_MAX = 200;
 
 interface ScannedPartition {
-  readonly files: PartitionSource;
+  readonly files: CapturedPartition;
   readonly point: ComparedPartition;
   readonly outcomes: TransactionOutcomes;
   /** Highest epoch by producer ID. */
@@ -44,7 +44,7 @@ export interface PartitionComparison {
  */
 export async function comparePartition(
   disk: Disk,
-  sides: { readonly a: PartitionSource | undefined; readonly b: PartitionSource | undefined },
+  sides: { readonly a: CapturedPartition | undefined; readonly b: CapturedPartition | undefined },
   task: Task,
 ): Promise<PartitionComparison> {
   const a = sides.a === undefined ? undefined : await scanPartition(disk, sides.a, task);
@@ -88,7 +88,7 @@ function classifyChange(difference: Omit<PartitionDifference, 'change'>): Partit
   return isSame ? 'same' : 'changed';
 }
 
-async function scanPartition(disk: Disk, files: PartitionSource, task: Task): Promise<ScannedPartition> {
+async function scanPartition(disk: Disk, files: CapturedPartition, task: Task): Promise<ScannedPartition> {
   const outcomes = new TransactionOutcomes();
   const epochs = new Map<number, number>();
   const summary = await summarizePartition(disk, files, {

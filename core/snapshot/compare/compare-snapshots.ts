@@ -9,8 +9,8 @@ import type {
   PartitionDifference,
   TransactionalIdDifference,
 } from '#core/lab-api/views/snapshot-views.ts';
+import type { CapturedLogs } from '../source/captured-logs.ts';
 import { comparePartition } from './compare-partition.ts';
-import type { LogSource } from './log-source.ts';
 
 /**
  * Returns the differences from log source `a` to `b`, partition by partition. The caller must release both sources.
@@ -18,7 +18,7 @@ import type { LogSource } from './log-source.ts';
  */
 export async function compareSnapshots(
   disk: Disk,
-  sources: { readonly a: LogSource; readonly b: LogSource },
+  sources: { readonly a: CapturedLogs; readonly b: CapturedLogs },
   task: Task,
 ): Promise<ComparisonView> {
   const { a, b } = sources;
@@ -59,8 +59,8 @@ export async function compareSnapshots(
 }
 
 function compareClusterIds(
-  { clusterId: a }: LogSource,
-  { clusterId: b }: LogSource,
+  { clusterId: a }: CapturedLogs,
+  { clusterId: b }: CapturedLogs,
 ): ComparisonView['cluster'] {
   if (a === '' || b === '') return 'unknown';
   return a === b ? 'same' : 'different';
@@ -83,7 +83,7 @@ function compareChangedFirst(a: PartitionDifference, b: PartitionDifference): nu
 
 async function compareTransactionalIds(
   disk: Disk,
-  { a, b }: { readonly a: LogSource; readonly b: LogSource },
+  { a, b }: { readonly a: CapturedLogs; readonly b: CapturedLogs },
   task: Task,
 ): Promise<readonly TransactionalIdDifference[]> {
   const before = await readLatestTransactions(disk, a.partitions, task);

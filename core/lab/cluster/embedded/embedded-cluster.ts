@@ -1,10 +1,14 @@
 import { type Clock, sleep } from '#core/base/clock.ts';
+import type { Disk } from '#core/base/disk.ts';
 import { Broker, HOST } from '#core/broker/broker.ts';
 import type { BrokerOptions } from '#core/broker/broker-options.ts';
 import { INITIAL_LEADER_EPOCH } from '#core/broker/topics/catalog-recovery.ts';
 import { namesCollide } from '#core/broker/topics/topic-names.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { captureLiveLogs } from '#core/snapshot/source/captured-logs.ts';
+import { findPreparedTransactions } from '#core/snapshot/source/prepared-transactions.ts';
+import { snapshotLiveLogs } from '#core/snapshot/source/snapshot-live-logs.ts';
 import type {
   BrokerControl,
   Cluster,
@@ -28,6 +32,7 @@ export class EmbeddedCluster implements Cluster {
   readonly faults: ClusterCapabilities['faults'];
   readonly brokerEvents: ClusterCapabilities['brokerEvents'];
   readonly #clock: Clock;
+  readonly #disk: Disk;
 
   /**
    * Starts the broker.
@@ -44,6 +49,7 @@ export class EmbeddedCluster implements Cluster {
     this.logs = createEmbeddedLogs(() => this.broker, options.platform.disk, options.directory);
     this.faults = broker.interceptor;
     this.brokerEvents = broker.interceptor;
+    this.#disk = options.platform.disk;
     this.#clock = options.platform.clock;
   }
 
@@ -112,6 +118,12 @@ export class EmbeddedCluster implements Cluster {
   };
 
   readonly files: ClusterFiles = {
+    capture: () => captureLiveLogs(this.broker.logs),
+    snapshot: (selects) => {
+      const { logs, transactions } = this.broker;
+      const decided = () => findPreparedTransactions(transactions.transactions());
+      return snapshotLiveLogs({ disk: this.#disk, clock: this.#clock, logs, selects, decided });
+    },
     warnings: () => this.broker.warnings,
     hasRecordsFromLaterRun: (topicId) => hasRecordsFromLaterRun(this.broker, topicId),
     readBatches: (partition, fromOffset) => {

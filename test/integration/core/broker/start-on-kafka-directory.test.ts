@@ -9,8 +9,8 @@ import { inspect } from '#core/inspect/inspect.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import { readStates } from '#core/lab/trace/transaction-history.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import { iterateBatches } from '#core/snapshot/summary/summarize-partition.ts';
-import { openDirectorySource } from '#core/snapshot/compare/log-source.ts';
 import { TestClient } from '../../../support/broker/broker-harness.ts';
 import { fixturePath } from '../../../support/log-harness.ts';
 import type { BrokerUnderTest } from '../../../support/protocol/broker-under-test.ts';
@@ -75,7 +75,7 @@ describe.each([
       const note = (producerId: number, epoch: number): void => {
         if (producerId >= 0) byProducer.set(producerId, Math.max(epoch, byProducer.get(producerId) ?? -1));
       };
-      const source = await openDirectorySource(disk, { directory, label: set });
+      const source = await captureDirectory(disk, { directory, label: set });
       for (const files of source.partitions) {
         for (const { batch } of iterateBatches(disk, files)) note(batch.producerId, batch.producerEpoch);
       }

@@ -4,7 +4,7 @@ import type { ComparisonView } from '#core/lab-api/views/snapshot-views.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { compareSnapshots } from '#core/snapshot/compare/compare-snapshots.ts';
-import { openDirectorySource, openLiveSource } from '#core/snapshot/compare/log-source.ts';
+import { captureDirectory, captureLiveLogs } from '#core/snapshot/source/captured-logs.ts';
 import {
   append,
   appendMarker,
@@ -39,8 +39,8 @@ describe('compareSnapshots', () => {
   });
 
   async function compare(): Promise<ComparisonView> {
-    const a = await openDirectorySource(logs.disk, { directory: archives.path('before'), label: 'before' });
-    const b = await openLiveSource(manager, 'now');
+    const a = await captureDirectory(logs.disk, { directory: archives.path('before'), label: 'before' });
+    const b = await captureLiveLogs(manager);
     try {
       return await compareSnapshots(logs.disk, { a, b }, archives.createTask());
     } finally {
@@ -64,8 +64,8 @@ describe('compareSnapshots', () => {
   });
 
   it('fails if a topic is deleted during the comparison', async () => {
-    const a = await openDirectorySource(logs.disk, { directory: archives.path('before'), label: 'before' });
-    const b = await openLiveSource(manager, 'now');
+    const a = await captureDirectory(logs.disk, { directory: archives.path('before'), label: 'before' });
+    const b = await captureLiveLogs(manager);
     await manager.delete({ topic: 'orders', partition: 0 });
     await expect(compareSnapshots(logs.disk, { a, b }, archives.createTask())).rejects.toThrow(
       'was deleted while',
@@ -157,8 +157,8 @@ describe('compareSnapshots', () => {
     const otherManager = await other.open();
     const otherLog = createOrders(otherManager);
     append(otherLog, buildTestBatch({ count: 3, valueSize: 9 }));
-    const a = await openDirectorySource(logs.disk, { directory: archives.path('before'), label: 'before' });
-    const b = await openLiveSource(otherManager, 'another');
+    const a = await captureDirectory(logs.disk, { directory: archives.path('before'), label: 'before' });
+    const b = await captureLiveLogs(otherManager);
     const { partitions, cluster } = await compareSnapshots(logs.disk, { a, b }, archives.createTask());
     b.release();
     expect(cluster).toBe('same');

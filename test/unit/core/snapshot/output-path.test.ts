@@ -12,6 +12,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { assertSafeOutputPath, isWithin, type OutputKind } from '#core/snapshot/save/output-path.ts';
+import { writeAtomically } from '#core/snapshot/save/write-file.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 const FOLDER = realpathSync(mkdtempSync(join(tmpdir(), 'fencepost-target-'))).replaceAll('\\', '/');
@@ -72,14 +73,14 @@ describe('output path validation', () => {
     expect(getRejection(`${FOLDER}/bare/x.csv`, 'csv')).toBeUndefined();
   });
 
-  it('does not follow a symbolic link at the temporary file name', (context) => {
+  it('does not follow a symbolic link at the temporary file name', async (context) => {
     requireFeature(context, 'symlinks');
     const log = createFile('linked.log');
     symlinkSync(log, `${FOLDER}/x.fence.partial`);
-    const file = openPartial(disk, `${FOLDER}/x.fence.partial`);
-    file.write(0, Buffer.from('new'));
-    file.close();
-    expect([readFileSync(log, 'utf8'), readFileSync(`${FOLDER}/x.fence.partial`, 'utf8')]).toEqual([
+    await writeAtomically(disk, `${FOLDER}/x.fence`, 'fence', async (file) =>
+      file.write(0, Buffer.from('new')),
+    );
+    expect([readFileSync(log, 'utf8'), readFileSync(`${FOLDER}/x.fence`, 'utf8')]).toEqual([
       'something',
       'new',
     ]);

@@ -33,7 +33,11 @@ describe('the snapshot service', () => {
 
   function readTimeline(archiveId: string) {
     const archive = running.lab.snapshots?.getArchive(archiveId);
-    return archive?.lines.flatMap((line) => toTimelineItems(line, (id) => archive.findProcessId(id))) ?? [];
+    return (
+      archive?.lines.flatMap((line) =>
+        toTimelineItems(line, (id) => archive.getTraceEvents()?.findProcessId(id) ?? null),
+      ) ?? []
+    );
   }
 
   beforeAll(async () => {

@@ -19,8 +19,8 @@ import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { ATTRIBUTES, LENGTH, RECORD_COUNT } from '#core/protocol/records/batch-layout.ts';
 import { crc32c } from '#core/protocol/records/checksum.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
-import { openDirectorySource } from '#core/snapshot/compare/log-source.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
+import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import { summarizePartition } from '#core/snapshot/summary/summarize-partition.ts';
 import {
   append,
@@ -109,7 +109,7 @@ function describeOffsets(
 }
 
 async function createTracer(directory: string) {
-  const logs = await openDirectorySource(disk, { directory, label: 'files' });
+  const logs = await captureDirectory(disk, { directory, label: 'files' });
   const source = {
     disk,
     logs,
@@ -129,7 +129,7 @@ async function createTracer(directory: string) {
 
 /** Asserts that every reader reports the same statuses and LSO as `inspect`, and returns its reports. */
 async function compareReaders(directory: string) {
-  const logs = await openDirectorySource(disk, { directory, label: 'files' });
+  const logs = await captureDirectory(disk, { directory, label: 'files' });
   const toStatus = ({ offset, verdict }: { offset: number; verdict: string }) => `${offset} ${verdict}`;
   const reports = [];
   for (const files of findPartitions(disk, directory)) {

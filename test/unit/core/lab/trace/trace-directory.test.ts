@@ -7,14 +7,14 @@ import { readTrace } from '#core/lab/trace/read-trace.ts';
 import type { TraceSource } from '#core/lab/trace/trace-source.ts';
 import type { TraceNode, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { openDirectorySource } from '#core/snapshot/compare/log-source.ts';
+import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import { en } from '../../../../../renderer/i18n/en.ts';
 import { fixturePath } from '../../../../support/log-harness.ts';
 
 const disk = new NodeDisk();
 
 async function openDirectory(directory: string): Promise<TraceSource> {
-  const logs = await openDirectorySource(disk, { directory, label: 'files' });
+  const logs = await captureDirectory(disk, { directory, label: 'files' });
   const task = { setRemaining: () => undefined, yieldIfDue: () => undefined };
   return { disk, logs, lab: null, task };
 }

@@ -8,7 +8,7 @@ import { readTrace } from '#core/lab/trace/read-trace.ts';
 import type { TraceNode, TraceTarget, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { openDirectorySource } from '#core/snapshot/compare/log-source.ts';
+import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import {
   append,
   appendMarker,
@@ -48,7 +48,7 @@ async function traceDirectory(
   target: TraceTarget,
   progress = new CountingProgress(),
 ): Promise<TransactionTraceView> {
-  const logs = await openDirectorySource(disk, { directory, label: 'files' });
+  const logs = await captureDirectory(disk, { directory, label: 'files' });
   return readTrace({ disk, logs, lab: null, task: progress }, target);
 }
 

@@ -6,14 +6,14 @@ import { inspect } from '#core/inspect/inspect.ts';
 import { readTrace } from '#core/lab/trace/read-trace.ts';
 import type { TraceTarget, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { openDirectorySource } from '#core/snapshot/compare/log-source.ts';
+import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import { fixturePath } from '../../../../support/log-harness.ts';
 
 const disk = new NodeDisk();
 const data = join(fixturePath('log-dirs/txn-basic'), 'data');
 
 async function traceDirectory(directory: string, target: TraceTarget): Promise<TransactionTraceView> {
-  const logs = await openDirectorySource(disk, { directory, label: 'files' });
+  const logs = await captureDirectory(disk, { directory, label: 'files' });
   const task = { setRemaining: () => undefined, yieldIfDue: () => undefined };
   return readTrace({ disk, logs, lab: null, task }, target);
 }

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { readTrace } from '#core/lab/trace/read-trace.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { openDirectorySource } from '#core/snapshot/compare/log-source.ts';
+import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import {
   append,
   appendMarker,
@@ -59,7 +59,7 @@ describe('trace progress', () => {
       rmSync(join(directory, folder, '00000000000000000000.index'), { force: true });
     }
     const progress = new RecordingProgress();
-    const logs = await openDirectorySource(disk, { directory, label: 'files' });
+    const logs = await captureDirectory(disk, { directory, label: 'files' });
     const target = { kind: 'record', topic: 'orders', partition: 0, offset: 20_000 } as const;
     await readTrace({ disk, logs, lab: null, task: progress }, target);
     expect(progress.done).toBeGreaterThan(1_000_000);

@@ -10,7 +10,7 @@ import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { readTrace } from '#core/lab/trace/read-trace.ts';
 import type { TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { openDirectorySource } from '#core/snapshot/compare/log-source.ts';
+import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import { fixturePath } from '../../../../support/log-harness.ts';
 
 const { disk, clock } = createNodePlatform();
@@ -56,7 +56,7 @@ async function findAbortedBatch(): Promise<BatchView> {
 
 async function traceAbortedBatch(): Promise<TransactionTraceView> {
   const { baseOffset: offset } = await findAbortedBatch();
-  const logs = await openDirectorySource(disk, { directory: copy, label: 'files' });
+  const logs = await captureDirectory(disk, { directory: copy, label: 'files' });
   const task = { setRemaining: () => undefined, yieldIfDue: () => undefined };
   return readTrace({ disk, logs, lab: null, task }, { kind: 'record', ...ORDERS_0, offset });
 }

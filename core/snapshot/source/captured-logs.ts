@@ -1,35 +1,35 @@
 import type { Cancel } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
-import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
+import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import { findPartitionsAsync } from '#core/inspect/read/partition-files.ts';
 import { readClusterId } from '#core/log/directory/meta-properties.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
-import { assertDirectoryReadable, assertPartitionReadable } from '../source/assert-readable.ts';
-import type { PartitionSegments } from '../summary/summarize-partition.ts';
+import { assertDirectoryReadable, assertPartitionReadable } from './assert-readable.ts';
 
-/** The segment files of one partition in a log source. */
-export interface PartitionSource extends TopicPartition, PartitionSegments {
-  readonly directory: string;
+/** The segment files of one partition at the time of capture. */
+export interface CapturedPartition extends PartitionFiles {
   /** Set only if the source is a running broker. */
   readonly lastStableOffset?: number;
+  /** Set only if the source is a running broker. */
+  readonly logEndOffset?: number;
 }
 
 /** A readable set of partition logs: a log directory, or a running broker's logs at one point in time. */
-export interface LogSource {
+export interface CapturedLogs {
   readonly label: string;
   readonly clusterId: string;
   /** Sorted by topic and partition number. */
-  readonly partitions: readonly PartitionSource[];
+  readonly partitions: readonly CapturedPartition[];
   /** Releases the hold on the segment files. */
   readonly release: Cancel;
 }
 
 /**
- * Opens a log directory as a log source, yielding to the event loop between partitions.
+ * Lists the logs of a directory, yielding to the event loop between partitions.
  * @throws {NotALogError} If there are no logs, or if any is unreadable, which a comparison would misreport as deleted.
  */
-export async function openDirectorySource(
+export async function captureDirectory(
   disk: Disk,
   {
     directory,
@@ -40,7 +40,7 @@ export async function openDirectorySource(
     readonly label: string;
     readonly yieldIfDue?: () => Promise<void> | undefined;
   },
-): Promise<LogSource> {
+): Promise<CapturedLogs> {
   assertDirectoryReadable(disk, directory);
   const all = await findPartitionsAsync(disk, directory, yieldIfDue);
   const partitions = all.filter(({ topic }) => topic !== '__cluster_metadata');
@@ -60,14 +60,15 @@ export async function openDirectorySource(
  * Captures the end positions of all of a running broker's logs in one event-loop tick. The caller must release the
  * source.
  */
-export async function openLiveSource(logs: LogManager, label: string): Promise<LogSource> {
+export async function captureLiveLogs(logs: LogManager): Promise<CapturedLogs> {
   const release = await logs.hold();
-  const partitions = [...logs.partitions()].map((log): PartitionSource => {
+  const partitions = [...logs.partitions()].map((log): CapturedPartition => {
     const logState = log.capture();
     return {
       ...logState.topicPartition,
       directory: logState.directory,
       lastStableOffset: logState.lastStableOffset,
+      logEndOffset: logState.logEndOffset,
       checkpointedLogStart: logState.logStartOffset,
       segments: logState.segments.map(({ baseOffset, sizeBytes: size }) => ({
         baseOffset,
@@ -76,5 +77,5 @@ export async function openLiveSource(logs: LogManager, label: string): Promise<L
       })),
     };
   });
-  return { label, clusterId: logs.clusterId, partitions, release };
+  return { label: logs.directory, clusterId: logs.clusterId, partitions, release };
 }
