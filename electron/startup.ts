@@ -4,7 +4,6 @@ import { formatStartFailure } from '#core/host/start-failure.ts';
 import type { LogRecoveryEvent, StartLabOptions } from '#core/host/start-lab.ts';
 import { getLabels, resolveLanguage } from './labels.ts';
 
-
 const STARTUP_TIMEOUT_MS = 30_000;
 
 /** Waits for the page to load. Rejects with a localised error on timeout. */
