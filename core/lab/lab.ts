@@ -2,7 +2,6 @@ import type { Clock } from '#core/base/clock.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { Scope } from '#core/base/scope.ts';
 import type { Broker } from '#core/broker/broker.ts';
-import type { TransactionDescription } from '#core/coordinator/transaction/list-transactions.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { Journal } from '#core/events/journal.ts';
@@ -13,7 +12,7 @@ import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { BrokerLauncher } from './brokers/broker-launcher.ts';
-import { type Cluster, requireCapability } from './cluster/cluster.ts';
+import type { Cluster } from './cluster/cluster.ts';
 import { EmbeddedCluster } from './cluster/embedded/embedded-cluster.ts';
 import { isUserVisibleEvent } from './consumers/consumer-client-id.ts';
 import { ConsumerPool } from './consumers/consumer-pool.ts';
@@ -173,7 +172,7 @@ export class Lab implements LabContext {
       findFrame: (clientId, api, errorCode) => this.history.findLastFrame(clientId, api, errorCode),
       admit: (workspace, settings) => this.workspaces.admit(workspace, settings),
     });
-    this.workspaces = new Workspaces({ clock, broker, processes: this.processes, state: this.state });
+    this.workspaces = new Workspaces({ cluster, processes: this.processes, state: this.state });
     this.consumers = new ConsumerPool({ platform, bus, cluster });
     this.logs = withHistory(cluster.logs, this.history);
     this.lanes = new LaneViews({
@@ -196,19 +195,6 @@ export class Lab implements LabContext {
 
   get isStopped(): boolean {
     return this.#stopped !== undefined;
-  }
-
-  /** The value of `bootstrap.servers` for the lab's broker. */
-  get bootstrap(): string {
-    return `127.0.0.1:${this.broker.port}`;
-  }
-
-  get transactionVersion(): TransactionVersion {
-    return this.broker.transactionVersion;
-  }
-
-  set transactionVersion(version: TransactionVersion) {
-    this.broker.transactionVersion = version;
   }
 
   /** Kills the processes, then shuts the broker down cleanly. Repeated calls return the same promise. */
@@ -267,19 +253,6 @@ export class Lab implements LabContext {
       );
     }
     return log;
-  }
-
-  transaction(transactionalId: string): TransactionDescription | undefined {
-    return this.broker.transactions.describe(transactionalId).transaction;
-  }
-
-  /**
-   * Times out the open transaction of one transactional ID now; does nothing if it has already ended. Markers follow asynchronously.
-   *
-   * @throws {LabError} NOT_ABORTED if the coordinator cannot write its decision.
-   */
-  skipToTimeout(transactionalId: string): void {
-    requireCapability(this.cluster, 'control').skipToTimeout(transactionalId);
   }
 
   createTopic(topic: string, partitions: number): Promise<void> {

@@ -1,9 +1,4 @@
 import * as v from 'valibot';
-import { type Clock, sleep } from '#core/base/clock.ts';
-import type { Broker } from '#core/broker/broker.ts';
-import { INITIAL_LEADER_EPOCH } from '#core/broker/topics/catalog-recovery.ts';
-import type { Topic, TopicInit } from '#core/broker/topics/topic-catalog.ts';
-import { namesCollide } from '#core/broker/topics/topic-names.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
@@ -12,6 +7,7 @@ import type { Exchange } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
 import type { RequestData } from '#core/protocol/schema/api.ts';
+import type { Cluster, TopicSpec } from './cluster/cluster.ts';
 import { findFreeName } from './free-name.ts';
 import { SEED_CLIENT_ID } from './lab-clients.ts';
 import type { ProcessManager } from './producers/process-manager.ts';
@@ -19,8 +15,6 @@ import type { StateStore } from './state-store.ts';
 
 const TEMPORARY_WORKSPACES = ['demo', 'scenario', 'experiment'] as const;
 const STATE_KEY = 'workspaces';
-const MARKER_POLL_MS = 5;
-const MARKER_POLLS_MAX = 1_000;
 
 const CLAIM = v.object({
   workspace: v.picklist(TEMPORARY_WORKSPACES),
@@ -35,8 +29,7 @@ type TemporaryWorkspace = Claim['workspace'];
 type ProducerResources = Pick<ProducerSettings, 'topic' | 'transactionalId'>;
 
 interface WorkspacesOptions {
-  readonly clock: Clock;
-  readonly broker: Broker;
+  readonly cluster: Cluster;
   readonly processes: ProcessManager;
   readonly state: StateStore;
 }
@@ -56,20 +49,15 @@ export class Workspaces {
   constructor(options: WorkspacesOptions) {
     this.#options = options;
     this.#claims = options.state.read(STATE_KEY, v.array(CLAIM)) ?? [];
-    options.broker.interceptor.observeArrival((exchange) => this.#recordExternalUse(exchange));
+    options.cluster.brokerEvents?.observeArrival((exchange) => this.#recordExternalUse(exchange));
   }
 
   /** Creates an empty topic and returns its name, which has a numeric suffix if the requested name is taken. */
-  createTopic(workspace: TemporaryWorkspace, init: TopicInit): string {
-    const { topics } = this.#options.broker;
-    const existing = [...topics.all()].map((topic) => topic.name.toLowerCase());
-    const name = findFreeName(
-      init.name,
-      (candidate) =>
-        topics.whenRemoved(candidate) !== undefined ||
-        existing.some((other) => namesCollide(other, candidate.toLowerCase())),
-    );
-    this.#claim({ workspace, kind: 'topicId', id: topics.create({ ...init, name }).id });
+  async createTopic(workspace: TemporaryWorkspace, topic: TopicSpec): Promise<string> {
+    const { metadata, admin } = this.#options.cluster;
+    const name = findFreeName(topic.name, (candidate) => metadata.isTopicNameTaken(candidate));
+    const { id } = await admin.createTopic({ ...topic, name });
+    this.#claim({ workspace, kind: 'topicId', id });
     return name;
   }
 
@@ -81,10 +69,11 @@ export class Workspaces {
   }
 
   /** Reserves and returns an unused group ID: `wanted`, with a numeric suffix if that is taken. */
-  reserveGroupId(workspace: TemporaryWorkspace, wanted: string): string {
+  async reserveGroupId(workspace: TemporaryWorkspace, wanted: string): Promise<string> {
+    const groups = await this.#options.cluster.admin.listGroups();
     const id = findFreeName(
       wanted,
-      (candidate) => this.#hasGroup(candidate) || this.#findClaim('groupId', candidate) !== undefined,
+      (candidate) => groups.includes(candidate) || this.#findClaim('groupId', candidate) !== undefined,
     );
     this.#claim({ workspace, kind: 'groupId', id });
     return id;
@@ -98,7 +87,9 @@ export class Workspaces {
 
   /** Returns the workspace that owns a topic; `sandbox` if the topic does not exist. */
   findOwner(topic: string): Workspace {
-    return this.#findClaim('topicId', this.#options.broker.topics.get(topic)?.id)?.workspace ?? 'sandbox';
+    return (
+      this.#findClaim('topicId', this.#options.cluster.metadata.topic(topic)?.id)?.workspace ?? 'sandbox'
+    );
   }
 
   /** Returns the workspace that owns a transactional ID, or undefined if the ID is unused. */
@@ -106,7 +97,7 @@ export class Workspaces {
     const claim = this.#findClaim('transactionalId', id);
     if (claim !== undefined) return claim.workspace;
     const isUsed =
-      this.#hasTransactionalId(id) ||
+      this.#options.cluster.metadata.transaction(id) !== undefined ||
       this.#options.processes
         .all()
         .some(({ workspace, settings }) => workspace === 'sandbox' && settings.transactionalId === id);
@@ -115,12 +106,13 @@ export class Workspaces {
 
   /** Returns the owner of every topic and transactional ID. */
   describe(): OwnershipView {
-    const { topics, transactions } = this.#options.broker;
+    const { metadata } = this.#options.cluster;
     return {
-      topics: [...topics.all()]
+      topics: metadata
+        .topics()
         .filter(({ isInternal }) => !isInternal)
         .map(({ name }) => ({ name, workspace: this.findOwner(name) })),
-      transactionalIds: transactions.transactions().map(({ transactionalId: name }) => ({
+      transactionalIds: metadata.transactions().map(({ transactionalId: name }) => ({
         name,
         workspace: this.findTransactionalIdOwner(name) ?? 'sandbox',
       })),
@@ -156,7 +148,7 @@ export class Workspaces {
    * A resource that cannot be deleted yet, such as a group with members, stays claimed until the next call.
    */
   async clear(workspace: TemporaryWorkspace): Promise<void> {
-    const { broker, processes } = this.#options;
+    const { cluster, processes } = this.#options;
     await processes.clear(workspace);
     this.#release(
       this.#claims.filter((claim) => claim.workspace === workspace && this.#hasExternalRecords(claim)),
@@ -165,10 +157,17 @@ export class Workspaces {
     if (claims.length === 0) return;
     const listIds = (kind: Claim['kind']): string[] =>
       claims.filter((claim) => claim.kind === kind).map(({ id }) => id);
-    await this.#deleteTopics(listIds('topicId').flatMap((id) => broker.topics.byId(id) ?? []));
-    await Promise.all(listIds('transactionalId').map((id) => this.#deleteTransactionalId(id)));
-    for (const id of listIds('groupId')) broker.groups.delete(id);
-    this.#release(claims.filter((claim) => !this.#exists(claim)));
+    const { metadata, admin } = cluster;
+    const topics = metadata.topics().filter(({ id }) => listIds('topicId').includes(id));
+    await admin.deleteTopics(topics.map(({ name }) => name));
+    await Promise.all(listIds('transactionalId').map((id) => admin.releaseTransactionalId(id)));
+    await admin.deleteGroups(listIds('groupId'));
+    const remaining = {
+      groupId: await admin.listGroups(),
+      topicId: metadata.topics().map(({ id }) => id),
+      transactionalId: metadata.transactions().map(({ transactionalId }) => transactionalId),
+    };
+    this.#release(claims.filter(({ kind, id }) => !remaining[kind].includes(id)));
   }
 
   /** Clears every workspace except the sandbox. */
@@ -181,12 +180,12 @@ export class Workspaces {
    * transactional IDs and groups, even those in use by external clients. The broker recreates these topics on demand.
    */
   async clearAll(): Promise<void> {
-    const { broker, processes } = this.#options;
+    const { cluster, processes } = this.#options;
     await Promise.all(
       [...TEMPORARY_WORKSPACES, 'sandbox' as const].map((workspace) => processes.clear(workspace)),
     );
     const claims = this.#claims;
-    await this.#deleteTopics([...broker.topics.all()]);
+    await cluster.admin.deleteTopics(cluster.metadata.topics().map(({ name }) => name));
     this.#release(claims);
   }
 
@@ -202,7 +201,7 @@ export class Workspaces {
       return;
     }
     for (const { name, topicId } of (request as RequestData<typeof Produce>).topicData) {
-      const written = this.#findClaim('topicId', this.#options.broker.topics.get(name)?.id ?? topicId);
+      const written = this.#findClaim('topicId', this.#options.cluster.metadata.topic(name)?.id ?? topicId);
       if (written === undefined || written.hasExternalWrites) continue;
       this.#store(
         this.#claims.map((claim) => (claim === written ? { ...claim, hasExternalWrites: true } : claim)),
@@ -219,53 +218,12 @@ export class Workspaces {
       .some((process) => process.clientId === clientId && process.workspace === 'sandbox');
   }
 
-  /**
-   * Also detects records written without the lab, as under `fencepost broker`. Every broker start bumps the leader epochs, and a
-   * workspace writes only until the next start, so its own records all have the initial epoch.
-   */
+  /** Also detects records written without the lab, as under `fencepost broker`. A workspace writes only until the next start. */
   #hasExternalRecords({ kind, id, hasExternalWrites }: Claim): boolean {
-    if (kind !== 'topicId') return false;
-    if (hasExternalWrites) return true;
-    const logs = [...this.#options.broker.logs.partitions()].filter(({ topicId }) => topicId === id);
-    const topicEpoch = Math.max(...logs.map(({ leaderEpoch }) => leaderEpoch));
-    return logs.some((log) => {
-      // A partition with a lower epoch than the others was added after a later start.
-      const ownEndOffset =
-        log.leaderEpoch < topicEpoch ? 0 : log.endOffsetForEpoch(INITIAL_LEADER_EPOCH).endOffset;
-      const fromOffset = Math.max(ownEndOffset, log.logStartOffset);
-      if (fromOffset >= log.logEndOffset) return false;
-      for (const batch of log.batchesFrom(fromOffset)) if (!batch.isControl) return true;
-      return false;
-    });
-  }
-
-  async #deleteTopics(deleted: readonly Topic[]): Promise<void> {
-    const { topics } = this.#options.broker;
-    topics.deleteAll(deleted);
-    await Promise.all(deleted.map(({ name }) => topics.whenRemoved(name)));
-  }
-
-  async #deleteTransactionalId(id: string): Promise<void> {
-    const { broker, clock } = this.#options;
-    // The coordinator writes markers asynchronously, and an ID cannot expire before they are written.
-    for (let poll = 0; poll < MARKER_POLLS_MAX; poll++) {
-      broker.transactions.abortNow(id, 'admin');
-      if (broker.transactions.expireNow(id) !== 'CONCURRENT_TRANSACTIONS') return;
-      await sleep(clock, MARKER_POLL_MS);
-    }
-  }
-
-  #exists({ kind, id }: Claim): boolean {
-    if (kind === 'topicId') return this.#options.broker.topics.byId(id) !== undefined;
-    return kind === 'groupId' ? this.#hasGroup(id) : this.#hasTransactionalId(id);
-  }
-
-  #hasGroup(id: string): boolean {
-    return this.#options.broker.groups.list().groups.some(({ groupId }) => groupId === id);
-  }
-
-  #hasTransactionalId(id: string): boolean {
-    return this.#options.broker.transactions.describe(id).transaction !== undefined;
+    return (
+      kind === 'topicId' &&
+      (hasExternalWrites || this.#options.cluster.files?.hasRecordsFromLaterRun(id)) === true
+    );
   }
 
   #findClaim(kind: Claim['kind'], id: string | undefined): Claim | undefined {

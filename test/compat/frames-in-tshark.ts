@@ -36,7 +36,7 @@ function print(text: string): void {
 async function createSnapshot(path: string): Promise<void> {
   const running = await startLab({ port: 0 });
   try {
-    const subject = attachToBroker(running.lab.broker.port);
+    const subject = attachToBroker(running.lab.cluster.port);
     await writeSampleData(subject, 'orders');
     await leaveTransactionOpen(subject, 'orders');
     const writing = startProducers(subject, 'orders');

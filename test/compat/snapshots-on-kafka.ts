@@ -87,12 +87,12 @@ async function withLab(
 const CASES: { readonly [name: string]: SnapshotCase } = {
   idle: (path) =>
     withLab(async (running) => {
-      await writeSampleData(attachToBroker(running.lab.broker.port), 'orders');
+      await writeSampleData(attachToBroker(running.lab.cluster.port), 'orders');
       await exportLab(running, path);
     }, 'idle'),
   'five-producers': (path) =>
     withLab(async (running) => {
-      const subject = attachToBroker(running.lab.broker.port);
+      const subject = attachToBroker(running.lab.cluster.port);
       await writeSampleData(subject, 'orders');
       const writing = startProducers(subject, 'orders', { valueSize: 100 * seed });
       await sleep(1000 + 337 * seed);
@@ -101,7 +101,7 @@ const CASES: { readonly [name: string]: SnapshotCase } = {
     }, 'five'),
   open: (path) =>
     withLab(async (running) => {
-      const subject = attachToBroker(running.lab.broker.port);
+      const subject = attachToBroker(running.lab.cluster.port);
       await writeSampleData(subject, 'orders');
       await leaveTransactionOpen(subject, 'orders');
       const plain = await WireProducer.openAndInit(subject, null);
@@ -110,7 +110,7 @@ const CASES: { readonly [name: string]: SnapshotCase } = {
     }, 'open'),
   compacted: (path) =>
     withLab(async (running) => {
-      const subject = attachToBroker(running.lab.broker.port);
+      const subject = attachToBroker(running.lab.cluster.port);
       await createCompactedTopic(subject, 'latest');
       const producer = await WireProducer.openAndInit(subject, 'latest-tx', CLIENT_VERSIONS.tv2);
       for (let i = 0; i < 16 + 4 * seed; i++) {

@@ -1,8 +1,10 @@
 /** A fast sample of the scenarios on simulated time. `catalogue.long.test.ts` runs all of them with real processes. */
+
 import { expect, test } from 'vitest';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2 } from '#core/lab/scenarios/runner/scenario.ts';
+import { getBroker, getPartitionLog } from '../support/lab/embedded-broker.ts';
 import { expectSuccessfulRun, SCENARIO_RUNS } from '../support/lab/scenario-runs.ts';
 import { SimLab } from '../support/lab/sim-lab.ts';
 
@@ -53,7 +55,7 @@ test("scenarios clean up their resources and do not affect the user's transactio
   const sim = await SimLab.start();
   const { lab } = sim;
   const topic = 'c34-orders';
-  const config = { 'bootstrap.servers': lab.bootstrap, 'transactional.id': 'my-transactional-id' };
+  const config = { 'bootstrap.servers': lab.cluster.bootstrap, 'transactional.id': 'my-transactional-id' };
   const producer = new KafkaProducer({ platform: lab.platform, config });
   await sim.settle(producer.initTransactions());
   producer.beginTransaction();
@@ -64,12 +66,12 @@ test("scenarios clean up their resources and do not affect the user's transactio
   }
   await sim.settle(lab.scenarios.close());
 
-  expect(lab.transaction('my-transactional-id')?.state).toBe('Ongoing');
-  expect(lab.log(topic, 0).logEndOffset).toBe(1);
-  expect(lab.transactionVersion).toBe(2);
+  expect(lab.cluster.metadata.transaction('my-transactional-id')?.state).toBe('Ongoing');
+  expect(getPartitionLog(lab, topic, 0).logEndOffset).toBe(1);
+  expect(lab.cluster.metadata.transactionVersion()).toBe(2);
   expect(lab.topicNames()).toEqual([topic]);
   expect(lab.processes.all()).toEqual([]);
-  expect(lab.transaction('polygenelubricants')).toBeUndefined();
-  expect(lab.broker.groups.list().groups).toEqual([]);
+  expect(lab.cluster.metadata.transaction('polygenelubricants')).toBeUndefined();
+  expect(getBroker(lab).groups.list().groups).toEqual([]);
   await producer.close(0);
 });

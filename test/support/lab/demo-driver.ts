@@ -1,4 +1,5 @@
 /** Drives the demo and checks its narration against the broker's logs and coordinator, without using the demo's own records. */
+
 import { expect, vi } from 'vitest';
 import type { Lab } from '#core/lab/lab.ts';
 import { DEMO_TEXT } from '#core/lab-api/demo-text.ts';
@@ -13,6 +14,7 @@ import {
 } from '#core/lab-api/views/demo-views.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import { readMarker } from '#core/protocol/records/control-record.ts';
+import { getBroker, getPartitionLog } from './embedded-broker.ts';
 
 const ACTIONS_MAX = 12;
 
@@ -43,7 +45,7 @@ export async function playDemo(lab: Lab, path: DemoPath, count = ACTIONS_MAX): P
 function scanLog(lab: Lab, topic: string, producerId: number | undefined) {
   const markers = [];
   let open: { offset: number; key: string; epoch: number }[] = [];
-  for (const batch of lab.getLogs(topic)[0]?.batchesFrom(0) ?? []) {
+  for (const batch of getBroker(lab).topics.log({ topic, partition: 0 })?.batchesFrom(0) ?? []) {
     if (batch.producerId !== producerId) continue;
     const { baseOffset, producerEpoch: epoch } = batch;
     const marker = readMarker(batch);
@@ -80,7 +82,7 @@ function checkNarration(lab: Lab, view: DemoView): void {
 }
 
 function evaluateHeadlines(lab: Lab, { values, processes }: DemoView): { [S in DemoSituation]?: boolean } {
-  const coordinator = lab.transaction(values.transactionalId);
+  const coordinator = lab.cluster.metadata.transaction(values.transactionalId);
   const process = lab.processes.all().find(({ id }) => id === processes[values.producer]);
   const { markers, open, committedKeys } = scanLog(lab, values.topic, coordinator?.producerId);
   const state = process?.state;
@@ -112,10 +114,10 @@ function evaluateHeadlines(lab: Lab, { values, processes }: DemoView): { [S in D
 }
 
 function evaluateSentences(lab: Lab, { values: v, processes }: DemoView): { [S in DemoSentence]?: boolean } {
-  const coordinator = lab.transaction(v.transactionalId);
+  const coordinator = lab.cluster.metadata.transaction(v.transactionalId);
   const process = lab.processes.all().find(({ id }) => id === processes[v.producer]);
   const { marker, open } = scanLog(lab, v.topic, coordinator?.producerId);
-  const log = lab.log(v.topic, 0);
+  const log = getPartitionLog(lab, v.topic, 0);
   const position = lab.delivery(v.topic, 0, 'read_committed')?.position;
   const requests = lab.journal
     .since(0)

@@ -11,6 +11,7 @@ import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { getPartitionLog } from './embedded-broker.ts';
 import { createProducerSettings } from './running-lab.ts';
 import { WorkerLauncher } from './worker-launcher.ts';
 
@@ -52,7 +53,7 @@ export class SandboxLab {
   /** Stops this lab and starts another on the same data directory. */
   async restart(): Promise<SandboxLab> {
     await this.lab.stop();
-    return SandboxLab.#open(this.lab.directory, this.lab.transactionVersion);
+    return SandboxLab.#open(this.lab.directory, this.lab.cluster.metadata.transactionVersion());
   }
 
   /** Starts a producer and leaves a transaction with one record open. Creates the topic if necessary. */
@@ -77,7 +78,7 @@ export class SandboxLab {
   /** Returns the causes of the markers in partition 0 once there are at least `count`. */
   waitForMarkerCauses(topic: string, count: number): Promise<readonly (MarkerCause | null)[]> {
     return vi.waitUntil(async () => {
-      const { batches } = await this.lab.lanes.read(this.lab.log(topic, 0), 100);
+      const { batches } = await this.lab.lanes.read(getPartitionLog(this.lab, topic, 0), 100);
       const causes = batches.flatMap(({ marker }) => (marker === null ? [] : [marker.cause]));
       return causes.length >= count && causes;
     }, 30_000);

@@ -10,6 +10,7 @@ import { createLabCalls } from '#core/lab/calls/lab-calls.ts';
 import { NodeNetwork } from '#core/platform/node/node-network.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
+import { getBroker } from '../../../support/lab/embedded-broker.ts';
 import { stubBuiltin } from '../../../support/system/stub-builtin.ts';
 import { stubPlatform } from '../../../support/system/stub-platform.ts';
 import { createUserEnvironment } from '../../../support/system/user-environment.ts';
@@ -58,7 +59,7 @@ describe('the per-user data directory', () => {
 
   it('keeps topics, the transaction version and window settings across a restart', async () => {
     const first = await start();
-    first.lab.broker.topics.create({ name: 'kept', partitions: 1, overrides: {} });
+    getBroker(first.lab).topics.create({ name: 'kept', partitions: 1, overrides: {} });
     const calls = createLabCalls(first.lab);
     await calls['lab.setTransactionVersion']({ transactionVersion: 1 });
     await calls['lab.updateWindowSettings']({ language: 'ko' });

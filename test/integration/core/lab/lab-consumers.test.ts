@@ -8,6 +8,7 @@ import { NodeClock } from '#core/platform/node/node-clock.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { AdvanceableClock } from '../../../support/advanceable-clock.ts';
 import { buildValueBatch } from '../../../support/broker/broker-harness.ts';
+import { getBroker, getPartitionLog } from '../../../support/lab/embedded-broker.ts';
 
 const clock = new AdvanceableClock(new NodeClock());
 
@@ -24,7 +25,7 @@ function append(lab: Lab, topic: string, count: number, partition = 0): void {
 }
 
 function createTopic(lab: Lab, name: string, count: number): void {
-  lab.broker.topics.create({ name, partitions: 1, overrides: {} });
+  getBroker(lab).topics.create({ name, partitions: 1, overrides: {} });
   append(lab, name, count);
 }
 
@@ -43,17 +44,17 @@ describe("the lab's consumers", { timeout: 90_000 }, () => {
   it('read 100 topics and stop fetching when they have caught up', async () => {
     const lab = await start();
     const counts = Array.from({ length: 100 }, (_, index) => index + 1);
-    lab.broker.topics.createAll(
+    getBroker(lab).topics.createAll(
       counts.map((count) => ({ name: `t${100 + count}`, partitions: 1, overrides: {} })),
     );
-    await lab.broker.topics.whenPartitionsCreated(
-      requireNonNull(lab.broker.topics.get('t200'), 'the last topic'),
+    await getBroker(lab).topics.whenPartitionsCreated(
+      requireNonNull(getBroker(lab).topics.get('t200'), 'the last topic'),
     );
     for (const count of counts) append(lab, `t${100 + count}`, count);
     await expectCounts(lab, counts);
 
     let fetches = 0;
-    lab.broker.interceptor.observe(({ api }) => {
+    getBroker(lab).interceptor.observe(({ api }) => {
       if (api.name === 'Fetch') fetches++;
     });
     for (let round = 0; round < 5; round++) {
@@ -68,7 +69,7 @@ describe("the lab's consumers", { timeout: 90_000 }, () => {
     const lab = await start();
     createTopic(lab, 't', 6_000);
     lab.watch('t');
-    expect(lab.consumers.views(lab.log('t', 0), 0)).toMatchObject([
+    expect(lab.consumers.views(getPartitionLog(lab, 't', 0), 0)).toMatchObject([
       { deliveredCount: 'reading' },
       { deliveredCount: 'reading' },
     ]);
@@ -77,7 +78,7 @@ describe("the lab's consumers", { timeout: 90_000 }, () => {
 
   it('follow added partitions and a recreated topic', async () => {
     const lab = await start();
-    const { topics } = lab.broker;
+    const { topics } = getBroker(lab);
     createTopic(lab, 'other', 1);
     createTopic(lab, 't', 3);
     await expectCounts(lab, [1, 3]);
@@ -95,7 +96,7 @@ describe("the lab's consumers", { timeout: 90_000 }, () => {
     const lab = await start();
     createTopic(lab, 'a', 1);
     createTopic(lab, 'b', 2);
-    const file = `${lab.log('a', 0).directory}/00000000000000000000.log`;
+    const file = `${getPartitionLog(lab, 'a', 0).directory}/00000000000000000000.log`;
     const intact = fs.readFileSync(file);
     fs.writeFileSync(file, Buffer.from(intact).fill('x', intact.length - 2, intact.length - 1));
     await expectCounts(lab, ['failed', 2]);

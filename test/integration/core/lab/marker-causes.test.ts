@@ -26,12 +26,12 @@ describe.each([1, 2] as const)('marker causes under TV%i', (version) => {
     await sandbox.openTransaction('sandbox', 'payments', 'older');
     await sandbox.openTransaction('sandbox', 'payments', 'skipped');
 
-    lab.skipToTimeout('skipped');
-    lab.skipToTimeout('skipped');
+    lab.cluster.control?.skipToTimeout('skipped');
+    lab.cluster.control?.skipToTimeout('skipped');
 
     expect(await sandbox.waitForMarkerCauses('payments', 1)).toEqual(['timeout']);
-    expect(lab.transaction('skipped')?.producerEpoch).toBe(1);
-    expect(lab.transaction('older')?.state).toBe('Ongoing');
+    expect(lab.cluster.metadata.transaction('skipped')?.producerEpoch).toBe(1);
+    expect(lab.cluster.metadata.transaction('older')?.state).toBe('Ongoing');
     expect(lab.clock.nowMs()).toBeLessThanOrEqual(Date.now());
   });
 });

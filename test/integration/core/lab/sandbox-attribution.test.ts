@@ -6,7 +6,11 @@ import { SandboxLab } from '../../../support/lab/sandbox-lab.ts';
 it('hides the late writes of a removed experiment process from the sandbox', async () => {
   const sandbox = await SandboxLab.start();
   const { lab, calls } = sandbox;
-  const topic = lab.workspaces.createTopic('experiment', { name: 'load', partitions: 1, overrides: {} });
+  const topic = await lab.workspaces.createTopic('experiment', {
+    name: 'load',
+    partitions: 1,
+    overrides: {},
+  });
   await sandbox.openTransaction('experiment', topic, 'load');
   const clientIds = [...lab.processes.all().map(({ clientId }) => clientId), 'external'];
   await lab.workspaces.clear('experiment');

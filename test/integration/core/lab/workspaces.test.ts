@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Broker } from '#core/broker/broker.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import { getBroker, getPartitionLog } from '../../../support/lab/embedded-broker.ts';
 import { sendExternally } from '../../../support/lab/external-client.ts';
 import { createProducerSettings } from '../../../support/lab/running-lab.ts';
 import { SandboxLab } from '../../../support/lab/sandbox-lab.ts';
@@ -14,7 +15,7 @@ describe('workspaces', () => {
     const sandbox = await SandboxLab.start();
     const { lab } = sandbox;
     await sandbox.openTransaction('sandbox', 'Temporary', 'shared');
-    const topic = lab.workspaces.createTopic('scenario', TOPIC);
+    const topic = await lab.workspaces.createTopic('scenario', TOPIC);
     const id = lab.workspaces.reserveTransactionalId('scenario', 'shared');
     expect([topic, id]).toEqual(['temporary-2', 'shared-2']);
     await sandbox.openTransaction('scenario', topic, id);
@@ -25,7 +26,7 @@ describe('workspaces', () => {
       topics: [{ name: 'Temporary', workspace: 'sandbox' }],
       transactionalIds: [{ name: 'shared', workspace: 'sandbox' }],
     });
-    expect(lab.transaction('shared')?.state).toBe('Ongoing');
+    expect(lab.cluster.metadata.transaction('shared')?.state).toBe('Ongoing');
     expect(lab.processes.all().map(({ workspace, state }) => [workspace, state])).toEqual([
       ['sandbox', 'running'],
     ]);
@@ -36,22 +37,23 @@ describe('workspaces', () => {
     async (workspace) => {
       const sandbox = await SandboxLab.start();
       const { lab } = sandbox;
-      const topic = lab.workspaces.createTopic(workspace, TOPIC);
+      const topic = await lab.workspaces.createTopic(workspace, TOPIC);
       await sandbox.openTransaction(workspace, topic, 'blocking');
-      await sendExternally(lab.broker.port, topic);
+      await sendExternally(lab.cluster.port, topic);
       expect(lab.workspaces.findOwner(topic)).toBe(workspace);
 
       const restarted = (await sandbox.restart()).lab;
 
       expect(restarted.workspaces.describe().topics).toEqual([{ name: topic, workspace: 'sandbox' }]);
-      expect(restarted.log(topic, 0).lastStableOffset).toBe(3);
+      expect(getPartitionLog(restarted, topic, 0).lastStableOffset).toBe(3);
     },
   );
 
   it('keeps only the topics that received records while the lab was not running', async () => {
     const sandbox = await SandboxLab.start();
     const { platform, bus, directory, workspaces } = sandbox.lab;
-    for (const name of ['written', 'grown', 'aborted']) workspaces.createTopic('demo', { ...TOPIC, name });
+    for (const name of ['written', 'grown', 'aborted'])
+      await workspaces.createTopic('demo', { ...TOPIC, name });
     await sandbox.openTransaction('demo', 'aborted', 'leftover');
     await sandbox.lab.stop();
     const broker = await Broker.start({ platform, bus, directory, port: 0, config: {} });
@@ -66,8 +68,8 @@ describe('workspaces', () => {
 
   it('keeps a topic that the user recreated under a claimed name', async () => {
     const { lab } = await SandboxLab.start();
-    lab.workspaces.createTopic('scenario', TOPIC);
-    lab.broker.topics.deleteAll([...lab.broker.topics.all()]);
+    await lab.workspaces.createTopic('scenario', TOPIC);
+    getBroker(lab).topics.deleteAll([...getBroker(lab).topics.all()]);
     await lab.createTopic(TOPIC.name, 1);
     await lab.workspaces.clear('scenario');
     expect(lab.topicNames()).toEqual([TOPIC.name]);
@@ -75,7 +77,7 @@ describe('workspaces', () => {
 
   it('rejects a sandbox producer that uses the topic or ID of another workspace', async () => {
     const { lab, calls } = await SandboxLab.start();
-    const topic = lab.workspaces.createTopic('demo', TOPIC);
+    const topic = await lab.workspaces.createTopic('demo', TOPIC);
     const transactionalId = lab.workspaces.reserveTransactionalId('demo', 'reserved');
     for (const foreign of [{ topic }, { transactionalId }]) {
       await expect(calls['producers.start'](createProducerSettings(foreign))).rejects.toMatchObject({
@@ -104,28 +106,35 @@ describe('workspaces', () => {
   it('removes temporary data at start and keeps the open transaction of the user', async () => {
     const first = await SandboxLab.start();
     await first.openTransaction('sandbox', 'payments', 'mine');
-    await first.openTransaction('scenario', first.lab.workspaces.createTopic('scenario', TOPIC), 'leftover');
+    await first.openTransaction(
+      'scenario',
+      await first.lab.workspaces.createTopic('scenario', TOPIC),
+      'leftover',
+    );
 
     const second = await first.restart();
 
     expect(second.lab.topicNames()).toEqual(['payments']);
-    expect(second.lab.transaction('leftover')).toBeUndefined();
-    second.lab.skipToTimeout('mine');
+    expect(second.lab.cluster.metadata.transaction('leftover')).toBeUndefined();
+    second.lab.cluster.control?.skipToTimeout('mine');
     expect(await second.waitForMarkerCauses('payments', 1)).toEqual(['timeout']);
   });
 
   it('deletes only reserved groups on clear, and all groups on reset', async () => {
     const { lab } = await SandboxLab.start();
-    const listGroups = (): string[] => lab.broker.groups.list().groups.map(({ groupId }) => groupId);
+    const listGroups = (): string[] =>
+      getBroker(lab)
+        .groups.list()
+        .groups.map(({ groupId }) => groupId);
     const commitOffset = async (groupId: string): Promise<void> => {
       if (!lab.topicNames().includes('payments')) await lab.createTopic('payments', 1);
-      const config = { 'bootstrap.servers': lab.bootstrap, 'group.id': groupId };
+      const config = { 'bootstrap.servers': lab.cluster.bootstrap, 'group.id': groupId };
       const consumer = new KafkaConsumer({ platform: lab.platform, config });
       await consumer.commitSync([{ topic: 'payments', partition: 0, offset: 0 }]);
       await consumer.close();
     };
     await commitOffset('billing');
-    await commitOffset(lab.workspaces.reserveGroupId('scenario', 'billing'));
+    await commitOffset(await lab.workspaces.reserveGroupId('scenario', 'billing'));
 
     await lab.workspaces.clear('scenario');
     expect(listGroups()).toEqual(['billing']);
@@ -143,17 +152,17 @@ describe('workspaces', () => {
 
     expect(before.state).toBe('dead');
     expect(lab.processes.all()).toEqual([]);
-    expect(lab.broker.transactions.transactions()).toEqual([]);
+    expect(lab.cluster.metadata.transactions()).toEqual([]);
     expect(
       fs.readdirSync(lab.directory).filter((name) => /^(payments|__transaction_state)-\d+$/.test(name)),
     ).toEqual([]);
     expect(lab.journal.since(0).filter(({ type }) => /^(process|txn)\./.test(type))).toEqual([]);
     const after = await sandbox.openTransaction('sandbox', 'payments', 'mine');
-    expect([after.label, lab.epochHistory.list('mine').length, lab.log('payments', 0).logEndOffset]).toEqual([
-      'A',
-      1,
-      1,
-    ]);
-    expect((await sandbox.restart()).lab.transaction('mine')?.state).toBe('Ongoing');
+    expect([
+      after.label,
+      lab.epochHistory.list('mine').length,
+      getPartitionLog(lab, 'payments', 0).logEndOffset,
+    ]).toEqual(['A', 1, 1]);
+    expect((await sandbox.restart()).lab.cluster.metadata.transaction('mine')?.state).toBe('Ongoing');
   });
 });

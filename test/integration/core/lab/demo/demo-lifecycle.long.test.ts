@@ -6,6 +6,7 @@ import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { type RunningLab, startLab } from '#core/host/start-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { playDemo } from '../../../../support/lab/demo-driver.ts';
+import { getBroker, getPartitionLog } from '../../../../support/lab/embedded-broker.ts';
 import { sendExternally } from '../../../../support/lab/external-client.ts';
 
 const START = { kind: 'start', producer: 'A' } as const;
@@ -36,7 +37,7 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
     for (const steps of [1, 2, 3, 0]) {
       await playDemo(lab, 'pause', steps);
       expect(await lab.demo.reset()).toMatchObject(FRESH);
-      expect([lab.processes.all(), lab.broker.transactions.transactions(), lab.topicNames()]).toEqual([
+      expect([lab.processes.all(), lab.cluster.metadata.transactions(), lab.topicNames()]).toEqual([
         [],
         [],
         ['demo-orders'],
@@ -49,7 +50,7 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
     let isDone = false;
     const reading = (async () => {
       while (!isDone) {
-        for (const log of lab.getLogs('demo-orders')) await lab.lanes.read(log, 100);
+        for (const log of lab.cluster.metadata.partitions('demo-orders')) await lab.lanes.read(log, 100);
         await new Promise((resolve) => setImmediate(resolve));
       }
     })();
@@ -102,17 +103,17 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
 
   it("continues after another client's write and never deletes it", async () => {
     await playDemo(lab, 'kill', 2);
-    await sendExternally(lab.broker.port, 'demo-orders');
+    await sendExternally(lab.cluster.port, 'demo-orders');
     expect(await playDemo(lab, 'kill')).toMatchObject({ situation: 'recovered', values: { abortOffset: 8 } });
     expect((await lab.demo.reset()).values.topic).toBe('demo-orders-2');
     await running.stop();
     await start();
-    expect(lab.log('demo-orders', 0).logEndOffset).toBe(12);
+    expect(getPartitionLog(lab, 'demo-orders', 0).logEndOffset).toBe(12);
   });
 
   it('reports that its topic was deleted', async () => {
     await playDemo(lab, 'kill', 1);
-    lab.broker.topics.delete(lab.broker.topics.get('demo-orders') ?? expect.unreachable());
+    getBroker(lab).topics.delete(getBroker(lab).topics.get('demo-orders') ?? expect.unreachable());
     expect(await lab.demo.describe()).toMatchObject({ situation: 'topicDeleted', actions: [] });
     await lab.demo.reset();
     expect((await playDemo(lab, 'kill')).situation).toBe('recovered');
@@ -120,12 +121,12 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
 
   it('leaves its transactional ID to a client that takes it over', async () => {
     await playDemo(lab, 'kill', 1);
-    const config = { 'bootstrap.servers': lab.bootstrap, 'transactional.id': 'demo-order-service' };
+    const config = { 'bootstrap.servers': lab.cluster.bootstrap, 'transactional.id': 'demo-order-service' };
     const producer = new KafkaProducer({ platform: lab.platform, config });
     await producer.initTransactions();
     await producer.close();
     expect((await lab.demo.describe()).situation).toBe('idTaken');
     expect((await lab.demo.reset()).values.transactionalId).not.toBe('demo-order-service');
-    expect(lab.transaction('demo-order-service')).toBeDefined();
+    expect(lab.cluster.metadata.transaction('demo-order-service')).toBeDefined();
   });
 });

@@ -42,7 +42,7 @@ describe.each([1, 2] as const)('the demo under transaction.version %i', { timeou
     lab = running.lab;
   });
   beforeEach(async () => {
-    lab.transactionVersion = version;
+    lab.cluster.control?.setTransactionVersion(version);
     await lab.demo.reset();
   });
   afterAll(() => running.stop());
@@ -83,7 +83,7 @@ describe.each([1, 2] as const)('the demo under transaction.version %i', { timeou
       });
       await Promise.all([lab.demo.act(chooseAction(view, 'pause') ?? expect.unreachable()), applied]);
       await settleDemo(lab);
-      if (control === 'pause and timeout') lab.skipToTimeout(view.values.transactionalId);
+      if (control === 'pause and timeout') lab.cluster.control?.skipToTimeout(view.values.transactionalId);
       await expectToFinish('pause');
     });
   });
@@ -112,7 +112,7 @@ describe.each([1, 2] as const)('the demo under transaction.version %i', { timeou
 
   it.each([0, 1, 2, 3, 4, 5])('follows a protocol switch after step %i', async (step) => {
     await playDemo(lab, 'pause', step);
-    lab.transactionVersion = version === 1 ? 2 : 1;
+    lab.cluster.control?.setTransactionVersion(version === 1 ? 2 : 1);
     await expectToFinish('pause');
   });
 

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { Lab } from '#core/lab/lab.ts';
 import { sendRawRequest } from '#core/lab/scenarios/raw-request.ts';
 import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
+import { getPartitionLog } from '../../../../support/lab/embedded-broker.ts';
 import { SandboxLab } from '../../../../support/lab/sandbox-lab.ts';
 import { append, buildTestBatch } from '../../../../support/log-harness.ts';
 
@@ -10,7 +11,7 @@ import { append, buildTestBatch } from '../../../../support/log-harness.ts';
 async function deleteInsideBatch(): Promise<Lab> {
   const { lab } = await SandboxLab.start();
   await lab.createTopic('orders', 1);
-  append(lab.log('orders', 0), buildTestBatch({ count: 10 }));
+  append(getPartitionLog(lab, 'orders', 0), buildTestBatch({ count: 10 }));
   const body = {
     topics: [{ name: 'orders', partitions: [{ partitionIndex: 0, offset: 7 }] }],
     timeoutMs: 60_000,
@@ -19,7 +20,7 @@ async function deleteInsideBatch(): Promise<Lab> {
     api: DeleteRecords,
     version: 2,
     body,
-    port: lab.broker.port,
+    port: lab.cluster.port,
     clientId: 'admin',
   });
   return lab;
@@ -27,7 +28,7 @@ async function deleteInsideBatch(): Promise<Lab> {
 
 test('a lane omits the records below the log start offset', async () => {
   const lab = await deleteInsideBatch();
-  expect(await lab.lanes.read(lab.log('orders', 0), 100)).toMatchObject({
+  expect(await lab.lanes.read(getPartitionLog(lab, 'orders', 0), 100)).toMatchObject({
     fromOffset: 7,
     batches: [
       { slice: { from: 7, to: 9, index: 7 }, records: [{ offset: 7 }, { offset: 8 }, { offset: 9 }] },

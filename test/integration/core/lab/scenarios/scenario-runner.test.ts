@@ -12,6 +12,7 @@ import { LabError } from '#core/lab-api/lab-error.ts';
 import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import type { ApiDefinition } from '#core/protocol/schema/api.ts';
+import { getBroker } from '../../../../support/lab/embedded-broker.ts';
 
 const NEVER = new Promise<never>(() => undefined);
 
@@ -101,7 +102,7 @@ describe('the scenario runner', () => {
     expect(runner.list().waitingRuns).toBe(2);
     await waitUntil(() => runner.list().current === null);
     expect(versions).toEqual([2, 1]);
-    expect(running.lab.transactionVersion).toBe(2);
+    expect(running.lab.cluster.metadata.transactionVersion()).toBe(2);
     const states = runner.list().scenarios.map(({ lastRuns }) => lastRuns.map(({ state }) => state));
     expect(states).toEqual([['done', 'done'], ['failed']]);
   });
@@ -119,9 +120,13 @@ describe('the scenario runner', () => {
     const runner = new ScenarioRunner(running.lab, [definition]);
     const { ended } = runner.start({ scenario: 'made-up', isInteractive: true });
     await waitUntil(() => runner.list().current?.state === 'awaitingChoice');
-    const whileAsking = running.lab.transactionVersion;
+    const whileAsking = running.lab.cluster.metadata.transactionVersion();
     runner.answer('one');
-    expect([whileAsking, (await ended).state, running.lab.transactionVersion]).toEqual([2, 'done', 2]);
+    expect([whileAsking, (await ended).state, running.lab.cluster.metadata.transactionVersion()]).toEqual([
+      2,
+      'done',
+      2,
+    ]);
   });
 
   test('removes processes, hooks and queued runs on cancellation', async () => {
@@ -143,7 +148,7 @@ describe('the scenario runner', () => {
     await runner.cancel();
     expect(current).toMatchObject({ state: 'running' });
     expect(runner.list()).toMatchObject({ current: null, waitingRuns: 0 });
-    expect(running.lab.broker.interceptor.hasHooks).toBe(false);
+    expect(getBroker(running.lab).interceptor.hasHooks).toBe(false);
     await waitUntil(() => process?.state === 'dead');
     await waitUntil(() => running.lab.processes.all().length === 0);
     expect(runner.list().scenarios[0]?.lastRuns).toEqual([]);
@@ -290,7 +295,7 @@ describe('the scenario runner', () => {
       isInteractive: false,
     });
     expect((await ended).outcomes).toMatchObject([{ result: 'inconclusive' }]);
-    expect(running.lab.transactionVersion).toBe(2);
+    expect(running.lab.cluster.metadata.transactionVersion()).toBe(2);
   });
 
   test("applies faults and emulated brokers only to the run's client", async () => {
@@ -300,7 +305,7 @@ describe('the scenario runner', () => {
       context.emulateBrokers('scenario-client', 3);
       await running.lab.writePlain(topic, [{ partition: 0, key: 'k', value: 'v' }]);
       expect(await context.createAdmin().describeTopics([topic])).toMatchObject([
-        { partitions: [{ leader: running.lab.broker.nodeId }] },
+        { partitions: [{ leader: getBroker(running.lab).nodeId }] },
       ]);
     });
     const { ended } = new ScenarioRunner(running.lab, [definition]).start({

@@ -3,6 +3,7 @@ import { errorCode } from '#core/protocol/errors.ts';
 import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
 import { classifyProcess } from '../../../../../renderer/features/lab/inspector/process-status.ts';
 import { describeProcessState } from '../../../../../renderer/features/lab/process/producer-state-labels.ts';
+import { getBroker } from '../../../../support/lab/embedded-broker.ts';
 import { createProducerSettings } from '../../../../support/lab/running-lab.ts';
 import { SandboxLab } from '../../../../support/lab/sandbox-lab.ts';
 
@@ -25,14 +26,14 @@ it.each([1, 2] as const)(
     await first.command({ kind: 'commit' });
     expect(await classifyAll(sandbox)).toEqual(['idle']);
     await sandbox.beginAndSend(first);
-    lab.skipToTimeout('mine');
+    lab.cluster.control?.skipToTimeout('mine');
     expect(await classifyAll(sandbox)).toEqual(['timedOut']);
 
     const second = await sandbox.openTransaction('sandbox', 'payments', 'mine');
     expect(await classifyAll(sandbox)).toEqual(['zombie', 'inTransaction']);
     await second.kill();
     expect(await classifyAll(sandbox)).toEqual(['zombie', 'deadWithTransaction']);
-    lab.skipToTimeout('mine');
+    lab.cluster.control?.skipToTimeout('mine');
     expect(await classifyAll(sandbox)).toEqual(['zombie', 'dead']);
 
     await expect(first.command({ kind: 'commit' })).rejects.toThrow();
@@ -49,7 +50,7 @@ it.each([
 ] as const)('shows the fatal error %s with the glyph %s', async (error, glyph) => {
   const sandbox = await SandboxLab.start();
   const process = await sandbox.openTransaction('sandbox', 'payments', 'mine');
-  sandbox.lab.broker.interceptor.onRequest(EndTxn.key, () => ({
+  getBroker(sandbox.lab).interceptor.onRequest(EndTxn.key, () => ({
     kind: 'respond',
     response: { errorCode: errorCode(error) },
   }));

@@ -20,7 +20,7 @@ it('omits timeline rows of other workspaces and of cleared resources', async () 
   await sandbox.openTransaction('sandbox', 'payments', 'mine');
   await sandbox.openTransaction(
     'scenario',
-    lab.workspaces.createTopic('scenario', { name: 'other', partitions: 1, overrides: {} }),
+    await lab.workspaces.createTopic('scenario', { name: 'other', partitions: 1, overrides: {} }),
     'other',
   );
   const sandboxRows = ['process A', 'frames', 'id mine', 'partition payments-0'];

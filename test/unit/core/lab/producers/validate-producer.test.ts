@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { validateProducer } from '#core/lab/producers/validate-producer.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { getBroker } from '../../../../support/lab/embedded-broker.ts';
 import { createProducerSettings } from '../../../../support/lab/running-lab.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
 
@@ -17,11 +18,11 @@ test.each<[Partial<ProducerSettings>, string]>([
   [{ topic: '__consumer_offsets' }, 'internal topic'],
 ])('rejects %j', async (overrides, message) => {
   const sim = await SimLab.start();
-  sim.lab.broker.topics.create({ name: 'a.b', partitions: 1, overrides: {} });
+  getBroker(sim.lab).topics.create({ name: 'a.b', partitions: 1, overrides: {} });
   const { errors } = await validateProducer(sim.lab, createProducerSettings(overrides));
   expect(errors).toEqual([expect.stringContaining(message)]);
   await sim.settle(sleep(sim.lab.clock, 50));
-  expect(sim.lab.broker.connectionCount).toBe(0);
+  expect(getBroker(sim.lab).connectionCount).toBe(0);
 });
 
 test('reports silent changes to valid settings without contacting the broker', async () => {
