@@ -1,0 +1,23 @@
+import { describe, expect, it } from 'vitest';
+import { findMatches, type PaletteEntry, type PaletteGroup, searchPalette } from '../../../../renderer/app/palette/palette-search.ts';
+
+function createGroup(title: string, titles: readonly string[]): PaletteGroup {
+  const entries = titles.map((entryTitle) => ({ title: entryTitle }) as PaletteEntry);
+  return { title, search: (query) => findMatches(query, entries) };
+}
+
+const GROUPS = [
+  createGroup('Areas', ['Open logs', 'Logs', 'Log', 'Doctor']),
+  { ...createGroup('Commands', ['Delete log', 'Play']), prefix: '>' },
+];
+
+describe('searchPalette', () => {
+  it.each([
+    ['keeps the registered order for an empty query', '', [['Open logs', 'Logs', 'Log', 'Doctor']]],
+    ['ranks exact matches, then prefixes, then substrings', ' LOG ', [['Log', 'Logs', 'Open logs']]],
+    ['searches only the group that has the prefix', '> log', [['Delete log']]],
+    ['omits groups without results', 'play', []],
+  ])('%s', (_, input, expected) => {
+    expect(searchPalette(GROUPS, input).map(({ entries }) => entries.map(({ title }) => title))).toEqual(expected);
+  });
+});
