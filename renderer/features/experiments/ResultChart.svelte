@@ -1,5 +1,6 @@
 <script lang="ts">
   /** A bar chart of one metric by variant. Bars show the median and whiskers the minimum and maximum. */
+  import { scaleLinear } from 'd3-scale';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Panel from '../../ui/Panel.svelte';
   import { formatMetric, type ResultSection } from './result-sections.ts';
@@ -23,7 +24,7 @@
       ),
     ),
   );
-  const toPercent = (value: number): number => Math.min(100, (100 * value) / scaleMax);
+  const toPercent = $derived(scaleLinear([0, scaleMax], [0, 100]).clamp(true).unknown(0));
 </script>
 
 <Panel
@@ -33,7 +34,7 @@
   <ol>
     {#each section.bars as { label, spread }, i (label)}
       <li>
-        <span class="label mono">{label}</span>
+        <span class="label mono truncate">{label}</span>
         <svg width="100%" height={BAR_HEIGHT} aria-hidden="true">
           <rect
             x="0"
@@ -78,10 +79,7 @@
     display: contents;
   }
   .label {
-    overflow: hidden;
     font-size: var(--fs-dense);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   line {
     stroke: var(--text-1);

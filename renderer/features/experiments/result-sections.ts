@@ -1,4 +1,5 @@
 /** Converts experiment results to charts, table rows, CSV and JSON. */
+import { stringify } from 'csv-stringify/browser/esm/sync';
 import type {
   BenchmarkVariantView,
   CodecRow,
@@ -176,11 +177,8 @@ export const RUN_METRICS: readonly MetricName[] = [
 
 /** Formats runs as CSV with a header line. */
 export function formatRunsCsv(runs: readonly RunRow[]): string {
-  const head = ['section', 'contender', 'run', ...RUN_METRICS].join(',');
-  const lines = runs.map(({ section: part, contender, run, figures }) =>
-    [part, contender, run, ...RUN_METRICS.map((figure) => figures[figure])].join(','),
-  );
-  return `${[head, ...lines].join('\n')}\n`;
+  const records = runs.map(({ figures, ...run }) => ({ ...figures, ...run }));
+  return stringify(records, { header: true, columns: ['section', 'contender', 'run', ...RUN_METRICS] });
 }
 
 /** Formats a result as JSON, including the machine it was measured on. */
