@@ -1,7 +1,6 @@
 <script lang="ts">
   /** The application shell: title bar, navigation rail, main area, inspector, timeline and overlays. */
   import { untrack } from 'svelte';
-  import { createConnector } from './app/connection/connect.ts';
   import { desktop } from './app/connection/desktop.ts';
   import StatusBanners from './app/connection/StatusBanners.svelte';
   import { connectFeatures, listAreas } from './app/feature.ts';
@@ -21,9 +20,9 @@
   import TimelineDock from './features/timeline/TimelineDock.svelte';
   import { createTranslator } from './i18n/messages.svelte.ts';
   import { setText } from './i18n/use-text.svelte.ts';
-  import ToastRegion from './ui/overlays/ToastRegion.svelte';
+  import Toast from './ui/overlays/Toast.svelte';
 
-  const labWindow = new LabWindow(createConnector(location));
+  const labWindow = new LabWindow();
   const { settings, session, layout, selection, inspected, toasts, panels } = labWindow;
   setLabWindow(labWindow);
   const text = createTranslator(() => settings.language);
@@ -102,7 +101,7 @@
         size={timelineHeight}
         zoom={layout.zoom}
         onResize={(height) => layout.dragTimeline(labWindow.area, height)}
-        onReset={() => settings.setTimelineHeight(labWindow.area, undefined)}
+        onReset={() => settings.setSize('timelineHeight', labWindow.area, undefined)}
       />
     {/if}
     {#each features.flatMap((feature) => feature.overlays ?? []) as Overlay (Overlay)}
@@ -124,7 +123,7 @@
         size={inspectorWidth}
         zoom={layout.zoom}
         onResize={(width) => layout.dragInspector(labWindow.area, width)}
-        onReset={() => settings.setInspectorWidth(labWindow.area, undefined)}
+        onReset={() => settings.setSize('inspectorWidth', labWindow.area, undefined)}
       />
     </aside>
   {/if}
@@ -141,7 +140,11 @@
 {#if panels.isShortcutsOpen}
   <ShortcutsDialog {shortcuts} />
 {/if}
-<ToastRegion toasts={toasts.shown} onClose={(id) => toasts.close(id)} bottom="{timelineHeight}px" />
+<div class="toasts" style:bottom="{timelineHeight + 12}px">
+  {#each toasts.shown as toast (toast.id)}
+    <Toast {toast} onClose={() => toasts.close(toast.id)} />
+  {/each}
+</div>
 <LiveRegions />
 {#if layout.isPresenting}
   <PointerRing />
@@ -207,6 +210,13 @@
     min-width: 0;
     border-top: 1px solid var(--line);
     background: var(--bg-0);
+  }
+  .toasts {
+    position: fixed;
+    right: 12px;
+    z-index: var(--z-toast);
+    display: grid;
+    gap: 8px;
   }
   @media (max-width: 1023px), (max-height: 639px) {
     .workspace > :global(*) {

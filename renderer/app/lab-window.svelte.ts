@@ -1,4 +1,4 @@
-import { getContext, setContext } from 'svelte';
+import { createContext } from 'svelte';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { CheckLink, ClaimId, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
@@ -17,7 +17,6 @@ import { TraceStore } from '../features/trace/trace-store.svelte.ts';
 import { toTraceTarget } from '../features/trace/trace-target.ts';
 import { TransactionsStore } from '../features/transactions/transactions-store.svelte.ts';
 import type { Area } from './areas.ts';
-import type { Connector } from './connection/connect.ts';
 import { LabSession, toLabFailure } from './connection/lab-session.svelte.ts';
 import { Ticker } from './connection/ticker.svelte.ts';
 import { loadView, saveView } from './saved-view.ts';
@@ -44,44 +43,31 @@ export class LabWindow {
   readonly announcer = new Announcer();
   readonly panels = new PanelsStore();
   readonly layout = new LayoutStore(this.settings);
-  readonly session: LabSession;
-  readonly labStore: LabStore;
-  readonly timeline: TimelineStore;
-  readonly transactions: TransactionsStore;
-  readonly logs: LogsStore;
-  readonly opened: OpenedLogsStore;
-  readonly offsetSummary: OffsetSummaryStore;
-  readonly snapshots: SnapshotsStore;
-  readonly opener: SourceOpener;
-  readonly demo: DemoStore;
-  readonly scenarios: ScenariosStore;
-  readonly inspected: SelectedBatchStore;
-  readonly trace: TraceStore;
+  readonly session = new LabSession(this.ticker);
+  readonly labStore = new LabStore(this.session);
+  readonly timeline = new TimelineStore(this.session);
+  readonly transactions = new TransactionsStore(this.session);
+  readonly opened = new OpenedLogsStore(this.session);
+  readonly logs = new LogsStore(this.session, this.opened);
+  readonly offsetSummary = new OffsetSummaryStore(this.session);
+  readonly snapshots = new SnapshotsStore(this.session, () => this.ticker.nowMs);
+  readonly trace = new TraceStore(this.session, this.opened, this.snapshots);
+  readonly opener = new SourceOpener({
+    logs: this.logs,
+    opened: this.opened,
+    snapshots: this.snapshots,
+    selection: this.selection,
+    onOpened: (kind) => this.#showOpened(kind),
+  });
+  readonly demo: DemoStore = new DemoStore(this);
+  readonly scenarios = new ScenariosStore(this.session, this.selection);
+  readonly inspected = new SelectedBatchStore(this.session, this.selection, this.labStore, this.logs);
   #area: Area = $state('lab');
   readonly #savedView = loadView();
   /** The selection to restore when the transaction trace closes. */
   #selectionBeforeTrace: SelectedItem | null = null;
 
-  constructor(connector: Connector) {
-    this.session = new LabSession(connector, this.ticker);
-    this.labStore = new LabStore(this.session);
-    this.timeline = new TimelineStore(this.session);
-    this.transactions = new TransactionsStore(this.session);
-    this.opened = new OpenedLogsStore(this.session);
-    this.logs = new LogsStore(this.session, this.opened);
-    this.offsetSummary = new OffsetSummaryStore(this.session);
-    this.snapshots = new SnapshotsStore(this.session, () => this.ticker.nowMs);
-    this.trace = new TraceStore(this.session, this.opened, this.snapshots);
-    this.opener = new SourceOpener({
-      logs: this.logs,
-      opened: this.opened,
-      snapshots: this.snapshots,
-      selection: this.selection,
-      onOpened: (kind) => this.#showOpened(kind),
-    });
-    this.demo = new DemoStore(this);
-    this.scenarios = new ScenariosStore(this.session, this.selection);
-    this.inspected = new SelectedBatchStore(this.session, this.selection, this.labStore, this.logs);
+  constructor() {
     this.restoreView();
   }
 
@@ -296,14 +282,5 @@ export class LabWindow {
   }
 }
 
-const KEY = Symbol('lab window');
-
-/** Provides the `LabWindow` to descendant components. */
-export function setLabWindow(labWindow: LabWindow): void {
-  setContext(KEY, labWindow);
-}
-
-/** Returns the `LabWindow` from the Svelte context. Call it during component initialisation. */
-export function useLabWindow(): LabWindow {
-  return getContext<LabWindow>(KEY);
-}
+/** Gets and sets the `LabWindow` in the Svelte context. Call them during component initialisation. */
+export const [useLabWindow, setLabWindow] = createContext<LabWindow>();

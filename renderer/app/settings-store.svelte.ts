@@ -1,14 +1,12 @@
+import { MediaQuery } from 'svelte/reactivity';
 import type { WindowSettings } from '#core/lab-api/window-settings.ts';
 import type { Language } from '../i18n/messages.svelte.ts';
 import type { Area } from './areas.ts';
 
-export type Theme = 'system' | 'dark' | 'light';
+type PanelDimension = 'inspectorWidth' | 'timelineHeight';
+type Theme = 'system' | 'dark' | 'light';
 
 const STORAGE_KEY = 'fencepost.window';
-
-/** Bounds of the resizable panels, in pixels at 100 %. */
-export const INSPECTOR_WIDTH = { min: 264, max: 560 } as const;
-export const TIMELINE_HEIGHT_MIN = 96;
 
 interface SavedSettings {
   theme: Theme;
@@ -48,7 +46,7 @@ function loadSettings(): SavedSettings {
  */
 export class SettingsStore {
   readonly #saved: SavedSettings = $state(loadSettings());
-  #systemIsDark = $state(matchMedia('(prefers-color-scheme: dark)').matches);
+  readonly #prefersDark = new MediaQuery('(prefers-color-scheme: dark)');
   readonly #store: (changes: WindowSettings) => Promise<boolean>;
   /** Changes that the lab has not confirmed. They take precedence over its values and are sent again after a reconnect. */
   #pending: WindowSettings = {};
@@ -56,9 +54,6 @@ export class SettingsStore {
   /** @param store Sends changes to the lab and resolves with whether they were stored. */
   constructor(store: (changes: WindowSettings) => Promise<boolean>) {
     this.#store = store;
-    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', (event) => {
-      this.#systemIsDark = event.matches;
-    });
   }
 
   /** Applies the settings stored in the lab. Called after every connection. */
@@ -68,14 +63,10 @@ export class SettingsStore {
     if (Object.keys(this.#pending).length > 0) void this.#storePending();
   }
 
-  get theme(): Theme {
-    return this.#saved.theme;
-  }
-
   /** The effective theme, with `system` resolved. */
   get shownTheme(): 'dark' | 'light' {
     if (this.#saved.theme !== 'system') return this.#saved.theme;
-    return this.#systemIsDark ? 'dark' : 'light';
+    return this.#prefersDark.current ? 'dark' : 'light';
   }
 
   get language(): Language {
@@ -107,24 +98,15 @@ export class SettingsStore {
     this.#change({ isInspectorHidden: isHidden });
   }
 
-  inspectorWidth(area: Area): number | undefined {
-    return this.#saved.inspectorWidth[area];
+  /** Returns the size in pixels that the user has set, if any. */
+  getSize(dimension: PanelDimension, area: Area): number | undefined {
+    return this.#saved[dimension][area];
   }
 
-  timelineHeight(area: Area): number | undefined {
-    return this.#saved.timelineHeight[area];
-  }
-
-  /** Sets the width in pixels. Undefined restores the default. */
-  setInspectorWidth(area: Area, width: number | undefined): void {
-    if (width === undefined) delete this.#saved.inspectorWidth[area];
-    else this.#saved.inspectorWidth[area] = width;
-    this.#saveLocally();
-  }
-
-  setTimelineHeight(area: Area, height: number | undefined): void {
-    if (height === undefined) delete this.#saved.timelineHeight[area];
-    else this.#saved.timelineHeight[area] = height;
+  /** Sets a panel's size in pixels. Undefined restores the default. */
+  setSize(dimension: PanelDimension, area: Area, size: number | undefined): void {
+    if (size === undefined) delete this.#saved[dimension][area];
+    else this.#saved[dimension][area] = size;
     this.#saveLocally();
   }
 

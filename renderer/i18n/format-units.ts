@@ -1,7 +1,5 @@
 /** Number and time formatting. Counts have thousands separators; offsets and IDs do not. */
-import { formatId } from './format.ts';
-
-const grouped = new Intl.NumberFormat('en-US');
+import { formatCount, formatId } from './format.ts';
 
 function selectByteUnit(bytes: number): { readonly name: string; readonly size: number } {
   if (bytes < 10_000) return { name: 'B', size: 1 };
@@ -10,7 +8,7 @@ function selectByteUnit(bytes: number): { readonly name: string; readonly size: 
 }
 
 function formatInUnit(bytes: number, unitSize: number): string {
-  return unitSize === 1 ? grouped.format(bytes) : (bytes / unitSize).toFixed(2);
+  return unitSize === 1 ? formatCount(bytes) : (bytes / unitSize).toFixed(2);
 }
 
 /** Formats a size exactly up to 9,999 B, then in KiB, MiB or GiB with two decimals. */

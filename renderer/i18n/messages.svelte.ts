@@ -1,4 +1,3 @@
-/** A supported UI language. */
 import { type Message, translateMessage } from '#core/base/message.ts';
 import { en, type MessageKey } from './en.ts';
 import { errorsKo } from './errors/ko.ts';
@@ -6,6 +5,7 @@ import { formatMessage } from './format.ts';
 import { ko } from './ko.ts';
 import type { MessageParams, Translator } from './use-text.svelte.ts';
 
+/** A supported UI language. */
 export type Language = 'en' | 'ko';
 
 const CATALOGUES: { readonly [L in Language]: { readonly [K in MessageKey]: string } } = { en, ko };

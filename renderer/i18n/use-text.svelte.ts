@@ -1,5 +1,5 @@
 /** Provides the translator to components through the Svelte context. */
-import { getContext, setContext } from 'svelte';
+import { createContext } from 'svelte';
 import type { Message } from '#core/base/message.ts';
 import type { MessageKey } from './en.ts';
 
@@ -16,14 +16,5 @@ export interface Translator {
   readonly format: (message: Message) => string;
 }
 
-const KEY = Symbol('text');
-
-/** Provides a translator to descendant components. */
-export function setText(text: Translator): void {
-  setContext(KEY, text);
-}
-
-/** Returns the translator from the Svelte context. Call it during component initialisation. */
-export function useText(): Translator {
-  return getContext<Translator>(KEY);
-}
+/** Gets and sets the translator in the Svelte context. Call them during component initialisation. */
+export const [useText, setText] = createContext<Translator>();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A pill with a glyph and label for a status or count. It is a button if `onOpen` is set. */
+  /** A pill with a glyph and label for a status or count. */
   import Glyph from '../drawings/glyphs/Glyph.svelte';
   import { GLYPH_BACKGROUNDS, GLYPH_COLOURS, type GlyphName } from '../drawings/glyphs/glyph-name.ts';
   import { useText } from '../i18n/use-text.svelte.ts';
@@ -11,39 +11,29 @@
     readonly label?: string | undefined;
     /** Omits the background, for use in tables. */
     readonly isFlat?: boolean;
-    readonly isMono?: boolean;
     /** Allows a long label to wrap. */
     readonly wraps?: boolean;
-    readonly onOpen?: (() => void) | undefined;
   }
 
-  const { glyph = null, label, isFlat = false, isMono = false, wraps = false, onOpen }: Props = $props();
+  const { glyph = null, label, isFlat = false, wraps = false }: Props = $props();
   const text = useText();
   const displayLabel = $derived(label ?? (glyph ? text.t(`glyph.${glyph}`) : ''));
   const colour = $derived(glyph ? `var(--${GLYPH_COLOURS[glyph]})` : undefined);
   const background = $derived(
     isFlat || glyph === 'open' ? 'transparent' : glyph ? `var(--${GLYPH_BACKGROUNDS[glyph]})` : undefined,
   );
-  const classes = $derived([
-    'chip',
-    { flat: isFlat, open: glyph === 'open' && !isFlat, mono: isMono, wraps },
-  ]);
 </script>
 
-{#snippet content()}
+<span
+  class={['chip', { flat: isFlat, open: glyph === 'open' && !isFlat, wraps }]}
+  style:color={colour}
+  style:background={background}
+>
   {#if glyph}
     <Glyph name={glyph} />
   {/if}
-  <span class="word">{displayLabel}</span>
-{/snippet}
-
-{#if onOpen}
-  <button type="button" class={classes} style:color={colour} style:background={background} onclick={onOpen}>
-    {@render content()}
-  </button>
-{:else}
-  <span class={classes} style:color={colour} style:background={background}>{@render content()}</span>
-{/if}
+  <span>{displayLabel}</span>
+</span>
 
 <style>
   .chip {
@@ -72,21 +62,5 @@
     min-height: 20px;
     line-height: 1.35;
     white-space: normal;
-  }
-  .mono {
-    font-family: var(--font-mono);
-  }
-  button.chip {
-    position: relative;
-    cursor: pointer;
-  }
-  button.chip::before {
-    content: "";
-    position: absolute;
-    inset: -3px 0;
-  }
-  button.chip:hover .word {
-    text-decoration: underline;
-    text-underline-offset: 2px;
   }
 </style>

@@ -3,30 +3,25 @@
   import Check from '@lucide/svelte/icons/check';
   import Copy from '@lucide/svelte/icons/copy';
   import { useText } from '../i18n/use-text.svelte.ts';
-  import { splitCommand } from './command-parts.ts';
   import IconButton from './controls/IconButton.svelte';
   import { Copier } from './copier.svelte.ts';
 
   interface Props {
     readonly command: string;
-    /** Substrings to replace for another cluster, such as `localhost:9092`. */
-    readonly changeable?: readonly string[];
+    /** A substring to replace for another cluster, such as `localhost:9092`. */
+    readonly changeable?: string;
   }
 
-  const { command, changeable = [] }: Props = $props();
+  const { command, changeable }: Props = $props();
   const text = useText();
   const copier = new Copier();
-  const parts = $derived(splitCommand(command, changeable));
+  const parts = $derived(changeable ? command.split(changeable) : [command]);
 </script>
 
 <div class="command">
   <code
-    >{#each parts as part (part.at)}
-      {#if part.isChangeable}
-        <u>{part.text}</u>
-      {:else}
-        {part.text}
-      {/if}
+    >{#each parts as part, i (i)}
+      {part}<u>{i < parts.length - 1 ? changeable : ''}</u>
     {/each}</code
   >
   <IconButton

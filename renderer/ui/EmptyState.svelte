@@ -1,6 +1,5 @@
 <script lang="ts">
   /** A placeholder for empty content, with an optional explanation and action. */
-  import type { Snippet } from 'svelte';
   import Button from './controls/Button.svelte';
   import type { Icon } from './icon.ts';
 
@@ -14,11 +13,9 @@
     readonly action?:
       | { readonly label: string; readonly icon?: Icon; readonly onSelect: () => void }
       | undefined;
-    readonly children?: Snippet | undefined;
   }
 
-  const { title, text, code, icon, action, children }: Props = $props();
-  const IconComponent = $derived(icon);
+  const { title, text, code, icon: IconComponent, action }: Props = $props();
 </script>
 
 <div class="empty">
@@ -41,9 +38,6 @@
   {/if}
   {#if action}
     <Button icon={action.icon} onclick={action.onSelect}>{action.label}</Button>
-  {/if}
-  {#if children}
-    {@render children()}
   {/if}
 </div>
 

@@ -69,9 +69,6 @@
     overflow-wrap: anywhere;
     text-wrap: pretty;
   }
-  .mono {
-    font-family: var(--font-mono);
-  }
   .actions {
     display: flex;
     gap: 8px;

@@ -2,39 +2,32 @@
   /** A titled section with a toolbar and a scrollable body. */
   import type { Snippet } from 'svelte';
   import { useText } from '../i18n/use-text.svelte.ts';
-  import ErrorBlock from './ErrorBlock.svelte';
-  import type { Icon } from './icon.ts';
 
   interface Props {
     readonly title: string;
     readonly subtitle?: string | undefined;
     readonly count?: number | undefined;
-    readonly icon?: Icon | undefined;
     readonly tools?: Snippet | undefined;
     readonly children: Snippet;
     /** Whether the panel fills the available height and scrolls its body. */
     readonly isFilled?: boolean;
     readonly isPadded?: boolean;
     readonly isLoading?: boolean;
-    readonly error?: { readonly title: string; readonly text?: string } | null;
   }
 
   const {
     title,
     subtitle,
     count,
-    icon,
     tools,
     children,
     isFilled = false,
     isPadded = false,
     isLoading = false,
-    error = null,
   }: Props = $props();
 
   const text = useText();
   const id = $props.id();
-  const IconComponent = $derived(icon);
   const FOCUSABLE = 'button, a[href], input, select, textarea, [tabindex="0"]';
   let scrollTop = $state(0);
   let body: HTMLElement | undefined = $state();
@@ -63,20 +56,15 @@
 
 <section class={['panel', { filled: isFilled }]} aria-labelledby={id} aria-busy={isLoading || undefined}>
   <header class={{ scrolled: scrollTop > 0 }}>
-    {#if IconComponent}
-      <IconComponent size={14} strokeWidth={1.5} aria-hidden="true" />
-    {/if}
-    <h2 {id} {title}>{title}</h2>
+    <h2 class="truncate" {id} {title}>{title}</h2>
     {#if count !== undefined}
       <span class="count">{count}</span>
     {/if}
     {#if subtitle}
-      <span class="subtitle">{subtitle}</span>
+      <span class="subtitle truncate">{subtitle}</span>
     {/if}
     <span class="space"></span>
-    {#if tools}
-      {@render tools()}
-    {/if}
+    {@render tools?.()}
   </header>
   <div
     bind:this={body}
@@ -84,9 +72,7 @@
     {...focusAttributes}
     onscroll={(event) => (scrollTop = event.currentTarget.scrollTop)}
   >
-    {#if error}
-      <ErrorBlock title={error.title} text={error.text} />
-    {:else if isLoading}
+    {#if isLoading}
       <div class="loading" role="status" aria-label={text.t('ui.loading')}><i></i><i></i><i></i><i></i></div>
     {:else}
       {@render children()}
@@ -124,20 +110,14 @@
     border-bottom-color: var(--line-strong);
   }
   h2 {
-    overflow: hidden;
     color: var(--text-1);
     font-size: var(--fs-base);
     font-weight: var(--fw-strong);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .subtitle {
     flex-shrink: 1000;
-    overflow: hidden;
     color: var(--text-3);
     font-size: var(--fs-dense);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .count {
     padding: 0 6px;
@@ -146,9 +126,6 @@
     color: var(--text-2);
     font-size: var(--fs-micro);
     line-height: 18px;
-  }
-  .space {
-    flex: 1;
   }
   .body {
     display: flex;

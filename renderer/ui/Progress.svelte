@@ -6,25 +6,23 @@
     readonly label: string;
     /** Progress from 0 to 1, or null if indeterminate. */
     readonly value: number | null;
-    readonly state?: 'running' | 'cancelled' | 'done';
   }
 
-  const { label, value, state = 'running' }: Props = $props();
+  const { label, value }: Props = $props();
   const SEGMENT_COUNT = 14;
   const text = useText();
-  const filled = $derived(state === 'done' ? SEGMENT_COUNT : Math.round((value ?? 0) * SEGMENT_COUNT));
+  const filled = $derived(Math.round((value ?? 0) * SEGMENT_COUNT));
   const percent = $derived(value === null ? undefined : Math.round(value * 100));
-  const isIndeterminate = $derived(state === 'running' && value === null);
+  const isIndeterminate = $derived(value === null);
 </script>
 
 <div
-  class={['progress', state, { unknown: isIndeterminate }]}
+  class={['progress', { unknown: isIndeterminate }]}
   role="progressbar"
   aria-label={label}
   aria-valuemin="0"
   aria-valuemax="100"
   aria-valuenow={percent}
-  aria-valuetext={state === 'running' ? undefined : text.t(state === 'done' ? 'ui.done' : 'ui.cancelled')}
 >
   <span class="segments">
     {#each Array.from({ length: SEGMENT_COUNT }, (_, index) => index) as index (index)}
@@ -62,16 +60,10 @@
     z-index: 1;
     background: var(--brand);
   }
-  .cancelled .on {
-    background: var(--line-control);
-  }
   .number {
     display: none;
     color: var(--text-2);
     font: var(--fs-dense) var(--font-mono);
-  }
-  :global(:root[data-motion="none"]) .number {
-    display: inline;
   }
   @media (prefers-reduced-motion: reduce) {
     .number {
@@ -79,7 +71,7 @@
     }
   }
   @media (prefers-reduced-motion: no-preference) {
-    :global(:root:not([data-motion="none"])) .unknown .on {
+    .unknown .on {
       animation: walk 2.4s var(--ease-inout) infinite alternate;
     }
   }

@@ -52,7 +52,4 @@
     text-overflow: ellipsis;
     white-space: nowrap;
   }
-  .space {
-    flex: 1;
-  }
 </style>

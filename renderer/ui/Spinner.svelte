@@ -30,7 +30,7 @@
     clip-path: polygon(50% 0, 100% 28%, 100% 100%, 0 100%, 0 28%);
   }
   @media (prefers-reduced-motion: no-preference) {
-    :global(:root:not([data-motion="none"])) i {
+    i {
       animation: walk 1.6s var(--ease-inout) infinite alternate;
     }
   }

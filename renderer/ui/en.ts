@@ -12,7 +12,5 @@ export const uiEn = {
   'ui.notKnown': 'unknown',
   'ui.loading': 'Loading',
   'ui.percent': '{n} %',
-  'ui.cancelled': 'cancelled',
-  'ui.done': 'done',
   'ui.follow': 'Show {count, number} new',
 };

@@ -14,7 +14,5 @@ export const uiKo: Record<keyof typeof uiEn, string> = {
   'ui.notKnown': '알 수 없음',
   'ui.loading': '불러오는 중',
   'ui.percent': '{n} %',
-  'ui.cancelled': '취소됨',
-  'ui.done': '완료',
   'ui.follow': '새 항목 {count, number}개 보기',
 };

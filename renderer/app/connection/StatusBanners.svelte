@@ -1,9 +1,9 @@
 <script lang="ts">
+  /** Status banners: a lost connection, a stopped broker, a failed refresh, or temporary data. */
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import { useLabWindow } from '../lab-window.svelte.ts';
-  /** Status banners: a lost connection, a stopped broker, a failed refresh, or temporary data. */
   import { toLabFailure } from './lab-session.svelte.ts';
   import { refreshFailures, retryFailedRefreshes } from './refresh-failures.ts';
 

@@ -6,7 +6,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import type { LabFailure, LabView } from '#core/lab-api/views/lab-views.ts';
 import { nextFrame } from '../../ui/next-frame.ts';
 import { saveView } from '../saved-view.ts';
-import type { Connector } from './connect.ts';
+import { createConnector } from './connect.ts';
 import { trackRefresh } from './refresh-failures.ts';
 import type { Ticker } from './ticker.svelte.ts';
 
@@ -39,7 +39,7 @@ export class LabSession {
   connectionState: LabConnectionState = $state('connecting');
   lab: LabView | null = $state.raw(null);
 
-  readonly #connector: Connector;
+  readonly #connector = createConnector(location);
   readonly #ticker: Ticker;
   #listener: SessionListener | undefined;
   #client: LabClient | undefined;
@@ -47,8 +47,7 @@ export class LabSession {
   #wasConnected = false;
   #retryMs = RETRY_INITIAL_MS;
 
-  constructor(connector: Connector, ticker: Ticker) {
-    this.#connector = connector;
+  constructor(ticker: Ticker) {
     this.#ticker = ticker;
   }
 

@@ -1,7 +1,7 @@
 <script lang="ts">
+  /** Shows the details of the selected item, or the current area's default panel. */
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { type Feature, findInspectorPanel } from '../feature.ts';
-  /** Shows the details of the selected item, or the current area's default panel. */
   import { useLabWindow } from '../lab-window.svelte.ts';
   import InspectorHeader from './InspectorHeader.svelte';
   import InspectorSection from './InspectorSection.svelte';
@@ -22,7 +22,7 @@
   {:else}
     <InspectorHeader glyph="notRun" title={text.t('inspector.nothing')} />
     <InspectorSection>
-      <p>{text.t('inspector.nothing.body')}</p>
+      <p class="prose">{text.t('inspector.nothing.body')}</p>
     </InspectorSection>
   {/if}
 </div>
@@ -35,7 +35,5 @@
   }
   p {
     color: var(--text-2);
-    font-size: var(--fs-read);
-    line-height: var(--lh-read);
   }
 </style>

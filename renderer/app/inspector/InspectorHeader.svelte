@@ -89,7 +89,4 @@
     flex: none;
     font-weight: inherit;
   }
-  .space {
-    flex: 1;
-  }
 </style>

@@ -181,15 +181,4 @@
     align-items: center;
     gap: 5px;
   }
-  kbd {
-    min-width: 18px;
-    padding: 1px 4px;
-    border: 1px solid var(--line-strong);
-    border-bottom-width: 2px;
-    border-radius: var(--r-1);
-    background: var(--bg-2);
-    color: var(--text-2);
-    font-size: var(--fs-micro);
-    text-align: center;
-  }
 </style>

@@ -1,9 +1,8 @@
-/** A timeline item for a transaction state change. */
-
 import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
 import type { PartitionRef } from '../../features/logs/partition-reader.ts';
 
+/** A timeline item for a transaction state change. */
 export type StateChangeItem = Extract<TimelineItem, { kind: 'state' }>;
 
 export type SelectedItem =
@@ -66,10 +65,9 @@ export function getSelectionKey(selected: SelectedItem): string {
   }
 }
 
-/** Holds the selected item, the hovered item, and the back and forward history. */
+/** Holds the selected item and the back and forward history. */
 export class SelectionStore {
   current: SelectedItem | null = $state.raw(null);
-  hovered: SelectedItem | null = $state.raw(null);
   #history: readonly SelectedItem[] = $state.raw([]);
   #index = $state(-1);
 

@@ -1,7 +1,7 @@
 <script lang="ts">
+  /** Screen reader announcements: the demo's narration, or elsewhere a summary of appends each second. */
   import { formatNarration } from '../../features/demo/demo-text.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  /** Screen reader announcements: the demo's narration, or elsewhere a summary of appends each second. */
   import { useLabWindow } from '../lab-window.svelte.ts';
 
   const labWindow = useLabWindow();

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { useText } from '../../i18n/use-text.svelte.ts';
   /** Navigation buttons for the areas, in the order of their number shortcuts. */
+  import { useText } from '../../i18n/use-text.svelte.ts';
   import { type Feature, listAreas } from '../feature.ts';
   import { useLabWindow } from '../lab-window.svelte.ts';
 
@@ -44,13 +44,10 @@
     min-height: 44px;
     margin: 0 3px;
     padding: 0;
-    border: 0;
     border-radius: var(--r-2);
-    background: none;
     color: var(--text-3);
     font-size: 0.6563rem;
     line-height: 1;
-    cursor: pointer;
   }
   button:hover {
     background: var(--bg-2);

@@ -1,8 +1,8 @@
 <script lang="ts">
+  /** Lists the data that resetting the lab deletes and requires confirmation. */
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import Dialog from '../../ui/overlays/Dialog.svelte';
-  /** Lists the data that resetting the lab deletes and requires confirmation. */
   import { useLabWindow } from '../lab-window.svelte.ts';
 
   const labWindow = useLabWindow();

@@ -40,15 +40,4 @@
   dd {
     color: var(--text-2);
   }
-  kbd {
-    min-width: 20px;
-    padding: 1px 5px;
-    border: 1px solid var(--line-strong);
-    border-bottom-width: 2px;
-    border-radius: var(--r-1);
-    background: var(--bg-3);
-    color: var(--text-2);
-    font-size: var(--fs-micro);
-    text-align: center;
-  }
 </style>

@@ -1,8 +1,8 @@
 <script lang="ts">
+  /** Shown while the lab is starting or if it cannot be reached. */
   import { useText } from '../../i18n/use-text.svelte.ts';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Progress from '../../ui/Progress.svelte';
-  /** Shown while the lab is starting or if it cannot be reached. */
   import { useLabWindow } from '../lab-window.svelte.ts';
 
   const { session } = useLabWindow();

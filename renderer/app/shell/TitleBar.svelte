@@ -4,13 +4,13 @@
   import Presentation from '@lucide/svelte/icons/presentation';
   import Search from '@lucide/svelte/icons/search';
   import Sun from '@lucide/svelte/icons/sun';
+  import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import IconButton from '../../ui/controls/IconButton.svelte';
   import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
   import { formatShortcut } from '../../ui/shortcuts.ts';
   import { useLabWindow } from '../lab-window.svelte.ts';
-  import Wordmark from './Wordmark.svelte';
 
   const labWindow = useLabWindow();
   const { session, settings, panels, layout } = labWindow;
@@ -20,7 +20,9 @@
 </script>
 
 <div class="bar">
-  <Wordmark name={text.t('app.wordmark')} />
+  <span class="wordmark"
+    ><Glyph name="fenced" size={20} isInherited /><span>{text.t('app.wordmark')}</span></span
+  >
   {#if lab}
     <ul class="facts">
       <li>
@@ -89,6 +91,17 @@
     border-bottom: 1px solid var(--line);
     background: var(--bg-0);
   }
+  .wordmark {
+    display: inline-flex;
+    align-items: center;
+    gap: 9px;
+    color: var(--brand);
+    font: var(--fw-strong) 0.9375rem / 1 var(--font-mono);
+    letter-spacing: -0.01em;
+  }
+  .wordmark span {
+    color: var(--text-1);
+  }
   .facts {
     display: flex;
     min-width: 0;
@@ -115,9 +128,6 @@
   i.up {
     background: var(--process-running);
   }
-  .space {
-    flex: 1;
-  }
   .search {
     display: flex;
     align-items: center;
@@ -132,7 +142,6 @@
     color: var(--text-3);
     font-size: var(--fs-dense);
     text-align: left;
-    cursor: pointer;
   }
   .search span {
     flex: 1;
@@ -143,20 +152,6 @@
   .search:hover {
     border-color: var(--line-strong);
     color: var(--text-2);
-  }
-  kbd {
-    display: inline-flex;
-    align-items: center;
-    height: 17px;
-    padding: 0 4px;
-    border: 1px solid var(--line-strong);
-    border-bottom-width: 2px;
-    border-radius: var(--r-1);
-    background: var(--bg-2);
-    color: var(--text-2);
-    font-size: var(--fs-micro);
-    line-height: 1;
-    white-space: nowrap;
   }
   @media (max-width: 1100px) {
     .rules,

@@ -1,8 +1,12 @@
 import type { Area } from '../areas.ts';
-import { INSPECTOR_WIDTH, type SettingsStore, TIMELINE_HEIGHT_MIN } from '../settings-store.svelte.ts';
+import type { SettingsStore } from '../settings-store.svelte.ts';
 
 export type Density = 'compact' | 'normal' | 'roomy';
 
+/** Bounds of the resizable panels, in pixels at 100 %. */
+const INSPECTOR_WIDTH = { min: 264, max: 560 };
+const TIMELINE_HEIGHT_MIN = 96;
+const TIMELINE_HEIGHTS = { compact: 136, normal: 168, roomy: 208 };
 /** Below this width the inspector overlays the main area and the navigation rail shows only icons. */
 const NARROW_WIDTH = 1100;
 const TIMELINE_FOLDED = 32;
@@ -41,19 +45,20 @@ export class LayoutStore {
     return height > 1000 && this.width / this.zoom >= 1600 ? 'roomy' : 'normal';
   });
 
+  readonly laneSize = $derived(this.density === 'roomy' ? 'large' : this.density);
   readonly railWidth = $derived(this.isNarrow ? 56 : this.width / this.zoom <= 1360 ? 72 : 76);
 
   /** Returns the inspector's width in pixels, or 0 if it is hidden. */
   getInspectorWidth(area: Area): number {
     if (this.#settings.isInspectorHidden && !this.isPresenting) return 0;
-    return this.#settings.inspectorWidth(area) ?? this.#getDefaultInspectorWidth();
+    return this.#settings.getSize('inspectorWidth', area) ?? this.#getDefaultInspectorWidth();
   }
 
   /** Returns the timeline's height in pixels, including its header. */
   getTimelineHeight(area: Area): number {
     if (this.isPresenting) return 0;
     if (this.isTimelineFolded) return TIMELINE_FOLDED;
-    return this.#settings.timelineHeight(area) ?? this.#getDefaultTimelineHeight();
+    return this.#settings.getSize('timelineHeight', area) ?? TIMELINE_HEIGHTS[this.density];
   }
 
   get isTimelineFolded(): boolean {
@@ -70,21 +75,21 @@ export class LayoutStore {
 
   dragInspector(area: Area, width: number): void {
     const { min, max } = INSPECTOR_WIDTH;
-    this.#settings.setInspectorWidth(area, Math.round(Math.min(max, Math.max(min, width))));
+    this.#settings.setSize('inspectorWidth', area, Math.round(Math.min(max, Math.max(min, width))));
   }
 
   dragTimeline(area: Area, height: number): void {
     const max = (this.height / this.zoom) * TIMELINE_SHARE_MAX;
-    this.#settings.setTimelineHeight(area, Math.round(Math.min(max, Math.max(TIMELINE_HEIGHT_MIN, height))));
+    this.#settings.setSize(
+      'timelineHeight',
+      area,
+      Math.round(Math.min(max, Math.max(TIMELINE_HEIGHT_MIN, height))),
+    );
   }
 
   #getDefaultInspectorWidth(): number {
     const width = this.width / this.zoom;
     if (width <= 1360) return 288;
     return this.density === 'roomy' ? 400 : 336;
-  }
-
-  #getDefaultTimelineHeight(): number {
-    return { compact: 136, normal: 168, roomy: 208 }[this.density];
   }
 }

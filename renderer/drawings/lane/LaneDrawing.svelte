@@ -87,7 +87,7 @@
     transition: none;
   }
   @media (prefers-reduced-motion: no-preference) {
-    :global(:root:not([data-motion="none"])) .incoming {
+    .incoming {
       animation: pace 1.6s var(--ease-inout) infinite alternate;
     }
   }

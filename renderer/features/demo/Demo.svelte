@@ -1,4 +1,5 @@
 <script lang="ts">
+  /** The fencing demo: narration, actions and progress above the producers and partitions. */
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatFailure } from '../../i18n/format-failure.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -7,7 +8,6 @@
   import DemoActions from './DemoActions.svelte';
   import DemoNavigation from './DemoNavigation.svelte';
   import DemoScene from './DemoScene.svelte';
-  /** The fencing demo: narration, actions and progress above the producers and partitions. */
   import DemoStepper from './DemoStepper.svelte';
   import { formatNarration, formatSteps } from './demo-text.ts';
   import SwitchProtocolDialog from './SwitchProtocolDialog.svelte';

@@ -75,18 +75,11 @@
     <ProcessCard
       {process}
       {nowMs}
-      startedAtMs={labWindow.runStartMs}
       layout="demo"
       {lineCount}
       {isCompact}
-      isSelected={selection.current?.kind === 'process' && selection.current.process === process.id}
       note={text.t(i === 0 ? 'demo.waitA' : 'demo.waitB')}
       facts={settings}
-      onAction={(action) => void labWindow.runProcessAction(process.id, action)}
-      onSelect={process.state === 'notStarted'
-        ? undefined
-        : () => selection.select({ kind: 'process', process: process.id })}
-      onOpenFrame={(number) => labWindow.selectFrame(number)}
     />
   {/each}
   <Panel

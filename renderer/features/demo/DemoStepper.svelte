@@ -12,8 +12,8 @@
     /** Current step, from 1. 0 means not started; a value above the step count means finished. */
     readonly current: number;
     readonly onStep: (step: number) => void;
-    /** Highest enabled step. By default all steps are enabled. */
-    readonly reachable?: number | undefined;
+    /** Highest enabled step. */
+    readonly reachable: number;
   }
 
   const { name, steps, current, onStep, reachable }: Props = $props();
@@ -43,7 +43,7 @@
           aria-current={isCurrent ? 'step' : undefined}
           aria-label={text.t('stepper.step', { step, count: steps.length })}
           aria-describedby="{id}-{step}"
-          disabled={reachable !== undefined && step > reachable}
+          disabled={step > reachable}
           onclick={() => onStep(step)}
         >
           <svg width="16" height="26" viewBox="-8 0 16 26" aria-hidden="true">
@@ -103,19 +103,13 @@
     gap: 0;
     min-width: 0;
     padding: 0;
-    border: 0;
-    background: none;
     color: var(--text-3);
     font-size: var(--fs-dense);
     line-height: 16px;
     white-space: nowrap;
-    cursor: pointer;
   }
   button svg {
     flex: none;
-  }
-  button span {
-    overflow: visible;
   }
   button.done {
     color: var(--text-2);

@@ -18,10 +18,10 @@
   const text = useText();
   const PROFILES: readonly ClientProfile[] = ['2.x', '3.x', '4.x'];
   const CLIENTS: readonly AnalyzedClientType[] = ['producer', 'consumer'];
-  const { result } = $derived(doctor);
+  const { result, failure } = $derived(doctor.query);
   const file = $derived(`${doctor.client}.properties`);
 
-  $effect(() => untrack(() => void doctor.examine()));
+  $effect(() => untrack(() => void doctor.query.run()));
 </script>
 
 <ScreenHeader title={text.t('doctor.title')} subtitle={text.t('doctor.subtitle')}>
@@ -53,8 +53,8 @@
     </Panel>
   </div>
   <div class="column">
-    {#if doctor.failure}
-      <ErrorBlock isBar {...formatFailure(doctor.failure, text)} />
+    {#if failure}
+      <ErrorBlock isBar {...formatFailure(failure, text)} />
     {/if}
     {#if result}
       <StartupResult {result} />

@@ -46,7 +46,7 @@
   <ul>
     {#each result.elsewhere as other (other.profile)}
       <li>
-        <button type="button" class="mono" onclick={() => doctor.selectProfile(other.profile)}>
+        <button type="button" class="link mono" onclick={() => doctor.selectProfile(other.profile)}>
           {other.profile}
         </button>
         {#if other.startupError}
@@ -108,12 +108,5 @@
     display: flex;
     flex-wrap: wrap;
     gap: 4px 20px;
-  }
-  button {
-    padding: 0;
-    border: 0;
-    background: none;
-    color: var(--accent);
-    cursor: pointer;
   }
 </style>

@@ -1,10 +1,9 @@
 import { createContext } from 'svelte';
 import type { AnalyzedClientType, ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
 import type { ClientProfile } from '#core/config/client/client-profile.ts';
-import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
-import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
+import { InputQuery } from '../../app/connection/input-query.svelte.ts';
+import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 
-const DEBOUNCE_MS = 150;
 const STORAGE_KEYS = { producer: 'fencepost.properties', consumer: 'fencepost.properties.consumer' } as const;
 
 const EXAMPLES: { readonly [C in AnalyzedClientType]: string } = {
@@ -38,17 +37,15 @@ export class DoctorStore {
   client: AnalyzedClientType = $state('producer');
   text = $state(loadSavedText('producer'));
   profile: ClientProfile = $state('4.x');
-  result: ConfigAnalysis | null = $state.raw(null);
-  failure: LabFailure | null = $state.raw(null);
+  readonly query: InputQuery<ConfigAnalysis>;
   /** Whether to also list settings that are not set explicitly. */
   showsAll = $state(false);
-  readonly #session: LabSession;
   readonly #texts: { [C in AnalyzedClientType]?: string } = {};
-  #timer: ReturnType<typeof setTimeout> | undefined;
-  #latestRequestId = 0;
 
   constructor(session: LabSession) {
-    this.#session = session;
+    this.query = new InputQuery(() =>
+      session.call('config.examine', { text: this.text, profile: this.profile, client: this.client }),
+    );
   }
 
   setText(text: string): void {
@@ -58,37 +55,21 @@ export class DoctorStore {
     } catch {
       // Storage is unavailable, so the text will not survive a reload.
     }
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.examine(), DEBOUNCE_MS);
+    this.query.schedule();
   }
 
   selectProfile(profile: ClientProfile): void {
     this.profile = profile;
-    void this.examine();
+    void this.query.run();
   }
 
   /** Switches between producer and consumer. Each keeps its own text. */
   selectClient(client: AnalyzedClientType): void {
-    clearTimeout(this.#timer);
     this.#texts[this.client] = this.text;
     this.client = client;
     this.text = this.#texts[client] ?? loadSavedText(client);
-    this.result = null;
-    void this.examine();
-  }
-
-  /** Analyses the current text. Responses to superseded requests are ignored. */
-  async examine(): Promise<void> {
-    const requestId = ++this.#latestRequestId;
-    try {
-      const { text, profile, client } = this;
-      const result = await this.#session.call('config.examine', { text, profile, client });
-      if (requestId !== this.#latestRequestId) return;
-      this.result = result;
-      this.failure = null;
-    } catch (error) {
-      if (requestId === this.#latestRequestId) this.failure = toLabFailure(error);
-    }
+    this.query.result = null;
+    void this.query.run();
   }
 }
 

@@ -14,7 +14,7 @@
 
   const tester = useKeyTester();
   const text = useText();
-  const { assignments } = $derived(tester);
+  const { result: assignments, failure } = $derived(tester.query);
 
   /** Client names, with the partitioner setting for clients that have several. */
   const CLIENTS: { readonly [H in KeyHashName]: string } = {
@@ -31,7 +31,7 @@
     'franz-go': 'franz-go',
   };
 
-  $effect(() => untrack(() => void tester.update()));
+  $effect(() => untrack(() => void tester.query.run()));
 
   function formatKey({ key, hex }: PartitionedKeyView): string {
     return key.kind === 'text' ? key.value : hex === null ? 'null' : `0x${hex}`;
@@ -49,20 +49,14 @@
       <TextField
         label={text.t('keyTester.partitions')}
         type="number"
-        value={tester.partitions}
-        onInput={(value) => {
-          tester.partitions = value;
-          tester.scheduleUpdate();
-        }}
+        bind:value={tester.partitions}
+        onInput={() => tester.query.schedule()}
       />
       <TextField
         label={text.t('keyTester.after')}
         type="number"
-        value={tester.partitionsAfter}
-        onInput={(value) => {
-          tester.partitionsAfter = value;
-          tester.scheduleUpdate();
-        }}
+        bind:value={tester.partitionsAfter}
+        onInput={() => tester.query.schedule()}
       />
     </div>
     <textarea
@@ -70,11 +64,8 @@
       spellcheck="false"
       aria-label={text.t('keyTester.keys')}
       placeholder={text.t('keyTester.keys')}
-      value={tester.text}
-      oninput={(event) => {
-        tester.text = event.currentTarget.value;
-        tester.scheduleUpdate();
-      }}
+      bind:value={tester.text}
+      oninput={() => tester.query.schedule()}
     ></textarea>
   </Panel>
   <Panel
@@ -88,8 +79,8 @@
       : ''}
     isFilled
   >
-    {#if tester.failure}
-      <ErrorBlock {...formatFailure(tester.failure, text)} />
+    {#if failure}
+      <ErrorBlock {...formatFailure(failure, text)} />
     {:else if assignments === null || assignments.keys.length === 0}
       <EmptyState title={text.t('keyTester.none')} />
     {:else}

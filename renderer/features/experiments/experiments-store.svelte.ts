@@ -1,4 +1,3 @@
-/** Holds the experiment results for this machine and the progress of the running experiment. */
 import { createContext } from 'svelte';
 import type {
   ExperimentName,
@@ -8,6 +7,7 @@ import type {
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 
+/** Holds the experiment results for this machine and the progress of the running experiment. */
 export class ExperimentsStore {
   readonly live: LiveView<ExperimentsView | null>;
   /** The experiment that is shown, or the key tester. */

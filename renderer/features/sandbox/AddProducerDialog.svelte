@@ -35,53 +35,28 @@
 
 <Dialog bind:isOpen={panels.isAddProducerOpen} title={text.t('producer.title')} width={600}>
   <div class="fields">
+    <TextField label={text.t('producer.name')} bind:value={form.name} />
     <TextField
-      clearsOnEscape={false}
-      label={text.t('producer.name')}
-      value={form.name}
-      onInput={(value) => (form.name = value)}
-    />
-    <TextField
-      clearsOnEscape={false}
       label={text.t('producer.transactionalId')}
       isMono
-      value={form.transactionalId}
+      bind:value={form.transactionalId}
       hint={text.t('producer.transactionalIdHint')}
-      onInput={(value) => (form.transactionalId = value)}
     />
     <TextField
-      clearsOnEscape={false}
       label={text.t('producer.topic')}
       isMono
-      value={form.topic}
+      bind:value={form.topic}
       hint={text.t('producer.topicHint')}
-      onInput={(value) => (form.topic = value)}
     />
     <TextField
-      clearsOnEscape={false}
       label={text.t('producer.rate')}
       isMono
       type="number"
-      value={form.rate}
+      bind:value={form.rate}
       hint={text.t('producer.rateHint')}
-      onInput={(value) => (form.rate = value)}
     />
-    <TextField
-      clearsOnEscape={false}
-      label={text.t('producer.records')}
-      isMono
-      type="number"
-      value={form.records}
-      onInput={(value) => (form.records = value)}
-    />
-    <TextField
-      clearsOnEscape={false}
-      label={text.t('producer.timeout')}
-      isMono
-      type="number"
-      value={form.timeout}
-      onInput={(value) => (form.timeout = value)}
-    />
+    <TextField label={text.t('producer.records')} isMono type="number" bind:value={form.records} />
+    <TextField label={text.t('producer.timeout')} isMono type="number" bind:value={form.timeout} />
     <Select
       label={text.t('producer.idempotence')}
       isMono
@@ -90,8 +65,7 @@
         { value: 'true', label: 'true' },
         { value: 'false', label: 'false' },
       ]}
-      value={form.idempotence}
-      onChange={(value) => (form.idempotence = value)}
+      bind:value={form.idempotence}
     />
     <Select
       label={text.t('producer.acks')}
@@ -102,15 +76,13 @@
         { value: '1', label: '1' },
         { value: '0', label: '0' },
       ]}
-      value={form.acks}
-      onChange={(value) => (form.acks = value)}
+      bind:value={form.acks}
     />
     <Select
       label="compression.type"
       isMono
       options={COMPRESSION_TYPES.map((value) => ({ value, label: value }))}
-      value={form.compression}
-      onChange={(value) => (form.compression = value)}
+      bind:value={form.compression}
     />
     <label class="more">
       <span>{text.t('producer.more')}</span>

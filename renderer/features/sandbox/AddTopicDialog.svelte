@@ -29,21 +29,17 @@
 <Dialog bind:isOpen={panels.isAddTopicOpen} title={text.t('topic.title')} width={420}>
   <form id={formId} class="fields" onsubmit={create}>
     <TextField
-      clearsOnEscape={false}
       label={text.t('topic.name')}
       isMono
-      value={name}
+      bind:value={name}
       error={name === '' || isNameValid ? undefined : text.t('producer.problem.topic')}
-      onInput={(value) => (name = value)}
     />
     <TextField
-      clearsOnEscape={false}
       label={text.t('topic.partitions')}
       isMono
       type="number"
-      value={partitions}
+      bind:value={partitions}
       error={isCountValid ? undefined : text.t('topic.problem.partitions')}
-      onInput={(value) => (partitions = value)}
     />
   </form>
   {#snippet actions()}

@@ -12,16 +12,13 @@
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
   import RejectedWriteList from '../lab/inspector/RejectedWriteList.svelte';
   import Lanes from '../lab/Lanes.svelte';
+  import ProcessCard from '../lab/process/ProcessCard.svelte';
   import DetachedTransactions from './DetachedTransactions.svelte';
-  import ProcessCardList from './ProcessCardList.svelte';
   import TopicChooser from './TopicChooser.svelte';
 
   const labWindow = useLabWindow();
-  const { labStore, session, panels, layout } = labWindow;
+  const { labStore, session, panels, layout, ticker } = labWindow;
   const text = useText();
-  const laneSize = $derived(
-    layout.density === 'compact' ? 'compact' : layout.density === 'roomy' ? 'large' : 'normal',
-  );
   const byTopic = $derived(
     labStore.topics
       .filter((topic) => !labStore.hiddenTopics.includes(topic))
@@ -56,7 +53,12 @@
 </ScreenHeader>
 
 {#if labStore.sandboxProcesses.length > 0}
-  <ProcessCardList />
+  {@const isCompact = layout.density === 'compact'}
+  <div class="cards">
+    {#each labStore.sandboxProcesses as process (process.id)}
+      <ProcessCard {process} nowMs={ticker.nowMs} layout="lab" lineCount={isCompact ? 2 : 3} {isCompact} />
+    {/each}
+  </div>
 {:else if labStore.topics.length > 0}
   <p class="note">{text.t('lab.noProducer')}</p>
 {/if}
@@ -73,7 +75,7 @@
     {#snippet tools()}
       <LegendList />
     {/snippet}
-    <Lanes {lanes} size={laneSize} />
+    <Lanes {lanes} size={layout.laneSize} />
   </Panel>
 {:else}
   <Panel title={text.t('lab.topics')} isFilled>
@@ -93,6 +95,14 @@
 {/if}
 
 <style>
+  .cards {
+    display: grid;
+    flex: none;
+    grid-auto-columns: minmax(296px, calc((100% - 2 * var(--gutter)) / 3));
+    grid-auto-flow: column;
+    gap: var(--gutter);
+    overflow-x: auto;
+  }
   .note {
     color: var(--text-3);
     font-size: var(--fs-dense);

@@ -71,6 +71,7 @@
               {@const ref = check.refs[0]}
               <button
                 type="button"
+                class="link"
                 aria-label="{text.t('scenarios.open')}: {getTitle(check)}"
                 onclick={() => void labWindow.openReference(ref)}
               >
@@ -127,15 +128,6 @@
     font-size: var(--fs-dense);
   }
   button {
-    padding: 0;
-    border: 0;
-    background: none;
-    color: var(--accent);
-    cursor: pointer;
     white-space: nowrap;
-  }
-  button:hover {
-    text-decoration: underline;
-    text-underline-offset: 2px;
   }
 </style>

@@ -55,12 +55,12 @@
   onkeydown={onKeyDown}
 >
   <span class="id mono">{claim}</span>
-  <span class="description">{messages?.short ?? ''}</span>
+  <span class="description truncate">{messages?.short ?? ''}</span>
   {#if running}
     <Chip glyph="waiting" label={text.t('scenarios.step', { step, count: running.steps.length })} />
   {:else}
     {#if note}
-      <span class="note mono" title={note} style:color="var(--{GLYPH_COLOURS[status]})">{note}</span>
+      <span class="note mono truncate" title={note} style:color="var(--{GLYPH_COLOURS[status]})">{note}</span>
     {/if}
     <Glyph name={status} size={12} />
     <span class="sr-only">{text.t(`glyph.${status}`)}</span>
@@ -94,10 +94,6 @@
   }
   .description {
     flex: 1;
-    min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .quiet .description {
     color: var(--text-2);
@@ -105,9 +101,6 @@
   .note {
     flex: none;
     max-width: 50%;
-    overflow: hidden;
     font-size: var(--fs-dense);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
 </style>

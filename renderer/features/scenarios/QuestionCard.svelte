@@ -23,9 +23,6 @@
 
   const isAwaitingChoice = $derived(run.state === 'awaitingChoice');
   const questionText = $derived(messages?.question);
-  const isWrong = $derived(
-    question.chosen !== null && question.right !== null && question.chosen !== question.right,
-  );
 
   function choose(option: string | null): void {
     void labWindow.attempt(() => scenarios.submitPrediction(option));
@@ -62,13 +59,7 @@
       <p>{text.t('scenarios.predict')}</p>
       <Button kind="quiet" onclick={() => choose(null)}>{text.t('scenarios.skip')}</Button>
     {:else if question.right !== null}
-      <p>
-        {#if isWrong}
-          {questionText?.options[question.chosen ?? '']?.reason ?? ''}
-        {:else}
-          {questionText?.options[question.right]?.reason ?? ''}
-        {/if}
-      </p>
+      <p>{questionText?.options[question.chosen ?? question.right]?.reason ?? ''}</p>
     {/if}
   </div>
 </section>

@@ -22,7 +22,7 @@
     <li>
       <button
         type="button"
-        class="mono"
+        class="link mono"
         onclick={() => selection.select({ kind: 'claim', claim: outcome.claim })}
       >
         {outcome.claim}
@@ -39,25 +39,11 @@
     flex: none;
     flex-wrap: wrap;
     gap: 4px 12px;
-    margin: 0;
-    padding: 0;
-    list-style: none;
   }
   li {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
     gap: 6px;
-  }
-  button {
-    padding: 0;
-    border: 0;
-    background: none;
-    color: var(--accent);
-    cursor: pointer;
-  }
-  button:hover {
-    text-decoration: underline;
-    text-underline-offset: 2px;
   }
 </style>

@@ -46,9 +46,7 @@
   ol {
     display: flex;
     flex-direction: column;
-    margin: 0;
     padding: 12px;
-    list-style: none;
   }
   li {
     position: relative;

@@ -34,15 +34,9 @@
   const isNoisy = $derived(run.outcomes.some(({ ok, result }) => ok && result === 'inconclusive'));
   const hasEnded = $derived(run.endedAtMs !== null);
   const step = $derived(run.steps.filter(({ state }) => state !== 'waiting').length);
-  const lanes = $derived(
-    labStore.lanes.value.filter(({ topic }) => run.topics.includes(topic)).slice(0, LANES_MAX),
-  );
-  const hidden = $derived(
-    labStore.lanes.value.filter(({ topic }) => run.topics.includes(topic)).length - lanes.length,
-  );
-  const laneSize = $derived(
-    layout.density === 'compact' ? 'compact' : layout.density === 'roomy' ? 'large' : 'normal',
-  );
+  const allLanes = $derived(labStore.lanes.value.filter(({ topic }) => run.topics.includes(topic)));
+  const lanes = $derived(allLanes.slice(0, LANES_MAX));
+  const hidden = $derived(allLanes.length - lanes.length);
   const claimsText = $derived(
     (scenario?.claims ?? [])
       .map((claim) => scenarios.findClaimText(text.language, claim)?.statement ?? '')
@@ -129,7 +123,7 @@
   </Panel>
   <div class="side">
     {#if !hasEnded || !run.question}
-      <p class="intro">{messages?.intro ?? ''}</p>
+      <p class="intro prose">{messages?.intro ?? ''}</p>
     {/if}
     {#if run.question}
       <QuestionCard {run} question={run.question} {messages} />
@@ -145,7 +139,7 @@
       title={run.topics.join(', ')}
       subtitle={hidden > 0 ? text.t('scenarios.moreLanes', { count: hidden }) : ''}
     >
-      <Lanes {lanes} size={lanes.length > 1 ? 'compact' : laneSize} />
+      <Lanes {lanes} size={lanes.length > 1 ? 'compact' : layout.laneSize} />
     </Panel>
   </div>
 {/if}
@@ -178,9 +172,6 @@
     letter-spacing: -0.01em;
     text-overflow: ellipsis;
     white-space: nowrap;
-  }
-  .space {
-    flex: 1;
   }
   .step {
     flex: none;
@@ -217,8 +208,6 @@
     flex: none;
     padding: 2px 4px;
     color: var(--text-2);
-    font-size: var(--fs-read);
-    line-height: var(--lh-read);
     text-wrap: pretty;
   }
 </style>

@@ -1,7 +1,7 @@
 <script lang="ts">
+  /** The Scenarios area: all claims with their results, or the selected run. */
   import Play from '@lucide/svelte/icons/play';
   import Square from '@lucide/svelte/icons/square';
-  /** The Scenarios area: all claims with their results, or the selected run. */
   import { CHAPTERS, type Chapter, CLAIM_IDS, type ClaimId } from '#core/lab-api/views/scenario-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';

@@ -1,26 +1,27 @@
 <script lang="ts">
-  import { useLabWindow } from '../../app/lab-window.svelte.ts';
   /** The number of claims with each result, as a bar and as text. */
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { CLAIM_STATUSES } from './claim-status.ts';
 
   const { scenarios } = useLabWindow();
   const text = useText();
+  const tally = $derived(CLAIM_STATUSES.map((status) => ({ status, count: scenarios.countClaims(status) })));
 </script>
 
 <div class="tally">
   <div class="bar" aria-hidden="true">
-    {#each CLAIM_STATUSES as status (status)}
-      {#if scenarios.tally[status] > 0}
-        <i class={status} style:flex-grow={scenarios.tally[status]}></i>
+    {#each tally as { status, count } (status)}
+      {#if count > 0}
+        <i class={status} style:flex-grow={count}></i>
       {/if}
     {/each}
   </div>
   <ul>
-    {#each CLAIM_STATUSES as status (status)}
+    {#each tally as { status, count } (status)}
       <li>
-        <Glyph name={status} size={12} /> <b>{scenarios.tally[status]}</b> {text.t(`glyph.${status}`)}
+        <Glyph name={status} size={12} /> <b>{count}</b> {text.t(`glyph.${status}`)}
       </li>
     {/each}
   </ul>
@@ -67,11 +68,8 @@
   }
   ul {
     display: flex;
-    margin: 0;
-    padding: 0;
     flex-wrap: wrap;
     gap: 0 16px;
-    list-style: none;
   }
   li {
     display: flex;

@@ -123,20 +123,9 @@ export class ScenariosStore {
     return this.filter === 'all' || this.getClaimStatus(claim) === this.filter;
   }
 
-  /** Number of claims with each status. */
-  readonly tally: { readonly [S in ClaimStatus]: number } = $derived.by(() => {
-    const tally = {
-      holds: 0,
-      depends: 0,
-      contradicted: 0,
-      observed: 0,
-      fails: 0,
-      inconclusive: 0,
-      notRun: 0,
-    };
-    for (const claim of CLAIM_IDS) tally[this.getClaimStatus(claim)]++;
-    return tally;
-  });
+  countClaims(status: ClaimStatus): number {
+    return CLAIM_IDS.filter((claim) => this.getClaimStatus(claim) === status).length;
+  }
 
   /** Starts and shows a run. Selects its claim, because the selection may point into the previous run's deleted data. */
   async run(scenario: string, variant: ScenarioVariant | null): Promise<void> {

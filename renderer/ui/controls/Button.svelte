@@ -21,7 +21,7 @@
   const {
     kind = 'normal',
     size = 'normal',
-    icon,
+    icon: IconComponent,
     keyHint,
     isBusy = false,
     isPressed,
@@ -30,8 +30,6 @@
     disabled = false,
     ...rest
   }: Props = $props();
-
-  const IconComponent = $derived(icon);
 </script>
 
 <button
@@ -73,7 +71,6 @@
     color: var(--text-1);
     font-size: var(--fs-base);
     white-space: nowrap;
-    cursor: pointer;
     transition: background var(--ms-1);
   }
   .button:hover {
@@ -140,21 +137,6 @@
     border-color: var(--accent);
     color: var(--accent);
     background: var(--accent-tint);
-  }
-  kbd {
-    display: inline-flex;
-    align-items: center;
-    justify-content: center;
-    min-width: 18px;
-    height: 17px;
-    padding: 0 4px;
-    border: 1px solid var(--line-strong);
-    border-bottom-width: 2px;
-    border-radius: 3px;
-    background: var(--bg-2);
-    color: var(--text-2);
-    font-size: var(--fs-micro);
-    line-height: 1;
   }
   .primary kbd {
     border-color: color-mix(in srgb, var(--brand-text) 40%, transparent);

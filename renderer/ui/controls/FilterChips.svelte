@@ -39,12 +39,10 @@
     padding: 0 7px;
     border: 1px solid var(--line-strong);
     border-radius: 10px;
-    background: none;
     color: var(--text-2);
     font-size: var(--fs-micro);
     line-height: 1;
     white-space: nowrap;
-    cursor: pointer;
   }
   .chip::before {
     position: absolute;

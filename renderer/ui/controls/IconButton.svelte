@@ -8,14 +8,11 @@
     readonly icon: Icon;
     readonly label: string;
     readonly size?: 'normal' | 'small';
-    readonly kind?: 'quiet' | 'framed';
     readonly keyHint?: string | undefined;
     readonly isPressed?: boolean | undefined;
   }
 
-  const { icon, label, size = 'normal', kind = 'quiet', keyHint, isPressed, ...rest }: Props = $props();
-
-  const IconComponent = $derived(icon);
+  const { icon: IconComponent, label, size = 'normal', keyHint, isPressed, ...rest }: Props = $props();
 </script>
 
 <Tooltip text={label} {keyHint}>
@@ -24,7 +21,7 @@
       type="button"
       {...props}
       {...rest}
-      class={['icon-button', { small: size === 'small', framed: kind === 'framed' }]}
+      class={['icon-button', { small: size === 'small' }]}
       aria-label={label}
       aria-pressed={isPressed}
     >
@@ -43,26 +40,16 @@
     padding: 0;
     border: 1px solid transparent;
     border-radius: var(--r-2);
-    background: none;
     color: var(--text-2);
-    cursor: pointer;
     transition: background var(--ms-1);
   }
   .small {
     width: 24px;
     height: 24px;
   }
-  .framed {
-    border-color: var(--line-strong);
-    background: var(--bg-3);
-    color: var(--text-1);
-  }
   .icon-button:hover {
     background: var(--bg-3);
     color: var(--text-1);
-  }
-  .framed:hover {
-    background: var(--bg-4);
   }
   .icon-button:active {
     background: var(--bg-4);

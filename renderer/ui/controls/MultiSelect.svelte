@@ -66,7 +66,6 @@
     border: 1px solid var(--line-control);
     border-radius: var(--r-2);
     background: var(--bg-1);
-    cursor: pointer;
   }
   .trigger span {
     overflow: hidden;

@@ -54,7 +54,6 @@
     border-radius: var(--r-2);
     background: var(--bg-2);
     text-align: left;
-    cursor: pointer;
   }
   button:hover:enabled {
     background: var(--bg-3);

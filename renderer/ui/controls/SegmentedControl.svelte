@@ -27,22 +27,16 @@
   }
 </script>
 
-<RadioGroup.Root bind:value={() => value, choose} {disabled} orientation="horizontal" aria-label={label}>
-  {#snippet child({ props })}
-    <div {...props} class={['segments', 'segmented', { mono: isMono }]}>
-      {#each options as option (option.value)}
-        <RadioGroup.Item value={option.value} disabled={option.disabled ?? false}>
-          {#snippet child({ props: item })}
-            <button type="button" {...item} title={option.title}>{option.label}</button>
-          {/snippet}
-        </RadioGroup.Item>
-      {/each}
-    </div>
-  {/snippet}
+<RadioGroup.Root
+  bind:value={() => value, choose}
+  {disabled}
+  orientation="horizontal"
+  aria-label={label}
+  class={['segments', { mono: isMono }]}
+>
+  {#each options as option (option.value)}
+    <RadioGroup.Item value={option.value} disabled={option.disabled ?? false} title={option.title}
+      >{option.label}</RadioGroup.Item
+    >
+  {/each}
 </RadioGroup.Root>
-
-<style>
-  .segmented {
-    flex: none;
-  }
-</style>

@@ -7,48 +7,22 @@
   interface Props {
     readonly label: string;
     readonly options: readonly { readonly value: V; readonly label: string; readonly disabled?: boolean }[];
-    readonly value: V;
-    readonly onChange: (value: V) => void;
-    readonly isLabelHidden?: boolean;
+    value: V;
+    readonly onChange?: (value: V) => void;
     readonly isMono?: boolean;
-    readonly disabled?: boolean;
-    /** Validation message shown below the control, which is then styled as invalid. */
-    readonly error?: string | undefined;
   }
 
-  const {
-    label,
-    options,
-    value,
-    onChange,
-    isLabelHidden = false,
-    isMono = false,
-    disabled = false,
-    error,
-  }: Props = $props();
+  let { label, options, value = $bindable(), onChange, isMono = false }: Props = $props();
   const id = $props.id();
   const chosen = $derived(options.find((option) => option.value === value));
-
-  function choose(next: string): void {
-    const option = options.find((candidate) => candidate.value === next);
-    if (option) {
-      onChange(option.value);
-    }
-  }
 </script>
 
 <div class="select">
-  {#if !isLabelHidden}
-    <span class="label" id="{id}-label">{label}</span>
-  {/if}
-  <Select.Root type="single" {value} onValueChange={choose} {disabled}>
-    <Select.Trigger
-      aria-label={isLabelHidden ? label : undefined}
-      aria-labelledby={isLabelHidden ? undefined : `${id}-label`}
-      aria-describedby={error ? `${id}-error` : undefined}
-    >
+  <span class="label" id="{id}-label">{label}</span>
+  <Select.Root type="single" bind:value onValueChange={(next) => onChange?.(next as V)}>
+    <Select.Trigger aria-labelledby="{id}-label">
       {#snippet child({ props })}
-        <button type="button" {...props} class={['trigger', { mono: isMono, invalid: error }]}>
+        <button type="button" {...props} class={['trigger', { mono: isMono }]}>
           <span>{chosen?.label ?? value}</span>
           <ChevronDown size={14} strokeWidth={1.5} aria-hidden="true" />
         </button>
@@ -79,9 +53,6 @@
       </Select.Content>
     </Select.Portal>
   </Select.Root>
-  {#if error}
-    <p class="error" id="{id}-error">{error}</p>
-  {/if}
 </div>
 
 <style>
@@ -108,7 +79,6 @@
     color: var(--text-1);
     font-size: var(--fs-base);
     text-align: left;
-    cursor: pointer;
   }
   .trigger > span {
     overflow: hidden;
@@ -118,20 +88,8 @@
   .trigger:hover {
     border-color: var(--text-3);
   }
-  .trigger:disabled {
-    border-color: var(--line);
-    color: var(--text-off);
-    cursor: default;
-  }
   .mono {
     font-family: var(--font-mono);
-    font-size: var(--fs-dense);
-  }
-  .invalid {
-    border-color: var(--status-aborted);
-  }
-  .error {
-    color: var(--status-aborted);
     font-size: var(--fs-dense);
   }
   .list {

@@ -5,13 +5,12 @@
     readonly id: string;
     readonly isOn: boolean;
     readonly onTurn: () => void;
-    readonly disabled?: boolean;
   }
 
-  const { id, isOn, onTurn, disabled = false }: Props = $props();
+  const { id, isOn, onTurn }: Props = $props();
 </script>
 
-<input type="checkbox" role="switch" {id} aria-checked={isOn} checked={isOn} {disabled} onchange={onTurn}>
+<input type="checkbox" role="switch" {id} aria-checked={isOn} checked={isOn} onchange={onTurn}>
 
 <style>
   input {
@@ -43,10 +42,6 @@
   input:checked::after {
     left: 16px;
     background: var(--brand-text);
-  }
-  input:disabled {
-    opacity: 0.5;
-    cursor: default;
   }
   @media (forced-colors: active) {
     input::after {

@@ -1,12 +1,11 @@
 <script lang="ts">
-  /** A single-line input with an optional hint or error. By default Escape clears it. */
-  import type { FullAutoFill } from 'svelte/elements';
+  /** A single-line input with an optional hint or error. Escape clears it, except in a dialog, which closes. */
   import type { Icon } from '../icon.ts';
 
   interface Props {
     readonly label: string;
-    readonly value: string;
-    readonly onInput: (value: string) => void;
+    value: string;
+    readonly onInput?: (value: string) => void;
     /** Called on Enter, or on blur after a change. */
     readonly onCommit?: (value: string) => void;
     readonly placeholder?: string;
@@ -15,17 +14,13 @@
     readonly size?: 'normal' | 'header';
     readonly type?: 'text' | 'number' | 'search';
     readonly icon?: Icon | undefined;
-    readonly disabled?: boolean;
     readonly error?: string | undefined;
     readonly hint?: string | undefined;
-    readonly autocomplete?: FullAutoFill;
-    /** Set to false in a dialog, so that Escape closes the dialog. */
-    readonly clearsOnEscape?: boolean;
   }
 
-  const {
+  let {
     label,
-    value,
+    value = $bindable(),
     onInput,
     onCommit,
     placeholder,
@@ -33,22 +28,24 @@
     isMono = false,
     size = 'normal',
     type = 'text',
-    icon,
-    disabled = false,
+    icon: IconComponent,
     error,
     hint,
-    autocomplete = 'off',
-    clearsOnEscape = true,
   }: Props = $props();
 
   const id = $props.id();
-  const IconComponent = $derived(icon);
   const describedBy = $derived(error ? `${id}-error` : hint ? `${id}-hint` : undefined);
 
-  function onKeyDown(event: KeyboardEvent): void {
-    if (event.key === 'Escape' && clearsOnEscape && value !== '') {
+  function setValue(next: string): void {
+    value = next;
+    onInput?.(next);
+  }
+
+  function onKeyDown(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
+    const isInDialog = event.currentTarget.closest('[data-dialog-content]') !== null;
+    if (event.key === 'Escape' && !isInDialog && value !== '') {
       event.stopPropagation();
-      onInput('');
+      setValue('');
       onCommit?.('');
     } else if (event.key === 'Enter') {
       onCommit?.(value);
@@ -60,7 +57,7 @@
   {#if !isLabelHidden}
     <label for={id}>{label}</label>
   {/if}
-  <div class={['box', size, { mono: isMono, invalid: error, disabled }]}>
+  <div class={['box', size, { mono: isMono, invalid: error }]}>
     {#if IconComponent}
       <IconComponent size={14} strokeWidth={1.5} aria-hidden="true" />
     {/if}
@@ -69,13 +66,12 @@
       {type}
       {value}
       {placeholder}
-      {disabled}
-      {autocomplete}
+      autocomplete="off"
       spellcheck="false"
       aria-label={isLabelHidden ? label : undefined}
       aria-invalid={error ? 'true' : undefined}
       aria-describedby={describedBy}
-      oninput={(event) => onInput(event.currentTarget.value)}
+      oninput={(event) => setValue(event.currentTarget.value)}
       onchange={(event) => onCommit?.(event.currentTarget.value)}
       onkeydown={onKeyDown}
     >
@@ -143,12 +139,6 @@
   }
   .invalid {
     border-color: var(--status-aborted);
-  }
-  .disabled {
-    border-color: var(--line);
-  }
-  .disabled input {
-    color: var(--text-off);
   }
   .error {
     color: var(--status-aborted);

@@ -19,15 +19,9 @@
 
   let { isOpen = $bindable(), title, description, children, actions, onClose, width = 520 }: Props = $props();
   const text = useText();
-
-  function onOpenChange(open: boolean): void {
-    if (!open) {
-      onClose?.();
-    }
-  }
 </script>
 
-<Dialog.Root bind:open={isOpen} {onOpenChange}>
+<Dialog.Root bind:open={isOpen} onOpenChange={(open) => open || onClose?.()}>
   <Dialog.Portal>
     <Dialog.Overlay>
       {#snippet child({ props })}
@@ -112,11 +106,8 @@
     width: 28px;
     height: 28px;
     padding: 0;
-    border: 0;
     border-radius: var(--r-2);
-    background: none;
     color: var(--text-2);
-    cursor: pointer;
   }
   .close:hover {
     background: var(--bg-3);

@@ -9,17 +9,9 @@
     readonly trigger: Snippet<[Record<string, unknown>]>;
     readonly children: Snippet;
     readonly align?: 'start' | 'center' | 'end';
-    readonly side?: 'top' | 'bottom' | 'left' | 'right';
   }
 
-  let {
-    label,
-    isOpen = $bindable(false),
-    trigger,
-    children,
-    align = 'start',
-    side = 'bottom',
-  }: Props = $props();
+  let { label, isOpen = $bindable(false), trigger, children, align = 'start' }: Props = $props();
 </script>
 
 <Popover.Root bind:open={isOpen}>
@@ -29,7 +21,7 @@
     {/snippet}
   </Popover.Trigger>
   <Popover.Portal>
-    <Popover.Content {align} {side} sideOffset={6} collisionPadding={8} aria-label={label}>
+    <Popover.Content {align} sideOffset={6} collisionPadding={8} aria-label={label}>
       {#snippet child({ props, wrapperProps })}
         <div {...wrapperProps}>
           <div {...props} class="popover">{@render children()}</div>

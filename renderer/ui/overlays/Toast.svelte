@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A notification that closes after 6 s by default, unless it is hovered or focused. */
+  /** A notification that closes after 6 s, unless it is hovered or focused. */
   import X from '@lucide/svelte/icons/x';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { formatFailure } from '../../i18n/format-failure.ts';
@@ -9,10 +9,10 @@
   interface Props {
     readonly toast: ToastView;
     readonly onClose: () => void;
-    readonly durationMs?: number;
   }
 
-  const { toast, onClose, durationMs = 6000 }: Props = $props();
+  const { toast, onClose }: Props = $props();
+  const DURATION_MS = 6000;
   const text = useText();
   let isHeld = $state(false);
 
@@ -20,14 +20,9 @@
     if (isHeld) {
       return;
     }
-    const timer = setTimeout(onClose, durationMs);
+    const timer = setTimeout(onClose, DURATION_MS);
     return () => clearTimeout(timer);
   });
-
-  function runAction(): void {
-    toast.action?.onSelect();
-    onClose();
-  }
 
   const content = $derived.by(() => {
     if (toast.failure) return formatFailure(toast.failure, text);
@@ -50,9 +45,6 @@
       <span>{content.text}</span>
     {/if}
   </div>
-  {#if toast.action}
-    <button type="button" class="action" onclick={runAction}>{toast.action.label}</button>
-  {/if}
   <button type="button" class="close" aria-label={text.t('ui.close')} onclick={onClose}>
     <X size={14} strokeWidth={1.5} aria-hidden="true" />
   </button>
@@ -89,16 +81,6 @@
   button {
     min-height: var(--hit-min);
     padding: 0 4px;
-    border: 0;
-    background: none;
-    cursor: pointer;
-  }
-  .action {
-    color: var(--accent);
-  }
-  .action:hover {
-    text-decoration: underline;
-    text-underline-offset: 2px;
   }
   .close {
     display: grid;

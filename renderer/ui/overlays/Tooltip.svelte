@@ -7,12 +7,11 @@
   interface Props {
     readonly text: string;
     readonly keyHint?: string | undefined;
-    readonly side?: 'top' | 'right' | 'bottom' | 'left';
     /** Renders the trigger element, which must spread the attributes passed in. */
     readonly trigger: Snippet<[Record<string, unknown>]>;
   }
 
-  const { text, keyHint, side = 'bottom', trigger }: Props = $props();
+  const { text, keyHint, trigger }: Props = $props();
 </script>
 
 <Tooltip.Provider delayDuration={350} disableHoverableContent>
@@ -23,7 +22,7 @@
       {/snippet}
     </Tooltip.Trigger>
     <Tooltip.Portal>
-      <Tooltip.Content {side} sideOffset={6} collisionPadding={8}>
+      <Tooltip.Content side="bottom" sideOffset={6} collisionPadding={8}>
         {#snippet child({ props, wrapperProps })}
           <div {...wrapperProps}>
             <div {...props} class="tooltip">
@@ -53,12 +52,5 @@
     color: var(--text-1);
     font-size: var(--fs-dense);
     pointer-events: none;
-  }
-  kbd {
-    padding: 0 4px;
-    border: 1px solid var(--line-control);
-    border-radius: 3px;
-    font-size: var(--fs-micro);
-    color: var(--text-2);
   }
 </style>

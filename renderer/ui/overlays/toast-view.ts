@@ -12,5 +12,4 @@ export interface ToastView {
   /** Localised replacement for `title` and `text`. */
   readonly failure?: Pick<LabFailure, 'localizable'>;
   readonly text?: string | undefined;
-  readonly action?: { readonly label: string; readonly onSelect: () => void } | undefined;
 }

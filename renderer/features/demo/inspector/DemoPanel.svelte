@@ -67,7 +67,7 @@
     <InspectorSection><KeyValueList rows={listSetupRows(session.lab, view, text)} /></InspectorSection>
   {/if}
   <InspectorSection title={text.t('inspector.whatYouWillSee')}>
-    <p>{text.t('inspector.legend')}</p>
+    <p class="prose">{text.t('inspector.legend')}</p>
     <LegendList layout="list" />
   </InspectorSection>
 {:else}
@@ -93,7 +93,5 @@
 <style>
   p {
     color: var(--text-2);
-    font-size: var(--fs-read);
-    line-height: var(--lh-read);
   }
 </style>

@@ -42,7 +42,4 @@
     line-height: 1.75;
     white-space: nowrap;
   }
-  .faint {
-    color: var(--text-3);
-  }
 </style>

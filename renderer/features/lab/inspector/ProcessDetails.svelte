@@ -1,9 +1,9 @@
 <script lang="ts">
+  /** A producer process: its status, client and coordinator state, settings and output. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import MissingDetails from '../../../app/inspector/MissingDetails.svelte';
-  /** A producer process: its status, client and coordinator state, settings and output. */
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatRelativeTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -11,8 +11,8 @@
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
   import { describeProcessState } from '../process/producer-state-labels.ts';
-  import ProcessStatus from './ProcessStatus.svelte';
   import { formatExit, listProducerStateRows, listSettingRows } from './process-rows.ts';
+  import { classifyProcess } from './process-status.ts';
 
   interface Props {
     readonly id: string;
@@ -33,13 +33,15 @@
 {#if process === null}
   <MissingDetails title={text.t('inspector.process', { process: toProcessLabel(id) })} />
 {:else}
+  {@const transaction = transactions.find(({ processes }) => processes.includes(id))}
+  {@const status = classifyProcess(process, transaction?.epochHistory.at(-1))}
   <InspectorHeader
     glyph={describeProcessState(process, text.t).glyph}
     title={text.t('inspector.process', { process: toProcessLabel(process.id) })}
   />
   <InspectorSection>
     <div><Chip {...describeProcessState(process, text.t)} /></div>
-    <ProcessStatus {process} {transactions} />
+    <p class={['prose', status]}>{text.t(`processStatus.${status}`, { process: toProcessLabel(id) })}</p>
     <KeyValueList
       rows={[
         {
@@ -116,11 +118,7 @@
   button {
     min-height: 24px;
     padding: 0;
-    border: 0;
-    background: none;
-    font: inherit;
     text-align: left;
-    cursor: pointer;
   }
   button:hover {
     text-decoration: underline;
@@ -139,6 +137,8 @@
   .good :is(span, button) {
     color: var(--status-committed);
   }
+  .zombie,
+  .fatal,
   .rejected :is(span, button) {
     color: var(--status-rejected);
   }

@@ -36,11 +36,8 @@
     width: 100%;
     min-height: 24px;
     padding: 2px 8px;
-    border: 0;
-    background: none;
     text-align: left;
     overflow-wrap: anywhere;
-    cursor: pointer;
   }
   button:is(:hover, [aria-current="true"]) {
     background: var(--bg-3);

@@ -142,7 +142,7 @@
           command={write.transactionalId === null
             ? formatDescribeProducersCommand(labWindow.bootstrap, write.topic, write.partition)
             : formatDescribeCommand(labWindow.bootstrap, write.transactionalId)}
-          changeable={[labWindow.bootstrap]}
+          changeable={labWindow.bootstrap}
         />
       </InspectorSection>
     {/if}

@@ -47,14 +47,7 @@
   {#if !isLifecycleOnly && !isDead}
     <div class="row writing">
       {#each writeActions as action (action)}
-        <Button
-          size="small"
-          disabled={!allowedActions.has(action)}
-          isBusy={busyAction === action}
-          onclick={() => onAction(action)}
-        >
-          {text.t(`process.${action}`)}
-        </Button>
+        {@render button(action)}
       {/each}
     </div>
   {/if}

@@ -1,13 +1,15 @@
 <script lang="ts">
+  /** A producer process: its identity, client and coordinator state, output and controls. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatSeconds } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Chip from '../../../ui/Chip.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import type { KeyValueRow } from '../../../ui/key-value-row.ts';
-  /** A producer process: its identity, client and coordinator state, output and controls. */
   import TimeoutCountdown from '../../transactions/TimeoutCountdown.svelte';
+  import { formatExit } from '../inspector/process-rows.ts';
   import ProcessActions from './ProcessActions.svelte';
   import ProcessOutput from './ProcessOutput.svelte';
   import ProducerStateComparison from './ProducerStateComparison.svelte';
@@ -17,42 +19,24 @@
   interface Props {
     readonly process: ProcessView;
     readonly nowMs: number;
-    /** Start of the run. Output timestamps are relative to it. */
-    readonly startedAtMs: number;
     /** `demo` shows only the lifecycle buttons; `lab` shows every command. */
-    readonly layout?: 'demo' | 'lab';
+    readonly layout: 'demo' | 'lab';
     /** Output lines shown. */
-    readonly lineCount?: number;
-    readonly isCompact?: boolean;
-    readonly isSelected?: boolean;
+    readonly lineCount: number;
+    readonly isCompact: boolean;
     /** Text shown instead of the output before the process starts. */
     readonly note?: string | undefined;
     readonly facts?: readonly KeyValueRow[];
-    /** The command in progress. */
-    readonly busyAction?: ProcessAction | null;
-    readonly onAction: (action: ProcessAction) => void;
-    readonly onSelect?: (() => void) | undefined;
-    /** Called when an output line that refers to a request is clicked. */
-    readonly onOpenFrame?: ((frame: number) => void) | undefined;
   }
 
-  const {
-    process,
-    nowMs,
-    startedAtMs,
-    layout = 'demo',
-    lineCount = 5,
-    isCompact = false,
-    isSelected = false,
-    note,
-    facts = [],
-    busyAction = null,
-    onAction,
-    onSelect,
-    onOpenFrame,
-  }: Props = $props();
-
+  const { process, nowMs, layout, lineCount, isCompact, note, facts = [] }: Props = $props();
+  const labWindow = useLabWindow();
+  const { selection } = labWindow;
   const text = useText();
+  let busyAction = $state<ProcessAction | null>(null);
+  const isSelected = $derived(
+    selection.current?.kind === 'process' && selection.current.process === process.id,
+  );
   const label = $derived(toProcessLabel(process.id));
   const { transactionalId } = $derived(process.settings);
   /** A running producer in auto mode ends its transactions too quickly for a countdown to be readable. */
@@ -67,10 +51,15 @@
   );
   const identity = $derived.by(() => {
     const { exit, osPid } = process;
-    if (exit?.signal) return text.t('process.exitSignal', { signal: exit.signal });
-    if (exit) return text.t('process.exitCode', { code: exit.code ?? text.t('process.nothing') });
+    if (exit) return formatExit(process, text);
     return osPid === null ? '' : text.t('process.osProcess', { osPid });
   });
+
+  async function onAction(action: ProcessAction): Promise<void> {
+    if (layout === 'lab') busyAction = action;
+    await labWindow.runProcessAction(process.id, action);
+    busyAction = null;
+  }
 </script>
 
 {#snippet heading()}
@@ -83,8 +72,13 @@
   aria-label={text.t('process.name', { id: label, state: stateLabel })}
 >
   <header>
-    {#if onSelect && isStarted}
-      <button type="button" class="identity" onclick={onSelect} aria-pressed={isSelected}>
+    {#if isStarted}
+      <button
+        type="button"
+        class="identity"
+        onclick={() => selection.select({ kind: 'process', process: process.id })}
+        aria-pressed={isSelected}
+      >
         {@render heading()}
       </button>
     {:else}
@@ -93,7 +87,7 @@
     <Chip {glyph} label={chipLabel} />
   </header>
   {#if isStarted}
-    <p class="ids">
+    <p class="ids truncate">
       <b title={text.t('process.pidHint')}>
         {text.t('process.pid', { pid: process.clientState?.producerId ?? text.t('process.nothing') })}
       </b>
@@ -107,12 +101,12 @@
     <ProcessOutput
       label={text.t('process.output', { id: label })}
       lines={process.output}
-      {startedAtMs}
+      startedAtMs={labWindow.runStartMs}
       {lineCount}
       isPaused={process.state === 'frozen'}
       silence={process.state === 'frozen' && layout === 'demo' ? text.t('process.silent', { seconds }) : null}
       {isCompact}
-      {onOpenFrame}
+      onOpenFrame={(frame) => labWindow.selectFrame(frame)}
     />
     <div class="controls">
       <ProcessActions {process} {busyAction} {onAction} isLifecycleOnly={layout !== 'lab'} />
@@ -174,12 +168,7 @@
     align-items: center;
     min-width: 0;
     padding: 2px 0;
-    border: 0;
-    background: none;
     text-align: left;
-  }
-  button.identity {
-    cursor: pointer;
   }
   .badge {
     display: grid;
@@ -213,11 +202,8 @@
   .ids {
     flex: none;
     padding: 2px 10px 4px;
-    overflow: hidden;
     color: var(--text-2);
     font: var(--fs-micro) / 1.2 var(--font-mono);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .ids b {
     color: var(--text-1);

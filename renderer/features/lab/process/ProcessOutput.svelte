@@ -15,7 +15,7 @@
     /** A status line shown after the output, such as the time spent paused. */
     readonly silence: string | null;
     readonly isCompact: boolean;
-    readonly onOpenFrame: ((frame: number) => void) | undefined;
+    readonly onOpenFrame: (frame: number) => void;
   }
 
   const { label, lines, startedAtMs, lineCount, isPaused, silence, isCompact, onOpenFrame }: Props = $props();
@@ -29,7 +29,7 @@
   /** The last focused line, which remains the tab stop. By default the newest link is the tab stop. */
   let focusedKey = $state<number | null>(null);
   const tabStopKey = $derived.by(() => {
-    const links = shown.filter(({ line }) => line.frame !== null && onOpenFrame).map(({ key }) => key);
+    const links = shown.filter(({ line }) => line.frame !== null).map(({ key }) => key);
     return focusedKey !== null && links.includes(focusedKey) ? focusedKey : (links.at(-1) ?? null);
   });
 
@@ -59,7 +59,7 @@
     {#each shown as { line, key } (key)}
       <li class={line.tone}>
         <time>{formatSeconds(line.atMs - startedAtMs, 2)}</time>
-        {#if line.frame !== null && onOpenFrame}
+        {#if line.frame !== null}
           {@const frame = line.frame}
           <button
             type="button"
@@ -136,12 +136,8 @@
   }
   button {
     padding: 0;
-    border: 0;
-    background: none;
     color: inherit;
-    font: inherit;
     text-align: left;
-    cursor: pointer;
   }
   button:hover {
     text-decoration: underline;

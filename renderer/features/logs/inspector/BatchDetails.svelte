@@ -198,7 +198,7 @@
           partition: selected.partition,
           startOffset: batch.transactionFirstOffset,
         })}
-        changeable={[labWindow.bootstrap]}
+        changeable={labWindow.bootstrap}
       />
     </InspectorSection>
   {/if}

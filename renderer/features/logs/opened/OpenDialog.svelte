@@ -33,7 +33,6 @@
       <p role="status">{text.t('open.noPath', { name: opener.droppedName })}</p>
     {/if}
     <TextField
-      clearsOnEscape={false}
       label={text.t('open.path')}
       isMono
       placeholder={EXAMPLE}

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import Play from '@lucide/svelte/icons/play';
   /**
    * Inspector panel for a claim, its scenarios and their results. The explanation reveals the outcome, so it appears
    * after the first run.
    */
+  import Play from '@lucide/svelte/icons/play';
   import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
@@ -36,7 +36,7 @@
   </InspectorSection>
 {:else}
   <InspectorSection>
-    <p class="description">{messages?.statement ?? claim}</p>
+    <p class="description prose">{messages?.statement ?? claim}</p>
     <div><Chip glyph={status} /></div>
   </InspectorSection>
   {#if messages?.note && runs.length > 0}
@@ -51,7 +51,7 @@
       ))}
         <div class="run">
           {#if run}
-            <button type="button" class="mono" onclick={() => scenarios.show(run)}>
+            <button type="button" class="link mono" onclick={() => scenarios.show(run)}>
               {formatVariant(variant)}
             </button>
           {:else}
@@ -83,8 +83,6 @@
 <style>
   .description {
     color: var(--text-1);
-    font-size: var(--fs-read);
-    line-height: var(--lh-read);
   }
   p {
     color: var(--text-2);
@@ -99,15 +97,6 @@
   }
   button.mono {
     flex: none;
-    padding: 0;
-    border: 0;
-    background: none;
-    color: var(--accent);
     font-size: var(--fs-dense);
-    cursor: pointer;
-  }
-  button.mono:hover {
-    text-decoration: underline;
-    text-underline-offset: 2px;
   }
 </style>

@@ -90,7 +90,7 @@
   <InspectorSection title={text.t('inspector.kafkaCommand')}>
     <CommandBlock
       command={formatDescribeCommand(labWindow.bootstrap, transactionalId)}
-      changeable={[labWindow.bootstrap]}
+      changeable={labWindow.bootstrap}
     />
   </InspectorSection>
 {/if}
