@@ -1,10 +1,9 @@
 import { createContext } from 'svelte';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
-import type { CheckLink, ClaimId, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
+import type { ClaimId, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import { DemoStore } from '../features/demo/demo-store.svelte.ts';
-import { LabStore } from '../features/lab/lab-store.svelte.ts';
-import type { ProcessAction } from '../features/lab/process/process-action.ts';
+import { LabStore, type ProcessAction } from '../features/lab/lab-store.svelte.ts';
 import { LogsStore } from '../features/logs/logs-store.svelte.ts';
 import { OpenedLogsStore } from '../features/logs/opened/opened-logs-store.svelte.ts';
 import { type OpenedKind, SourceOpener } from '../features/logs/opened/source-opener.svelte.ts';
@@ -17,8 +16,7 @@ import { TraceStore } from '../features/trace/trace-store.svelte.ts';
 import { toTraceTarget } from '../features/trace/trace-target.ts';
 import { TransactionsStore } from '../features/transactions/transactions-store.svelte.ts';
 import type { Area } from './areas.ts';
-import { LabSession, toLabFailure } from './connection/lab-session.svelte.ts';
-import { Ticker } from './connection/ticker.svelte.ts';
+import { LabSession, Ticker, toLabFailure } from './connection/lab-session.svelte.ts';
 import { loadView, saveView } from './saved-view.ts';
 import { SelectedBatchStore } from './selection/selected-batch-store.svelte.ts';
 import { type SelectedItem, SelectionStore } from './selection/selection-store.svelte.ts';
@@ -75,8 +73,8 @@ export class LabWindow {
     return this.#area;
   }
 
-  /** Changing the area closes the transaction trace. */
-  set area(area: Area) {
+  /** Switches to an area and closes the transaction trace. */
+  goTo(area: Area): void {
     this.#area = area;
     if (this.selection.current?.kind === 'traceNode') this.closeTrace();
     else this.trace.close();
@@ -137,13 +135,9 @@ export class LabWindow {
     return this.area === 'lab' && this.labStore.mode === 'demo' && !this.trace.isOpen;
   }
 
-  goTo(area: Area): void {
-    this.area = area;
-  }
-
   /** Shows the demo or the sandbox. */
   openLab(mode: LabStore['mode']): void {
-    this.area = 'lab';
+    this.goTo('lab');
     this.labStore.mode = mode;
   }
 
@@ -203,7 +197,7 @@ export class LabWindow {
   /** Opens a batch in Logs and shows its bytes. */
   async openBatch(ref: PartitionRef, baseOffset: number): Promise<void> {
     const { topic, partition, opened } = ref;
-    this.area = 'logs';
+    this.goTo('logs');
     this.selection.select({ kind: 'batch', topic, partition, opened, baseOffset, offset: baseOffset });
     await this.attempt(async () => {
       await this.logs.openPartition({ topic, partition, opened });
@@ -223,7 +217,7 @@ export class LabWindow {
         (candidate) => candidate.baseOffset <= offset && candidate.lastOffset >= offset,
       );
       if (batch !== undefined) return this.openBatch(ref, batch.baseOffset);
-      this.area = 'logs';
+      this.goTo('logs');
       await this.logs.openPartition(ref);
     });
   }
@@ -236,20 +230,12 @@ export class LabWindow {
 
   /** Starts and shows a scenario; a null variant is its first. */
   async runScenario(scenario: string, variant: ScenarioVariant | null): Promise<void> {
-    this.area = 'scenarios';
+    this.goTo('scenarios');
     await this.attempt(() => this.scenarios.run(scenario, variant));
   }
 
-  /** Opens the batch, request, process or transaction that a scenario check refers to. */
-  async openReference(ref: CheckLink): Promise<void> {
-    if (ref.kind === 'batch') await this.openBatch(ref, ref.baseOffset);
-    else if (ref.kind === 'frame') this.selectFrame(ref.frame);
-    else if (ref.kind === 'process') this.selection.select({ kind: 'process', process: ref.process });
-    else await this.openTransaction(ref.transactionalId);
-  }
-
   async openTransaction(transactionalId: string): Promise<void> {
-    this.area = 'transactions';
+    this.goTo('transactions');
     this.selection.select({ kind: 'transaction', transactionalId });
     await this.attempt(() => this.transactions.show(transactionalId));
   }
@@ -259,7 +245,7 @@ export class LabWindow {
     const selected = this.selection.current;
     // A selected batch in another partition would make Logs switch back to that partition.
     if (selected?.kind === 'batch' && !isSamePartition(selected, ref)) this.selection.clear();
-    this.area = 'logs';
+    this.goTo('logs');
     await this.attempt(() => this.logs.openPartition(ref));
   }
 
@@ -277,7 +263,7 @@ export class LabWindow {
   }
 
   #showOpened(kind: OpenedKind): void {
-    this.area = kind === 'archive' ? 'snapshots' : 'logs';
+    this.goTo(kind === 'archive' ? 'snapshots' : 'logs');
     if (this.selection.current?.kind === 'batch') this.selection.clear();
   }
 }

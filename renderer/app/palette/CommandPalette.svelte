@@ -42,11 +42,7 @@
 
 <Dialog.Root bind:open={panels.isPaletteOpen}>
   <Dialog.Portal>
-    <Dialog.Overlay>
-      {#snippet child({ props })}
-        <div {...props} class="scrim"></div>
-      {/snippet}
-    </Dialog.Overlay>
+    <Dialog.Overlay class="scrim" style="z-index: var(--z-palette)" />
     <Dialog.Content aria-label={text.t('palette.label')}>
       {#snippet child({ props })}
         <div {...props} class="palette">
@@ -98,12 +94,6 @@
 </Dialog.Root>
 
 <style>
-  .scrim {
-    position: fixed;
-    inset: 0;
-    z-index: var(--z-palette);
-    background: var(--scrim);
-  }
   .palette {
     position: fixed;
     top: 12vh;

@@ -2,7 +2,7 @@
   import type { ByteField, ByteView } from '#core/inspect/views/byte-views.ts';
   /** Shows the highlighted field's description and varint bits, or the reason decoding stopped, and the copy menu. */
   import { parseVarintBits } from '#core/lab-api/varint-bits.ts';
-  import { formatDecodeError } from '../../i18n/format-decode-error.ts';
+  import { formatDecodeError } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import CopyMenu from './CopyMenu.svelte';

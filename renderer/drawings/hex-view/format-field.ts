@@ -1,5 +1,5 @@
 import type { ByteField } from '#core/inspect/views/byte-views.ts';
-import { formatErrorCode } from '../../i18n/format-error-code.ts';
+import { formatErrorCode } from '../../i18n/format-errors.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
 
 /** Returns the localised description of a decoded field and its value. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The fencing demo: narration, actions and progress above the producers and partitions. */
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
-  import { formatFailure } from '../../i18n/format-failure.ts';
+  import { formatFailure } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Progress from '../../ui/Progress.svelte';

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { AnalyzedClientType } from '#core/config/analysis/analyze-config.ts';
   import type { ClientProfile } from '#core/config/client/client-profile.ts';
-  import { formatFailure } from '../../i18n/format-failure.ts';
+  import { formatFailure } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Panel from '../../ui/Panel.svelte';

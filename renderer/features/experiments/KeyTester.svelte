@@ -4,7 +4,7 @@
    */
   import { untrack } from 'svelte';
   import type { KeyHashName, KeyPartitionView, PartitionedKeyView } from '#core/lab-api/views/config-views.ts';
-  import { formatFailure } from '../../i18n/format-failure.ts';
+  import { formatFailure } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';

@@ -2,7 +2,9 @@ import type { LaneView, ProcessView, RejectedWriteView } from '#core/lab-api/vie
 import type { OwnershipView } from '#core/lab-api/workspace.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
-import type { ProcessAction } from './process/process-action.ts';
+
+/** An action on a process card: a process command, removing a dead process, or timing out its open transaction. */
+export type ProcessAction = ProcessView['can'][number] | 'dismiss' | 'skipToTimeout';
 
 /** Records loaded per lane, which is more than any window can show at once. */
 const LANE_RECORDS = 200;

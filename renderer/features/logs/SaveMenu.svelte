@@ -4,7 +4,7 @@
   import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import type { ExportedFileView, ExportScope } from '#core/lab-api/views/snapshot-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
-  import { formatSnapshotCheck } from '../../i18n/format-check.ts';
+  import { formatSnapshotCheck } from '../../i18n/format-errors.ts';
   import { formatBytes } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import IconButton from '../../ui/controls/IconButton.svelte';

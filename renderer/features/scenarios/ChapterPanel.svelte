@@ -55,8 +55,6 @@
         {claim}
         isSelected={claim === selectedClaim}
         isStop={claim === tabStop}
-        onSelect={() => selection.select({ kind: 'claim', claim })}
-        onOpen={() => void labWindow.runClaim(claim)}
         onKeyDown={(event) => onKeyDown(event, claim)}
       />
     {/each}

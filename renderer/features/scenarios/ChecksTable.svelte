@@ -1,11 +1,11 @@
 <script lang="ts">
   /** A run's checks, with expected and observed values and links to the underlying data. */
   import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
-  import type { ScenarioCheckView, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
+  import type { CheckLink, ScenarioCheckView, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  import { RESULT_GLYPHS } from './result-labels.ts';
+  import { RESULT_GLYPHS } from './claim-results.ts';
   import SourceLabels from './SourceLabels.svelte';
 
   interface Props {
@@ -19,6 +19,14 @@
   /** Equal values longer than this are shown once, across both columns. */
   const MERGE_LENGTH = 40;
   const checks = $derived(run.steps.flatMap((step) => step.checks));
+
+  /** Opens the batch, request, process or transaction that a scenario check refers to. */
+  async function openReference(ref: CheckLink): Promise<void> {
+    if (ref.kind === 'batch') await labWindow.openBatch(ref, ref.baseOffset);
+    else if (ref.kind === 'frame') labWindow.selectFrame(ref.frame);
+    else if (ref.kind === 'process') labWindow.selection.select({ kind: 'process', process: ref.process });
+    else await labWindow.openTransaction(ref.transactionalId);
+  }
 
   function getTitle(check: ScenarioCheckView): string {
     return messages?.checks[check.id] ?? check.id;
@@ -73,7 +81,7 @@
                 type="button"
                 class="link"
                 aria-label="{text.t('scenarios.open')}: {getTitle(check)}"
-                onclick={() => void labWindow.openReference(ref)}
+                onclick={() => void openReference(ref)}
               >
                 {text.t('scenarios.open')}
               </button>

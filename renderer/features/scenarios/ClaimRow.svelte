@@ -6,20 +6,19 @@
   import { GLYPH_COLOURS } from '../../drawings/glyphs/glyph-name.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Chip from '../../ui/Chip.svelte';
-  import { formatClaimResult } from './result-labels.ts';
+  import { formatClaimResult } from './claim-results.ts';
 
   interface Props {
     readonly claim: ClaimId;
     readonly isSelected: boolean;
     /** Whether this row is the list's tab stop. */
     readonly isStop: boolean;
-    readonly onSelect: () => void;
-    readonly onOpen: () => void;
     readonly onKeyDown: (event: KeyboardEvent) => void;
   }
 
-  const { claim, isSelected, isStop, onSelect, onOpen, onKeyDown }: Props = $props();
-  const { scenarios } = useLabWindow();
+  const { claim, isSelected, isStop, onKeyDown }: Props = $props();
+  const labWindow = useLabWindow();
+  const { scenarios, selection } = labWindow;
   const text = useText();
 
   const status = $derived(scenarios.getClaimStatus(claim));
@@ -50,8 +49,8 @@
   tabindex={isStop ? 0 : -1}
   data-claim={claim}
   title={messages?.statement ?? claim}
-  onclick={onSelect}
-  ondblclick={onOpen}
+  onclick={() => selection.select({ kind: 'claim', claim })}
+  ondblclick={() => void labWindow.runClaim(claim)}
   onkeydown={onKeyDown}
 >
   <span class="id mono">{claim}</span>

@@ -4,8 +4,7 @@
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Chip from '../../ui/Chip.svelte';
-  import { combineOutcomes } from './claim-status.ts';
-  import { formatClaimResult } from './result-labels.ts';
+  import { combineOutcomes, formatClaimResult } from './claim-results.ts';
   import SourceLabels from './SourceLabels.svelte';
 
   interface Props {

@@ -29,13 +29,13 @@
   {#each run.steps as step, i (step.id)}
     <li class={step.state} aria-current={step.state === 'running' ? 'step' : undefined}>
       <i aria-hidden="true"></i>
-      <div class="message">
-        {#if isPredicting && step.state === 'waiting'}
-          <b>{text.t('scenarios.hiddenStep', { step: i + 1 })}</b>
-        {:else}
-          <b>{formatMessage(messages?.steps[step.id] ?? step.id, run.facts, '…')}</b>
-        {/if}
-      </div>
+
+      {#if isPredicting && step.state === 'waiting'}
+        <b>{text.t('scenarios.hiddenStep', { step: i + 1 })}</b>
+      {:else}
+        <b>{formatMessage(messages?.steps[step.id] ?? step.id, run.facts, '…')}</b>
+      {/if}
+
       <Glyph name={GLYPHS[step.state]} size={12} />
       <span class="sr-only">{text.t(`scenarios.state.${step.state}`)}</span>
     </li>
@@ -82,12 +82,6 @@
   }
   .done:not(:last-child)::before {
     border-color: var(--brand);
-  }
-  .message {
-    display: flex;
-    flex-direction: column;
-    gap: 2px;
-    min-width: 0;
   }
   b {
     font-weight: var(--fw-strong);

@@ -12,10 +12,10 @@
   import Panel from '../../ui/Panel.svelte';
   import Lanes from '../lab/Lanes.svelte';
   import ChecksTable from './ChecksTable.svelte';
+  import { formatVariant } from './claim-results.ts';
   import QuestionCard from './QuestionCard.svelte';
   import RunResults from './RunResults.svelte';
   import RunSteps from './RunSteps.svelte';
-  import { formatVariant } from './result-labels.ts';
 
   interface Props {
     readonly run: ScenarioRunView;

@@ -3,7 +3,7 @@
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  import { CLAIM_STATUSES } from './claim-status.ts';
+  import { CLAIM_STATUSES } from './claim-results.ts';
 
   const { scenarios } = useLabWindow();
   const text = useText();

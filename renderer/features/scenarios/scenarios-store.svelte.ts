@@ -4,19 +4,19 @@ import type {
   ScenarioLanguage,
   ScenarioText,
 } from '#core/lab-api/views/scenario-text.ts';
-import type {
-  ClaimId,
-  ClaimOutcome,
-  ScenarioRunView,
-  ScenariosView,
-  ScenarioVariant,
-  ScenarioView,
+import {
+  CLAIM_IDS,
+  type ClaimId,
+  type ClaimOutcome,
+  type ScenarioRunView,
+  type ScenariosView,
+  type ScenarioVariant,
+  type ScenarioView,
 } from '#core/lab-api/views/scenario-views.ts';
-import { CLAIM_IDS } from '#core/lab-api/views/scenario-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 import type { SelectionStore } from '../../app/selection/selection-store.svelte.ts';
-import { type ClaimStatus, combineOutcomes } from './claim-status.ts';
+import { type ClaimStatus, combineOutcomes } from './claim-results.ts';
 
 /** The latest outcome of a claim in one scenario and variant. */
 interface ClaimRun extends ClaimOutcome {

@@ -3,7 +3,7 @@
   /** Lists the results of a snapshot archive's checks. */
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import type { CheckOutcome } from '../../drawings/glyphs/glyph-name.ts';
-  import { formatSnapshotCheck } from '../../i18n/format-check.ts';
+  import { formatSnapshotCheck } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
 
   interface Props {

@@ -4,7 +4,7 @@
   import X from '@lucide/svelte/icons/x';
   import JobProgressBar from '../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
-  import { formatFailure } from '../../i18n/format-failure.ts';
+  import { formatFailure } from '../../i18n/format-errors.ts';
   import { formatBytes } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Chip from '../../ui/Chip.svelte';

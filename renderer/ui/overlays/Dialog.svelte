@@ -23,11 +23,7 @@
 
 <Dialog.Root bind:open={isOpen} onOpenChange={(open) => open || onClose?.()}>
   <Dialog.Portal>
-    <Dialog.Overlay>
-      {#snippet child({ props })}
-        <div {...props} class="scrim"></div>
-      {/snippet}
-    </Dialog.Overlay>
+    <Dialog.Overlay class="scrim" />
     <Dialog.Content>
       {#snippet child({ props })}
         <div {...props} class="dialog" style:width="{width}px">
@@ -39,11 +35,7 @@
             </Dialog.Title>
           </div>
           {#if description}
-            <Dialog.Description>
-              {#snippet child({ props: paragraph })}
-                <p {...paragraph} class="description">{description}</p>
-              {/snippet}
-            </Dialog.Description>
+            <div class="description"><Dialog.Description>{description}</Dialog.Description></div>
           {/if}
           <div class="body">{@render children()}</div>
           {#if actions}
@@ -63,12 +55,6 @@
 </Dialog.Root>
 
 <style>
-  .scrim {
-    position: fixed;
-    inset: 0;
-    z-index: var(--z-dialog);
-    background: var(--scrim);
-  }
   .dialog {
     position: fixed;
     top: 50%;

@@ -2,7 +2,7 @@
   /** A notification that closes after 6 s, unless it is hovered or focused. */
   import X from '@lucide/svelte/icons/x';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
-  import { formatFailure } from '../../i18n/format-failure.ts';
+  import { formatFailure } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import type { ToastView } from './toast-view.ts';
 

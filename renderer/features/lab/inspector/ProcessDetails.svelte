@@ -11,8 +11,7 @@
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
   import { describeProcessState } from '../process/producer-state-labels.ts';
-  import { formatExit, listProducerStateRows, listSettingRows } from './process-rows.ts';
-  import { classifyProcess } from './process-status.ts';
+  import { classifyProcess, formatExit, listProducerStateRows, listSettingRows } from './process-details.ts';
 
   interface Props {
     readonly id: string;

@@ -11,7 +11,7 @@
   import type { SelectedItem } from '../../../app/selection/selection-store.svelte.ts';
   import { formatErrorLabel, getErrorTone } from '../../../drawings/error-labels.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
-  import { formatErrorCode } from '../../../i18n/format-error-code.ts';
+  import { formatErrorCode } from '../../../i18n/format-errors.ts';
   import { formatOffsets } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import CommandBlock from '../../../ui/CommandBlock.svelte';

@@ -8,7 +8,7 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import type { Icon } from '../../../ui/icon.ts';
-  import type { ProcessAction } from './process-action.ts';
+  import type { ProcessAction } from '../lab-store.svelte.ts';
 
   interface Props {
     readonly process: ProcessView;

@@ -9,11 +9,11 @@
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import type { KeyValueRow } from '../../../ui/key-value-row.ts';
   import TimeoutCountdown from '../../transactions/TimeoutCountdown.svelte';
-  import { formatExit } from '../inspector/process-rows.ts';
+  import { formatExit } from '../inspector/process-details.ts';
+  import type { ProcessAction } from '../lab-store.svelte.ts';
   import ProcessActions from './ProcessActions.svelte';
   import ProcessOutput from './ProcessOutput.svelte';
   import ProducerStateComparison from './ProducerStateComparison.svelte';
-  import type { ProcessAction } from './process-action.ts';
   import { describeProcessState } from './producer-state-labels.ts';
 
   interface Props {

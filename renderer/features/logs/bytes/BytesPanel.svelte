@@ -5,7 +5,7 @@
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatFieldDescription } from '../../../drawings/hex-view/format-field.ts';
   import HexView from '../../../drawings/hex-view/HexView.svelte';
-  import { formatDecodeError } from '../../../i18n/format-decode-error.ts';
+  import { formatDecodeError } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Tabs from '../../../ui/controls/Tabs.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';

@@ -11,8 +11,7 @@
   import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
-  import { formatCorruptionKind } from '../../../i18n/format-corruption.ts';
-  import { formatDecodeError } from '../../../i18n/format-decode-error.ts';
+  import { formatCorruptionKind, formatDecodeError } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import IconButton from '../../../ui/controls/IconButton.svelte';

@@ -1,5 +1,5 @@
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
-import { formatFailure } from '../../../i18n/format-failure.ts';
+import { formatFailure } from '../../../i18n/format-errors.ts';
 import type { Translator } from '../../../i18n/use-text.svelte.ts';
 
 /** Returns a localised explanation of why a path could not be opened. */

@@ -12,8 +12,7 @@
   import Chip from '../../../ui/Chip.svelte';
   import CommandBlock from '../../../ui/CommandBlock.svelte';
   import Button from '../../../ui/controls/Button.svelte';
-  import { combineOutcomes } from '../claim-status.ts';
-  import { formatClaimResult, formatVariant } from '../result-labels.ts';
+  import { combineOutcomes, formatClaimResult, formatVariant } from '../claim-results.ts';
   import SourceLabels from '../SourceLabels.svelte';
 
   interface Props {

@@ -7,8 +7,12 @@
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Chip from '../../../ui/Chip.svelte';
-  import { combineOutcomes } from '../../scenarios/claim-status.ts';
-  import { formatClaimResult, formatVariant, RESULT_GLYPHS } from '../../scenarios/result-labels.ts';
+  import {
+    combineOutcomes,
+    formatClaimResult,
+    formatVariant,
+    RESULT_GLYPHS,
+  } from '../../scenarios/claim-results.ts';
   import SourceLabels from '../../scenarios/SourceLabels.svelte';
 
   interface Props {

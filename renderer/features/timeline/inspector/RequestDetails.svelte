@@ -11,7 +11,7 @@
   import { formatErrorLabel, getErrorTone } from '../../../drawings/error-labels.ts';
   import { formatFieldDescription } from '../../../drawings/hex-view/format-field.ts';
   import HexView from '../../../drawings/hex-view/HexView.svelte';
-  import { formatErrorCode } from '../../../i18n/format-error-code.ts';
+  import { formatErrorCode } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';

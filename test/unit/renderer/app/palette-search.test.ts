@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { findMatches, type PaletteEntry, type PaletteGroup, searchPalette } from '../../../../renderer/app/palette/palette-search.ts';
+import {
+  findMatches,
+  type PaletteEntry,
+  type PaletteGroup,
+  searchPalette,
+} from '../../../../renderer/app/palette/palette-search.ts';
 
 function createGroup(title: string, titles: readonly string[]): PaletteGroup {
   const entries = titles.map((entryTitle) => ({ title: entryTitle }) as PaletteEntry);
@@ -18,6 +23,8 @@ describe('searchPalette', () => {
     ['searches only the group that has the prefix', '> log', [['Delete log']]],
     ['omits groups without results', 'play', []],
   ])('%s', (_, input, expected) => {
-    expect(searchPalette(GROUPS, input).map(({ entries }) => entries.map(({ title }) => title))).toEqual(expected);
+    expect(searchPalette(GROUPS, input).map(({ entries }) => entries.map(({ title }) => title))).toEqual(
+      expected,
+    );
   });
 });

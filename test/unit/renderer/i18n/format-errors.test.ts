@@ -9,10 +9,12 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { snapshotMessage } from '#core/snapshot/snapshot-messages.ts';
 import { formatFieldDescription } from '../../../../renderer/drawings/hex-view/format-field.ts';
-import { formatSnapshotCheck } from '../../../../renderer/i18n/format-check.ts';
-import { formatDecodeError } from '../../../../renderer/i18n/format-decode-error.ts';
-import { formatErrorCode } from '../../../../renderer/i18n/format-error-code.ts';
-import { formatFailure } from '../../../../renderer/i18n/format-failure.ts';
+import {
+  formatDecodeError,
+  formatErrorCode,
+  formatFailure,
+  formatSnapshotCheck,
+} from '../../../../renderer/i18n/format-errors.ts';
 import { createTranslator } from '../../../../renderer/i18n/messages.svelte.ts';
 
 const english = createTranslator(() => 'en');

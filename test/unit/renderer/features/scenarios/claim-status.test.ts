@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { combineOutcomes } from '../../../../../renderer/features/scenarios/claim-status.ts';
+import { combineOutcomes } from '../../../../../renderer/features/scenarios/claim-results.ts';
 
 const OUTCOMES = {
   holds: { result: 'passed', verdict: { kind: 'holds' } },
