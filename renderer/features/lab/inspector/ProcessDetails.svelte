@@ -11,7 +11,8 @@
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
   import { describeProcessState } from '../process/producer-state-labels.ts';
-  import { classifyProcess, formatExit, listProducerStateRows, listSettingRows } from './process-details.ts';
+  import ProcessStatus from './ProcessStatus.svelte';
+  import { formatExit, listProducerStateRows, listSettingRows } from './process-details.ts';
 
   interface Props {
     readonly id: string;
@@ -32,15 +33,13 @@
 {#if process === null}
   <MissingDetails title={text.t('inspector.process', { process: toProcessLabel(id) })} />
 {:else}
-  {@const transaction = transactions.find(({ processes }) => processes.includes(id))}
-  {@const status = classifyProcess(process, transaction?.epochHistory.at(-1))}
   <InspectorHeader
     glyph={describeProcessState(process, text.t).glyph}
     title={text.t('inspector.process', { process: toProcessLabel(process.id) })}
   />
   <InspectorSection>
     <div><Chip {...describeProcessState(process, text.t)} /></div>
-    <p class={['prose', status]}>{text.t(`processStatus.${status}`, { process: toProcessLabel(id) })}</p>
+    <ProcessStatus {process} {transactions} />
     <KeyValueList
       rows={[
         {
@@ -136,8 +135,6 @@
   .good :is(span, button) {
     color: var(--status-committed);
   }
-  .zombie,
-  .fatal,
   .rejected :is(span, button) {
     color: var(--status-rejected);
   }

@@ -1,3 +1,4 @@
+/** The rows and status shown in the process inspector. */
 import type {
   EpochHistoryEntry,
   ProcessView,
@@ -7,8 +8,6 @@ import type {
 import { createMarkerCauseRow } from '../../../app/inspector/common-rows.ts';
 import type { Translator } from '../../../i18n/use-text.svelte.ts';
 import { createMonoRow, type KeyValueRow } from '../../../ui/key-value-row.ts';
-
-/** The rows and status shown in the process inspector. */
 
 /** Formats a process's exit code or signal. Returns an empty string if it has not exited. */
 export function formatExit(process: ProcessView, text: Translator): string {

@@ -1,0 +1,27 @@
+<script lang="ts">
+  /** Explains the current state of a process and what can happen next. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import type { ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import { classifyProcess } from './process-details.ts';
+
+  interface Props {
+    readonly process: ProcessView;
+    /** The coordinator's state at the same moment as `process`. */
+    readonly transactions: readonly TransactionView[];
+  }
+
+  const { process, transactions }: Props = $props();
+  const text = useText();
+  const transaction = $derived(transactions.find(({ processes }) => processes.includes(process.id)));
+  const status = $derived(classifyProcess(process, transaction?.epochHistory.at(-1)));
+</script>
+
+<p class={['prose', status]}>{text.t(`processStatus.${status}`, { process: toProcessLabel(process.id) })}</p>
+
+<style>
+  .zombie,
+  .fatal {
+    color: var(--status-rejected);
+  }
+</style>
