@@ -5,14 +5,14 @@
   import type { ClientProfile } from '#core/config/client/client-profile.ts';
   import { formatFailure } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Panel from '../../ui/Panel.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
-  import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
   import ConfigFindings from './ConfigFindings.svelte';
+  import { useDoctor } from './doctor-store.svelte.ts';
   import EffectiveSettings from './EffectiveSettings.svelte';
   import StartupResult from './StartupResult.svelte';
-  import { useDoctor } from './doctor-store.svelte.ts';
 
   const doctor = useDoctor();
   const text = useText();

@@ -3,13 +3,17 @@
    * Shows each key's partition under each client's partitioner, and which keys move when the partition count changes.
    */
   import { untrack } from 'svelte';
-  import type { KeyHashName, KeyPartitionView, PartitionedKeyView } from '#core/lab-api/views/config-views.ts';
+  import type {
+    KeyHashName,
+    KeyPartitionView,
+    PartitionedKeyView,
+  } from '#core/lab-api/views/config-views.ts';
   import { formatFailure } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import TextField from '../../ui/controls/TextField.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Panel from '../../ui/Panel.svelte';
-  import TextField from '../../ui/controls/TextField.svelte';
   import { useKeyTester } from './key-tester-store.svelte.ts';
 
   const tester = useKeyTester();
