@@ -31,7 +31,7 @@ import type { ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { BatchPositionView, BatchView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { RecordContentsView } from '#core/inspect/views/record-views.ts';
-import type { KnownGapsView, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
+import type { OffsetGap, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { type Call, command, query } from './call.ts';
 import { integerBetween, OFFSET_MAX, partitionNumber, topic, transactionalId } from './common-schemas.ts';
 import { snapshotContract } from './snapshot-contract.ts';
@@ -238,7 +238,7 @@ export const labContract = {
    * to keep; use the offset summary instead.
    */
   'opened.offsetGaps': query(object({ id: sourceId, ...partition })).returns<
-    Sequenced<KnownGapsView | null>
+    Sequenced<readonly OffsetGap[] | null>
   >(),
 
   'transactions.list': query(noInput).returns<Sequenced<readonly TransactionView[]>>(),
@@ -281,7 +281,11 @@ export type CallName = keyof LabContract;
 export type InputOf<N extends CallName> = InferOutput<LabContract[N]['input']>;
 export type OutputOf<N extends CallName> = LabContract[N] extends Call<unknown, infer O> ? O : never;
 
+type Handler<Input, Output> = (input: Input, control?: TaskControl) => Promise<Output> | Output;
+
 /** The server's implementation of the contract: one handler per call. Long calls pass `control` to their task. */
 export type LabHandlers = {
-  readonly [N in CallName]: (input: InputOf<N>, control?: TaskControl) => Promise<OutputOf<N>> | OutputOf<N>;
+  readonly [N in CallName]: OutputOf<N> extends null
+    ? Handler<InputOf<N>, void>
+    : Handler<InputOf<N>, OutputOf<N>>;
 };

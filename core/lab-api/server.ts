@@ -48,7 +48,7 @@ export function serveLab(options: ServeOptions): Cancel {
         signal: abort.signal,
         onProgress: (progress) => send({ kind: 'progress', id, progress }),
       });
-      send({ kind: 'response', id, ok: true, value });
+      send({ kind: 'response', id, ok: true, value: value ?? null });
     } catch (error) {
       const failure = error instanceof LabError ? error.failure : options.describeFailure(error);
       send({ kind: 'response', id, ok: false, failure });
@@ -80,7 +80,7 @@ function dispatch(
   name: string,
   input: unknown,
   control: TaskControl,
-): Promise<Json> | Json {
+): Promise<Json | undefined> | Json | undefined {
   if (!Object.hasOwn(labContract, name)) {
     throw labError('UNKNOWN_CALL', labMessage('lab.unknownCall', { call: JSON.stringify(name) }));
   }
@@ -91,6 +91,9 @@ function dispatch(
     const path = issue.path?.map((step) => String(step.key)).join('.') ?? 'input';
     throw labError('BAD_INPUT', verbatim(`${call}: ${path}: ${issue.message}`));
   }
-  const handler = handlers[call] as (input: Json, control: TaskControl) => Promise<Json> | Json;
+  const handler = handlers[call] as (
+    input: Json,
+    control: TaskControl,
+  ) => Promise<Json | undefined> | Json | undefined;
   return handler(parsed.output, control);
 }

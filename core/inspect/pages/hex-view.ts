@@ -1,4 +1,4 @@
-/** Reads and annotates a range of a file, or a single batch, for the hex view. */
+/** Reads and annotates a range of a file, a batch or a frame for the hex view. */
 
 import type { Disk, DiskFile } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
@@ -6,6 +6,7 @@ import { OFFSET_INDEX_ENTRY, TIME_INDEX_ENTRY, TXN_INDEX_ENTRY } from '#core/for
 import { PRODUCER_SNAPSHOT_ENTRY, PRODUCER_SNAPSHOT_HEADER } from '#core/format/producer-snapshot.ts';
 import { SegmentCursor } from '#core/format/segment-cursor.ts';
 import { annotateFile } from '../annotate/annotate-file.ts';
+import { annotateFrame } from '../annotate/annotate-frame.ts';
 import { createMismatchStop } from '../annotate/annotate-truncated.ts';
 import { explainBatch } from '../annotate/explain-batch.ts';
 import { baseName } from '../read/partition-files.ts';
@@ -43,17 +44,12 @@ export interface HexViewTarget {
 
 /** Returns the hex view of a file from a position. For a `.log`, it covers the batch that starts there. */
 export async function readFileHexView(disk: Disk, target: HexViewTarget, task: Task): Promise<ByteView> {
-  if (target.kind === 'log') return readBatchHexView(disk, target, task);
   const file = disk.open(target.path, 'read');
   try {
     const { baseOffset, position, kind } = target;
+    if (kind === 'log') return await readBatchHexView(file, target, task);
     const shownMax = getDisplayLimit(kind, position);
-    const { yieldIfDue } = task;
-    const { bytes, ...view } = await readByteRange(file, target, {
-      readMax: READ_BYTES_MAX,
-      shownMax,
-      yieldIfDue,
-    });
+    const { bytes, ...view } = await readByteRange(file, target, { readMax: READ_BYTES_MAX, shownMax }, task);
     return { ...view, ...annotateFile(kind, bytes, { baseOffset, position, shownMax }) };
   } finally {
     file.close();
@@ -61,40 +57,52 @@ export async function readFileHexView(disk: Disk, target: HexViewTarget, task: T
 }
 
 /** Returns the hex view of the batch at a position in a `.log`. Any corruption is reported in `stop`. */
-async function readBatchHexView(disk: Disk, target: HexViewTarget, task: Task): Promise<ByteView> {
+async function readBatchHexView(file: DiskFile, target: HexViewTarget, task: Task): Promise<ByteView> {
   const { yieldIfDue } = task;
-  const file = disk.open(target.path, 'read');
-  try {
-    const check = new BatchVerifier(
-      new SegmentCursor(file, { end: file.size(), chunkSize: CHUNK_SIZE, reusesBuffer: true }),
-      file.size(),
-    );
-    const isBatch = target.position < check.end && check.checkStructure(target.position);
-    const corruption = isBatch && (await check.checkContentsAsync(yieldIfDue)) ? null : check.corruption;
-    // Without a valid header the batch size is unknown, so show as many bytes as fit.
-    const size = isBatch ? check.head.size : HEX_VIEW_BYTES_MAX;
-    const readMax = Math.min(size, READ_BYTES_MAX);
-    const { bytes, ...view } = await readByteRange(file, target, {
-      readMax,
-      shownMax: HEX_VIEW_BYTES_MAX,
-      yieldIfDue,
-    });
-    const wholeSize = isBatch ? check.head.size : view.wholeSize;
-    const annotations = await explainBatch(bytes, {
-      shownMax: HEX_VIEW_BYTES_MAX,
-      topic: target.topic,
-      yieldIfDue,
-    });
-    return {
-      ...view,
-      wholeSize,
-      ...annotations,
-      stop:
-        corruption === null ? annotations.stop : toParseStop(corruption, target.position, annotations.stop),
-    };
-  } finally {
-    file.close();
-  }
+  const check = new BatchVerifier(
+    new SegmentCursor(file, { end: file.size(), chunkSize: CHUNK_SIZE, reusesBuffer: true }),
+    file.size(),
+  );
+  const isBatch = target.position < check.end && check.checkStructure(target.position);
+  const corruption = isBatch && (await check.checkContentsAsync(yieldIfDue)) ? null : check.corruption;
+  // Without a valid header the batch size is unknown, so show as many bytes as fit.
+  const size = isBatch ? check.head.size : HEX_VIEW_BYTES_MAX;
+  const readMax = Math.min(size, READ_BYTES_MAX);
+  const { bytes, ...view } = await readByteRange(
+    file,
+    target,
+    { readMax, shownMax: HEX_VIEW_BYTES_MAX },
+    task,
+  );
+  const wholeSize = isBatch ? check.head.size : view.wholeSize;
+  const annotations = await explainBatch(bytes, {
+    shownMax: HEX_VIEW_BYTES_MAX,
+    topic: target.topic,
+    yieldIfDue,
+  });
+  return {
+    ...view,
+    wholeSize,
+    ...annotations,
+    stop: corruption === null ? annotations.stop : toParseStop(corruption, target.position, annotations.stop),
+  };
+}
+
+/** Returns the hex view of a captured request or response. */
+export function toFrameHexView(
+  bytes: Buffer,
+  frame: number,
+  side: 'request' | 'response',
+  { apiKey, version }: { readonly apiKey: number; readonly version: number },
+): ByteView {
+  return {
+    file: `frame ${frame} ${side}`,
+    position: 0,
+    fileSize: bytes.length,
+    wholeSize: bytes.length,
+    hex: bytes.toString('hex', 0, HEX_VIEW_BYTES_MAX),
+    ...annotateFrame(bytes, { apiKey, version, side, shownMax: HEX_VIEW_BYTES_MAX }),
+  };
 }
 
 /**
@@ -112,15 +120,8 @@ function getDisplayLimit(kind: SourceFileKind, position: number): number {
 async function readByteRange(
   file: DiskFile,
   { path, position }: HexViewTarget,
-  {
-    readMax,
-    shownMax,
-    yieldIfDue,
-  }: {
-    readonly readMax: number;
-    readonly shownMax: number;
-    readonly yieldIfDue: () => Promise<void> | undefined;
-  },
+  { readMax, shownMax }: { readonly readMax: number; readonly shownMax: number },
+  { yieldIfDue }: Task,
 ) {
   const fileSize = file.size();
   const wholeSize = Math.max(0, fileSize - position);

@@ -16,16 +16,16 @@ import type { PartitionFiles } from '../read/partition-files.ts';
 import { SegmentScanner } from '../scan/segment-scanner.ts';
 import { type LogPosition, walkBatches } from './walk-batches.ts';
 
-/** Returns the number of the last entry before an index's preallocated zeros, or −1 if it is empty. */
-function findLastEntry(index: { readonly entries: number; readonly isZero: (i: number) => boolean }): number {
+/** Returns the number of leading entries that match, by binary search. */
+function countLeading(entries: number, matches: (i: number) => boolean): number {
   let low = 0;
-  let high = index.entries;
+  let high = entries;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
-    if (index.isZero(middle)) high = middle;
-    else low = middle + 1;
+    if (matches(middle)) low = middle + 1;
+    else high = middle;
   }
-  return low - 1;
+  return low;
 }
 
 function withFile<T>(disk: Disk, path: string, use: (file: DiskFile) => T): T | undefined {
@@ -65,25 +65,12 @@ function isValidScanStart(
 export function findSegmentPosition(disk: Disk, segment: SegmentFile, offset: number): number {
   const position = withFile(disk, segment.path.replace(/\.log$/, '.index'), (file) => {
     const index = new OffsetIndexFile(file, BigInt(segment.baseOffset));
-    const last = findLastEntry({
-      entries: index.entries,
-      isZero: (i) => {
-        const entry = index.entry(i);
-        return entry.position === 0 && entry.offset === index.baseOffset;
-      },
+    // An active segment's index ends in preallocated zeros.
+    const count = countLeading(index.entries, (i) => {
+      const entry = index.entry(i);
+      return (entry.position !== 0 || entry.offset !== index.baseOffset) && Number(entry.offset) <= offset;
     });
-    let low = 0;
-    let high = last;
-    let found = 0;
-    while (low <= high) {
-      const middle = Math.floor((low + high) / 2);
-      const entry = index.entry(middle);
-      if (Number(entry.offset) <= offset) {
-        found = entry.position;
-        low = middle + 1;
-      } else high = middle - 1;
-    }
-    return found;
+    return count === 0 ? 0 : index.entry(count - 1).position;
   });
   return position !== undefined && isValidScanStart(disk, segment, position, offset) ? position : 0;
 }
@@ -106,26 +93,16 @@ function lookupTimeIndex(
 ): { readonly largest: number; readonly offset: number } | undefined {
   return withFile(disk, path.replace(/\.log$/, '.timeindex'), (file) => {
     const index = new TimeIndexFile(file, BigInt(baseOffset));
-    const last = findLastEntry({
-      entries: index.entries,
-      isZero: (i) => {
-        const entry = index.entry(i);
-        return entry.timestamp === 0n && entry.offset === index.baseOffset;
-      },
+    const used = countLeading(index.entries, (i) => {
+      const entry = index.entry(i);
+      return entry.timestamp !== 0n || entry.offset !== index.baseOffset;
     });
-    let low = 0;
-    let high = last;
-    let offset = baseOffset;
-    while (low <= high) {
-      const middle = Math.floor((low + high) / 2);
-      const entry = index.entry(middle);
-      // Every record with a greater timestamp has a greater offset than the entry's.
-      if (Number(entry.timestamp) < timestamp) {
-        offset = Number(entry.offset);
-        low = middle + 1;
-      } else high = middle - 1;
-    }
-    return { largest: last < 0 ? -1 : Number(index.entry(last).timestamp), offset };
+    // Every record with a greater timestamp has a greater offset than the entry's.
+    const earlier = countLeading(used, (i) => Number(index.entry(i).timestamp) < timestamp);
+    return {
+      largest: used === 0 ? -1 : Number(index.entry(used - 1).timestamp),
+      offset: earlier === 0 ? baseOffset : Number(index.entry(earlier - 1).offset),
+    };
   });
 }
 

@@ -23,13 +23,15 @@ import { walkBatches } from './walk-batches.ts';
 const TEXT_SIZE_MAX = 1 << 20;
 
 type OpenTransaction = PartitionView['openTransactions'][number];
-type PartitionListing = Pick<ListedPartition, 'files' | 'filesBySegment' | 'highWatermark' | 'corruptions'>;
+
+/** The result of reading the tail of the active segment. */
+type LogEnd = Pick<SourcePartitionView, 'logEndOffset' | 'leaderEpoch' | 'corruptions'>;
 
 /** Returns a preliminary partition view, with offsets taken from the segment file names. */
-export function toPreliminaryView(listed: PartitionListing): SourcePartitionView {
+export function toPreliminaryView(listed: ListedPartition): SourcePartitionView {
   const last = listed.files.segments.at(-1)?.baseOffset ?? 0;
   const { corruptions } = listed;
-  return toView(listed, { logEndOffset: last, leaderEpoch: -1, open: [], corruptions });
+  return toView(listed, { logEndOffset: last, leaderEpoch: -1, corruptions });
 }
 
 /**
@@ -38,14 +40,14 @@ export function toPreliminaryView(listed: PartitionListing): SourcePartitionView
  */
 export async function readLogEnd(
   disk: Disk,
-  listed: PartitionListing,
+  listed: ListedPartition,
   task: Task,
 ): Promise<SourcePartitionView> {
   const { files } = listed;
   const end = await findEnd(disk, files, task);
   const leaderEpoch = Math.max(end.leaderEpoch, readLatestLeaderEpoch(disk, files));
   const corruptions = [...listed.corruptions, ...end.corruptions];
-  const view = { ...toView(listed, { ...end, corruptions, leaderEpoch, open: [] }), isEndKnown: true };
+  const view = { ...toView(listed, { ...end, corruptions, leaderEpoch }), isEndKnown: true };
   const { highWatermark } = listed;
   if (highWatermark === undefined) return view;
   const { logStartOffset, logEndOffset } = view;
@@ -87,19 +89,10 @@ export async function findLastStableOffset(
   return oldest === undefined ? logEndOffset : Math.max(oldest.firstOffset, files.checkpointedLogStart);
 }
 
-function toView(
-  { files, filesBySegment }: PartitionListing,
-  state: {
-    readonly logEndOffset: number;
-    readonly leaderEpoch: number;
-    readonly open: readonly OpenTransaction[];
-    readonly corruptions: readonly CorruptionView[];
-  },
-): SourcePartitionView {
+function toView({ files, filesBySegment }: ListedPartition, state: LogEnd): SourcePartitionView {
   const { topic, partition, segments } = files;
   const logStartOffset = Math.max(files.checkpointedLogStart, segments[0]?.baseOffset ?? 0);
   const logEndOffset = Math.max(state.logEndOffset, logStartOffset);
-  const [oldest] = state.open;
   return {
     topic,
     partition,
@@ -107,7 +100,7 @@ function toView(
     leaderEpoch: state.leaderEpoch,
     sizeBytes: segments.reduce((sum, { size }) => sum + size, 0),
     logStartOffset,
-    lastStableOffset: oldest === undefined ? logEndOffset : Math.max(oldest.firstOffset, logStartOffset),
+    lastStableOffset: logEndOffset,
     highWatermark: logEndOffset,
     logEndOffset,
     segments: segments.map(({ baseOffset, size }, i) => ({
@@ -117,7 +110,7 @@ function toView(
       isActive: i === segments.length - 1,
       files: filesBySegment.get(baseOffset) ?? [],
     })),
-    openTransactions: state.open,
+    openTransactions: [],
     isEndKnown: false,
     isSurveyed: false,
     isChecked: false,
@@ -125,15 +118,7 @@ function toView(
   };
 }
 
-async function findEnd(
-  disk: Disk,
-  files: PartitionFiles,
-  task: YieldingTask,
-): Promise<{
-  readonly logEndOffset: number;
-  readonly leaderEpoch: number;
-  readonly corruptions: readonly CorruptionView[];
-}> {
+async function findEnd(disk: Disk, files: PartitionFiles, task: YieldingTask): Promise<LogEnd> {
   const segment = files.segments.at(-1);
   // The listing already reports segments that cannot be opened.
   const file =
@@ -155,8 +140,7 @@ async function findEnd(
     });
     for (let read = 0; ; read = scanner.readBytes) {
       const step = scanner.next();
-      if (step === 'end') return { logEndOffset: scanner.nextOffset, leaderEpoch, corruptions };
-      if (step === 'corrupt' && scanner.isAtGrowingEnd)
+      if (step === 'end' || (step === 'corrupt' && scanner.isAtGrowingEnd))
         return { logEndOffset: scanner.nextOffset, leaderEpoch, corruptions };
       if (step === 'batch') leaderEpoch = scanner.head.leaderEpoch;
       if (step === 'found') corruptions.pop();

@@ -125,9 +125,6 @@ export type PartitionSummaryView = {
   readonly damagesLeftOut: number;
 };
 
-/** The offset gaps found by the background integrity check. */
-export type KnownGapsView = Pick<PartitionSummaryView, 'holes' | 'holesLeftOut'>;
-
 export type OffsetSummaryView = {
   readonly atMs: number;
   readonly tookMs: number;

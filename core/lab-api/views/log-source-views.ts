@@ -21,7 +21,6 @@ export type LogSourceView = {
   readonly path: string;
   readonly name: string;
   readonly kind: 'log-directory' | 'partition' | 'file';
-  readonly openedAtMs: number;
   readonly revision: number;
   /** False if the path no longer exists. Data that was already loaded is kept. */
   readonly exists: boolean;

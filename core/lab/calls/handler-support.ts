@@ -2,7 +2,7 @@ import type { EventBus } from '#core/events/event-bus.ts';
 import type { CallName, LabHandlers } from '#core/lab-api/contract.ts';
 import type { Sequenced } from '#core/lab-api/views/lab-views.ts';
 
-/** The handlers of the calls in the given namespaces, such as `log` for `log.*`. */
+/** The handlers of the calls in the given namespaces, such as `logs` for `logs.*`. */
 export type NamespaceHandlers<Namespace extends string> = Pick<
   LabHandlers,
   Extract<CallName, `${Namespace}.${string}`>

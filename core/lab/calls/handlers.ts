@@ -1,14 +1,12 @@
 import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { Lab } from '../lab.ts';
 import { createConfigCalls } from './config-calls.ts';
-import { createDemoCalls } from './demo-calls.ts';
-import { createExperimentCalls } from './experiment-calls.ts';
 import { createLabCalls } from './lab-calls.ts';
 import { createLaneCalls } from './lane-calls.ts';
 import { createLogCalls } from './log-calls.ts';
 import { createProducerCalls } from './producer-calls.ts';
 import { createRequestCalls } from './request-calls.ts';
-import { createScenarioCalls } from './scenario-calls.ts';
+import { createRunCalls } from './run-calls.ts';
 import { createSnapshotCalls } from './snapshot-calls.ts';
 import { createTraceCalls } from './trace-calls.ts';
 import { createTransactionCalls } from './transaction-calls.ts';
@@ -17,9 +15,7 @@ import { createTransactionCalls } from './transaction-calls.ts';
 export function createLabHandlers(lab: Lab): LabHandlers {
   return {
     ...createLabCalls(lab),
-    ...createExperimentCalls(lab),
-    ...createScenarioCalls(lab),
-    ...createDemoCalls(lab),
+    ...createRunCalls(lab),
     ...createProducerCalls(lab),
     ...createLogCalls(lab),
     ...createLaneCalls(lab),

@@ -13,16 +13,12 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab'> {
   return {
     'lab.describe': () => toLabView(lab),
     'lab.ownership': () => lab.workspaces.describe(),
-    'lab.reset': async (options) => {
-      await lab.reset(options);
-      return null;
-    },
+    'lab.reset': (options) => lab.reset(options),
     'lab.updateWindowSettings': (changes) => {
       lab.state.write(WINDOW_SETTINGS_KEY, {
         ...lab.state.read(WINDOW_SETTINGS_KEY, WINDOW_SETTINGS),
         ...changes,
       });
-      return null;
     },
     'lab.setTransactionVersion': ({ transactionVersion }) => {
       lab.scenarios.assertIdle();

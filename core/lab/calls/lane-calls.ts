@@ -15,7 +15,6 @@ export function createLaneCalls(lab: Lab): NamespaceHandlers<'lanes' | 'rejected
       }
       lab.workspaces.checkAccess('sandbox', { topic, transactionalId: null });
       await lab.createTopic(topic, partitions);
-      return null;
     },
     'lanes.list': ({ topics, recordsMax }) =>
       readWithSequence(bus, () => {

@@ -1,12 +1,11 @@
 import { onAbort, Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { parseSegmentFileName } from '#core/format/file-names.ts';
-import { findNextBatch } from '#core/inspect/pages/find-next-batch.ts';
 import { readRecordAt } from '#core/inspect/pages/find-record.ts';
 import { readFileHexView } from '#core/inspect/pages/hex-view.ts';
 import { detectFileKind } from '#core/inspect/pages/listing.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
-import type { LogPosition } from '#core/inspect/pages/walk-batches.ts';
+import { type LogPosition, walkBatches } from '#core/inspect/pages/walk-batches.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
@@ -31,10 +30,7 @@ export function createLogCalls(lab: Lab): NamespaceHandlers<'logs' | 'opened'> {
   return {
     'opened.list': () => withSequence(bus, opened.list()),
     'opened.open': async ({ path }) => (await opened.open(path)).view(),
-    'opened.close': ({ id }) => {
-      opened.close(id);
-      return null;
-    },
+    'opened.close': ({ id }) => opened.close(id),
     'opened.offsetGaps': ({ id, ...location }) => withSequence(bus, opened.get(id).findKnownGaps(location)),
 
     'logs.partitions': (input) =>
@@ -81,7 +77,10 @@ export function createLogCalls(lab: Lab): NamespaceHandlers<'logs' | 'opened'> {
         const files = await requireFiles(source).findPartition(input);
         // Rejects a position in a segment that no longer exists.
         getSegmentPath(files, input.segment);
-        return findNextBatch(disk, files, { ...input, task });
+        const from = { segment: input.segment, position: input.position + 1 };
+        for await (const { segment, scanner } of walkBatches(disk, files, { from, depth: 'contents', task }))
+          return { segment, position: scanner.head.position, baseOffset: scanner.head.baseOffset };
+        return null;
       }),
     'logs.summary': ({ topic, partition, ...input }, { signal, onProgress = () => undefined } = {}) =>
       readWithSequence(bus, () =>

@@ -11,11 +11,6 @@ import { type NamespaceHandlers, withSequence } from './handler-support.ts';
 /** Partition count of a topic that is created automatically for a new producer. */
 const DEFAULT_PARTITIONS = 2;
 
-/** Commands and states whose name in messages differs from their identifier. */
-const DISPLAY_NAMES: { readonly [identifier: string]: string } = {
-  frozen: 'paused',
-};
-
 type ProcessAction = ProcessView['can'][number];
 
 /** Returns the handlers of the `producers.*` calls. */
@@ -32,13 +27,12 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
     const { process } = await processes.start(settings, { workspace });
     return toView(process);
   };
-  const createCommandHandler =
-    (action: ProcessAction & ('begin' | 'commit' | 'abort' | 'close')) =>
-    async ({ process: id }: { readonly process: string }): Promise<ProcessView> => {
-      const process = requireAvailable(processes.get(id), action);
-      await process.command({ kind: action });
-      return toView(process);
-    };
+  const act = async (id: string, action: ProcessAction, run: (process: LabProcess) => Promise<unknown>) => {
+    const process = processes.get(id);
+    if (!process.availableCommands().includes(action)) throw createUnavailableError(process, action);
+    await run(process);
+    return toView(process);
+  };
   return {
     'producers.list': () => withSequence(bus, processes.all().map(toView)),
     'producers.validate': (settings) => {
@@ -52,57 +46,27 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
     },
     'producers.restart': async ({ process: id }) =>
       toView((await processes.restart(processes.get(id))).process),
-    'producers.pause': async ({ process: id }) => {
-      const process = requireAvailable(processes.get(id), 'pause');
-      await process.pause();
-      return toView(process);
-    },
-    'producers.resume': async ({ process: id }) => {
-      const process = requireAvailable(processes.get(id), 'resume');
-      await process.resume();
-      return toView(process);
-    },
-    'producers.kill': async ({ process: id }) => {
-      const process = requireAvailable(processes.get(id), 'kill');
-      await process.kill();
-      return toView(process);
-    },
-    'producers.begin': createCommandHandler('begin'),
-    'producers.commit': createCommandHandler('commit'),
-    'producers.abort': createCommandHandler('abort'),
-    'producers.close': createCommandHandler('close'),
-    'producers.send': async ({ process: id, count }) => {
-      const process = requireAvailable(processes.get(id), 'send');
-      await process.command({ kind: 'send', count, records: null });
-      return toView(process);
-    },
-    'producers.dismiss': ({ process }) => {
-      processes.dismiss(process);
-      return null;
-    },
+    'producers.pause': ({ process: id }) => act(id, 'pause', (process) => process.pause()),
+    'producers.resume': ({ process: id }) => act(id, 'resume', (process) => process.resume()),
+    'producers.kill': ({ process: id }) => act(id, 'kill', (process) => process.kill()),
+    'producers.begin': ({ process: id }) => act(id, 'begin', (process) => process.command({ kind: 'begin' })),
+    'producers.commit': ({ process: id }) =>
+      act(id, 'commit', (process) => process.command({ kind: 'commit' })),
+    'producers.abort': ({ process: id }) => act(id, 'abort', (process) => process.command({ kind: 'abort' })),
+    'producers.close': ({ process: id }) => act(id, 'close', (process) => process.command({ kind: 'close' })),
+    'producers.send': ({ process: id, count }) =>
+      act(id, 'send', (process) => process.command({ kind: 'send', count, records: null })),
+    'producers.dismiss': ({ process }) => processes.dismiss(process),
   };
-}
-
-/**
- * Returns the process if the action is available in its current state.
- * @throws {LabError} COMMAND_UNAVAILABLE
- */
-function requireAvailable(process: LabProcess, action: ProcessAction): LabProcess {
-  if (!process.availableCommands().includes(action)) throw createUnavailableError(process, action);
-  return process;
 }
 
 function createUnavailableError(process: LabProcess, action: string): Error {
   const transaction = process.reportedState?.state;
-  const state = DISPLAY_NAMES[process.state] ?? process.state;
+  const state = process.state === 'frozen' ? 'paused' : process.state;
   const status = transaction === undefined ? state : `${state}, ${transaction}`;
   return labError(
     'COMMAND_UNAVAILABLE',
-    labMessage('lab.commandUnavailable', {
-      process: process.label,
-      command: DISPLAY_NAMES[action] ?? action,
-      state: status,
-    }),
+    labMessage('lab.commandUnavailable', { process: process.label, command: action, state: status }),
     process.state === 'frozen' ? 'hint.resume' : undefined,
   );
 }

@@ -1,4 +1,4 @@
-import { annotateFrame } from '#core/inspect/annotate/annotate-frame.ts';
+import { toFrameHexView } from '#core/inspect/pages/hex-view.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -8,7 +8,6 @@ import { toTimelineItems } from '../views/timeline-items.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 const ITEMS_MAX = 5_000;
-const HEX_VIEW_BYTES_MAX = 64 * 1024;
 
 /** Returns the handlers that read the timeline and the captured request and response frames. */
 export function createRequestCalls(lab: Lab): NamespaceHandlers<'timeline' | 'requests'> {
@@ -43,18 +42,5 @@ function readFrameBytes({ frames }: Lab, frame: number, side: 'request' | 'respo
   if (fullFrame === null || fullFrame === undefined) {
     throw labError('NO_RESPONSE', labMessage('lab.noResponse', { frame }));
   }
-  const bytes = fullFrame.subarray(0, HEX_VIEW_BYTES_MAX);
-  return {
-    file: `frame ${frame} ${side}`,
-    position: 0,
-    fileSize: fullFrame.length,
-    wholeSize: fullFrame.length,
-    hex: bytes.toString('hex'),
-    ...annotateFrame(fullFrame, {
-      apiKey: stored.apiKey,
-      version: stored.version,
-      side,
-      shownMax: HEX_VIEW_BYTES_MAX,
-    }),
-  };
+  return toFrameHexView(fullFrame, frame, side, stored);
 }

@@ -11,20 +11,14 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
       getService().export(selection, { path, control, scenario }),
     'snapshots.save': ({ path, ...part }, control) => getService().save(part, { path, control }),
     'snapshots.downloadChunk': ({ download, position }) => getService().transfers.fetch(download, position),
-    'snapshots.releaseTransfer': ({ download }) => {
-      getService().transfers.drop(download);
-      return null;
-    },
+    'snapshots.releaseTransfer': ({ download }) => getService().transfers.drop(download),
     'snapshots.startUpload': (file) => ({ upload: getService().transfers.startUpload(file) }),
     'snapshots.uploadChunk': ({ upload, position, base64 }) => ({
       receivedBytes: getService().transfers.appendChunk(upload, position, Buffer.from(base64, 'base64')),
     }),
     'snapshots.open': (input, control) => getService().open({ ...input, control }),
     'snapshots.list': () => getService().listArchives(),
-    'snapshots.close': ({ archiveId }) => {
-      getService().closeArchive(archiveId);
-      return null;
-    },
+    'snapshots.close': ({ archiveId }) => getService().closeArchive(archiveId),
     'snapshots.frameBytes': ({ archiveId, frame, side }) =>
       getService().getArchive(archiveId).readFrameBytes(frame, side),
     'snapshots.compare': (input, control) => compareSnapshotRefs(lab, { ...input, control }),

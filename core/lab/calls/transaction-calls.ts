@@ -19,10 +19,8 @@ export function createTransactionCalls(lab: Lab): NamespaceHandlers<'transaction
         views.sort((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1)),
       );
     },
-    'transactions.skipToTimeout': ({ transactionalId }) => {
-      requireCapability(lab.cluster, 'control').skipToTimeout(transactionalId);
-      return null;
-    },
+    'transactions.skipToTimeout': ({ transactionalId }) =>
+      requireCapability(lab.cluster, 'control').skipToTimeout(transactionalId),
     'transactions.records': async ({ transactionalId }) => {
       const partition = lab.broker.transactions.partitionFor(transactionalId);
       const log = lab.broker.topics.log({ topic: TRANSACTION_STATE, partition });

@@ -111,7 +111,9 @@ export class Demo {
       processes: processes.map((process) => toProcessView(process, lab.history, () => transaction)),
       transaction:
         transaction === undefined ? null : toTransactionView(transaction, lab.epochHistory, processes),
-      lanes: await Promise.all(lab.getLogs(topic).map((log) => lab.lanes.read(log, CHECKPOINT_RECORDS))),
+      lanes: await Promise.all(
+        lab.cluster.metadata.partitions(topic).map((log) => lab.lanes.read(log, CHECKPOINT_RECORDS)),
+      ),
     };
   }
 }

@@ -5,13 +5,8 @@ import { parseSegmentFileName } from '#core/format/file-names.ts';
 import type { ListedPartition, PathListing } from '#core/inspect/pages/listing.ts';
 import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
-import type { KnownGapsView, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
+import type { OffsetGap, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import type { IntegrityCheckView } from '#core/lab-api/views/log-source-views.ts';
-import {
-  computeSegmentSignatures,
-  findFirstChangedSegment,
-  type SegmentSignatures,
-} from './segment-signatures.ts';
 
 /**
  * Larger sources are not checked automatically. This size takes about 30 s on a fast disk and minutes on a slow one.
@@ -27,15 +22,15 @@ const GAPS_MAX = 100_000;
 
 /** The result of checking a partition, with the state of its files at that time. */
 interface PartitionCheckResult {
-  readonly times: SegmentSignatures;
+  readonly signatures: SegmentSignatures;
   readonly corruptions: readonly CorruptionView[];
   /** Null after a partial recheck, or if there are too many gaps to retain. */
-  readonly holes: KnownGapsView | null;
+  readonly gaps: readonly OffsetGap[] | null;
   /** True if the partition could not be read. */
   readonly hasFailed: boolean;
 }
 
-export interface BackgroundCheckOptions {
+interface BackgroundCheckOptions {
   readonly clock: Clock;
   readonly scans: ScanWorker;
   readonly onProgress: (progress: TaskProgress) => void;
@@ -135,7 +130,7 @@ export class BackgroundCheck {
   ): { readonly isChecked: boolean; readonly corruptions: readonly CorruptionView[] } {
     const result = this.#results.get(partitionName(listed.files));
     if (result === undefined || result.hasFailed) return { isChecked: false, corruptions: quickFindings };
-    const from = findFirstChangedSegment(result.times, listed);
+    const from = findFirstChangedSegment(result.signatures, listed);
     if (from === undefined) return { isChecked: true, corruptions: result.corruptions };
     const kept = result.corruptions.filter((corruption) => isBefore(corruption, from));
     const fresh = quickFindings.filter((corruption) => !isBefore(corruption, from));
@@ -143,10 +138,10 @@ export class BackgroundCheck {
   }
 
   /** Returns a partition's offset gaps, or null unless a full check of its current files recorded them. */
-  findGaps(listed: ListedPartition): KnownGapsView | null {
+  findGaps(listed: ListedPartition): readonly OffsetGap[] | null {
     const result = this.#results.get(partitionName(listed.files));
-    if (result === undefined || findFirstChangedSegment(result.times, listed) !== undefined) return null;
-    return result.holes;
+    if (result === undefined || findFirstChangedSegment(result.signatures, listed) !== undefined) return null;
+    return result.gaps;
   }
 
   /**
@@ -175,12 +170,12 @@ export class BackgroundCheck {
   }
 
   #recordSummary({ partitions }: OffsetSummaryView, listed: ReadonlyMap<string, ListedPartition>): void {
-    for (const { damages: corruptions, holes, holesLeftOut, ...topicPartition } of partitions) {
+    for (const { damages: corruptions, holes, ...topicPartition } of partitions) {
       const name = partitionName(topicPartition);
       const listedPartition = listed.get(name);
       if (listedPartition === undefined) continue;
-      const found = { corruptions, holes: { holes, holesLeftOut }, hasFailed: false };
-      this.#storeResult(name, { ...found, times: computeSegmentSignatures(listedPartition) });
+      const found = { corruptions, gaps: holes, hasFailed: false };
+      this.#storeResult(name, { ...found, signatures: computeSegmentSignatures(listedPartition) });
     }
   }
 
@@ -188,13 +183,13 @@ export class BackgroundCheck {
     // The partition may have been deleted during the check.
     if (!this.#partitions.has(name)) return;
     this.#results.delete(name);
-    this.#results.set(name, this.#hasRoomFor(result.holes) ? result : { ...result, holes: null });
+    this.#results.set(name, this.#hasRoomFor(result.gaps) ? result : { ...result, gaps: null });
     this.#unread.delete(name);
   }
 
-  #hasRoomFor(known: KnownGapsView | null): boolean {
-    let count = known?.holes.length ?? 0;
-    for (const { holes } of this.#results.values()) count += holes?.holes.length ?? 0;
+  #hasRoomFor(known: readonly OffsetGap[] | null): boolean {
+    let count = known?.length ?? 0;
+    for (const { gaps } of this.#results.values()) count += gaps?.length ?? 0;
     return count <= GAPS_MAX;
   }
 
@@ -218,7 +213,7 @@ export class BackgroundCheck {
   /** Returns the base offset of the first segment to check, or undefined if there is nothing to check. */
   #findStartSegment(listed: ListedPartition): number | undefined {
     const result = this.#results.get(partitionName(listed.files));
-    if (result !== undefined) return findFirstChangedSegment(result.times, listed);
+    if (result !== undefined) return findFirstChangedSegment(result.signatures, listed);
     return listed.files.segments.length > 0 ? 0 : undefined;
   }
 
@@ -254,18 +249,18 @@ export class BackgroundCheck {
     this.#running = this.#scan(listed, { fromSegment, isQuiet: known !== undefined });
     const found = await this.#running.result.then(
       ({ partitions: [partition] }) => {
-        const { damages: corruptions = [], holes = [], holesLeftOut = 0 } = partition ?? {};
-        return { corruptions, holes: fromSegment > 0 ? null : { holes, holesLeftOut }, hasFailed: false };
+        const { damages: corruptions = [], holes = [] } = partition ?? {};
+        return { corruptions, gaps: fromSegment > 0 ? null : holes, hasFailed: false };
       },
       (error: unknown) => {
         if (error instanceof TaskCancelledError) throw error;
-        return { corruptions: [], holes: null, hasFailed: true };
+        return { corruptions: [], gaps: null, hasFailed: true };
       },
     );
     const kept = known?.corruptions.filter((corruption) => isBefore(corruption, fromSegment)) ?? [];
     this.#storeResult(name, {
       ...found,
-      times: computeSegmentSignatures(listed),
+      signatures: computeSegmentSignatures(listed),
       corruptions: [...kept, ...found.corruptions],
     });
     this.#scanBytes = 0;
@@ -300,4 +295,45 @@ function sumSegmentSizes({ files }: ListedPartition): number {
 /** Returns true if a corruption is in a segment before `from`. Always false for files without a base offset. */
 function isBefore({ file, segment }: CorruptionView, from: number): boolean {
   return segment >= 0 && parseSegmentFileName(file) !== undefined && segment < from;
+}
+
+/** The sizes and modification times of a partition's files, used to detect which segments have changed. */
+interface SegmentSignatures {
+  readonly signature: string;
+  /** Segment base offsets, ascending. */
+  readonly bases: readonly number[];
+  /** The names, sizes and modification times of each segment's files, by base offset. */
+  readonly bySegment: ReadonlyMap<number, string>;
+}
+
+/** Splits a partition's signature by segment. Files without a base offset are assigned to the last segment. */
+function computeSegmentSignatures({ signature, files }: ListedPartition): SegmentSignatures {
+  const bases = files.segments.map(({ baseOffset }) => baseOffset);
+  const bySegment = new Map<number, string>(bases.map((base) => [base, '']));
+  let index = 0;
+  for (const line of signature.trimEnd().split('\n').sort()) {
+    const base = /^[0-9]{20}(?=\.)/.exec(line)?.[0];
+    const offset = base === undefined ? Number.POSITIVE_INFINITY : Number(base);
+    // Both the file names and the segments are in ascending order.
+    while (index + 1 < bases.length && (bases[index + 1] as number) <= offset) index++;
+    const owner = bases[index];
+    if (owner !== undefined) bySegment.set(owner, `${bySegment.get(owner) ?? ''}${line}\n`);
+  }
+  return { signature, bases, bySegment };
+}
+
+/**
+ * Returns the base offset of the first segment that is new, has changed, or precedes a removed segment. Returns
+ * undefined if nothing changed or only the oldest segments were deleted.
+ */
+function findFirstChangedSegment(before: SegmentSignatures, listed: ListedPartition): number | undefined {
+  if (before.signature === listed.signature) return undefined;
+  const now = computeSegmentSignatures(listed);
+  for (const [i, base] of now.bases.entries()) {
+    const previous = now.bases[i - 1];
+    const oldIndex = before.bases.indexOf(base);
+    if (oldIndex >= 0 && previous !== undefined && before.bases[oldIndex - 1] !== previous) return previous;
+    if (before.bySegment.get(base) !== now.bySegment.get(base)) return base;
+  }
+  return undefined;
 }

@@ -13,14 +13,15 @@ import { baseName, dirName, NotALogError, type PartitionFiles } from '#core/insp
 import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { validateAuxiliaryFile } from '#core/inspect/summary/validate-auxiliary-files.ts';
 import { isTransactionStateLog, readTransactionalIds } from '#core/inspect/transactions/transaction-log.ts';
+import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
-import type { KnownGapsView, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
+import type { StartUpEffect } from '#core/inspect/views/startup-messages.ts';
+import type { OffsetGap, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import type { LogFiles, LogSource, StartSummary } from '../logs/log-source.ts';
 import { BackgroundCheck } from './background-check.ts';
-import { sortBySeverity } from './sort-by-severity.ts';
 
 /** Maximum time that `listPartitions` waits for the background load. */
 const LOAD_WAIT_MS = 100;
@@ -35,7 +36,7 @@ interface CachedPartition {
   view: SourcePartitionView;
 }
 
-export interface DirectoryLogSourceOptions {
+interface DirectoryLogSourceOptions {
   readonly id: string;
   readonly disk: Disk;
   readonly clock: Clock;
@@ -52,7 +53,6 @@ export interface DirectoryLogSourceOptions {
  */
 export class DirectoryLogSource implements LogSource {
   readonly id: string;
-  readonly openedAtMs: number;
   readonly #options: DirectoryLogSourceOptions;
   readonly #abort = new AbortController();
   readonly signal = this.#abort.signal;
@@ -70,7 +70,6 @@ export class DirectoryLogSource implements LogSource {
   private constructor(options: DirectoryLogSourceOptions, listing: PathListing) {
     this.id = options.id;
     this.#options = options;
-    this.openedAtMs = options.clock.nowMs();
     this.#listing = listing;
     const { clock, scans, onProgress, onChange } = options;
     this.#check = new BackgroundCheck(
@@ -102,7 +101,6 @@ export class DirectoryLogSource implements LogSource {
       path,
       name: baseName(path),
       kind,
-      openedAtMs: this.openedAtMs,
       revision: this.revision,
       exists: this.#exists,
       partitionCount: partitions.length,
@@ -273,7 +271,7 @@ export class DirectoryLogSource implements LogSource {
   }
 
   /** Returns the offset gaps that the background check found, or null if there is no up-to-date result. */
-  findKnownGaps(topicPartition: TopicPartition): KnownGapsView | null {
+  findKnownGaps(topicPartition: TopicPartition): readonly OffsetGap[] | null {
     const listed = this.#find(topicPartition);
     return listed === undefined ? null : this.#check.findGaps(listed);
   }
@@ -351,4 +349,48 @@ function computeSignature({ partitions, files, isCleanlyStopped }: PathListing):
   const sizes = files.map(({ name, sizeBytes }) => `${name} ${sizeBytes}`);
   const parts = partitions.map((listed) => `${partitionName(listed.files)}\n${listed.signature}`);
   return [...parts, ...sizes, String(isCleanlyStopped)].join('\n');
+}
+
+/** Most severe first. */
+const SEVERITY_ORDER: readonly StartUpEffect[] = [
+  'does-not-start',
+  'set-aside',
+  'truncates',
+  'end-falls',
+  'readers-skip',
+  'readers-fail',
+  'aborted-delivered',
+  'committed-withheld',
+  'end-uncertain',
+  'seekers-miss',
+  'producers-forgotten',
+  'older-snapshot',
+  'unnoticed',
+  'rebuilt',
+];
+
+function getSeverityRank({ cleanStart }: CorruptionView): number {
+  return SEVERITY_ORDER.indexOf(cleanStart);
+}
+
+/**
+ * Deduplicates and sorts corruptions: those in log segments by position, then those in auxiliary files by descending
+ * severity.
+ */
+function sortBySeverity(found: readonly CorruptionView[]): readonly CorruptionView[] {
+  const unique = new Map<string, CorruptionView>();
+  for (const corruption of found) {
+    const { file, kind, position, reason } = corruption;
+    const key = `${file} ${kind} ${position} ${reason}`;
+    // Keep the first report, whose scan also examined the data after the corruption.
+    if (!unique.has(key)) unique.set(key, corruption);
+  }
+  const corruptions = [...unique.values()];
+  const isAuxiliary = ({ kind }: CorruptionView): boolean => kind === 'side-file';
+  const inLog = corruptions.filter((corruption) => !isAuxiliary(corruption));
+  const auxiliary = corruptions.filter(isAuxiliary);
+  return [
+    ...inLog.sort((a, b) => a.segment - b.segment || a.position - b.position),
+    ...auxiliary.sort((a, b) => getSeverityRank(a) - getSeverityRank(b)),
+  ];
 }

@@ -16,7 +16,7 @@ const POLL_INTERVAL_MS = 2_000;
 /** Limits polling to about 1/20 of the elapsed time for directories that are slow to list. */
 const POLL_DELAY_FACTOR = 20;
 
-export interface LogSourceRegistryOptions {
+interface LogSourceRegistryOptions {
   readonly disk: Disk;
   readonly clock: Clock;
   readonly bus: EventBus;

@@ -1,6 +1,6 @@
 import type { Disk } from '#core/base/disk.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { annotateFrame } from '#core/inspect/annotate/annotate-frame.ts';
+import { toFrameHexView } from '#core/inspect/pages/hex-view.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -11,8 +11,6 @@ import { readTimeline, type TimelineLine } from '#core/snapshot/archive/timeline
 import type { VerifiedLogs } from '#core/snapshot/archive/verify-logs.ts';
 import { extractFrame } from '#core/snapshot/capture/packet-capture.ts';
 import type { TraceEvents } from '../trace/trace-source.ts';
-
-const HEX_VIEW_BYTES_MAX = 64 * 1024;
 
 /** A snapshot archive that has been extracted to a temporary directory. */
 export class OpenedArchive {
@@ -93,14 +91,6 @@ export class OpenedArchive {
     const fullFrame = extractFrame(this.#disk.readFile(capture), packet);
     if (fullFrame === undefined)
       throw labError('NO_SUCH_FRAME', labMessage('lab.incompletePacket', { packet }));
-    const { apiKey, version } = line.data;
-    return {
-      file: `frame ${frame} ${side}`,
-      position: 0,
-      fileSize: fullFrame.length,
-      wholeSize: fullFrame.length,
-      hex: fullFrame.subarray(0, HEX_VIEW_BYTES_MAX).toString('hex'),
-      ...annotateFrame(fullFrame, { apiKey, version, side, shownMax: HEX_VIEW_BYTES_MAX }),
-    };
+    return toFrameHexView(fullFrame, frame, side, line.data);
   }
 }

@@ -1,6 +1,6 @@
 import { untrack } from 'svelte';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
-import type { BatchView, FileKind, PartitionView } from '#core/inspect/views/log-views.ts';
+import type { BatchView, PartitionView } from '#core/inspect/views/log-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 import { nextFrame } from '../../ui/next-frame.ts';
@@ -25,7 +25,7 @@ import { getSearchableKeys, parseRecordFilter } from './table/record-filter.ts';
 export type HexViewTarget =
   | { readonly kind: 'batch'; readonly baseOffset: number }
   | { readonly kind: 'position'; readonly segment: number; readonly position: number }
-  | { readonly kind: 'file'; readonly segment: number; readonly file: FileKind; readonly name: string };
+  | { readonly kind: 'file'; readonly segment: number; readonly name: string };
 
 /** A file of an opened folder that belongs to no partition. */
 export interface StandaloneFileRef {

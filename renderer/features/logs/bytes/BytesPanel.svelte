@@ -87,7 +87,7 @@
       if (id !== 'batch') {
         const file = segment?.files.find((candidate) => candidate.name === id);
         if (segment === undefined || file === undefined) return;
-        await logs.showBytes({ kind: 'file', segment: segment.baseOffset, file: file.kind, name: file.name });
+        await logs.showBytes({ kind: 'file', segment: segment.baseOffset, name: file.name });
       } else if (shownBatch !== null) {
         await logs.showBytes({ kind: 'batch', baseOffset: shownBatch.baseOffset });
       }

@@ -30,9 +30,7 @@
   function openFile({ segment, name }: { readonly segment: SegmentView; readonly name: string }): void {
     const file = segment.files.find((item) => item.name === name);
     if (file === undefined) return;
-    void labWindow.attempt(() =>
-      logs.showBytes({ kind: 'file', segment: segment.baseOffset, file: file.kind, name }),
-    );
+    void labWindow.attempt(() => logs.showBytes({ kind: 'file', segment: segment.baseOffset, name }));
   }
 </script>
 

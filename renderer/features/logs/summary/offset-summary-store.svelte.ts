@@ -23,7 +23,7 @@ export class OffsetSummaryStore {
   wasCancelled = $state(false);
   #result: OffsetSummaryResult | null = $state.raw(null);
   /** Offset gaps found by the background integrity check. */
-  #knownGaps: { readonly of: PartitionRef; readonly holes: readonly OffsetGap[] } | null = $state.raw(null);
+  #knownGaps: { readonly of: PartitionRef; readonly gaps: readonly OffsetGap[] } | null = $state.raw(null);
   #highlighted: { readonly of: PartitionRef; readonly offset: number } | null = $state.raw(null);
   readonly #session: LabSession;
   #abort = new AbortController();
@@ -47,7 +47,7 @@ export class OffsetSummaryStore {
     const scanned = this.of(ref)?.partition.holes;
     if (scanned !== undefined) return scanned;
     const knownGaps = this.#knownGaps;
-    return knownGaps !== null && isSamePartition(knownGaps.of, ref) ? knownGaps.holes : [];
+    return knownGaps !== null && isSamePartition(knownGaps.of, ref) ? knownGaps.gaps : [];
   }
 
   /** Loads the gaps found by the background check, without scanning. Does nothing for the lab's own partitions. */
@@ -56,7 +56,7 @@ export class OffsetSummaryStore {
     if (opened === undefined) return;
     const target = { topic, partition, opened };
     const { value } = await this.#session.call('opened.offsetGaps', { id: opened, topic, partition });
-    this.#knownGaps = value === null ? null : { of: target, holes: value.holes };
+    this.#knownGaps = value === null ? null : { of: target, gaps: value };
   }
 
   /** Returns the offset passed to `explainOffset` for this partition, or null. */

@@ -30,7 +30,7 @@ function setUp(handlers: Partial<LabHandlers>) {
 describe('lab API calls (INV-15)', () => {
   it("returns the handler's result with the contract's type", async () => {
     const { client } = setUp({
-      'topics.create': () => null,
+      'topics.create': () => undefined,
       'producers.send': async ({ process }) => createProcessView(process),
     });
     await expect(client.call('topics.create', { topic: 'orders', partitions: 2 })).resolves.toBeNull();

@@ -316,7 +316,7 @@ describe('offset gaps', () => {
     const source = await open();
     const topicPartition = { topic: 'orders', partition: 0 };
     await waitForCheck(source);
-    expect(source.findKnownGaps(topicPartition)?.holes.map(({ cause }) => cause)).toContain('abort-marker');
+    expect(source.findKnownGaps(topicPartition)?.map(({ cause }) => cause)).toContain('abort-marker');
     expect(source.findKnownGaps({ ...topicPartition, partition: 7 })).toBeNull();
     append('27.log', Buffer.alloc(8));
     await source.refresh();

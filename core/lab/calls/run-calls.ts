@@ -1,0 +1,45 @@
+import type { Lab } from '../lab.ts';
+import { COURSE_TEXT } from '../scenarios/catalogue.ts';
+import { type NamespaceHandlers, readWithSequence, withSequence } from './handler-support.ts';
+
+/** Returns the handlers that control the demo, the scenarios and the experiments. */
+export function createRunCalls({
+  demo,
+  scenarios,
+  experiments,
+  bus,
+}: Lab): NamespaceHandlers<'demo' | 'scenarios' | 'experiments'> {
+  return {
+    'demo.describe': () => readWithSequence(bus, () => demo.describe()),
+    'demo.checkpoint': ({ step }) => demo.findCheckpoint(step),
+    'demo.act': (action) => demo.act(action),
+    'demo.reset': () => demo.reset(),
+
+    'scenarios.list': () => withSequence(bus, scenarios.list()),
+    'scenarios.text': () => COURSE_TEXT,
+    'scenarios.run': ({ scenario, variant }) => {
+      experiments.assertIdle();
+      const { scenarioRun } = scenarios.start({
+        scenario,
+        isInteractive: true,
+        ...(variant === null ? {} : { variant }),
+      });
+      return scenarioRun.view();
+    },
+    'scenarios.runAll': () => {
+      experiments.assertIdle();
+      scenarios.startAll();
+    },
+    'scenarios.answer': ({ option }) => scenarios.answer(option),
+    'scenarios.snapshotInput': ({ run }) => scenarios.getExport(run),
+    'scenarios.cancel': () => scenarios.cancel(),
+
+    'experiments.describe': () => withSequence(bus, experiments.describe()),
+    'experiments.run': ({ experiment }) => {
+      // Scenarios also run loads in the experiment workspace, and each would distort the other's timings.
+      scenarios.assertIdle();
+      experiments.start(experiment);
+    },
+    'experiments.cancel': () => experiments.cancel(),
+  };
+}
