@@ -1,5 +1,6 @@
 import { assert } from '#core/base/assert.ts';
 import type { ProducerBatch } from './producer-batch.ts';
+import { compareSequences } from './producer-batch.ts';
 
 /** The queued batches of one partition, oldest first. Only the last batch accepts appends. */
 export class PartitionQueue {
@@ -50,7 +51,7 @@ export class PartitionQueue {
   insertInSequence(batch: ProducerBatch): void {
     assert(batch.hasSequence, 'a retried batch must have a sequence number');
     const index = this.#batches.findIndex(
-      (other) => !other.hasSequence || other.baseSequence >= batch.baseSequence,
+      (other) => !other.hasSequence || compareSequences(other, batch) >= 0,
     );
     this.#batches.splice(index < 0 ? this.#batches.length : index, 0, batch);
   }

@@ -329,4 +329,10 @@ export class ProducerBatch {
   }
 }
 
+/** Orders two incomplete batches of a partition by base sequence, where 0 follows 2^31 − 1. */
+export function compareSequences(a: ProducerBatch, b: ProducerBatch): number {
+  // Interpret the difference as a signed 31-bit integer.
+  return ((a.baseSequence - b.baseSequence) << 1) >> 1;
+}
+
 function noop(): void {}

@@ -2,7 +2,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { type AppendableRecord, batchSizeUpperBound } from '#core/protocol/records/batch-builder.ts';
 import { readRecordsAsync, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
-import { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { addSequence, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { ClientError } from '../../client-error.ts';
 import type { BatchCloseReason } from '../../client-observer.ts';
 import type { ClientPlatform } from '../../client-platform.ts';
@@ -377,7 +377,7 @@ function enqueueSplitBatches(
   for (const part of parts) {
     if (!original.hasSequence || part.isDone) continue;
     part.setProducerState(producer, sequence, original.isTransactional);
-    sequence += part.recordCount;
+    sequence = addSequence(sequence, part.recordCount);
     sequences?.addInFlight(part);
   }
   for (const part of parts.toReversed()) {

@@ -1,6 +1,7 @@
 import { assert } from '#core/base/assert.ts';
 import { addSequence, NONE } from '#core/protocol/records/record-batch.ts';
 import type { ProducerBatch } from '../batching/producer-batch.ts';
+import { compareSequences } from '../batching/producer-batch.ts';
 import type { ProducerIdAndEpoch } from '../producer.ts';
 
 /** The placeholder used until a producer ID is assigned. */
@@ -12,7 +13,7 @@ export function isSameProducer(a: ProducerIdAndEpoch, b: ProducerIdAndEpoch): bo
 }
 
 function compareBatches(a: ProducerBatch, b: ProducerBatch): number {
-  return a.producerId - b.producerId || a.producerEpoch - b.producerEpoch || a.baseSequence - b.baseSequence;
+  return a.producerId - b.producerId || a.producerEpoch - b.producerEpoch || compareSequences(a, b);
 }
 
 interface TxnPartitionEntry {
