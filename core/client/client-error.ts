@@ -18,7 +18,7 @@ interface ClientExceptionInfo {
 }
 
 /** Client-side exceptions, keyed by Java class name. */
-export const CLIENT_EXCEPTIONS = {
+const CLIENT_EXCEPTIONS = {
   KafkaException: {
     error: 'UNKNOWN_SERVER_ERROR',
     retriable: false,

@@ -265,7 +265,7 @@ function compareProfiles(
 export type AnalyzedClientType = 'producer' | 'consumer';
 
 /** A validated producer or consumer configuration. */
-export interface ResolvedClientConfig {
+interface ResolvedClientConfig {
   readonly values: { readonly [key: string]: unknown };
   readonly notes: readonly ConfigNote[];
   /** Null for a consumer. */
@@ -351,7 +351,7 @@ type JavaExceptionInfo = {
   readonly sentence: string;
 };
 
-export type JavaExceptionChain = JavaExceptionInfo & {
+type JavaExceptionChain = JavaExceptionInfo & {
   readonly cause: JavaExceptionInfo | null;
   /** The cause of `cause`, if any. */
   readonly root?: JavaExceptionInfo;

@@ -77,7 +77,7 @@ const TRANSACTION_TIMEOUT_MAX_MS = 900_000;
 const IN_FLIGHT = 'max.in.flight.requests.per.connection';
 
 /** A finding without its line number and severity. */
-export type PartialFinding = Omit<ConfigFinding, 'line' | 'severity'>;
+type PartialFinding = Omit<ConfigFinding, 'line' | 'severity'>;
 /** The effective (last) entry for each key. */
 export type PropertyEntryMap = ReadonlyMap<string, PropertyEntry>;
 
@@ -88,7 +88,7 @@ const createFinding = (
   params: ConfigFinding['params'] = {},
 ): PartialFinding => ({ code, keys, params });
 
-export interface TextContext {
+interface TextContext {
   readonly profile: ClientProfile;
   readonly given: PropertyEntryMap;
   /** Serializer or deserializer keys, which can be omitted if instances are passed to the constructor. */

@@ -32,7 +32,7 @@ interface BackoffConfig {
  * Returns an override that disables exponential backoff if `reconnect.backoff.ms` is set without
  * `reconnect.backoff.max.ms`.
  */
-export function getReconnectBackoffOverride(
+function getReconnectBackoffOverride(
   values: BackoffConfig,
   rawConfig: NullableRawConfig,
   profile: ClientProfile,
@@ -52,11 +52,7 @@ export function getReconnectBackoffOverride(
 }
 
 /** Warns if the initial retry backoff or connection setup timeout exceeds its maximum. */
-export function warnIfBackoffExceedsMax(
-  values: BackoffConfig,
-  profile: ClientProfile,
-  note: NoteLogger,
-): void {
+function warnIfBackoffExceedsMax(values: BackoffConfig, profile: ClientProfile, note: NoteLogger): void {
   if (profile === '2.x') return;
   const compare = (initial: keyof BackoffConfig, max: keyof BackoffConfig, label: string): void => {
     if (values[initial] <= values[max]) return;
@@ -80,7 +76,7 @@ export function warnIfBackoffExceedsMax(
  * Checks that `sasl.mechanism` is set when SASL is enabled.
  * @throws {ConfigException} If it is null or empty (3.x and later).
  */
-export function checkSaslMechanism(values: CommonConfig, profile: ClientProfile): void {
+function checkSaslMechanism(values: CommonConfig, profile: ClientProfile): void {
   if (profile === '2.x' || !values['security.protocol'].toUpperCase().startsWith('SASL')) return;
   if (values['sasl.mechanism'] !== '' && values['sasl.mechanism'] !== null) return;
   throw ConfigException.invalidValue(

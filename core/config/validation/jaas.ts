@@ -90,7 +90,7 @@ function createJaasError(message: string, profile: ClientProfile): ConfigExcepti
 }
 
 /** A token type or a single character. Quoted strings have type `word`. */
-export type JaasToken = 'end' | 'word' | 'number' | (string & {});
+type JaasToken = 'end' | 'word' | 'number' | (string & {});
 
 const ESCAPES: { readonly [char: string]: string } = {
   a: '\x07',

@@ -171,7 +171,7 @@ export class CompletedFetch {
 }
 
 /** An aborted transaction in a Fetch response, identified by its producer ID and first offset. */
-export interface AbortedTransaction {
+interface AbortedTransaction {
   readonly producerId: number;
   readonly firstOffset: number;
 }

@@ -9,7 +9,7 @@ export interface GroupMember {
 }
 
 /** Partition counts by topic. Topics without metadata are omitted. */
-export type PartitionCounts = ReadonlyMap<string, number>;
+type PartitionCounts = ReadonlyMap<string, number>;
 
 /** Partitions by member ID. Every member has an entry. */
 export type Assignment = Map<string, TopicPartition[]>;

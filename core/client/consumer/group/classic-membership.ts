@@ -276,7 +276,7 @@ export class ClassicMembership {
   }
 }
 
-export interface ClassicHeartbeatDeps {
+interface ClassicHeartbeatDeps {
   readonly coordinator: GroupCoordinatorClient;
   /** Returns the member's current generation, or `undefined` if it is not in the group. */
   readonly member: () => Generation | undefined;

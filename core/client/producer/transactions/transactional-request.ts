@@ -179,7 +179,7 @@ export class TransactionalRequestResult {
  * The producer's reaction to an error in a transactional response.
  * @see The request handlers in Kafka's `TransactionManager`
  */
-export type TxnErrorAction =
+type TxnErrorAction =
   /** Retry after the backoff. */
   | 'retry'
   /** Rediscover the coordinator, then retry. */
@@ -256,7 +256,7 @@ const TXN_ERROR_ACTIONS = {
   },
 } as const satisfies { readonly [api: string]: { readonly [E in ErrorName]?: TxnErrorAction } };
 
-export type TransactionalApi = keyof typeof TXN_ERROR_ACTIONS;
+type TransactionalApi = keyof typeof TXN_ERROR_ACTIONS;
 
 /**
  * Returns the action for an error other than NONE. Unlisted errors are retried if retriable; otherwise they are
