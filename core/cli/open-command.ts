@@ -16,14 +16,10 @@ import { NotALogError } from '#core/inspect/read/partition-files.ts';
 import { COURSE_TEXT } from '#core/lab/scenarios/catalogue.ts';
 import { parseStoredOutcomes, parseStoredVariant } from '#core/lab-api/stored-run.ts';
 import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
-import type { RecordStatusCounts, SnapshotScenario } from '#core/lab-api/views/snapshot-views.ts';
+import type { SnapshotScenario } from '#core/lab-api/views/snapshot-views.ts';
 import { NodePacking } from '#core/platform/node/node-packing.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
-import type { SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
-import { extractArchive, readScenario } from '#core/snapshot/archive/read-archive.ts';
-import { verifyHistory } from '#core/snapshot/archive/verify-history.ts';
-import { verifyExtractedLogs } from '#core/snapshot/archive/verify-logs.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import {
   assertOutsideKafkaDirectory,
@@ -50,12 +46,6 @@ export interface OpenArguments {
   /** Maximum extracted size in bytes, unparsed. */
   readonly maxSize?: string | undefined;
   readonly language: ScenarioLanguage;
-}
-
-interface VerifiedSnapshot {
-  readonly facts: SnapshotManifest;
-  readonly verdicts: ReadonlyMap<string, RecordStatusCounts>;
-  readonly scenario: SnapshotScenario | null;
 }
 
 /** Verifies and prints a log snapshot. Throws a `CommandError` if the snapshot is rejected. */
@@ -123,8 +113,8 @@ async function extractAndVerify(
   file: string,
   folder: string,
   { maxSize, task }: OpenArguments & { readonly task: Task },
-): Promise<VerifiedSnapshot> {
-  const facts = await extractArchive(
+): Promise<VerifiedArchive> {
+  const archive = await openArchive(
     {
       disk,
       packing: new NodePacking(),
@@ -134,13 +124,11 @@ async function extractAndVerify(
     },
     folder,
   );
-  await verifyHistory(disk, folder, { facts, task });
-  const { verdicts, corruptions } = await verifyExtractedLogs(disk, folder, { facts, task });
-  const checks = [...facts.checks, ...corruptions];
-  return { facts: { ...facts, checks }, verdicts, scenario: readScenario(disk, folder) };
+  const { facts, corruptions } = archive;
+  return { ...archive, facts: { ...facts, checks: [...facts.checks, ...corruptions] } };
 }
 
-function formatJson(file: string, { facts, verdicts, scenario }: VerifiedSnapshot): string {
+function formatJson(file: string, { facts, verdicts, scenario }: VerifiedArchive): string {
   const partitions = facts.partitions.map((entry) => ({
     ...entry,
     verdicts: verdicts.get(partitionName(entry)) ?? {},
@@ -150,7 +138,7 @@ function formatJson(file: string, { facts, verdicts, scenario }: VerifiedSnapsho
 
 function formatText(
   file: string,
-  { facts, verdicts, scenario }: VerifiedSnapshot,
+  { facts, verdicts, scenario }: VerifiedArchive,
   language: ScenarioLanguage,
 ): string {
   const { timeline, frames } = facts;

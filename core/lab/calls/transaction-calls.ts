@@ -1,5 +1,4 @@
 import { Task } from '#core/base/task.ts';
-import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
@@ -22,13 +21,8 @@ export function createTransactionCalls(lab: Lab): NamespaceHandlers<'transaction
     'transactions.skipToTimeout': ({ transactionalId }) =>
       requireCapability(lab.cluster, 'control').skipToTimeout(transactionalId),
     'transactions.records': async ({ transactionalId }) => {
-      const partition = lab.broker.transactions.partitionFor(transactionalId);
-      const log = lab.broker.topics.log({ topic: TRANSACTION_STATE, partition });
-      if (log === undefined) return withSequence(bus, []);
-      return withSequence(
-        bus,
-        await readTransactionRecords(log, transactionalId, new Task({ clock: lab.platform.clock })),
-      );
+      const task = new Task({ clock: lab.platform.clock });
+      return withSequence(bus, await readTransactionRecords(lab.cluster, transactionalId, task));
     },
   };
 }

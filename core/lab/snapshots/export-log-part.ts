@@ -1,17 +1,21 @@
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
+import type { Disk } from '#core/base/disk.ts';
+import type { Platform } from '#core/base/platform.ts';
 import type { Task } from '#core/base/task.ts';
+import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { segmentFileName } from '#core/format/file-names.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ExportScope, SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
 import { trackProgress, writeFile, writeZip } from '#core/snapshot/save/write-file.ts';
+import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
+import type { SnapshotFile } from '#core/snapshot/source/log-snapshot.ts';
 import { readPrefix, referenceFileIfExists } from '#core/snapshot/source/log-snapshot.ts';
-import { snapshotLiveLogs } from '#core/snapshot/source/snapshot-live-logs.ts';
-import type { PartitionSegments } from '#core/snapshot/summary/summarize-partition.ts';
-import type { SnapshotServiceContext } from './snapshot-service-context.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { requireCapability } from '../cluster/cluster.ts';
+import type { LogSourceRegistry } from '../opened/log-source-registry.ts';
 
 /** Identifies the partition, segment or record range to export. */
 export interface LogPartSelection {
@@ -20,6 +24,14 @@ export interface LogPartSelection {
   /** ID of an opened log source; omitted for the lab's own log. */
   readonly opened?: string | undefined;
   readonly part: ExportScope;
+}
+
+/** The parts of `Lab` that an export reads from. */
+export interface LogExportContext {
+  readonly platform: Platform;
+  readonly cluster: Cluster;
+  /** The opened external log directories. */
+  readonly opened: Pick<LogSourceRegistry, 'get'>;
 }
 
 interface LogPartExport extends LogPartSelection {
@@ -34,91 +46,62 @@ interface LogPartExport extends LogPartSelection {
  *   source file changes during the export.
  */
 export async function exportLogPart(
-  lab: SnapshotServiceContext,
+  lab: LogExportContext,
   packing: ArchiveCodecs,
   request: LogPartExport,
 ): Promise<readonly SnapshotCheck[]> {
-  if (request.opened !== undefined)
-    return exportFromOpenedSource(lab, packing, { ...request, opened: request.opened });
-  const { topic, partition, part } = request;
-  if (part.kind === 'partition') {
-    await exportLivePartition(lab, packing, request);
-    return [];
+  const { topic, partition, opened, part, path, task } = request;
+  const { disk } = lab.platform;
+  const name = partitionName(request);
+  const isSelected = (candidate: TopicPartition): boolean => partitionName(candidate) === name;
+  const zip = (files: readonly SnapshotFile[]) =>
+    writeZip({ disk, packing, path, task }, files).then(() => []);
+  const requireFound = <T>(found: T | undefined): T => {
+    if (found !== undefined) return found;
+    throw labError(
+      'NO_SUCH_PARTITION',
+      labMessage('lab.noPartition', { partition: name }),
+      'hint.selectAnother',
+    );
+  };
+  if (opened !== undefined) {
+    const files = await lab.opened.get(opened).files.findPartition({ topic, partition });
+    if (part.kind !== 'partition') return exportFromFiles(disk, files, { ...request, part });
+    const names = disk.list(files.directory).flatMap((entry) => (entry.isFile ? [entry.name] : []));
+    return zip(
+      names.flatMap((file) => referenceFileIfExists(disk, `${files.directory}/${file}`, `${name}/${file}`)),
+    );
   }
-  const release = await lab.broker.logs.hold();
+  const live = requireCapability(lab.cluster, 'files');
+  requireFound(lab.cluster.metadata.partition(request));
+  if (part.kind === 'partition') {
+    const { files, release } = await live.snapshot(isSelected);
+    return zip(files.filter((file) => file.path.startsWith(`${name}/`))).finally(release);
+  }
+  const { partitions, release } = await live.capture();
   try {
-    const captured = lab.log(topic, partition).capture();
-    const segments = captured.segments.map(({ baseOffset, sizeBytes: size }) => ({
-      baseOffset,
-      size,
-      path: `${captured.directory}/${segmentFileName(baseOffset, 'log')}`,
-    }));
-    const files = { segments, checkpointedLogStart: captured.logStartOffset };
-    return await exportFromFiles(lab, { ...request, part }, { files, logEndOffset: captured.logEndOffset });
+    return await exportFromFiles(disk, requireFound(partitions.find(isSelected)), { ...request, part });
   } finally {
     release();
   }
 }
 
-async function exportFromOpenedSource(
-  lab: SnapshotServiceContext,
-  packing: ArchiveCodecs,
-  request: LogPartExport & { readonly opened: string },
-): Promise<readonly SnapshotCheck[]> {
-  const { topic, partition, opened, part, path, task } = request;
-  const { disk } = lab.platform;
-  const files = await lab.opened.get(opened).files.findPartition({ topic, partition });
-  if (part.kind !== 'partition') return exportFromFiles(lab, { ...request, part }, { files });
-  const found = disk
-    .list(files.directory)
-    .filter(({ isFile }) => isFile)
-    .flatMap(({ name }) =>
-      referenceFileIfExists(disk, `${files.directory}/${name}`, `${partitionName(files)}/${name}`),
-    );
-  await writeZip({ disk, packing, path, task }, found);
-  return [];
-}
-
-async function exportLivePartition(
-  lab: SnapshotServiceContext,
-  packing: ArchiveCodecs,
-  { topic, partition, path, task }: LogPartExport,
-): Promise<void> {
-  const { disk, clock } = lab.platform;
-  const selectedName = partitionName({ topic, partition });
-  lab.log(topic, partition);
-  const selects = (candidate: { topic: string; partition: number }): boolean =>
-    partitionName(candidate) === selectedName;
-  const snapshot = await snapshotLiveLogs({
-    disk,
-    clock,
-    logs: lab.broker.logs,
-    selects,
-    // A single-partition export includes no coordinator state.
-    decided: () => [],
-  });
-  try {
-    const files = snapshot.files.filter((file) => file.path.startsWith(`${selectedName}/`));
-    await writeZip({ disk, packing, path, task }, files);
-  } finally {
-    snapshot.release();
-  }
-}
-
 /** Exports a segment or a record range. */
 async function exportFromFiles(
-  lab: SnapshotServiceContext,
-  request: LogPartExport & { readonly part: Exclude<ExportScope, { readonly kind: 'partition' }> },
-  { files, logEndOffset = Infinity }: { readonly files: PartitionSegments; readonly logEndOffset?: number },
+  disk: Disk,
+  files: CapturedPartition,
+  {
+    part,
+    path,
+    task,
+  }: LogPartExport & { readonly part: Exclude<ExportScope, { readonly kind: 'partition' }> },
 ): Promise<readonly SnapshotCheck[]> {
-  const { topic, partition, part, path, task } = request;
-  const { disk } = lab.platform;
   if (part.kind === 'segment') {
     const segment = files.segments.find(({ baseOffset }) => baseOffset === part.baseOffset);
     if (segment === undefined) {
       throw labError(
         'NO_SUCH_SEGMENT',
-        labMessage('lab.noSegment', { partition: `${topic}-${partition}`, segment: part.baseOffset }),
+        labMessage('lab.noSegment', { partition: partitionName(files), segment: part.baseOffset }),
       );
     }
     task.beginPhase('logs', segment.size);
@@ -135,7 +118,7 @@ async function exportFromFiles(
     files,
     format: part.format,
     fromOffset: Math.max(part.fromOffset, files.checkpointedLogStart),
-    toOffset: Math.min(part.toOffset ?? Infinity, logEndOffset),
+    toOffset: Math.min(part.toOffset ?? Infinity, files.logEndOffset ?? Infinity),
     task,
     onCorruption: ({ file, position, reason }) => {
       const params = { file: baseName(file), position, reason: reason.text };

@@ -5,10 +5,9 @@ import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
-import { ARCHIVE_FILES, type SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
-import { readScenario } from '#core/snapshot/archive/read-archive.ts';
+import { ARCHIVE_FILES } from '#core/snapshot/archive/manifest.ts';
+import type { VerifiedArchive } from '#core/snapshot/archive/read-archive.ts';
 import { readTimeline, type TimelineLine } from '#core/snapshot/archive/timeline.ts';
-import type { VerifiedLogs } from '#core/snapshot/archive/verify-logs.ts';
 import { extractFrame } from '#core/snapshot/capture/packet-capture.ts';
 import type { TraceEvents } from '../trace/trace-source.ts';
 
@@ -22,23 +21,14 @@ export class OpenedArchive {
 
   constructor(
     disk: Disk,
-    opened: {
-      readonly archiveId: string;
-      readonly name: string;
-      readonly sizeBytes: number;
-      readonly folder: string;
-      readonly facts: SnapshotManifest;
-      readonly logs: VerifiedLogs;
-    },
+    folder: string,
+    file: Pick<SnapshotArchiveView, 'archiveId' | 'name' | 'sizeBytes'>,
+    { facts, verdicts, checks, corruptions, scenario }: VerifiedArchive,
   ) {
-    const { facts, folder } = opened;
-    const { verdicts, checks, corruptions } = opened.logs;
     this.#disk = disk;
     this.folder = folder;
     this.view = {
-      archiveId: opened.archiveId,
-      name: opened.name,
-      sizeBytes: opened.sizeBytes,
+      ...file,
       directory: `${folder}/${ARCHIVE_FILES.logs}`,
       writtenBy: facts.writtenBy,
       createdAtMs: facts.createdAtMs,
@@ -51,7 +41,7 @@ export class OpenedArchive {
       })),
       timeline: facts.timeline,
       frames: { count: facts.frames.count, byApi: facts.frames.byApi },
-      scenario: readScenario(disk, folder),
+      scenario,
       checks: [...checks, ...corruptions],
       decided: facts.decided,
     };

@@ -1,8 +1,10 @@
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
+import type { Clock } from '#core/base/clock.ts';
 import { type Message, verbatim } from '#core/base/message.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
 import { Task, type TaskControl } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
+import type { Journal } from '#core/events/journal.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
@@ -15,10 +17,7 @@ import type {
   SnapshotScenario,
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
-import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
-import { verifyHistory } from '#core/snapshot/archive/verify-history.ts';
-import { verifyExtractedLogs } from '#core/snapshot/archive/verify-logs.ts';
+import { openArchive } from '#core/snapshot/archive/read-archive.ts';
 import { type SnapshotHistory, selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
 import { sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
 import {
@@ -27,13 +26,14 @@ import {
   resolveSelection,
 } from '#core/snapshot/source/resolve-selection.ts';
 import { requireCapability } from '../cluster/cluster.ts';
+import type { FrameStore } from '../frames/frame-store.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
+import type { LogExportContext } from './export-log-part.ts';
 import { exportLogPart, type LogPartSelection } from './export-log-part.ts';
 import { FileTransfers } from './file-transfers.ts';
 import { JobRegistry } from './job-registry.ts';
 import { OpenedArchive } from './opened-archive.ts';
 import { toSnapshotError } from './snapshot-errors.ts';
-import type { SnapshotServiceContext } from './snapshot-service-context.ts';
 
 /** The host facilities that `SnapshotService` needs in addition to `Platform`. */
 export interface SnapshotPlatform {
@@ -41,6 +41,16 @@ export interface SnapshotPlatform {
   /** Creates an empty temporary directory and returns its path. */
   readonly makeFolder: () => string;
   readonly writtenBy: string;
+}
+
+/** The parts of `Lab` that `SnapshotService` uses. */
+interface SnapshotServiceContext extends LogExportContext {
+  readonly clock: Clock;
+  readonly journal: Journal;
+  readonly frames: FrameStore;
+  readonly processes: { findProcessId(clientId: string | null): string | null };
+  /** The data directory. */
+  readonly directory: string;
 }
 
 const OPEN_ARCHIVES_MAX = 16;
@@ -175,12 +185,10 @@ export class SnapshotService {
       const { disk } = this.#lab.platform;
       const folder = this.#host.makeFolder();
       try {
-        const facts = await extractArchive({ disk, packing: this.#host.packing, path, task }, folder);
-        await verifyHistory(disk, folder, { facts, task });
-        const logs = await verifyExtractedLogs(disk, folder, { facts, task });
+        const contents = await openArchive({ disk, packing: this.#host.packing, path, task }, folder);
         const archiveId = `p${++this.#openedCount}`;
         const sizeBytes = disk.stat(path)?.size ?? 0;
-        const opened = new OpenedArchive(disk, { archiveId, name, sizeBytes, folder, facts, logs });
+        const opened = new OpenedArchive(disk, folder, { archiveId, name, sizeBytes }, contents);
         this.#archives.set(archiveId, opened);
         return opened.view;
       } catch (error) {
@@ -237,14 +245,12 @@ export class SnapshotService {
   }
 
   #select(selection: SnapshotSelection): Promise<ResolvedSelection> {
-    const { broker, platform } = this.#lab;
+    const { cluster, platform } = this.#lab;
     return resolveSelection(selection, {
-      topics: new Set([...broker.topics.all()].map(({ name }) => name)),
+      topics: new Set(cluster.metadata.topics().map(({ name }) => name)),
       findTopics: async (transactionalId) => {
-        const partition = broker.transactions.partitionFor(transactionalId);
-        const log = broker.topics.log({ topic: TRANSACTION_STATE, partition });
         const task = new Task({ clock: platform.clock });
-        const records = log === undefined ? [] : await readTransactionRecords(log, transactionalId, task);
+        const records = await readTransactionRecords(cluster, transactionalId, task);
         if (records.length === 0) return undefined;
         const partitions = records.flatMap(({ value }) => value?.partitions ?? []);
         return new Set(partitions.map((name) => parsePartitionName(name)?.topic ?? name));

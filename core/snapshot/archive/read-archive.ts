@@ -8,6 +8,9 @@ import { snapshotMessage } from '../snapshot-messages.ts';
 import { sumSizeBytes } from '../source/log-snapshot.ts';
 import { type ZipEntry, ZipReader } from '../zip/zip-reader.ts';
 import { ARCHIVE_FILES, parseManifest, type SnapshotManifest } from './manifest.ts';
+import { verifyHistory } from './verify-history.ts';
+import type { VerifiedLogs } from './verify-logs.ts';
+import { verifyExtractedLogs } from './verify-logs.ts';
 
 /** Bounds memory: zip.js keeps several KiB per entry while the headers are validated. */
 const ENTRIES_MAX = 100_000;
@@ -35,6 +38,24 @@ export async function verifyArchive(archive: ArchiveSource): Promise<number> {
       await checkEntry(archive, reader, { entry, sums, keep: () => undefined });
     return sums.size;
   });
+}
+
+/** The contents of an extracted and verified archive. */
+export interface VerifiedArchive extends VerifiedLogs {
+  readonly facts: SnapshotManifest;
+  readonly scenario: SnapshotScenario | null;
+}
+
+/**
+ * Extracts an archive into `folder` and verifies its history and logs against its manifest. The caller removes `folder`.
+ * @throws {InvalidSnapshotError} If the archive is invalid.
+ */
+export async function openArchive(archive: ArchiveSource, folder: string): Promise<VerifiedArchive> {
+  const { disk, task } = archive;
+  const facts = await extractArchive(archive, folder);
+  await verifyHistory(disk, folder, { facts, task });
+  const logs = await verifyExtractedLogs(disk, folder, { facts, task });
+  return { ...logs, facts, scenario: readScenario(disk, folder) };
 }
 
 /**
@@ -187,7 +208,7 @@ async function readTextEntry(reader: ZipReader, name: string): Promise<string> {
  * Reads the scenario and its results from an extracted snapshot. Returns null if there is none or its files are not
  * valid JSON.
  */
-export function readScenario(disk: Disk, folder: string): SnapshotScenario | null {
+function readScenario(disk: Disk, folder: string): SnapshotScenario | null {
   const path = `${folder}/${ARCHIVE_FILES.scenario}`;
   if (!disk.exists(path)) return null;
   try {

@@ -1,5 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { encodeTransactionRecord } from '#core/coordinator/transaction/transaction-record.ts';
+import { createLiveReader } from '#core/lab/cluster/embedded/live-partition-reader.ts';
+import type { StateLogAccess } from '#core/lab/views/transaction-records.ts';
 import { readTransactionRecords } from '#core/lab/views/transaction-records.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
@@ -59,12 +61,19 @@ class FakeTask {
   }
 }
 
+function toCluster(log: PartitionLog): StateLogAccess {
+  return {
+    logs: { openPartition: async () => createLiveReader(log) },
+    metadata: { coordinatorPartition: () => 0, partition: () => log },
+  };
+}
+
 const twoIds = Array.from({ length: 100 }, (_, i) => (i % 2 === 0 ? 'a' : 'b'));
 
 describe('reading the state records of a transactional ID', () => {
   it('yields whenever the time slice expires', async () => {
     const task = new FakeTask(10);
-    const views = await readTransactionRecords(createStateLog(twoIds), 'a', task);
+    const views = await readTransactionRecords(toCluster(createStateLog(twoIds)), 'a', task);
     expect(task.yieldCount).toBe(9);
     expect(views.map(({ offset }) => offset)).toEqual(Array.from({ length: 50 }, (_, i) => 2 * i));
   });
@@ -75,7 +84,7 @@ describe('reading the state records of a transactional ID', () => {
       log.deleteRecordsBefore(60);
       log.applyRetention();
     });
-    const views = await readTransactionRecords(log, 'a', task);
+    const views = await readTransactionRecords(toCluster(log), 'a', task);
     expect(log.segments()[0]?.baseOffset).toBeGreaterThan(20);
     expect(views.map(({ offset }) => offset)).toEqual(
       expect.arrayContaining(Array.from({ length: 20 }, (_, i) => 60 + 2 * i)),
@@ -84,7 +93,7 @@ describe('reading the state records of a transactional ID', () => {
 
   it('returns at most the latest 1,000 records', async () => {
     const log = createStateLog(Array.from({ length: 2_600 }, () => 'a'));
-    const views = await readTransactionRecords(log, 'a', new FakeTask(100));
+    const views = await readTransactionRecords(toCluster(log), 'a', new FakeTask(100));
     expect(views.map(({ offset }) => offset)).toEqual(Array.from({ length: 1_000 }, (_, i) => 1_600 + i));
   });
 
@@ -95,6 +104,6 @@ describe('reading the state records of a transactional ID', () => {
       const records = [{ timestamp: START_MS, key, value, headers: [] }];
       append(log, buildBatch({ records }), { origin: 'coordinator' });
     });
-    expect(await readTransactionRecords(log, 'a', task)).toHaveLength(50);
+    expect(await readTransactionRecords(toCluster(log), 'a', task)).toHaveLength(50);
   });
 });
