@@ -1,8 +1,12 @@
 /** Runs the lab in Electron's main process and stops it before the application quits. */
 
 import { app, MessageChannelMain, type MessagePortMain, type WebContents } from 'electron';
-import type { RunningLab } from '#core/host/start-lab.ts';
-import { getChosenDataDirectory, getDefaultDataDirectory, startUserLab } from '#core/host/user-lab.ts';
+import {
+  getChosenDataDirectory,
+  getDefaultDataDirectory,
+  type RunningLab,
+  startUserLab,
+} from '#core/host/start-lab.ts';
 import type { LabTransport } from '#core/lab-api/transport.ts';
 import type { CommandLine } from './command-line.ts';
 import { exitAfterDialog, monitorStartup, showStartFailure } from './startup.ts';

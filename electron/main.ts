@@ -5,9 +5,8 @@ import { choosePath, registerDialogHandlers } from './file-dialogs.ts';
 import { LabHost } from './lab-host.ts';
 import { type DesktopLabels, getLabels } from './labels.ts';
 import { buildApplicationMenu } from './menu.ts';
-import { OpenRequests } from './open-requests.ts';
 import { exitAfterDialog, reportStarted, showStartFailure, waitForPageLoad } from './startup.ts';
-import { isFromPage, loadPage, openWindow, registerScheme, secureSession } from './window.ts';
+import { isFromPage, loadPage, OpenRequests, openWindow, registerScheme, secureSession } from './window.ts';
 
 const EXIT_USAGE = 2;
 

@@ -96,7 +96,7 @@ function formatResultTable(measured: TaggedExperimentResult): string {
         .map(({ codec, ratio, compressMicros, decompressMicros, producer }) =>
           formatRow(
             codec,
-            `ratio ${ratio.toFixed(2)}; compress ${formatMedian(compressMicros)} µs, decompress ${formatMedian(decompressMicros)} µs; ` +
+            `ratio ${ratio.toFixed(2)}; compress ${compressMicros.median.toFixed(0)} µs, decompress ${decompressMicros.median.toFixed(0)} µs; ` +
               `p50 ${formatMetric(producer, 'p50Ms', 2)} ms`,
           ),
         )
@@ -113,8 +113,8 @@ function formatResultTable(measured: TaggedExperimentResult): string {
       return [
         formatVariantRow(idempotent),
         formatVariantRow(plain),
-        formatRow('throughput lost', formatPrecisePercent(costPercent)),
-        formatRow('CPU added to the producer', formatPrecisePercent(cpuPercent)),
+        formatRow('throughput lost', formatStats(costPercent, 1, ' %')),
+        formatRow('CPU added to the producer', formatStats(cpuPercent, 1, ' %')),
       ].join('\n');
     }
   }
@@ -133,22 +133,15 @@ function formatRow(label: string, text: string): string {
 }
 
 function formatMetric({ summary }: BenchmarkVariantView, name: MetricName, digits: number): string {
-  const { median: middle, min, max } = summary[name];
-  return `${middle.toFixed(digits)} (${min.toFixed(digits)} to ${max.toFixed(digits)})`;
+  return formatStats(summary[name], digits);
 }
 
-function formatMedian({ median: middle }: SummaryStats): string {
-  return middle.toFixed(0);
+function formatStats({ median, min, max }: SummaryStats, digits: number, unit = ''): string {
+  return `${median.toFixed(digits)}${unit} (${min.toFixed(digits)} to ${max.toFixed(digits)})`;
 }
 
-function formatFractionAsPercent({ median: middle, min, max }: SummaryStats): string {
-  const percentages = [middle, min, max].map((share) => (share * 100).toFixed(0));
-  return `${percentages[0]} % (${percentages[1]} to ${percentages[2]})`;
-}
-
-/** Formats a percentage with one decimal place, for small differences. */
-function formatPrecisePercent({ median: middle, min, max }: SummaryStats): string {
-  return `${middle.toFixed(1)} % (${min.toFixed(1)} to ${max.toFixed(1)})`;
+function formatFractionAsPercent({ median, min, max }: SummaryStats): string {
+  return formatStats({ median: median * 100, min: min * 100, max: max * 100 }, 0, ' %');
 }
 
 function formatPercentsById(values: { readonly [id: string]: number }): string {

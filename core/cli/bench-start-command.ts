@@ -10,7 +10,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { BrokerHost } from '#core/host/broker-host.ts';
 import { Watchdog } from '#core/host/watchdog.ts';
 import type { BrokerDirectory } from '#core/lab/brokers/broker-launcher.ts';
-import { EXIT_OK } from './command.ts';
+import type { SummaryStats } from '#core/lab-api/views/experiment-views.ts';
+import { EXIT_OK, printLine } from './command.ts';
 
 export interface BenchStartOptions {
   readonly rounds: number;
@@ -42,7 +43,12 @@ export async function runBenchStart({ rounds, json }: BenchStartOptions): Promis
     idleRssMiB: computeStats(results.map(({ idleRssMiB }) => idleRssMiB)),
     machine: `${os.cpus().length} × ${os.cpus()[0]?.model ?? 'unknown'}, Node ${process.versions.node}`,
   };
-  process.stdout.write(json ? `${JSON.stringify(summary)}\n` : formatSummary(summary));
+  const lines = [
+    `${rounds} rounds, ${summary.machine}; median (minimum to maximum)`,
+    formatRow('process start to ready, ms', summary.readyMs),
+    formatRow('idle resident memory, MiB', summary.idleRssMiB),
+  ];
+  printLine(json ? JSON.stringify(summary) : lines.join('\n'));
   return EXIT_OK;
 }
 
@@ -69,13 +75,7 @@ function readRssMiB(pid: number): number {
   return Number(execFileSync('ps', ['-o', 'rss=', '-p', String(pid)], { encoding: 'utf8' })) / 1024;
 }
 
-interface MetricStats {
-  readonly min: number;
-  readonly median: number;
-  readonly max: number;
-}
-
-function computeStats(values: readonly number[]): MetricStats {
+function computeStats(values: readonly number[]): SummaryStats {
   const sorted = values.toSorted((a, b) => a - b).map((value) => Math.round(value * 10) / 10);
   return {
     min: sorted[0] ?? Number.NaN,
@@ -84,17 +84,6 @@ function computeStats(values: readonly number[]): MetricStats {
   };
 }
 
-function formatSummary(summary: {
-  readonly rounds: number;
-  readonly readyMs: MetricStats;
-  readonly idleRssMiB: MetricStats;
-  readonly machine: string;
-}): string {
-  const row = (title: string, { min, median, max }: MetricStats): string =>
-    `${title.padEnd(34)} ${median} (${min} to ${max})\n`;
-  return (
-    `${summary.rounds} rounds, ${summary.machine}; median (minimum to maximum)\n` +
-    row('process start to ready, ms', summary.readyMs) +
-    row('idle resident memory, MiB', summary.idleRssMiB)
-  );
+function formatRow(title: string, { min, median, max }: SummaryStats): string {
+  return `${title.padEnd(34)} ${median} (${min} to ${max})`;
 }

@@ -1,11 +1,22 @@
 import { type ChildProcess, fork } from 'node:child_process';
+import type { Message } from '#core/base/message.ts';
 import { TaskCancelledError, type TaskProgress } from '#core/base/task.ts';
 import { NotALogError } from '#core/inspect/read/partition-files.ts';
 import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import type { OffsetSummaryOptions } from '#core/inspect/summary/offset-summary.ts';
 import type { OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { resolveChildProgram } from './entries.ts';
-import type { ScanProcessRequest, ScanReport } from './scan-messages.ts';
+
+/** An IPC message to the scan process. */
+export type ScanProcessRequest =
+  | { readonly kind: 'summary'; readonly id: number; readonly options: OffsetSummaryOptions }
+  | { readonly kind: 'cancel'; readonly id: number };
+
+/** An IPC message from the scan process. */
+export type ScanReport =
+  | { readonly kind: 'progress'; readonly id: number; readonly progress: TaskProgress }
+  | { readonly kind: 'done'; readonly id: number; readonly summary: OffsetSummaryView }
+  | { readonly kind: 'failed'; readonly id: number; readonly name: string; readonly message: Message };
 
 /** Heap limit of the scan process, excluding read buffers. */
 const HEAP_MB_MAX = 192;

@@ -5,7 +5,7 @@ import { Task } from '#core/base/task.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import type { ScanProcessRequest, ScanReport } from './scan-messages.ts';
+import type { ScanProcessRequest, ScanReport } from './process-scan-worker.ts';
 
 /** Time slices can be long here: the event loop only handles cancellation and disconnection. */
 const SLICE_MS = 20;

@@ -1,10 +1,13 @@
-import { resolve } from 'node:path';
+import { arch, cpus, homedir, platform, totalmem } from 'node:os';
+import { isAbsolute, join, resolve } from 'node:path';
 import type { Cancel } from '#core/base/clock.ts';
+import { describeError } from '#core/base/message.ts';
 import type { Platform } from '#core/base/platform.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { Lab } from '#core/lab/lab.ts';
 import { serveWindow } from '#core/lab/serve-window.ts';
 import type { LabTransport } from '#core/lab-api/transport.ts';
+import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { NodePacking } from '#core/platform/node/node-packing.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -14,7 +17,6 @@ import {
   removeTemporaryDirectory,
 } from '#core/platform/node/temporary-directory.ts';
 import packageJson from '../../package.json' with { type: 'json' };
-import { describeMachine } from './machine.ts';
 import { ProcessHost } from './process-host.ts';
 import { ProcessScanWorker } from './process-scan-worker.ts';
 
@@ -92,7 +94,7 @@ export async function startLab(options: StartLabOptions = {}): Promise<RunningLa
 }
 
 /** Returns whether an error came from binding a port. The code is not enough: the disk reports EACCES too. */
-export function isListenError(error: unknown): boolean {
+function isListenError(error: unknown): boolean {
   return error instanceof Error && 'syscall' in error && error.syscall === 'listen';
 }
 
@@ -105,4 +107,59 @@ async function startOnPort(port: number | undefined, start: (port: number) => Pr
     if (!isListenError(error)) throw error;
     return start(0);
   }
+}
+
+/** Returns the per-user data directory, following the conventions of the operating system. */
+export function getDefaultDataDirectory(): string {
+  switch (process.platform) {
+    case 'win32':
+      // Not the roaming profile, which is copied over the network at every logon.
+      return join(resolveBaseDirectory('LOCALAPPDATA', 'AppData/Local'), 'Fencepost', 'data');
+    case 'darwin':
+      return join(homedir(), 'Library', 'Application Support', 'Fencepost', 'data');
+    default:
+      return join(resolveBaseDirectory('XDG_DATA_HOME', '.local/share'), 'fencepost', 'data');
+  }
+}
+
+function resolveBaseDirectory(variable: string, relativeToHome: string): string {
+  const value = process.env[variable] ?? '';
+  return isAbsolute(value) ? value : join(homedir(), relativeToHome);
+}
+
+/** Returns the directory chosen with `--data` or FENCEPOST_DATA, or undefined if both are missing or empty. */
+export function getChosenDataDirectory(option: string | undefined): string | undefined {
+  return option || process.env['FENCEPOST_DATA'] || undefined;
+}
+
+/**
+ * Starts a lab in `options.data`, or else in the per-user data directory. If the per-user directory is locked or unusable, the lab
+ * starts in a temporary directory and reports the reason in `lab.dataFallback`, so the application always opens.
+ *
+ * @throws If a port or directory that the user chose cannot be used.
+ */
+export async function startUserLab(options: StartLabOptions): Promise<RunningLab> {
+  if (options.data !== undefined) return startLab(options);
+  const directory = getDefaultDataDirectory();
+  try {
+    return await startLab({ ...options, data: directory });
+  } catch (error) {
+    if (!(error instanceof Error) || isListenError(error)) throw error;
+    const reason = 'problem' in error && error.problem === 'locked' ? 'locked' : 'unusable';
+    const running = await startLab(options);
+    running.lab.dataFallback = { directory, reason, detail: describeError(error) };
+    return running;
+  }
+}
+
+/** Returns the hardware and runtime details that are shown with benchmark results. */
+export function describeMachine(): MachineView {
+  const processors = cpus();
+  return {
+    cpuModel: processors[0]?.model.trim() ?? 'unknown',
+    cores: processors.length,
+    memoryBytes: totalmem(),
+    runtime: `Node ${process.versions.node}`,
+    system: `${platform()} ${arch()}`,
+  };
 }

@@ -5,18 +5,14 @@
  * The lab writes `+<pid>` and `-<pid>` lines to stdin to add and remove OS processes. When the lab exits for any
  * reason, stdin closes and every listed process is killed.
  */
-const pids = new Set<number>();
-let partialLine = '';
+import { splitLines } from './line-splitter.ts';
 
-process.stdin.setEncoding('utf8');
-process.stdin.on('data', (text: string) => {
-  const lines = (partialLine + text).split('\n');
-  partialLine = lines.pop() ?? '';
-  for (const line of lines) {
-    const pid = Number(line.slice(1));
-    if (line.startsWith('+')) pids.add(pid);
-    else pids.delete(pid);
-  }
+const pids = new Set<number>();
+
+splitLines(process.stdin, (line) => {
+  const pid = Number(line.slice(1));
+  if (line.startsWith('+')) pids.add(pid);
+  else pids.delete(pid);
 });
 process.stdin.on('close', () => {
   for (const pid of pids) {

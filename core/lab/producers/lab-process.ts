@@ -1,3 +1,4 @@
+import { unreachable } from '#core/base/assert.ts';
 import { type Clock, sleep } from '#core/base/clock.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { Json } from '#core/events/events.ts';
@@ -12,7 +13,6 @@ import type {
   ProducerSettings,
 } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
-import { availableCommands } from './available-commands.ts';
 import { publishNotice } from './batch-notices.ts';
 import type { LaunchedProcess, ProcessExit, ProcessLauncher, ProcessListener } from './launcher.ts';
 import { LINE_CHARACTERS_MAX } from './launcher.ts';
@@ -321,11 +321,28 @@ export class LabProcess implements ProcessListener {
   /** Returns the commands that are valid in the current state. */
   availableCommands(): ProcessView['can'] {
     const isTransactional = this.settings.transactionalId !== null;
-    return availableCommands({
-      state: this.#state,
-      isTransactional,
-      transaction: this.#reportedState?.state,
-    });
+    const secondInstance = isTransactional ? (['startSecondInstance'] as const) : [];
+    switch (this.#state) {
+      case 'starting':
+      case 'fenced':
+        return ['pause', 'kill', ...secondInstance];
+      case 'running':
+        return [
+          'pause',
+          'kill',
+          'close',
+          ...secondInstance,
+          ...listProducerCalls(isTransactional, this.#reportedState?.state),
+        ];
+      case 'frozen':
+        return ['resume', 'kill', ...secondInstance];
+      case 'dead':
+        return ['restart', ...secondInstance];
+      case 'notStarted':
+        return secondInstance;
+      default:
+        return unreachable(this.#state);
+    }
   }
 
   #requireAlive(): LaunchedProcess {
@@ -374,4 +391,12 @@ export function createCommandError(process: string, failure: LabFailure): LabErr
     message: message.text,
     localizable: { ...failure.localizable, message },
   });
+}
+
+/** Returns the producer API calls that are valid in the current transaction state. */
+function listProducerCalls(isTransactional: boolean, transaction: string | undefined): ProcessView['can'] {
+  if (!isTransactional) return ['send'];
+  if (transaction === 'READY') return ['begin'];
+  if (transaction === 'IN_TRANSACTION') return ['send', 'commit', 'abort'];
+  return transaction === 'ABORTABLE_ERROR' ? ['abort'] : [];
 }

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
-import { describeMachine } from '#core/host/machine.ts';
+import { describeMachine } from '#core/host/start-lab.ts';
 import type { MarkerCause } from '#core/inspect/views/log-views.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { Lab } from '#core/lab/lab.ts';

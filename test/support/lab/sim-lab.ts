@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { onTestFinished } from 'vitest';
-import { describeMachine } from '#core/host/machine.ts';
+import { describeMachine } from '#core/host/start-lab.ts';
 import { Lab } from '#core/lab/lab.ts';
 import type { ScenarioRunView, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';

@@ -4,8 +4,14 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type RunningLab, type StartLabOptions, startLab } from '#core/host/start-lab.ts';
-import { getChosenDataDirectory, getDefaultDataDirectory, startUserLab } from '#core/host/user-lab.ts';
+import {
+  getChosenDataDirectory,
+  getDefaultDataDirectory,
+  type RunningLab,
+  type StartLabOptions,
+  startLab,
+  startUserLab,
+} from '#core/host/start-lab.ts';
 import { createLabCalls } from '#core/lab/calls/lab-calls.ts';
 import { NodeNetwork } from '#core/platform/node/node-network.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';

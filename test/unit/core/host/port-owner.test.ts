@@ -1,7 +1,6 @@
 import { createServer } from 'node:net';
 import { expect, it } from 'vitest';
-import { findPortOwner } from '#core/host/port-owner.ts';
-import { formatStartFailure } from '#core/host/start-failure.ts';
+import { findPortOwner, formatStartFailure } from '#core/host/start-failure.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 it('identifies the process that listens on a port', async (context) => {
