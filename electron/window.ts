@@ -108,7 +108,6 @@ export function loadPage(window: BrowserWindow): Promise<void> {
 }
 
 /** Queues paths from the command line, a second instance, the OS or the menu until the renderer collects them. */
-
 export class OpenRequests {
   #pending: readonly string[];
   #window: BrowserWindow | undefined;
