@@ -63,6 +63,11 @@ export class SegmentCursor {
     return this.length + BATCH_LOG_OVERHEAD;
   }
 
+  /** Byte position beyond which the cursor does not read ahead. */
+  get end(): number {
+    return this.#options.end;
+  }
+
   /** The read buffer. Any read may replace it. */
   get bytes(): Buffer {
     return this.#bytes;

@@ -38,17 +38,17 @@ function buildSingleRecordBatch(key: Buffer, value: Buffer | null): Buffer {
 describe('annotating a coordinator record', () => {
   test.each(RECORD_CASES)(
     '%s: assigns every key and value byte to a named field',
-    (_, { topic, record, version }) => {
+    async (_, { topic, record, version }) => {
       const { type } = record;
       const values = fc.tuple(
         shapeArbitrary(record.key.shape, type),
         shapeArbitrary(record.value.shape, version),
       );
-      fc.assert(
-        fc.property(values, ([keyRow, valueRow]) => {
+      await fc.assert(
+        fc.asyncProperty(values, async ([keyRow, valueRow]) => {
           const key = encodeStored(record.key, type, keyRow as never);
           const batch = buildSingleRecordBatch(key, encodeStored(record.value, version, valueRow as never));
-          const { fields, stop } = annotateBatch(batch, undefined, topic);
+          const { fields, stop } = await annotateBatch(batch, undefined, topic);
           expect(stop).toBeNull();
           let at = 0;
           for (const field of fields) {
@@ -66,11 +66,11 @@ describe('annotating a coordinator record', () => {
     },
   );
 
-  test.each(RECORD_CASES)('%s: labels a null value as a tombstone', (_, { topic, record }) => {
-    fc.assert(
-      fc.property(shapeArbitrary(record.key.shape, record.type), (row) => {
+  test.each(RECORD_CASES)('%s: labels a null value as a tombstone', async (_, { topic, record }) => {
+    await fc.assert(
+      fc.asyncProperty(shapeArbitrary(record.key.shape, record.type), async (row) => {
         const batch = buildSingleRecordBatch(encodeStored(record.key, record.type, row as never), null);
-        const { fields, stop } = annotateBatch(batch, undefined, topic);
+        const { fields, stop } = await annotateBatch(batch, undefined, topic);
         expect(stop).toBeNull();
         expect(fields.find(({ name }) => name === 'records[0].valueLength')?.description).toMatchObject({
           key: 'bytes.stored.tombstone',

@@ -9,6 +9,7 @@ import {
   ConsumerProtocolSubscription,
 } from '#core/protocol/stored/consumer-protocol.ts';
 import type { CoordinatorRecordType } from '#core/protocol/stored/coordinator-record-type.ts';
+import { findRecordSchemas } from '../stored/decode-coordinator-record.ts';
 import { formatMemberState, formatTransactionState } from '../stored/state-names.ts';
 import { getRecordName } from '../stored/summarize-coordinator-record.ts';
 import { isStoredField } from '../views/byte-messages.ts';
@@ -23,132 +24,75 @@ const EMBEDDED: { readonly [field: string]: StoredDefinition } = {
 /** Fields that are highlighted because they determine the outcome of a transaction or offset commit. */
 const HIGHLIGHTED_FIELDS = /^(producerId|producerEpoch|transactionStatus|offset|generation|epoch)$/;
 
-/** Naming function and nesting depth for the fields of a key or value. */
-export interface CoordinatorFieldScope {
-  readonly name: (field: string) => string;
-  readonly depth: number;
-}
+/** Annotates the key and then the value of one record, if its topic belongs to a coordinator. */
+export class CoordinatorRecordAnnotator {
+  readonly #record: ByteAnnotator;
+  readonly #schemas: readonly CoordinatorRecordType[] | undefined;
+  /** The record type, once the key has identified it. */
+  type: CoordinatorRecordType | undefined;
 
-/** The key or value of a coordinator record to annotate. */
-export interface CoordinatorRecordPart extends CoordinatorFieldScope {
-  readonly known: readonly CoordinatorRecordType[];
-  /** The record type identified by the key. Undefined while annotating the key itself. */
-  readonly record: CoordinatorRecordType | undefined;
-  /** In bytes. */
-  readonly size: number;
-}
-
-/** Whether the bytes were annotated, and the record type if known. */
-export interface CoordinatorAnnotationResult {
-  readonly isRead: boolean;
-  readonly record: CoordinatorRecordType | undefined;
-}
-
-/**
- * Annotates a key or value at the current position. Consumes nothing and sets `isRead` to false if it is truncated, too
- * short for its type or version, or the value of an unknown record type.
- */
-export function annotateCoordinatorRecord(
-  annotator: ByteAnnotator,
-  part: 'key' | 'value',
-  stored: CoordinatorRecordPart,
-): CoordinatorAnnotationResult {
-  const { size, record } = stored;
-  if (size < 2 || size > annotator.reader.remaining) return { isRead: false, record };
-  if (part === 'key') return annotateKey(annotator, stored);
-  if (record === undefined) return { isRead: false, record };
-  annotateValue(annotator, stored, record);
-  return { isRead: true, record };
-}
-
-function annotateKey(
-  annotator: ByteAnnotator,
-  { size, known, name, depth }: CoordinatorRecordPart,
-): CoordinatorAnnotationResult {
-  const { reader } = annotator;
-  const type = reader.buffer.readInt16BE(reader.offset);
-  const record = known.find((candidate) => candidate.type === type);
-  const end = reader.offset + size;
-  annotator.readField(
-    (r) => r.int16(),
-    (value) => ({
-      name: name('type'),
-      type: 'int16',
-      value,
-      description: record === undefined ? 'stored.unknownType' : 'stored.type',
-      params: record === undefined ? {} : { name: getRecordName(record) },
-      isDeciding: true,
-      depth,
-    }),
-  );
-  if (record === undefined) annotateRemainder(annotator, end, { name, depth });
-  else annotateFields(annotator, record.key, { version: type, end, name, depth });
-  return { isRead: true, record };
-}
-
-function annotateValue(
-  annotator: ByteAnnotator,
-  { size, name, depth }: CoordinatorRecordPart,
-  { value: definition }: CoordinatorRecordType,
-): void {
-  const { reader } = annotator;
-  const [min, max] = definition.versions;
-  const end = reader.offset + size;
-  const version = annotator.readField(
-    (r) => r.int16(),
-    (value) => ({
-      name: name('version'),
-      type: 'int16',
-      value,
-      description: value < min || value > max ? 'stored.unknownVersion' : 'stored.version',
-      params: { min, max },
-      depth,
-    }),
-  );
-  if (version < min || version > max) annotateRemainder(annotator, end, { name, depth });
-  else annotateFields(annotator, definition, { version, end, name, depth });
-}
-
-/** Adds the remaining bytes of a key or value as one field. */
-function annotateRemainder(
-  annotator: ByteAnnotator,
-  end: number,
-  { name, depth }: CoordinatorFieldScope,
-): void {
-  const { reader } = annotator;
-  const at = annotator.fields.at(-1);
-  const reached = at === undefined ? reader.offset : Math.max(reader.offset, at.at + at.size);
-  if (reached < end) {
-    const rest = { name: name('rest'), type: 'bytes', value: end - reached, depth } as const;
-    annotator.addField(reached, end - reached, { ...rest, description: 'stored.rest' });
+  constructor(record: ByteAnnotator, topic: string | null) {
+    this.#record = record;
+    this.#schemas = findRecordSchemas(topic);
   }
-  reader.offset = end;
+
+  /**
+   * Annotates a key or value of `size` bytes at the current position. Returns false, consuming nothing, if it has no
+   * schema, is truncated, or is too short for its type or version.
+   */
+  annotate(part: 'key' | 'value', size: number): boolean {
+    const { reader, fields } = this.#record;
+    if (this.#schemas === undefined || size < 2 || size > reader.remaining) return false;
+    const annotator = this.#record.nest(part);
+    const end = reader.offset + size;
+    if (part === 'key') this.type = annotateKey(annotator, this.#schemas, end);
+    else if (this.type === undefined) return false;
+    else annotateValue(annotator, this.type.value, end);
+    const last = fields.at(-1);
+    if (last !== undefined) reader.offset = Math.max(reader.offset, last.at + last.size);
+    const rest = end - reader.offset;
+    if (rest > 0) annotator.readBytes('rest', rest, { value: rest, description: 'stored.rest' });
+    return true;
+  }
+}
+
+function annotateKey(key: ByteAnnotator, schemas: readonly CoordinatorRecordType[], end: number) {
+  const type = key.reader.buffer.readInt16BE(key.reader.offset);
+  const record = schemas.find((candidate) => candidate.type === type);
+  key.read('type', 'int16', {
+    description: record === undefined ? 'stored.unknownType' : 'stored.type',
+    params: record === undefined ? {} : { name: getRecordName(record) },
+    isDeciding: true,
+  });
+  if (record !== undefined) annotateFields(key, record.key, type, end);
+  return record;
+}
+
+function annotateValue(annotator: ByteAnnotator, definition: StoredDefinition, end: number): void {
+  const [min, max] = definition.versions;
+  const version = annotator.read('version', 'int16', (value) => ({
+    description: value < min || value > max ? 'stored.unknownVersion' : 'stored.version',
+    params: { min, max },
+  }));
+  if (version >= min && version <= max) annotateFields(annotator, definition, version, end);
 }
 
 function annotateFields(
   annotator: ByteAnnotator,
   definition: StoredDefinition,
-  { version, end, name, depth }: CoordinatorFieldScope & { readonly version: number; readonly end: number },
+  version: number,
+  end: number,
 ): void {
-  const { reader } = annotator;
   const flexible = isFlexible(definition, version);
-  const inner = new ByteReader(reader.buffer, reader.offset, end);
+  const inner = new ByteReader(annotator.reader.buffer, annotator.reader.offset, end);
   for (const span of annotateStruct(inner, definition.shape, { version, flexible }).fields) {
-    const embedded = EMBEDDED[span.name];
-    if (embedded !== undefined && annotateEmbedded(annotator, span, embedded, { flexible, name, depth }))
-      continue;
-    addSpan(annotator, span, { name, depth });
+    if (!annotateEmbedded(annotator, span, flexible)) addSpan(annotator, span);
   }
-  annotateRemainder(annotator, end, { name, depth });
 }
 
-function addSpan(annotator: ByteAnnotator, span: FieldSpan, { name, depth }: CoordinatorFieldScope): void {
-  const info = { name: name(span.name), type: span.type, value: span.value, depth: depth + span.depth };
-  annotator.addField(span.at, span.size, {
-    ...info,
-    ...describeField(span),
-    isDeciding: HIGHLIGHTED_FIELDS.test(span.name),
-  });
+function addSpan(annotator: ByteAnnotator, span: FieldSpan): void {
+  const isDeciding = HIGHLIGHTED_FIELDS.test(span.name);
+  annotator.addField(span.at, span.size, { ...span, ...describeField(span), isDeciding });
 }
 
 function describeField({ name, value }: FieldSpan): Pick<FieldInfo, 'description' | 'params'> {
@@ -171,12 +115,9 @@ function describeField({ name, value }: FieldSpan): Pick<FieldInfo, 'description
  * Annotates a length-prefixed embedded structure. Returns false if it does not parse, since clients may store arbitrary
  * bytes there.
  */
-function annotateEmbedded(
-  annotator: ByteAnnotator,
-  span: FieldSpan,
-  definition: StoredDefinition,
-  { flexible, name, depth }: CoordinatorFieldScope & { readonly flexible: boolean },
-): boolean {
+function annotateEmbedded(annotator: ByteAnnotator, span: FieldSpan, flexible: boolean): boolean {
+  const definition = EMBEDDED[span.name];
+  if (definition === undefined) return false;
   const end = span.at + span.size;
   const inner = new ByteReader(annotator.reader.buffer, span.at, end);
   if (flexible) inner.unsignedVarint();
@@ -190,21 +131,11 @@ function annotateEmbedded(
     flexible: isFlexible(definition, version),
   });
   if (read.stop !== null || inner.offset !== end) return false;
-  const nestedName = (field: string): string => name(`${span.name}.${field}`);
-  const at = depth + span.depth;
-  const length = {
-    name: nestedName('length'),
-    type: flexible ? 'unsigned varint' : 'int32',
-    value: end - start,
-  };
-  annotator.addField(span.at, start - span.at, {
-    ...length,
-    description: 'stored.field',
-    params: { name: 'length' },
-    depth: at,
-  });
-  const head = { name: nestedName('version'), type: 'int16', value: version, depth: at + 1 };
-  annotator.addField(start, 2, { ...head, description: 'stored.field', params: { name: 'version' } });
-  for (const field of read.fields) addSpan(annotator, field, { name: nestedName, depth: at + 1 });
+  const toInfo = (name: string) => ({ name, description: 'stored.field', params: { name } }) as const;
+  const length = { ...toInfo('length'), type: flexible ? 'unsigned varint' : 'int32', value: end - start };
+  annotator.nest(span.name, span.depth).addField(span.at, start - span.at, length);
+  const embedded = annotator.nest(span.name, span.depth + 1);
+  embedded.addField(start, 2, { ...toInfo('version'), type: 'int16', value: version });
+  for (const field of read.fields) addSpan(embedded, field);
   return true;
 }

@@ -17,15 +17,8 @@ import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { formatChecksum } from '#core/protocol/records/checksum.ts';
 import type { ByteMessageId } from '../views/byte-messages.ts';
 import type { SourceFileKind } from '../views/log-views.ts';
-import { annotateBatch } from './annotate-batch.ts';
-import {
-  annotateCleanShutdown,
-  annotateLeaderEpochs,
-  annotateOffsetCheckpoint,
-  annotatePartitionMetadata,
-  annotateProperties,
-} from './annotate-text.ts';
-import type { ByteAnnotations, ByteAnnotator, FieldInfo } from './byte-annotator.ts';
+import { annotateLines } from './annotate-text.ts';
+import type { ByteAnnotations, ByteAnnotator, FieldDetails } from './byte-annotator.ts';
 import { annotate } from './byte-annotator.ts';
 
 /** Descriptions of the producer snapshot fields in which a negative value means "none". */
@@ -37,10 +30,7 @@ const ABSENT_VALUES: { readonly [field: string]: ByteMessageId } = {
   currentTxnFirstOffset: 'snapshot.noTransaction',
 };
 
-type DescribeField<T> = (
-  name: keyof T & string,
-  value: number,
-) => Pick<FieldInfo, 'description'> & Partial<FieldInfo>;
+type DescribeField<T> = (name: keyof T & string, value: number) => FieldDetails;
 
 /** Location of the bytes being annotated. */
 export interface FileContext {
@@ -51,17 +41,15 @@ export interface FileContext {
 }
 
 /**
- * Annotates the fields that start within the first `shownMax` bytes. For a `.log`, `bytes` must be one batch. For other
- * files it may end inside an entry that starts after `shownMax`.
+ * Annotates the fields that start within the first `shownMax` bytes. `bytes` may end inside an entry that starts
+ * after `shownMax`.
  */
 export function annotateFile(
-  kind: SourceFileKind,
+  kind: Exclude<SourceFileKind, 'log'>,
   bytes: Buffer,
   context: FileContext & { readonly shownMax?: number },
 ): ByteAnnotations {
-  const { shownMax } = context;
-  if (kind === 'log') return annotateBatch(bytes, shownMax);
-  return annotate(bytes, (annotator) => walkFile(kind, annotator, context), shownMax);
+  return annotate(bytes, (annotator) => walkFile(kind, annotator, context), context.shownMax);
 }
 
 function walkFile(
@@ -97,21 +85,8 @@ function walkFile(
     case 'snapshot':
       annotateProducerSnapshot(annotator, context);
       break;
-    case 'leader-epoch-checkpoint':
-      annotateLeaderEpochs(annotator);
-      break;
-    case 'partition-metadata':
-      annotatePartitionMetadata(annotator);
-      break;
-    case 'offset-checkpoint':
-      annotateOffsetCheckpoint(annotator);
-      break;
-    case 'meta-properties':
-      annotateProperties(annotator);
-      break;
-    case 'clean-shutdown':
-      annotateCleanShutdown(annotator);
-      break;
+    default:
+      annotateLines(annotator, kind);
   }
 }
 
@@ -121,12 +96,8 @@ function annotateEntry<T extends FieldTypes>(
   prefix: string,
   explain: DescribeField<T>,
 ): void {
-  for (const { name, type } of layout.fields) {
-    annotator.readField(
-      (reader) => reader[type](),
-      (value) => ({ name: prefix + name, type, value, ...explain(name, value) }),
-    );
-  }
+  for (const { name, type } of layout.fields)
+    annotator.read(prefix + name, type, (value) => explain(name, value));
 }
 
 function annotateIndex<T extends FieldTypes>(

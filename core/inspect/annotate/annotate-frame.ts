@@ -49,55 +49,31 @@ export function annotateFrame(
   return { fields: header.fields.filter(isShown), stop: stop !== null && isShown(stop) ? stop : null };
 }
 
-function annotateRequestHeader(annotator: ByteAnnotator, api: ApiDefinition, version: number): void {
-  annotator.readField(
-    (r) => r.int16(),
-    (value) => ({
-      name: 'apiKey',
-      type: 'int16',
-      value,
-      description: 'frame.apiKey',
-      params: { api: api.name },
-    }),
-  );
-  annotator.readField(
-    (r) => r.int16(),
-    (value) => ({ name: 'apiVersion', type: 'int16', value, description: 'frame.apiVersion' }),
-  );
-  annotator.readField(
-    (r) => r.int32(),
-    (value) => ({ name: 'correlationId', type: 'int32', value, description: 'frame.correlationId' }),
-  );
-  annotator.readField(
-    (r) => {
-      const size = r.int16();
-      return size < 0 ? 'null' : r.text(size);
-    },
-    (value) => ({ name: 'clientId', type: 'string', value, description: 'frame.clientId' }),
-  );
-  if (isFlexible(api, version)) annotateTaggedFields(annotator);
+function annotateRequestHeader(header: ByteAnnotator, api: ApiDefinition, version: number): void {
+  header.read('apiKey', 'int16', { description: 'frame.apiKey', params: { api: api.name } });
+  header.read('apiVersion', 'int16', 'frame.apiVersion');
+  header.read('correlationId', 'int32', 'frame.correlationId');
+  header.readWith('clientId', 'string', 'frame.clientId', (reader) => {
+    const size = reader.int16();
+    return size < 0 ? 'null' : reader.text(size);
+  });
+  if (isFlexible(api, version)) annotateTaggedFields(header);
 }
 
-function annotateResponseHeader(annotator: ByteAnnotator, api: ApiDefinition, version: number): void {
-  annotator.readField(
-    (r) => r.int32(),
-    (value) => ({ name: 'correlationId', type: 'int32', value, description: 'frame.correlationId' }),
-  );
-  if (hasFlexibleResponseHeader(api, version)) annotateTaggedFields(annotator);
+function annotateResponseHeader(header: ByteAnnotator, api: ApiDefinition, version: number): void {
+  header.read('correlationId', 'int32', 'frame.correlationId');
+  if (hasFlexibleResponseHeader(api, version)) annotateTaggedFields(header);
 }
 
-function annotateTaggedFields(annotator: ByteAnnotator): void {
-  annotator.readField(
-    (r) => {
-      const count = r.unsignedVarint();
-      for (let i = 0; i < count; i++) {
-        r.unsignedVarint();
-        r.skip(r.unsignedVarint());
-      }
-      return count;
-    },
-    (value) => ({ name: 'headerTags', type: 'unsigned varint', value, description: 'frame.tags' }),
-  );
+function annotateTaggedFields(header: ByteAnnotator): void {
+  header.readWith('headerTags', 'unsigned varint', 'frame.tags', (reader) => {
+    const count = reader.unsignedVarint();
+    for (let i = 0; i < count; i++) {
+      reader.unsignedVarint();
+      reader.skip(reader.unsignedVarint());
+    }
+    return count;
+  });
 }
 
 /** Fields that are highlighted because they determine the outcome of a transaction or write. */

@@ -1,26 +1,10 @@
 /** Annotates data and control records for the hex view. */
 
-import { preview } from '#core/base/preview.ts';
 import { CONTROL_TYPES } from '#core/protocol/records/control-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import type { CoordinatorRecordType } from '#core/protocol/stored/coordinator-record-type.ts';
-import { readVarint, readVarlong } from '#core/protocol/varint.ts';
-import { findRecordSchemas } from '../stored/decode-coordinator-record.ts';
-import type { ByteMessageId } from '../views/byte-messages.ts';
-import { annotateCoordinatorRecord } from './annotate-coordinator-record.ts';
-import type { ByteAnnotator, FieldInfo } from './byte-annotator.ts';
-
-/** The batch header fields needed to interpret its records. */
-type BatchContext = Pick<
-  RecordBatch,
-  'recordCount' | 'isControl' | 'isLogAppendTime' | 'maxTimestamp' | 'baseTimestamp' | 'baseOffset'
->;
-
-/** Naming function and nesting depth for a group of fields. */
-interface FieldScope {
-  readonly name: (field: string) => string;
-  readonly depth: number;
-}
+import { getRecordName } from '../stored/summarize-coordinator-record.ts';
+import { CoordinatorRecordAnnotator } from './annotate-coordinator-record.ts';
+import type { ByteAnnotator } from './byte-annotator.ts';
 
 /**
  * Annotates the uncompressed records at the current position, yielding after each. Keys and values are decoded if
@@ -28,222 +12,69 @@ interface FieldScope {
  */
 export function* annotateRecords(
   annotator: ByteAnnotator,
-  batch: BatchContext,
+  batch: RecordBatch,
   topic: string | null,
 ): Generator<void> {
-  const known = findRecordSchemas(topic);
   for (let i = 0; i < batch.recordCount; i++) {
-    annotateRecord(annotator, batch, { index: i, known });
+    const record = annotator.nest(`records[${i}]`);
+    record.read('length', 'varint', 'record.length');
+    record.read('attributes', 'int8', 'record.attributes');
+    record.read('timestampDelta', 'varlong', (delta) => ({
+      description: 'record.timestampDelta',
+      params: { timestamp: batch.isLogAppendTime ? batch.maxTimestamp : batch.baseTimestamp + delta },
+    }));
+    record.read('offsetDelta', 'varint', (delta) => ({
+      description: 'record.offsetDelta',
+      params: { offset: batch.baseOffset + delta },
+    }));
+    if (batch.isControl) annotateControl(record);
+    else annotateContent(record, topic);
+    annotateHeaders(record);
     yield;
   }
 }
 
-function annotateRecord(
-  annotator: ByteAnnotator,
-  batch: BatchContext,
-  { index, known }: { readonly index: number; readonly known: readonly CoordinatorRecordType[] | undefined },
-): void {
-  const depth = 1;
-  const name = (field: string): string => `records[${index}].${field}`;
-  annotator.readField(readVarint, (value) => ({
-    name: name('length'),
-    type: 'varint',
-    value,
-    description: 'record.length',
-    depth,
-  }));
-  annotator.readField(
-    (r) => r.int8(),
-    (value) => ({ name: name('attributes'), type: 'int8', value, description: 'record.attributes', depth }),
-  );
-  annotator.readField(readVarlong, (value) => ({
-    name: name('timestampDelta'),
-    type: 'varlong',
-    value,
-    description: 'record.timestampDelta',
-    params: { timestamp: batch.isLogAppendTime ? batch.maxTimestamp : batch.baseTimestamp + value },
-    depth,
-  }));
-  annotator.readField(readVarint, (value) => ({
-    name: name('offsetDelta'),
-    type: 'varint',
-    value,
-    description: 'record.offsetDelta',
-    params: { offset: batch.baseOffset + value },
-    depth,
-  }));
-  if (batch.isControl) annotateControl(annotator, name, depth);
-  else annotateContent(annotator, { name, depth, known });
-  annotateHeaders(annotator, name, depth);
-}
-
-function annotateContent(
-  annotator: ByteAnnotator,
-  { name, depth, known }: FieldScope & { readonly known: readonly CoordinatorRecordType[] | undefined },
-): void {
-  let record: CoordinatorRecordType | undefined;
+function annotateContent(record: ByteAnnotator, topic: string | null): void {
+  const stored = new CoordinatorRecordAnnotator(record, topic);
   for (const field of ['key', 'value'] as const) {
-    const size = annotator.readField(readVarint, (value) => ({
-      name: name(`${field}Length`),
-      type: 'varint',
-      value,
-      ...describeLength(field, value, record),
-      depth,
-    }));
-    if (size < 0) continue;
-    const scope = { name: (inner: string): string => name(`${field}.${inner}`), depth: depth + 1 };
-    if (known !== undefined) {
-      const stored = annotateCoordinatorRecord(annotator, field, { ...scope, known, record, size });
-      record = stored.record;
-      if (stored.isRead) continue;
-    }
-    annotator.readField(
-      (r) => r.view(size),
-      (bytes) => ({
-        name: name(field),
-        type: 'bytes',
-        value: preview(bytes) ?? 'null',
-        description: `record.${field}`,
-        depth,
-      }),
-    );
+    const size = record.read(`${field}Length`, 'varint', (value) => {
+      if (value >= 0) return `record.${field}Length`;
+      if (stored.type === undefined) return `record.${field}Null`;
+      return { description: 'stored.tombstone', params: { name: getRecordName(stored.type) } };
+    });
+    if (size >= 0 && !stored.annotate(field, size)) record.readBytes(field, size, `record.${field}`);
   }
 }
 
-/** Describes a key or value length. A null value in an internal topic is described as a tombstone. */
-function describeLength(
-  field: 'key' | 'value',
-  size: number,
-  record: CoordinatorRecordType | undefined,
-): Pick<FieldInfo, 'description' | 'params'> {
-  if (size >= 0) return { description: `record.${field}Length` };
-  if (field === 'key' || record === undefined) return { description: `record.${field}Null` };
-  return { description: 'stored.tombstone', params: { name: record.value.name.replace(/Value$/, '') } };
-}
-
-function annotateControl(annotator: ByteAnnotator, name: (field: string) => string, depth: number): void {
-  annotator.readField(readVarint, (value) => ({
-    name: name('keyLength'),
-    type: 'varint',
-    value,
-    description: 'record.keyLength',
-    depth,
+function annotateControl(record: ByteAnnotator): void {
+  record.read('keyLength', 'varint', 'record.keyLength');
+  record.read('key.version', 'int16', 'control.keyVersion');
+  const type = record.read('key.type', 'int16', (value) => ({
+    description: (['control.abort', 'control.commit'] as const)[value] ?? 'control.other',
+    params: { name: CONTROL_TYPES[value] ?? 'UNKNOWN' },
+    isDeciding: true,
   }));
-  annotator.readField(
-    (r) => r.int16(),
-    (value) => ({
-      name: name('key.version'),
-      type: 'int16',
-      value,
-      description: 'control.keyVersion',
-      depth,
-    }),
+  const size = record.read('valueLength', 'varint', (value) =>
+    value < 0 ? 'record.valueNull' : 'record.valueLength',
   );
-  const type = annotator.readField(
-    (r) => r.int16(),
-    (value) => ({
-      name: name('key.type'),
-      type: 'int16',
-      value,
-      description: describeControlType(value),
-      params: { name: CONTROL_TYPES[value] ?? 'UNKNOWN' },
-      isDeciding: true,
-      depth,
-    }),
-  );
-  const size = annotator.readField(readVarint, (value) => ({
-    name: name('valueLength'),
-    type: 'varint',
-    value,
-    description: value < 0 ? 'record.valueNull' : 'record.valueLength',
-    depth,
-  }));
-  if (type > 1 || size < 0) {
-    if (size > 0)
-      annotator.readField(
-        (r) => r.view(size),
-        () => ({
-          name: name('value'),
-          type: 'bytes',
-          value: `${size} bytes`,
-          description: 'record.value',
-          depth,
-        }),
-      );
-    return;
-  }
-  annotator.readField(
-    (r) => r.int16(),
-    (value) => ({
-      name: name('value.version'),
-      type: 'int16',
-      value,
-      description: 'control.valueVersion',
-      depth,
-    }),
-  );
-  annotator.readField(
-    (r) => r.int32(),
-    (value) => ({
-      name: name('value.coordinatorEpoch'),
-      type: 'int32',
-      value,
+  if (type <= 1 && size >= 0) {
+    record.read('value.version', 'int16', 'control.valueVersion');
+    record.read('value.coordinatorEpoch', 'int32', {
       description: 'control.coordinatorEpoch',
       isDeciding: true,
-      depth,
-    }),
-  );
+    });
+  } else if (size > 0) {
+    record.readBytes('value', size, { value: `${size} bytes`, description: 'record.value' });
+  }
 }
 
-function describeControlType(type: number): ByteMessageId {
-  if (type === 0) return 'control.abort';
-  return type === 1 ? 'control.commit' : 'control.other';
-}
-
-function annotateHeaders(annotator: ByteAnnotator, name: (field: string) => string, depth: number): void {
-  const count = annotator.readField(readVarint, (value) => ({
-    name: name('headerCount'),
-    type: 'varint',
-    value,
-    description: 'record.headerCount',
-    depth,
-  }));
+function annotateHeaders(record: ByteAnnotator): void {
+  const count = record.read('headerCount', 'varint', 'record.headerCount');
   for (let i = 0; i < count; i++) {
-    const header = (field: string): string => name(`headers[${i}].${field}`);
-    const keySize = annotator.readField(readVarint, (value) => ({
-      name: header('keyLength'),
-      type: 'varint',
-      value,
-      description: 'record.headerKeyLength',
-      depth,
-    }));
-    annotator.readField(
-      (r) => r.view(keySize),
-      (bytes) => ({
-        name: header('key'),
-        type: 'utf8',
-        value: preview(bytes) ?? '',
-        description: 'record.headerKey',
-        depth,
-      }),
-    );
-    const valueSize = annotator.readField(readVarint, (value) => ({
-      name: header('valueLength'),
-      type: 'varint',
-      value,
-      description: 'record.headerValueLength',
-      depth,
-    }));
-    if (valueSize < 0) continue;
-    annotator.readField(
-      (r) => r.view(valueSize),
-      (bytes) => ({
-        name: header('value'),
-        type: 'bytes',
-        value: preview(bytes) ?? 'null',
-        description: 'record.headerValue',
-        depth,
-      }),
-    );
+    const header = record.nest(`headers[${i}]`, 0);
+    const keySize = header.read('keyLength', 'varint', 'record.headerKeyLength');
+    header.readBytes('key', keySize, { type: 'utf8', description: 'record.headerKey' });
+    const valueSize = header.read('valueLength', 'varint', 'record.headerValueLength');
+    if (valueSize >= 0) header.readBytes('value', valueSize, 'record.headerValue');
   }
 }

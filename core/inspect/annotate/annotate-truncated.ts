@@ -2,6 +2,7 @@
 
 import type { Message } from '#core/base/message.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
+import { BATCH_HEADER_SIZE } from '#core/protocol/records/record-batch.ts';
 import { formatMismatch } from '../scan/corruption.ts';
 import type { ByteField, DecodeFailureView } from '../views/byte-views.ts';
 import type { ByteAnnotations } from './byte-annotator.ts';
@@ -18,15 +19,9 @@ const NEXT_FIELD: { readonly [leaf: string]: string } = {
   value: 'headerCount',
 };
 
-/** Annotates a truncated header whose full length is `size`, by running `annotateFull` on a zero-padded copy. */
-export function annotateTruncatedHeader(
-  bytes: Buffer,
-  size: number,
-  annotateFull: (padded: Buffer) => readonly ByteField[],
-): ByteAnnotations {
-  const padded = Buffer.alloc(size);
-  bytes.copy(padded);
-  const fields = annotateFull(padded);
+/** Annotates a truncated header, given the `fields` of a zero-padded copy. */
+export function annotateTruncatedHeader(bytes: Buffer, fields: readonly ByteField[]): ByteAnnotations {
+  const size = BATCH_HEADER_SIZE;
   const available = bytes.length;
   const truncated = fields.find((field) => field.at < available && field.at + field.size > available);
   const missing = fields.filter(({ at }) => at >= available).map(({ name }) => name);
@@ -72,21 +67,13 @@ export function createMismatchStop(at: number, expected: Message | null, found: 
   };
 }
 
-function toTruncatedField({ at, size, depth, name, type }: ByteField, available: Buffer): ByteField {
-  const description = {
-    key: 'bytes.batch.cutField',
-    params: { there: available.length, size, name },
-  } as const;
-  return {
-    at,
-    size: available.length,
-    depth,
-    name,
-    type,
-    value: available.toString('hex', 0, 16),
-    isDeciding: false,
-    description,
-  };
+function toTruncatedField(field: ByteField, available: Buffer): ByteField {
+  const params = { there: available.length, size: field.size, name: field.name };
+  return { ...field, ...describeRawBytes(available), description: { key: 'bytes.batch.cutField', params } };
+}
+
+function describeRawBytes(bytes: Buffer) {
+  return { size: bytes.length, value: bytes.toString('hex', 0, 16), isDeciding: false };
 }
 
 /** Appends the incomplete last field, if the data ended in the middle of one. */
@@ -97,18 +84,7 @@ export function appendTruncatedField(bytes: Buffer, { fields, stop }: ByteAnnota
   const available = bytes.subarray(at);
   const name = getNextFieldName(last.name);
   const description = { key: 'bytes.batch.cutRest', params: { there: available.length, name } } as const;
-  const value = available.toString('hex', 0, 16);
-  const { depth } = last;
-  const truncated: ByteField = {
-    at,
-    size: available.length,
-    depth,
-    name,
-    type: 'bytes',
-    value,
-    isDeciding: false,
-    description,
-  };
+  const truncated = { ...last, ...describeRawBytes(available), at, name, type: 'bytes', description };
   return { fields: [...fields, truncated], stop: { ...stop, at } };
 }
 

@@ -1,4 +1,6 @@
+import { preview } from '#core/base/preview.ts';
 import { ByteReader, DecodeError } from '#core/protocol/byte-reader.ts';
+import { readVarint, readVarlong } from '#core/protocol/varint.ts';
 import type { ByteMessageId } from '../views/byte-messages.ts';
 import type { ByteField, DecodeFailureView } from '../views/byte-views.ts';
 
@@ -17,6 +19,11 @@ export interface FieldInfo {
   readonly depth?: number;
 }
 
+/** A field's description, optionally with other properties that override the defaults. */
+export type FieldDetails = ByteMessageId | (Pick<FieldInfo, 'description'> & Partial<FieldInfo>);
+
+type IntegerType = 'int8' | 'int16' | 'int32' | 'uint32' | 'int64' | 'varint' | 'varlong';
+
 /** The fields parsed so far and, if parsing failed, where and why. */
 export interface ByteAnnotations {
   readonly fields: readonly ByteField[];
@@ -31,20 +38,51 @@ class EndOfRange extends Error {
 /** Wraps a `ByteReader` and records the byte range of each field for the hex view. */
 export class ByteAnnotator {
   readonly reader: ByteReader;
-  readonly fields: ByteField[] = [];
+  readonly fields: ByteField[];
   readonly #shownMax: number;
+  #prefix = '';
+  #depth = 0;
 
-  constructor(bytes: Buffer, shownMax: number) {
-    this.reader = new ByteReader(bytes);
+  constructor(reader: ByteReader, shownMax: number, fields: ByteField[] = []) {
+    this.reader = reader;
     this.#shownMax = shownMax;
+    this.fields = fields;
   }
 
-  /** Runs `read` and adds a field, described by `info`, for the bytes that it consumed. */
-  readField<T>(read: (reader: ByteReader) => T, info: (value: T) => FieldInfo): T {
+  /** Returns an annotator for the same bytes whose fields are named `name.…` and nested `levels` deeper. */
+  nest(name: string, levels = 1): ByteAnnotator {
+    const nested = new ByteAnnotator(this.reader, this.#shownMax, this.fields);
+    nested.#prefix = `${this.#prefix}${name}.`;
+    nested.#depth = this.#depth + levels;
+    return nested;
+  }
+
+  /** Reads an integer, adds a field for it and returns it. */
+  read(name: string, type: IntegerType, details: FieldDetails | ((value: number) => FieldDetails)): number {
+    return this.readWith(name, type, details, (reader) => {
+      if (type === 'varint') return readVarint(reader);
+      return type === 'varlong' ? readVarlong(reader) : reader[type]();
+    });
+  }
+
+  /** Reads `size` bytes and adds a field that shows a preview of them. */
+  readBytes(name: string, size: number, details: FieldDetails): void {
+    this.readWith(name, 'bytes', details, (reader) => preview(reader.view(size)) ?? '');
+  }
+
+  /** Runs `read` and adds a field for the bytes that it consumed. */
+  readWith<T extends string | number>(
+    name: string,
+    type: string,
+    details: FieldDetails | ((value: T) => FieldDetails),
+    read: (reader: ByteReader) => T,
+  ): T {
     const at = this.reader.offset;
     this.#assertInRange(at);
     const value = read(this.reader);
-    this.addField(at, this.reader.offset - at, info(value));
+    const resolved = typeof details === 'function' ? details(value) : details;
+    const info = typeof resolved === 'string' ? { description: resolved } : resolved;
+    this.addField(at, this.reader.offset - at, { name, type, value, ...info });
     return value;
   }
 
@@ -54,8 +92,8 @@ export class ByteAnnotator {
     this.fields.push({
       at,
       size,
-      depth: info.depth ?? 0,
-      name: info.name,
+      depth: this.#depth + (info.depth ?? 0),
+      name: this.#prefix + info.name,
       type: info.type,
       value: String(info.value),
       ...(info.isDeciding === true ? { isDeciding: true } : {}),
@@ -77,7 +115,7 @@ export function annotate(
   walk: (annotator: ByteAnnotator) => void,
   shownMax = Number.POSITIVE_INFINITY,
 ): ByteAnnotations {
-  const annotator = new ByteAnnotator(bytes, shownMax);
+  const annotator = new ByteAnnotator(new ByteReader(bytes), shownMax);
   try {
     walk(annotator);
     return { fields: annotator.fields, stop: null };
@@ -95,7 +133,7 @@ export async function annotateAsync(
   walk: (annotator: ByteAnnotator) => Iterable<void>,
   { shownMax, yieldIfDue }: { readonly shownMax: number; readonly yieldIfDue: YieldIfDue },
 ): Promise<ByteAnnotations> {
-  const annotator = new ByteAnnotator(bytes, shownMax);
+  const annotator = new ByteAnnotator(new ByteReader(bytes), shownMax);
   try {
     for (const _ of walk(annotator)) await yieldIfDue();
     return { fields: annotator.fields, stop: null };

@@ -1,18 +1,21 @@
 /** Annotates a batch of any format version and, if it is compressed, its decompressed records. */
 
 import { DecodeError } from '#core/protocol/byte-reader.ts';
-import { CODEC, codecName, decompress } from '#core/protocol/compression/compression.ts';
-import { decompressLz4 } from '#core/protocol/compression/lz4.ts';
+import { CODEC, formatCodec } from '#core/protocol/compression/compression.ts';
+import { MAGIC } from '#core/protocol/records/batch-layout.ts';
 import { readRecordBytesAsync } from '#core/protocol/records/batch-reader.ts';
-import { computeInnerBaseOffset, LegacyMessage } from '#core/protocol/records/legacy-record.ts';
+import {
+  computeInnerBaseOffset,
+  decompressWrapper,
+  LegacyMessage,
+} from '#core/protocol/records/legacy-record.ts';
 import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
-import type { ByteField, ByteView, DecodeFailureView } from '../views/byte-views.ts';
-import { annotateBatchAsync } from './annotate-batch.ts';
-import { annotateInnerMessages, annotateLegacy } from './annotate-legacy.ts';
+import type { ByteView } from '../views/byte-views.ts';
+import { annotateBatch } from './annotate-batch.ts';
+import { annotateLegacyMessage } from './annotate-legacy.ts';
 import { annotateRecords } from './annotate-records.ts';
-import { annotateAsync, type YieldIfDue } from './byte-annotator.ts';
+import { annotate, annotateAsync, type ByteAnnotator, type YieldIfDue } from './byte-annotator.ts';
 
-const MAGIC_AT = 16;
 /** Decompression limit: far above real batch sizes, but low enough to stop a decompression bomb. */
 const DECOMPRESSED_BYTES_MAX = 64 * 1024 * 1024;
 
@@ -26,91 +29,56 @@ export interface ExplainOptions {
 }
 
 /** The annotations of a batch. `inside` is the hex view of its decompressed records. */
-export interface BatchAnnotations {
-  readonly fields: readonly ByteField[];
-  readonly stop: DecodeFailureView | null;
-  readonly inside?: ByteView | undefined;
-}
+type BatchAnnotations = Pick<ByteView, 'fields' | 'stop' | 'inside'>;
 
 /** Annotates the batch at the start of `bytes`, which may be shorter or longer than the batch. */
 export async function explainBatch(bytes: Buffer, options: ExplainOptions): Promise<BatchAnnotations> {
-  const isLegacy = bytes.length > MAGIC_AT && (bytes[MAGIC_AT] as number) < 2;
-  if (isLegacy) {
-    const annotations = annotateLegacy(bytes, options);
-    return annotations.stop === null
-      ? attachDecompressed(annotations, annotateDecompressedMessages(bytes, options))
-      : annotations;
+  const { shownMax, topic, yieldIfDue } = options;
+  if (bytes.length > MAGIC && bytes.readUInt8(MAGIC) < 2) {
+    const outside = annotate(bytes, (annotator) => annotateLegacyMessage(annotator, topic, null), shownMax);
+    if (outside.stop !== null) return outside;
+    return { ...outside, ...(await annotateDecompressed(new LegacyMessage(bytes), options)) };
   }
   const batch = bytes.length < BATCH_HEADER_SIZE ? undefined : new RecordBatch(bytes);
   const isComplete = batch !== undefined && batch.size >= BATCH_HEADER_SIZE && batch.size <= bytes.length;
-  const annotations = await annotateBatchAsync(isComplete ? batch.batchBytes : bytes, options);
-  if (!isComplete || batch.codec === CODEC.none) return annotations;
-  return attachDecompressed(annotations, await annotateDecompressedRecords(batch, options));
+  const outside = await annotateBatch(isComplete ? batch.batchBytes : bytes, shownMax, topic, yieldIfDue);
+  return isComplete ? { ...outside, ...(await annotateDecompressed(batch, options)) } : outside;
 }
 
-function attachDecompressed(annotations: BatchAnnotations, inside: ByteView | undefined): BatchAnnotations {
-  return inside === undefined ? annotations : { ...annotations, inside };
-}
-
-/** Returns the hex view of a batch's decompressed records, or undefined if decompression fails. */
-async function annotateDecompressedRecords(
-  batch: RecordBatch,
-  { shownMax, topic, yieldIfDue }: ExplainOptions,
-): Promise<ByteView | undefined> {
+/** Returns the hex view of the decompressed records, or nothing if the batch is uncompressed or decompression fails. */
+async function annotateDecompressed(batch: RecordBatch | LegacyMessage, options: ExplainOptions) {
+  if (batch.codec === CODEC.none) return {};
   try {
-    const records = await readRecordBytesAsync(batch, DECOMPRESSED_BYTES_MAX);
-    if (records.length === 0) return undefined;
-    const annotations = await annotateAsync(
-      records,
-      (annotator) => annotateRecords(annotator, batch, topic),
-      {
-        shownMax,
-        yieldIfDue,
-      },
-    );
-    return toByteView(records, { ...annotations, shownMax, codec: batch.codec });
+    const { bytes, walk } = await decompressRecords(batch, options.topic);
+    if (bytes.length === 0) return {};
+    const inside: ByteView = {
+      file: formatCodec(batch.codec),
+      position: 0,
+      fileSize: bytes.length,
+      wholeSize: bytes.length,
+      hex: bytes.toString('hex', 0, Math.min(bytes.length, options.shownMax)),
+      ...(await annotateAsync(bytes, walk, options)),
+    };
+    return { inside };
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
-    return undefined;
+    return {};
   }
 }
 
-/** Returns the hex view of a compressed legacy message's inner messages. */
-function annotateDecompressedMessages(
-  bytes: Buffer,
-  { shownMax, topic }: ExplainOptions,
-): ByteView | undefined {
-  try {
-    const message = new LegacyMessage(bytes);
-    const { value } = message.content();
-    if (message.codec === CODEC.none || message.codec === CODEC.zstd || value === null) return undefined;
-    const messages =
-      message.codec === CODEC.lz4
-        ? decompressLz4(value, DECOMPRESSED_BYTES_MAX, { lenientHeader: message.magic === 0 })
-        : decompress(message.codec, value, DECOMPRESSED_BYTES_MAX);
-    const offsetBase = computeInnerBaseOffset(message, messages);
-    const annotations = annotateInnerMessages(messages, { shownMax, topic, offsetBase });
-    return toByteView(messages, { ...annotations, shownMax, codec: message.codec });
-  } catch (error) {
-    if (!(error instanceof DecodeError)) throw error;
-    return undefined;
+/** Returns the decompressed bytes and a function that annotates them. */
+async function decompressRecords(batch: RecordBatch | LegacyMessage, topic: string | null) {
+  if (batch instanceof RecordBatch) {
+    const bytes = await readRecordBytesAsync(batch, DECOMPRESSED_BYTES_MAX);
+    return { bytes, walk: (annotator: ByteAnnotator) => annotateRecords(annotator, batch, topic) };
   }
-}
-
-function toByteView(
-  bytes: Buffer,
-  {
-    shownMax,
-    codec,
-    ...annotations
-  }: BatchAnnotations & { readonly shownMax: number; readonly codec: number },
-): ByteView {
-  return {
-    file: codecName(codec) ?? `codec ${codec}`,
-    position: 0,
-    fileSize: bytes.length,
-    wholeSize: bytes.length,
-    hex: bytes.toString('hex', 0, Math.min(bytes.length, shownMax)),
-    ...annotations,
-  };
+  const bytes = decompressWrapper(batch, batch.content().value, DECOMPRESSED_BYTES_MAX);
+  const offsetBase = computeInnerBaseOffset(batch, bytes);
+  function* walk(annotator: ByteAnnotator): Generator<void> {
+    for (let i = 0; annotator.reader.remaining > 0; i++) {
+      annotateLegacyMessage(annotator.nest(`messages[${i}]`, 0), topic, offsetBase);
+      yield;
+    }
+  }
+  return { bytes, walk };
 }

@@ -2,22 +2,19 @@
  * Iterates the records of a batch as `kafka-dump-log` does, failing at the same record on corruption.
  * @see Kafka's `DefaultRecordBatch.iterator`
  */
+
 import { ByteReader, DecodeError } from '#core/protocol/byte-reader.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
+import { BASE_TIMESTAMP, MAX_TIMESTAMP } from '#core/protocol/records/batch-layout.ts';
 import { readRecordBytesAsync } from '#core/protocol/records/batch-reader.ts';
 import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
-import type { BatchStream, BatchStreamEntry } from './batch-stream.ts';
-import { isCurrentFormat } from './batch-stream.ts';
+import type { FileBatch } from './batch-stream.ts';
 import { incrementSequence } from './java-compat.ts';
-import type { LegacyEntry } from './legacy-view.ts';
 import { iterateLegacyMessages } from './legacy-view.ts';
 
-const BASE_TIMESTAMP_AT = 27;
-const MAX_TIMESTAMP_AT = 35;
-
-/** A record to print. A legacy message's key and value are parsed lazily, so accessing them may throw. */
+/** A record to print. A legacy message's fields are parsed lazily, so accessing them may throw. */
 export interface DumpedRecord {
   readonly offset: bigint;
   /** In ms, as a consumer sees it. */
@@ -26,22 +23,17 @@ export interface DumpedRecord {
   readonly valueSize: number;
   readonly key: Buffer | null;
   readonly value: Buffer | null;
-  /** Present only in format v2. */
-  readonly current?: { readonly sequence: number; readonly headerKeys: readonly string[] };
-  /** Present only in formats v0 and v1. */
-  readonly legacy?: { readonly isValid: boolean; readonly crc: number };
+  /** The printed fields that are specific to the message format. */
+  readonly formatFields: string;
 }
 
 /**
  * Returns the records of a batch. Each must be consumed before the next is read.
  * @throws {DecodeError} At the first malformed record, either here or during iteration.
  */
-export async function readDumpRecords(
-  stream: BatchStream,
-  entry: BatchStreamEntry,
-): Promise<Iterable<DumpedRecord>> {
-  const bytes = stream.readBytes(entry);
-  if (!isCurrentFormat(entry)) return iterateLegacyRecords(iterateLegacyMessages(bytes));
+export async function readDumpRecords(entry: FileBatch): Promise<Iterable<DumpedRecord>> {
+  const bytes = entry.read();
+  if (entry.magic < 2) return iterateLegacyMessages(bytes);
   if (bytes.length < BATCH_HEADER_SIZE) {
     throw new DecodeError(
       decodeMessage('lab.decode.batchTooSmall', { size: bytes.length, least: BATCH_HEADER_SIZE }),
@@ -59,35 +51,18 @@ export async function readDumpRecords(
   return iterateV2Records(batch, records);
 }
 
-function* iterateLegacyRecords(entries: Iterable<LegacyEntry>): Generator<DumpedRecord, void> {
-  for (const { offset, message } of entries) {
-    yield {
-      offset,
-      timestamp: message.timestamp,
-      keySize: message.keySize,
-      valueSize: message.valueSize,
-      get key() {
-        return message.key;
-      },
-      get value() {
-        return message.value;
-      },
-      legacy: { isValid: message.isValid, crc: message.crc },
-    };
-  }
-}
-
 function* iterateV2Records(batch: RecordBatch, cursor: RecordCursor): Generator<DumpedRecord, void> {
   const baseOffset = batch.bytes.readBigInt64BE(batch.start);
-  const baseTimestamp = batch.bytes.readBigInt64BE(batch.start + BASE_TIMESTAMP_AT);
+  const baseTimestamp = batch.bytes.readBigInt64BE(batch.start + BASE_TIMESTAMP);
   const appendTime = batch.isLogAppendTime
-    ? batch.bytes.readBigInt64BE(batch.start + MAX_TIMESTAMP_AT)
+    ? batch.bytes.readBigInt64BE(batch.start + MAX_TIMESTAMP)
     : undefined;
   const baseSequence = batch.baseSequence;
   while (cursor.next()) {
     const { key, value, offsetDelta, headerCount } = cursor;
     const headerKeys = headerCount === 0 ? [] : cursor.headers.map((header) => header.key);
     const timestamp = appendTime ?? BigInt.asIntN(64, baseTimestamp + readExactTimestampDelta(cursor));
+    const sequence = baseSequence < 0 ? NONE : incrementSequence(baseSequence, offsetDelta);
     // Kafka detects trailing bytes before it returns the last record.
     const isLast = cursor.index + 1 === cursor.count;
     if (isLast) cursor.next();
@@ -98,10 +73,7 @@ function* iterateV2Records(batch: RecordBatch, cursor: RecordCursor): Generator<
       valueSize: value?.length ?? NONE,
       key,
       value,
-      current: {
-        sequence: baseSequence < 0 ? NONE : incrementSequence(baseSequence, offsetDelta),
-        headerKeys,
-      },
+      formatFields: `sequence: ${sequence} headerKeys: [${headerKeys.join(',')}]`,
     };
     if (isLast) return;
   }

@@ -4,100 +4,77 @@ import { LENGTH_MIN } from '#core/protocol/records/batch-reader.ts';
 import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { DumpFailure } from './dump-options.ts';
 
-const FIRST_CURRENT_MAGIC = 2;
 const CHUNK_SIZE = 1 << 20;
 /** Positions in a log are 32-bit numbers. */
 const FILE_SIZE_MAX = 2147483647;
 /** Larger batches are rejected to bound memory use. */
 const BATCH_SIZE_MAX = 268435456;
 
-/** The position of a batch and its header fields up to the magic byte. */
-export interface BatchStreamEntry {
-  readonly position: number;
-  /** Total batch size in bytes. */
-  readonly size: number;
-  readonly magic: number;
-  /** The base offset, or a legacy message's own offset. */
-  readonly offset: bigint;
+/**
+ * Returns a cursor over a `.log` to dump.
+ * @throws {DumpFailure} If the file exceeds the maximum segment size.
+ */
+export function openCursor(file: DiskFile): SegmentCursor {
+  const end = file.size();
+  if (end > FILE_SIZE_MAX) throw new DumpFailure(`a log of ${end} bytes, Kafka allows ${FILE_SIZE_MAX}`);
+  return new SegmentCursor(file, { end, chunkSize: CHUNK_SIZE, reusesBuffer: false });
 }
 
 /**
- * Iterates the batches of a `.log` by their length fields, ignoring CRCs, as Kafka's tools do. Holds one chunk or one
- * batch in memory, whichever is larger.
- * @see Kafka's `FileLogInputStream`, `FileRecords`
+ * An unverified batch whose bytes are loaded on demand, so that a dump fails at the same point as Kafka's tool. Methods
+ * throw `DumpFailure` if the bytes cannot be loaded.
+ * @see Kafka's `FileChannelRecordBatch`
  */
-export class BatchStream {
+export class FileBatch {
   readonly #cursor: SegmentCursor;
+  readonly position: number;
+  /** Total size in bytes. */
   readonly size: number;
+  /** Kafka parses magic 2 and above as format v2. */
+  readonly magic: number;
+  /** The base offset, or a legacy message's own offset. */
+  readonly offset: bigint;
 
-  /** @throws {DumpFailure} If the file exceeds the maximum segment size. */
-  constructor(file: DiskFile) {
-    this.size = file.size();
-    this.#cursor = new SegmentCursor(file, { end: this.size, chunkSize: CHUNK_SIZE, reusesBuffer: false });
-    if (this.size > FILE_SIZE_MAX) {
-      throw new DumpFailure(`a log of ${this.size} bytes, Kafka allows ${FILE_SIZE_MAX}`);
-    }
-  }
-
-  /**
-   * Returns the batch at `position`, or undefined if no complete batch fits before `end`.
-   * @throws {DumpFailure} If its length field is invalid.
-   */
-  batchAt(position: number, end = this.size): BatchStreamEntry | undefined {
-    const result = this.#cursor.seek(position, end);
-    if (result === 'end' || result === 'truncated') return undefined;
-    if (result === 'short-read') throw this.#createShortReadError(position, BATCH_HEADER_SIZE);
-    const { bytes, start, length, size, magic } = this.#cursor;
+  /** Returns the batch at `position`, or undefined if no complete batch fits before `end`. */
+  static at(cursor: SegmentCursor, position: number, end = cursor.end): FileBatch | undefined {
+    const result = cursor.seek(position, end);
+    if (result === 'short-read') throw createShortReadError(cursor, position, BATCH_HEADER_SIZE);
     if (result === 'invalid-length') {
       throw new DumpFailure(
-        `the batch at byte ${position} has length ${length}, below the minimum of ${LENGTH_MIN}; the rest of the file cannot be read`,
+        `the batch at byte ${position} has length ${cursor.length}, below the minimum of ${LENGTH_MIN}; the rest of the file cannot be read`,
       );
     }
-    return { position, size, magic, offset: bytes.readBigInt64BE(start) };
+    return result === 'batch' ? new FileBatch(cursor, position) : undefined;
   }
 
-  /**
-   * Returns the last offset according to the header.
-   * @throws {DumpFailure} If the header is truncated.
-   */
-  readLastOffset(entry: BatchStreamEntry): bigint {
-    if (!isCurrentFormat(entry)) return entry.offset;
-    return BigInt.asIntN(64, entry.offset + BigInt(this.readHeader(entry).lastOffsetDelta));
+  private constructor(cursor: SegmentCursor, position: number) {
+    this.#cursor = cursor;
+    this.position = position;
+    this.size = cursor.size;
+    this.magic = cursor.magic;
+    this.offset = cursor.bytes.readBigInt64BE(cursor.start);
   }
 
-  /**
-   * Returns the header of a v2 batch.
-   * @throws {DumpFailure} If it is truncated.
-   */
-  readHeader({ position }: BatchStreamEntry): RecordBatch {
-    return new RecordBatch(this.#read(position, BATCH_HEADER_SIZE));
+  /** Returns the last offset according to the header. */
+  readLastOffset(): bigint {
+    if (this.magic < 2) return this.offset;
+    const { lastOffsetDelta } = new RecordBatch(this.read(BATCH_HEADER_SIZE));
+    return BigInt.asIntN(64, this.offset + BigInt(lastOffsetDelta));
   }
 
-  /**
-   * Returns exactly the bytes of a batch. Later reads do not overwrite them.
-   * @throws {DumpFailure} If the batch is too large.
-   */
-  readBytes({ position, size }: BatchStreamEntry): Buffer {
+  /** Returns `size` bytes from the start of the batch. Later reads do not overwrite them. */
+  read(size = this.size): Buffer {
+    const { position } = this;
     if (size > BATCH_SIZE_MAX) {
       throw new DumpFailure(`the batch at byte ${position} has ${size} bytes, more than ${BATCH_SIZE_MAX}`);
     }
-    return this.#read(position, size);
-  }
-
-  #read(position: number, length: number): Buffer {
-    const start = this.#cursor.ensureBuffered(position, length);
-    if (start < 0) throw this.#createShortReadError(position, length);
-    return this.#cursor.bytes.subarray(start, start + length);
-  }
-
-  #createShortReadError(position: number, length: number): DumpFailure {
-    return new DumpFailure(
-      `the batch at byte ${position} needs ${length} bytes, but only ${this.#cursor.availableAt(position)} remain`,
-    );
+    const start = this.#cursor.ensureBuffered(position, size);
+    if (start < 0) throw createShortReadError(this.#cursor, position, size);
+    return this.#cursor.bytes.subarray(start, start + size);
   }
 }
 
-/** Returns true for magic 2 and above, all of which Kafka parses as format v2. */
-export function isCurrentFormat({ magic }: { readonly magic: number }): boolean {
-  return magic >= FIRST_CURRENT_MAGIC;
+function createShortReadError(cursor: SegmentCursor, position: number, size: number): DumpFailure {
+  const remaining = cursor.availableAt(position);
+  return new DumpFailure(`the batch at byte ${position} needs ${size} bytes, but only ${remaining} remain`);
 }

@@ -1,5 +1,6 @@
 import type { Disk } from '#core/base/disk.ts';
-import { BatchStream } from './batch-stream.ts';
+import type { SegmentCursor } from '#core/format/segment-cursor.ts';
+import { FileBatch, openCursor } from './batch-stream.ts';
 import type { LongPairs } from './dump-errors.ts';
 import type { DumpFile, DumpOptions, DumpOutput } from './dump-options.ts';
 import { DumpFailure } from './dump-options.ts';
@@ -22,7 +23,7 @@ export async function dumpIndex(
   await withFile(disk, getSiblingPath(source, '.log'), (log) =>
     withFile(disk, getPath(source), async (file) => {
       const index = new OffsetIndexFile(file, baseOffset);
-      const batches = new BatchStream(log);
+      const cursor = openCursor(log);
       if (index.entries === 0) {
         output.print(`${source.shown} is empty.\n`);
         return;
@@ -36,15 +37,15 @@ export async function dumpIndex(
         const { offset, position } = index.entry(i);
         // A preallocated file ends in zeros.
         if (offset === index.baseOffset && i > 0) return;
-        checkPosition(batches, position);
-        const end = Math.min(batches.size, position + options.maxMessageSize);
-        const batch = batches.batchAt(position, end);
+        checkPosition(cursor, position);
+        const end = Math.min(cursor.end, position + options.maxMessageSize);
+        const batch = FileBatch.at(cursor, position, end);
         if (batch === undefined) {
           throw new DumpFailure(
             `entry ${i} (offset ${offset}) points to byte ${position} of the log, where no whole batch lies`,
           );
         }
-        const lastOffset = batches.readLastOffset(batch);
+        const lastOffset = batch.readLastOffset();
         if (lastOffset !== offset) mismatches().add(offset, lastOffset);
         if (!options.verifyIndexOnly) output.print(`offset: ${offset} position: ${position}\n`);
         if (output.isFull) await output.drain();
@@ -57,7 +58,7 @@ export async function dumpIndex(
  * Checks the position of an index entry.
  * @throws {DumpFailure} If it is outside the segment.
  */
-export function checkPosition({ size }: BatchStream, position: number): void {
+export function checkPosition({ end: size }: SegmentCursor, position: number): void {
   if (position < 0) throw new DumpFailure(`the index points to byte ${position} of the log`);
   if (position > size) {
     throw new DumpFailure(`the index points to byte ${position}, behind the end of the log (${size} bytes)`);

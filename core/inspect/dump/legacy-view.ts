@@ -8,20 +8,16 @@
  */
 
 import { DecodeError } from '#core/protocol/byte-reader.ts';
-import { CODEC, DECOMPRESSED_SIZE_MAX, decompress } from '#core/protocol/compression/compression.ts';
-import { decompressLz4 } from '#core/protocol/compression/lz4.ts';
+import { CODEC } from '#core/protocol/compression/compression.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
+import { CODEC_MASK, LOG_APPEND_TIME } from '#core/protocol/records/batch-layout.ts';
 import { crc32 } from '#core/protocol/records/checksum.ts';
+import { decompressWrapper, splitMessageSet } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
 
 const MAGIC_AT = 4;
 const ATTRIBUTES_AT = 5;
 const TIMESTAMP_AT = 6;
-const LENGTH_AT = 8;
-const SIZE_MIN = 14;
-
-const CODEC_MASK = 0x07;
-const LOG_APPEND_TIME = 0x08;
 const NO_TIMESTAMP = -1n;
 
 /** Kafka's timestamp type names. */
@@ -29,13 +25,16 @@ export type TimestampType = 'NoTimestampType' | 'CreateTime' | 'LogAppendTime';
 
 /** A lazily parsed legacy message or compressed wrapper. */
 export class LegacyView {
+  /** The absolute offset. */
+  readonly offset: bigint;
+  /** The message, starting at its CRC. */
   readonly #bytes: Buffer;
   /** The wrapper's timestamp, if it overrides this message's (LogAppendTime). */
   readonly #wrapperTimestamp: bigint | undefined;
 
-  /** @param bytes The message, starting at its CRC. */
-  constructor(bytes: Buffer, wrapperTimestamp?: bigint) {
-    this.#bytes = bytes;
+  constructor(entry: Buffer, baseOffset = 0n, wrapperTimestamp?: bigint) {
+    this.offset = BigInt.asIntN(64, baseOffset + entry.readBigInt64BE(0));
+    this.#bytes = entry.subarray(BATCH_LOG_OVERHEAD);
     this.#wrapperTimestamp = wrapperTimestamp;
   }
 
@@ -60,6 +59,10 @@ export class LegacyView {
   }
   get isValid(): boolean {
     return this.crc === crc32(this.#bytes.subarray(MAGIC_AT)) >>> 0;
+  }
+
+  get formatFields(): string {
+    return `isValid: ${this.isValid} crc: ${this.crc}`;
   }
 
   get #keySizeAt(): number {
@@ -100,73 +103,40 @@ export class LegacyView {
   }
 }
 
-/** A message with its absolute offset. */
-export interface LegacyEntry {
-  readonly offset: bigint;
-  readonly message: LegacyView;
-}
-
 /**
  * Yields the message of a log entry, or its inner messages if it is compressed.
  * @throws {DecodeError} If decompression fails, or at the first malformed message.
  */
-export function* iterateLegacyMessages(bytes: Buffer): Generator<LegacyEntry, void> {
-  const offset = bytes.readBigInt64BE(0);
-  const outer = new LegacyView(bytes.subarray(BATCH_LOG_OVERHEAD));
+export function* iterateLegacyMessages(bytes: Buffer): Generator<LegacyView, void> {
+  const outer = new LegacyView(bytes);
   if (outer.codec === CODEC.none) {
-    yield { offset, message: outer };
+    yield outer;
     return;
   }
-  const inner = decompressWrapper(outer);
+  if (outer.magic < 0)
+    throw new DecodeError(decodeMessage('lab.decode.magicNew', { magic: outer.magic }), MAGIC_AT);
+  const inner = decompressWrapper({ codec: outer.codec, magic: outer.magic, start: 0 }, outer.value);
   const last = findLastOffset(inner);
-  const base = computeBaseOffset(outer, offset, last);
+  const base = computeBaseOffset(outer, last);
   const wrapperTimestamp = outer.timestampType === 'LogAppendTime' ? outer.timestamp : undefined;
-  for (const entry of splitMessageSet(inner)) {
-    const message = new LegacyView(entry.bytes, wrapperTimestamp);
+  for (const { start, end } of splitMessageSet(inner)) {
+    const message = new LegacyView(inner.subarray(start, end), base, wrapperTimestamp);
     if (message.codec !== CODEC.none) throw new DecodeError(decodeMessage('lab.decode.wrappedTwice'), 0);
-    yield { offset: BigInt.asIntN(64, base + entry.offset), message };
-  }
-}
-
-function decompressWrapper(outer: LegacyView): Buffer {
-  const { magic, codec } = outer;
-  if (magic !== 0 && magic !== 1)
-    throw new DecodeError(decodeMessage('lab.decode.magicNew', { magic }), MAGIC_AT);
-  if (codec === CODEC.zstd)
-    throw new DecodeError(decodeMessage('lab.decode.noZstd', { magic }), ATTRIBUTES_AT);
-  const { value } = outer;
-  if (value === null) throw new DecodeError(decodeMessage('lab.decode.noValue'), 0);
-  return codec === CODEC.lz4
-    ? decompressLz4(value, DECOMPRESSED_SIZE_MAX, { lenientHeader: magic === 0 })
-    : decompress(codec, value);
-}
-
-/** Splits a message set into entries, stopping at a truncated one. */
-function* splitMessageSet(
-  bytes: Buffer,
-): Generator<{ readonly offset: bigint; readonly bytes: Buffer }, void> {
-  for (let at = 0; bytes.length - at >= BATCH_LOG_OVERHEAD; ) {
-    const size = bytes.readInt32BE(at + LENGTH_AT);
-    if (size < SIZE_MIN)
-      throw new DecodeError(decodeMessage('lab.decode.messageClaims', { size }), at + LENGTH_AT);
-    const start = at + BATCH_LOG_OVERHEAD;
-    if (size > bytes.length - start) return;
-    yield { offset: bytes.readBigInt64BE(at), bytes: bytes.subarray(start, start + size) };
-    at = start + size;
+    yield message;
   }
 }
 
 /** Returns the last inner offset. Reading all entries also detects an invalid length before any message is printed. */
 function findLastOffset(inner: Buffer): bigint {
   let last: bigint | undefined;
-  for (const { offset } of splitMessageSet(inner)) last = offset;
+  for (const { start } of splitMessageSet(inner)) last = inner.readBigInt64BE(start);
   if (last === undefined) throw new DecodeError(decodeMessage('lab.decode.wrapsNone'), 0);
   return last;
 }
 
 /** Returns the value to add to inner offsets. In format v0 they are already absolute. */
-function computeBaseOffset(outer: LegacyView, offset: bigint, last: bigint): bigint {
-  if (outer.magic === 0 || offset === 0n) return 0n;
+function computeBaseOffset({ magic, offset }: LegacyView, last: bigint): bigint {
+  if (magic === 0 || offset === 0n) return 0n;
   if (offset < last)
     throw new DecodeError(
       decodeMessage('lab.decode.wrapperOffset', { offset: String(offset), last: String(last) }),

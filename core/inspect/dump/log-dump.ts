@@ -1,10 +1,10 @@
 import type { Disk } from '#core/base/disk.ts';
 import { codecName } from '#core/protocol/compression/compression.ts';
-import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD, RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { BASE_TIMESTAMP, MAX_TIMESTAMP, PRODUCER_ID } from '#core/protocol/records/batch-layout.ts';
+import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { DumpedRecord } from './batch-records.ts';
 import { readDumpRecords } from './batch-records.ts';
-import type { BatchStreamEntry } from './batch-stream.ts';
-import { BatchStream, isCurrentFormat } from './batch-stream.ts';
+import { FileBatch, openCursor } from './batch-stream.ts';
 import type { LongPairs } from './dump-errors.ts';
 import type { DumpFile, DumpOptions, DumpOutput } from './dump-options.ts';
 import { DUMP_DEFAULTS, DumpFailure } from './dump-options.ts';
@@ -13,10 +13,6 @@ import { formatControlRecord } from './format-control-record.ts';
 import { formatOptionalLong, incrementSequence } from './java-compat.ts';
 import { LegacyView, type TimestampType } from './legacy-view.ts';
 import type { RecordParser } from './record-parser.ts';
-
-const PRODUCER_ID_AT = 43;
-const BASE_TIMESTAMP_AT = 27;
-const MAX_TIMESTAMP_AT = 35;
 
 /** The batch attributes that affect how its records are printed. */
 interface BatchTraits {
@@ -51,13 +47,15 @@ export class LogDump {
     const { name } = source;
     this.#output.print(`${formatTitle(name)}\n`);
     await withFile(disk, getPath(source), async (file) => {
-      const stream = new BatchStream(file);
+      const cursor = openCursor(file);
       const { maxBytes } = this.#options;
-      const end = Math.min(stream.size, maxBytes);
+      const end = Math.min(cursor.end, maxBytes);
       let position = 0;
-      for (let entry = stream.batchAt(0, end); entry !== undefined; entry = stream.batchAt(position, end)) {
-        const traits = this.#printBatch(stream, entry);
-        await this.#printRecords(await readDumpRecords(stream, entry), traits);
+      for (;;) {
+        const entry = FileBatch.at(cursor, position, end);
+        if (entry === undefined) break;
+        const traits = this.#printBatch(entry);
+        await this.#printRecords(await readDumpRecords(entry), traits);
         position += entry.size;
       }
       if (end > position && maxBytes === DUMP_DEFAULTS.maxBytes) {
@@ -66,32 +64,32 @@ export class LogDump {
     });
   }
 
-  #printBatch(stream: BatchStream, entry: BatchStreamEntry): BatchTraits {
-    if (!isCurrentFormat(entry)) {
+  #printBatch(entry: FileBatch): BatchTraits {
+    if (entry.magic < 2) {
       this.#output.print(`offset: ${entry.offset}`);
       if (entry.magic < 0) {
         throw new DumpFailure(`the message at byte ${entry.position} has magic ${entry.magic}`);
       }
-      const message = new LegacyView(stream.readBytes(entry).subarray(BATCH_LOG_OVERHEAD));
+      const message = new LegacyView(entry.read());
       const { timestampType, timestamp, codec, crc, isValid } = message;
       this.#printCommonFields(entry, { timestampType, maxTimestamp: timestamp, codec, crc, isValid });
       return { timestampType, isControl: false };
     }
-    const header = stream.readHeader(entry);
-    this.#output.print(formatBatchHeader(header, stream.readLastOffset(entry)));
+    const header = new RecordBatch(entry.read(BATCH_HEADER_SIZE));
+    this.#output.print(formatBatchHeader(header, entry.readLastOffset()));
     const timestampType = header.isLogAppendTime ? 'LogAppendTime' : 'CreateTime';
     this.#printCommonFields(entry, {
       timestampType,
-      maxTimestamp: header.bytes.readBigInt64BE(header.start + MAX_TIMESTAMP_AT),
+      maxTimestamp: header.bytes.readBigInt64BE(header.start + MAX_TIMESTAMP),
       codec: header.codec,
       crc: header.crc,
-      isValid: entry.size >= BATCH_HEADER_SIZE && new RecordBatch(stream.readBytes(entry)).isCrcValid,
+      isValid: entry.size >= BATCH_HEADER_SIZE && new RecordBatch(entry.read()).isCrcValid,
     });
     return { timestampType, isControl: header.isControl };
   }
 
   #printCommonFields(
-    { position, size, magic }: BatchStreamEntry,
+    { position, size, magic }: FileBatch,
     batch: {
       readonly timestampType: TimestampType;
       readonly maxTimestamp: bigint;
@@ -128,11 +126,7 @@ export class LogDump {
       output.print(
         `| offset: ${record.offset} ${timestampType}: ${record.timestamp} keySize: ${record.keySize} valueSize: ${record.valueSize}`,
       );
-      const { current, legacy } = record;
-      if (current !== undefined) {
-        output.print(` sequence: ${current.sequence} headerKeys: [${current.headerKeys.join(',')}]`);
-      }
-      if (legacy !== undefined) output.print(` isValid: ${legacy.isValid} crc: ${legacy.crc}`);
+      output.print(` ${record.formatFields}`);
       if (isControl) output.print(formatControlRecord(record.key, record.value));
     }
     if (!isControl) {
@@ -164,11 +158,11 @@ function formatTitle(name: string): string {
 function formatBatchHeader(header: RecordBatch, lastOffset: bigint): string {
   const { bytes, start, baseSequence, lastOffsetDelta } = header;
   const lastSequence = baseSequence === -1 ? -1 : incrementSequence(baseSequence, lastOffsetDelta);
-  const deleteHorizon = header.hasDeleteHorizon ? bytes.readBigInt64BE(start + BASE_TIMESTAMP_AT) : undefined;
+  const deleteHorizon = header.hasDeleteHorizon ? bytes.readBigInt64BE(start + BASE_TIMESTAMP) : undefined;
   return (
     `baseOffset: ${bytes.readBigInt64BE(start)} lastOffset: ${lastOffset} count: ${header.recordCount}` +
     ` baseSequence: ${baseSequence} lastSequence: ${lastSequence}` +
-    ` producerId: ${bytes.readBigInt64BE(start + PRODUCER_ID_AT)} producerEpoch: ${header.producerEpoch}` +
+    ` producerId: ${bytes.readBigInt64BE(start + PRODUCER_ID)} producerEpoch: ${header.producerEpoch}` +
     ` partitionLeaderEpoch: ${header.partitionLeaderEpoch} isTransactional: ${header.isTransactional}` +
     ` isControl: ${header.isControl} deleteHorizonMs: ${formatOptionalLong(deleteHorizon)}`
   );

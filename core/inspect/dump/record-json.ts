@@ -68,23 +68,11 @@ export function formatIndentedJson(node: JsonNode, indent = ''): string {
   return `${open}\n${inner}${lines.join(`,\n${inner}`)}\n${indent}${close}`;
 }
 
-const SHORT_ESCAPES: { readonly [character: string]: string } = {
-  '"': '\\"',
-  '\\': '\\\\',
-  '\b': '\\b',
-  '\t': '\\t',
-  '\n': '\\n',
-  '\f': '\\f',
-  '\r': '\\r',
-};
-
+/** Quotes a string as Jackson does, which writes Unicode escapes with upper-case digits. */
 function quoteString(text: string): string {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: JSON escapes exactly these.
-  const escaped = text.replace(/["\\\u0000-\u001f]/g, (character) => {
-    const code = character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');
-    return SHORT_ESCAPES[character] ?? `\\u${code}`;
-  });
-  return `"${escaped}"`;
+  return JSON.stringify(text).replace(/\\(?:u(.{4})|.)/g, (match, code?: string) =>
+    code === undefined ? match : `\\u${code.toUpperCase()}`,
+  );
 }
 
 function toLiteral(value: unknown): JsonNode {

@@ -1,7 +1,7 @@
 import type { Disk } from '#core/base/disk.ts';
+import type { SegmentCursor } from '#core/format/segment-cursor.ts';
 import { readDumpRecords } from './batch-records.ts';
-import type { BatchStreamEntry } from './batch-stream.ts';
-import { BatchStream } from './batch-stream.ts';
+import { FileBatch, openCursor } from './batch-stream.ts';
 import type { DumpErrors } from './dump-errors.ts';
 import type { DumpFile, DumpOptions, DumpOutput } from './dump-options.ts';
 import { getPath, getSiblingPath, parseBaseOffset, withFile } from './files.ts';
@@ -32,7 +32,7 @@ export async function dumpTimeIndex(
   await withFile(disk, getSiblingPath(source, '.log'), (log) =>
     withFile(disk, getSiblingPath(source, '.index'), (offsets) =>
       withFile(disk, getPath(source), async (times) => {
-        const segment = new IndexedSegment(new BatchStream(log), new OffsetIndexFile(offsets, baseOffset));
+        const segment = new IndexedSegment(openCursor(log), new OffsetIndexFile(offsets, baseOffset));
         const index = new TimeIndexFile(times, baseOffset);
         if (options.indexSanityCheck) {
           index.sanityCheck();
@@ -75,13 +75,13 @@ async function checkEntry(
 
 /** A segment searched through its offset index. */
 class IndexedSegment {
-  readonly #batches: BatchStream;
+  readonly #cursor: SegmentCursor;
   readonly #index: OffsetIndexFile;
   /** Positions from which the segment has been read to its end without error, one per page. */
   readonly #verifiedPositions = new Set<number>();
 
-  constructor(batches: BatchStream, index: OffsetIndexFile) {
-    this.#batches = batches;
+  constructor(cursor: SegmentCursor, index: OffsetIndexFile) {
+    this.#cursor = cursor;
     this.#index = index;
   }
 
@@ -89,19 +89,19 @@ class IndexedSegment {
    * Returns the first batch from the indexed position whose last offset is at least `offset`. Like `kafka-dump-log`, it
    * reads on to the segment end and fails on any invalid batch length, but it skips ranges already verified.
    */
-  find(offset: bigint): { readonly batch: BatchStreamEntry; readonly lastOffset: bigint } | undefined {
+  find(offset: bigint): { readonly batch: FileBatch; readonly lastOffset: bigint } | undefined {
     const { position: start } = this.#index.lookup(offset);
-    checkPosition(this.#batches, start);
-    let found: { readonly batch: BatchStreamEntry; readonly lastOffset: bigint } | undefined;
+    checkPosition(this.#cursor, start);
+    let found: { readonly batch: FileBatch; readonly lastOffset: bigint } | undefined;
     const visited: number[] = [];
     let page = -1;
     for (let position = start; found === undefined || !this.#verifiedPositions.has(position); ) {
-      const batch = this.#batches.batchAt(position);
+      const batch = FileBatch.at(this.#cursor, position);
       if (batch === undefined) break;
       if (Math.floor(position / PAGE_SIZE) !== page) visited.push(position);
       page = Math.floor(position / PAGE_SIZE);
       if (found === undefined) {
-        const lastOffset = this.#batches.readLastOffset(batch);
+        const lastOffset = batch.readLastOffset();
         if (lastOffset >= offset) found = { batch, lastOffset };
       }
       position += batch.size;
@@ -111,9 +111,9 @@ class IndexedSegment {
     return found;
   }
 
-  async readMaxTimestamp(batch: BatchStreamEntry): Promise<bigint> {
+  async readMaxTimestamp(batch: FileBatch): Promise<bigint> {
     let maxTimestamp = NO_TIMESTAMP;
-    for (const { timestamp } of await readDumpRecords(this.#batches, batch)) {
+    for (const { timestamp } of await readDumpRecords(batch)) {
       if (timestamp > maxTimestamp) maxTimestamp = timestamp;
     }
     return maxTimestamp;

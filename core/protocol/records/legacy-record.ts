@@ -119,7 +119,7 @@ export function readLegacyRecords(message: LegacyMessage, maxSize = DECOMPRESSED
   const { codec, offset, timestamp } = message;
   if (codec === CODEC.none) return [{ offset, timestamp, ...message.content() }];
 
-  const inner = parseMessageSet(decompressWrapper(message, maxSize));
+  const inner = parseMessageSet(decompressWrapper(message, message.content().value, maxSize));
   const last = inner.at(-1);
   if (last === undefined) throw new DecodeError(decodeMessage('lab.decode.wrapsNone'), message.start);
   const base = computeBaseOffset(message, last);
@@ -157,27 +157,37 @@ export function computeInnerBaseOffset(wrapper: LegacyMessage, inner: Buffer): n
   return last === undefined ? 0 : computeBaseOffset(wrapper, last);
 }
 
-function decompressWrapper(message: LegacyMessage, maxSize: number): Buffer {
-  const { codec, magic, start } = message;
-  const { value } = message.content();
+/**
+ * Decompresses a wrapper's value into its message set.
+ * @throws {DecodeError} If the value is null or malformed, or the format does not support the codec.
+ */
+export function decompressWrapper(
+  { codec, magic, start }: Pick<LegacyMessage, 'codec' | 'magic' | 'start'>,
+  value: Buffer | null,
+  maxSize = DECOMPRESSED_SIZE_MAX,
+): Buffer {
   if (value === null) throw new DecodeError(decodeMessage('lab.decode.noValue'), start);
   if (codec === CODEC.zstd) throw new DecodeError(decodeMessage('lab.decode.noZstd', { magic }), start);
   if (codec === CODEC.lz4) return decompressLz4(value, maxSize, { lenientHeader: magic === 0 });
   return decompress(codec, value, maxSize);
 }
 
-/** Parses a message set, ignoring a truncated last message. */
 function parseMessageSet(bytes: Buffer): LegacyMessage[] {
-  const messages: LegacyMessage[] = [];
-  let position = 0;
-  while (bytes.length - position >= BATCH_LOG_OVERHEAD) {
-    const size = bytes.readInt32BE(position + SIZE_OFFSET);
+  return Array.from(splitMessageSet(bytes), ({ start }) => new LegacyMessage(bytes, start));
+}
+
+/**
+ * Yields the byte range of each message in a message set, ignoring a truncated last message.
+ * @throws {DecodeError} If a size is invalid.
+ */
+export function* splitMessageSet(bytes: Buffer): Generator<{ start: number; end: number }, void> {
+  for (let start = 0; bytes.length - start >= BATCH_LOG_OVERHEAD; ) {
+    const size = bytes.readInt32BE(start + SIZE_OFFSET);
     if (size < SIZE_MIN[0])
-      throw new DecodeError(decodeMessage('lab.decode.messageClaims', { size }), position + SIZE_OFFSET);
-    if (size > bytes.length - position - BATCH_LOG_OVERHEAD) break;
-    const message = new LegacyMessage(bytes, position);
-    messages.push(message);
-    position += message.size;
+      throw new DecodeError(decodeMessage('lab.decode.messageClaims', { size }), start + SIZE_OFFSET);
+    const end = start + BATCH_LOG_OVERHEAD + size;
+    if (end > bytes.length) return;
+    yield { start, end };
+    start = end;
   }
-  return messages;
 }

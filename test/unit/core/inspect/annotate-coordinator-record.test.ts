@@ -70,23 +70,23 @@ describe('annotation of internal topic records', () => {
     ).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 16]);
   });
 
-  test('reports an unknown record type or version and shows the remaining bytes', () => {
+  test('reports an unknown record type or version and shows the remaining bytes', async () => {
     const id = Buffer.concat([Buffer.from('00000002', 'hex'), Buffer.from('id')]);
-    const descriptions = (key: Buffer, value: Buffer) => {
+    const descriptions = async (key: Buffer, value: Buffer) => {
       const batch = buildBatch({ records: [{ timestamp: 1, key, value, headers: [] }] });
-      return annotateBatch(batch, undefined, '__transaction_state')
-        .fields.filter(({ name }) => /\.(key|value)\b/.test(name) || name.endsWith('.value'))
+      return (await annotateBatch(batch, undefined, '__transaction_state')).fields
+        .filter(({ name }) => /\.(key|value)\b/.test(name) || name.endsWith('.value'))
         .map(
           ({ name, description }) =>
             `${name.replace('records[0].', '')} ${description.key.replace('bytes.', '')}`,
         );
     };
-    expect(descriptions(Buffer.from('0063ffff', 'hex'), Buffer.from('0001', 'hex'))).toEqual([
+    expect(await descriptions(Buffer.from('0063ffff', 'hex'), Buffer.from('0001', 'hex'))).toEqual([
       'key.type stored.unknownType',
       'key.rest stored.rest',
       'value record.value',
     ]);
-    expect(descriptions(id, Buffer.from('0009abcd', 'hex')).slice(2)).toEqual([
+    expect((await descriptions(id, Buffer.from('0009abcd', 'hex'))).slice(2)).toEqual([
       'value.version stored.unknownVersion',
       'value.rest stored.rest',
     ]);

@@ -41,35 +41,35 @@ const LOGS = ['plain/data/plain-0', 'txn-basic/data/orders-0', 'txn-basic/data/_
 );
 
 describe('annotateBatch', () => {
-  test('describes the epoch and sequence of a batch without a producer ID as unused', () => {
-    const { fields } = annotateBatch(buildTestBatch({ epoch: 0, sequence: 0 }));
+  test('describes the epoch and sequence of a batch without a producer ID as unused', async () => {
+    const { fields } = await annotateBatch(buildTestBatch({ epoch: 0, sequence: 0 }));
     const unused = fields.filter(({ description }) => description.key === 'bytes.batch.unusedProducerField');
     expect(unused.map(({ name }) => name)).toEqual(['producerEpoch', 'baseSequence']);
   });
 
-  test.each(LOGS)('describes every byte of every batch in %s', (path) => {
+  test.each(LOGS)('describes every byte of every batch in %s', async (path) => {
     for (const batch of iterateBatches(fs.readFileSync(path))) {
-      const annotated = annotateBatch(batch.batchBytes);
+      const annotated = await annotateBatch(batch.batchBytes);
       expect(annotated.stop).toBeNull();
       expect(measureCoverage(annotated)).toEqual({ from: 0, to: batch.size, isTiled: true });
       expect(annotated.fields.filter(({ description }) => en[description.key] === undefined)).toEqual([]);
     }
   });
 
-  test('reports a CRC mismatch and a truncated batch', () => {
+  test('reports a CRC mismatch and a truncated batch', async () => {
     const [batch] = iterateBatches(fs.readFileSync(LOGS[1] as string));
     const bytes = Buffer.from(batch?.batchBytes ?? []);
     bytes[bytes.length - 2] = (bytes[bytes.length - 2] as number) ^ 1;
-    expect(annotateBatch(bytes).fields.find(({ name }) => name === 'crc')?.description.key).toBe(
+    expect((await annotateBatch(bytes)).fields.find(({ name }) => name === 'crc')?.description.key).toBe(
       'bytes.batch.crcWrong',
     );
-    expect(annotateBatch(bytes.subarray(0, 70)).stop).not.toBeNull();
+    expect((await annotateBatch(bytes.subarray(0, 70))).stop).not.toBeNull();
   });
 
-  test('lists the complete, partial and missing fields of a truncated header', () => {
+  test('lists the complete, partial and missing fields of a truncated header', async () => {
     const [batch] = iterateBatches(fs.readFileSync(LOGS[1] as string));
-    const whole = annotateBatch(batch?.batchBytes ?? Buffer.alloc(0)).fields;
-    const { fields, stop } = annotateBatch((batch?.batchBytes ?? Buffer.alloc(0)).subarray(0, 30));
+    const whole = (await annotateBatch(batch?.batchBytes ?? Buffer.alloc(0))).fields;
+    const { fields, stop } = await annotateBatch((batch?.batchBytes ?? Buffer.alloc(0)).subarray(0, 30));
     const names = fields.map(({ name }) => name);
     expect(names).toEqual(whole.slice(0, names.length).map(({ name }) => name));
     expect(fields.at(-1)).toMatchObject({ name: 'baseTimestamp', at: 27, size: 3, type: 'int64' });
@@ -91,11 +91,11 @@ describe('annotateBatch', () => {
     );
   });
 
-  test.each(LOGS)('describes every byte of a batch from %s truncated at any position', (path) => {
+  test.each(LOGS)('describes every byte of a batch from %s truncated at any position', async (path) => {
     const [batch] = iterateBatches(fs.readFileSync(path));
     const bytes = batch?.batchBytes ?? Buffer.alloc(0);
     for (let size = 1; size < bytes.length; size++) {
-      const { fields, stop } = annotateBatch(bytes.subarray(0, size));
+      const { fields, stop } = await annotateBatch(bytes.subarray(0, size));
       expect({ size, ...measureCoverage({ fields, stop }) }).toEqual({
         size,
         from: 0,
@@ -108,21 +108,21 @@ describe('annotateBatch', () => {
     }
   });
 
-  test('does not treat the display limit as truncation', () => {
+  test('does not treat the display limit as truncation', async () => {
     const whole = [...iterateBatches(fs.readFileSync(LOGS[0] as string))].find(
       ({ recordCount }) => recordCount > 1,
     )?.batchBytes as Buffer;
-    const full = annotateBatch(whole);
+    const full = await annotateBatch(whole);
     for (let shown = 62; shown < whole.length; shown++) {
-      const { fields, stop } = annotateBatch(whole, shown);
+      const { fields, stop } = await annotateBatch(whole, shown);
       expect(stop).toBeNull();
       expect(fields).toEqual(full.fields.filter(({ at }) => at < shown));
     }
   });
 
-  test('shows the type and coordinator epoch of a marker', () => {
+  test('shows the type and coordinator epoch of a marker', async () => {
     const marker = [...iterateBatches(fs.readFileSync(LOGS[1] as string))].find(({ isControl }) => isControl);
-    const annotated = annotateBatch(marker?.batchBytes ?? Buffer.alloc(0));
+    const annotated = await annotateBatch(marker?.batchBytes ?? Buffer.alloc(0));
     expect(annotated.fields.map(({ description }) => description.key)).toContain('bytes.control.commit');
     expect(getFieldValue(annotated, 'records[0].value.coordinatorEpoch')).toBe('0');
   });

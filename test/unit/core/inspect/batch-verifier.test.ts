@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { SegmentCursor } from '#core/format/segment-cursor.ts';
-import { annotateBatch, annotateBatchAsync } from '#core/inspect/annotate/annotate-batch.ts';
 import { BatchVerifier } from '#core/inspect/scan/batch-verifier.ts';
 import { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import { crc32, crc32c } from '#core/protocol/records/checksum.ts';
@@ -44,15 +43,6 @@ describe('verification of a large batch', () => {
       `stored CRC ${hex(changed.readUInt32BE(17))}, computed CRC ${computed}`,
     );
   });
-});
-
-test('incremental and synchronous annotation agree for every prefix of a batch', async () => {
-  const batchBytes = new RecordBatch(buildTestBatch({ count: 5, valueSize: 20 })).batchBytes;
-  for (let size = 0; size <= batchBytes.length; size++) {
-    const bytes = batchBytes.subarray(0, size);
-    const options = { shownMax: 65_536, topic: null, yieldIfDue: async () => undefined };
-    expect(await annotateBatchAsync(bytes, options)).toEqual(annotateBatch(bytes, 65_536));
-  }
 });
 
 /** Builds an uncompressed v0 message with a null key. */

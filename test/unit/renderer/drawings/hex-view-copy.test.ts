@@ -23,7 +23,7 @@ const BYTES: ByteView = {
   fileSize: 247,
   wholeSize: BATCH.length,
   hex: BATCH.toString('hex'),
-  ...annotateBatch(BATCH),
+  ...(await annotateBatch(BATCH)),
 };
 const describeField = ({ name }: ByteField): string => `describes ${name}`;
 
